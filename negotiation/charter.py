@@ -14,6 +14,7 @@ from pydantic import Field
 
 from negotiation.framing.issues import Asked, open_issue, read_issues
 from negotiation.talk.disclosure import DisclosureTier
+from negotiation.terms import Terms
 from parley.ballots import Candidate, Issue, IssueKind, Proposal, Rule
 from parley.errors import RequestError
 from parley.identity import UID_PATTERN, derived_id, room_address
@@ -48,7 +49,7 @@ class IssueRequest(Value):
     attendees: tuple[str, ...] = ()
 
 
-class RoomRequest(Value):
+class RoomRequest(Terms):
     """What a planner asks for. Issues left out are read from the question."""
 
     project: str
@@ -76,7 +77,7 @@ class Circumstances(Value):
     model: str | None = None  # the same for every twin of the room; None: they reason by code
 
 
-class Charter(Value):
+class Charter(Terms):
     """`answer_s` are the seconds a twin has for one answer, `deadline_s` those the whole room has once it runs."""
 
     proposal: Proposal
@@ -99,7 +100,8 @@ class Charter(Value):
         """
         terms = self.model_dump(mode="json", exclude={"proposal": {"id", "room", "asked_at"}})
         terms["proposal"]["context"] = sorted(terms["proposal"]["context"])
-        return _sha256(terms)
+        usual = Terms().model_dump(mode="json").items()  # left out: charters from before these terms keep their hash
+        return _sha256(dict(term for term in terms.items() if term not in usual))
 
     def chance(self, purpose: str) -> Random:
         """The lots of one purpose: the same after a restart, and for anybody who holds the charter."""
@@ -140,6 +142,7 @@ def make_charter(request: RoomRequest, here: Circumstances) -> Charter:
             timezone=here.timezone,
             context=here.context,
         ),
+        **request.model_dump(include=set(Terms.model_fields)),
         rule=request.rule,
         quorum=_quorum(request),
         answer_s=here.answer_s,

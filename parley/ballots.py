@@ -8,6 +8,7 @@ from pydantic import AwareDatetime, Field
 
 from parley.errors import ErrorCode
 from parley.identity import PersonId, ProjectId, ProposalId, RoomId, derived_id
+from parley.outcomes import Member, Outcome, Question, Remedy, Subgroup
 from parley.records import Value
 
 
@@ -19,12 +20,21 @@ class IssueKind(StrEnum):
 
 
 class Candidate(Value):
-    """One thing an issue can be decided to be. Times are half open, [start, end)."""
+    """One thing an issue can be decided to be. Times are half open, [start, end).
+
+    `facts`: what was said about it beside its name, "outdoors", "from €55".
+    """
 
     id: str = Field(min_length=1, max_length=128)
     label: str = Field(min_length=1, max_length=300)
     start: AwareDatetime | None = None
     end: AwareDatetime | None = None
+    facts: tuple[str, ...] = Field(default=(), exclude_if=lambda facts: not facts)
+
+    @property
+    def described(self) -> str:
+        """What wishes and limits are held against."""
+        return ", ".join((self.label, *self.facts))
 
 
 class Issue(Value):
@@ -124,6 +134,7 @@ class Stance(Value):
     unknowns: tuple[str, ...] = ()
     veto: Veto | None = None
     cost: float | None = None
+    predicted: bool = False  # a guess at the person, as sure as `confidence`: counted, but no opinion
 
 
 NO_OPINION = 2.5
@@ -186,6 +197,8 @@ class Ballot(Value):
     stances: tuple[Stance, ...]
     changes: tuple[ScoreChange, ...] = ()
     predicted: bool = False  # cast on an unknown the twin could not ask its person about
+    own: bool = False  # the person's own vote or answer is in it
+    members: tuple[IssueStance, ...] = ()  # on each member of the sets that are asked for
 
     def stance(self, option: str) -> Stance | None:
         return next((stance for stance in self.stances if stance.option == option), None)
@@ -269,12 +282,17 @@ class Certificate(Value):
     predicted_share: float
 
 
-Outcome = Literal["decided", "no_candidates", "all_vetoed", "no_quorum", "set_aside"]
-"""`set_aside`: the room could not be carried on, by a fault of the house."""
-
-
 class Verdict(Value):
+    """How one count of a room ended. From the second `count` on, `changed` tells what is different, and why."""
+
     outcome: Outcome
     winner: Option | None
     explanation: str
     certificate: Certificate
+    without_opinion: tuple[PersonId, ...] = ()
+    questions: tuple[Question, ...] = ()
+    members: tuple[Member, ...] = ()
+    remedy: Remedy | None = None
+    subgroups: tuple[Subgroup, ...] = ()
+    count: int = 1
+    changed: str = ""

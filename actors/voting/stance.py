@@ -148,7 +148,7 @@ def _of_offer(card: PreferenceCard, candidate: Candidate, frame: Frame, similari
         found += time_impressions(card, at, candidate)
     if frame.issue.kind is not IssueKind.DAY:
         asked = f"{frame.issue.name} {frame.question}"
-        found += _told(card, Offer(candidate.label, frame.domain, asked, frame.issue.name), similarity)
+        found += _told(card, Offer(candidate.described, frame.domain, asked, frame.issue.name), similarity)
     return _stance(candidate.id, found).model_copy(update={"cost": cost})
 
 

@@ -11,13 +11,13 @@ from negotiation.tally.voting_rules import Count, Lot, Points, Result, approval,
 from parley.ballots import (
     Absence,
     Certificate,
-    Outcome,
     Regret,
     Verdict,
     VetoRecord,
     Winners,
     spoken_label,
 )
+from parley.outcomes import Outcome
 
 
 def pronounce(held: Proceedings) -> Verdict:

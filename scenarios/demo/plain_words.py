@@ -2,7 +2,7 @@
 
 from typing import Literal
 
-from parley.ballots import Certificate, Outcome
+from parley.ballots import Certificate
 from parley.records import Value
 from scenarios.demo.run_record import RunRecord
 
@@ -13,8 +13,12 @@ RULES = {
     "least_cost": "Least cost (what it takes from everybody's calendar)",
 }
 
-OUTCOMES: dict[Outcome, str] = {
+OUTCOMES: dict[str] = {
     "decided": "Decided",
+    "decided_by_few": "Decided on the word of a few",
+    "tied": "Tied: a lot was drawn",
+    "split": "Split into subgroups",
+    "no_opinion": "No decision: nobody has an opinion yet",
     "no_candidates": "Nothing to decide on: nobody proposed anything",
     "all_vetoed": "No decision: every option is ruled out for somebody",
     "no_quorum": "No decision: too few answered",

@@ -9,8 +9,9 @@ from typing import Any, Self
 import yaml
 from pydantic import AwareDatetime, Field, ValidationError, model_validator
 
-from parley.ballots import IssueKind, Outcome, Rule
+from parley.ballots import IssueKind, Rule
 from parley.identity import PersonId, ProjectId
+from parley.outcomes import Outcome
 from parley.records import Value
 
 CATALOGUE = Path(__file__).parent.parent / "catalogue"

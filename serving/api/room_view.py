@@ -94,4 +94,4 @@ def _ballot(episode: Episode) -> Ballot:
 
 
 def _verdict(episode: Episode) -> Verdict:
-    return Verdict.model_validate({key: episode.payload[key] for key in Verdict.model_fields})
+    return Verdict.model_validate({key: episode.payload[key] for key in Verdict.model_fields if key in episode.payload})
