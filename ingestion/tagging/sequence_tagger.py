@@ -120,7 +120,7 @@ class WordVectors:
 
 
 class Cutter:
-    """Cuts texts into windows, words into pieces. Not safe for two threads at once: it remembers words."""
+    """Cuts texts into windows, words into pieces."""
 
     def __init__(self, cutting: Cutting | None = None, window: int = WINDOW) -> None:
         self._cutting = cutting or Cutting()
@@ -137,25 +137,27 @@ class Cutter:
 
     def window(self, number: int, words: list[Word]) -> Window:
         """The words as the network reads them, however many they are."""
-        self._learn(words)
+        known = self._learn(words)
         ids, rows, firsts = [FIRST], [(0,) * SLOTS], list[int]()
         for word, features in zip(words, features_of(words, self._names), strict=True):
             firsts.append(len(ids))
-            pieces = self._known[word.text]
+            pieces = known[word.text]
             ids += pieces
             rows.append(features)
             rows += [(features[0], CONTINUED, *features[2:])] * (len(pieces) - 1)
         return Window(number, words, [*ids, LAST], [*rows, (0,) * SLOTS], firsts)
 
-    def _learn(self, words: Sequence[Word]) -> None:
-        """Look up the pieces of those words that are new."""
+    def _learn(self, words: Sequence[Word]) -> dict[str, list[int]]:
+        """The pieces of these words, and of others. No word ever leaves the table: another thread may be reading it."""
         if len(self._known) > CACHED:
-            self._known.clear()
-        new = list({word.text for word in words if word.text not in self._known})
+            self._known = {}
+        known = self._known
+        new = list({word.text for word in words if word.text not in known})
         rows = self._wordpieces.ids([self._spelled(word) for word in new], self._cutting.pieces + 2)
         for word, row in zip(new, rows, strict=True):
             limit = ADDRESS if self._cutting.camel and shape_of(word) == "address" else len(row)
-            self._known[word] = row[1:-1][:limit] or [UNKNOWN]
+            known[word] = row[1:-1][:limit] or [UNKNOWN]
+        return known
 
     def _spelled(self, word: str) -> str:
         word = word[:LONGEST]
@@ -165,13 +167,13 @@ class Cutter:
         """The words of each window: sentences of a paragraph are put together until the next one does not fit."""
         together, room = list[Word](), self._window
         for sentence, new_paragraph in _sentences(text):
-            self._learn(sentence)
-            size = sum(len(self._known[word.text]) for word in sentence)
+            known = self._learn(sentence)
+            size = sum(len(known[word.text]) for word in sentence)
             if together and (new_paragraph or size > room):
                 yield together
                 together, room = [], self._window
             for word in sentence:
-                pieces = len(self._known[word.text])
+                pieces = len(known[word.text])
                 if pieces > room:
                     yield together
                     together, room = [], self._window
@@ -203,7 +205,7 @@ def _new_paragraph(text: str, before: Word, word: Word) -> bool:
 
 
 class Tagger:
-    """A network, its labels and what may follow what. `tag` may be called from one thread at a time."""
+    """A network, its labels and what may follow what."""
 
     def __init__(self, folder: Path) -> None:
         """Raises NerError, not retryable, when a file is missing or is not the one that was shipped."""
