@@ -2,15 +2,15 @@
 
 import asyncio
 import logging
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from typing import Any
 
-from actors.ray_calls import Failed, Gone, Hangs, call, find_or_start
-from actors.twin import Advice, Answer, Twin
-from actors.twin_actor import TwinActor
+from actors.ray_calls import Failed, Gone, Hangs
+from actors.runtime import Actor, actor_named
+from actors.twin import Advice, Answer
+from actors.twin_actor import OpenFactory, TwinActor
 from parley.ballots import Ballot, BallotRound, Move, Option, Position, Proposal
 from parley.errors import Fenced, LlmError, RetrievalError, SyncError, TwinError, VoteError
-from parley.identity import twin_address
 from parley.preferences import PreferenceCard
 from parley.records import Episode
 from parley.settings import Settings
@@ -18,44 +18,72 @@ from parley.style import StyleTally
 
 log = logging.getLogger(__name__)
 
-BuildTwin = Callable[[Settings, str], Awaitable[Twin]]
-"""Made by the composition root; runs inside the actor's process."""
+Place = Callable[[str, Sequence[str]], Awaitable[str]]
+"""(person, the hosts' names) -> the host of their twin: where it is awake, else the emptiest. Raises SyncError."""
 
 _TRIES = 6
 _PAUSE_S = 0.25
 
 
+def twin_hosts(settings: Settings, open_factory: OpenFactory) -> dict[str, Actor]:
+    """By name, spread over the nodes. One that died is started again where there is room, by whoever next asks it."""
+    return {
+        name: actor_named(settings, name, TwinActor, settings, name, open_factory, scheduling_strategy="SPREAD")
+        for name in host_names(settings)
+    }
+
+
+def host_names(settings: Settings) -> list[str]:
+    return [f"twins/{number}" for number in range(settings.ray.twin_hosts)]
+
+
 class Directory:
-    """Finds the actor of a person's twin, or starts it; asks again when it died on the way.
+    """Finds the host of a person's twin; asks again when the host died on the way, or the twin has moved.
 
     Asking again is safe: everything a twin writes is keyed, and an answer that was given is given again.
     """
 
-    def __init__(self, settings: Settings, build: BuildTwin) -> None:
-        self._settings, self._build = settings, build
-        self._actors: dict[str, Any] = {}
+    def __init__(self, hosts: Mapping[str, Actor], place: Place) -> None:
+        self._hosts, self._place = hosts, place
+        self._places: dict[str, str] = {}
 
     def twin(self, person: str) -> "TwinHandle":
         return TwinHandle(person, self)
 
-    async def _actor(self, person: str) -> Any:
-        """Looked up in a thread, since Ray blocks; remembered until it is gone."""
-        if person not in self._actors:
-            arguments = (self._settings, person, self._build)
-            self._actors[person] = await asyncio.to_thread(find_or_start, TwinActor, twin_address(person), arguments)
-        return self._actors[person]
+    async def awake(self) -> int:
+        """How many twins are, in the hosts that answer."""
+        counts = await asyncio.gather(*(host.call("awake") for host in self._hosts.values()), return_exceptions=True)
+        return sum(count for count in counts if isinstance(count, int))
+
+    async def sleep(self, person: str) -> None:
+        """No host holds this person's twin any more. Raises SyncError when one hangs, and may."""
+        self._places.pop(person, None)
+        for name, host in self._hosts.items():
+            try:
+                await host.call("sleep", person)
+            except Hangs as error:
+                raise SyncError(f"{name} hangs: {error}", retryable=True) from error
+            except Gone:
+                continue  # and with it all that it held
+
+    async def _host(self, person: str) -> Actor:
+        if person not in self._places:
+            self._places[person] = await self._place(person, list(self._hosts))
+        return self._hosts[self._places[person]]
 
     async def ask(self, person: str, broken: type[TwinError], method: str, *args: object) -> Any:
         """Raises `broken`, the caller's promise, when the twin cannot be reached; the twin's own errors pass."""
         last: Exception | None = None
         for attempt in range(_TRIES):
             try:
-                return await call(await self._actor(person), method, *args)
+                return await (await self._host(person)).call("ask", person, method, args)
             except Hangs as error:  # asked again it would hang again
                 raise broken(f"{person}'s twin hangs: {error}", retryable=True, person=person) from error
             except (Gone, Fenced) as error:
                 last = error
-                self._actors.pop(person, None)
+                self._places.pop(person, None)
+                if isinstance(error, Fenced) and not attempt:
+                    continue  # it has moved
                 log.warning("twin is gone, waking it again", extra={"twin": person, "attempt": attempt})
                 await asyncio.sleep(_PAUSE_S * 2**attempt)
             except Failed as error:
@@ -78,7 +106,11 @@ class TwinHandle:
 
     async def awake(self) -> None:
         """Returns when the twin is there to be asked."""
-        await self._ask(VoteError, "awake")
+        await self._ask(VoteError, "ready")
+
+    async def sleep(self) -> None:
+        """Returns when no process holds the twin. Whoever asks it next wakes it from the journal. Raises SyncError."""
+        await self._directory.sleep(self._person)
 
     async def observe(self, batch: Sequence[Episode]) -> int:
         return await self._ask(SyncError, "observe", list(batch))
@@ -103,7 +135,7 @@ class TwinHandle:
         return await self._ask(LlmError, "reply", session_id, message_id)
 
     async def card(self) -> PreferenceCard:
-        return await self._ask(RetrievalError, "card")
+        return await self._ask(RetrievalError, "current_card")
 
     async def voice(self) -> StyleTally:
         return await self._ask(RetrievalError, "voice")

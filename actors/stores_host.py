@@ -8,9 +8,9 @@ from collections.abc import Awaitable, Callable, Sequence
 from datetime import UTC, datetime
 from typing import Any
 
-from actors.ray_calls import Failed, Gone, call, find_or_start, pulse_of, tracing
+from actors.ray_calls import Failed, Gone, tracing
+from actors.runtime import Actor, actor_named
 from parley.errors import RetrievalError
-from parley.liveness import Pulse
 from parley.ports import Embedder, FactGraph, NewMemory, Recall
 from parley.records import Entity, Fact, Memory
 from parley.settings import Settings
@@ -54,27 +54,27 @@ class Stores:
     """The host as its users see it: three ports over one actor, found or started."""
 
     def __init__(self, settings: Settings, build: BuildStores) -> None:
-        host = find_or_start(StoresHost, HOST_NAME, (settings, build), max_restarts=-1, max_task_retries=2)
-        self._host, pulse = host, pulse_of(host)
-        self.recall: Recall = RemoteRecall(host, pulse)
-        self.graph = RemoteGraph(host, pulse)
-        self.embedder: Embedder = RemoteEmbedder(host, pulse)
+        host = actor_named(settings, HOST_NAME, StoresHost, settings, build, max_restarts=-1, max_task_retries=2)
+        self._host = host
+        self.recall: Recall = RemoteRecall(host)
+        self.graph = RemoteGraph(host)
+        self.embedder: Embedder = RemoteEmbedder(host)
 
     def begin(self) -> None:
         """Put a first question to each store, and do not wait: whoever comes first would wait for the vendors."""
         for store, method, *arguments in _FIRST:
-            self._host.carry.remote(store, method, tuple(arguments), {})
+            self._host.send("carry", store, method, tuple(arguments), {})
 
 
 class _Remote:
     store = ""
 
-    def __init__(self, host: Any, pulse: Pulse) -> None:
-        self._host, self._pulse = host, pulse
+    def __init__(self, host: Actor) -> None:
+        self._host = host
 
     async def _call(self, method: str, *args: object, **options: object) -> Any:
         try:
-            return await call(self._host, "carry", self.store, method, args, options, pulse=self._pulse)
+            return await self._host.call("carry", self.store, method, args, options)
         except Gone as error:
             raise RetrievalError(f"the stores' host is away: {error}", retryable=True) from error
         except Failed as error:

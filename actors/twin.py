@@ -78,6 +78,9 @@ class Twin:
         await self._catch_up()
         return self
 
+    async def ready(self) -> None:
+        """Nothing: whoever has this answer knows that the twin is awake."""
+
     async def _restore(self) -> None:
         kept = await self._ports.snapshots.load(self._stream, _SHAPE)
         if kept is None:

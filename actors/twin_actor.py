@@ -1,101 +1,117 @@
-# pyright: basic
-"""The Ray actor of one twin: a thin edge around `Twin`, which knows nothing of Ray."""
+"""The actor that twins live in: one while there are hosts enough, many when there are not (virtual actors).
+
+A `Twin` knows nothing of this. Its lease names its host, and the epoch fences an incarnation that was left behind.
+"""
 
 import asyncio
-import os
-from collections.abc import Awaitable, Callable, Generator
-from contextlib import contextmanager
-from typing import Any
-
-import ray
+from collections import OrderedDict
+from collections.abc import Awaitable, Callable
+from contextlib import suppress
+from dataclasses import dataclass
+from functools import partial
+from typing import Any, Protocol
 
 from actors.ray_calls import tracing
-from actors.twin import Answer, Recommending, Twin
-from parley.ballots import Ballot, BallotRound, Move, Option, Position, Proposal
-from parley.errors import Fenced
+from actors.twin import Twin
+from parley.errors import Fenced, TwinError
+from parley.liveness import Once
 from parley.log import bound
-from parley.preferences import PreferenceCard
-from parley.records import Episode
 from parley.settings import Settings
-from parley.style import StyleTally
+
+
+class TwinFactory(Protocol):
+    """What all twins of a process share: its connections, its way to the stores and the model."""
+
+    async def wake(self, person: str) -> Twin:
+        """Raises RequestError (404) for an unknown person, Fenced when their twin lives in another host."""
+        ...
+
+    async def release(self, twin: Twin) -> None:
+        """It may wake in any host from now on. Raises SyncError."""
+        ...
+
+
+OpenFactory = Callable[[Settings, str], Awaitable[TwinFactory]]
+"""(settings, the host's name). Made by the composition root; runs inside the actor's process."""
+
+
+@dataclass
+class _Resident:
+    """A twin that is awake or waking, how many calls it works on, and when it falls asleep once those are done."""
+
+    twin: Once[Twin]
+    busy: int = 0
+    bedtime: asyncio.TimerHandle | None = None
 
 
 class TwinActor:
-    """One live person's twin. It is built on its first call, when it claims its lease.
+    """Wakes a twin at its first call. It sleeps when it was idle for long, or longest of all in a host that is full."""
 
-    When the lease is lost to another incarnation this one ends itself: whoever asked finds the other.
-    """
+    def __init__(self, settings: Settings, name: str, open_factory: OpenFactory) -> None:
+        self._idle_s, self._capacity = settings.ray.twin_idle_s, settings.ray.twins_per_host
+        self._factory = Once(partial(open_factory, settings, name))
+        self._residents: OrderedDict[str, _Resident] = OrderedDict()  # least recently asked first
+        self._releasing: set[asyncio.Task[None]] = set()
 
-    def __init__(self, settings: Settings, person: str, build: Callable[[Settings, str], Awaitable[Twin]]) -> None:
-        self._settings, self._person, self._build = settings, person, build
-        self._twin: Twin | None = None
-        self._waking = asyncio.Lock()
-        self._busy = 0
-        self._sleep: asyncio.TimerHandle | None = None
+    async def prepare(self) -> None:
+        """Connect before the first twin needs it."""
+        await self._factory()
 
-    async def _with(self, work: Callable[[Twin], Awaitable[Any]]) -> Any:
-        with bound(twin=self._person), self._kept_awake(), tracing("twin"):
-            async with self._waking:
-                if self._twin is None:
-                    self._twin = await self._build(self._settings, self._person)
-            try:
-                return await work(self._twin)
-            except Fenced:
-                asyncio.get_running_loop().call_later(0.1, _end_this_actor)
-                raise
-
-    @contextmanager
-    def _kept_awake(self) -> Generator[None]:
-        """A twin that nobody asks anything for a while ends its process; waking it again costs a second."""
-        if self._sleep is not None:
-            self._sleep.cancel()
-        self._busy += 1
+    async def ask(self, person: str, method: str, args: tuple[object, ...]) -> Any:
+        """A method of this person's `Twin`. Raises Fenced when it lives elsewhere by now: whoever asked looks again."""
+        resident = self._enter(person)
         try:
-            yield
+            with bound(twin=person), tracing("twin"):
+                return await getattr(await resident.twin(), method)(*args)
+        except Fenced:
+            self._evict(person, resident)
+            raise
         finally:
-            self._busy -= 1
-            if not self._busy:
-                loop = asyncio.get_running_loop()
-                self._sleep = loop.call_later(self._settings.ray.twin_idle_s, self._fall_asleep)
+            self._leave(person, resident)
 
-    def _fall_asleep(self) -> None:
-        if not self._busy:
-            _end_this_actor()
+    async def sleep(self, person: str) -> None:
+        """Hold nothing of this person any more; calls that are under way end by themselves."""
+        if resident := self._residents.get(person):
+            self._evict(person, resident)
 
-    async def awake(self) -> None:
-        """Returns when the twin has read its journal."""
-        await self._with(lambda twin: twin.current_card())
+    async def awake(self) -> int:
+        """How many twins are."""
+        return len(self._residents)
 
-    async def observe(self, batch: list[Episode]) -> int:
-        return await self._with(lambda twin: twin.observe(batch))
+    def _enter(self, person: str) -> _Resident:
+        if person not in self._residents:
+            self._residents[person] = _Resident(Once(partial(self._wake, person)))
+        self._residents.move_to_end(person)
+        resident = self._residents[person]
+        resident.busy += 1
+        if resident.bedtime:
+            resident.bedtime.cancel()
+        return resident
 
-    async def reply(self, session_id: str, message_id: str) -> Answer:
-        return await self._with(lambda twin: twin.reply(session_id, message_id))
+    async def _wake(self, person: str) -> Twin:
+        return await (await self._factory()).wake(person)
 
-    async def take_position(self, proposal: Proposal) -> Position:
-        return await self._with(lambda twin: twin.take_position(proposal))
+    def _leave(self, person: str, resident: _Resident) -> None:
+        resident.busy -= 1
+        if resident.busy or self._residents.get(person) is not resident:
+            return
+        if resident.twin.value is None:
+            self._evict(person, resident)
+            return
+        resident.bedtime = asyncio.get_running_loop().call_later(self._idle_s, self._evict, person, resident)
+        if len(self._residents) > self._capacity:
+            self._evict(*next((uid, each) for uid, each in self._residents.items() if not each.busy))
 
-    async def vote(
-        self, proposal: Proposal, options: list[Option], round: BallotRound, heard: list[Move], cast: Ballot | None
-    ) -> Ballot:
-        return await self._with(lambda twin: twin.vote(proposal, options, round, heard, cast))
+    def _evict(self, person: str, resident: _Resident) -> None:
+        if self._residents.get(person) is not resident:
+            return
+        del self._residents[person]
+        if resident.bedtime:
+            resident.bedtime.cancel()
+        if resident.twin.value is not None:
+            self._releasing.add(task := asyncio.create_task(self._release(resident.twin.value)))
+            task.add_done_callback(self._releasing.discard)
 
-    async def speak(self, proposal: Proposal, options: list[Option], cast: Ballot, heard: list[Move]) -> Move:
-        return await self._with(lambda twin: twin.speak(proposal, options, cast, heard))
-
-    async def card(self) -> PreferenceCard:
-        return await self._with(lambda twin: twin.current_card())
-
-    async def voice(self) -> StyleTally:
-        return await self._with(lambda twin: twin.voice())
-
-    async def recommend(self, request: Recommending) -> Any:
-        return await self._with(lambda twin: twin.recommend(request))
-
-    async def pid(self) -> int:
-        """The process this twin lives in: for tests that end it."""
-        return os.getpid()
-
-
-def _end_this_actor() -> None:
-    ray.kill(ray.get_runtime_context().current_actor)
+    async def _release(self, twin: Twin) -> None:
+        with suppress(TwinError):  # then it wakes here again
+            await (await self._factory()).release(twin)

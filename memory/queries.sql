@@ -158,6 +158,26 @@ ON CONFLICT (address) DO UPDATE SET
     transaction_id = excluded.transaction_id
 RETURNING epoch, position;
 
+-- name: hosted_by
+SELECT owner FROM lease WHERE address = %(address)s AND NOT released AND owner = ANY(%(hosts)s);
+
+-- One at a time, so that those who wake together do not all find the same host emptiest.
+-- name: lock_placement
+SELECT pg_advisory_xact_lock(hashtextextended('placement', 0));
+
+-- The epoch stays: only who claims the lease fences anybody. No row for somebody who is not known.
+-- name: place_twin
+INSERT INTO lease (address, owner, epoch, beat_at, transaction_id)
+SELECT %(address)s, host, 0, clock_timestamp(), %(transaction_id)s
+FROM unnest(%(hosts)s::text[]) AS host
+LEFT JOIN (SELECT owner, count(*) AS twins FROM lease WHERE NOT released GROUP BY owner) held ON held.owner = host
+WHERE EXISTS (SELECT FROM person WHERE uid = %(person)s)
+ORDER BY held.twins NULLS FIRST, host LIMIT 1
+ON CONFLICT (address) DO UPDATE SET
+    owner = CASE WHEN NOT lease.released AND lease.owner = ANY(%(hosts)s) THEN lease.owner ELSE excluded.owner END,
+    released = false
+RETURNING owner;
+
 -- name: advance_lease
 UPDATE lease SET position = %(after)s, beat_at = clock_timestamp()
 WHERE address = %(address)s AND epoch = %(epoch)s AND position IN (%(before)s, %(after)s);

@@ -75,6 +75,21 @@ class Shared[T]:
         return await asyncio.shield(self._calling)
 
 
+class Once[T]:
+    """A value that is made when it is first needed, by one caller while the others wait. A failure is not kept."""
+
+    def __init__(self, make: Callable[[], Awaitable[T]]) -> None:
+        self._make = make
+        self._making = asyncio.Lock()
+        self.value: T | None = None
+
+    async def __call__(self) -> T:
+        async with self._making:
+            if self.value is None:
+                self.value = await self._make()
+            return self.value
+
+
 async def _one_ends(within_s: float, *tasks: "asyncio.Task[Any]") -> bool:
     """Whether one of them ends in time. Counted in small steps: a loop that was itself held up blames nobody else."""
     for _ in range(ceil(within_s / _STEP_S)):

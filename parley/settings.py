@@ -82,12 +82,17 @@ class Serve(_Group):
 
 
 class Ray(_Group):
-    address: str = Field("local", description="local: one of our own; auto or ray://...: join a cluster")
+    address: str = Field(
+        "local", description="local: one of our own; auto or ray://...: join a cluster; none: all in one process"
+    )
     auth_mode: Literal["token", "disabled"] = Field(
         "token", description="token: a local Ray's is made at the first start, a cluster's is read from RAY_AUTH_TOKEN"
     )
     cpus: int = Field(2, ge=1, description="CPUs of a local Ray")
-    twin_idle_s: float = Field(900.0, gt=0, description="A live twin nobody asks for this long ends its process")
+    twin_idle_s: float = Field(900.0, gt=0, description="A live twin nobody asks for this long falls asleep")
+    twin_hosts: int = Field(2, ge=1, description="Processes started ahead for twins; a twin wakes in the emptiest")
+    twins_per_host: int = Field(1000, ge=1, description="Twins a process keeps awake; the longest idle makes room")
+    room_hosts: int = Field(1, ge=1, description="Processes that rooms are held in")
     object_store_mb: int = Field(200, ge=80, description="Object store of a local Ray, in MB")
 
 
@@ -234,6 +239,10 @@ class Settings(BaseSettings):
     def folder(self) -> Path:
         """The state folder, absolute: relative ones are inside the repository, wherever the process stands."""
         return self.state if self.state.is_absolute() else REPOSITORY / self.state
+
+    @property
+    def on_ray(self) -> bool:
+        return self.ray.address != "none"
 
     @property
     def has_model(self) -> bool:

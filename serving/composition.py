@@ -1,17 +1,16 @@
 """The composition root of every process of the house: adapters are built here, those of readers beside it.
 
-It imports no reader: each twin is a process, and starts without the formats of files.
+It imports no reader: the hosts of twins and rooms start without the formats of files.
 """
 
 import asyncio
-import os
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
 from typing import TYPE_CHECKING
 
 from actors.dependencies import Person, TwinDependencies
-from actors.directory import Directory
+from actors.directory import Directory, host_names, twin_hosts
 from actors.stores_host import Stores
 from actors.twin import Twin
 from graph import embedded_falkordb
@@ -27,6 +26,7 @@ from memory.journal.registry import Registry
 from memory.journal.snapshots import PostgresSnapshots
 from memory.postgres import Postgres, kept_alive
 from memory.streams import Streams
+from parley.errors import Fenced
 from parley.llm.openai_model import OpenAIModel
 from parley.log import configure
 from parley.ports import Clock, Embedder
@@ -58,9 +58,6 @@ class Adapters:
     async def close(self) -> None:
         await self.streams.close()
         await self.postgres.close()
-
-
-_OF_A_TWIN = 2  # connections: it works one journal, mostly one thing at a time
 
 
 def _postgres(settings: Settings) -> str | Callable[[], str]:
@@ -117,10 +114,27 @@ async def build_stores(settings: Settings) -> "tuple[Mem0Recall, GraphitiGraph, 
     return recall, open_graph(place, embedder, settings.clock, login=login, revive=revive), embedder
 
 
-async def build_twin(settings: Settings, person: str) -> Twin:
-    """One person's twin, awake. Runs in its actor's process. Raises RequestError (404) for an unknown person."""
-    adapters = await open_adapters(settings, connections=_OF_A_TWIN)
-    known = await adapters.registry.person(person)
+@dataclass(frozen=True)
+class Twins:
+    """See `actors.twin_actor.TwinFactory`. `host`: the name of the actor that they live in."""
+
+    host: str
+    adapters: Adapters
+    shared: TwinDependencies
+
+    async def wake(self, person: str) -> Twin:
+        known = await self.adapters.registry.person(person)
+        if await self.adapters.leases.place(person, host_names(self.adapters.settings)) != self.host:
+            raise Fenced(f"{person}'s twin lives in another host")
+        return await Twin(Person(known.uid, known.name, known.aliases, known.timezone), self.shared).wake(self.host)
+
+    async def release(self, twin: Twin) -> None:
+        await self.adapters.leases.release(twin.fence)
+
+
+async def open_twins(settings: Settings, host: str) -> Twins:
+    """Runs in the process of a twins' host. Raises SyncError, ServerFailed."""
+    adapters = await open_adapters(settings)
     stores = Stores(settings, build_stores)
     dependencies = TwinDependencies(
         journal=adapters.journal,
@@ -134,9 +148,8 @@ async def build_twin(settings: Settings, person: str) -> Twin:
         publish=adapters.streams.publish,
         model=OpenAIModel.from_settings(settings) if settings.has_model else None,
     )
-    me = Person(known.uid, known.name, known.aliases, known.timezone)
-    return await Twin(me, dependencies).wake(f"pid-{os.getpid()}")
+    return Twins(host, adapters, dependencies)
 
 
-def directory(settings: Settings) -> Directory:
-    return Directory(settings, build_twin)
+def directory(adapters: Adapters) -> Directory:
+    return Directory(twin_hosts(adapters.settings, open_twins), adapters.leases.place)

@@ -10,21 +10,21 @@ from serving.api import problems
 from serving.api.bodies import FromDisk
 from serving.api.dependencies import Replica
 from serving.api.gate import ARRIVING, Gate
-from serving.background.hosts import start_projector
+from serving.background.hosts import start_hosts
 from serving.routes import health, ingestion, pages, people, profiles, proposals, rooms, twins, uploads
 
 ROUTERS = (people, uploads, ingestion, twins, profiles, rooms, proposals, health, pages)
 
 
 def front_door(settings: Settings) -> FastAPI:
-    """The app. It opens its stores, and sees to it that the projector runs, when it is started."""
+    """The app. It opens its stores, and sees to it that the hosts run, when it is started."""
 
     @asynccontextmanager
     async def lifespan(app: FastAPI):
         app.state.replica = await Replica.open(settings)
         (settings.folder / ARRIVING).mkdir(exist_ok=True)
         tempfile.tempdir = str(settings.folder / ARRIVING)  # files of a form go there; /tmp is memory on many machines
-        start_projector(settings)
+        start_hosts(settings)
         yield
         await app.state.replica.close()
 

@@ -1,8 +1,10 @@
 """Who owns an address: an epoch that fences older owners, a position, a heartbeat. Times are the database's own."""
 
-from memory.postgres import Postgres
+from collections.abc import Sequence
+
+from memory.postgres import SQL, Connection, Postgres
 from parley.errors import Fenced
-from parley.identity import new_transaction
+from parley.identity import new_transaction, twin_address
 from parley.records import Fence
 
 
@@ -18,6 +20,21 @@ class PostgresLeases:
         )
         assert row is not None, "an upsert with RETURNING gives its row"
         return row[0], row[1]
+
+    async def place(self, person: str, hosts: Sequence[str]) -> str:
+        """The host of this person's twin: the one that holds its lease, else from now on the one with fewest twins.
+
+        For somebody who is not known any host will do: it says so.
+        """
+        asked = {"address": twin_address(person), "hosts": list(hosts)}
+
+        async def placed(connection: Connection) -> tuple[str, ...] | None:
+            await connection.execute(SQL["lock_placement"])
+            given = {**asked, "person": person, "transaction_id": str(new_transaction())}
+            return await (await connection.execute(SQL["place_twin"], given)).fetchone()
+
+        row = await self._postgres.row("hosted_by", **asked) or await self._postgres.run(placed)
+        return row[0] if row else hosts[0]
 
     async def advance(self, fence: Fence, before: int, after: int) -> None:
         """A second arrival (the first one's answer was lost) finds the position already at `after`: that is well."""

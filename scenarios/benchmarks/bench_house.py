@@ -83,6 +83,8 @@ def bench_house(settings: Mapping[str, str] | None = None, *, with_model: bool =
     state = Path(tempfile.mkdtemp(prefix="parley-bench-"))
     dropped = _OURS if with_model else (*_OURS, "OPENAI_")
     kept = {name: value for name, value in os.environ.items() if not name.startswith(dropped)}  # noqa: TID251  the child's
+    if os.environ.get("PARLEY_RAY__ADDRESS") == "none":  # noqa: TID251  any other address is somebody's cluster
+        kept["PARLEY_RAY__ADDRESS"] = "none"
     environment = kept | {"PARLEY_ENV_FILE": "", "PARLEY_STATE": str(state), "PARLEY_SERVE__PORT": "0"}
     environment |= {"PARLEY_NOW": NOW} | {f"PARLEY_{name}": value for name, value in (settings or {}).items()}
     try:

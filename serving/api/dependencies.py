@@ -21,19 +21,19 @@ class Replica:
 
     def __init__(self, settings: Settings, adapters: Adapters) -> None:
         self.settings, self.adapters = settings, adapters
-        self._directory: Directory = directory(settings)
+        self.directory: Directory = directory(adapters)
         self.stores = Stores(settings, build_stores)
         self.listeners = Places(settings.serve.requests // 2)  # the rest stays for whoever asks something
         self._news = asyncio.Condition()
         self._listening = asyncio.create_task(self._listen())
-        self._reading = ThreadPoolExecutor(1, "reading")  # the tagger of wishes is asked from one thread at a time
+        self._reading = ThreadPoolExecutor(1, "reading")  # more threads would only take the loop's turns
 
     @classmethod
     async def open(cls, settings: Settings) -> "Replica":
         return cls(settings, await open_adapters(settings))
 
     def twin(self, person: str) -> TwinHandle:
-        return self._directory.twin(person)
+        return self.directory.twin(person)
 
     async def drafts(self, turn: Turn) -> list[Draft]:
         """What a message leaves in the journal. It is read beside the loop: others' tokens flow on meanwhile."""

@@ -1,29 +1,30 @@
-# pyright: basic
-"""The Ray actors that belong to no twin: the host of the projector and the scheduler, a room's parts."""
+"""The actors that belong to no twin: the host of the projector and the scheduler, a room's parts."""
 
 import asyncio
 import logging
 import os
 from collections.abc import AsyncGenerator, Iterable
-from contextlib import ExitStack, asynccontextmanager, suppress
+from contextlib import asynccontextmanager, suppress
 from functools import partial
+from zlib import crc32
 
-from actors.directory import TwinHandle
-from actors.ray_calls import NAMESPACE, Gone, call, find_or_start
+from actors.directory import Directory, TwinHandle, twin_hosts
+from actors.runtime import Actor, actor_named, tell
 from actors.stores_host import Stores
 from negotiation.charter import read_charter
 from negotiation.minutes import Minutes
 from negotiation.room import Room
-from negotiation.room_actor import open_room
+from negotiation.room_actor import RoomHost
 from parley.errors import SyncError
 from parley.identity import owner_of, room_address
+from parley.liveness import Once
 from parley.log import bound
 from parley.processes import ServerFailed
 from parley.settings import Settings
 from serving.background.projector import Projector, Sources
 from serving.background.scheduler import Scheduler
 from serving.background.work import dispatched
-from serving.composition import Adapters, build_stores, directory, open_adapters
+from serving.composition import Adapters, build_stores, directory, open_adapters, open_twins
 
 log = logging.getLogger(__name__)
 
@@ -94,7 +95,7 @@ class ProjectorHost:
                 await asyncio.wait_for(self._news.wait(), _POLL_S)
 
     def _sources(self, adapters: Adapters) -> Sources:
-        twins = directory(self._settings)
+        twins = directory(adapters)
         return Sources(
             outbox=adapters.outbox,
             journal=adapters.journal,
@@ -115,23 +116,28 @@ class ProjectorHost:
             await asyncio.to_thread(start_room, self._settings, owner_of(address))
 
 
-@asynccontextmanager
-async def compose_room(settings: Settings, room: str) -> AsyncGenerator[Room]:
-    """A room in this process, from its charter in the journal. When it is decided its address is released."""
-    with ExitStack() as stack:
-        stack.enter_context(bound(room=room))
-        adapters = await open_adapters(settings)
+class Rooms:
+    """See `negotiation.room_actor.Compose`. All rooms of a process share its connections."""
+
+    def __init__(self, settings: Settings) -> None:
+        self._settings = settings
+        self._opened = Once(self._open)
+
+    async def _open(self) -> tuple[Adapters, Directory]:
+        adapters = await open_adapters(self._settings)
+        return adapters, directory(adapters)
+
+    @asynccontextmanager
+    async def __call__(self, room: str) -> AsyncGenerator[Room]:
+        adapters, twins = await self._opened()
         opening = await adapters.journal.find(room_address(room), "charter")
         assert opening is not None, "the front door writes the charter before it starts a room"
-        stack.enter_context(bound(transaction=opening.transaction_id))
-        charter, twins = read_charter(opening.payload), directory(settings)
-        participants = {person: twins.twin(person) for person in charter.proposal.participants}
-        minutes = Minutes(room, adapters.journal, adapters.leases, adapters.clock, owner=f"pid-{os.getpid()}")
-        await _wake(participants.values(), charter.deadline_s)
-        try:
+        with bound(room=room, transaction=opening.transaction_id):
+            charter = read_charter(opening.payload)
+            participants = {person: twins.twin(person) for person in charter.proposal.participants}
+            minutes = Minutes(room, adapters.journal, adapters.leases, adapters.clock, owner=f"pid-{os.getpid()}")
+            await _wake(participants.values(), charter.deadline_s)
             yield Room(charter, participants, minutes)
-        finally:
-            await adapters.close()
 
 
 async def _wake(participants: Iterable[TwinHandle], within_s: float) -> None:
@@ -141,22 +147,34 @@ async def _wake(participants: Iterable[TwinHandle], within_s: float) -> None:
         await asyncio.wait_for(waking, min(within_s / 2, _WAKE_WITHIN_S))
 
 
-def start_room(settings: Settings, room: str) -> None:
-    """The room's actor, found or started, gets to work. One that is just ending is replaced at the next wake-up."""
-    open_room(room, partial(compose_room, settings), namespace=NAMESPACE)
-
-
 _FOR_EVER = {"max_restarts": -1, "max_task_retries": -1}
+"""Killed, the actor is started again by Ray, and every call that was lost with it is made again."""
 
 
-def start_projector(settings: Settings) -> None:
-    """The projector's host, found or started, works from now on. A call that was lost with it is made again by Ray."""
-    find_or_start(ProjectorHost, PROJECTOR, (settings,), **_FOR_EVER).run.remote()
+def _room_host(settings: Settings, number: int) -> Actor:
+    name = f"rooms/{number % settings.ray.room_hosts}"
+    return actor_named(settings, name, RoomHost, Rooms(settings), scheduling_strategy="SPREAD", **_FOR_EVER)
+
+
+def _projector_host(settings: Settings) -> Actor:
+    return actor_named(settings, PROJECTOR, ProjectorHost, settings, **_FOR_EVER)
+
+
+def start_room(settings: Settings, room: str) -> None:
+    """The room's host takes it up where its events end. Harmless for one that runs or is decided. May block."""
+    _room_host(settings, crc32(room.encode())).send("hold", room)
+
+
+def start_hosts(settings: Settings) -> None:
+    """Every host is started ahead, or found; the projector's works from now on. Blocks, but waits for none of them."""
+    Stores(settings, build_stores).begin()
+    for host in twin_hosts(settings, open_twins).values():
+        host.send("prepare")
+    _projector_host(settings).send("run")
+    for number in range(settings.ray.room_hosts):
+        _room_host(settings, number).send("held")
 
 
 async def wake_projector(settings: Settings) -> None:
     """There is work for the projector's host. Losing this message loses nothing: it polls."""
-    try:
-        await call(find_or_start(ProjectorHost, PROJECTOR, (settings,), **_FOR_EVER), "poke")
-    except Gone:
-        log.warning("the projector's host is restarting")
+    await tell(_projector_host(settings), "poke")

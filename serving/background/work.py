@@ -3,7 +3,10 @@
 
 import asyncio
 import logging
+import threading
 from collections.abc import Awaitable, Callable
+from concurrent.futures import ThreadPoolExecutor
+from functools import cache
 from typing import Any, ClassVar
 
 import ray
@@ -30,30 +33,45 @@ from serving.ingestion_composition import extractor, ingestion_stores, remotes
 
 log = logging.getLogger(__name__)
 
+_THREADS = ThreadPoolExecutor(thread_name_prefix="job")
 
-@ray.remote(num_cpus=1, max_retries=0)
+
 def work(settings: Settings, task: str, args: dict[str, Any]) -> Outcome:
     """Killed at any line, the job is taken up again: its runner hears of it, or the next runner finds it."""
     return _Workplace.of(settings).do(task, args)
 
 
-@ray.remote(num_cpus=0, max_retries=0)
 def _look(settings: Settings, person: Person, name: str, data: bytes) -> tuple[str, Contents] | Refused:
     return _Workplace.of(settings).look(person, name, data)
 
 
+async def _in_a_worker[T](job: Callable[..., T], settings: Settings, *args: object, cpus: int) -> T:
+    """As a Ray task; without Ray in a thread. Raises what the job raised, and RayError when its worker was lost."""
+    if not settings.on_ray:
+        return await asyncio.get_running_loop().run_in_executor(_THREADS, job, settings, *args)
+    try:
+        return await _task(job, cpus).remote(settings, *args)
+    except RayTaskError as error:
+        raise error.cause from error
+
+
+@cache
+def _task(job: Callable[..., Any], cpus: int) -> Any:
+    return ray.remote(num_cpus=cpus, max_retries=0)(job)
+
+
 async def looked(settings: Settings, person: Person, name: str, data: bytes) -> tuple[str, Contents]:
     """What would be read of a file: its kind of source and its contents. It waits for no job. Raises Refused."""
-    seen = await _look.remote(settings, person, name, data)
+    seen = await _in_a_worker(_look, settings, person, name, data, cpus=0)
     if isinstance(seen, Refused):
         raise seen
     return seen
 
 
 class _Workplace:
-    """A worker process's loop and house, kept from job to job: opening them takes longer than a small file does."""
+    """A worker's loop and house, kept from job to job: opening them takes longer than a small file does."""
 
-    _kept: ClassVar["dict[str, _Workplace]"] = {}
+    _kept: ClassVar["dict[tuple[int, Settings], _Workplace]"] = {}
 
     def __init__(self, settings: Settings) -> None:
         self._settings = settings
@@ -62,7 +80,7 @@ class _Workplace:
 
     @classmethod
     def of(cls, settings: Settings) -> "_Workplace":
-        key = settings.model_dump_json()
+        key = (threading.get_ident(), settings)
         if key not in cls._kept:
             cls._kept[key] = cls(settings)
         return cls._kept[key]
@@ -137,12 +155,11 @@ async def dispatched(settings: Settings, task: str, args: dict[str, Any]) -> Out
     """The outcome of a job, worked in the cluster. A lost worker or a store that is away: again, later."""
     light = task == POLL  # it waits for others' servers most of its time
     try:
-        return await work.options(num_cpus=0 if light else 1).remote(settings, task, args)
-    except RayTaskError as error:
-        cause = error.cause
-        if isinstance(cause, TwinError):
-            return Outcome(again=True, reason=f"{cause.code}: {cause}")
-        log.error("a job failed", extra={"task": task, "error": type(cause).__name__}, exc_info=error)
-        return Outcome(again=True, reason=f"It failed: {type(cause).__name__}.")
+        return await _in_a_worker(work, settings, task, args, cpus=0 if light else 1)
+    except TwinError as error:
+        return Outcome(again=True, reason=f"{error.code}: {error}")
     except RayError as error:
         return Outcome(again=True, reason=f"Its worker was lost: {type(error).__name__}.")
+    except Exception as error:
+        log.error("a job failed", extra={"task": task, "error": type(error).__name__}, exc_info=error)
+        return Outcome(again=True, reason=f"It failed: {type(error).__name__}.")

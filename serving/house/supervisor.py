@@ -71,14 +71,41 @@ def _start(settings: Settings, build: Build, me: Identity) -> Sequence[Identity]
         folder.mkdir(parents=True, exist_ok=True)
         server.start_or_join(folder)
     asyncio.run(_migrate(settings))
+    port = settings.serve.port or free_port(settings.serve.host)
+    _refuse_taken(settings.serve.host, port)
+    needed = _serve_on_ray(settings, build, port) if settings.on_ray else _serve_here(settings, port)
+    told = {"pid": me.pid, "started": me.started, "url": f"http://{settings.serve.host}:{port}"}
+    told["ray"] = [(process.pid, process.started) for process in needed]
+    fresh = record(settings).with_suffix(".new")
+    fresh.write_text(json.dumps(told))
+    fresh.replace(record(settings))
+    return needed
+
+
+def _serve_here(settings: Settings, port: int) -> Sequence[Identity]:
+    """The same routes on plain uvicorn, in a thread of this process."""
+    import uvicorn
+
+    from serving.front_door import front_door
+
+    options = uvicorn.Config(front_door(settings), settings.serve.host, port, access_log=False, lifespan="on")
+    server = uvicorn.Server(options)
+    serving = threading.Thread(target=server.run, daemon=True)
+    serving.start()
+    while not server.started:
+        serving.join(0.02)
+        if not serving.is_alive():
+            raise ServerFailed("The front door did not open.")
+    return ()
+
+
+def _serve_on_ray(settings: Settings, build: Build, port: int) -> Sequence[Identity]:
     import ray
     from ray import serve
 
     needed = start_ray(settings)
     checked = ray.remote(num_cpus=0)(check_packages).remote("Ray worker")
     Stores(settings, build_stores).begin()  # it takes as long as the front door
-    port = settings.serve.port or free_port(settings.serve.host)
-    _refuse_taken(settings.serve.host, port)
     serve.start(proxy_location="HeadOnly", http_options={"host": settings.serve.host, "port": port})
     ray.get(checked)
     try:
@@ -86,11 +113,6 @@ def _start(settings: Settings, build: Build, me: Identity) -> Sequence[Identity]
     except RuntimeError as error:  # it names the deployment that failed; why is told elsewhere
         said = [each.message for each in serve.status().applications["parley"].deployments.values()]
         raise ServerFailed(f"The front door did not open: {_last_line(said)}") from error
-    told = {"pid": me.pid, "started": me.started, "url": f"http://{settings.serve.host}:{port}"}
-    told["ray"] = [(process.pid, process.started) for process in needed]
-    fresh = record(settings).with_suffix(".new")
-    fresh.write_text(json.dumps(told))
-    fresh.replace(record(settings))
     return needed
 
 
@@ -108,9 +130,11 @@ async def _migrate(settings: Settings) -> None:
 
 def _stop(settings: Settings) -> None:
     """End Ray and Serve; the servers stay for `down`."""
+    record(settings).unlink(missing_ok=True)
+    if not settings.on_ray:
+        os._exit(0)  # what is under way is in the journal, and is taken up at the next start
     from ray import serve
 
-    record(settings).unlink(missing_ok=True)
     serve.shutdown()
     stop_ray(settings)
 

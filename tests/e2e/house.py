@@ -23,6 +23,9 @@ JUNE = "2026-06-01T09:00:00+01:00"
 JULY = "2026-07-06T18:00:00+02:00"
 """The clocks of the two stories; they stand still."""
 
+ONE_PROCESS = {"PARLEY_RAY__ADDRESS": "none"}
+"""The same routes, twins, rooms and stores without Ray: for a house whose processes are not what is tested."""
+
 _DEADLINE_S = 90.0
 _OURS = ("PARLEY_", "OPENAI_", "GEMINI_", "GOOGLE_API_KEY")
 
@@ -120,6 +123,8 @@ def started_house(state: Path, now: str = JUNE, **settings: str) -> House:
 
 def _environment(state: Path, now: str, settings: Mapping[str, str]) -> dict[str, str]:
     inherited = {name: value for name, value in os.environ.items() if not name.startswith(_OURS)}
+    if os.environ.get("PARLEY_TEST_RAY") == "0":  # while one works on a route
+        inherited |= ONE_PROCESS
     return inherited | {"PARLEY_STATE": str(state), "PARLEY_NOW": now, "PARLEY_SERVE__PORT": "0", **settings}
 
 

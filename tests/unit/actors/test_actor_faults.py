@@ -34,7 +34,7 @@ def check(line: dict[str, object], method: str) -> None:
 
 async def test_a_twin_that_fails_inside_leaves_its_trace(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     with caplog.at_level(logging.ERROR), pytest.raises(OverflowError):
-        await TwinActor(Settings(state=tmp_path), "ana", broken).awake()  # pyright: ignore[reportArgumentType]
+        await TwinActor(Settings(state=tmp_path), "twins/0", broken).ask("ana", "ready", ())  # pyright: ignore[reportArgumentType]
     check(told(caplog), "twin")
 
 

@@ -90,7 +90,7 @@ async def test_a_store_that_is_away_sets_no_room_aside_and_is_waited_for_longer_
     async def sleep(seconds: float) -> None:
         pauses.append(seconds)
 
-    host = RoomHost("r1", compose)
-    await host.insist(sleep)
+    await RoomHost(compose, sleep).hold("r1")
     assert pauses == [2, 4, 8, 16, 32, 60, 60]
-    assert (await host.run()).outcome == "decided"
+    verdict = read_room(house.charter, await house.events()).verdict
+    assert verdict is not None and verdict.outcome == "decided"
