@@ -50,6 +50,7 @@ class Issue(Value):
     attendees: tuple[PersonId, ...] = ()
     not_before: AwareDatetime | None = None
     not_after: AwareDatetime | None = None
+    hours: float | None = Field(default=None, gt=0, exclude_if=lambda hours: hours is None)  # a task's effort
 
     def concerns(self, person: str) -> bool:
         return not self.attendees or person in self.attendees
@@ -67,6 +68,12 @@ class Proposal(Value):
     asked_at: AwareDatetime
     timezone: str = "UTC"
     context: tuple[str, ...] = ()  # what the project's members may all see
+    names: dict[PersonId, str] = Field(default_factory=dict, exclude_if=lambda names: not names)
+    hours: dict[PersonId, float] = Field(default_factory=dict, exclude_if=lambda hours: not hours)  # at most, for tasks
+    bargaining: bool = Field(default=False, exclude_if=lambda bargaining: not bargaining)  # the talk is of offers
+
+    def called(self, person: str) -> str:
+        return self.names.get(person) or person.capitalize()
 
 
 class Choice(Value):
@@ -135,6 +142,7 @@ class Stance(Value):
     veto: Veto | None = None
     cost: float | None = None
     predicted: bool = False  # a guess at the person, as sure as `confidence`: counted, but no opinion
+    struck: Veto | None = Field(default=None, exclude_if=lambda veto: veto is None)  # a veto without evidence
 
 
 NO_OPINION = 2.5
@@ -165,6 +173,13 @@ class IssueStance(Value):
     stances: tuple[Stance, ...]  # Stance.option is the candidate's id
 
 
+class Reservation(Value):
+    """The score of a whole option below which a person walks away, and where they said so."""
+
+    score: float = Field(ge=0, le=5)
+    evidence_id: str
+
+
 class Position(Value):
     """What a twin brings into one room: candidates it adds to open issues, what it thinks of all, up to 3 options.
 
@@ -177,6 +192,8 @@ class Position(Value):
     stances: tuple[IssueStance, ...] = ()
     proposals: tuple[Option, ...] = Field(default=(), max_length=3)
     importance: dict[str, float] = Field(default_factory=dict)  # issue -> weight, sums to 1
+    hours: float | None = Field(default=None, ge=0)  # the most the person has for tasks, by their own word
+    reservation: Reservation | None = None
 
 
 BallotRound = Literal["sealed", "revision"]
@@ -219,7 +236,7 @@ class Absence(Value):
     reason: str
 
 
-MoveKind = Literal["open", "support", "object", "concede", "ask", "pass"]
+MoveKind = Literal["open", "support", "object", "concede", "ask", "offer", "accept", "pass"]
 
 
 class Move(Value):
@@ -243,6 +260,16 @@ class Winners(Value):
     schulze: str | None
     approval: str | None
     condorcet: str | None
+    least_cost: str | None = None  # None also where nobody named a cost
+
+
+class Flip(Value):
+    """`option` would have won had `people` swapped their marks for it and the winner, stayed away, or not vetoed."""
+
+    by: Literal["swap", "absence", "veto"]
+    people: tuple[PersonId, ...]
+    option: str
+    text: str
 
 
 class Regret(Value):
@@ -280,6 +307,8 @@ class Certificate(Value):
     lot: tuple[str, ...]  # options that were tied and drawn among; empty: no lot was drawn
     charter_hash: str
     predicted_share: float
+    flips: tuple[Flip, ...] = ()
+    struck: tuple[VetoRecord, ...] = ()  # vetoes that did not count: their person's memory does not bear them out
 
 
 class Verdict(Value):

@@ -22,6 +22,8 @@ _GENERIC_MOVE: dict[MoveKind, str] = {
     "object": "I object to this.",
     "concede": "I can live with this.",
     "ask": "I would like to hear more about this.",
+    "offer": "I offer this.",
+    "accept": "I accept this.",
     "pass": "I have nothing to add.",
 }
 
