@@ -182,6 +182,20 @@ class Website(_Group):
     fetch_s: float = Field(300.0, gt=0, description="Seconds after which a crawl pauses; the next round goes on")
 
 
+class LinkedIn(_Group):
+    """Public profiles by their address, asked for as websites are, where LinkedIn's robots.txt allows it."""
+
+    base_url: str = Field("https://www.linkedin.com", pattern=_HTTP, description="Where profiles are")
+
+
+class Mem0(_Group):
+    """With MEM0_API_KEY people's memories live on Mem0's platform. After a change: make rebuild."""
+
+    base_url: str = Field("https://api.mem0.ai", pattern=_HTTP, description="Where the platform is")
+    app_id: str = Field("parley", pattern=r"^[\w-]+$", description="This house there: each needs a name of its own")
+    timeout_s: float = Field(10.0, gt=0, description="Seconds one request may take")
+
+
 class Room(_Group):
     answer_s: float = Field(30.0, gt=0, description="Seconds a twin has for one answer in a room")
     speeches: int = Field(2, ge=0, le=10, description="How often each twin may speak in the talk")
@@ -213,6 +227,9 @@ class Settings(BaseSettings):
         validation_alias=AliasChoices("GEMINI_API_KEY", "GOOGLE_API_KEY"),
         description="Key of Gemini; GOOGLE_API_KEY is read too",
     )
+    mem0_api_key: SecretStr | None = Field(
+        None, validation_alias=AliasChoices("MEM0_API_KEY"), description="Key of Mem0 Cloud; empty: Mem0 in Postgres"
+    )
     tiktoken_cache_dir: Path | None = Field(
         None,
         validation_alias=AliasChoices("TIKTOKEN_CACHE_DIR"),
@@ -229,6 +246,8 @@ class Settings(BaseSettings):
     telegram: Telegram = Telegram.model_validate({})
     google: Google = Google.model_validate({})
     website: Website = Website.model_validate({})
+    linkedin: LinkedIn = LinkedIn.model_validate({})
+    mem0: Mem0 = Mem0.model_validate({})
     room: Room = Room.model_validate({})
 
     if TYPE_CHECKING:  # frozen, so it hashes; pydantic says so only when it runs
@@ -299,7 +318,7 @@ def example() -> str:
             for inner, leaf in group.model_fields.items():
                 lines += _entry(f"PARLEY_{name}__{inner}".upper(), leaf.description, leaf.default)
         else:
-            prefix = "" if name.startswith(("openai", "gemini_api", "tiktoken")) else "PARLEY_"
+            prefix = "" if name.startswith(("openai", "gemini_api", "mem0_api", "tiktoken")) else "PARLEY_"
             lines += _entry(f"{prefix}{name}".upper(), field.description, field.default)
     return "\n".join(lines) + "\n"
 

@@ -45,6 +45,7 @@ def extractor(settings: Settings) -> Extract | None:
 def remotes(settings: Settings) -> Mapping[str, Remote]:
     """Who fetches remote sources, by kind. Their vendors are imported by whoever polls, and by nobody else."""
     from ingestion.remotes.google_calendar import GoogleCalendar
+    from ingestion.remotes.linkedin import LinkedInProfile
     from ingestion.remotes.telegram import TelegramChat
     from ingestion.remotes.twitter import TwitterTimeline
     from ingestion.remotes.website import PersonalWebsite
@@ -55,5 +56,6 @@ def remotes(settings: Settings) -> Mapping[str, Remote]:
         TelegramChat(settings.telegram, clock),
         GoogleCalendar(settings.google, clock),
         PersonalWebsite(settings.website),
+        LinkedInProfile(settings.linkedin, settings.website),
     )
     return {each.kind: each for each in made}

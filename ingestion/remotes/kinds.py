@@ -25,6 +25,7 @@ KINDS: Mapping[str, Kind] = {
     "telegram": Kind("chat", frozenset({"session"}), every_s=300),
     "google_calendar": Kind("calendar", frozenset({"refresh_token"}), every_s=900),
     "website": Kind("address", every_s=86_400),
+    "linkedin": Kind("address"),
 }
 
 
