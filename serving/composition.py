@@ -35,6 +35,7 @@ from serving.house.embedded_servers import graph_folder, postgres_folder
 
 if TYPE_CHECKING:  # 5 s of vendors, which only the stores' host pays for
     from graph.graphiti_graph import GraphitiGraph
+    from memory.recall.mem0_cloud import Mem0Cloud
     from memory.recall.mem0_recall import Mem0Recall
 
 
@@ -98,15 +99,23 @@ async def open_adapters(settings: Settings, connections: int | None = None) -> A
     )
 
 
-async def build_stores(settings: Settings) -> "tuple[Mem0Recall, GraphitiGraph, Embedder]":
+def _recall(settings: Settings, embedder: Embedder) -> "Mem0Recall | Mem0Cloud":
+    from memory.recall.mem0_cloud import Mem0Cloud
+    from memory.recall.mem0_recall import Mem0Recall
+
+    if settings.mem0_api_key is not None:
+        return Mem0Cloud(settings.mem0_api_key.get_secret_value(), settings.mem0, settings.clock)
+    return Mem0Recall(_postgres(settings), embedder, settings.clock)
+
+
+async def build_stores(settings: Settings) -> "tuple[Mem0Recall | Mem0Cloud, GraphitiGraph, Embedder]":
     """The vendors: Mem0, Graphiti and the embedder. Runs in the stores' host, which alone imports them."""
     from graph.graphiti_graph import open_graph
     from memory.encoders.embedding import make_embedder
-    from memory.recall.mem0_recall import Mem0Recall
 
     configure(settings)
     embedder, stores = make_embedder(settings, threads=settings.ray.cpus), settings.stores
-    recall = Mem0Recall(_postgres(settings), embedder, settings.clock)
+    recall = _recall(settings, embedder)
     login = (stores.graph_user, stores.graph_password.get_secret_value())
     start_graph = partial(embedded_falkordb.start_or_join, graph_folder(settings))
     place = stores.graph_url or await asyncio.to_thread(start_graph)

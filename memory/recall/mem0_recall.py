@@ -1,5 +1,5 @@
 # pyright: basic
-"""Recall on Mem0 over pgvector: one namespace a person. The only file that knows Mem0.
+"""Recall on Mem0 over pgvector: one namespace a person. Its hosted sibling is mem0_cloud.py.
 
 What an entry's metadata holds:
 

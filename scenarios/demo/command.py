@@ -70,7 +70,7 @@ def house_of(story: Story, console: Console, *, own_stores: bool = False) -> Gen
 
 
 def _bare(environment: Mapping[str, str]) -> dict[str, str]:
-    own = ("PARLEY_STORES__", "PARLEY_EMBEDDING__", "PARLEY_RAY__ADDRESS", "OPENAI_")
+    own = ("PARLEY_STORES__", "PARLEY_EMBEDDING__", "PARLEY_RAY__ADDRESS", "OPENAI_", "MEM0_API")
     kept = {name: value for name, value in environment.items() if not name.upper().startswith(own)}
     return kept | {"PARLEY_ENV_FILE": ""}
 

@@ -1,4 +1,4 @@
-"""What `parley.ports.Recall` promises, shown on Mem0 over a Postgres reached by conninfo and over the embedded one."""
+"""What `parley.ports.Recall` promises, shown on Mem0 over our Postgres and on Mem0 Cloud."""
 
 import asyncio
 import os
@@ -16,15 +16,19 @@ import pytest_asyncio
 
 from memory import embedded_postgres
 from memory.encoders.embedding import ShippedEmbedder
+from memory.recall.mem0_cloud import Mem0Cloud
 from memory.recall.mem0_recall import Mem0Recall
 from memory.recall.ranking import expired
 from parley.clock import SetClock
 from parley.errors import RetrievalError
 from parley.identity import derived_id
-from parley.ports import Embedder, NewMemory
+from parley.ports import Embedder, NewMemory, Recall
+from parley.settings import Mem0
+from tests.fakes.mem0_platform import KEY, Mem0Platform
 from tests.stores_fixtures import Database, new_database
 
 NOW = datetime(2026, 6, 1, 9, 0, tzinfo=UTC)
+ON_POSTGRES = pytest.mark.parametrize("opened", ["by conninfo", "embedded"], indirect=True)
 
 
 class MovingClock:
@@ -85,10 +89,16 @@ def clock() -> MovingClock:
     return MovingClock()
 
 
-@pytest_asyncio.fixture(scope="module", loop_scope="session", params=["by conninfo", "embedded"])
+@pytest_asyncio.fixture(scope="module", loop_scope="session", params=["by conninfo", "embedded", "cloud"])
 async def opened(
     request: pytest.FixtureRequest, postgres_folder: Path, database: Database, embedder: Embedder, clock: MovingClock
-) -> AsyncIterator[Mem0Recall]:
+) -> AsyncIterator[Recall]:
+    if request.param == "cloud":
+        with Mem0Platform(embedder).server as server:
+            async with Mem0Cloud(KEY, Mem0(base_url=server.base_url), clock) as cloud:
+                yield cloud
+        return
+
     def embedded() -> str:
         return database.within(embedded_postgres.start_or_join(postgres_folder))
 
@@ -163,6 +173,12 @@ async def test_writing_twice_leaves_one_row(recall: Mem0Recall) -> None:
     assert sorted(texts(await recall.everything("ana"))) == ["I fish.", "I like camping.", "I own a tent."]
 
 
+async def test_two_events_that_say_the_same_are_two_memories(recall: Mem0Recall) -> None:
+    await recall.write("ana", [said("j1", "Yes."), said("j2", "Yes.")])
+
+    assert sorted(each.metadata["journal_id"] for each in await recall.everything("ana")) == ["j1", "j2"]
+
+
 async def test_two_writers_at_the_same_moment_leave_one_row_each(recall: Mem0Recall) -> None:
     batch = [said(f"j{n}", f"memory number {n}") for n in range(20)]
 
@@ -172,6 +188,7 @@ async def test_two_writers_at_the_same_moment_leave_one_row_each(recall: Mem0Rec
     assert {id for ids in answers for id in ids} == {memory.id for memory in await recall.everything("ana")}
 
 
+@ON_POSTGRES
 async def test_a_writer_overtaken_between_looking_and_writing_still_writes_the_rest(
     recall: Mem0Recall, embedder: Embedder, database: Database, postgres_folder: Path
 ) -> None:
@@ -294,6 +311,7 @@ async def test_extra_metadata_cannot_replace_the_contracts(recall: Mem0Recall) -
 
 
 @pytest.mark.parametrize("other", [ConstantEmbedder("another", 384), ConstantEmbedder("all-MiniLM-L6-v2", 512)])
+@ON_POSTGRES
 async def test_vectors_of_another_model_are_refused_with_an_instruction(
     recall: Mem0Recall, database: Database, postgres_folder: Path, other: ConstantEmbedder
 ) -> None:

@@ -27,7 +27,7 @@ ONE_PROCESS = {"PARLEY_RAY__ADDRESS": "none"}
 """The same routes, twins, rooms and stores without Ray: for a house whose processes are not what is tested."""
 
 _DEADLINE_S = 90.0
-_OURS = ("PARLEY_", "OPENAI_", "GEMINI_", "GOOGLE_API_KEY")
+_OURS = ("PARLEY_", "OPENAI_", "GEMINI_", "MEM0_API", "GOOGLE_API_KEY")
 
 
 def wait_for[T](look: Callable[[], T | bool | None], what: str, within_s: float = _DEADLINE_S) -> T:
