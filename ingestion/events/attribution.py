@@ -18,8 +18,12 @@ def others_spans(text: str, person: Speaker, said: Said, start: int = 0) -> Span
     return [(start + at[begin], start + at[end]) for begin, end in others_words(text, person, said)]
 
 
-def attributed(passages: Iterable[Passage], others: Spans) -> list[dict[str, Any]]:
-    """The passages for the journal, each all its person's own words or none of them."""
+def attributed(passages: Iterable[Passage], others: Spans | None) -> list[dict[str, Any]]:
+    """The passages for the journal, each all its person's own words or none of them; None: nobody can tell."""
+    if others is None:
+        return [
+            {"text": each.text, "start": each.start, "end": each.start + len(each.text.encode())} for each in passages
+        ]
     return [
         {"text": part, "start": start, "end": end, "own": own}
         for passage in passages

@@ -34,7 +34,8 @@ def own_authors(reading: Reading, about: Upload) -> frozenset[str]:
 
     A full name or an alias tells more than a first name: where one of the authors is called so, nobody is taken for
     the person by their first name alone. A first name that several bear tells nothing. Of mails, whoever has told an
-    address is known by their addresses alone: anybody can write any name beside theirs.
+    address is known by their addresses alone: anybody can write any name beside theirs. What the person only received
+    is kept, and is nobody's own.
     """
     person = about.person
     authors = {item.author for item in reading.items if item.own is None and item.author}
@@ -47,7 +48,9 @@ def own_authors(reading: Reading, about: Upload) -> frozenset[str]:
     several = len({_spelled(author) for author in first}) > 1
     if first and not several:
         return first
-    if any(item.own for item in reading.items):
+    one_mail = reading.source == "mail" and len(reading.items) == 1  # as often received as written
+    received = one_mail or _bearers(reading.addressed, (person.name, *person.aliases))
+    if received or any(item.own for item in reading.items):
         return frozenset()
     found = sorted(first or authors)
     told = ", ".join(found[:_MANY]) + (f" and {len(found) - _MANY} more" if len(found) > _MANY else "")

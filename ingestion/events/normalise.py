@@ -16,6 +16,7 @@ from ingestion.events.chunking import Chunk, Wordpieces, chunks, page_of
 from ingestion.events.drafts import Upload, draft_of, preference_payload, short, with_project
 from ingestion.events.findings import as_preference, heard
 from ingestion.sources import Reading
+from ingestion.sources.documents.table import SOURCE as TABLE
 from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.privacy import opens_with_asking, private_spans
 from ingestion.statements.reader import Said, Statement
@@ -77,7 +78,7 @@ def document_drafts(
 
 def said_in(reading: Reading, about: Upload) -> Said | None:
     """When its one text was said; None where its person's wishes are not looked for in the text as a whole."""
-    if reading.items or reading.stated or reading.calendar is not None:
+    if reading.items or reading.stated or reading.calendar is not None or reading.source == TABLE:
         return None
     return _said(reading, about)
 
@@ -160,8 +161,13 @@ class _Private:
         return found
 
 
-def _others(reading: Reading, about: Upload, said: Said) -> Spans:
-    """The bytes of the text that are not its person's words. A calendar's are those of whoever invites."""
+def _others(reading: Reading, about: Upload, said: Said) -> Spans | None:
+    """The bytes of the text that are not its person's words. A calendar's are those of whoever invites.
+
+    None where nobody can tell: a table says what it says, of whomever.
+    """
+    if reading.source == TABLE and about.own is None:
+        return None
     if about.own:
         return []
     if about.own is False or reading.calendar is not None:
@@ -169,7 +175,7 @@ def _others(reading: Reading, about: Upload, said: Said) -> Spans:
     return others_spans(reading.text, about.person, said)
 
 
-def _chunk(chunk: Chunk, about: Upload, private: _Private, others: Spans) -> dict[str, Any]:
+def _chunk(chunk: Chunk, about: Upload, private: _Private, others: Spans | None) -> dict[str, Any]:
     payload: dict[str, Any] = {
         "sha256": about.sha256,
         "name": about.name,

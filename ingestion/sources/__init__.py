@@ -21,6 +21,7 @@ from ingestion.sources.chats.sms import SmsBackup
 from ingestion.sources.chats.telegram import TelegramExport
 from ingestion.sources.chats.transcript import Transcript
 from ingestion.sources.chats.whatsapp import WhatsAppChat
+from ingestion.sources.documents.table import TableFile
 from ingestion.sources.documents.text import TextFile
 from ingestion.sources.documents.webpage import WebPage
 from ingestion.sources.mail.messages import MailFile
@@ -75,6 +76,7 @@ SOURCES: tuple[Source, ...] = (
     SlackExport(),
     Transcript(),
     UnreadText(),
+    TableFile(),
     TextFile(),
 )
 
@@ -87,8 +89,8 @@ def source_of(name: str, data: bytes) -> Source:
     raise Refused(
         "unsupported_type",
         f"{name!r} is not a kind of file that can be read here.",
-        "Upload PDF, Markdown, text, web pages, calendars (.ics), or an export of WhatsApp, Telegram, Discord, X, "
-        "LinkedIn or SMS Backup: docs/sources.md says how each is made.",
+        "Upload PDF, Markdown, text, tables (.csv), web pages, calendars (.ics), or an export of WhatsApp, "
+        "Telegram, Discord, X, LinkedIn or SMS Backup: docs/sources.md says how each is made.",
     )
 
 

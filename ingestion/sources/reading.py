@@ -165,6 +165,7 @@ class Reading(Value):
     offsets hold in both; otherwise offsets are bytes of the utf-8 encoded `text` only.
     `source` names the kind of source for people ("whatsapp", "twitter", "pdf").
     `pages` are byte ranges of a PDF's pages in `text`. `dated` is the date its header states.
+    `addressed`: whom its mails were sent to, as `Item.author` names people.
     `items`: where it is not one text but many things written at many times, these, in the order of `text`.
     `stated`: what it says in fields. `events` are the busy times of a calendar, `calendar` the span it speaks for, and
     `cancelled` what it takes back, as sources/calendars/cancellations.py tells it; "" is the whole series.
@@ -178,6 +179,7 @@ class Reading(Value):
     source: str = "document"
     pages: tuple[tuple[int, int], ...] = ()
     dated: date | datetime | None = None
+    addressed: tuple[str, ...] = ()
     items: tuple[Item, ...] = ()
     stated: tuple[Stated, ...] = ()
     events: tuple[CalendarEvent, ...] = ()

@@ -55,6 +55,7 @@ MOST_MAILS = 20_000
 MOST_PARTS = 100  # parts of one mail, in one another or beside each other
 LONGEST_HEAD = 262_144  # bytes of a mail's header fields
 LONGEST_FIELD = 2_000  # chars of one that are decoded
+MOST_ADDRESSED = 500  # people whom the mails of a file were sent to
 MOST_ATTACHED = 20  # names of attachments that are listed
 
 
@@ -78,6 +79,7 @@ class MailFile:
         """One item a mail. Raises Refused when none has words of its writer's own, or there are too many."""
         rendering = Rendering(name, intake)
         items: list[Item] = []
+        addressed: dict[str, None] = {}
         unreadable = silent = 0
         for number, letter in enumerate(_letters(name, data)):
             if number >= MOST_MAILS:
@@ -88,6 +90,7 @@ class MailFile:
                 unreadable += 1
             elif letter.text:
                 items.append(_written(rendering, letter))
+                addressed |= dict.fromkeys(letter.addressed)
             else:
                 silent += 1
         if not items:
@@ -102,12 +105,14 @@ class MailFile:
             text=rendering.text,
             text_is_upload=False,
             source="mail",
+            addressed=tuple(addressed)[:MOST_ADDRESSED],
             items=tuple(items),
         )
 
 
 class _Letter(NamedTuple):
     author: str
+    addressed: tuple[str, ...]
     subject: str
     at: datetime | None
     key: str
@@ -171,6 +176,7 @@ def _letter(name: str, raw: bytes | Mail) -> _Letter | None:
         author, address = _writer(mail)
         return _Letter(
             author=author,
+            addressed=tuple(with_handle(one_line(shown, 120), address.lower()) for shown, address in _recipients(mail)),
             subject=one_line(_field(mail, "Subject"), 200),
             at=_date(_field(mail, "Date")),
             key=f"mail:{address}:{key}" if (key := one_line(_field(mail, "Message-ID").strip(" <>"), 250)) else "",
@@ -195,6 +201,11 @@ def _writer(mail: Mail) -> tuple[str, str]:
     if "@" in unicodedata.normalize("NFKC", shown):
         shown = ""
     return with_handle(shown, address), address
+
+
+def _recipients(mail: Mail) -> list[tuple[str, str]]:
+    fields = [str(each)[:LONGEST_FIELD] for field in ("To", "Cc") for each in mail.get_all(field, [])]
+    return [(_unfolded(shown), address) for shown, address in getaddresses(fields)]
 
 
 def _correspondence(mail: Mail) -> Correspondence:

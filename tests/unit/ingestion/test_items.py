@@ -161,8 +161,7 @@ def test_a_mail_is_whose_address_it_is_and_not_whose_name_stands_there() -> None
     assert own_authors(mails, about().model_copy(update={"person": ana})) == {"A. S. (@ana@x.example)"}
     assert own_authors(mails, about()) == {"Ana Sousa (@stranger@evil.example)"}
     alone = reading("Ana Sousa (@stranger@evil.example)").model_copy(update={"source": "mail"})
-    with pytest.raises(Refused, match="Nobody"):
-        own_authors(alone, about().model_copy(update={"person": ana}))
+    assert own_authors(alone, about().model_copy(update={"person": ana})) == frozenset()
 
 
 @pytest.mark.parametrize(

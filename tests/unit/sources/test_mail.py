@@ -121,6 +121,13 @@ def test_a_mail_is_its_persons_by_its_address_whatever_name_it_shows() -> None:
     assert own_authors(told, about) == {"A. S. (@ana@mail.example)"}
 
 
+def test_a_mail_that_was_only_received_is_kept_and_nobodys_own() -> None:
+    told, tom = read("trip.eml", EML.encode(), intake()), Speaker(uid="tom", name="Tom Reed")
+    about = Upload(person=tom, sha256="ab" * 32, name="trip.eml", size=1, uploaded_at=intake().now)
+    assert told.addressed == ("Tom Reed (@tom@mail.example)",)
+    assert own_authors(told, about) == frozenset()
+
+
 def test_a_stranger_cannot_write_a_later_version_of_somebodys_mail() -> None:
     mine, forged = (
         read("a.eml", (head + "\r\nHi\r\n").encode(), intake()).items[0].key
