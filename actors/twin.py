@@ -26,6 +26,7 @@ from parley.ballots import Ballot, BallotRound, Move, Option, Position, Proposal
 from parley.errors import RetrievalError, SyncError, TwinError, VoteError
 from parley.identity import chat_key, new_transaction, person_group, twin_address
 from parley.language.quotation import called
+from parley.llm.cost import Cost, billed_to
 from parley.log import bound
 from parley.preferences import PreferenceCard
 from parley.records import Draft, Episode, EpisodeKind, Fence, Value
@@ -222,7 +223,8 @@ class Twin:
             await self._let_moods_pass(
                 [each for each in self._unseen if each.transaction_id == question.transaction_id]
             )
-        answer = await self._conversation.answer(question, self._fold)
+        with billed_to(bill := list[Cost]()):
+            answer = await self._conversation.answer(question, self._fold)
         payload = question.payload
         draft = Draft(
             stream=self._stream,
@@ -239,6 +241,7 @@ class Twin:
                 "content": answer.text,
                 "evidence": [evidence.model_dump(mode="json") for evidence in answer.evidence],
                 "missing_sources": list(answer.missing_sources),
+                "cost": sum(bill, Cost()).model_dump(exclude_defaults=True),
             },
         )
         drafts = [draft] if answer.forgotten is None else [draft, taken_back(question, draft, answer.forgotten)]
@@ -296,7 +299,8 @@ class Twin:
     async def speak(self, proposal: Proposal, options: Sequence[Option], cast: Ballot, heard: Sequence[Move]) -> Move:
         card = await self._card_for_a_room(proposal.project)
         move = await self._judge(lambda _: next_move(card, proposal, options, cast, heard))
-        return await self._conversation.phrase(move, heard, voice_of(card, self._fold.style))
+        with bound(room=proposal.room):
+            return await self._conversation.phrase(move, heard, voice_of(card, self._fold.style))
 
     async def _card_for_a_room(self, project: str) -> PreferenceCard:
         """What was told in confidence moves nothing in a room, unless its owner allowed it there."""

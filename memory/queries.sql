@@ -1,5 +1,31 @@
 -- Every statement the stores run, by name. Parameters are named: %(like_this)s.
 
+-- ──────────────────────────────────────────────────────── the model's ledger ──
+
+-- name: record_usage
+INSERT INTO model_usage (person, room, day, calls, tokens_read, tokens_written, cached, over_budget, transaction_id)
+VALUES ((SELECT uid FROM person WHERE uid = %(person)s), %(room)s, %(day)s, %(calls)s, %(tokens_read)s,
+        %(tokens_written)s, %(cached)s, %(over_budget)s, %(transaction_id)s);
+
+-- name: usage_by_day
+SELECT day, sum(calls), sum(tokens_read), sum(tokens_written), sum(cached), sum(over_budget) FROM model_usage
+WHERE person = %(person)s AND day <= %(day)s AND day > %(day)s - %(span)s GROUP BY day ORDER BY day DESC;
+
+-- name: usage_of_upload
+SELECT sum(calls), sum(tokens_read), sum(tokens_written), sum(cached), sum(over_budget) FROM model_usage
+WHERE room IS NULL AND transaction_id = (SELECT transaction_id FROM upload WHERE id = %(upload)s);
+
+-- name: usage_of_room
+SELECT sum(calls), sum(tokens_read), sum(tokens_written), sum(cached), sum(over_budget) FROM model_usage
+WHERE room = %(room)s;
+
+-- name: model_answer
+SELECT answer FROM model_answer WHERE person = %(person)s AND request = %(request)s;
+
+-- name: keep_model_answer
+INSERT INTO model_answer (person, request, answer, transaction_id)
+SELECT uid, %(request)s, %(answer)s, %(transaction_id)s FROM person WHERE uid = %(person)s ON CONFLICT DO NOTHING;
+
 -- ───────────────────────────────────────────────────────────────── journal ──
 
 -- A claim changes the row, so whoever holds it for reading knows that the epoch stays as it is until it commits.

@@ -16,6 +16,7 @@ from contextvars import ContextVar
 from datetime import UTC, datetime
 from logging.handlers import WatchedFileHandler
 from types import TracebackType
+from typing import NamedTuple
 
 from pydantic import ValidationError
 
@@ -43,6 +44,18 @@ TALKATIVE = (
 _SCOPES = {name: ContextVar[str | None](name, default=None) for name in ("transaction", "twin", "room")}
 _KNOWN = frozenset([*vars(logging.makeLogRecord({})), "message", "asctime", "taskName"])
 _LONGEST = 300  # characters of an exception's message
+
+
+class Scope(NamedTuple):
+    """Whom the work at hand is for."""
+
+    transaction: str | None
+    twin: str | None
+    room: str | None
+
+
+def current_scope() -> Scope:
+    return Scope(**{name: each.get() for name, each in _SCOPES.items()})
 
 
 @contextmanager

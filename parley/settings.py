@@ -58,6 +58,9 @@ class Model(_Group):
     breaker_failures: int = Field(5, ge=1, description="Failures in a row that open the breaker")
     breaker_rest_s: float = Field(30.0, gt=0, description="Seconds the open breaker rests before it tries again")
     tokens_per_answer: int = Field(400, ge=16, description="Most tokens of one answer; four times as many for a list")
+    tokens_per_day: int = Field(
+        2_000_000, ge=0, description="Budget of a person and day (UTC); then as without a model"
+    )
 
 
 class Embedding(_Group):

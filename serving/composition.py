@@ -24,12 +24,14 @@ from memory.journal.originals import Originals
 from memory.journal.outbox import Outbox
 from memory.journal.registry import Registry
 from memory.journal.snapshots import PostgresSnapshots
+from memory.model_ledger import ModelLedger
 from memory.postgres import Postgres, kept_alive
 from memory.streams import Streams
 from parley.errors import Fenced
+from parley.llm.metered import MeteredModel
 from parley.llm.openai_model import OpenAIModel
 from parley.log import configure
-from parley.ports import Clock, Embedder
+from parley.ports import ChatModel, Clock, Embedder
 from parley.settings import Settings
 from serving.house.embedded_servers import graph_folder, postgres_folder
 
@@ -55,6 +57,13 @@ class Adapters:
     names: Names
     outbox: Outbox
     streams: Streams
+    ledger: ModelLedger
+
+    def model(self) -> ChatModel | None:
+        """The settings' language model, on the ledger and within its budget; None where they name none."""
+        if not self.settings.has_model:
+            return None
+        return MeteredModel(OpenAIModel.from_settings(self.settings), self.ledger, self.settings.model.tokens_per_day)
 
     async def close(self) -> None:
         await self.streams.close()
@@ -96,6 +105,7 @@ async def open_adapters(settings: Settings, connections: int | None = None) -> A
         names=Names(postgres),
         outbox=Outbox(postgres),
         streams=Streams(redis),
+        ledger=ModelLedger(postgres, clock),
     )
 
 
@@ -155,7 +165,7 @@ async def open_twins(settings: Settings, host: str) -> Twins:
         people=adapters.registry,
         clock=adapters.clock,
         publish=adapters.streams.publish,
-        model=OpenAIModel.from_settings(settings) if settings.has_model else None,
+        model=adapters.model(),
     )
     return Twins(host, adapters, dependencies)
 

@@ -8,6 +8,7 @@ from ingestion.events.mentions import Extract
 from ingestion.pipeline import IngestionStores
 from ingestion.remotes.fetching import Remote
 from memory.encoders.tokenizer import Wordpieces
+from parley.llm.metered import CachedModel
 from parley.ports import ChatModel
 from parley.settings import Settings
 from serving.composition import Adapters
@@ -24,7 +25,7 @@ def ingestion_stores(adapters: Adapters, model: ChatModel | None = None) -> Inge
         clock=adapters.clock,
         wordpieces=Wordpieces().offsets,
         limit_bytes=limit,
-        model=model,
+        model=model and CachedModel(model, adapters.ledger, adapters.settings.model.name),
         encoding=cached_encoding(adapters.settings.tiktoken_cache_dir),
         tries=adapters.settings.ingestion.tries,
         retry_s=adapters.settings.ingestion.retry_s,

@@ -21,6 +21,7 @@ from parley.ballots import Move
 from parley.errors import LlmError, RetrievalError
 from parley.identity import place_key
 from parley.language.quotation import unquoted
+from parley.llm.cost import Cost
 from parley.ports import ChatMessage, ChatModel
 from parley.preferences import PreferenceCard
 from parley.records import Episode, Evidence, Value
@@ -35,6 +36,7 @@ class Answer(Value):
     evidence: tuple[Evidence, ...] = ()
     missing_sources: tuple[str, ...] = ()
     forgotten: Forgotten | None = None
+    cost: Cost = Cost()
 
     @classmethod
     def from_turn(cls, turn: Episode) -> "Answer":
@@ -43,6 +45,7 @@ class Answer(Value):
             text=payload["content"],
             evidence=tuple(_cited(each) for each in payload["evidence"]),
             missing_sources=tuple(payload["missing_sources"]),
+            cost=Cost(**payload.get("cost", {})),
         )
 
 

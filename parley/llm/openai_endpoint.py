@@ -15,18 +15,20 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from parley.errors import LlmError
+from parley.llm.cost import Cost, charge
 from parley.llm.shapes import asked_in_words, response_format
 from parley.ports import ChatMessage
 from parley.records import Value
 from parley.settings import Settings
 
 if TYPE_CHECKING:
-    from autogen_core.models import LLMMessage, RequestUsage
+    from autogen_core.models import CreateResult, LLMMessage
 
 log = logging.getLogger(__name__)
 
 _WORTH_A_RETRY = frozenset({408, 409, 425, 429, 500, 502, 503, 504, 529})
 _IN_SHAPE = 4  # times the tokens: a list of statements repeats most of its text, and half a JSON is none
+_TOKEN = 4  # characters, about
 _NO_KEY = "no-key"  # the client refuses to be built without one; local servers ask for none
 
 
@@ -137,7 +139,7 @@ class OpenAIEndpoint:
         with _our_errors(self.model):
             async with asyncio.timeout(self._door.timeout_s):
                 result = await self._client.create(_spoken(messages), extra_create_args=request)
-        self._note_cost(result.usage)
+        self._note_cost(messages, result)
         if result.finish_reason == "content_filter":
             raise LlmError(f"{self.model} refused to answer", model=self.model)
         if not isinstance(result.content, str) or not result.content.strip():
@@ -167,13 +169,17 @@ class OpenAIEndpoint:
             async with aclosing(answer) as parts:
                 async for part in parts:
                     if not isinstance(part, str):
-                        self._note_cost(part.usage)
+                        self._note_cost(messages, part)
                     elif part:
                         yield part
 
-    def _note_cost(self, usage: RequestUsage) -> None:
-        """A line a request; the log adds whose it is: the transaction of an upload or an answer, the twin, the room."""
-        tokens = {"tokens_read": usage.prompt_tokens, "tokens_written": usage.completion_tokens}
+    def _note_cost(self, messages: Sequence[ChatMessage], result: CreateResult) -> None:
+        """Charged and logged. Some servers count nothing: without an estimate, no budget would hold there."""
+        tokens = {
+            "tokens_read": result.usage.prompt_tokens or sum(len(each.content) for each in messages) // _TOKEN,
+            "tokens_written": result.usage.completion_tokens or len(result.content) // _TOKEN,
+        }
+        charge(Cost(calls=1, **tokens))
         log.info("the model was asked", extra={"model": self.model, **tokens})
 
     async def close(self) -> None:

@@ -8,6 +8,7 @@ from pydantic import AwareDatetime, BaseModel, BeforeValidator, ConfigDict, Fiel
 
 from parley.ballots import Ballot, Issue, IssueKind, Move, Option, Rule, Verdict
 from parley.identity import PersonId, ProjectId, RoomId, SessionId, Title
+from parley.llm.cost import Cost
 from parley.preferences import PreferenceKind
 from parley.records import Evidence
 
@@ -177,6 +178,7 @@ class UploadStatus(Shape):
     done: bool = Field(description="every file is ingested or set aside")
     left_out: list[str] = Field([], description="what of its zips is no file of its own, and why")
     files: list[FileStatus]
+    cost: Cost = Cost()
 
 
 class ProfileEntry(Shape):
@@ -226,6 +228,7 @@ class ChatOut(Shape):
     answer: str
     evidence: list[Evidence]
     missing_sources: list[str]
+    cost: Cost = Cost()
 
 
 class RecommendationIn(Shape):
@@ -315,6 +318,7 @@ class RoomState(Shape):
     winner: str | None = Field(description="the winning option in words; null while there is none")
     labels: dict[str, str] = Field(description="option id -> the option in words")
     times: dict[str, datetime] = Field(description="when each phase's event happened")
+    cost: Cost = Cost()
 
 
 class OpenProposal(Shape):

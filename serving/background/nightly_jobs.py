@@ -12,6 +12,7 @@ from memory.journal.registry import Registry
 from parley.clock import Clock
 from parley.identity import twin_address
 from parley.language.quotation import called
+from parley.log import bound
 from parley.ports import ChatModel
 from parley.records import Episode, EpisodeKind
 
@@ -38,7 +39,8 @@ class Night:
         written = 0
         for person, session, last, _ in await self._journal.sessions_to_summarise():
             turns = await self._journal.turns(person, session, _TURNS)
-            written += await self._one(person, session, last, turns, transaction_id)
+            with bound(transaction=transaction_id, twin=person):
+                written += await self._one(person, session, last, turns, transaction_id)
         return written
 
     async def _one(self, person: str, session: str, last: int, turns: Sequence[Episode], transaction_id: str) -> bool:

@@ -25,7 +25,6 @@ from memory.journal.name_search import FIND_NAMES
 from memory.journal.registry import Person
 from parley.errors import TwinError
 from parley.identity import new_transaction
-from parley.llm.openai_model import OpenAIModel
 from parley.settings import Settings
 from serving.background.nightly_jobs import SUMMARISE, TRIM, Night
 from serving.composition import Adapters, build_stores, open_adapters
@@ -105,7 +104,7 @@ class _Workplace:
 
 
 async def _read_file(adapters: Adapters, args: dict[str, Any]) -> Outcome:
-    return await Pipeline(ingestion_stores(adapters, _model(adapters))).read_file(FilePlace.model_validate(args))
+    return await Pipeline(ingestion_stores(adapters, adapters.model())).read_file(FilePlace.model_validate(args))
 
 
 async def _find_names(adapters: Adapters, args: dict[str, Any]) -> Outcome:
@@ -117,10 +116,6 @@ async def _find_names(adapters: Adapters, args: dict[str, Any]) -> Outcome:
     else:
         await Naming(adapters.journal, adapters.names, extract).go_on(person)
     return DONE
-
-
-def _model(adapters: Adapters) -> OpenAIModel | None:
-    return OpenAIModel.from_settings(adapters.settings) if adapters.settings.has_model else None
 
 
 async def _poll(adapters: Adapters, args: dict[str, Any]) -> Outcome:
@@ -135,7 +130,7 @@ async def _trim(adapters: Adapters, args: dict[str, Any]) -> Outcome:
 
 
 async def _summarise(adapters: Adapters, args: dict[str, Any]) -> Outcome:
-    written = await Night(adapters.journal, adapters.registry, adapters.clock, _model(adapters), summarise).summarise(
+    written = await Night(adapters.journal, adapters.registry, adapters.clock, adapters.model(), summarise).summarise(
         new_transaction()
     )
     log.info("sessions were summarised", extra={"sessions": written})

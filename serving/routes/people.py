@@ -1,17 +1,19 @@
 """Who there is and what belongs together: people, projects, what projects share."""
 
 import hashlib
+from datetime import date
 from typing import Annotated
 
 from fastapi import APIRouter, Depends, Path
-from pydantic import ValidationError
+from pydantic import Field, ValidationError
 
 from memory.journal.registry import Person, Project
 from parley.errors import RequestError
 from parley.identity import UID_PATTERN, new_transaction, project_address
+from parley.llm.cost import Cost
 from parley.records import Draft, EpisodeKind
 from serving.api.dependencies import Replica, the_replica
-from serving.api.shapes import ConfidencesIn, ContextIn, ContextOut, PersonIn, PersonOut, ProjectIn, ProjectOut
+from serving.api.shapes import ConfidencesIn, ContextIn, ContextOut, PersonIn, PersonOut, ProjectIn, ProjectOut, Shape
 
 router = APIRouter(tags=["people and projects"])
 
@@ -43,6 +45,22 @@ async def put_confidences(uid: Uid, body: ConfidencesIn, replica: TheReplica) ->
     await replica.adapters.registry.person(uid)
     await replica.adapters.registry.confide(uid, body.projects, new_transaction())
     return body
+
+
+class ModelUsage(Shape):
+    tokens_per_day: int = Field(description="the budget; beyond it the twin works as without a model until 00:00 UTC")
+    tokens_left: int
+    today: Cost
+    days: dict[date, Cost] = Field(description="of the last 31, those on which the model was needed")
+
+
+@router.get("/people/{uid}/usage", responses={404: {}})
+async def model_usage(uid: Uid, replica: TheReplica) -> ModelUsage:
+    """What the language model was asked for this person: their files, their twin's answers, its lines in rooms."""
+    await replica.adapters.registry.person(uid)
+    ledger, budget = replica.adapters.ledger, replica.settings.model.tokens_per_day
+    today, days = await ledger.today(uid), await ledger.by_day(uid, 31)
+    return ModelUsage(tokens_per_day=budget, tokens_left=max(0, budget - today.tokens), today=today, days=days)
 
 
 @router.put("/projects/{id}")

@@ -111,7 +111,8 @@ async def _context(project: str, replica: Replica) -> tuple[str, ...]:
 @router.get("/rooms/{id}", responses={404: {}})
 async def room_state(id: Uid, replica: TheReplica) -> RoomState:
     """The room as it stands: phase, options, talk; once they are unsealed its ballots; at the end its verdict."""
-    return read_room(*await _room(id, replica))
+    state = read_room(*await _room(id, replica))
+    return state.model_copy(update={"cost": await replica.adapters.ledger.of_room(id)})
 
 
 @router.get("/rooms/{id}/events", status_code=200, response_class=EventStream, responses={404: {}})

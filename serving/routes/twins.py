@@ -135,6 +135,7 @@ def _shape(message_id: str, answer: Answer) -> ChatOut:
         answer=answer.text,
         evidence=list(answer.evidence),
         missing_sources=list(answer.missing_sources),
+        cost=answer.cost,
     )
 
 

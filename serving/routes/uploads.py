@@ -97,5 +97,5 @@ async def upload_status(id: str, replica: TheReplica) -> UploadStatus:
     status = await replica.adapters.documents.status(id)
     files = [FileStatus(**file.model_dump(exclude={"sha256"})) for file in status.files]
     done = all(file.state in ("ingested", "set_aside") for file in files)
-    left_out = list(status.left_out)
-    return UploadStatus(upload_id=id, person=status.person, done=done, left_out=left_out, files=files)
+    left_out, cost = list(status.left_out), await replica.adapters.ledger.of_upload(id)
+    return UploadStatus(upload_id=id, person=status.person, done=done, left_out=left_out, files=files, cost=cost)

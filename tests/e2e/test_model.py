@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 
+from scenarios.benchmarks.bench_house import until
 from tests.e2e.conftest import NAMELESS
 from tests.e2e.house import Visitor, options, running_house, winner
 from tests.fakes.model_endpoint import ModelEndpoint, Refuses, Reply, Request, Says
@@ -20,6 +21,7 @@ WISHES: dict[str, dict[str, Any]] = {
         ("I like pizza.", "like", "pizza", 0.7),
     )
 }
+BUDGET = 12_000
 HALLUCINATED = "00000000-dead-beef-0000-000000000000"
 _ID = re.compile(r'"id": "([0-9a-f-]{36}(?::\d+)?)"[^}]*"text": "([^"]*)"')
 
@@ -36,7 +38,9 @@ class Model:
         if self.down:
             return Refuses(500)
         if request.shape == "StatementsTold":
-            return Says({"statements": [told for sentence, told in WISHES.items() if sentence in request.prompt]})
+            found = [told for sentence, told in WISHES.items() if sentence in request.prompt]
+            dear = {**WISHES["I like pizza."], "quote": "a " * 400}
+            return Says({"statements": found + [dear] * (BUDGET // 400 if "I ramble." in request.prompt else 0)})
         cited = [id for id, text in _ID.findall(request.prompt) if "sushi" in text]
         if cited and "argues" not in request.prompt:
             return Says(f"Sushi, always, says the model [{cited[0]}]. Or so I was told [{HALLUCINATED}].")
@@ -62,6 +66,7 @@ def visitor(endpoint: ModelEndpoint, tmp_path_factory: pytest.TempPathFactory) -
         "OPENAI_API_KEY": "sk-scripted",
         "PARLEY_MODEL__RETRIES": "0",
         "PARLEY_MODEL__BREAKER_FAILURES": "1000",
+        "PARLEY_MODEL__TOKENS_PER_DAY": str(BUDGET),
         **NAMELESS,
     }
     with running_house(tmp_path_factory.mktemp("model"), **settings) as house:
@@ -109,8 +114,42 @@ def test_a_room_speaks_through_the_model_and_is_counted_by_code(visitor: Visitor
     state = visitor.decide("dinner", "What shall we have for dinner?", people, **asked)
     assert winner(state) == "Sushi"
     assert any("the model" in move["text"] for move in state["talk"])
+    assert state["cost"]["calls"] >= sum(move["kind"] != "pass" for move in state["talk"]) > 0
     assert state["charter"]["model"] == "gpt-4o-mini"
     assert visitor.http.get("/healthz").json()["model"] == "gpt-4o-mini"
+
+
+def test_an_answer_tells_its_cost_and_adds_it_to_its_persons_day(visitor: Visitor, endpoint: ModelEndpoint) -> None:
+    before = visitor.http.get("/people/ana-dinner/usage").json()
+    cost = visitor.ask("ana-dinner", "What do you like to eat?", session_id="cost")["cost"]
+    after = visitor.http.get("/people/ana-dinner/usage").json()
+    assert (cost["calls"], cost["tokens_read"]) == (1, len(endpoint.requests[-1].prompt.split()))
+    assert before["tokens_left"] - after["tokens_left"] == cost["tokens_read"] + cost["tokens_written"]
+    assert list(after["days"].values()) == [after["today"]]
+
+
+def test_a_passage_is_asked_about_once_for_each_person(visitor: Visitor) -> None:
+    def cost(person: str, text: str) -> tuple[int, int]:
+        upload = visitor.http.post("/upload", data={"person": person}, files={"files": ("n.md", text)}).json()
+        place = f"/uploads/{upload['upload_id']}"
+        until(lambda: visitor.http.get(place).json()["done"], "the file is read", 0.1)
+        told = visitor.http.get(place).json()["cost"]
+        return told["calls"], told["cached"]
+
+    for uid in ("eva", "eva2"):
+        visitor.http.put(f"/people/{uid}", json={"name": "Eva"})
+    assert cost("eva", "I like pizza.\n") == (1, 0)
+    assert cost("eva", "\nI like pizza.\n\n") == (0, 1)
+    assert cost("eva2", "I like pizza.\n") == (1, 0)
+
+
+def test_beyond_their_budget_a_person_is_answered_without_the_model(visitor: Visitor, endpoint: ModelEndpoint) -> None:
+    visitor.group("thrift", {"ida": {"a.md": f"{LIKES_SUSHI}I ramble.\n"}})
+    asked = len(endpoint.requests)
+    answer = visitor.ask("ida-thrift", "Is there anything you can't eat?")
+    assert (answer["answer"], answer["cost"]["over_budget"]) == ("I can't eat peanuts, I am allergic to them.", 1)
+    assert len(endpoint.requests) == asked
+    assert visitor.ask("ben-dinner", "Hungry?")["cost"]["calls"] == 1
 
 
 def test_when_the_model_fails_the_twin_composes_its_answer(visitor: Visitor, model: Model) -> None:
