@@ -39,6 +39,8 @@ class Door:
     def __init__(self, url: str) -> None:
         patience = httpx.Timeout(120, read=1800)  # a dry run answers when all of it was read
         self._http = httpx.Client(base_url=url, timeout=patience, trust_env=False)
+        if token := load_settings().token:
+            self._http.headers["Authorization"] = f"Bearer {token.get_secret_value()}"
 
     @classmethod
     def at(cls, url: str | None) -> Self:

@@ -280,6 +280,35 @@ INSERT INTO project_member (project, person, place, transaction_id)
 SELECT %(id)s, person, place, %(transaction_id)s
 FROM unnest(%(members)s::text[]) WITH ORDINALITY AS given (person, place);
 
+-- Also of one that is not there yet.
+-- name: lock_project
+SELECT pg_advisory_xact_lock(hashtextextended('project/' || %(id)s, 0));
+
+-- name: clear_invitations
+DELETE FROM invitation WHERE project = %(id)s;
+
+-- name: put_invitations
+INSERT INTO invitation (project, person, transaction_id)
+SELECT %(id)s, person, %(transaction_id)s FROM unnest(%(invited)s::text[]) AS person;
+
+-- name: drop_invitation
+DELETE FROM invitation WHERE project = %(id)s AND person = %(person)s;
+
+-- name: invitations
+SELECT p.id, p.title, ARRAY(SELECT m.person FROM project_member m WHERE m.project = p.id ORDER BY m.place)
+FROM invitation i JOIN project p ON p.id = i.project
+WHERE i.person = %(person)s
+ORDER BY p.id;
+
+-- name: join_project
+INSERT INTO project_member (project, person, place, transaction_id)
+SELECT %(id)s, %(person)s, coalesce(max(place), 0) + 1, %(transaction_id)s FROM project_member WHERE project = %(id)s
+ON CONFLICT DO NOTHING;
+
+-- name: leave_project
+WITH withdrawn AS (DELETE FROM confidence WHERE project = %(id)s AND person = %(person)s)
+DELETE FROM project_member WHERE project = %(id)s AND person = %(person)s;
+
 -- name: projects
 SELECT p.id, p.title, array_remove(array_agg(m.person ORDER BY m.place), NULL) AS members
 FROM project p

@@ -4,6 +4,7 @@ An id is a function of what it names (uuid5), never of when or in which order it
 arrival of the same thing gets the same id, and a rebuilt view gets the ids it had.
 """
 
+from collections.abc import Iterable
 from typing import Annotated, NewType
 from unicodedata import category
 from urllib.parse import quote
@@ -70,6 +71,16 @@ def room_address(room: str) -> str:
 def owner_of(address: str) -> str:
     """The bare id behind an address: `twin/ana` -> `ana`."""
     return address.split("/", 1)[1]
+
+
+def planner_of(projects: Iterable[str]) -> str:
+    """What a planner is called where it asks a twin: `planner:bbq,trip`. No person can be called so."""
+    return "planner:" + ",".join(sorted(projects))
+
+
+def planned_by(sender: str) -> frozenset[str]:
+    """The projects for which a planner asks; none of a person."""
+    return frozenset(sender.partition("planner:")[2].split(",")) - {""}
 
 
 def person_group(person: str) -> str:

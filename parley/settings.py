@@ -79,9 +79,41 @@ class Serve(_Group):
         pattern=r"^([\w.-]+(:\d+)?(,|$))*$",
         description="Names it is asked by, besides localhost and its address: parley.example,app:8000",
     )
+    published_locally: bool = Field(
+        False, description="It binds more than 127.0.0.1 without sign-in, but only this machine can reach its container"
+    )
+    cors_origins: str = Field(
+        "",
+        pattern=r"^(https?://[\w.-]+(:\d+)?(,|$))*$",
+        description="Pages of other sites that may ask: https://app.example,http://localhost:3000",
+    )
     requests: int = Field(200, ge=2, description="Requests a replica works at a time; as many again may wait")
     max_upload_mb: int = Field(20, ge=1, le=200, description="Largest file that is read, in MB")
     max_archive_mb: int = Field(10_000, ge=1, description="Largest upload, in MB, with the pictures in its zips")
+
+
+class Auth(_Group):
+    """Sign-in by bearer tokens. No issuer: whoever sits at this machine owns the house, and nobody else reaches it."""
+
+    issuer: str | None = Field(
+        None,
+        pattern=f"^local$|{_HTTP}",
+        description="Who signs tokens: https://you.eu.auth0.com/, or local for those of `python -m serving token`",
+    )
+    audience: str = Field("parley", description="Whom the issuer's tokens must be made for: your API's identifier")
+    jwks_url: str | None = Field(None, pattern=_HTTP, description="Its public keys; empty: where the issuer says")
+    keys_s: float = Field(300.0, gt=0, description="Seconds until a key that the issuer withdrew is refused")
+    person_claim: str = Field("sub", description="The claim that says who somebody is; never one they can edit")
+    client_id: str | None = Field(None, description="The page's client id at the issuer")
+
+
+class Limits(_Group):
+    """What one person or program with a token may ask of one replica."""
+
+    requests: int = Field(1200, ge=1, description="Requests a minute")
+    rooms: int = Field(60, ge=1, description="Rooms opened an hour")
+    uploads: int = Field(600, ge=1, description="Uploads, polls, imports and exports an hour")
+    streams: int = Field(16, ge=1, description="Answers under way, event streams and WebSockets at a time")
 
 
 class Ray(_Group):
@@ -219,6 +251,7 @@ class Settings(BaseSettings):
     state: Path = Field(Path(".parley"), description="The one folder where everything is kept")
     now: AwareDatetime | None = Field(None, description="Sets the clock, with its time zone: 2026-06-01T09:00:00+00:00")
     log_level: Literal["DEBUG", "INFO", "WARNING", "ERROR"] = Field("INFO", description="What is logged")
+    token: SecretStr | None = Field(None, description="What commands such as `python -m ingestion` sign in with")
     openai_api_key: SecretStr | None = Field(
         None, validation_alias=AliasChoices("OPENAI_API_KEY"), description="Key of the model endpoint"
     )
@@ -242,6 +275,8 @@ class Settings(BaseSettings):
     model: Model = Model.model_validate({})
     embedding: Embedding = Embedding.model_validate({})
     serve: Serve = Serve.model_validate({})
+    auth: Auth = Auth.model_validate({})
+    limits: Limits = Limits.model_validate({})
     ray: Ray = Ray.model_validate({})
     ingestion: Ingestion = Ingestion.model_validate({})
     gemini: Gemini = Gemini.model_validate({})
@@ -302,8 +337,19 @@ def load_settings(**overrides: object) -> Settings:
     except ValidationError as cause:
         lines = [_explain(error["loc"], error["msg"]) for error in cause.errors()]
         raise ValueError("Settings are wrong:\n" + "\n".join(lines)) from cause
+    _refuse_an_open_door(settings)
     os.environ["MEM0_DIR"] = str(settings.folder / "mem0")
     return settings
+
+
+def _refuse_an_open_door(settings: Settings) -> None:
+    serve = settings.serve
+    if not (settings.auth.issuer or serve.published_locally or serve.host in ("127.0.0.1", "::1", "localhost")):
+        raise ValueError(
+            f"PARLEY_SERVE__HOST={serve.host} without sign-in would let anybody read everybody's memories.\n"
+            "  Set PARLEY_AUTH__ISSUER to your issuer's address, or to `local` (then: python -m serving token ana).\n"
+            "  In a container whose port is published on 127.0.0.1 only: PARLEY_SERVE__PUBLISHED_LOCALLY=true."
+        )
 
 
 def _explain(path: tuple[int | str, ...], message: str) -> str:

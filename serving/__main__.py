@@ -1,11 +1,14 @@
-"""The house from the command line: `python -m serving up | down | doctor | rebuild | reset`."""
+"""The house from the command line: `python -m serving up | down | doctor | rebuild | reset | token`."""
 
 import argparse
 import asyncio
 import logging
+import re
 import sys
+from collections.abc import Callable
 
 from parley.errors import RequestError, TwinError
+from parley.identity import UID_PATTERN
 from parley.processes import ServerFailed
 from parley.settings import Settings, load_settings
 
@@ -54,15 +57,43 @@ def reset(settings: Settings) -> int:
     return 0
 
 
-COMMANDS = {"up": up, "down": down, "doctor": doctor, "rebuild": rebuild, "reset": reset}
+def token(settings: Settings, name: str, planner: list[str], operator: bool, hours: float) -> int:
+    """Print a token for trying: a person's, or with a role a program's."""
+    from serving.access.tokens import LOCAL, local_token
+
+    if settings.auth.issuer not in (None, LOCAL):
+        raise ValueError(f"This house takes only tokens of {settings.auth.issuer}: get one there.")
+    if not all(re.fullmatch(UID_PATTERN, each) for each in (name, *planner)):
+        raise ValueError("Write names and projects with a-z, 0-9, _ and -, at most 64.")
+    print(local_token(settings.folder, name, planner, operator, hours))
+    return 0
+
+
+COMMANDS: dict[str, Callable[..., int]] = {
+    "up": up,
+    "down": down,
+    "doctor": doctor,
+    "rebuild": rebuild,
+    "reset": reset,
+    "token": token,
+}
+
+
+def _parser() -> argparse.ArgumentParser:
+    parser = argparse.ArgumentParser(prog="python -m serving", description=__doc__)
+    commands = parser.add_subparsers(dest="command", required=True)
+    of = {name: commands.add_parser(name, help=command.__doc__) for name, command in COMMANDS.items()}
+    of["token"].add_argument("name", help="the person's uid, or what the program is called")
+    of["token"].add_argument("--planner", action="append", default=[], metavar="PROJECT", help="may be repeated")
+    of["token"].add_argument("--operator", action="store_true")
+    of["token"].add_argument("--hours", type=float, default=24.0, help="how long it holds (24)")
+    return parser
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(prog="python -m serving", description=__doc__)
-    parser.add_argument("command", choices=COMMANDS)
-    chosen = parser.parse_args().command
+    given = vars(_parser().parse_args())
     try:
-        return COMMANDS[chosen](load_settings())
+        return COMMANDS[given.pop("command")](load_settings(), **given)
     except (ServerFailed, TwinError, RequestError, ValueError) as error:
         logging.getLogger(__name__).debug("failed", exc_info=error)
         print(f"{error}", file=sys.stderr)

@@ -3,17 +3,21 @@
 import tempfile
 from contextlib import asynccontextmanager
 
-from fastapi import FastAPI
+from fastapi import Depends, FastAPI
+from starlette.middleware import Middleware
 
 from parley.settings import Settings
+from serving.access import routes as sign_in
+from serving.access.guard import guard
+from serving.access.limits import Limiter
 from serving.api import problems
 from serving.api.bodies import FromDisk
 from serving.api.dependencies import Replica
-from serving.api.gate import ARRIVING, Gate
+from serving.api.gate import ARRIVING, before_the_door
 from serving.background.hosts import start_hosts
 from serving.routes import health, ingestion, pages, people, profiles, proposals, rooms, twins, uploads
 
-ROUTERS = (people, uploads, ingestion, twins, profiles, rooms, proposals, health, pages)
+ROUTERS = (sign_in, people, uploads, ingestion, twins, profiles, rooms, proposals, health, pages)
 
 
 def front_door(settings: Settings) -> FastAPI:
@@ -33,11 +37,12 @@ def front_door(settings: Settings) -> FastAPI:
         version="0.1.0",
         description="Digital twins that negotiate for the people they represent.",
         lifespan=lifespan,
+        middleware=[*before_the_door(settings), Middleware(FromDisk)],
+        dependencies=[Depends(guard)],
         docs_url=None,  # serving/routes/pages: FastAPI's own are made of others' files
         redoc_url=None,
     )
-    app.add_middleware(FromDisk)
-    app.add_middleware(Gate, settings.serve, settings.folder / ARRIVING)
+    app.state.limiter = Limiter(settings.limits)
     for routes in ROUTERS:
         app.include_router(routes.router)
     problems.install(app)

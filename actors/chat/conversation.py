@@ -19,7 +19,7 @@ from actors.matching.similarity import Meaning
 from actors.voting.move_prompt import rephrasing
 from parley.ballots import Move
 from parley.errors import LlmError, RetrievalError
-from parley.identity import place_key
+from parley.identity import place_key, planned_by
 from parley.language.quotation import unquoted
 from parley.llm.cost import Cost
 from parley.ports import ChatMessage, ChatModel
@@ -85,7 +85,7 @@ class Conversation:
         if sender != self._me.uid:
             ours = {project.id for project in await self._ports.people.projects_of(self._me.uid)}
             theirs = {project.id for project in await self._ports.people.projects_of(sender)}
-            shared = frozenset(ours & theirs)
+            shared = frozenset(ours & (theirs | planned_by(sender)))
         return Hearing(str(payload["content"]), str(payload["session_id"]), str(message.id), sender, shared)
 
     def _asked(self, message: Episode, hearing: Hearing, recalled: Recalled, fold: CardFold) -> Asked:

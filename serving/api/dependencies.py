@@ -5,7 +5,7 @@ from collections.abc import AsyncGenerator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 
-from fastapi import Request
+from starlette.requests import HTTPConnection
 
 from actors.directory import Directory, TwinHandle
 from actors.stores_host import Stores
@@ -61,7 +61,7 @@ class Replica:
                     await asyncio.wait_for(self._news.wait(), longest_s)
 
 
-def the_replica(request: Request) -> Replica:
+def the_replica(request: HTTPConnection) -> Replica:
     """The replica that serves this request, for FastAPI's `Depends`."""
     replica = request.app.state.replica
     assert isinstance(replica, Replica)

@@ -13,9 +13,11 @@ from starlette.middleware import Middleware
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from parley.errors import RequestError
-from parley.settings import Serve, load_settings
+from parley.settings import Serve, Settings, load_settings
+from serving.access.headers import SecurityHeaders, cors
+from serving.access.sign_in import SignIn
 from serving.api.bodies import Body, InMemory, OnDisk
-from serving.api.problems import PROBLEM_JSON, problem
+from serving.api.problems import PROBLEM_JSON, problem, refuse
 
 _MB = 1024 * 1024
 _BODY_MB = 2  # the largest room there can be, with every letter escaped
@@ -33,8 +35,13 @@ ARRIVING = "arriving"
 
 def around_the_proxy() -> list[Middleware]:
     """What each of Serve's proxies asks for when it starts: RAY_SERVE_HTTP_PROXY_CALLBACK_IMPORT_PATH names it."""
-    settings = load_settings()
-    return [Middleware(Gate, settings.serve, settings.folder / ARRIVING)]
+    return before_the_door(load_settings())[::-1]  # Serve puts each around those before it
+
+
+def before_the_door(settings: Settings) -> list[Middleware]:
+    """All that a request passes before it is routed, the outermost first."""
+    gate = Middleware(Gate, settings.serve, settings.folder / ARRIVING)
+    return [Middleware(SecurityHeaders), *cors(settings.serve), Middleware(SignIn, settings), gate]
 
 
 class Gate:
@@ -55,7 +62,7 @@ class Gate:
         }
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        if scope["type"] != "http" or _PASSED in scope:
+        if scope["type"] == "lifespan" or _PASSED in scope:
             await self._app(scope, receive, send)
             return
         scope[_PASSED] = True
@@ -71,15 +78,18 @@ class Gate:
         """`bodies` gets what the request holds until it is answered."""
         headers = {name.decode("latin-1"): value.decode("latin-1") for name, value in scope["headers"]}
         try:
-            self._callers.check(scope["method"], headers)
-            if "content-length" in headers or "transfer-encoding" in headers:
+            self._callers.check(scope.get("method", "WS"), headers)
+            if scope["type"] == "http" and ("content-length" in headers or "transfer-encoding" in headers):
                 is_upload = scope["path"] == "/upload"
                 bodies.append(body := OnDisk(self._folder) if is_upload else InMemory())
                 most_mb = self._archive_mb if is_upload else _BODY_MB
                 if await self._arrived(body, receive, int(headers.get("content-length", 0)), most_mb):
                     receive = await body.again(scope, receive)
         except RequestError as refusal:
-            await problem(refusal.status, str(refusal), "REQUEST_ERROR", refusal.what_to_do)(scope, receive, send)
+            await refuse(refusal, scope)(scope, receive, send)
+            return
+        if scope["type"] == "websocket":
+            await self._app(scope, receive, send)
             return
         answer = _Answer(send)
         await self._app(scope, receive, answer)
@@ -137,6 +147,7 @@ class Callers:
     def __init__(self, settings: Serve) -> None:
         self._listed = set(settings.hosts.lower().split(",")) - {""}
         self._names = {*_THIS_MACHINE, settings.host.lower(), *map(_name, self._listed)}
+        self._origins = set(settings.cors_origins.lower().split(",")) - {""}
         self._any_address = settings.host in _EVERY_ADDRESS
 
     def check(self, method: str, headers: Mapping[str, str]) -> None:
@@ -153,11 +164,11 @@ class Callers:
             foreign = method not in _SAFE and headers.get("sec-fetch-site") == "cross-site"
         else:
             foreign = origin.lower().partition("://")[2] not in {host, *self._listed}
-        if foreign:
+        if foreign and origin not in self._origins:
             raise RequestError(
                 f"Pages of {origin or 'another site'} may not ask here.",
                 403,
-                "If the page is yours, add its host (and port) to PARLEY_SERVE__HOSTS.",
+                "Add your page to PARLEY_SERVE__CORS_ORIGINS; if it is this house, to PARLEY_SERVE__HOSTS.",
             )
 
     def _ours(self, name: str) -> bool:

@@ -1,7 +1,7 @@
 """How errors leave the house, and how /openapi.json tells them: problem+json with a code, and what to do about it."""
 
 import logging
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from http import HTTPStatus
 from typing import Any
 
@@ -11,8 +11,12 @@ from fastapi.responses import JSONResponse
 from pydantic import BaseModel
 from starlette.exceptions import HTTPException
 from starlette.routing import Match
+from starlette.status import WS_1008_POLICY_VIOLATION
+from starlette.types import ASGIApp, Scope
+from starlette.websockets import WebSocketClose
 
 from parley.errors import ErrorCode, RequestError, TwinError
+from serving.access.described import describe_access
 
 log = logging.getLogger(__name__)
 
@@ -50,9 +54,18 @@ def problem(status: int, detail: str, code: str, what_to_do: str = "") -> JSONRe
     return JSONResponse(body.model_dump(), status, headers, media_type=PROBLEM_JSON)
 
 
-async def _request_error(_: Request, error: Exception) -> JSONResponse:
+def refuse(error: RequestError, scope: Scope, headers: Mapping[str, str] | None = None) -> ASGIApp:
+    """The answer to a wrong request. A WebSocket is closed, which before it was accepted is a 403."""
+    if scope["type"] == "websocket":
+        return WebSocketClose(WS_1008_POLICY_VIOLATION, HTTPStatus(error.status).phrase)
+    answer = problem(error.status, str(error), getattr(error, "code", "REQUEST_ERROR"), error.what_to_do)
+    answer.headers.update(headers or getattr(error, "headers", {}))
+    return answer
+
+
+async def _request_error(request: Request, error: Exception) -> Any:
     assert isinstance(error, RequestError)
-    return problem(error.status, str(error), getattr(error, "code", "REQUEST_ERROR"), error.what_to_do)
+    return refuse(error, request.scope)
 
 
 async def _twin_error(_: Request, error: Exception) -> JSONResponse:
@@ -107,6 +120,7 @@ class DescribedApp(FastAPI):
 
     def openapi(self) -> dict[str, Any]:
         document = super().openapi()  # made anew when routes were added, as Serve does
+        describe_access(document)
         _describe(document)
         return document
 

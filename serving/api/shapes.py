@@ -67,6 +67,7 @@ class ProjectIn(Shape):
 
 class ProjectOut(ProjectIn):
     id: ProjectId
+    invited: list[PersonId] = Field([], description="who has not said yes yet")
 
 
 class ContextIn(Shape):
@@ -219,7 +220,9 @@ class ChatIn(Shape):
     message: Words = Field(min_length=1, max_length=8_000)
     session_id: SessionId
     message_id: SessionId | None = Field(None, description="yours, for a safe retry; made from a uuid when left out")
-    asker: PersonId | None = Field(None, description="who asks; left out: the person themselves")
+    asker: PersonId | None = Field(
+        None, description="without sign-in: who asks, if not the person; a token overrules it"
+    )
     project: ProjectId | None = Field(None, description="what the talk is about, if it is about a project")
 
 

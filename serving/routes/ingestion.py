@@ -12,6 +12,8 @@ from memory.journal.documents import DeadLetter
 from memory.journal.name_search import FIND_NAMES
 from parley.errors import RequestError
 from parley.identity import UID_PATTERN
+from serving.access.guard import TheAccess
+from serving.access.tokens import Caller
 from serving.api.shapes import ConnectionIn, ConnectionOut, DeadLetterOut, IngestionOut, JobsOut, Redriven, SourceCounts
 from serving.background.hosts import wake_projector
 from serving.background.nightly_jobs import SUMMARISE, TRIM
@@ -64,9 +66,9 @@ async def run_now(task: str, replica: TheReplica) -> JobsOut:
 
 
 @router.get("/dead-letters")
-async def dead_letters(replica: TheReplica, person: Person = None) -> list[DeadLetterOut]:
-    """What was given up, and why, oldest first."""
-    return [_letter(each) for each in await replica.adapters.documents.dead_letters(person)]
+async def dead_letters(replica: TheReplica, access: TheAccess, person: Person = None) -> list[DeadLetterOut]:
+    """What was given up, and why, oldest first. An operator is told codes, not names and reasons, which may quote."""
+    return [_letter(each, access.caller) for each in await replica.adapters.documents.dead_letters(person)]
 
 
 @router.post("/dead-letters/{id}/redrive", status_code=202, responses={404: {}})
@@ -139,5 +141,7 @@ def _shown(found: SourceConnection) -> ConnectionOut:
     return ConnectionOut(**found.model_dump(exclude={"secret", "cursor"}))
 
 
-def _letter(letter: DeadLetter) -> DeadLetterOut:
+def _letter(letter: DeadLetter, reader: Caller) -> DeadLetterOut:
+    if not reader.owner and (letter.person is None or letter.person != reader.person):
+        letter = letter.model_copy(update={"name": "", "reason": "Only its person is told; see the code."})
     return DeadLetterOut(**letter.model_dump(exclude={"args"}))

@@ -7,11 +7,13 @@ from typing import Annotated
 from fastapi import APIRouter, Depends, Path
 from pydantic import Field, ValidationError
 
+from memory.journal.membership import Membership
 from memory.journal.registry import Person, Project
 from parley.errors import RequestError
 from parley.identity import UID_PATTERN, new_transaction, project_address
 from parley.llm.cost import Cost
 from parley.records import Draft, EpisodeKind
+from serving.access.guard import TheAccess
 from serving.api.dependencies import Replica, the_replica
 from serving.api.shapes import ConfidencesIn, ContextIn, ContextOut, PersonIn, PersonOut, ProjectIn, ProjectOut, Shape
 
@@ -63,16 +65,22 @@ async def model_usage(uid: Uid, replica: TheReplica) -> ModelUsage:
     return ModelUsage(tokens_per_day=budget, tokens_left=max(0, budget - today.tokens), today=today, days=days)
 
 
-@router.put("/projects/{id}")
-async def put_project(id: Uid, body: ProjectIn, replica: TheReplica) -> ProjectOut:
-    """Create a project, or change its title and members. Members must exist."""
+@router.put("/projects/{id}", response_model_exclude_defaults=True, responses={404: {}})
+async def put_project(id: Uid, body: ProjectIn, replica: TheReplica, access: TheAccess) -> ProjectOut:
+    """Create a project, or change its title and members. Members must exist.
+
+    Who is signed in only invites: the others are members after their own PUT /projects/{id}/members/{uid}.
+    """
     project = Project(id=id, title=body.title, members=tuple(body.members))
+    if (person := access.caller.person) is not None:
+        members = await Membership(replica.adapters.postgres).propose(project, by=person)
+        return ProjectOut(id=id, title=body.title, members=members, invited=sorted({*body.members} - {*members}))
     await replica.adapters.registry.put_project(project, new_transaction())
     return ProjectOut(id=id, **body.model_dump())
 
 
 @router.post("/projects/{id}/context", status_code=201, responses={404: {}})
-async def add_context(id: Uid, body: ContextIn, replica: TheReplica) -> ContextOut:
+async def add_context(id: Uid, body: ContextIn, replica: TheReplica, access: TheAccess) -> ContextOut:
     """Tell all members of a project something. The same text again changes nothing."""
     await replica.adapters.registry.project(id)
     draft = Draft(
@@ -80,7 +88,7 @@ async def add_context(id: Uid, body: ContextIn, replica: TheReplica) -> ContextO
         kind=EpisodeKind.CONTEXT,
         key=f"context:{hashlib.sha256(body.text.encode()).hexdigest()}",
         occurred_at=replica.adapters.clock.now(),
-        payload={"text": body.text},
+        payload={"text": body.text} | ({"by": access.caller.person} if access.caller.person else {}),
     )
     [stored] = await replica.adapters.journal.append([draft], new_transaction())
     return ContextOut(id=str(stored.id))

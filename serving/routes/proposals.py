@@ -9,6 +9,7 @@ from negotiation.charter import Charter, read_charter
 from parley.errors import RequestError
 from parley.identity import project_group, room_address
 from parley.records import Episode, Fact
+from serving.access.guard import TheAccess
 from serving.api.dependencies import Replica
 from serving.api.room_view import read_room
 from serving.api.shapes import Moment, OpenProposal, ProposalStatus, VoteOut
@@ -18,11 +19,14 @@ router = APIRouter(prefix="/proposals", tags=["proposals"])
 
 
 @router.get("/open")
-async def open_proposals(replica: TheReplica) -> list[OpenProposal]:
-    """Proposals without a verdict, the oldest first."""
+async def open_proposals(replica: TheReplica, access: TheAccess) -> list[OpenProposal]:
+    """Proposals of your projects without a verdict, the oldest first."""
     found: list[OpenProposal] = []
+    mine = {project.id for project in await access.projects()}
     for opening in await replica.adapters.journal.openings(undecided=True):
         charter = read_charter(opening.payload)
+        if charter.proposal.project not in mine:
+            continue
         phase = read_room(charter, await replica.adapters.journal.read(opening.stream)).phase
         proposal = charter.proposal
         found.append(

@@ -17,9 +17,10 @@ from ingestion.events.normalise import Turn
 from ingestion.statements.grammar.speakers import Speaker
 from parley.clock import later_than
 from parley.errors import RequestError, TwinError
-from parley.identity import chat_key, new_transaction, twin_address
+from parley.identity import chat_key, new_transaction, planned_by, twin_address
 from parley.log import bound
 from parley.records import EpisodeKind, Evidence
+from serving.access.guard import TheAccess
 from serving.api.dependencies import Replica
 from serving.api.shapes import ChatIn, ChatOut, Recommendation, RecommendationIn, RecommendationsOut
 from serving.api.sse import Event, EventStream
@@ -39,12 +40,15 @@ _TOLD: dict[int | str, dict[str, Any]] = {
 
 
 @router.post("/twin/{uid}/chat", response_model=ChatOut, responses=_TOLD)
-async def chat(uid: Uid, body: ChatIn, replica: TheReplica, stream: bool = True) -> Response | ChatOut:
+async def chat(
+    uid: Uid, body: ChatIn, replica: TheReplica, access: TheAccess, stream: bool = True
+) -> Response | ChatOut:
     """Ask a person's twin. The message is kept before the first token.
 
     As server-sent events: `token` {text}, provisional; then `done`, the committed answer with its checked evidence.
     With `?stream=false`, the same as JSON at once. The same message_id again: the same answer, written once.
     """
+    body = await access.signed(uid, body)
     message_id = body.message_id or uuid.uuid4().hex
     with bound(transaction=(transaction := new_transaction()), twin=uid):
         await _keep(uid, body, message_id, transaction, replica)
@@ -57,17 +61,19 @@ async def _keep(uid: str, body: ChatIn, message_id: str, transaction: str, repli
     """The message in the journal, before anything else happens. Another text under the same id is refused."""
     adapters = replica.adapters
     person = await adapters.registry.person(uid)
-    asker = person if body.asker is None else await adapters.registry.person(body.asker)
+    asker = body.asker or uid
     if body.project is not None:
         await member(replica, uid, body.project)
-    role = "person" if asker.uid == uid else "guest"
-    await _refuse_another(uid, body, message_id, asker.uid, replica)
+    if asker != uid and not planned_by(asker):
+        await adapters.registry.person(asker)
+    role = "person" if asker == uid else "guest"
+    await _refuse_another(uid, body, message_id, asker, replica)
     last = await adapters.journal.turns(uid, body.session_id, 1)
     turn = Turn(
         person=Speaker(uid=person.uid, name=person.name, aliases=person.aliases),
         timezone=person.timezone,
         role=role,
-        sender=asker.uid,
+        sender=asker,
         session_id=body.session_id,
         message_id=message_id,
         turn=last[-1].payload["turn"] + 1 if last else 1,
@@ -76,7 +82,7 @@ async def _keep(uid: str, body: ChatIn, message_id: str, transaction: str, repli
         project=body.project,
     )
     await adapters.journal.append_together(await replica.drafts(turn), transaction)
-    await _refuse_another(uid, body, message_id, asker.uid, replica)
+    await _refuse_another(uid, body, message_id, asker, replica)
 
 
 async def _refuse_another(uid: str, body: ChatIn, message_id: str, sender: str, replica: Replica) -> None:

@@ -13,10 +13,11 @@ from ray.serve import Application
 from parley.errors import SyncError
 from parley.settings import REPOSITORY, Settings
 from serve_app import app as app_for_serve_run
+from serving.access.table import WHO_MAY
 from serving.api.dependencies import the_replica
 from serving.api.gate import Gate
 from serving.api.sse import Event, EventStream, Places
-from serving.front_door import front_door
+from serving.front_door import ROUTERS, front_door
 from tests.described import operations
 
 
@@ -70,6 +71,15 @@ async def test_every_error_of_every_route_is_one_that_the_document_tells(
             each.check(answer)
 
 
+def test_every_route_stands_in_the_table_of_who_may(app: FastAPI) -> None:
+    rows = {route.replace(":path}", "}") for route in WHO_MAY}
+    described = {f"{method.upper()} {path}" for path, each in app.openapi()["paths"].items() for method in each}
+    assert described - rows == set(), "add a row to serving/access/table.py"
+    routes = [route for each in ROUTERS for route in each.router.routes if hasattr(route, "dependant")]
+    served = {f"{method} {route.path}" for route in routes for method in getattr(route, "methods", ["WS"])}
+    assert served - set(WHO_MAY) == set(), "also what the document does not tell needs a row"
+
+
 async def test_a_method_a_path_has_not_is_refused_with_those_it_has(client: httpx.AsyncClient) -> None:
     for path, allowed in (("/people/ana", "PUT"), ("/people/ana/sources/website/x", "POST, PUT, DELETE")):
         answer = await client.get(path)
@@ -118,7 +128,7 @@ def test_serves_proxies_find_the_gate_by_the_name_they_are_told() -> None:
     from ray.serve._private.utils import call_function_from_import_path
 
     assert TOLD == "serving.api.gate.around_the_proxy"
-    [found] = validate_http_proxy_callback_return(call_function_from_import_path(TOLD))
+    found, *_ = validate_http_proxy_callback_return(call_function_from_import_path(TOLD))
     assert found.cls is Gate
     assert f"--env RAY_SERVE_HTTP_PROXY_CALLBACK_IMPORT_PATH={TOLD}" in (REPOSITORY / "ray_cluster.yaml").read_text()
 

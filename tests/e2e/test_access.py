@@ -1,0 +1,79 @@
+"""With a token one reaches what is one's own, and learns nothing of the rest: not even whether it is there."""
+
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack
+from typing import Any
+
+import pytest
+
+from serving.access.tokens import local_token
+from tests.e2e.house import House, Visitor, accepted, options, refused
+
+type SignedIn = Callable[..., Visitor]
+
+ANA, BEN, EVE, CLUB = "ana-club", "ben-club", "eve-club", "club"
+DINNER = [{"name": "Dinner", "options": options("Sushi", "Pizza")}]
+
+
+@pytest.fixture(scope="module")
+def signed_in(house: House) -> Iterator[SignedIn]:
+    with ExitStack() as opened:
+
+        def visitor(name: str, **roles: Any) -> Visitor:
+            made = Visitor.at(house.url)
+            made.http.headers["Authorization"] = f"Bearer {local_token(house.state, name, **roles)}"
+            opened.callback(made.http.close)
+            return made
+
+        yield visitor
+
+
+@pytest.fixture(scope="module")
+def club(signed_in: SignedIn) -> dict[str, str]:
+    """Ana's and Ben's project, made with their own tokens; the ids of what is in it. Eve is a stranger to it."""
+    for uid in (ANA, BEN, EVE):
+        signed_in(uid).person(uid)
+    ana = signed_in(ANA)
+    ana.project(CLUB, ANA, BEN)
+    signed_in(BEN).http.put(f"/projects/{CLUB}/members/{BEN}").raise_for_status()
+    ana.upload(ANA, {"shared.md": "I love pizza."}, project=CLUB)
+    upload = accepted(ana.send(ANA, {"diary.md": "I love liquorice.", "my-divorce.pdf": b"%PDF-1.4 torn"}))
+    ana.settled(upload["upload_id"])
+    return upload | signed_in("bot", plans=[CLUB]).open_room(CLUB, "What for dinner?", [ANA, BEN], issues=DINNER)
+
+
+def test_who_asks_is_whom_the_token_names(signed_in: SignedIn, club: dict[str, str]) -> None:
+    assert "liquorice" in signed_in(ANA).ask(ANA, "What food do you love?", asker=BEN)["answer"]
+    for guest in (signed_in(BEN), signed_in("bot", plans=[CLUB])):
+        told = str(guest.ask(ANA, "What food do you love?", asker=ANA))
+        assert "pizza" in told and "liquorice" not in told
+        refused(guest.http.get(f"/twin/{ANA}/profile"), 403)
+        assert guest.decided(club["room_id"])["winner"] == "Pizza"
+
+
+def test_a_guest_cannot_step_into_the_persons_session(signed_in: SignedIn, club: dict[str, str]) -> None:
+    place = {"session_id": "ours", "message_id": "1"}
+    signed_in(ANA).ask(ANA, "What food do you love?", **place)
+    assert "liquorice" not in str(signed_in(BEN).ask(ANA, "What food do you love?", **place))
+
+
+def test_nobody_is_made_a_member_by_somebody_else(signed_in: SignedIn, club: dict[str, str]) -> None:
+    eve, ana = signed_in(EVE), signed_in(ANA)
+    made = eve.http.put("/projects/trap", json={"title": "Trap", "members": [EVE, ANA, "nobody"]}).json()
+    assert (made["members"], made["invited"]) == ([EVE], [ANA, "nobody"])
+    refused(eve.chat(ANA, "Hello?"), 403)
+    refused(eve.http.post("/rooms", json={"project": "trap", "question": "When?", "participants": [EVE, ANA]}), 403)
+    refused(eve.http.put(f"/projects/{CLUB}", json={"title": "Mine", "members": [EVE]}), 403)
+    refused(eve.http.put(f"/projects/{CLUB}/members/{EVE}"), 403)
+    refused(signed_in(BEN).http.put(f"/projects/{CLUB}", json={"title": "Mine", "members": [BEN]}), 403)
+    assert [each["id"] for each in ana.http.get("/me").json()["invitations"]] == ["trap"]
+    ana.http.delete(f"/projects/trap/members/{ANA}").raise_for_status()
+    assert ana.http.get("/me").json()["invitations"] == []
+
+
+def test_an_operator_sees_dead_letters_without_anybodys_text(signed_in: SignedIn, club: dict[str, str]) -> None:
+    path = f"/dead-letters?person={ANA}"
+    [own], [seen] = (who.http.get(path).json() for who in (signed_in(ANA), signed_in("ops", operator=True)))
+    assert own["name"] == "my-divorce.pdf" and seen["code"] == own["code"] and "divorce" not in str(seen)
+    for asked in (path, "/dead-letters", f"{path}&person={EVE}"):
+        refused(signed_in(EVE).http.get(asked), 403)
