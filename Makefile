@@ -5,7 +5,7 @@ unexport PYTHONDONTWRITEBYTECODE
 export PYTHONUNBUFFERED := 1
 PY := .venv/bin/python
 
-.PHONY: help demo test serve stop lint check neo4j rebuild doctor clean reset
+.PHONY: help demo test serve stop lint check neo4j rebuild client doctor clean reset
 
 help: ## what there is
 	@grep -hE '^[a-z0-9]+:.*## ' Makefile | sed -E 's/^([a-z0-9]+):[^#]*## /  make \1\t/' | expand -t 18
@@ -51,6 +51,9 @@ neo4j: .venv/.ready ## fetch and start a real Neo4j 5.26 (Java 17 and Maven)
 
 rebuild: .venv/.ready ## drop both views and build them again from the journal
 	@$(PY) -m serving rebuild
+
+client: .venv/.ready ## bring parley.client up to date with the routes
+	@$(PY) -m tools.generate_client
 
 doctor: .venv/.ready ## what is installed, up, reachable
 	@$(PY) -m serving doctor

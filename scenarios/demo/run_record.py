@@ -2,19 +2,18 @@
 
 from typing import Any, Self
 
-from pydantic import AwareDatetime, Field
+from pydantic import AwareDatetime, BaseModel, Field
 
 from parley.ballots import Ballot, BallotRound, Move, Option, Verdict
 from parley.records import Value
 
 
 class Answered(Value):
-    """Base of what comes from the front door."""
+    """The part of an answer of the front door that run.json keeps."""
 
     @classmethod
-    def read(cls, body: object) -> Self:
-        """From an answer's JSON. Fields that we do not know are not ours to refuse, at any depth."""
-        return cls.model_validate(body, extra="ignore")
+    def of(cls, answer: BaseModel) -> Self:
+        return cls.model_validate(answer, from_attributes=True)
 
 
 class FileState(Answered):
@@ -30,14 +29,6 @@ class FileState(Answered):
         return self.state in ("ingested", "set_aside")
 
 
-class UploadTaken(Answered):
-    upload_id: str
-
-
-class UploadState(Answered):
-    files: tuple[FileState, ...]
-
-
 class CitedEvidence(Answered):
     id: str
     quote: str
@@ -51,11 +42,6 @@ class TwinAnswer(Answered):
     answer: str
     evidence: tuple[CitedEvidence, ...] = ()
     missing_sources: tuple[str, ...] = ()
-
-
-class RoomOpened(Answered):
-    room_id: str
-    proposal_id: str
 
 
 class RoomState(Answered):
@@ -92,13 +78,6 @@ class GraphVote(Answered):
     scores: dict[str, float] = Field(default_factory=dict)
     valid_from: AwareDatetime
     invalid_at: AwareDatetime | None = None
-
-
-class ProposalStatus(Answered):
-    """`GET /proposals/{pid}/status`: where a question stands, and the votes valid at the moment asked about."""
-
-    status: str
-    votes: tuple[GraphVote, ...] = ()
 
 
 class Upload(Value):

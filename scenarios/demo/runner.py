@@ -1,5 +1,6 @@
 """Plays a story against a running front door, over HTTP as any client would, and says whether it came out right."""
 
+from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from pathlib import Path
@@ -9,14 +10,24 @@ from rich.console import Console
 from rich.text import Text
 
 from parley.ballots import Move
+from parley.client import Client, Patience, Unanswered
+from parley.client.sse import ServerEvent
 from scenarios.demo.checks import checks, differences
-from scenarios.demo.client import Client, Patience, Unanswered
 from scenarios.demo.narration import Narrator, plain
 from scenarios.demo.report import write_report
-from scenarios.demo.run_record import FileState, GraphReading, GraphVote, Interview, RoomState, RunRecord, Upload
-from scenarios.demo.sse import ServerEvent
+from scenarios.demo.run_record import (
+    FileState,
+    GraphReading,
+    GraphVote,
+    Interview,
+    RoomState,
+    RunRecord,
+    TwinAnswer,
+    Upload,
+)
 from scenarios.demo.story import Story
 
+_PROJECTED_S = 30.0
 FIRST_QUESTION = "first-question"  # the same on every run: asked twice, a twin answers once
 
 
@@ -27,7 +38,7 @@ def play(story: Story, base_url: str, out: Path, console: Console, patience: Pat
     """
     narrator = Narrator(story, console)
     try:
-        with Client(base_url, patience) as client:
+        with Client(base_url, patience=patience) as client:
             record = Performance(story, client, narrator).play()
     except (Unanswered, ValidationError) as failure:
         console.print(Text(f"\nThe story stopped: {plain(str(failure))}", style="bold red"))
@@ -82,30 +93,43 @@ class Performance:
         if self.story.summary:
             self.narrator.line(self.story.summary, "italic")
         for person in self.story.people:
-            self.client.put_person(person, self.story.timezone)
-        self.client.put_project(self.story.project, [person.id for person in self.story.people])
+            timezone = person.timezone or self.story.timezone
+            self.client.put_person(person.id, name=person.name, aliases=person.aliases, timezone=timezone)
+        project = self.story.project
+        self.client.put_project(project.id, title=project.title, members=[person.id for person in self.story.people])
+        for text in project.context:
+            self.client.add_context(project.id, text=text)
 
     def _upload(self) -> tuple[Upload, ...]:
         """Send everybody's files, and wait until the twins have taken them in."""
         self.narrator.chapter("Everybody's own files")
         files = {person.id: [self.story.path(name) for name in person.files] for person in self.story.people}
-        size = sum(path.stat().st_size for paths in files.values() for path in paths)
+        uploads: dict[str, str] = {}
         with self.narrator.progress() as progress:
-            sending = progress.add_task("sending (bytes)", total=size)
-            taking_in = progress.add_task("ingested (files)", total=sum(map(len, files.values())))
-            uploads = {
-                self.client.upload(person, paths, lambda sent: progress.advance(sending, sent)): person
-                for person, paths in files.items()
-                if paths
-            }
-            progress.update(sending, completed=size)
+            total = sum(map(len, files.values()))
+            sent, taken_in = (progress.add_task(f"{done} (files)", total=total) for done in ("sent", "ingested"))
+            for person, paths in files.items():
+                if paths:
+                    uploads[person] = str(self.client.upload(person=person, files=[*paths]).upload_id)
+                    progress.advance(sent, len(paths))
+            return self._settled(uploads, lambda count: progress.update(taken_in, completed=count))
 
-            def look(states: dict[str, list[FileState]]) -> None:
-                settled = sum(file.settled for files in states.values() for file in files)
-                progress.update(taking_in, completed=settled)
-
-            states = self.client.wait_until_settled(list(uploads), look)
-        return tuple(Upload(person=uploads[key], file=file) for key, files in states.items() for file in files)
+    def _settled(self, uploads: dict[str, str], counted: Callable[[int], object]) -> tuple[Upload, ...]:
+        """The files of these uploads (by person), once each is ingested or set aside. `counted` hears how many are."""
+        patience, waiting = self.client.patience, list[str]()
+        began = patience.monotonic()
+        while patience.monotonic() - began < patience.wait_s:
+            found = tuple(
+                Upload(person=person, file=FileState.of(file))
+                for person, upload in uploads.items()
+                for file in self.client.upload_status(upload).files
+            )
+            waiting = [f"{each.file.name} ({each.file.state})" for each in found if not each.file.settled]
+            counted(len(found) - len(waiting))
+            if not waiting:
+                return found
+            patience.sleep(patience.pause_s)
+        raise Unanswered(f"not ingested after {patience.wait_s:.0f} s: {', '.join(waiting)}")
 
     def _interview(self) -> tuple[Interview, ...]:
         """Ask every twin its question, as its own person."""
@@ -113,18 +137,19 @@ class Performance:
         interviews: list[Interview] = []
         for person in self.story.people:
             session = f"{self.story.name}:{person.id}"
-            reply = self.client.chat(person.id, person.ask, session, FIRST_QUESTION)
-            interviews.append(Interview(person=person.id, question=person.ask, reply=reply))
+            reply = self.client.chat(person.id, message=person.ask, session_id=session, message_id=FIRST_QUESTION)
+            interviews.append(Interview(person=person.id, question=person.ask, reply=TwinAnswer.of(reply)))
             self.narrator.interview(interviews[-1])
         return tuple(interviews)
 
     def _decide(self) -> RoomState:
         """Put the question to the room, and follow it until its verdict."""
         self.narrator.chapter(self.story.room.question)
-        room = self.client.open_room(self.story.project.id, self.story.room).room_id
+        plan = self.story.room.model_dump(exclude_none=True, exclude_defaults=True)
+        room = self.client.open_room(project=self.story.project.id, **plan).room_id
         for event in self.client.room_events(room):
             self._hear(event)
-        state = self.client.room(room)
+        state = RoomState.of(self.client.room_state(room))
         if state.verdict is None:
             raise Unanswered(f"the room {room} announced a verdict but does not show it (phase {state.phase})")
         return state
@@ -137,17 +162,18 @@ class Performance:
 
     def _votes_now(self, room: RoomState) -> GraphReading:
         """The votes valid now; waits until the graph, a view, has caught up with the journal."""
-        votes: tuple[GraphVote, ...] = ()
-        for _ in self.client.patience.until(self.client.patience.projection_s):
-            votes = self.client.proposal(room.proposal_id).votes
-            if not differences(votes, room.final):
-                break
+        patience, votes = self.client.patience, self._votes(room, None)
+        began = patience.monotonic()
+        while differences(votes, room.final) and patience.monotonic() - began < _PROJECTED_S:
+            patience.sleep(patience.pause_s)
+            votes = self._votes(room, None)
         return GraphReading(at=None, votes=votes)
 
     def _votes_at(self, room: RoomState, moment: datetime | None) -> GraphReading:
-        if moment is None:
-            return GraphReading(at=None, votes=())
-        return GraphReading(at=moment, votes=self.client.proposal(room.proposal_id, moment.isoformat()).votes)
+        return GraphReading(at=moment, votes=self._votes(room, moment) if moment else ())
+
+    def _votes(self, room: RoomState, moment: datetime | None) -> tuple[GraphVote, ...]:
+        return tuple(map(GraphVote.of, self.client.proposal_status(room.proposal_id, as_of=moment).votes))
 
     def _tell_votes(self, record: RunRecord) -> None:
         self.narrator.chapter("The votes as the graph remembers them")

@@ -15,9 +15,10 @@ from typing import Any, Self
 
 import httpx
 
+from parley.client import Client, Patience
+from parley.client.sse import ServerEvent, events
 from parley.processes import Identity
 from parley.settings import REPOSITORY
-from scenarios.demo.sse import ServerEvent, events
 
 JUNE = "2026-06-01T09:00:00+01:00"
 JULY = "2026-07-06T18:00:00+02:00"
@@ -137,24 +138,27 @@ def _serving(command: str, environment: Mapping[str, str]) -> None:
 
 @dataclass
 class Visitor:
-    """Somebody with an HTTP client in front of a house's door."""
+    """Somebody in front of a house's door: `api` is the typed client, `http` shows answers as they are on the wire."""
 
-    http: httpx.Client
+    api: Client
     _numbers: Iterator[int] = field(default_factory=lambda: count(1))
 
     @classmethod
-    def at(cls, url: str) -> Self:
-        return cls(httpx.Client(base_url=url, timeout=90, trust_env=False))
+    def at(cls, url: str, token: str | None = None) -> Self:
+        return cls(Client(url, token=token, patience=Patience(_DEADLINE_S, _DEADLINE_S, pause_s=0.05)))
+
+    @property
+    def http(self) -> httpx.Client:
+        return self.api.http
 
     # --- people and what they leave
 
     def person(self, uid: str, name: str = "", timezone: str = "UTC", aliases: Sequence[str] = ()) -> str:
-        body = {"name": name or uid.split("-")[0].title(), "timezone": timezone, "aliases": list(aliases)}
-        self.http.put(f"/people/{uid}", json=body).raise_for_status()
+        self.api.put_person(uid, name=name or uid.split("-")[0].title(), timezone=timezone, aliases=aliases)
         return uid
 
     def project(self, id: str, *members: str) -> str:
-        self.http.put(f"/projects/{id}", json={"title": id.title(), "members": members}).raise_for_status()
+        self.api.put_project(id, title=id.title(), members=members)
         return id
 
     def group(self, project: str, files: Mapping[str, Mapping[str, str]], timezone: str = "UTC") -> list[str]:
@@ -215,12 +219,11 @@ class Visitor:
 
     def caught_up(self) -> None:
         """Wait until the views hold everything that the journal does."""
-        wait_for(lambda: self.http.get("/healthz").raise_for_status().json()["lag"]["rows"] == 0, "the views catch up")
+        wait_for(lambda: self.api.health().lag.rows == 0, "the views catch up")
 
     def named(self, person: str) -> None:
         """Wait until a person's texts were looked through for names, and the views hold those."""
-        path = f"/people/{person}/ingestion"
-        wait_for(lambda: self.http.get(path).raise_for_status().json()["names_waiting"] == 0, "names are found", 300)
+        wait_for(lambda: self.api.progress(person).names_waiting == 0, "names are found", 300)
         self.caught_up()
 
     # --- rooms
@@ -247,10 +250,7 @@ class Visitor:
 
     def events(self, room: str, after: str = "") -> Iterator[ServerEvent]:
         """A room's events, from after the id given, until its stream ends."""
-        headers = {"Last-Event-ID": after} if after else {}
-        with self.http.stream("GET", f"/rooms/{room}/events", headers=headers) as response:
-            assert response.status_code == 200, response.read()
-            yield from events(response.iter_text())
+        return self.api.room_events(room, last_event_id=int(after or 0))
 
 
 def accepted(response: httpx.Response) -> dict[str, Any]:

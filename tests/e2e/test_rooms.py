@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from scenarios.demo.sse import ServerEvent
+from parley.client.sse import ServerEvent
 from tests.e2e.house import Visitor, options, refused, winner
 
 DATED = "Date: 2026-05-20\n\n"

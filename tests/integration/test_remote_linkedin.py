@@ -1,4 +1,4 @@
-"""A profile by its address, from a LinkedIn on 127.0.0.1: read where that is allowed, else the reason and the export."""
+"""A profile by its address, from a LinkedIn on 127.0.0.1: read where allowed, else the reason and the export."""
 
 import pytest
 

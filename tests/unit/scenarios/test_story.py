@@ -11,13 +11,13 @@ import httpx
 import pytest
 from rich.console import Console
 
+from parley.client import Client, Patience
+from parley.client.sse import ServerEvent, events
 from scenarios.demo import runner
 from scenarios.demo.checks import checks, differences
-from scenarios.demo.client import Client, Patience, Problem, Unanswered
 from scenarios.demo.narration import plain
 from scenarios.demo.run_record import RunRecord
 from scenarios.demo.runner import before_the_revision, play
-from scenarios.demo.sse import ServerEvent, events
 from scenarios.demo.story import Story, load_story, stories
 from tests.unit.scenarios.story_sample import AT, CORN, sample_run, votes
 
@@ -118,6 +118,14 @@ def test_the_moment_before_the_revision_is_just_before_its_first_vote() -> None:
 # --- the player against a scripted front door
 
 
+ROOM = {"room_id": "r1", "proposal_id": "p1", "project": "bbq", "question": "", "charter_hash": "", "winner": None}
+ROOM |= {"participants": [], "issues": [], "absences": [], "labels": {}, "times": {}}
+
+
+def upload_of(**file: str) -> httpx.Response:
+    return httpx.Response(200, json={"upload_id": "u", "person": "cy", "done": False, "files": [file]})
+
+
 class FrontDoor:
     """Answers over httpx's own transport what the real front door would; `change` bends one answer."""
 
@@ -139,31 +147,32 @@ class FrontDoor:
 
     def _answer(self, called: str, request: httpx.Request) -> httpx.Response:
         match called.split("/"):
-            case ["PUT ", "people" | "projects", _] | ["POST ", "projects", _, "context"]:
-                return httpx.Response(200, json={})
+            case ["PUT ", "people" | "projects", id] | ["POST ", "projects", id, "context"]:
+                return httpx.Response(200, json={"id": id, "uid": id, **self.bodies[called]})
             case ["POST ", "upload"]:
                 person = request.content.split(b'name="person"\r\n\r\n')[1].split(b"\r\n")[0].decode()
                 return httpx.Response(202, json={"upload_id": f"u-{person}"})
             case ["GET ", "uploads", upload]:
-                return httpx.Response(200, json={"files": [{"name": f"{upload[2:]}.md", "state": "ingested"}]})
+                return upload_of(name=f"{upload[2:]}.md", state="ingested")
             case ["POST ", "twin", person, "chat"]:
                 return self._chat(person)
             case ["POST ", "rooms"]:
-                return httpx.Response(202, json={"room_id": "r1", "proposal_id": "p1"})
+                return httpx.Response(202, json=ROOM)
             case ["GET ", "rooms", "r1", "events"]:
                 return self._room_events(int(request.headers.get("last-event-id", 0)))
             case ["GET ", "rooms", "r1"]:
-                return httpx.Response(200, json=self.run.room.model_dump(mode="json"))
+                return httpx.Response(200, json=ROOM | self.run.room.model_dump(mode="json"))
             case ["GET ", "proposals", "p1", "status"]:
                 reading = self.run.sealed if "as_of" in request.url.params else self.run.now
                 told = [vote.model_dump(mode="json") for vote in reading.votes]
-                return httpx.Response(200, json={"status": "decided", "votes": told, "as_of": "x"})
+                return httpx.Response(200, json=ROOM | {"status": "decided", "votes": told, "as_of": AT.isoformat()})
         raise AssertionError(f"the player asked for something that is not in the API: {called}")
 
     def _chat(self, person: str) -> httpx.Response:
         interview = next(each for each in self.run.interviews if each.person == person)
-        done = {**interview.reply.model_dump(mode="json"), "message_id": "m"}
-        return stream([("token", {"text": "I "}, ""), ("done", done, "")])
+        reply = interview.reply.model_dump(mode="json")
+        evidence = [each | {"source": "document", "whose": "own"} for each in reply["evidence"]]
+        return httpx.Response(200, json=reply | {"message_id": "m", "evidence": evidence})
 
     def _room_events(self, after: int) -> httpx.Response:
         told = [("charter", {}, "1"), ("unsealed", {}, "2")]
@@ -188,7 +197,7 @@ def door(monkeypatch: pytest.MonkeyPatch) -> FrontDoor:
     door = FrontDoor(sample_run())
 
     def client(base_url: str, patience: Patience | None = None) -> Client:
-        return Client(base_url, patience, httpx.MockTransport(door))
+        return Client(base_url, patience=patience, transport=httpx.MockTransport(door))
 
     monkeypatch.setattr(runner, "Client", client)
     return door
@@ -207,7 +216,7 @@ class Waiting:
 def played(story: Story, out: Path) -> tuple[int, str]:
     text, time = io.StringIO(), Waiting()
     console = Console(file=text, width=160, no_color=True)
-    patience = Patience(monotonic=lambda: time.now, sleep=time.sleep)
+    patience = Patience(wait_s=3, monotonic=lambda: time.now, sleep=time.sleep)
     return play(story, "http://door", out, console, patience), text.getvalue()
 
 
@@ -277,16 +286,14 @@ def test_an_answer_in_an_unknown_shape_stops_the_story(story: Story, door: Front
 def test_a_file_that_is_never_ingested_is_named_when_the_time_is_over(
     story: Story, door: FrontDoor, tmp_path: Path
 ) -> None:
-    stuck = {"files": [{"name": "cy.md", "state": "reading"}]}
-    door.change["GET /uploads/u-cy"] = lambda: httpx.Response(200, json=stuck)
+    door.change["GET /uploads/u-cy"] = lambda: upload_of(name="cy.md", state="reading")
     code, told = played(story, tmp_path / "out")
     assert code == 1
-    assert "not ingested after 120 s: cy.md (reading)" in told
+    assert "not ingested after 3 s: cy.md (reading)" in told
 
 
 def test_a_file_that_was_set_aside_fails_the_run_with_its_reason(story: Story, door: FrontDoor, tmp_path: Path) -> None:
-    aside = {"files": [{"name": "cy.md", "state": "set_aside", "code": "no_text", "reason": "it is empty"}]}
-    door.change["GET /uploads/u-cy"] = lambda: httpx.Response(200, json=aside)
+    door.change["GET /uploads/u-cy"] = lambda: upload_of(name="cy.md", state="set_aside", reason="it is empty")
     code, told = played(story, tmp_path / "out")
     assert code == 1
     assert "✗ every file is ingested: cy.md of Cy: it is empty" in told
@@ -337,20 +344,3 @@ def test_an_answer_that_misses_the_point_is_found(story: Story) -> None:
     people = tuple(person.model_copy(update={"names": ("Sardines", "corn")}) for person in story.people[:1])
     found = checks(story.model_copy(update={"people": people}), sample_run())
     assert [check.seen for check in found if not check.kept] == ["1 piece of evidence; does not name corn"]
-
-
-def test_a_refused_stream_is_a_problem_with_its_status() -> None:
-    def gone(_: httpx.Request) -> httpx.Response:
-        return httpx.Response(404, json={"detail": "there is no room r9", "code": "REQUEST_ERROR"})
-
-    with Client("http://door", transport=httpx.MockTransport(gone)) as client, pytest.raises(Problem) as caught:
-        list(client.room_events("r9"))
-    assert (caught.value.status, caught.value.code) == (404, "REQUEST_ERROR")
-
-
-def test_a_room_that_never_ends_is_given_up() -> None:
-    time = Waiting()
-    patience = Patience(room_s=3, pause_s=1, monotonic=lambda: time.now, sleep=time.sleep)
-    silent = httpx.MockTransport(lambda _: stream([]))
-    with Client("http://door", patience, silent) as client, pytest.raises(Unanswered, match="no verdict in 3 s"):
-        list(client.room_events("r1"))
