@@ -122,6 +122,11 @@ WHERE e.key = 'charter' AND starts_with(e.stream, 'room/')
   AND (%(proposal)s::text IS NULL OR e.payload -> 'proposal' ->> 'id' = %(proposal)s)
 ORDER BY e.recorded_at, e.stream;
 
+-- name: rooms_of_person
+SELECT e.stream FROM event e
+WHERE e.key = 'charter' AND starts_with(e.stream, 'room/') AND e.payload -> 'proposal' -> 'participants' ? %(person)s
+ORDER BY e.recorded_at DESC, e.stream LIMIT %(limit)s;
+
 -- name: stream_addresses
 SELECT address FROM stream WHERE head > 0 AND starts_with(address, %(prefix)s) ORDER BY address;
 
@@ -241,6 +246,8 @@ FROM stream s
 LEFT JOIN lease l ON l.address = s.address
 WHERE starts_with(s.address, %(prefix)s) AND s.head > 0
   AND (l.address IS NULL
+       OR l.released AND s.head > l.position
+          AND EXISTS (SELECT FROM event e WHERE e.stream = s.address AND e.version > l.position AND e.kind = 'submission')
        OR NOT l.released AND l.beat_at <= clock_timestamp() - make_interval(secs => %(within_s)s))
 ORDER BY s.address;
 

@@ -4,10 +4,10 @@ import hashlib
 import json
 import re
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime, timedelta
 from random import Random
-from typing import Any
+from typing import Any, Literal
 from zoneinfo import ZoneInfo
 
 from pydantic import Field
@@ -19,6 +19,9 @@ from parley.ballots import Candidate, Issue, IssueKind, Proposal, Rule
 from parley.errors import RequestError
 from parley.identity import UID_PATTERN, derived_id, room_address
 from parley.records import Draft, EpisodeKind, Value
+
+ReadBy = Literal["planner", "rules", "model"]
+"""Who made issues of the question."""
 
 MOST_PARTICIPANTS = 24
 MOST_ISSUES = 8
@@ -90,6 +93,20 @@ class Charter(Terms):
     speeches: int = Field(ge=0)
     model: str | None = None
     names: Mapping[str, str] = Field(default_factory=dict)  # what the participants are called
+    read_by: ReadBy = "planner"
+
+    @property
+    def electors(self) -> tuple[str, ...]:
+        return tuple(filter(self.elects, self.proposal.participants))
+
+    def named(self, people: Iterable[str]) -> str:
+        """ "Ana, Ben and Cleo": each once."""
+        *others, last = (self.names.get(person, person) for person in sorted(set(people)))
+        return f"{', '.join(others)} and {last}" if others else last
+
+    def with_issues(self, issues: tuple[Issue, ...], read_by: ReadBy) -> "Charter":
+        proposal = self.proposal.model_copy(update={"issues": issues})
+        return self.model_copy(update={"proposal": proposal, "read_by": read_by})
 
     @property
     def hash(self) -> str:
@@ -98,7 +115,7 @@ class Charter(Terms):
         Where and when the room is held is not among the terms: the same question put to the same people under the
         same rule draws the same lots, in whichever room.
         """
-        terms = self.model_dump(mode="json", exclude={"proposal": {"id", "room", "asked_at"}})
+        terms = self.model_dump(mode="json", exclude={"read_by": True, "proposal": {"id", "room", "asked_at"}})
         terms["proposal"]["context"] = sorted(terms["proposal"]["context"])
         usual = Terms().model_dump(mode="json").items()  # left out: charters from before these terms keep their hash
         return _sha256(dict(term for term in terms.items() if term not in usual))
@@ -177,7 +194,7 @@ def _sha256(value: object) -> str:
 
 
 def _quorum(request: RoomRequest) -> int:
-    people = len(request.participants)
+    people = len(set(request.electorate or request.participants))
     if request.quorum is not None and not 1 <= request.quorum <= people:
         raise RequestError(
             f"a quorum of {request.quorum} cannot be met by {people} people",

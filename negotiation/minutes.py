@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from datetime import datetime
 from typing import Any
 
+from negotiation.history import History
 from parley.clock import later_than
 from parley.errors import Fenced, SyncError
 from parley.identity import new_transaction, room_address
@@ -26,58 +27,70 @@ class Minutes:
         self._address = room_address(room)
         self._journal = journal
         self._leases = leases
-        self._clock = clock
+        self.clock = clock
         self._owner = owner
         self._fence: Fence | None = None
-        self._events: dict[str, Episode] = {}
-        self._last: datetime | None = None
+        self._position = 0
+        self.history = History()
         self._writing = asyncio.Lock()
         self._transaction = new_transaction()
 
     async def open(self) -> None:
         """Become the room's owner and read what is there. An older owner is refused from here on."""
-        epoch, _ = await self._leases.claim(self._address, self._owner)
+        epoch, self._position = await self._leases.claim(self._address, self._owner)
         self._fence = Fence(address=self._address, epoch=epoch)
-        after = 0
-        while batch := await self._journal.read(self._address, after=after):
+        await self.catch_up()
+
+    async def catch_up(self) -> None:
+        """Read what others have written: the front door appends what people hand in."""
+        while batch := await self._journal.read(self._address, after=self.history.version):
             for episode in batch:
-                self._remember(episode)
-            after = batch[-1].version
+                self.history.add(episode)
 
     async def close(self) -> None:
-        """The decision is made: nobody has to be woken for this room. A newer owner closes it itself."""
+        """Nobody has to be woken for this room, but for what is handed in beyond the position that it leaves."""
         if self._fence is not None:
             try:
+                await self._leases.advance(self._fence, self._position, self.history.version)
                 await self._leases.release(self._fence)
             except SyncError as cause:
                 log.warning("the room could not be released: %s", cause, extra={"room": self._address})
 
     def __getitem__(self, key: str) -> dict[str, Any]:
-        return self._events[key].payload
+        return self.history.current.events[key].payload
 
     def __contains__(self, key: str) -> bool:
-        return key in self._events
+        return key in self.history.current.events
 
     def keys(self, prefix: str = "") -> list[str]:
-        """The keys of what happened, in the order it happened."""
-        return [key for key in self._events if key.startswith(prefix)]
+        """The keys of what happened in the current count, in the order it happened."""
+        return [key for key in self.history.current.events if key.startswith(prefix)]
 
     async def write(self, kind: EpisodeKind, key: str, payload: dict[str, Any], *elsewhere: Draft) -> None:
-        """One event of the room, and with it, in the same transaction, events of other streams."""
+        """One event of the current count, and with it, in the same transaction, events of other streams.
+
+        The first verdict is `verdict` whichever count reaches it: by that key a room is known to have one.
+        """
         async with self._writing:
-            if key in self._events:
+            if key in self:
                 return
-            at = later_than(self._clock, self._last)
+            history = self.history
+            plain = history.current.number == 1 or (kind is EpisodeKind.VERDICT and not history.ratified)
+            key = key if plain else f"{history.current.number}/{key}"
+            at = later_than(self.clock, history.last.occurred_at if history.last else None)
             mine = Draft(stream=self._address, kind=kind, key=key, occurred_at=at, payload=payload)
             others = [draft.model_copy(update={"occurred_at": at}) for draft in elsewhere]
-            stored = await self._append([mine, *others])
-            self._remember(stored[0])
+            await self._remember((await self._append([mine, *others]))[0])
 
     async def write_opening(self, draft: Draft) -> None:
         """The charter, unless whoever opened the room has written it."""
-        async with self._writing:
-            if draft.key not in self._events:
-                self._remember((await self._append([draft]))[0])
+        if self.history.last is None:
+            await self._remember((await self._append([draft]))[0])
+
+    async def begin_count(self) -> None:
+        """End the current count. The next one hears all that was handed in so far."""
+        begun = {"number": self.history.current.number + 1, "heard": self.history.version}
+        await self.write(EpisodeKind.COUNT, "recount", begun)
 
     async def beat_forever(self) -> None:
         """Say that the owner lives, until cancelled or fenced. Appends are fenced anyway: this may fail quietly."""
@@ -101,7 +114,8 @@ class Minutes:
                 await asyncio.sleep(_PAUSE_S * 2**attempt)
         raise AssertionError("unreachable")
 
-    def _remember(self, episode: Episode) -> None:
-        self._events[episode.key] = episode
-        if self._last is None or episode.occurred_at > self._last:
-            self._last = episode.occurred_at
+    async def _remember(self, written: Episode) -> None:
+        if written.version == self.history.version + 1:
+            self.history.add(written)
+        else:
+            await self.catch_up()

@@ -50,6 +50,8 @@ class Issue(Value):
     attendees: tuple[PersonId, ...] = ()
     not_before: AwareDatetime | None = None
     not_after: AwareDatetime | None = None
+    seats: int | None = Field(default=None, ge=1, exclude_if=lambda seats: seats is None)  # of a SUBSET: how many
+    personal: bool = Field(default=False, exclude_if=lambda personal: not personal)  # each may leave a member out
     hours: float | None = Field(default=None, gt=0, exclude_if=lambda hours: hours is None)  # a task's effort
 
     def concerns(self, person: str) -> bool:
@@ -142,6 +144,10 @@ class Stance(Value):
     veto: Veto | None = None
     cost: float | None = None
     predicted: bool = False  # a guess at the person, as sure as `confidence`: counted, but no opinion
+
+    @property
+    def is_opinion(self) -> bool:
+        return not self.predicted and (self.score != NO_OPINION or self.veto is not None or bool(self.cost))
     struck: Veto | None = Field(default=None, exclude_if=lambda veto: veto is None)  # a veto without evidence
 
 

@@ -44,6 +44,10 @@ class EpisodeKind(StrEnum):
     REVISED = "revised"
     TALLY = "tally"
     VERDICT = "verdict"
+    SUBMISSION = "submission"
+    COUNT = "count"
+    WAITING = "waiting"
+    WAITED = "waited"
 
 
 class Draft(Value):

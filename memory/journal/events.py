@@ -145,6 +145,10 @@ class PostgresJournal:
         """The charters of rooms, oldest first: all, those without a verdict, or the one of a proposal."""
         return await self._episodes("room_openings", undecided=undecided, proposal=proposal)
 
+    async def rooms_of(self, person: str, limit: int) -> list[str]:
+        """Addresses of the rooms that a person takes part in, the latest first."""
+        return [address for (address,) in await self._postgres.rows("rooms_of_person", person=person, limit=limit)]
+
     async def streams(self, prefix: str = "") -> list[str]:
         """Addresses that have events: all, or those that start so (`room/`)."""
         return [address for (address,) in await self._postgres.rows("stream_addresses", prefix=prefix)]

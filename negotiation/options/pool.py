@@ -31,7 +31,8 @@ def gather(proposal: Proposal, positions: Mapping[str, Position], rule: Rule, ch
     opinions = Opinions(proposal, positions)
     allowed = {issue.name: acceptable(issue, opinions) for issue in proposal.issues}
     composed, exact = _composed(opinions, allowed, rule)
-    proposed = _proposed(proposal, positions)
+    has_sets = any(issue.kind is IssueKind.SUBSET for issue in proposal.issues)  # no twin's bundle stands for them
+    proposed = [] if has_sets else _proposed(proposal, positions)
     options = sorted({option.id: option for option in [*proposed, *composed]}.values(), key=lambda each: each.id)
     chance.shuffle(options)
     return Pool(options=tuple(options), exact=exact)

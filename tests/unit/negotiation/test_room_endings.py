@@ -61,7 +61,7 @@ class Broken(Room):
         super().__init__(house.charter, {person.person: person for person in likers()}, minutes)
         self._error = error
 
-    async def _pool(self, proposal: Proposal, positions: Mapping[str, Position]) -> Pool:
+    async def _decide(self) -> None:
         raise self._error
 
 

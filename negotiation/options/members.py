@@ -1,0 +1,73 @@
+"""A set is decided member by member: each is judged by each person, and is in, optional or out. Pure.
+
+Where more are wanted than there are seats, they are taken by sequential proportional approval (Thiele 1895): who is
+served already counts for less, so that a minority finds something too.
+"""
+
+from collections import Counter
+from collections.abc import Sequence
+
+from negotiation.options.opinions import Opinions
+from parley.ballots import NO_OPINION, Candidate, Issue
+from parley.outcomes import Member
+
+SEATS = 10
+"""Of a set whose size nobody named."""
+
+_CLEARLY = 0.25  # points from "no opinion": a faint likeness is neither a wish nor an objection
+
+
+def members_of(issue: Issue, opinions: Opinions) -> tuple[Member, ...]:
+    """Every candidate with its status, in the order of their ids. Nothing that somebody vetoes is in.
+
+    Seats that were asked for are filled with the next best; so is one seat of a set that would be empty.
+    """
+    judged = [_judged(issue, each, opinions) for each in sorted(issue.candidates, key=lambda each: each.id)]
+    seated = _seated([each for each in judged if each.status == "in"], issue.seats or SEATS)
+    rest = sorted((each for each in judged if each.id not in seated and not each.vetoed_by), key=_net, reverse=True)
+    seated |= {each.id for each in rest[: max(0, (issue.seats or 1) - len(seated))]}
+    unseated = {"in": "optional", "optional": "optional"} if issue.seats is None else {}
+    return tuple(
+        each.model_copy(update={"status": "in" if each.id in seated else unseated.get(each.status, "out")})
+        for each in judged
+    )
+
+
+def _judged(issue: Issue, candidate: Candidate, opinions: Opinions) -> Member:
+    stances = {person: opinions.stance(person, issue.name, candidate.id) for person in opinions.concerned(issue)}
+    scores = {person: 0.0 if each.veto else each.score for person, each in stances.items() if each and each.is_opinion}
+    vetoers = opinions.vetoers(issue, candidate.id)
+    fans = sum(score >= NO_OPINION + _CLEARLY for score in scores.values())
+    against = len({*vetoers, *(person for person, score in scores.items() if score <= NO_OPINION - _CLEARLY)})
+    if fans and against and issue.personal:
+        status = "optional"
+    elif vetoers or not fans or fans < against:
+        status = "out"
+    else:
+        status = "in" if fans > against else "optional"
+    return Member(
+        issue=issue.name,
+        id=candidate.id,
+        label=candidate.label,
+        status=status,
+        contested=bool(fans and against),
+        scores=scores,
+        vetoed_by=vetoers,
+    )
+
+
+def _net(member: Member) -> float:
+    return round(sum(score - NO_OPINION for score in member.scores.values()), 9)
+
+
+def _seated(wanted: Sequence[Member], seats: int) -> set[str]:
+    served, seated = Counter[str](), set[str]()
+
+    def gain(member: Member) -> float:
+        return round(sum((score - NO_OPINION) / (1 + served[who]) for who, score in member.scores.items()), 9)
+
+    for _ in range(min(seats, len(wanted))):
+        best = max((each for each in wanted if each.id not in seated), key=gain)
+        seated.add(best.id)
+        served.update(person for person, score in best.scores.items() if score >= NO_OPINION + _CLEARLY)
+    return seated

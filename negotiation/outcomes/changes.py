@@ -1,0 +1,72 @@
+"""When a room is counted again for something a twin has learned, and how it tells what changed. Pure."""
+
+from negotiation.history import History, Sheet
+from parley.ballots import Ballot, Position, Stance, Verdict, spoken_label
+
+_CAUSES = {
+    "vote": "{} voted in person",
+    "answer": "{} answered",
+    "memory": "what is known of {} has changed",
+    "understanding": "the planner went over the question",
+    "recount": "a recount was asked for",
+}
+_MOST_TOLD = 4
+
+
+def is_touched(before: Position, now: Position, *, was_asked: bool) -> bool:
+    """Whether a twin's word in a room no longer holds: its evidence is gone or weighs otherwise, or there is a new veto.
+
+    One more wish reopens nothing that was decided, unless the room `was_asked` this person for it.
+    """
+    earlier = _stances(before)
+    for about, new in _stances(now).items():
+        old = earlier.get(about)
+        if old is None or not (old.is_opinion or new.is_opinion) or _says(old) == _says(new):
+            continue
+        only_added = not old.is_opinion or set(old.evidence) < set(new.evidence)
+        if was_asked or not only_added or (old.veto is None) != (new.veto is None):
+            return True
+    return False
+
+
+def what_changed(history: History, verdict: Verdict) -> str:
+    """The current count beside the last verdict: why it was made, who stands elsewhere, the result. "" at the first."""
+    if not history.ratified:
+        return ""
+    last, current = history.ratified[-1], history.current
+    charter, known = history.charter(current), history.heard(last)
+    causes = dict.fromkeys(
+        _CAUSES[each.kind].format(charter.named([each.person or ""]))
+        for id, each in history.heard(current).items()
+        if id not in known
+    )
+    before, now = _result(history, last, last.verdict), _result(history, current, verdict)
+    result = f"The result stays: {now}." if before == now else f"The result was {before} and is now {now}."
+    return " ".join([f"Counted again because {' and '.join(causes)}.", *_moved(history)[:_MOST_TOLD], result])
+
+
+def _result(history: History, sheet: Sheet, verdict: Verdict | None) -> str:
+    if verdict is not None and verdict.winner is not None:
+        return spoken_label(verdict.winner, history.charter(sheet).proposal.issues)
+    return " / ".join(each.label for each in verdict.subgroups) if verdict and verdict.subgroups else "no decision"
+
+
+def _moved(history: History) -> list[str]:
+    """From the ballots, which everybody in the room may see."""
+    charter = history.charter(history.current)
+    labels = {option.id: spoken_label(option, charter.proposal.issues) for option in history.current.options}
+    before, now = (sheet.read(Ballot, "ballot:sealed:") for sheet in (history.ratified[-1], history.current))
+    return [
+        f"{charter.named([person])} on {labels[new.option]}: from {_says(old)} to {_says(new)}."
+        for person in sorted(before.keys() & now.keys())
+        for new in now[person].stances
+        if (old := before[person].stance(new.option)) is not None and _says(old) != _says(new)
+    ]
+
+
+def _stances(position: Position) -> dict[tuple[str, str], Stance]:
+    return {(each.issue, stance.option): stance for each in position.stances for stance in each.stances}
+
+
+def _says(stance: Stance) -> str:
+    return "a veto" if stance.veto is not None else f"{stance.score:.1f}"

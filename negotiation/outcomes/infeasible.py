@@ -1,0 +1,76 @@
+"""Where no option suits everybody: the smallest change that would help, and how the group could split. Pure."""
+
+from collections.abc import Mapping, Sequence
+from itertools import combinations
+
+from negotiation.tally.proceedings import Proceedings
+from parley.ballots import NO_OPINION, Option, Stance, Verdict, spoken_label
+from parley.outcomes import Remedy, Subgroup
+
+MOST_SUBGROUPS = 3
+_MOST_WEIGHED = 24  # options: 2,024 triples
+
+type _Groups = dict[str, list[str]]
+"""Option id -> who takes it."""
+
+
+def remedy(held: Proceedings) -> Remedy | None:
+    """The option that the fewest people rule out; sooner by an appointment, which can be moved; then the best liked."""
+
+    def stances(option: Option) -> dict[str, Stance]:
+        return {ballot.person: stance for ballot in held.ballots if (stance := ballot.stance(option.id)) is not None}
+
+    def distance(option: Option) -> tuple[int, int, float, str]:
+        cast = stances(option).values()
+        kinds = [each.veto.kind for each in cast if each.veto is not None]
+        return len(kinds), kinds.count("dealbreaker"), -round(sum(each.score for each in cast), 9), option.id
+
+    nearest = min(held.options, key=distance)
+    vetoes = {person: each.veto for person, each in sorted(stances(nearest).items()) if each.veto is not None}
+    if not vetoes:
+        return None
+    label, named = spoken_label(nearest, held.proposal.issues), held.charter.named
+    changes = " and ".join(
+        f"{named([person])} could " + ("free that time" if veto.kind == "calendar" else f"waive a veto ({veto.reason})")
+        for person, veto in vetoes.items()
+    )
+    without = f", or without {named(vetoes)}" if len(held.ballots) - len(vetoes) > 1 else ""
+    text = f"The smallest change: {label} would be possible if {changes}{without}."
+    return Remedy(label=label, people=tuple(vetoes), text=text)
+
+
+def subgroups(held: Proceedings, verdict: Verdict) -> tuple[Subgroup, ...]:
+    """The fewest subgroups in which everybody has something they can accept; none where all can stay together.
+
+    A group that has a winner splits only if somebody dislikes it, and then nobody is left alone or with a dislike.
+    """
+    if verdict.winner is None and verdict.outcome != "all_vetoed":
+        return ()
+    least, smallest = (NO_OPINION, 2) if verdict.winner else (0.0, 1)
+    accepted = {
+        ballot.person: {each.option: each.score for each in ballot.stances if not each.veto and each.score >= least}
+        for ballot in sorted(held.ballots, key=lambda each: each.person)
+    }
+    labels = {option.id: spoken_label(option, held.proposal.issues) for option in held.options}
+    options = sorted(labels, key=lambda id: (-sum(id in mine for mine in accepted.values()), id))[:_MOST_WEIGHED]
+
+    def merit(groups: _Groups) -> tuple[bool, float]:
+        liking = sum(accepted[person][option] for option, people in groups.items() for person in people)
+        return min(map(len, groups.values())) > 1, round(liking, 9)
+
+    for size in range(1, MOST_SUBGROUPS + 1):
+        splits = (_divided(accepted, each) for each in combinations(options, size))
+        if fitting := [groups for groups in splits if groups and min(map(len, groups.values())) >= smallest]:
+            best = max(fitting, key=merit) if size > 1 else {}
+            return tuple(Subgroup(people=tuple(people), option=id, label=labels[id]) for id, people in best.items())
+    return ()
+
+
+def _divided(accepted: Mapping[str, Mapping[str, float]], options: Sequence[str]) -> _Groups:
+    """Everybody takes their best of these; empty if somebody can take none."""
+    groups: _Groups = {}
+    for person, scores in accepted.items():
+        if not (possible := [option for option in options if option in scores]):
+            return {}
+        groups.setdefault(max(possible, key=scores.__getitem__), []).append(person)
+    return groups

@@ -1,0 +1,1 @@
+"""What people themselves tell a room, and how it outweighs their twins."""
