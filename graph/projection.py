@@ -259,11 +259,11 @@ def _named(person: str, names: Mapping[str, str] | None) -> Entity:
 
 
 def _open_ballots(episodes: Sequence[Episode]) -> list[Episode]:
-    unsealed = {episode.stream for episode in episodes if episode.kind is EpisodeKind.UNSEALED}
+    unsealed = {episode.stream: episode.version for episode in episodes if episode.kind is EpisodeKind.UNSEALED}
     return [
         episode
         for episode in episodes
-        if episode.kind is EpisodeKind.BALLOT and (episode.payload["round"] != "sealed" or episode.stream in unsealed)
+        if episode.kind is EpisodeKind.BALLOT and (episode.payload["round"] != "sealed" or episode.version < unsealed.get(episode.stream, 0))
     ]
 
 
@@ -273,6 +273,8 @@ def _vote_facts(
     ballot = _read(Ballot, episode.payload)
     asked = str(episode.payload["proposal"])
     node = _vote_node(ballot, asked)
+    if count := episode.key.rpartition("/")[0]:  # a later count's vote is another node: the earlier stays as it was
+        node = node.model_copy(update={"key": f"{node.key}:{count}"})
     choice = _labels(episode.stream, episodes).get(ballot.choice, ballot.choice) or "none of the options"
     when: dict[BallotRound, str] = {"sealed": "in the sealed ballot", "revision": "after the talk"}
     voter = _named(ballot.person, names)

@@ -13,43 +13,23 @@ from zoneinfo import ZoneInfo
 from pydantic import Field
 
 from negotiation.framing.issues import Asked, open_issue, read_issues
+from negotiation.framing.given import IssueRequest, OptionRequest, check_issues, given_issue, repeated
+from negotiation.framing.understanding import ReadBy
 from negotiation.talk.disclosure import DisclosureTier
-from negotiation.terms import Terms
+from negotiation.terms import WEEK_S, Terms
 from parley.ballots import Candidate, Issue, IssueKind, Proposal, Rule
 from parley.errors import RequestError
 from parley.identity import UID_PATTERN, derived_id, room_address
 from parley.records import Draft, EpisodeKind, Value
 
-ReadBy = Literal["planner", "rules", "model"]
-"""Who made issues of the question."""
+__all__ = ["IssueRequest", "OptionRequest"]  # parts of a request
 
+_KIND_OF_MODE = {"schedule": IssueKind.DAY, "assign": IssueKind.ASSIGNMENT}
 MOST_PARTICIPANTS = 24
-MOST_ISSUES = 8
-MOST_CANDIDATES = 64
 LONGEST_QUESTION = 2000
-LONGEST_TIME = timedelta(days=366)
-YEARS = range(1970, 2200)
 LONGEST_NAME = 60
 _NAME = re.compile(r"(?:\w{1,2}\.|[\w'\u2019-]+)(?:,? (?:\w{1,2}\.|[\w'\u2019-]+)){0,4}")
 """Up to five words; a dot only after an initial or a title: "Dr. Ana M. de Sousa"."""
-
-
-class OptionRequest(Value):
-    """A candidate as the planner wrote it. Without a label it is called by its id, without an id by its label."""
-
-    id: str = ""
-    label: str = ""
-    start: datetime | None = None
-    end: datetime | None = None
-
-
-class IssueRequest(Value):
-    """An issue as the planner wrote it. Without options it is open: the twins propose."""
-
-    name: str
-    options: tuple[OptionRequest, ...] = ()
-    kind: IssueKind | None = None
-    attendees: tuple[str, ...] = ()
 
 
 class RoomRequest(Terms):
@@ -59,7 +39,8 @@ class RoomRequest(Terms):
     question: str
     participants: tuple[str, ...]
     issues: tuple[IssueRequest, ...] = ()
-    rule: Rule = "star"
+    rule: Rule | None = None  # left out: least cost for a schedule, else STAR
+    hours: Mapping[str, float] = Field(default_factory=dict)
     seed: int | None = None
     quorum: int | None = None
     deadline_s: float | None = None
@@ -94,6 +75,7 @@ class Charter(Terms):
     model: str | None = None
     names: Mapping[str, str] = Field(default_factory=dict)  # what the participants are called
     read_by: ReadBy = "planner"
+    opened_by: str | None = None  # the person who was signed in
 
     @property
     def electors(self) -> tuple[str, ...]:
@@ -115,7 +97,7 @@ class Charter(Terms):
         Where and when the room is held is not among the terms: the same question put to the same people under the
         same rule draws the same lots, in whichever room.
         """
-        terms = self.model_dump(mode="json", exclude={"read_by": True, "proposal": {"id", "room", "asked_at"}})
+        terms = self.model_dump(mode="json", exclude={"read_by": True, "opened_by": True, "proposal": {"id", "room", "asked_at", "names"}})
         terms["proposal"]["context"] = sorted(terms["proposal"]["context"])
         usual = Terms().model_dump(mode="json").items()  # left out: charters from before these terms keep their hash
         return _sha256(dict(term for term in terms.items() if term not in usual))
@@ -135,32 +117,26 @@ class Charter(Terms):
         )
 
 
-def make_charter(request: RoomRequest, here: Circumstances) -> Charter:
-    """Freeze a request. Raises RequestError (400) that says what to do where a limit is broken."""
-    _check_people(request, here)
-    asked = Asked(
-        question=" ".join(request.question.split()),
-        participants={uid: called(here.names[uid]) for uid in sorted(request.participants)},
-        asked_at=here.asked_at,
-        timezone=here.timezone,
-    )
-    _check_question(asked, here.timezone)
-    issues = tuple(_issue(each, asked) for each in request.issues) or read_issues(asked)
-    _check_issues(issues, request.participants)
+def make_charter(request: RoomRequest, here: Circumstances, drafted: tuple[Issue, ...] = ()) -> Charter:
+    """Freeze a request. `drafted`: a model's reading of its question. Raises RequestError (400) that says what to do."""
+    asked = question_of(request, here)
     charter = Charter(
         proposal=Proposal(
             id=derived_id("proposal", here.room).hex,
             room=here.room,
             project=request.project,
             question=asked.question,
-            issues=issues,
+            issues=_checked(_given(request.issues, asked, request) or drafted or read_issues(asked), asked, request),
             participants=tuple(asked.participants),
             asked_at=here.asked_at,
             timezone=here.timezone,
             context=here.context,
+            names=dict(asked.participants),
+            hours=dict(request.hours),
+            bargaining=request.mode == "bargain",
         ),
         **request.model_dump(include=set(Terms.model_fields)),
-        rule=request.rule,
+        rule=request.rule or ("least_cost" if request.mode == "schedule" else "star"),
         quorum=_quorum(request),
         answer_s=here.answer_s,
         deadline_s=_deadline(request, here),
@@ -169,10 +145,60 @@ def make_charter(request: RoomRequest, here: Circumstances) -> Charter:
         speeches=here.speeches,
         model=here.model,
         names=asked.participants,
+        read_by="planner" if request.issues else "model" if drafted else "rules",
     )
     if request.seed is not None:
         return charter
     return charter.model_copy(update={"seed": int(charter.hash[:12], 16)})
+
+
+def question_of(request: RoomRequest, here: Circumstances) -> Asked:
+    """The question as it is read, in one line. Raises RequestError where it cannot be put to these people."""
+    _check_people(request, here)
+    _check_terms(request)
+    asked = Asked(
+        question=" ".join(request.question.split()),
+        participants={uid: called(here.names[uid]) for uid in sorted(request.participants)},
+        asked_at=here.asked_at,
+        timezone=here.timezone,
+    )
+    _check_question(asked, here.timezone)
+    return asked
+
+
+def corrected_issues(charter: Charter, wanted: Sequence[IssueRequest]) -> tuple[Issue, ...]:
+    """What a planner puts in place of a room's issues. Raises RequestError as `make_charter` does."""
+    asked = Asked(participants=charter.names, **charter.proposal.model_dump(include={"question", "asked_at", "timezone"}))
+    return _checked(_given(wanted, asked, charter), asked, charter)
+
+
+def _given(wanted: Sequence[IssueRequest], asked: Asked, terms: Terms) -> tuple[Issue, ...]:
+    """An issue that is only named is what the mode is for: a task, a meeting."""
+    kind = _KIND_OF_MODE.get(terms.mode)
+    typed = (each if each.kind or each.options else each.model_copy(update={"kind": kind}) for each in wanted)
+    return tuple(given_issue(each, asked) for each in typed)
+
+
+def _checked(issues: tuple[Issue, ...], asked: Asked, terms: Terms) -> tuple[Issue, ...]:
+    check_issues(issues, tuple(asked.participants))
+    kind = _KIND_OF_MODE.get(terms.mode)
+    if kind is not None and all(issue.kind is not kind for issue in issues):
+        raise RequestError(
+            f"there is nothing to {terms.mode} in this question",
+            what_to_do=f"give an issue of the kind '{kind}', or leave the mode out",
+        )
+    return issues
+
+
+def _check_terms(request: RoomRequest) -> None:
+    if request.mode == "bargain" and len(request.participants) != 2:
+        raise RequestError("a bargain is between two people", what_to_do="name two participants, or another mode")
+    named = {*request.electorate, *request.hours, *(() if isinstance(request.autonomy, str) else request.autonomy)}
+    if strangers := sorted(named - set(request.participants)):
+        raise RequestError(
+            f"{strangers[0]} is named in the terms but takes no part",
+            what_to_do="name only participants in electorate, autonomy and hours",
+        )
 
 
 def called(name: str) -> str:
@@ -205,7 +231,7 @@ def _quorum(request: RoomRequest) -> int:
 
 def _deadline(request: RoomRequest, here: Circumstances) -> float:
     wanted = here.deadline_s if request.deadline_s is None else request.deadline_s
-    if not 0 < wanted <= 7 * 24 * 3600:
+    if not 0 < wanted <= WEEK_S:
         raise RequestError("deadline_s is not a time a room can take", what_to_do="give seconds, up to a week")
     return wanted
 
@@ -218,7 +244,7 @@ def _check_people(request: RoomRequest, here: Circumstances) -> None:
         raise RequestError(
             f"{len(people)} people are too many for one room", what_to_do=f"name at most {MOST_PARTICIPANTS}"
         )
-    if twice := _twice(people):
+    if twice := repeated(people):
         raise RequestError(f"{twice} takes part twice", what_to_do="name every participant once: one person, one twin")
     if wrong := [uid for uid in people if not re.fullmatch(UID_PATTERN, uid)]:
         raise RequestError(f"{wrong[0]!r} is not a person's id", what_to_do="ids are a-z, 0-9, _ and -, at most 64")
@@ -246,88 +272,3 @@ def _check_question(asked: Asked, timezone: str) -> None:
         ) from cause
 
 
-def _issue(wanted: IssueRequest, asked: Asked) -> Issue:
-    name = " ".join(wanted.name.split())
-    if not 0 < len(name) <= 200:
-        raise RequestError("an issue has no name that can be used", what_to_do="name it in 1 to 200 characters")
-    if not wanted.options:
-        issue = open_issue(name, asked, wanted.kind)
-        return issue.model_copy(update={"attendees": wanted.attendees})
-    candidates = tuple(_candidate(name, option) for option in wanted.options)
-    kind = wanted.kind or _kind_of(candidates, asked)
-    return Issue(name=name, kind=kind, candidates=candidates, attendees=wanted.attendees)
-
-
-def _kind_of(candidates: Sequence[Candidate], asked: Asked) -> IssueKind:
-    if all(candidate.id in asked.participants for candidate in candidates):
-        return IssueKind.ASSIGNMENT
-    return IssueKind.DAY if all(candidate.start is not None for candidate in candidates) else IssueKind.CHOICE
-
-
-def _candidate(issue: str, option: OptionRequest) -> Candidate:
-    label = " ".join((option.label or option.id).split())
-    identity = option.id or label.casefold()
-    if not 0 < len(identity) <= 128 or not 0 < len(label) <= 300:
-        raise RequestError(
-            f"an option of {issue!r} cannot be named", what_to_do="give it an id (to 128 letters) and a label (to 300)"
-        )
-    for time in (option.start, option.end):
-        if time is not None and time.tzinfo is None:
-            raise RequestError(
-                f"the times of {label!r} have no time zone", what_to_do="write 2026-06-13T15:00:00+02:00"
-            )
-    if (option.start is None) != (option.end is None):
-        raise RequestError(f"{label!r} has only one of start and end", what_to_do="give both or neither")
-    if option.start is not None and option.end is not None and option.end <= option.start:
-        raise RequestError(f"{label!r} ends before it starts", what_to_do="give an end after its start")
-    _check_time(label, option)
-    return Candidate(id=identity, label=label, start=option.start, end=option.end)
-
-
-def _check_time(label: str, option: OptionRequest) -> None:
-    """Every day of it is looked at in every participant's calendar."""
-    if option.start is None or option.end is None:
-        return
-    if option.start.year not in YEARS or option.end.year not in YEARS:
-        raise RequestError(
-            f"{label!r} is in a year nobody plans for",
-            what_to_do=f"give times in the years {YEARS.start} to {YEARS.stop - 1}",
-        )
-    if option.end - option.start > LONGEST_TIME:
-        raise RequestError(
-            f"{label!r} lasts longer than a year", what_to_do="give a start and an end at most 366 days apart"
-        )
-
-
-def _check_issues(issues: Sequence[Issue], participants: Sequence[str]) -> None:
-    if len(issues) > MOST_ISSUES:
-        raise RequestError(
-            f"{len(issues)} issues are too many for one room", what_to_do=f"split it up: at most {MOST_ISSUES} a room"
-        )
-    if twice := _twice([issue.name for issue in issues]):
-        raise RequestError(f"two issues are called {twice!r}", what_to_do="give every issue its own name")
-    for issue in issues:
-        if len(issue.candidates) > MOST_CANDIDATES:
-            raise RequestError(
-                f"{issue.name!r} has {len(issue.candidates)} options", what_to_do=f"give at most {MOST_CANDIDATES}"
-            )
-        if twice := _twice([candidate.id for candidate in issue.candidates]):
-            raise RequestError(
-                f"two options of {issue.name!r} have the id {twice!r}", what_to_do="give every option its own id"
-            )
-        if strangers := sorted(set(issue.attendees) - set(participants)):
-            raise RequestError(
-                f"{strangers[0]} attends {issue.name!r} but takes no part",
-                what_to_do="name attendees among the participants",
-            )
-        if issue.kind is IssueKind.ASSIGNMENT and (
-            strangers := sorted({each.id for each in issue.candidates} - set(participants))
-        ):
-            raise RequestError(
-                f"{strangers[0]} cannot be given {issue.name!r}",
-                what_to_do="the options of an assignment are ids of participants",
-            )
-
-
-def _twice(names: Sequence[str]) -> str | None:
-    return next((name for name, times in Counter(names).items() if times > 1), None)

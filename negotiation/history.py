@@ -129,3 +129,9 @@ class History:
         events = [event for sheet in sheets for event in sheet.events.values()]
         asking = [event for event in events if event.kind in (EpisodeKind.WAITING, EpisodeKind.VERDICT)]
         return {one["id"]: Question.model_validate(one) for each in asking for one in each.payload.get("questions", ())}
+
+    def open_questions(self, person: str) -> list[Question]:
+        """What the last count that came so far asked a person, and they have not answered."""
+        sheets = [sheet for sheet in self.sheets if sheet.waiting or "verdict" in sheet.events]
+        answered = {each.question for each in self.heard().values()}
+        return [one for one in self.questions(*sheets[-1:]).values() if one.person == person and one.id not in answered]

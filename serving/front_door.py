@@ -15,9 +15,9 @@ from serving.api.bodies import FromDisk
 from serving.api.dependencies import Replica
 from serving.api.gate import ARRIVING, before_the_door
 from serving.background.hosts import start_hosts
-from serving.routes import health, ingestion, pages, people, profiles, proposals, rooms, twins, uploads
+from serving.routes import health, ingestion, pages, people, profiles, proposals, rooms, room_submissions, twins, uploads
 
-ROUTERS = (sign_in, people, uploads, ingestion, twins, profiles, rooms, proposals, health, pages)
+ROUTERS = (sign_in, people, uploads, ingestion, twins, profiles, rooms, room_submissions, proposals, health, pages)
 
 
 def front_door(settings: Settings) -> FastAPI:

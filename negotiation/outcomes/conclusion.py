@@ -74,7 +74,7 @@ def _qualified(verdict: Verdict, outcome: Outcome, opening: str) -> Verdict:
 def _undecided(verdict: Verdict, outcome: Outcome, explanation: str) -> Verdict:
     """Without the winner, and without all that the certificate says of it."""
     nobody = Winners(star=None, schulze=None, approval=None, condorcet=None)
-    blank = {"winners": nobody, "contested": False, "margin": 0.0, "regrets": (), "lot": ()}
+    blank = {"winners": nobody, "contested": False, "margin": 0.0, "regrets": (), "lot": (), "flips": ()}
     certificate: Certificate = verdict.certificate.model_copy(update=blank | dict.fromkeys(("pareto", "dominated_by")))
     return verdict.model_copy(
         update={"outcome": outcome, "winner": None, "explanation": explanation, "certificate": certificate}

@@ -54,6 +54,12 @@ WHO_MAY: dict[str, Rule] = {
     "POST /projects/{id}/context": in_project("id"),
     # Rooms
     "POST /rooms": in_project("body.project").counted("rooms") & if_named(fellows, "body.participants"),
+    "POST /rooms/preview": in_project("body.project").counted("rooms") & if_named(fellows, "body.participants"),
+    "PUT /rooms/{id}/understanding": in_room("id").counted("rooms"),  # of its members, only who opened it
+    "POST /rooms/{id}/recount": in_room("id").counted("rooms"),
+    "PUT /rooms/{id}/votes/{uid}": oneself("uid") & in_room("id"),
+    "GET /rooms/{id}/questions/{uid}": oneself("uid") & in_room("id"),
+    "POST /rooms/{id}/answers/{uid}": oneself("uid") & in_room("id"),
     "GET /rooms/{id}": in_room("id"),
     "GET /rooms/{id}/events": in_room("id").counted("streams"),
     "GET /proposals/open": SIGNED_IN,

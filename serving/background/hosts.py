@@ -22,6 +22,7 @@ from parley.log import bound
 from parley.processes import ServerFailed
 from parley.settings import Settings
 from serving.background.projector import Projector, Sources
+from serving.background.recounts import Recounts
 from serving.background.scheduler import Scheduler
 from serving.background.work import dispatched
 from serving.composition import Adapters, build_stores, directory, open_adapters, open_twins
@@ -104,6 +105,7 @@ class ProjectorHost:
             leases=adapters.leases,
             graph=Stores(self._settings, build_stores).graph,
             observer=twins.twin,
+            recounts=Recounts(adapters.journal, adapters.clock, twins.twin),
         )
 
     async def _listen(self, adapters: Adapters) -> None:

@@ -15,6 +15,7 @@ from parley.identity import owner_of, project_group, twin_address
 from parley.language.quotation import called
 from parley.ports import FactGraph, Journal, Observer
 from parley.records import Episode, EpisodeKind
+from serving.background.recounts import Recounts, whole_stream
 
 log = logging.getLogger(__name__)
 
@@ -30,6 +31,7 @@ class Sources:
     leases: PostgresLeases
     graph: FactGraph
     observer: Callable[[str], Observer]
+    recounts: Recounts | None = None  # none where views are only made again
 
 
 class Projector:
@@ -50,6 +52,8 @@ class Projector:
             kind = batch.stream.split("/", 1)[0]
             if kind == "twin":
                 await self._sources.observer(owner_of(batch.stream)).observe(batch.episodes)
+                if self._sources.recounts is not None:
+                    await self._sources.recounts.follow(batch.episodes)
             elif kind == "project":
                 await self._share(owner_of(batch.stream), list(batch.episodes))
             else:
@@ -64,9 +68,7 @@ class Projector:
 
     async def _share_room(self, stream: str) -> None:
         """A room's facts rest on its whole stream: which ballots are unsealed, what its options are called."""
-        episodes: list[Episode] = []
-        while more := await self._sources.journal.read(stream, after=episodes[-1].version if episodes else 0):
-            episodes += more
+        episodes = await whole_stream(self._sources.journal, stream)
         charter = next((episode for episode in episodes if episode.kind is EpisodeKind.CHARTER), None)
         if charter is None:
             raise SyncError(f"{stream} has no charter")

@@ -6,6 +6,9 @@ from fastapi import APIRouter, Query
 
 from graph.ontology import Relation
 from negotiation.charter import Charter, read_charter
+from negotiation.history import History
+from parley.ballots import spoken_label
+from serving.background.recounts import whole_stream
 from parley.errors import RequestError
 from parley.identity import project_group, room_address
 from parley.records import Episode, Fact
@@ -52,7 +55,8 @@ async def proposal_status(
     at = as_of or max(replica.adapters.clock.now(), episodes[-1].occurred_at)
     facts = await replica.stores.graph.facts_as_of(project_group(charter.proposal.project), at, relation=Relation.VOTED)
     state = read_room(charter, [episode for episode in episodes if episode.occurred_at <= at] or episodes[:1])
-    labels = read_room(charter, episodes).labels
+    sheets = History(episodes).sheets
+    labels = {each.id: spoken_label(each, state.issues) for sheet in sheets for each in sheet.options}
     votes = [_vote(fact, labels) for fact in facts if fact.slot == pid]
     return ProposalStatus(
         proposal_id=pid,
@@ -85,5 +89,5 @@ def _vote(fact: Fact, labels: dict[str, str]) -> VoteOut:
 async def _proposal(pid: str, replica: Replica) -> tuple[Charter, list[Episode]]:
     for opening in await replica.adapters.journal.openings(proposal=pid):
         charter = read_charter(opening.payload)
-        return charter, await replica.adapters.journal.read(room_address(charter.proposal.room))
+        return charter, await whole_stream(replica.adapters.journal, opening.stream)
     raise RequestError(f"There is no proposal {pid!r}.", 404, "Open a room: POST /rooms.")

@@ -2,10 +2,11 @@
 
 import asyncio
 import uuid
-from collections.abc import AsyncGenerator
+from collections.abc import AsyncGenerator, Sequence
+from itertools import takewhile
 from typing import Annotated
 
-from fastapi import APIRouter, Header
+from fastapi import APIRouter, Header, Query
 
 from negotiation.charter import (
     Charter,
@@ -16,13 +17,17 @@ from negotiation.charter import (
     make_charter,
     read_charter,
 )
+from negotiation.framing.understanding import Understanding, understanding_of
+from negotiation.history import History
+from serving.access.guard import TheAccess
+from serving.background.recounts import whole_stream
 from parley.errors import RequestError
 from parley.identity import new_transaction, project_address, room_address
 from parley.log import bound
 from parley.records import Episode, EpisodeKind
 from serving.api.dependencies import Replica
 from serving.api.room_view import public_event, read_room
-from serving.api.shapes import RoomIn, RoomOut, RoomState
+from serving.api.shapes import IssueIn, Moment, RoomIn, RoomOut, RoomState
 from serving.api.sse import Event, EventStream
 from serving.background.hosts import start_room
 from serving.routes.people import TheReplica, Uid
@@ -33,14 +38,27 @@ _CONTEXTS = 50
 
 
 @router.post("/rooms", status_code=202, responses={400: {}, 404: {}})
-async def open_room(body: RoomIn, replica: TheReplica) -> RoomOut:
+async def open_room(body: RoomIn, replica: TheReplica, access: TheAccess) -> RoomOut:
     """Put a question to the twins of some members of a project. Their answer is on its way when this returns."""
     room = uuid.uuid4().hex[:16]
     with bound(transaction=(transaction := new_transaction()), room=room):
-        charter = make_charter(requested(body), await _circumstances(room, body, replica))
+        charter = (await _charter(room, body, replica)).model_copy(update={"opened_by": access.caller.person})
         await replica.adapters.journal.append([charter.opening()], transaction)
         await asyncio.to_thread(start_room, replica.settings, room)
-    return RoomOut(room_id=room, proposal_id=charter.proposal.id)
+    understanding = understanding_of(charter.proposal, charter.read_by)
+    return RoomOut(room_id=room, proposal_id=charter.proposal.id, understanding=understanding)
+
+
+@router.post("/rooms/preview", responses={400: {}, 404: {}})
+async def preview_room(body: RoomIn, replica: TheReplica) -> Understanding:
+    """How a room would understand the question. None is opened and nobody is asked."""
+    charter = await _charter("preview", body, replica)
+    return understanding_of(charter.proposal, charter.read_by)
+
+
+async def _charter(room: str, body: RoomIn, replica: Replica) -> Charter:
+    request, here = requested(body), await _circumstances(room, body, replica)
+    return make_charter(request, here)
 
 
 def requested(body: RoomIn) -> RoomRequest:
@@ -51,27 +69,11 @@ def requested(body: RoomIn) -> RoomRequest:
             422,
             "Name more participants, or ask one person's twin: POST /recommendations/generate.",
         )
-    issues = [
-        IssueRequest(
-            name=issue.name,
-            kind=issue.kind,
-            attendees=tuple(issue.attendees),
-            options=tuple(
-                OptionRequest(id=option.id or "", label=option.label, start=option.start, end=option.end)
-                for option in issue.options or ()
-            ),
-        )
-        for issue in body.issues or ()
-    ]
-    return RoomRequest(
-        project=body.project,
-        question=body.question,
-        participants=tuple(body.participants),
-        issues=tuple(issues),
-        rule=body.rule,
-        seed=body.seed,
-        deadline_s=body.deadline_s,
-    )
+    return RoomRequest(**body.model_dump(exclude={"issues"}), issues=issue_requests(body.issues or ()))
+
+
+def issue_requests(issues: Sequence[IssueIn]) -> tuple[IssueRequest, ...]:
+    return tuple(IssueRequest.model_validate(issue.model_dump(exclude_none=True)) for issue in issues)
 
 
 async def _circumstances(room: str, body: RoomIn, replica: Replica) -> Circumstances:
@@ -100,54 +102,44 @@ async def _circumstances(room: str, body: RoomIn, replica: Replica) -> Circumsta
 
 async def _context(project: str, replica: Replica) -> tuple[str, ...]:
     """What the members were told about the project; documents shared with it are for their twins to look up."""
-    told: list[Episode] = []
-    after = 0
-    while episodes := await replica.adapters.journal.read(project_address(project), after=after):
-        told += [each for each in episodes if each.kind is EpisodeKind.CONTEXT and "sha256" not in each.payload]
-        after = episodes[-1].version
+    episodes = await whole_stream(replica.adapters.journal, project_address(project))
+    told = [each for each in episodes if each.kind is EpisodeKind.CONTEXT and "sha256" not in each.payload]
     return tuple(str(episode.payload["text"]) for episode in told[-_CONTEXTS:])
 
 
 @router.get("/rooms/{id}", responses={404: {}})
-async def room_state(id: Uid, replica: TheReplica) -> RoomState:
+async def room_state(id: Uid, replica: TheReplica, as_of: Annotated[Moment | None, Query(description="as it stood then")] = None) -> RoomState:
     """The room as it stands: phase, options, talk; once they are unsealed its ballots; at the end its verdict."""
-    state = read_room(*await _room(id, replica))
+    episodes = list(takewhile(lambda each: not as_of or each.occurred_at <= as_of, await room_episodes(id, replica)))
+    if not episodes:
+        raise RequestError(f"The room {id!r} was not open yet then.", 404, "Give a later as_of, or none.")
+    state = read_room(read_charter(episodes[0].payload), episodes)
     return state.model_copy(update={"cost": await replica.adapters.ledger.of_room(id)})
 
 
 @router.get("/rooms/{id}/events", status_code=200, response_class=EventStream, responses={404: {}})
 async def room_events(id: Uid, replica: TheReplica, last_event_id: Annotated[int, Header(ge=0)] = 0) -> EventStream:
     """The room's events as server-sent events, from after `Last-Event-ID` until its verdict."""
-    await _room(id, replica)
+    await room_episodes(id, replica)
     return EventStream(_follow(id, last_event_id, replica), replica.listeners)
 
 
 async def _follow(room: str, after: int, replica: Replica) -> AsyncGenerator[Event]:
-    """Ends with the verdict, or at once where it was heard before."""
-    journal, address = replica.adapters.journal, room_address(room)
+    """Ends with the verdict that has heard all that was handed in, or at once where that was told before."""
+    journal, address, history = replica.adapters.journal, room_address(room), History()
     async for _ in replica.ticks():
-        while True:
-            for episode in (episodes := await journal.read(address, after=after)):
-                yield await _event(episode, replica)
-                after = episode.version
-            verdict = None if episodes else await journal.find(address, "verdict")
-            if verdict is not None and verdict.version <= after:
-                return
-            if not episodes and verdict is None:
-                break  # one that came between the two looks is read in the next round
+        while episodes := await journal.read(address, after=history.version):
+            for episode in episodes:
+                history.add(episode)
+                if episode.version > after:
+                    yield Event(episode.kind, public_event(episode, history.current), str(episode.version))
+        if history.is_settled:
+            return
 
 
-async def _event(episode: Episode, replica: Replica) -> Event:
-    """A sealed ballot's event says that it is in; `unsealed` brings them all."""
-    ballots: list[Episode] = []
-    if episode.kind is EpisodeKind.UNSEALED:
-        episodes = await replica.adapters.journal.read(episode.stream)
-        ballots = [each for each in episodes if each.kind is EpisodeKind.BALLOT and each.version < episode.version]
-    return Event(episode.kind, public_event(episode, ballots), str(episode.version))
-
-
-async def _room(id: str, replica: Replica) -> tuple[Charter, list[Episode]]:
-    episodes = await replica.adapters.journal.read(room_address(id))
+async def room_episodes(id: str, replica: Replica) -> list[Episode]:
+    """From its charter on. Raises RequestError (404)."""
+    episodes = await whole_stream(replica.adapters.journal, room_address(id))
     if not episodes:
         raise RequestError(f"There is no room {id!r}.", 404, "Open one: POST /rooms.")
-    return read_charter(episodes[0].payload), episodes
+    return episodes

@@ -13,31 +13,22 @@ from serving.routes import rooms
 NOW = datetime(2026, 6, 1, tzinfo=UTC)
 
 
-class BusyJournal(VolatileJournal):
-    """The verdict is written between two looks: after nothing new was read, before it is looked for."""
+async def test_a_watcher_hears_on_past_a_verdict_while_something_handed_in_is_uncounted() -> None:
+    journal = VolatileJournal(SetClock(NOW), VolatileLeases())
 
-    async def find(self, stream: str, key: str) -> Episode | None:
-        if await super().find(stream, key) is None:
-            payload = {"text": "We decided."}
-            last = Draft(stream=stream, kind=EpisodeKind.VERDICT, key=key, occurred_at=NOW, payload=payload)
-            await self.append([last], "t2")
-        return await super().find(stream, key)
+    async def write(kind: EpisodeKind, key: str, **payload: Any) -> None:
+        await journal.append([Draft(stream="room/r1", kind=kind, key=key, occurred_at=NOW, payload=payload)], "t")
 
-
-async def test_a_verdict_that_comes_between_two_looks_is_heard(monkeypatch: Any) -> None:
-    clock = SetClock(NOW)
-    journal = BusyJournal(clock, VolatileLeases())
-    tally = Draft(stream="room/r1", kind=EpisodeKind.TALLY, key="tally", occurred_at=NOW, payload={})
-    await journal.append([tally], "t1")
-
-    async def ticks() -> AsyncGenerator[None]:
+    async def ticks(*_: object) -> AsyncGenerator[None]:
+        await write(EpisodeKind.VERDICT, "verdict")
+        vote = {"kind": "vote", "person": "ana"}
+        await journal.append([Draft(stream="room/r1", kind=EpisodeKind.SUBMISSION, key="s", occurred_at=NOW, payload=vote)], "t")
         yield
+        await write(EpisodeKind.COUNT, "recount", number=2, heard=2)
+        await write(EpisodeKind.VERDICT, "2/verdict")
         yield
+        raise AssertionError("the stream did not end")
 
-    async def event(episode: Episode, _: object) -> EpisodeKind:
-        return episode.kind
-
-    monkeypatch.setattr(rooms, "_event", event)
     replica = cast(Any, SimpleNamespace(adapters=SimpleNamespace(journal=journal), ticks=ticks))
-    heard = [kind async for kind in rooms._follow("r1", 0, replica)]  # pyright: ignore[reportPrivateUsage]
-    assert cast(list[Any], heard) == [EpisodeKind.TALLY, EpisodeKind.VERDICT]
+    heard = [event.id async for event in rooms._follow("r1", 0, replica)]  # pyright: ignore[reportPrivateUsage]
+    assert heard == ["1", "2", "3", "4"]

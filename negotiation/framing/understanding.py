@@ -1,0 +1,47 @@
+"""How a room understood its question, told so that the planner sees a mistake before anybody votes."""
+
+from datetime import datetime, time, timedelta
+from typing import Literal
+from zoneinfo import ZoneInfo
+
+from parley.ballots import Candidate, Issue, IssueKind, Proposal
+from parley.records import Value
+
+ReadBy = Literal["planner", "rules", "model"]
+"""Who made issues of the question."""
+
+
+class Understanding(Value):
+    """`text` has one line an issue."""
+
+    read_by: ReadBy
+    text: str
+    issues: tuple[Issue, ...]
+
+
+def understanding_of(proposal: Proposal, read_by: ReadBy) -> Understanding:
+    lines = [f"{issue.name}: {_asked(issue, ZoneInfo(proposal.timezone))}" for issue in proposal.issues]
+    return Understanding(read_by=read_by, text="\n".join(lines), issues=proposal.issues)
+
+
+def _asked(issue: Issue, zone: ZoneInfo) -> str:
+    many = str(issue.seats or "some") if issue.kind is IssueKind.SUBSET else "one"
+    effort = f" (takes {issue.hours:g} h)" if issue.hours else ""
+    if issue.candidates:
+        return f"{many} of {'; '.join(_told(each, zone) for each in issue.candidates)}{effort}"
+    if issue.not_before and issue.not_after:
+        return f"a day that the twins propose, {_span(issue.not_before, issue.not_after, zone)}"
+    return f"{many} of what the twins propose"
+
+
+def _told(candidate: Candidate, zone: ZoneInfo) -> str:
+    when = [_span(candidate.start, candidate.end, zone)] if candidate.start and candidate.end else []
+    about = ", ".join([*candidate.facts, *when])
+    return f"{candidate.label} ({about})" if about else candidate.label
+
+
+def _span(start: datetime, end: datetime, zone: ZoneInfo) -> str:
+    start, end = start.astimezone(zone), end.astimezone(zone)
+    if start.time() == end.time() == time():
+        return " to ".join(dict.fromkeys(f"{day:%Y-%m-%d}" for day in (start, end - timedelta(days=1))))
+    return f"{start:%Y-%m-%d %H:%M} to {end:{'%H:%M' if end.date() == start.date() else '%Y-%m-%d %H:%M'}}"

@@ -1,0 +1,90 @@
+"""What is handed in to rooms, and which rooms are counted again when a twin knows better."""
+
+import logging
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+
+from memory.journal.events import PostgresJournal
+from negotiation.history import History
+from negotiation.outcomes.changes import is_touched
+from negotiation.people.submissions import Submission
+from parley.ballots import Position
+from parley.clock import later_than
+from parley.errors import VoteError
+from parley.identity import owner_of
+from parley.ports import Clock, Journal, Participant
+from parley.records import Draft, Episode, EpisodeKind
+
+log = logging.getLogger(__name__)
+
+LATEST_ROOMS = 50
+"""Of a person, followed by themselves; an older one is counted again on request."""
+
+_MOVE_NO_CARD = frozenset(("chat_turn", "document", "chunk", "item", "mentions", "summary", "recommendation", "memory"))
+
+
+async def whole_stream(journal: Journal, stream: str) -> list[Episode]:
+    episodes: list[Episode] = []
+    while more := await journal.read(stream, after=episodes[-1].version if episodes else 0):
+        episodes += more
+    return episodes
+
+
+def handed_in(submission: Submission, name: str, history: History, clock: Clock) -> Draft:
+    """The event of a submission. Once it is written the room is woken for it, also after a crash."""
+    assert history.last is not None
+    return Draft(
+        stream=history.last.stream,
+        kind=EpisodeKind.SUBMISSION,
+        key=f"submission:{name}",
+        occurred_at=later_than(clock, history.last.occurred_at),
+        payload=submission.model_dump(mode="json"),
+    )
+
+
+@dataclass(frozen=True)
+class Recounts:
+    journal: PostgresJournal
+    clock: Clock
+    twin: Callable[[str], Participant]
+
+    async def follow(self, learned: Sequence[Episode]) -> None:
+        """Tell the rooms that these events of one twin touch. Safe to repeat; raises what may pass."""
+        if all(each.kind in _MOVE_NO_CARD or each.key.startswith("retracted:verdict:") for each in learned):
+            return
+        last, person = learned[-1], owner_of(learned[-1].stream)
+        for room in await self.journal.rooms_of(person, LATEST_ROOMS):
+            history = History(await whole_stream(self.journal, room))
+            try:
+                if not _is_past(history, self.clock.now()) and await self._is_touched(history, person):
+                    news = handed_in(Submission(kind="memory", person=person), last.id.hex, history, self.clock)
+                    await self.journal.append([news], last.transaction_id)
+            except VoteError as error:
+                if error.retryable:
+                    raise
+                log.warning("a twin cannot say whether a room is touched", extra={"room": room}, exc_info=error)
+
+    async def _is_touched(self, history: History, person: str) -> bool:
+        keys = {f"candidates:{person}", f"position:{person}"}
+        sheet = next((each for each in reversed(history.sheets) if keys & each.events.keys()), None)
+        if sheet is None:
+            return False
+        undecided = sheet.verdict is None or sheet.verdict.outcome != "decided"
+        was_asked = undecided or any(each.person == person for each in history.questions(sheet).values())
+        proposed, stood = (sheet.read(Position, phase).get(person) for phase in ("candidates:", "position:"))
+        if stood is not None:
+            now = await self.twin(person).take_position(history.proposal(sheet))
+            if is_touched(stood, now, was_asked=was_asked):
+                return True
+        if proposed is None or not was_asked:
+            return False
+        return (await self.twin(person).take_position(history.charter(sheet).proposal)).candidates != proposed.candidates
+
+
+def _is_past(history: History, now: datetime) -> bool:
+    """What has taken place is not decided anew."""
+    verdict = history.current.verdict
+    choices = verdict.winner.choices if verdict and verdict.winner else ()
+    ends = [each.end for choice in choices for each in choice.candidates if each.end is not None]
+    return bool(ends) and history.charter().proposal.asked_at < max(ends) <= now
