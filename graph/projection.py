@@ -263,7 +263,8 @@ def _open_ballots(episodes: Sequence[Episode]) -> list[Episode]:
     return [
         episode
         for episode in episodes
-        if episode.kind is EpisodeKind.BALLOT and (episode.payload["round"] != "sealed" or episode.version < unsealed.get(episode.stream, 0))
+        if episode.kind is EpisodeKind.BALLOT
+        and (episode.payload["round"] != "sealed" or episode.version < unsealed.get(episode.stream, 0))
     ]
 
 

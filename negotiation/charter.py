@@ -3,21 +3,20 @@
 import hashlib
 import json
 import re
-from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
-from datetime import datetime, timedelta
+from datetime import datetime
 from random import Random
-from typing import Any, Literal
+from typing import Any
 from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from negotiation.framing.issues import Asked, open_issue, read_issues
 from negotiation.framing.given import IssueRequest, OptionRequest, check_issues, given_issue, repeated
+from negotiation.framing.issues import Asked, read_issues
 from negotiation.framing.understanding import ReadBy
 from negotiation.talk.disclosure import DisclosureTier
 from negotiation.terms import WEEK_S, Terms
-from parley.ballots import Candidate, Issue, IssueKind, Proposal, Rule
+from parley.ballots import Issue, IssueKind, Proposal, Rule
 from parley.errors import RequestError
 from parley.identity import UID_PATTERN, derived_id, room_address
 from parley.records import Draft, EpisodeKind, Value
@@ -97,7 +96,9 @@ class Charter(Terms):
         Where and when the room is held is not among the terms: the same question put to the same people under the
         same rule draws the same lots, in whichever room.
         """
-        terms = self.model_dump(mode="json", exclude={"read_by": True, "opened_by": True, "proposal": {"id", "room", "asked_at", "names"}})
+        terms = self.model_dump(
+            mode="json", exclude={"read_by": True, "opened_by": True, "proposal": {"id", "room", "asked_at", "names"}}
+        )
         terms["proposal"]["context"] = sorted(terms["proposal"]["context"])
         usual = Terms().model_dump(mode="json").items()  # left out: charters from before these terms keep their hash
         return _sha256(dict(term for term in terms.items() if term not in usual))
@@ -118,7 +119,7 @@ class Charter(Terms):
 
 
 def make_charter(request: RoomRequest, here: Circumstances, drafted: tuple[Issue, ...] = ()) -> Charter:
-    """Freeze a request. `drafted`: a model's reading of its question. Raises RequestError (400) that says what to do."""
+    """Freeze a request. `drafted`: a model's reading of its question. Raises RequestError (400)."""
     asked = question_of(request, here)
     charter = Charter(
         proposal=Proposal(
@@ -168,7 +169,9 @@ def question_of(request: RoomRequest, here: Circumstances) -> Asked:
 
 def corrected_issues(charter: Charter, wanted: Sequence[IssueRequest]) -> tuple[Issue, ...]:
     """What a planner puts in place of a room's issues. Raises RequestError as `make_charter` does."""
-    asked = Asked(participants=charter.names, **charter.proposal.model_dump(include={"question", "asked_at", "timezone"}))
+    asked = Asked(
+        participants=charter.names, **charter.proposal.model_dump(include={"question", "asked_at", "timezone"})
+    )
     return _checked(_given(wanted, asked, charter), asked, charter)
 
 
@@ -270,5 +273,3 @@ def _check_question(asked: Asked, timezone: str) -> None:
         raise RequestError(
             f"{timezone!r} is not a time zone", what_to_do="give an IANA name such as Europe/Berlin"
         ) from cause
-
-

@@ -6,29 +6,21 @@
 A twin that is absent from a later count stands where it last stood: no veto is lost to a timeout.
 """
 
-import asyncio
-import logging
 from collections.abc import AsyncIterator, Callable, Coroutine, Mapping, Sequence
 from typing import Any
 
 from pydantic import BaseModel
 
 from negotiation.asking import Patience, absence, all_of, answer_of
-from negotiation.charter import Charter, read_charter
-from negotiation.failures import MOST_FAILURES, Failure
 from negotiation.history import carried
+from negotiation.minutes import Minutes
 from negotiation.options.opinions import Opinions
+from negotiation.options.pool import Pool, gather
 from negotiation.outcomes.conclusion import conclude
 from negotiation.outcomes.questions import approval
 from negotiation.people.mandate import Mandate, implied_ballot
-from negotiation.waiting import Overtaken, Waits
-from parley.ballots import IssueKind
-from negotiation.minutes import Minutes
-from negotiation.options.candidates import fill
-from negotiation.options.pool import Pool, gather
-from negotiation.talk.autogen_chat import Speak, converse
+from negotiation.talk.autogen_chat import Speak
 from negotiation.talk.disclosure import disclosed_ballot, disclosed_move, disclosed_position
-from negotiation.tally.certificate import pronounce, set_aside
 from negotiation.tally.proceedings import Proceedings
 from negotiation.validation import (
     examined_ballot,
@@ -37,13 +29,11 @@ from negotiation.validation import (
     examined_position,
     examined_revision,
 )
-from parley.ballots import Absence, Ballot, Move, Option, Position, Proposal, Verdict
-from parley.errors import Fenced, RequestError, TwinError, VoteError
-from parley.identity import twin_address
-from parley.language.quotation import quoted
+from negotiation.waiting import Overtaken, Waits
+from parley.ballots import Absence, Ballot, IssueKind, Move, Option, Position, Proposal, Verdict
+from parley.errors import VoteError
 from parley.ports import Participant
-from parley.records import Draft, EpisodeKind
-
+from parley.records import EpisodeKind
 
 Talk = Callable[[Mapping[str, Speak], Sequence[str], Sequence[Move], int], AsyncIterator[Move]]
 """Carries what is said between twins: `autogen_chat.converse`."""

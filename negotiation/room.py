@@ -10,35 +10,20 @@ stood: nobody is asked again for what is written, no lot is drawn differently, n
 
 import asyncio
 import logging
-from collections.abc import AsyncIterator, Callable, Coroutine, Mapping, Sequence
+from collections.abc import Mapping
 from contextlib import suppress
-from typing import Any
 
-from pydantic import BaseModel
-
-from negotiation.asking import Patience, absence, all_of, answer_of
 from negotiation.charter import Charter, read_charter
-from negotiation.failures import MOST_FAILURES, Failure
 from negotiation.count import Count, Talk
+from negotiation.failures import MOST_FAILURES, Failure
 from negotiation.history import carried
-from negotiation.outcomes.changes import what_changed
-from negotiation.waiting import Overtaken, Waits
 from negotiation.minutes import Minutes
-from negotiation.options.candidates import fill
-from negotiation.options.pool import Pool, gather
-from negotiation.talk.autogen_chat import Speak, converse
-from negotiation.talk.disclosure import disclosed_ballot, disclosed_move, disclosed_position
-from negotiation.tally.certificate import pronounce, set_aside
-from negotiation.tally.proceedings import Proceedings
-from negotiation.validation import (
-    examined_ballot,
-    examined_candidates,
-    examined_move,
-    examined_position,
-    examined_revision,
-)
-from parley.ballots import Absence, Ballot, Move, Option, Position, Proposal, Verdict
-from parley.errors import Fenced, RequestError, TwinError, VoteError
+from negotiation.outcomes.changes import what_changed
+from negotiation.talk.autogen_chat import converse
+from negotiation.tally.certificate import set_aside
+from negotiation.waiting import Overtaken, Waits
+from parley.ballots import Absence, Verdict
+from parley.errors import Fenced, RequestError, TwinError
 from parley.identity import twin_address
 from parley.language.quotation import quoted
 from parley.ports import Participant
@@ -124,7 +109,9 @@ class Room:
     async def _ratify(self, verdict: Verdict) -> None:
         """The verdict and what it leaves with each twin: all of it, or none."""
         proposal, history = self._charter.proposal, self._minutes.history
-        verdict = verdict.model_copy(update={"count": history.current.number, "changed": what_changed(history, verdict)})
+        verdict = verdict.model_copy(
+            update={"count": history.current.number, "changed": what_changed(history, verdict)}
+        )
         about = {"proposal": proposal.id, "project": proposal.project, "question": proposal.question}
         memories = [draft for person in proposal.participants for draft in self._memory(person, verdict)]
         await self._minutes.write(EpisodeKind.VERDICT, "verdict", verdict.model_dump(mode="json") | about, *memories)

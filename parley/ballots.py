@@ -148,6 +148,7 @@ class Stance(Value):
     @property
     def is_opinion(self) -> bool:
         return not self.predicted and (self.score != NO_OPINION or self.veto is not None or bool(self.cost))
+
     struck: Veto | None = Field(default=None, exclude_if=lambda veto: veto is None)  # a veto without evidence
 
 

@@ -15,7 +15,18 @@ from serving.api.bodies import FromDisk
 from serving.api.dependencies import Replica
 from serving.api.gate import ARRIVING, before_the_door
 from serving.background.hosts import start_hosts
-from serving.routes import health, ingestion, pages, people, profiles, proposals, rooms, room_submissions, twins, uploads
+from serving.routes import (
+    health,
+    ingestion,
+    pages,
+    people,
+    profiles,
+    proposals,
+    room_submissions,
+    rooms,
+    twins,
+    uploads,
+)
 
 ROUTERS = (sign_in, people, uploads, ingestion, twins, profiles, rooms, room_submissions, proposals, health, pages)
 

@@ -14,7 +14,7 @@ _MOST_TOLD = 4
 
 
 def is_touched(before: Position, now: Position, *, was_asked: bool) -> bool:
-    """Whether a twin's word in a room no longer holds: its evidence is gone or weighs otherwise, or there is a new veto.
+    """Whether a twin's word in a room no longer holds: its evidence is gone or weighs otherwise, or a veto is new.
 
     One more wish reopens nothing that was decided, unless the room `was_asked` this person for it.
     """

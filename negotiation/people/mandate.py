@@ -42,7 +42,9 @@ class Mandate:
             return twins
         opinions = Opinions(proposal, {self._person: twins})
         stances = tuple(
-            IssueStance(issue=issue.name, stances=tuple(self._on(issue, each.id, opinions) for each in issue.candidates))
+            IssueStance(
+                issue=issue.name, stances=tuple(self._on(issue, each.id, opinions) for each in issue.candidates)
+            )
             for issue in proposal.issues
             if issue.concerns(self._person)
         )

@@ -66,7 +66,9 @@ class BallotPaper:
         if question.kind == "approval":
             return given.model_copy(update={"approves": said == YES})
         if question.kind == "unknown":
-            mark = Mark(issue=question.issue, candidate=question.candidate, says="fine" if said == YES else "impossible")
+            mark = Mark(
+                issue=question.issue, candidate=question.candidate, says="fine" if said == YES else "impossible"
+            )
             return given.model_copy(update={"marks": (mark,)})
         if question.answers:
             return given.model_copy(update={"marks": tuple(self._marks(f"{question.issue}: {said}"))})
@@ -81,7 +83,9 @@ class BallotPaper:
 
     def _marks(self, name: str) -> list[Mark]:
         if (option := self._option(name)) is not None:
-            return [Mark(issue=c.issue, candidate=one.id, says="chosen") for c in option.choices for one in c.candidates]
+            return [
+                Mark(issue=c.issue, candidate=one.id, says="chosen") for c in option.choices for one in c.candidates
+            ]
         listed = [(issue.name, each) for issue in self._issues for each in issue.candidates]
         found = [
             Mark(issue=issue, candidate=each.id, says="chosen")

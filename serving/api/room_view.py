@@ -6,7 +6,7 @@ from typing import Any
 from negotiation.charter import Charter
 from negotiation.framing.understanding import understanding_of
 from negotiation.history import History, Sheet, Waiting, carried
-from parley.ballots import Ballot, Issue, Move, Option, Verdict, spoken_label
+from parley.ballots import Ballot, Move, Verdict, spoken_label
 from parley.records import Episode, EpisodeKind
 from serving.api.shapes import Counted, RoomState
 

@@ -10,10 +10,10 @@ from negotiation.framing.understanding import Understanding
 from negotiation.history import Waiting
 from negotiation.talk.disclosure import DisclosureTier
 from negotiation.terms import Terms
-from parley.outcomes import Outcome
 from parley.ballots import Ballot, Issue, IssueKind, Move, Option, Rule, Verdict
 from parley.identity import PersonId, ProjectId, RoomId, SessionId, Title
 from parley.llm.cost import Cost
+from parley.outcomes import Outcome
 from parley.preferences import PreferenceKind
 from parley.records import Evidence
 
@@ -281,7 +281,9 @@ class IssueIn(Shape):
     attendees: list[PersonId] = Field(default_factory=list)
     hours: float | None = Field(None, gt=0, le=10_000, description="of a task: how long it takes")
     seats: int | None = Field(None, ge=1, le=64, description="of a subset: how many are to be in it")
-    personal: bool = Field(False, description="of a subset: each may leave a member out, so contested ones are optional")
+    personal: bool = Field(
+        False, description="of a subset: each may leave a member out, so contested ones are optional"
+    )
 
 
 class RoomIn(Terms):
@@ -303,7 +305,9 @@ class RoomIn(Terms):
     rule: Rule | None = Field(None, description="left out: least_cost for a schedule, else star")
     quorum: int | None = Field(None, description="of the electorate; left out: more than half")
     disclosure: DisclosureTier = Field("reasons", description="scores: nobody's reasons are told")
-    hours: dict[PersonId, Annotated[float, Field(ge=0, le=10_000)]] = Field({}, description="the most each has for tasks")
+    hours: dict[PersonId, Annotated[float, Field(ge=0, le=10_000)]] = Field(
+        {}, description="the most each has for tasks"
+    )
     seed: int | None = Field(None, description="for the lots; left out: derived from the charter")
     deadline_s: float | None = Field(
         None, gt=0, le=3600, description="seconds the room may take; who has not answered by then is absent"

@@ -79,7 +79,9 @@ class Recounts:
                 return True
         if proposed is None or not was_asked:
             return False
-        return (await self.twin(person).take_position(history.charter(sheet).proposal)).candidates != proposed.candidates
+        return (
+            await self.twin(person).take_position(history.charter(sheet).proposal)
+        ).candidates != proposed.candidates
 
 
 def _is_past(history: History, now: datetime) -> bool:

@@ -8,14 +8,14 @@ from graph.ontology import Relation
 from negotiation.charter import Charter, read_charter
 from negotiation.history import History
 from parley.ballots import spoken_label
-from serving.background.recounts import whole_stream
 from parley.errors import RequestError
-from parley.identity import project_group, room_address
+from parley.identity import project_group
 from parley.records import Episode, Fact
 from serving.access.guard import TheAccess
 from serving.api.dependencies import Replica
 from serving.api.room_view import read_room
 from serving.api.shapes import Moment, OpenProposal, ProposalStatus, VoteOut
+from serving.background.recounts import whole_stream
 from serving.routes.people import TheReplica, Uid
 
 router = APIRouter(prefix="/proposals", tags=["proposals"])

@@ -51,7 +51,9 @@ class RoomAnswerIn(Shape):
 
 class UnderstandingIn(Shape):
     model_config = ConfigDict(
-        json_schema_extra={"examples": [{"issues": [{"name": "film", "options": [{"label": "Up"}, {"label": "Heat"}]}]}]}
+        json_schema_extra={
+            "examples": [{"issues": [{"name": "film", "options": [{"label": "Up"}, {"label": "Heat"}]}]}]
+        }
     )
     issues: list[IssueIn] = Field([], max_length=8, description="all of them, as they were meant; left out: confirmed")
 
@@ -61,7 +63,9 @@ class SubmissionOut(Shape):
 
 
 @router.put("/understanding", status_code=202, responses={400: {}, 409: {}})
-async def correct_understanding(id: Uid, body: UnderstandingIn, replica: TheReplica, access: TheAccess) -> Understanding:
+async def correct_understanding(
+    id: Uid, body: UnderstandingIn, replica: TheReplica, access: TheAccess
+) -> Understanding:
     """Confirm how the question was understood, or correct it. For who opened the room, and the project's planners."""
     history = History(await room_episodes(id, replica))
     charter, caller = history.charter(), access.caller

@@ -12,24 +12,23 @@ from negotiation.charter import (
     Charter,
     Circumstances,
     IssueRequest,
-    OptionRequest,
     RoomRequest,
     make_charter,
     read_charter,
 )
 from negotiation.framing.understanding import Understanding, understanding_of
 from negotiation.history import History
-from serving.access.guard import TheAccess
-from serving.background.recounts import whole_stream
 from parley.errors import RequestError
 from parley.identity import new_transaction, project_address, room_address
 from parley.log import bound
 from parley.records import Episode, EpisodeKind
+from serving.access.guard import TheAccess
 from serving.api.dependencies import Replica
 from serving.api.room_view import public_event, read_room
 from serving.api.shapes import IssueIn, Moment, RoomIn, RoomOut, RoomState
 from serving.api.sse import Event, EventStream
 from serving.background.hosts import start_room
+from serving.background.recounts import whole_stream
 from serving.routes.people import TheReplica, Uid
 
 router = APIRouter(tags=["rooms"])
@@ -108,7 +107,9 @@ async def _context(project: str, replica: Replica) -> tuple[str, ...]:
 
 
 @router.get("/rooms/{id}", responses={404: {}})
-async def room_state(id: Uid, replica: TheReplica, as_of: Annotated[Moment | None, Query(description="as it stood then")] = None) -> RoomState:
+async def room_state(
+    id: Uid, replica: TheReplica, as_of: Annotated[Moment | None, Query(description="as it stood then")] = None
+) -> RoomState:
     """The room as it stands: phase, options, talk; once they are unsealed its ballots; at the end its verdict."""
     episodes = list(takewhile(lambda each: not as_of or each.occurred_at <= as_of, await room_episodes(id, replica)))
     if not episodes:

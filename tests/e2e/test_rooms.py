@@ -146,12 +146,11 @@ def test_where_nobody_knows_anything_an_open_question_has_no_candidates(visitor:
     assert state["verdict"]["explanation"]
 
 
-def test_a_tie_is_drawn_by_a_lot_that_the_same_charter_draws_again(visitor: Visitor, cast: dict[str, str]) -> None:
+def test_where_nobody_has_an_opinion_no_lot_is_drawn_but_people_are_asked(visitor: Visitor, cast: dict[str, str]) -> None:
     people = [cast["dora"], cast["emil"]]
-    drawn = [visitor.decide("dinner", DINNER, people, issues=MENU, seed=5) for _ in range(2)]
-    assert len(certificate(drawn[0])["lot"]) == 3
-    assert drawn[0]["verdict"] == drawn[1]["verdict"]
-    assert "lot" in drawn[0]["verdict"]["explanation"]
+    verdict = visitor.decide("dinner", DINNER, people, issues=MENU)["verdict"]
+    assert (verdict["outcome"], verdict["winner"], verdict["certificate"]["lot"]) == ("no_opinion", None, [])
+    assert [each["person"] for each in verdict["questions"]] == people
 
 
 def test_somebody_who_appears_only_in_others_files_has_no_opinions_of_their_own(

@@ -1,7 +1,7 @@
 """Everything ends: a room nobody answers, a room that fails again and again, a room whose store is away."""
 
 import asyncio
-from collections.abc import AsyncGenerator, Mapping, Sequence
+from collections.abc import AsyncGenerator, Sequence
 from contextlib import asynccontextmanager
 
 import pytest
@@ -9,10 +9,9 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from negotiation.minutes import Minutes
-from negotiation.options.pool import Pool
 from negotiation.room import Room
 from negotiation.room_actor import RoomHost
-from parley.ballots import IssueKind, Position, Proposal
+from parley.ballots import IssueKind
 from parley.errors import SyncError
 from serving.api.room_view import read_room
 from tests.fakes.room_people import House, Person, charter_for, decide, issue

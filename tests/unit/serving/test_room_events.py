@@ -6,7 +6,7 @@ from types import SimpleNamespace
 from typing import Any, cast
 
 from parley.clock import SetClock
-from parley.records import Draft, Episode, EpisodeKind
+from parley.records import Draft, EpisodeKind
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from serving.routes import rooms
 
@@ -22,7 +22,9 @@ async def test_a_watcher_hears_on_past_a_verdict_while_something_handed_in_is_un
     async def ticks(*_: object) -> AsyncGenerator[None]:
         await write(EpisodeKind.VERDICT, "verdict")
         vote = {"kind": "vote", "person": "ana"}
-        await journal.append([Draft(stream="room/r1", kind=EpisodeKind.SUBMISSION, key="s", occurred_at=NOW, payload=vote)], "t")
+        await journal.append(
+            [Draft(stream="room/r1", kind=EpisodeKind.SUBMISSION, key="s", occurred_at=NOW, payload=vote)], "t"
+        )
         yield
         await write(EpisodeKind.COUNT, "recount", number=2, heard=2)
         await write(EpisodeKind.VERDICT, "2/verdict")
