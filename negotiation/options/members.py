@@ -5,7 +5,7 @@ served already counts for less, so that a minority finds something too.
 """
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from negotiation.options.opinions import Opinions
 from parley.ballots import NO_OPINION, Candidate, Issue
@@ -23,7 +23,8 @@ def members_of(issue: Issue, opinions: Opinions) -> tuple[Member, ...]:
     Seats that were asked for are filled with the next best; so is one seat of a set that would be empty.
     """
     judged = [_judged(issue, each, opinions) for each in sorted(issue.candidates, key=lambda each: each.id)]
-    seated = _seated([each for each in judged if each.status == "in"], issue.seats or SEATS)
+    wanted = [each for each in judged if each.status == "in"]
+    seated = _seated(wanted if issue.personal else _with_one_for_everybody(wanted, judged), issue.seats or SEATS)
     rest = sorted((each for each in judged if each.id not in seated and not each.vetoed_by), key=_net, reverse=True)
     seated |= {each.id for each in rest[: max(0, (issue.seats or 1) - len(seated))]}
     unseated = {"in": "optional", "optional": "optional"} if issue.seats is None else {}
@@ -37,7 +38,7 @@ def _judged(issue: Issue, candidate: Candidate, opinions: Opinions) -> Member:
     stances = {person: opinions.stance(person, issue.name, candidate.id) for person in opinions.concerned(issue)}
     scores = {person: 0.0 if each.veto else each.score for person, each in stances.items() if each and each.is_opinion}
     vetoers = opinions.vetoers(issue, candidate.id)
-    fans = sum(score >= NO_OPINION + _CLEARLY for score in scores.values())
+    fans = len(_fans(scores))
     against = len({*vetoers, *(person for person, score in scores.items() if score <= NO_OPINION - _CLEARLY)})
     if fans and against and issue.personal:
         status = "optional"
@@ -56,6 +57,21 @@ def _judged(issue: Issue, candidate: Candidate, opinions: Opinions) -> Member:
     )
 
 
+def _with_one_for_everybody(wanted: Sequence[Member], judged: Sequence[Member]) -> list[Member]:
+    """Who would find nothing gets the least disliked of their wishes: the others can pass it by."""
+    added: dict[str, Member] = {}
+    for person in sorted({fan for each in judged for fan in _fans(each.scores)}):
+        wishes = [each for each in judged if person in _fans(each.scores) and not each.vetoed_by]
+        if wishes and not any(each in wanted for each in wishes):
+            best = max(wishes, key=_net)
+            added[best.id] = best
+    return [*wanted, *added.values()]
+
+
+def _fans(scores: Mapping[str, float]) -> list[str]:
+    return [person for person, score in scores.items() if score >= NO_OPINION + _CLEARLY]
+
+
 def _net(member: Member) -> float:
     return round(sum(score - NO_OPINION for score in member.scores.values()), 9)
 
@@ -69,5 +85,5 @@ def _seated(wanted: Sequence[Member], seats: int) -> set[str]:
     for _ in range(min(seats, len(wanted))):
         best = max((each for each in wanted if each.id not in seated), key=gain)
         seated.add(best.id)
-        served.update(person for person, score in best.scores.items() if score >= NO_OPINION + _CLEARLY)
+        served.update(_fans(best.scores))
     return seated

@@ -62,7 +62,13 @@ def _is_tied(held: Proceedings, drawn: Collection[str]) -> bool:
     """A lot among times or shares of work that are all the same to everybody is no tie: any of them is right."""
     disputed = any(len({each.score for each in one.stances if each.option in drawn}) > 1 for one in held.ballots)
     things = {issue.name for issue in held.proposal.issues if issue.kind is IssueKind.CHOICE}
-    tied = {(each.issue, each.label) for option in held.options if option.id in drawn for each in option.choices if each.issue in things}
+    tied = {
+        (each.issue, each.label)
+        for option in held.options
+        if option.id in drawn
+        for each in option.choices
+        if each.issue in things
+    }
     return disputed or len(tied) > len(things)
 
 

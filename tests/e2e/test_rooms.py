@@ -146,7 +146,9 @@ def test_where_nobody_knows_anything_an_open_question_has_no_candidates(visitor:
     assert state["verdict"]["explanation"]
 
 
-def test_where_nobody_has_an_opinion_no_lot_is_drawn_but_people_are_asked(visitor: Visitor, cast: dict[str, str]) -> None:
+def test_where_nobody_has_an_opinion_no_lot_is_drawn_but_people_are_asked(
+    visitor: Visitor, cast: dict[str, str]
+) -> None:
     people = [cast["dora"], cast["emil"]]
     verdict = visitor.decide("dinner", DINNER, people, issues=MENU)["verdict"]
     assert (verdict["outcome"], verdict["winner"], verdict["certificate"]["lot"]) == ("no_opinion", None, [])

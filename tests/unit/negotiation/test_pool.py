@@ -171,12 +171,11 @@ def test_times_that_only_touch_do_not_overlap() -> None:
 DISHES = Issue(name="menu", kind=IssueKind.SUBSET, candidates=named(*"abcdefghij"))
 
 
-def test_menus_have_up_to_four_dishes_liked_by_somebody_and_vetoed_by_nobody() -> None:
+def test_a_menu_has_the_dishes_liked_by_somebody_and_vetoed_by_nobody() -> None:
     ana = position("ana", {"menu": {"a": 5, "b": 4, "c": -1}})
     ben = position("ben", {"menu": {"c": 5, "d": 5, "e": 4}})
     menus = settled(pool_of(proposal(DISHES), ana, ben))
-    assert menus
-    assert all(1 <= len(menu) <= 4 and set(menu) <= set("abde") for menu in menus)
+    assert menus == {("a", "b", "d", "e")}
 
 
 def test_a_short_menu_with_a_dish_somebody_rules_out_is_not_put_to_the_vote() -> None:
@@ -186,7 +185,7 @@ def test_a_short_menu_with_a_dish_somebody_rules_out_is_not_put_to_the_vote() ->
             proposal(short), position("ana", {"menu": {"a": 5, "b": 4, "c": 5}}), position("ben", {"menu": {"c": -1}})
         )
     )
-    assert menus == {("a",), ("b",), ("a", "b")}
+    assert menus == {("a", "b")}
 
 
 def test_among_the_menus_is_one_in_which_everybody_finds_something() -> None:
