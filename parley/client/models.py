@@ -10,6 +10,7 @@ from typing import Any, Literal
 from pydantic import Field
 
 import parley.ballots
+import parley.outcomes
 import parley.records
 from parley.client.calls import Model
 
@@ -19,6 +20,7 @@ class CandidateIn(Model):
     label: str
     start: datetime | None = None
     end: datetime | None = None
+    facts: list[str] = Field(default_factory=list)
 
 
 class ChatOut(Model):
@@ -26,6 +28,7 @@ class ChatOut(Model):
     answer: str
     evidence: list[parley.records.Evidence]
     missing_sources: list[str]
+    cost: Cost | None = None
 
 
 class ConfidencesIn(Model):
@@ -51,6 +54,40 @@ class ConnectionOut(Model):
 
 class ContextOut(Model):
     id: str
+
+
+class Cost(Model):
+    """What was asked of the language model. All 0 without one."""
+
+    calls: int = 0
+    """requests that the model answered"""
+    tokens_read: int = 0
+    """as the endpoint counts them; estimated where it does not"""
+    tokens_written: int = 0
+    cached: int = 0
+    """requests that were not sent: the same had been answered before"""
+    over_budget: int = 0
+    """requests that were not sent: the day's budget was spent"""
+
+
+class Counted(Model):
+    """One of a room's verdicts. The whole of it: `?as_of=` its time."""
+
+    count: int
+    at: datetime
+    outcome: Literal[
+        "decided",
+        "decided_by_few",
+        "tied",
+        "split",
+        "no_opinion",
+        "no_candidates",
+        "all_vetoed",
+        "no_quorum",
+        "set_aside",
+    ]
+    winner: str | None
+    changed: str
 
 
 class DeadLetterOut(Model):
@@ -117,6 +154,14 @@ class IngestionOut(Model):
     dead_letters: int
 
 
+class Invitation(Model):
+    """To the project `id`, whose `members` would be one's fellows."""
+
+    id: str
+    title: str
+    members: list[str]
+
+
 class IssueIn(Model):
     name: str
     kind: Literal["choice", "subset", "day", "assignment"] | None = None
@@ -124,6 +169,12 @@ class IssueIn(Model):
     options: list[CandidateIn] | None = None
     """left out: the twins propose"""
     attendees: list[str] = Field(default_factory=list)
+    hours: float | None = None
+    """of a task: how long it takes"""
+    seats: int | None = None
+    """of a subset: how many are to be in it"""
+    personal: bool = False
+    """of a subset: each may leave a member out, so contested ones are optional"""
 
 
 class JobsOut(Model):
@@ -140,6 +191,29 @@ class Lag(Model):
     """outbox rows that the views have not seen"""
     oldest_s: float
     """age of the oldest of them, in seconds"""
+
+
+class Me(Model):
+    person: str | None
+    """your uid; null for a program and for the local owner"""
+    registered: bool
+    """false: PUT /people/{uid} comes first"""
+    owner: bool
+    operator: bool
+    plans: list[str]
+    """projects that your token is a planner's of"""
+    projects: list[str]
+    """projects that you may see"""
+    invitations: list[Invitation]
+
+
+class ModelUsage(Model):
+    tokens_per_day: int
+    """the budget; beyond it the twin works as without a model until 00:00 UTC"""
+    tokens_left: int
+    today: Cost
+    days: dict[str, Cost]
+    """of the last 31, those on which the model was needed"""
 
 
 class OpenProposal(Model):
@@ -197,6 +271,8 @@ class ProjectOut(Model):
     title: str
     members: list[str]
     id: str
+    invited: list[str] = Field(default_factory=list)
+    """who has not said yes yet"""
 
 
 class ProposalStatus(Model):
@@ -233,6 +309,7 @@ class Redriven(Model):
 class RoomOut(Model):
     room_id: str
     proposal_id: str
+    understanding: Understanding
 
 
 class RoomState(Model):
@@ -257,6 +334,22 @@ class RoomState(Model):
     """option id -> the option in words"""
     times: dict[str, datetime]
     """when each phase's event happened"""
+    understanding: Understanding
+    count: int
+    """the one shown: that of the last verdict, which holds until the next"""
+    waiting: Waiting | None
+    history: list[Counted]
+    cost: Cost | None = None
+
+
+class SignInOut(Model):
+    required: bool
+    """false: whoever sits at this machine owns the house"""
+    issuer: str | None
+    """local: tokens come from `python -m serving token`"""
+    audience: str
+    client_id: str | None
+    """of the page, for the authorization code flow with PKCE"""
 
 
 class SourceCounts(Model):
@@ -269,6 +362,19 @@ class SourceCounts(Model):
     set_aside: int = 0
     items: int
     done: int
+
+
+class SubmissionOut(Model):
+    id: str
+    """in the journal; it has been counted when the room's phase is `done` again"""
+
+
+class Understanding(Model):
+    """`text` has one line an issue."""
+
+    read_by: Literal["planner", "rules", "model"]
+    text: str
+    issues: list[parley.ballots.Issue]
 
 
 class UploadOut(Model):
@@ -284,6 +390,7 @@ class UploadStatus(Model):
     left_out: list[str] = Field(default_factory=list)
     """what of its zips is no file of its own, and why"""
     files: list[FileStatus]
+    cost: Cost | None = None
 
 
 class VoteOut(Model):
@@ -297,3 +404,11 @@ class VoteOut(Model):
     scores: dict[str, float]
     valid_from: datetime
     invalid_at: datetime | None
+
+
+class Waiting(Model):
+    """The room waits for the planner's word on its understanding, or for the votes or answers of `people`."""
+
+    what: Literal["understanding", "votes", "answers"]
+    people: list[str]
+    until: datetime

@@ -8,6 +8,9 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any, Literal
 
+import parley.ballots
+import parley.outcomes
+import parley.records
 from parley.client import models
 from parley.client.calls import LEFT_OUT, File
 from parley.client.sse import ServerEvent
@@ -15,6 +18,24 @@ from parley.client.transports import operation, stream
 
 
 class Operations:
+    @operation("GET", "/auth")
+    def sign_in_settings(self) -> models.SignInOut:
+        """Whether one has to sign in here, and where."""
+
+    @operation("GET", "/me")
+    def me(self) -> models.Me:
+        """Who your token says you are, and what is yours."""
+
+    @operation("PUT", "/projects/{id}/members/{uid}")
+    def join_project(self, id: str, uid: str) -> None:
+        """Accept an invitation. From now on the project's members and planners may ask your twin and call it to
+        rooms.
+        """
+
+    @operation("DELETE", "/projects/{id}/members/{uid}")
+    def leave_project(self, id: str, uid: str) -> None:
+        """Leave a project, or decline its invitation. What you shared with it stays until you erase it."""
+
     @operation("PUT", "/people/{uid}")
     def put_person(
         self, uid: str, *, name: str, aliases: Sequence[str] = LEFT_OUT, timezone: str = LEFT_OUT
@@ -27,9 +48,18 @@ class Operations:
         none.
         """
 
+    @operation("GET", "/people/{uid}/usage")
+    def model_usage(self, uid: str) -> models.ModelUsage:
+        """What the language model was asked for this person: their files, their twin's answers, its lines in
+        rooms.
+        """
+
     @operation("PUT", "/projects/{id}")
     def put_project(self, id: str, *, title: str, members: Sequence[str]) -> models.ProjectOut:
-        """Create a project, or change its title and members. Members must exist."""
+        """Create a project, or change its title and members. Members must exist.
+
+        Who is signed in only invites: the others are members after their own PUT /projects/{id}/members/{uid}.
+        """
 
     @operation("POST", "/projects/{id}/context")
     def add_context(self, id: str, *, text: str) -> models.ContextOut:
@@ -63,7 +93,9 @@ class Operations:
 
     @operation("GET", "/dead-letters", query=["person"])
     def dead_letters(self, *, person: str | None = LEFT_OUT) -> list[models.DeadLetterOut]:
-        """What was given up, and why, oldest first."""
+        """What was given up, and why, oldest first. An operator is told codes, not names and reasons, which may
+        quote.
+        """
 
     @operation("POST", "/dead-letters/{id}/redrive")
     def redrive(self, id: str) -> models.Redriven:
@@ -144,24 +176,92 @@ class Operations:
         project: str,
         question: str,
         participants: Sequence[str],
+        mode: Literal["poll", "deliberate", "schedule", "assign", "bargain"] = LEFT_OUT,
+        electorate: Sequence[str] = LEFT_OUT,
+        autonomy: Literal["advise", "ask_first", "decide"]
+        | Mapping[str, Literal["advise", "ask_first", "decide"]] = LEFT_OUT,
+        on_unknown: Literal["predict", "wait"] = LEFT_OUT,
+        confirm: bool = LEFT_OUT,
+        wait_s: float = LEFT_OUT,
+        may_split: bool = LEFT_OUT,
         issues: Sequence[models.IssueIn] | None = LEFT_OUT,
-        rule: Literal["star", "schulze", "approval", "least_cost"] = LEFT_OUT,
+        rule: Literal["star", "schulze", "approval", "least_cost"] | None = LEFT_OUT,
+        quorum: int | None = LEFT_OUT,
+        disclosure: Literal["reasons", "scores"] = LEFT_OUT,
+        hours: Mapping[str, float] = LEFT_OUT,
         seed: int | None = LEFT_OUT,
         deadline_s: float | None = LEFT_OUT,
     ) -> models.RoomOut:
         """Put a question to the twins of some members of a project. Their answer is on its way when this returns."""
 
-    @operation("GET", "/rooms/{id}")
-    def room_state(self, id: str) -> models.RoomState:
+    @operation("POST", "/rooms/preview")
+    def preview_room(
+        self,
+        *,
+        project: str,
+        question: str,
+        participants: Sequence[str],
+        mode: Literal["poll", "deliberate", "schedule", "assign", "bargain"] = LEFT_OUT,
+        electorate: Sequence[str] = LEFT_OUT,
+        autonomy: Literal["advise", "ask_first", "decide"]
+        | Mapping[str, Literal["advise", "ask_first", "decide"]] = LEFT_OUT,
+        on_unknown: Literal["predict", "wait"] = LEFT_OUT,
+        confirm: bool = LEFT_OUT,
+        wait_s: float = LEFT_OUT,
+        may_split: bool = LEFT_OUT,
+        issues: Sequence[models.IssueIn] | None = LEFT_OUT,
+        rule: Literal["star", "schulze", "approval", "least_cost"] | None = LEFT_OUT,
+        quorum: int | None = LEFT_OUT,
+        disclosure: Literal["reasons", "scores"] = LEFT_OUT,
+        hours: Mapping[str, float] = LEFT_OUT,
+        seed: int | None = LEFT_OUT,
+        deadline_s: float | None = LEFT_OUT,
+    ) -> models.Understanding:
+        """How a room would understand the question. None is opened and nobody is asked."""
+
+    @operation("GET", "/rooms/{id}", query=["as_of"])
+    def room_state(self, id: str, *, as_of: datetime | None = LEFT_OUT) -> models.RoomState:
         """The room as it stands: phase, options, talk; once they are unsealed its ballots; at the end its verdict."""
 
     @stream("GET", "/rooms/{id}/events", headers=["last_event_id"])
     def room_events(self, id: str, *, last_event_id: int = LEFT_OUT) -> ServerEvent:
         """The room's events as server-sent events, from after `Last-Event-ID` until its verdict."""
 
+    @operation("PUT", "/rooms/{id}/understanding")
+    def correct_understanding(self, id: str, *, issues: Sequence[models.IssueIn] = LEFT_OUT) -> models.Understanding:
+        """Confirm how the question was understood, or correct it. For who opened the room, and the project's
+        planners.
+        """
+
+    @operation("PUT", "/rooms/{id}/votes/{uid}")
+    def cast_vote(
+        self,
+        id: str,
+        uid: str,
+        *,
+        option: str | None = LEFT_OUT,
+        scores: Mapping[str, float] = LEFT_OUT,
+        why: str | None = LEFT_OUT,
+    ) -> models.SubmissionOut:
+        """Vote in person, before one's twin or after it. The vote takes the place of the twin's and of an earlier
+        one.
+        """
+
+    @operation("GET", "/rooms/{id}/questions/{uid}")
+    def room_questions(self, id: str, uid: str) -> list[parley.outcomes.Question]:
+        """What the room would like to know of this person now."""
+
+    @operation("POST", "/rooms/{id}/answers/{uid}")
+    def answer_room(self, id: str, uid: str, *, question: str, answer: str) -> models.SubmissionOut:
+        """Answer a question of the room, also after its deadline, or once more."""
+
+    @operation("POST", "/rooms/{id}/recount")
+    def recount_room(self, id: str) -> models.SubmissionOut:
+        """Count again with all that the twins know by now. A corrected memory needs no such call."""
+
     @operation("GET", "/proposals/open")
     def open_proposals(self) -> list[models.OpenProposal]:
-        """Proposals without a verdict, the oldest first."""
+        """Proposals of your projects without a verdict, the oldest first."""
 
     @operation("GET", "/proposals/{pid}/status", query=["as_of"])
     def proposal_status(self, pid: str, *, as_of: datetime | None = LEFT_OUT) -> models.ProposalStatus:
