@@ -5,14 +5,18 @@
 Ray that is already there.
 """
 
-from fastapi import FastAPI
-from ray import serve
+from typing import TYPE_CHECKING
 
 from parley.settings import Settings, load_settings
 
+if TYPE_CHECKING:
+    from ray.serve import Application
 
-def build(settings: Settings) -> serve.Application:
+
+def build(settings: Settings) -> "Application":
     """The Serve application for these settings."""
+    from fastapi import FastAPI
+    from ray import serve  # it reads its options from the environment, which the supervisor sets first
 
     def front_door() -> FastAPI:
         from serving.front_door import front_door  # in the replica: whoever deploys it does not need the routes
@@ -25,7 +29,9 @@ def build(settings: Settings) -> serve.Application:
         max_ongoing_requests=settings.serve.requests,
         max_queued_requests=settings.serve.requests,  # more than that hear at once that the house is busy
         graceful_shutdown_timeout_s=5,
-        health_check_period_s=5,
+        health_check_period_s=1,
+        num_replicas=settings.serve.replicas,
+        logging_config={"enable_access_log": False},
     )
     @serve.ingress(front_door)
     class FrontDoor:
@@ -34,7 +40,7 @@ def build(settings: Settings) -> serve.Application:
     return FrontDoor.bind()
 
 
-def app(_: dict[str, str]) -> serve.Application:
+def app(_: dict[str, str]) -> "Application":
     """For `serve run serve_app:app`, which hands in its arguments: settings are from the environment."""
     return build(load_settings())
 

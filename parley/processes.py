@@ -10,6 +10,7 @@ import hashlib
 import os
 import shutil
 import signal
+import socket
 import stat
 import subprocess
 import tempfile
@@ -241,6 +242,17 @@ def short_folder(folder: Path, owner: int | None = None, *, below: int = 20) -> 
     if not stat.S_ISDIR(found.st_mode) or found.st_uid != uid or found.st_mode & 0o077:
         raise ServerFailed(f"{sockets} is not a folder that only user {uid} may enter. Remove it and start again.")
     return sockets
+
+
+def free_port() -> int:
+    with socket.socket() as probe:
+        probe.bind(("127.0.0.1", 0))
+        return probe.getsockname()[1]
+
+
+def bound_to_us(*command: str) -> list[str]:
+    """The command such that the kernel ends it with the thread that starts it, also when that one is killed."""
+    return ["setpriv", "--pdeathsig", "KILL", *command]
 
 
 def _digest(folder: Path) -> str:

@@ -17,7 +17,7 @@ from parley.settings import Serve, Settings, load_settings
 from serving.access.headers import SecurityHeaders, cors
 from serving.access.sign_in import SignIn
 from serving.api.bodies import Body, InMemory, OnDisk
-from serving.api.problems import PROBLEM_JSON, problem, refuse
+from serving.api.problems import PROBLEM_JSON, refuse, unavailable
 
 _MB = 1024 * 1024
 _BODY_MB = 2  # the largest room there can be, with every letter escaped
@@ -94,8 +94,7 @@ class Gate:
         answer = _Answer(send)
         await self._app(scope, receive, answer)
         if not answer.begun:
-            told = "The house is starting, or has just lost a part of itself."
-            await problem(503, told, "UNAVAILABLE", "Ask again in a moment.")(scope, receive, send)
+            await unavailable()(scope, receive, send)
 
     async def _arrived(self, body: Body, receive: Receive, announced: int, most_mb: int) -> bool:
         """Take the whole body in: whoever does not send theirs takes no place from those who did. False: they left.

@@ -48,6 +48,12 @@ class Problem(BaseModel):
     what_to_do: str = ""
 
 
+def unavailable() -> JSONResponse:
+    """What is said while no replica can answer."""
+    told = "The house is starting, or has just lost a part of itself."
+    return problem(503, told, "UNAVAILABLE", "Ask again in a moment.")
+
+
 def problem(status: int, detail: str, code: str, what_to_do: str = "") -> JSONResponse:
     body = Problem(title=HTTPStatus(status).phrase, status=status, detail=detail, code=code, what_to_do=what_to_do)
     headers = {"Retry-After": "1"} if status == HTTPStatus.SERVICE_UNAVAILABLE else None

@@ -3,13 +3,10 @@
 import os
 import shutil
 import signal
-import socket
 import subprocess
 import sys
 import time
 from contextlib import suppress
-
-import httpx
 
 from parley.processes import Identity, ServerFailed, keep_private
 from parley.settings import REPOSITORY, Settings
@@ -66,7 +63,7 @@ def _wait_until_up(settings: Settings, process: Identity) -> Running:
                 raise ServerFailed(failure(settings).read_text())
             last = "\n".join(log_file(settings).read_text(errors="replace").splitlines()[-5:])
             raise ServerFailed(f"The house ended while it came up:\n{last}\nSee {log_file(settings)}")
-        time.sleep(0.2)
+        time.sleep(0.05)
     raise ServerFailed(f"The house did not come up in {_UP_WITHIN_S:.0f} s; see {log_file(settings)}")
 
 
@@ -81,8 +78,10 @@ def _speaks(house: Running) -> bool:
 
 
 def _status(house: Running) -> int | None:
+    import httpx  # after the house was started, which does not wait for it
+
     try:
-        return httpx.get(f"{house.url}/healthz", timeout=5).status_code
+        return httpx.get(f"{house.url}/healthz", timeout=5, trust_env=False).status_code
     except httpx.HTTPError:
         return None
 
@@ -109,12 +108,6 @@ def _end(process: Identity, within_s: float) -> None:
         deadline = time.monotonic() + within_s
         while process.running and time.monotonic() < deadline:
             time.sleep(0.1)
-
-
-def free_port(host: str = "127.0.0.1") -> int:
-    with socket.socket() as probe:
-        probe.bind((host, 0))
-        return probe.getsockname()[1]
 
 
 OURS = ("postgres", "graph", "originals", "arriving", "mem0", "stories")

@@ -6,7 +6,7 @@ import os
 import secrets
 import shutil
 import tempfile
-from collections.abc import Generator, Sequence
+from collections.abc import Callable, Generator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 from typing import Any
@@ -14,11 +14,35 @@ from unittest.mock import patch
 
 from parley.processes import Identity, ServerFailed, keep_private, short_folder
 from parley.settings import Settings
+from serving.house import fork_server, forked_worker
 
 _TRIES = 3
 _BELOW = 70  # "/ray/session_<time>_<pid>/sockets/plasma_store"
 
 log = logging.getLogger(__name__)
+
+
+def prepare_ray(settings: Settings) -> None:
+    """For a house on a Ray of its own, before Ray is imported: replicas listen themselves, and workers are forked."""
+    if settings.ray.address == "local":
+        address = short_folder(settings.folder) / "fork.sock"
+        ours = _environment(settings) | _direct_ingress() | {forked_worker.SOCKET: str(address)}
+        os.environ.update(ours)  # noqa: TID251  Ray's processes read it, and are our children
+        fork_server.start(address)
+
+
+def _direct_ingress() -> dict[str, str]:
+    first = 20_000 + os.getpid() % 10_000  # two houses of one machine should not inherit each other's ports
+    return {
+        "RAY_SERVE_ENABLE_DIRECT_INGRESS": "1",
+        "RAY_SERVE_DIRECT_INGRESS_MIN_HTTP_PORT": str(first),
+        "RAY_SERVE_DIRECT_INGRESS_MAX_HTTP_PORT": str(first + 1000),
+        "RAY_SERVE_DIRECT_INGRESS_MIN_DRAINING_PERIOD_S": "1",
+        "RAY_SERVE_RUN_USER_CODE_IN_SEPARATE_THREAD": "0",
+        # Without a dashboard nobody reads these, and every call of an actor would pay for them.
+        "RAY_task_events_report_interval_ms": "0",
+        "RAY_enable_metrics_collection": "0",
+    }
 
 
 def start_ray(settings: Settings) -> Sequence[Identity]:
@@ -36,7 +60,7 @@ def start_ray(settings: Settings) -> Sequence[Identity]:
     ray_constants.ENABLE_RAY_CLUSTER = settings.ray.address != "local"  # no cluster: all of it binds 127.0.0.1
     for left in reversed(range(_TRIES)):
         try:
-            with _without_idlers():
+            with _without_idlers(), patch.object(ray_constants, "SETUP_WORKER_FILENAME", forked_worker.__file__):
                 ray.init(
                     address=settings.ray.address,
                     namespace="parley",
@@ -65,6 +89,7 @@ def stop_ray(settings: Settings) -> None:
 def _environment(settings: Settings) -> dict[str, str]:
     """What Ray's own processes and our workers find in their environment."""
     found = {"RAY_AUTH_MODE": settings.ray.auth_mode}
+    found["RAY_enable_pipe_based_agent_to_parent_health_check"] = "1"  # agents end when the raylet's pipe closes
     if settings.ray.address == "local" and settings.ray.auth_mode == "token":
         found["RAY_AUTH_TOKEN_PATH"] = str(_token(settings.folder))
     return found
@@ -99,16 +124,40 @@ def _temporary(settings: Settings) -> Path:
 
 @contextmanager
 def _without_idlers() -> Generator[None]:
-    """A Ray of our own starts three processes fewer: nothing is scaled, no log sent on, no statistics of use collected.
+    """A Ray of our own starts four processes fewer: nothing is scaled, no log sent on, no statistics of use collected.
 
-    They took four seconds of each start, and a tenth of a core for ever.
+    They took seven seconds of each start, and a tenth of a core for ever.
     """
     from ray._private.node import Node
 
     with ExitStack() as stack:
         for idler in ("start_monitor", "start_log_monitor", "start_api_server"):
             stack.enter_context(patch.object(Node, idler, lambda *_, **__: None))
+        stack.enter_context(patch.object(Node, "start_raylet", _without_dashboard_agent(Node.start_raylet)))
         yield
+
+
+def _without_dashboard_agent(start_raylet: Callable[..., None]) -> Callable[..., None]:
+    """A raylet waits until that agent has told its ports, and ends with it: it is told "none", and given `cat`."""
+    from ray import _raylet  # pyright: ignore[reportAttributeAccessIssue]  its compiled part
+    from ray._private import ray_constants, services
+
+    python = services._build_python_executable_command_memory_profileable
+
+    def command(component: str, *rest: Any) -> list[str]:
+        idle = component == ray_constants.PROCESS_TYPE_DASHBOARD_AGENT
+        return ["/bin/sh", "-c", "cat"] if idle else python(component, *rest)
+
+    def start(node: Any, *arguments: Any, **options: Any) -> None:
+        for port in ("METRICS_AGENT", "METRICS_EXPORT", "DASHBOARD_AGENT_LISTEN"):
+            _raylet.persist_port(node.get_session_dir_path(), node.node_id, getattr(_raylet, f"{port}_PORT_NAME"), -1)
+        with (
+            patch.object(services, python.__name__, command),
+            patch("ray._private.utils.get_dashboard_dependency_error"),
+        ):
+            start_raylet(node, *arguments, **options)
+
+    return start
 
 
 def _vital() -> Sequence[Identity]:

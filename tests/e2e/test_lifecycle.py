@@ -15,7 +15,7 @@ import httpx
 import pytest
 from ray.core.generated.gcs_service_pb2 import GetAllNodeInfoReply
 
-from serving.house.lifecycle import free_port
+from parley.processes import free_port
 from tests.e2e.conftest import NAMELESS, SLEEPY
 from tests.e2e.house import House, Visitor, refused, running_house, started_house, wait_for
 

@@ -1,0 +1,107 @@
+# pyright: basic
+"""Workers of a local Ray are forked from one process that has imported what they need, as multiprocessing's are.
+
+Started by Ray, each imports Ray twice and then Parley: seconds of a core and memory of its own, again after every kill.
+This process never connects to anything and has one thread; where either would not hold, Ray's own way is taken.
+"""
+
+import argparse
+import gc
+import importlib
+import json
+import os
+import runpy
+import select
+import signal
+import socket
+import subprocess
+import sys
+import threading
+from pathlib import Path
+
+from parley.processes import bound_to_us
+
+PRELOADED = (
+    ("parley.settings", "ray", "serving.composition"),
+    ("ray.serve._private.controller", "ray.serve._private.replica", "serving.api.gate"),
+    ("serving.front_door", "serving.background.hosts"),
+)
+"""In stages, as the house needs them: whoever waits is forked after each."""
+
+_READ_AT_IMPORT = {
+    "OMP_NUM_THREADS": "1",
+    "OPENBLAS_NUM_THREADS": "1",
+    "RAY_JOB_ID": "ffffffff",  # of no job yet, like the workers that Ray starts ahead
+}
+_ROOM_FOR_A_TITLE = " " * 200  # Ray writes what a worker does over its command line
+
+
+def start(address: Path) -> subprocess.Popen[bytes]:
+    """A fork server that ends with this process. It can be asked at once."""
+    address.unlink(missing_ok=True)
+    with socket.socket(socket.AF_UNIX) as listener:
+        listener.bind(str(address))
+        listener.listen()
+        command = bound_to_us(sys.executable, "-m", __name__, str(listener.fileno()), _ROOM_FOR_A_TITLE)
+        environment = os.environ | _READ_AT_IMPORT  # noqa: TID251  the child's
+        environment["RAY_RAYLET_PID"] = str(os.getpid())  # there is none yet; each worker's asker watches the real one
+        return subprocess.Popen(command, pass_fds=[listener.fileno()], env=environment)
+
+
+def _serve(listener: socket.socket) -> socket.socket:
+    """Returns in each worker, with the connection of who asked for it; in the server never."""
+    signal.signal(signal.SIGCHLD, signal.SIG_IGN)
+    gc.disable()
+    stages = list(PRELOADED)
+    while True:
+        for module in stages.pop(0):
+            importlib.import_module(module)
+        if len(list(Path("/proc/self/task").iterdir())) > 1:
+            sys.exit("An import has started a thread: workers are not forked, and start slowly.")
+        gc.freeze()  # or a worker's collector writes to every page that they share
+        while not stages or select.select([listener], [], [], 0)[0]:
+            asker, _ = listener.accept()
+            if os.fork() == 0:
+                listener.close()
+                return asker
+            asker.close()
+
+
+def _become_worker(asker: socket.socket) -> None:
+    from ray._raylet import Config  # pyright: ignore[reportAttributeAccessIssue]  in its compiled part
+
+    signal.signal(signal.SIGCHLD, signal.SIG_DFL)
+    gc.enable()
+    os.setpgid(0, 0)  # the raylet ends a worker's whole group
+    for number, given in enumerate(socket.recv_fds(asker, 1, 2)[1], start=1):
+        os.dup2(given, number)
+        os.close(given)
+    with asker.makefile() as request:
+        arguments, environment = json.loads(request.readline())
+    context, sys.argv = _runtime_context(arguments)
+    if context.get("command_prefix") or context.get("py_executable", sys.executable) != sys.executable:
+        return  # an environment of its own
+    os.environ.update(environment | context.get("env_vars", {}))  # noqa: TID251  what the raylet tells a worker
+    Config.initialize("")
+    asker.sendall(b"\n")
+    threading.Thread(target=_end_with, args=[asker], daemon=True).start()
+    runpy.run_path(sys.argv[0], run_name="__main__")
+
+
+def _runtime_context(arguments: list[str]) -> tuple[dict, list[str]]:
+    """What is meant for Ray's `setup_worker`, and the worker's own command line."""
+    parser = argparse.ArgumentParser(allow_abbrev=False)
+    parser.add_argument("--serialized-runtime-env-context", dest="context", type=json.loads, default={})
+    parser.add_argument("--language")
+    known, rest = parser.parse_known_args(arguments)
+    return known.context, rest
+
+
+def _end_with(asker: socket.socket) -> None:
+    """The asker ends with the raylet, or is ended by it in our place."""
+    asker.recv(1)
+    os._exit(1)
+
+
+if __name__ == "__main__":
+    _become_worker(_serve(socket.socket(fileno=int(sys.argv[1]))))
