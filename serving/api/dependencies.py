@@ -1,9 +1,7 @@
 """What a replica of the front door holds, and how a route gets at it."""
 
 import asyncio
-from collections.abc import AsyncGenerator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
 
 from starlette.requests import HTTPConnection
 
@@ -12,6 +10,7 @@ from actors.stores_host import Stores
 from ingestion.events.normalise import Turn, chat_drafts
 from parley.records import Draft
 from parley.settings import Settings
+from serving.api.news import News
 from serving.api.sse import Places
 from serving.composition import Adapters, build_stores, directory, open_adapters
 
@@ -24,8 +23,8 @@ class Replica:
         self.directory: Directory = directory(adapters)
         self.stores = Stores(settings, build_stores)
         self.listeners = Places(settings.serve.requests // 2)  # the rest stays for whoever asks something
-        self._news = asyncio.Condition()
-        self._listening = asyncio.create_task(self._listen())
+        self.news = News()
+        self._listening = asyncio.create_task(self.news.spread(adapters.journal.listen()))
         self._reading = ThreadPoolExecutor(1, "reading")  # more threads would only take the loop's turns
 
     @classmethod
@@ -43,22 +42,6 @@ class Replica:
         self._listening.cancel()
         self._reading.shutdown(wait=False)
         await self.adapters.close()
-
-    async def _listen(self) -> None:
-        async for _ in self.adapters.journal.listen():
-            async with self._news:
-                self._news.notify_all()
-
-    async def ticks(self, longest_s: float = 1.0) -> AsyncGenerator[None]:
-        """Once at the beginning, then whenever the journal has news, and at least every `longest_s` seconds.
-
-        News only wakes: whoever is woken reads the journal, so a wake-up that is lost costs a second.
-        """
-        while True:
-            yield
-            async with self._news:
-                with suppress(TimeoutError):
-                    await asyncio.wait_for(self._news.wait(), longest_s)
 
 
 def the_replica(request: HTTPConnection) -> Replica:

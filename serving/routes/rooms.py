@@ -128,7 +128,7 @@ async def room_events(id: Uid, replica: TheReplica, last_event_id: Annotated[int
 async def _follow(room: str, after: int, replica: Replica) -> AsyncGenerator[Event]:
     """Ends with the verdict that has heard all that was handed in, or at once where that was told before."""
     journal, address, history = replica.adapters.journal, room_address(room), History()
-    async for _ in replica.ticks():
+    async for _ in replica.news.ticks(address):
         while episodes := await journal.read(address, after=history.version):
             for episode in episodes:
                 history.add(episode)
