@@ -113,6 +113,15 @@ class Postgres:
         It may take as long as it needs while the server lives; one that hangs is as good as away.
         Raises SyncError (retryable where a later try may succeed) and RequestError for text that cannot be stored.
         """
+
+        async def transaction(connection: Connection) -> T:
+            await connection.execute("BEGIN", prepare=False)  # the pool commits, or rolls back
+            return await work(connection)
+
+        return await self.statement(transaction)
+
+    async def statement[T](self, work: Callable[[Connection], Awaitable[T]]) -> T:
+        """Like `run`, for work of one statement, which is a transaction by itself: one round trip instead of three."""
         return await self._answered(self._run(work))
 
     async def _answered[T](self, work: Coroutine[Any, Any, T]) -> T:
@@ -145,13 +154,13 @@ class Postgres:
         async def work(connection: Connection) -> int:
             return (await connection.execute(SQL[name], parameters)).rowcount
 
-        return await self.run(work)
+        return await self.statement(work)
 
     async def rows(self, name: str, /, **parameters: object) -> list[tuple[Any, ...]]:
         async def work(connection: Connection) -> list[tuple[Any, ...]]:
             return await (await connection.execute(SQL[name], parameters)).fetchall()
 
-        return await self.run(work)
+        return await self.statement(work)
 
     async def row(self, name: str, /, **parameters: object) -> tuple[Any, ...] | None:
         rows = await self.rows(name, **parameters)
@@ -244,8 +253,8 @@ class Postgres:
 
 
 async def _configure(connection: Connection) -> None:
+    await connection.set_autocommit(True)
     await connection.execute("SET TIME ZONE 'UTC'")
-    await connection.commit()
 
 
 async def migrate(connection: Connection) -> None:

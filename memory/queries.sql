@@ -32,27 +32,29 @@ SELECT uid, %(request)s, %(answer)s, %(transaction_id)s FROM person WHERE uid = 
 -- name: hold_lease
 SELECT epoch FROM lease WHERE address = %(address)s FOR SHARE;
 
--- name: create_streams
-INSERT INTO stream (address, transaction_id)
-SELECT address, %(transaction_id)s FROM unnest(%(addresses)s::text[]) AS address ORDER BY address
-ON CONFLICT DO NOTHING;
-
 -- Always in the order of their addresses: two appends to the same streams wait for each other and never cross.
 -- name: lock_streams
-SELECT address, head FROM stream WHERE address = ANY(%(addresses)s) ORDER BY address FOR UPDATE;
+INSERT INTO stream (address, transaction_id)
+SELECT address, %(transaction_id)s FROM unnest(%(addresses)s::text[]) AS address ORDER BY address
+ON CONFLICT (address) DO UPDATE SET head = stream.head
+RETURNING address, head;
 
--- name: advance_streams
-UPDATE stream SET head = given.head, transaction_id = %(transaction_id)s
-FROM unnest(%(addresses)s::text[], %(heads)s::bigint[]) AS given (address, head)
-WHERE stream.address = given.address;
-
--- name: insert_events
-INSERT INTO event (stream, version, id, kind, key, occurred_at, recorded_at, transaction_id, payload)
-SELECT stream, version, id, kind, key, occurred_at, %(recorded_at)s, %(transaction_id)s, payload::jsonb
-FROM unnest(
-    %(streams)s::text[], %(versions)s::bigint[], %(ids)s::uuid[], %(kinds)s::text[], %(keys)s::text[],
-    %(occurred)s::timestamptz[], %(payloads)s::text[]
-) AS given (stream, version, id, kind, key, occurred_at, payload);
+-- Events, their outbox rows and their streams' heads. Listeners hear of it when, and only when, it is committed.
+-- name: write_events
+WITH given AS (
+    SELECT * FROM jsonb_to_recordset(%(events)s) AS given (
+        stream text, version bigint, id uuid, kind text, key text, occurred_at timestamptz, payload text, projected boolean
+    )
+), written AS (
+    INSERT INTO event (stream, version, id, kind, key, occurred_at, recorded_at, transaction_id, payload)
+    SELECT stream, version, id, kind, key, occurred_at, %(at)s, %(transaction_id)s, payload::jsonb FROM given
+), queued AS (
+    INSERT INTO outbox (stream, version, transaction_id)
+    SELECT stream, version, %(transaction_id)s FROM given WHERE projected ORDER BY stream, version
+)
+UPDATE stream SET head = (SELECT max(version) FROM given WHERE given.stream = address), transaction_id = %(transaction_id)s
+WHERE address = ANY(ARRAY(SELECT stream FROM given))
+RETURNING pg_notify('journal', address);
 
 -- name: insert_chat_message
 INSERT INTO chat_message (
@@ -61,16 +63,6 @@ INSERT INTO chat_message (
     %(id)s, %(person)s, %(session_id)s, %(message_id)s, %(sender)s, %(role)s, %(turn)s, %(ts)s, %(content)s,
     %(project)s, %(version)s, %(transaction_id)s
 );
-
--- name: enqueue
-INSERT INTO outbox (stream, version, transaction_id)
-SELECT stream, version, %(transaction_id)s
-FROM unnest(%(streams)s::text[], %(versions)s::bigint[]) AS given (stream, version)
-ORDER BY stream, version;
-
--- Heard by listeners when, and only when, the transaction commits.
--- name: notify
-SELECT pg_notify('journal', address) FROM unnest(%(addresses)s::text[]) AS address;
 
 -- name: events_by_key
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id,

@@ -6,6 +6,7 @@ from datetime import datetime
 from typing import Any
 
 from psycopg.rows import class_row
+from psycopg.types.json import Jsonb
 from pydantic_core import PydanticSerializationError, from_json, to_json
 
 from memory.postgres import SQL, Connection, Postgres
@@ -161,7 +162,7 @@ class PostgresJournal:
         async def work(connection: Connection) -> list[Episode]:
             return await _fetch(connection, name, parameters)
 
-        return await self._postgres.run(work)
+        return await self._postgres.statement(work)
 
 
 @dataclass(frozen=True)
@@ -222,34 +223,17 @@ class _Writing:
                 fresh.append(_Placed(checked.first[name], heads[draft.stream], checked.payloads[name]))
                 stored[name] = self.episode(fresh[-1])
         if fresh:
-            await self.write(connection, fresh, heads)
+            await self.write(connection, fresh)
         return [stored[draft.stream, draft.key] for draft in checked.drafts]
 
-    async def write(self, connection: Connection, fresh: Sequence[_Placed], heads: dict[str, int]) -> None:
-        await connection.execute(SQL["insert_events"], self._columns(fresh))
-        chat = [self._message(placed) for placed in fresh if placed.is_chat]
-        if chat:
-            await connection.cursor().executemany(SQL["insert_chat_message"], chat)
-        projected = [placed for placed in fresh if placed.is_projected]
-        await connection.execute(SQL["enqueue"], self._columns(projected))
-        addresses = sorted({placed.draft.stream for placed in fresh})
-        changed = {"addresses": addresses, "heads": [heads[address] for address in addresses]}
-        await connection.execute(SQL["advance_streams"], {**changed, "transaction_id": self.transaction_id})
-        await connection.execute(SQL["notify"], changed)
-
-    def _columns(self, placed: Sequence[_Placed]) -> dict[str, object]:
-        drafts = [each.draft for each in placed]
-        return {
-            "streams": [draft.stream for draft in drafts],
-            "versions": [each.version for each in placed],
-            "ids": [draft.id for draft in drafts],
-            "kinds": [draft.kind.value for draft in drafts],
-            "keys": [draft.key for draft in drafts],
-            "occurred": [draft.occurred_at for draft in drafts],
-            "payloads": [_stored_payload(each) for each in placed],
-            "recorded_at": self.at,
-            "transaction_id": self.transaction_id,
-        }
+    async def write(self, connection: Connection, fresh: Sequence[_Placed]) -> None:
+        events = Jsonb([_row(placed) for placed in fresh])
+        await connection.execute(
+            SQL["write_events"], {"events": events, "at": self.at, "transaction_id": self.transaction_id}
+        )
+        for placed in fresh:
+            if placed.is_chat:
+                await connection.execute(SQL["insert_chat_message"], self._message(placed))
 
     def _message(self, placed: _Placed) -> dict[str, object]:
         said, draft = placed.payload, placed.draft
@@ -269,6 +253,20 @@ class _Writing:
         }
 
 
+def _row(placed: _Placed) -> dict[str, object]:
+    draft = placed.draft
+    return {
+        "stream": draft.stream,
+        "version": placed.version,
+        "id": str(draft.id),
+        "kind": draft.kind.value,
+        "key": draft.key,
+        "occurred_at": draft.occurred_at.isoformat(),
+        "payload": _stored_payload(placed),
+        "projected": placed.is_projected,
+    }
+
+
 async def _hold(connection: Connection, fence: Fence) -> None:
     row = await (await connection.execute(SQL["hold_lease"], {"address": fence.address})).fetchone()
     if row is None or row[0] != fence.epoch:
@@ -277,9 +275,8 @@ async def _hold(connection: Connection, fence: Fence) -> None:
 
 async def _locked(connection: Connection, addresses: list[str], transaction_id: str) -> dict[str, int]:
     """The heads of these streams; nobody else appends to them until we commit."""
-    await connection.execute(SQL["create_streams"], {"addresses": addresses, "transaction_id": transaction_id})
-    rows = await (await connection.execute(SQL["lock_streams"], {"addresses": addresses})).fetchall()
-    return dict(rows)
+    asked = {"addresses": addresses, "transaction_id": transaction_id}
+    return dict(await (await connection.execute(SQL["lock_streams"], asked)).fetchall())
 
 
 async def _busy_items(connection: Connection, stream: str, about: About) -> set[str]:

@@ -250,7 +250,7 @@ async def test_listening_begins_again_after_the_servers_death_and_says_so(folder
         kill(folder)
         async with asyncio.timeout(30):
             assert await anext(heard) == ""
-            await postgres.rows("notify", addresses=["twin/ana"])
+            await postgres.run(lambda connection: connection.execute("NOTIFY journal, 'twin/ana'"))
             assert await anext(heard) == "twin/ana"
         await heard.aclose()
 
