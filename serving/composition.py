@@ -15,6 +15,7 @@ from actors.stores_host import Stores
 from actors.twin import Twin
 from graph import embedded_falkordb
 from memory import embedded_postgres
+from memory.encoders.recent import RecentVectors
 from memory.journal.connections import Connections
 from memory.journal.documents import Documents
 from memory.journal.events import PostgresJournal
@@ -124,7 +125,7 @@ async def build_stores(settings: Settings) -> "tuple[Mem0Recall | Mem0Cloud, Gra
     from memory.encoders.embedding import make_embedder
 
     configure(settings)
-    embedder, stores = make_embedder(settings, threads=settings.ray.cpus), settings.stores
+    embedder, stores = RecentVectors(make_embedder(settings, threads=settings.ray.cpus)), settings.stores
     recall = _recall(settings, embedder)
     login = (stores.graph_user, stores.graph_password.get_secret_value())
     start_graph = partial(embedded_falkordb.start_or_join, graph_folder(settings))
