@@ -12,11 +12,8 @@ help: ## what there is
 
 .venv/.ready: requirements.lock pyproject.toml
 	@tools/preflight.sh
-	@echo "Making .venv (about two minutes, once) ..."
-	@python3.12 -m venv .venv
-	@.venv/bin/pip install --quiet --disable-pip-version-check --no-deps --require-hashes -r requirements.lock
-	@.venv/bin/pip install --quiet --disable-pip-version-check --no-deps --no-build-isolation -e .
-	@$(PY) -m compileall -q -j 2 -x olefile2 .venv/lib parley actors negotiation ingestion memory graph scenarios serving serve_app.py
+	@echo "Making .venv (under a minute, once) ..."
+	@tools/install.sh
 	@touch $@
 
 demo: .venv/.ready ## four twins decide a barbecue, end to end, over HTTP

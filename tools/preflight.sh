@@ -11,6 +11,7 @@ fi
 library() { ldconfig -p 2>/dev/null | grep -q "$1" || find /lib /usr/lib -name "$1*" -print -quit 2>/dev/null | grep -q .; }
 library libgomp.so.1 || missing+=("OpenMP, for the embedded graph:  apt-get install libgomp1")
 library libssl.so.3 || missing+=("OpenSSL 3, for the embedded graph:  apt-get install libssl3")
+command -v setpriv >/dev/null || missing+=("setpriv, so that no process outlives the house:  apt-get install util-linux")
 if [ "$(id -u)" = 0 ] && ! command -v unshare >/dev/null; then
   missing+=("unshare, so that Postgres need not run as root:  apt-get install util-linux")
 fi

@@ -12,6 +12,7 @@ from parley.processes import Identity, ServerFailed, keep_private
 from parley.settings import REPOSITORY, Settings
 from serving.house.record import Running, claim, claimed, deciding, failure, log_file, record, running
 
+_COMPILED_ONCE = {"PYTHONDONTWRITEBYTECODE": ""}  # or every process of the house compiles all that it imports
 _UP_WITHIN_S = 180.0
 _DOWN_WITHIN_S = 45.0
 _SILENT_S = 60.0  # a busy machine may keep a house that is well from answering for half of that
@@ -43,7 +44,7 @@ def _join_or_begin(settings: Settings) -> Identity:
             child = subprocess.Popen(
                 [sys.executable, "-m", "serve_app"],
                 cwd=REPOSITORY,
-                env=os.environ | {"PARLEY_STATE": str(settings.folder)},  # noqa: TID251  the child's environment is ours
+                env=os.environ | {"PARLEY_STATE": str(settings.folder), **_COMPILED_ONCE},  # noqa: TID251  the child's
                 stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=log,

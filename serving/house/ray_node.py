@@ -8,6 +8,7 @@ import shutil
 import tempfile
 from collections.abc import Callable, Generator, Sequence
 from contextlib import ExitStack, contextmanager, suppress
+from importlib import import_module
 from pathlib import Path
 from typing import Any
 from unittest.mock import patch
@@ -139,9 +140,9 @@ def _without_idlers() -> Generator[None]:
 
 def _without_dashboard_agent(start_raylet: Callable[..., None]) -> Callable[..., None]:
     """A raylet waits until that agent has told its ports, and ends with it: it is told "none", and given `cat`."""
-    from ray import _raylet  # pyright: ignore[reportAttributeAccessIssue]  its compiled part
     from ray._private import ray_constants, services
 
+    compiled = import_module("ray._raylet")
     python = services._build_python_executable_command_memory_profileable
 
     def command(component: str, *rest: Any) -> list[str]:
@@ -150,7 +151,7 @@ def _without_dashboard_agent(start_raylet: Callable[..., None]) -> Callable[...,
 
     def start(node: Any, *arguments: Any, **options: Any) -> None:
         for port in ("METRICS_AGENT", "METRICS_EXPORT", "DASHBOARD_AGENT_LISTEN"):
-            _raylet.persist_port(node.get_session_dir_path(), node.node_id, getattr(_raylet, f"{port}_PORT_NAME"), -1)
+            compiled.persist_port(node.get_session_dir_path(), node.node_id, getattr(compiled, f"{port}_PORT_NAME"), -1)
         with (
             patch.object(services, python.__name__, command),
             patch("ray._private.utils.get_dashboard_dependency_error"),

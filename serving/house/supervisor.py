@@ -47,7 +47,7 @@ def run(settings: Settings, build: Build) -> None:
         sys.exit(1)
     leave = threading.Event()
     for number in (signal.SIGTERM, signal.SIGINT):
-        signal.signal(number, lambda *_: leave.set())
+        signal.signal(number, lambda _number, _frame: leave.set())
     while all(process.running for process in ingress.vital):
         ingress.watch()
         if leave.wait(_WATCH_S):
