@@ -1,5 +1,7 @@
 """The retrieval plan: the session's last turns, the best memories, the facts that hold, what the projects share."""
 
+import logging
+import time
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import timedelta
@@ -17,6 +19,8 @@ from parley.identity import derived_id, person_group, project_group
 from parley.language.credentials import has_credentials
 from parley.ports import NewMemory
 from parley.records import Episode, Evidence, Fact, Memory
+
+log = logging.getLogger(__name__)
 
 TURNS, MEMORIES, FACTS, SHARED = 6, 5, 5, 3
 UNREAD = 12
@@ -83,7 +87,7 @@ class Retrieval:
     async def gather(self, hearing: Hearing) -> Recalled:
         """Never raises: a source that cannot be asked is named in `missing`."""
         question = read_question(hearing.text, [self._me.name, *self._me.aliases])
-        recalled = Recalled()
+        recalled, began = Recalled(), time.perf_counter()
         await self._turns(hearing, recalled)
         await self._memories(hearing, question, recalled)
         if hearing.projects is None:
@@ -95,6 +99,7 @@ class Retrieval:
                 recalled.add(await self._shared.nearest(project, question.keywords, SHARED))
             except RetrievalError:
                 recalled.missing.append(f"project {project}")
+        log.info("evidence was gathered", extra={"retrieval_ms": round(1000 * (time.perf_counter() - began), 1)})
         return recalled
 
     async def _turns(self, hearing: Hearing, recalled: Recalled) -> None:

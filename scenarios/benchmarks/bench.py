@@ -5,6 +5,7 @@ import sys
 import time
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 from typing import TextIO
 
@@ -15,6 +16,7 @@ from scenarios.benchmarks.ingestion import throughput as ingestion
 from scenarios.benchmarks.preferences import ablation
 from scenarios.benchmarks.preferences import scoring as preferences
 from scenarios.benchmarks.preferences.reader_parts import PARTS
+from scenarios.benchmarks.scale import report as scale
 from scenarios.benchmarks.table import Bench, Figures, Progress, complain, print_table, versions, write_json
 from scenarios.benchmarks.understanding import playing as understanding
 
@@ -114,6 +116,8 @@ BENCHMARKS: dict[str, Benchmark] = {
     "ingestion": Benchmark(ingestion.run, ingestion.HERE, ingestion_options, by_measurement),
     "ner": Benchmark(ner.run, show=by_entity_set),
     "preferences": Benchmark(read_preferences, preferences.LABELS, preference_options, by_group),
+    "rooms": Benchmark(scale.run, scale.HERE, partial(scale.add_options, parts=["rooms"]), scale.show),
+    "scale": Benchmark(scale.run, scale.HERE, scale.add_options, scale.show),
     "understanding": Benchmark(understanding.run, understanding.WORLDS, understanding_options, by_half),
 }
 

@@ -15,6 +15,7 @@ from typing import Any
 
 import httpx
 
+from memory import embedded_postgres
 from parley.settings import REPOSITORY
 
 NOW = "2026-06-01T09:00:00+00:00"
@@ -22,13 +23,41 @@ _LONGEST_S = 1_800.0
 _OURS = ("PARLEY_STORES__", "PARLEY_EMBEDDING__", "PARLEY_RAY__ADDRESS", "GEMINI_", "MEM0_API", "GOOGLE_API_KEY")
 
 
-@dataclass(frozen=True)
+@dataclass
 class BenchHouse:
-    """`pid`: the process everything of the house but its servers descends from."""
+    """Of the code in `checkout`. `pid`: the process everything of the house but its servers descends from."""
 
     state: Path
     http: httpx.Client
-    pid: int
+    checkout: Path
+    environment: Mapping[str, str]
+    pid: int = 0
+    url: str = ""
+
+    def start(self) -> None:
+        self._serving("up")
+        told = json.loads((self.state / "house.json").read_text())
+        self.pid, self.url = told["pid"], told["url"]
+        self.http.base_url = self.url
+
+    def stop(self) -> None:
+        self._serving("down")
+
+    def _serving(self, command: str) -> None:
+        environment = {**self.environment, "PYTHONPATH": str(self.checkout)}
+        told = subprocess.run(
+            [sys.executable, "-m", "serving", command],
+            cwd=self.checkout,
+            env=environment,
+            capture_output=True,
+            text=True,
+        )
+        if told.returncode:
+            raise ValueError(f"`serving {command}` failed: {told.stderr.strip() or told.stdout.strip()}")
+
+    @property
+    def conninfo(self) -> str:
+        return embedded_postgres.start_or_join(self.state / "postgres")
 
     def person(self, uid: str, **known: Any) -> str:
         self.call("PUT", f"/people/{uid}", json={"name": uid.title()} | known)
@@ -61,6 +90,9 @@ class BenchHouse:
     def named(self, person: str) -> None:
         """Wait until this person's texts were looked through for names and the twin has taken those in."""
         until(lambda: self.call("GET", f"/people/{person}/ingestion")["names_waiting"] == 0, "names are found", 0.5)
+        self.caught_up()
+
+    def caught_up(self) -> None:
         until(lambda: self.call("GET", "/healthz")["lag"]["rows"] == 0, "the views catch up", 0.5)
 
 
@@ -75,7 +107,9 @@ def until[T](look: Callable[[], T | None], what: str, pause_s: float) -> T:
 
 
 @contextmanager
-def bench_house(settings: Mapping[str, str] | None = None, *, with_model: bool = False) -> Generator[BenchHouse]:
+def bench_house(
+    settings: Mapping[str, str] | None = None, *, with_model: bool = False, checkout: Path = REPOSITORY
+) -> Generator[BenchHouse]:
     """`python -m serving up` in a temporary state folder; `settings` go into its environment, PARLEY_ before them.
 
     `with_model`: the one that the environment names reads and speaks; else none does.
@@ -87,19 +121,11 @@ def bench_house(settings: Mapping[str, str] | None = None, *, with_model: bool =
         kept["PARLEY_RAY__ADDRESS"] = "none"
     environment = kept | {"PARLEY_ENV_FILE": "", "PARLEY_STATE": str(state), "PARLEY_SERVE__PORT": "0"}
     environment |= {"PARLEY_NOW": NOW} | {f"PARLEY_{name}": value for name, value in (settings or {}).items()}
-    try:
-        _serving("up", environment)
-        told = json.loads((state / "house.json").read_text())
-        with httpx.Client(base_url=told["url"], timeout=300, trust_env=False) as http:
-            yield BenchHouse(state, http, told["pid"])
-    finally:
-        _serving("down", environment)
-        shutil.rmtree(state, ignore_errors=True)
-
-
-def _serving(command: str, environment: dict[str, str]) -> None:
-    told = subprocess.run(
-        [sys.executable, "-m", "serving", command], cwd=REPOSITORY, env=environment, capture_output=True, text=True
-    )
-    if told.returncode:
-        raise ValueError(f"`serving {command}` failed: {told.stderr.strip() or told.stdout.strip()}")
+    with httpx.Client(timeout=300, trust_env=False) as http:
+        house = BenchHouse(state, http, checkout, environment)
+        try:
+            house.start()
+            yield house
+        finally:
+            house.stop()
+            shutil.rmtree(state, ignore_errors=True)

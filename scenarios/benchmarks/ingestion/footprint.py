@@ -3,6 +3,7 @@
 import os
 import threading
 from collections.abc import Iterator
+from contextlib import suppress
 from pathlib import Path
 from types import TracebackType
 from typing import Self
@@ -61,6 +62,15 @@ def tree(root: int) -> list[int]:
         found += below
         open_ += below
     return found
+
+
+def proportional(root: int) -> int:
+    """Bytes that the tree of `root` holds now, pages that processes share counted once (PSS)."""
+    kilobytes = 0
+    for pid in tree(root):
+        with suppress(OSError, IndexError):  # it has ended
+            kilobytes += int(Path(f"/proc/{pid}/smaps_rollup").read_text().partition("\nPss:")[2].split()[0])
+    return 1024 * kilobytes
 
 
 def computed(state: Path, house: int) -> dict[str, float]:

@@ -30,6 +30,7 @@ _WISHES = (
     "I'm interested in {0}.",
     "Since March I prefer {0} to {1}.",
 )
+_QUESTIONS = ("Do I like {adjective} {dish}?", "Who {verb} the {thing} in {place}?")
 _FRAMES = (
     "{person} {verb} the {adjective} {thing} near {place} before the {word} came back.",
     "In {place} we {verb} a {thing} that {person} had called {word}.",
@@ -79,6 +80,14 @@ class Prose:
         """Something its owner likes or does not."""
         first, second = self._lots.sample(self._known["dish"], 2)
         return self._pick(_WISHES).format(f"{self._word()} {first}", second)
+
+    def dishes(self, count: int) -> list[str]:
+        return self._lots.sample(self._known["dish"], count)
+
+    def question(self) -> str:
+        """To its twin: about a wish or about what happened, hardly ever the same twice."""
+        words = {kind: self._one(kind) for kind in ("dish", "thing", "place", "verb", "adjective")}
+        return self._pick(_QUESTIONS).format(**words)
 
     def sentence(self) -> str:
         self._words[self._lots.randrange(len(self._words))] = self._word()
