@@ -7,7 +7,7 @@ from collections.abc import Sequence
 
 from negotiation.options.members import members_of
 from negotiation.options.opinions import Opinions
-from parley.ballots import Candidate, Choice, Issue, IssueKind
+from parley.ballots import Candidate, Choice, Issue, IssueKind, Option, make_option
 
 
 def acceptable(issue: Issue, opinions: Opinions) -> tuple[Candidate, ...]:
@@ -24,3 +24,21 @@ def choices_of(issue: Issue, opinions: Opinions, candidates: Sequence[Candidate]
     if seated := {member.id for member in members if member.status == "in"}:
         return (Choice(issue=issue.name, candidates=tuple(each for each in candidates if each.id in seated)),)
     return tuple(Choice(issue=issue.name, candidates=(candidate,)) for candidate in candidates)
+
+
+def as_motions(proposed: Option, opinions: Opinions) -> list[Option]:
+    """A twin's option as it is put to the room. Its bundle does not rival a set that was decided member by member.
+
+    But a wish that somebody rules out is moved as an addition to that set: it cannot win, and its twin hears why.
+    """
+    sets = {issue.name: issue for issue in opinions.proposal.issues if issue.kind is IssueKind.SUBSET}
+    choices: list[Choice] = []
+    moved = not sets
+    for choice in proposed.choices:
+        if (issue := sets.get(choice.issue)) is not None:
+            refused = [each for each in choice.candidates if opinions.vetoers(issue, each.id)][:1]
+            seated = choices_of(issue, opinions, acceptable(issue, opinions))[0].candidates
+            choice = Choice(issue=issue.name, candidates=(*refused, *(each for each in seated if each not in refused)))
+            moved = moved or bool(refused)
+        choices.append(choice)
+    return [make_option(choices)] if moved else []

@@ -5,7 +5,7 @@ from itertools import combinations
 from math import prod
 from random import Random
 
-from negotiation.options.choices import acceptable, choices_of
+from negotiation.options.choices import acceptable, as_motions, choices_of
 from negotiation.options.composition import MOST_COMPOSED, combine, compose, promising
 from negotiation.options.opinions import Opinions, overlapping, share_somebody
 from negotiation.options.schedule import cheapest, cost_table
@@ -31,8 +31,7 @@ def gather(proposal: Proposal, positions: Mapping[str, Position], rule: Rule, ch
     opinions = Opinions(proposal, positions)
     allowed = {issue.name: acceptable(issue, opinions) for issue in proposal.issues}
     composed, exact = _composed(opinions, allowed, rule)
-    has_sets = any(issue.kind is IssueKind.SUBSET for issue in proposal.issues)  # no twin's bundle stands for them
-    proposed = [] if has_sets else _proposed(proposal, positions)
+    proposed = [motion for option in _proposed(proposal, positions) for motion in as_motions(option, opinions)]
     options = sorted({option.id: option for option in [*proposed, *composed]}.values(), key=lambda each: each.id)
     chance.shuffle(options)
     return Pool(options=tuple(options), exact=exact)
