@@ -1,14 +1,22 @@
 """What a twin works with: the ports its composition root built for it."""
 
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Protocol
 
 from parley.ports import ChatModel, Clock, Embedder, FactGraph, Journal, Leases, Recall, Snapshots
+from parley.preferences import Decision
 from parley.records import Episode
 
 Publish = Callable[[str, str], Awaitable[object]]
 """Sends a provisional piece of text on a channel; whether anybody hears it changes nothing."""
+
+SharedVotes = Callable[[str, str], Awaitable[Mapping[str, Sequence[Decision]]]]
+"""(project, room) -> by person, oldest first: their own votes in that room and in the project's unsealed ones."""
+
+
+async def _no_votes(project: str, room: str) -> Mapping[str, Sequence[Decision]]:
+    return {}
 
 
 class Conversations(Journal, Protocol):
@@ -69,3 +77,4 @@ class TwinDependencies:
     clock: Clock
     publish: Publish
     model: ChatModel | None = None
+    shared_votes: SharedVotes = _no_votes

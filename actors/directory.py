@@ -5,13 +5,14 @@ import logging
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from typing import Any
 
+from actors.prediction.questions import Question
 from actors.ray_calls import Failed, Gone, Hangs
 from actors.runtime import Actor, actor_named
 from actors.twin import Advice, Answer
 from actors.twin_actor import OpenFactory, TwinActor
 from parley.ballots import Ballot, BallotRound, Move, Option, Position, Proposal
 from parley.errors import Fenced, LlmError, RetrievalError, SyncError, TwinError, VoteError
-from parley.preferences import PreferenceCard
+from parley.preferences import Change, PreferenceCard
 from parley.records import Episode
 from parley.settings import Settings
 from parley.style import StyleTally
@@ -142,3 +143,9 @@ class TwinHandle:
 
     async def recommend(self, request: Any) -> list[Advice]:
         return await self._ask(RetrievalError, "recommend", request)
+
+    async def questions(self, proposals: Sequence[Proposal]) -> list[Question]:
+        return await self._ask(RetrievalError, "questions", list(proposals))
+
+    async def correct(self, entry: str, change: Change, transaction: str) -> PreferenceCard:
+        return await self._ask(SyncError, "correct", entry, change, transaction)

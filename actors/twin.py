@@ -8,6 +8,7 @@ from dataclasses import replace
 from typing import Self
 
 from actors.card.card import CardFold, FoldState, for_a_room
+from actors.card.corrections import correction_drafts
 from actors.card.memories import memories_of, retracted, voice_memory
 from actors.card.moods import passed
 from actors.card.voice import voice_of
@@ -17,18 +18,21 @@ from actors.chat.retrieval import Retrieval
 from actors.dependencies import Person, TwinDependencies
 from actors.mailbox import Mailbox
 from actors.matching.similarity import Meaning, Similarity
+from actors.prediction.predictor import Predictor
+from actors.prediction.questions import Question
+from actors.voting.adviser import Adviser
 from actors.voting.positions import open_candidates, take_position
-from actors.voting.recommendation import Advice, Recommending, advise
+from actors.voting.recommendation import Advice, Recommending, Shown
 from actors.voting.revision import next_move, revise
 from actors.voting.stance import take_stances
 from graph.projection import personal_facts
-from parley.ballots import Ballot, BallotRound, Move, Option, Position, Proposal
+from parley.ballots import Ballot, BallotRound, Move, Option, Position, Proposal, spoken_label
 from parley.errors import RetrievalError, SyncError, TwinError, VoteError
 from parley.identity import chat_key, new_transaction, person_group, twin_address
 from parley.language.quotation import called
 from parley.llm.cost import Cost, billed_to
 from parley.log import bound
-from parley.preferences import PreferenceCard
+from parley.preferences import Change, PreferenceCard
 from parley.records import Draft, Episode, EpisodeKind, Fence, Value
 from parley.style import StyleTally, describe
 
@@ -36,7 +40,7 @@ log = logging.getLogger(__name__)
 
 _BATCH = 1000
 _KEPT_EVERY = 200  # events between two snapshots: reading that many again takes a blink
-_SHAPE = "card-4"  # another way to fold, another shape: an old snapshot is then left alone
+_SHAPE = "card-5"  # another way to fold, another shape: an old snapshot is then left alone
 
 __all__ = ["Advice", "Answer", "Recommending", "Twin"]
 
@@ -64,7 +68,9 @@ class Twin:
         self._meaning = Meaning(ports.embedder)
         self._retrieval = Retrieval(me, ports)
         self._conversation = Conversation(me, ports, self._retrieval, self._meaning)
-        self._reading, self._projecting = asyncio.Lock(), asyncio.Lock()
+        self._predictor = Predictor(me.uid, ports, self._meaning)
+        self._adviser = Adviser(self._fold, self._predictor, self._meaning)
+        self._reading, self._projecting, self._correcting = asyncio.Lock(), asyncio.Lock(), asyncio.Lock()
         self._sessions: dict[str, asyncio.Lock] = {}
         self._unseen: list[Episode] = []  # read, but not yet in the views
         self._voice = ""  # as the profile memory tells it
@@ -248,24 +254,35 @@ class Twin:
         await self._ports.journal.append(drafts, question.transaction_id, fence=self.fence)
         await self._catch_up()
 
-    # --- recommendations
+    # --- recommending, asking, being corrected
 
     async def recommend(self, request: Recommending) -> list[Advice]:
         """A stance on each option, best first; what the twin could not know is among its unknowns."""
-        card = await self.current_card()
-        advice = await self._meaning.judge(lambda similarity: advise(card, request, similarity))
+        await self._catch_up()
+        shown = await self._adviser.recommend(request)
         draft = Draft(
             stream=self._stream,
             kind=EpisodeKind.RECOMMENDATION,
-            key=f"recommendation:{request.id}",
+            key=shown.subject,
             occurred_at=request.asked_at,
-            payload={
-                "request": request.model_dump(mode="json"),
-                "advice": [one.model_dump(mode="json") for one in advice],
-            },
+            payload=shown.model_dump(mode="json"),
         )
-        await self._ports.journal.append([draft], new_transaction(), fence=self.fence)
-        return advice
+        (kept,) = await self._ports.journal.append([draft], new_transaction(), fence=self.fence)
+        return list(Shown.of(kept).advice)
+
+    async def questions(self, proposals: Sequence[Proposal]) -> list[Question]:
+        """What is worth asking the person while these are open, best first."""
+        await self._catch_up()
+        return await self._adviser.questions(proposals)
+
+    async def correct(self, entry: str, change: Change, transaction: str) -> PreferenceCard:
+        """The card after its person's word on an entry; once a transaction. Raises RequestError (404)."""
+        async with self._correcting:
+            await self._catch_up()
+            if await self._ports.journal.find(self._stream, f"correction:{transaction}") is None:
+                drafts = correction_drafts(self._fold, entry, change, transaction, self._ports.clock.now())
+                await self._ports.journal.append(drafts, transaction, fence=self.fence)
+        return await self.current_card()
 
     # --- a room's participant; see `parley.ports.Participant`
 
@@ -292,9 +309,13 @@ class Twin:
         if round == "revision" and cast is not None:
             return await self._judge(lambda _: revise(card, proposal, options, cast, heard))
         stances = await self._judge(lambda similarity: take_stances(card, options, proposal, similarity))
+        labels = [spoken_label(option, proposal.issues) for option in options]
+        stances = await self._predictor.completed(stances, labels, proposal, card)
         ballot = Ballot(person=self.me.uid, round="sealed", stances=stances)
         chosen = ballot.stance(ballot.choice)  # cast on what the twin could not ask its person about?
-        return ballot.model_copy(update={"predicted": chosen is not None and bool(chosen.unknowns)})
+        return ballot.model_copy(
+            update={"predicted": chosen is not None and (chosen.predicted or bool(chosen.unknowns))}
+        )
 
     async def speak(self, proposal: Proposal, options: Sequence[Option], cast: Ballot, heard: Sequence[Move]) -> Move:
         card = await self._card_for_a_room(proposal.project)

@@ -13,7 +13,7 @@ from graph.ontology import Relation, document, proposal, topic, twin, user, vote
 from graph.rows import AS_OF, PRECEDENCE
 from parley.ballots import Ballot, BallotRound, Option, Proposal, Verdict
 from parley.identity import person_group, project_group, twin_address
-from parley.preferences import Busy, Preference, PreferenceKind
+from parley.preferences import Busy, Correction, Preference, PreferenceKind
 from parley.records import Attribute, Entity, Episode, EpisodeKind, Fact, Value
 
 ALWAYS = datetime(1970, 1, 1, tzinfo=UTC)
@@ -51,6 +51,9 @@ def personal_facts(person: str, name: str, episodes: Iterable[Episode]) -> list[
         match episode.kind:
             case EpisodeKind.PREFERENCE:
                 facts += _preference_facts(me, episode)
+            case EpisodeKind.CORRECTION:
+                corrected = Correction.model_validate(episode.payload).preferences
+                facts += [fact_of_preference(me, id, said) for id, said in corrected.items()]
             case EpisodeKind.BUSY:
                 facts.append(_busy_fact(me, episode))
             case EpisodeKind.CALENDAR:

@@ -119,6 +119,43 @@ SELECT e.stream FROM event e
 WHERE e.key = 'charter' AND starts_with(e.stream, 'room/') AND e.payload -> 'proposal' -> 'participants' ? %(person)s
 ORDER BY e.recorded_at DESC, e.stream LIMIT %(limit)s;
 
+-- name: feedback_events
+SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload
+FROM event
+WHERE kind IN ('recommendation', 'choice', 'correction', 'rating') AND kind = %(kind)s
+  AND (%(stream)s::text IS NULL OR stream = %(stream)s)
+ORDER BY stream, version;
+
+-- name: recommendation
+SELECT stream, version, kind, key, occurred_at, recorded_at, transaction_id, payload
+FROM event
+WHERE kind = 'recommendation' AND key = %(key)s;
+
+-- People's own votes in a project's rooms, without their reasons: each one's last, unless they withdrew it.
+-- name: shared_votes
+SELECT e.stream, e.payload - 'why'
+FROM event e
+WHERE e.kind = 'choice' AND e.payload ->> 'shared_in' = %(project)s
+  AND (e.payload ->> 'subject' = 'room/' || %(room)s::text
+       OR EXISTS (SELECT FROM event u WHERE u.stream = e.payload ->> 'subject' AND u.key = 'unsealed'))
+  AND NOT EXISTS (
+    SELECT FROM event later
+    WHERE later.stream = e.stream AND later.version > e.version AND later.kind IN ('choice', 'correction')
+      AND (later.payload ->> 'subject' = e.payload ->> 'subject'
+           OR later.payload -> 'evidence' ? e.id::text AND later.payload ->> 'change' IN ('not_me', 'not_any_more', 'private')))
+ORDER BY e.recorded_at DESC, e.version DESC, e.stream
+LIMIT %(most)s;
+
+-- name: twin_scores
+SELECT b.stream, b.payload ->> 'person',
+       (SELECT jsonb_object_agg(s ->> 'option', s -> 'score') FROM jsonb_array_elements(b.payload -> 'stances') s)
+FROM (SELECT u.stream FROM event u
+      WHERE u.key = 'unsealed' AND (%(person)s::text IS NULL OR EXISTS (
+        SELECT FROM event own WHERE own.stream = u.stream AND own.key = 'ballot:sealed:' || %(person)s::text))
+      ORDER BY u.recorded_at DESC, u.stream LIMIT %(most)s) room
+JOIN event b ON b.stream = room.stream AND b.kind = 'ballot' AND starts_with(b.key, 'ballot:sealed:')
+WHERE b.payload -> 'own' IS DISTINCT FROM 'true';
+
 -- name: stream_addresses
 SELECT address FROM stream WHERE head > 0 AND starts_with(address, %(prefix)s) ORDER BY address;
 

@@ -1,4 +1,4 @@
-"""What a person wants, how much, how hard, since when, on what evidence."""
+"""What a person wants, how much, how hard, since when, on what evidence; what they decided and corrected."""
 
 from datetime import datetime
 from enum import StrEnum
@@ -88,8 +88,100 @@ class CalendarSpan(Value):
     source_file: str | None = None
 
 
+CHOSEN, PASSED_OVER = 5.0, 1.5
+"""What picking one of several says in scores: the rest was liked less, which is not to be against it."""
+
+
+class Rated(Value):
+    """One option of a decision: the person's own `score`, and what their twin had `expected` (0..5) how surely.
+
+    `parts`: the labels of what a room's option is composed of.
+    """
+
+    label: str
+    parts: tuple[str, ...] = ()
+    score: float = Field(ge=0, le=5)
+    expected: float | None = None
+    confidence: float = 0.0
+
+
+class Decision(Value):
+    """A person's own choice or vote. Of several on one `subject` (a recommendation, a room) the last holds.
+
+    `shared_in`: the project in whose room it was cast; only such votes help to predict other people.
+    `strength`, `private`, `valid_until`: as of a Preference, and changed by the same corrections.
+    """
+
+    subject: str
+    question: str
+    options: tuple[Rated, ...] = Field(min_length=1)
+    at: AwareDatetime
+    why: str = ""
+    shared_in: str | None = None
+    strength: float = 0.8
+    private: bool = False
+    valid_until: AwareDatetime | None = None
+
+    @property
+    def best(self) -> Rated:
+        return max(self.options, key=lambda each: each.score)
+
+    @property
+    def polarity(self) -> int:
+        """Whether even the best option was wanted (1), left open (0) or turned down (-1)."""
+        return vote_of(self.best.score)
+
+    @property
+    def told(self) -> str:
+        """In the person's voice. Question and label may be somebody else's words, so they stand in quotation marks."""
+        verb = {1: "chose", 0: "had no opinion on", -1: "turned down"}[self.polarity]
+        label, question = (" ".join(text.replace('"', "'").split())[:300] for text in (self.best.label, self.question))
+        return f'I {verb} "{label}" for "{question}". {self.why}'.strip()
+
+
+def vote_of(score: float) -> int:
+    """A score of 0..5 as disagree (-1), pass (0) or agree (1)."""
+    return (score >= 3) - (score <= 2)
+
+
+Change = Literal["confirm", "not_me", "not_any_more", "stronger", "weaker", "private", "not_private"]
+Wish = Literal["shorter", "longer", "more_formal", "more_casual"]
+
+
+class Manner(Value):
+    """Each from -1 to 1, 0 the usual: terse to expansive, casual to formal, never greeting to always."""
+
+    length: float = 0.0
+    formality: float = 0.0
+    greeting: float = 0.0
+
+
+class Rating(Value):
+    """Of the answer `evidence[0]`, whose `manner` was measured: 1 to 5 each. `rewrite`: how its person would put it."""
+
+    evidence: tuple[str]
+    manner: Manner
+    content: int | None = None
+    voice: int | None = None
+    wish: Wish | None = None
+    rewrite: str | None = None
+
+
+class Correction(Value):
+    """A person's word on the entries `evidence` of their card, and those entries as they are after it."""
+
+    evidence: tuple[str, ...]
+    change: Change
+    preferences: dict[str, Preference] = Field(default_factory=dict)
+    decision: Decision | None = None
+
+
 class PreferenceCard(Value):
-    """A fold over one person's journal up to `position`; independent of the order things arrived in."""
+    """A fold over one person's journal up to `position`; independent of the order things arrived in.
+
+    `decisions` by evidence id, oldest first. `corrected`: entry -> its person's last word on it. `tuning`: what
+    their ratings add to the voice.
+    """
 
     person: str
     name: str
@@ -98,6 +190,9 @@ class PreferenceCard(Value):
     preferences: tuple[KnownPreference, ...] = ()
     busy: tuple[KnownBusy, ...] = ()
     calendars: tuple[CalendarSpan, ...] = ()
+    decisions: dict[str, Decision] = Field(default_factory=dict)
+    corrected: dict[str, Change] = Field(default_factory=dict)
+    tuning: Manner = Manner()
 
     @property
     def current(self) -> tuple[KnownPreference, ...]:
@@ -105,4 +200,4 @@ class PreferenceCard(Value):
 
     @property
     def empty(self) -> bool:
-        return not (self.preferences or self.busy or self.calendars)
+        return not (self.preferences or self.busy or self.calendars or self.decisions)

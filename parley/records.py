@@ -31,6 +31,9 @@ class EpisodeKind(StrEnum):
     SUMMARY = "summary"
     CONTEXT = "context"
     RECOMMENDATION = "recommendation"
+    CHOICE = "choice"
+    CORRECTION = "correction"
+    RATING = "rating"
     MEMORY = "memory"
     # a room's phases
     CHARTER = "charter"

@@ -19,6 +19,7 @@ from memory.encoders.recent import RecentVectors
 from memory.journal.connections import Connections
 from memory.journal.documents import Documents
 from memory.journal.events import PostgresJournal
+from memory.journal.feedback import Feedback
 from memory.journal.leases import PostgresLeases
 from memory.journal.name_search import Names
 from memory.journal.originals import Originals
@@ -166,6 +167,7 @@ async def open_twins(settings: Settings, host: str) -> Twins:
         people=adapters.registry,
         clock=adapters.clock,
         publish=adapters.streams.publish,
+        shared_votes=Feedback(adapters.postgres).shared_votes,
         model=adapters.model(),
     )
     return Twins(host, adapters, dependencies)

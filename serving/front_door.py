@@ -15,6 +15,7 @@ from serving.api.bodies import FromDisk
 from serving.api.dependencies import Replica
 from serving.api.gate import ARRIVING, before_the_door
 from serving.background.hosts import start_hosts
+from serving.learning import corrections, metrics, questions, recommendations
 from serving.routes import (
     health,
     ingestion,
@@ -29,6 +30,7 @@ from serving.routes import (
 )
 
 ROUTERS = (sign_in, people, uploads, ingestion, twins, profiles, rooms, room_submissions, proposals, health, pages)
+LEARNING = (recommendations, corrections, questions, metrics)
 
 
 def front_door(settings: Settings) -> FastAPI:
@@ -54,7 +56,7 @@ def front_door(settings: Settings) -> FastAPI:
         redoc_url=None,
     )
     app.state.limiter = Limiter(settings.limits)
-    for routes in ROUTERS:
+    for routes in (*ROUTERS, *LEARNING):
         app.include_router(routes.router)
     problems.install(app)
     return app

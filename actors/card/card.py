@@ -3,10 +3,13 @@
 from collections.abc import Callable, Iterable
 from datetime import datetime
 
+from actors.card.feedback import Taught
+from actors.card.voice import own_writing, tuned
 from parley.language.credentials import has_credentials
 from parley.preferences import (
     Busy,
     CalendarSpan,
+    Correction,
     KnownBusy,
     KnownPreference,
     Preference,
@@ -35,10 +38,10 @@ def is_overtaken(known: KnownPreference, card: PreferenceCard) -> bool:
     if known.superseded_at is None:
         return False
     now = [each.preference for each in card.current if family(each.preference) == family(known.preference)]
-    return _claim(known.preference) not in map(_claim, now)
+    return claim(known.preference) not in map(claim, now)
 
 
-def _claim(said: Preference) -> tuple[bool, int, str]:
+def claim(said: Preference) -> tuple[bool, int, str]:
     return (said.kind is PreferenceKind.DEALBREAKER, said.polarity, said.object)
 
 
@@ -67,6 +70,7 @@ class FoldState(Value):
     undated: frozenset[str] = frozenset()
     forgotten: frozenset[str] = frozenset()
     silenced: frozenset[str] = frozenset()
+    taught: Taught = Taught()
 
 
 class CardFold:
@@ -88,6 +92,7 @@ class CardFold:
         self.forgotten: frozenset[str] = frozenset()
         self.silenced: frozenset[str] = frozenset()
         self._quoted: tuple[str, int] | None = None
+        self._taught = Taught()
         self._heard: Heard | None = None
         self._preferences: dict[str, Preference] = {}
         self._busy: dict[str, KnownBusy] = {}
@@ -101,7 +106,9 @@ class CardFold:
         """Take in events with versions above `position`; earlier ones change nothing."""
         for episode in episodes:
             if episode.version > self.position:
+                self._count_style(episode)
                 self._take(episode)
+                self._learn(episode)
                 self.position = episode.version
                 self._read_at = max(self._read_at or episode.recorded_at, episode.recorded_at)
                 self._card = None
@@ -110,8 +117,6 @@ class CardFold:
         evidence = str(episode.id)
         payload = dict(episode.payload)
         project = payload.pop("project", None)
-        if (own := self._own_words(episode)) is not None:
-            self.style += StyleTally.of(own)
         match episode.kind:
             case EpisodeKind.PREFERENCE:
                 payload = {key: value for key, value in payload.items() if key in Preference.model_fields}
@@ -151,6 +156,22 @@ class CardFold:
         if project:
             self.projects[evidence] = str(project)
 
+    def _learn(self, episode: Episode) -> None:
+        self._taught = self._taught.after(episode)
+        if episode.kind is EpisodeKind.CORRECTION:
+            corrected = Correction.model_validate(episode.payload).preferences
+            self._preferences |= {id: said for id, said in corrected.items() if id in self._preferences}
+
+    def _count_style(self, episode: Episode) -> None:
+        if not (own := own_writing(episode)):
+            return
+        if episode.kind is EpisodeKind.PREFERENCE:
+            place = (str(episode.payload["span"]["document"]), int(episode.payload["span"]["start"]))
+            if place == self._quoted:  # one sentence may state several things
+                return
+            self._quoted = place
+        self.style += StyleTally.of(own)
+
     def _hear(self, episode: Episode) -> None:
         """Somebody who asks for silence speaks of their message before; of the next one, where there is none."""
         session = str(episode.payload["session_id"])
@@ -170,23 +191,6 @@ class CardFold:
         if (said := self._preferences.get(evidence)) is not None:
             self._preferences[evidence] = said.model_copy(update={"private": True, "confided": True})
 
-    def _own_words(self, episode: Episode) -> str | None:
-        """What the person wrote themselves: messages, posts, pages of their own; of other files what they state."""
-        payload = episode.payload
-        match episode.kind:
-            case EpisodeKind.CHAT_TURN if payload["role"] == "person":
-                return str(payload["content"])
-            case EpisodeKind.ITEM if payload["own"] and payload["kind"] != "repost" and not payload.get("overtaken"):
-                return str(payload["text"])
-            case EpisodeKind.PREFERENCE if payload.get("span") and "item" not in payload:
-                place = (str(payload["span"]["document"]), int(payload["span"]["start"]))
-                if place == self._quoted:  # one sentence may state several things
-                    return None
-                self._quoted = place
-                return str(payload["quote"])
-            case _:
-                return None
-
     @property
     def state(self) -> FoldState:
         return FoldState(
@@ -202,6 +206,7 @@ class CardFold:
             undated=self.undated,
             forgotten=self.forgotten,
             silenced=self.silenced,
+            taught=self._taught,
         )
 
     def restore(self, state: FoldState) -> None:
@@ -211,6 +216,7 @@ class CardFold:
         self._calendars, self.projects = dict(state.calendars), dict(state.projects)
         self.style, self._quoted, self._heard = state.style, state.quoted, state.heard
         self.undated, self.forgotten, self.silenced = state.undated, state.forgotten, state.silenced
+        self._taught = state.taught
 
     @property
     def card(self) -> PreferenceCard:
@@ -229,6 +235,7 @@ class CardFold:
             for key, said in self._preferences.items()
             if said.private and (said.confided or said.kind is not PreferenceKind.DEALBREAKER)
         }
+        hidden |= {key for key, decision in self._taught.decisions.items() if decision.private}
         return self._fold(lambda evidence: evidence not in hidden)
 
     @property
@@ -250,6 +257,9 @@ class CardFold:
             preferences=fold_preferences(preferences, self._read_at),
             busy=tuple(sorted((b for k, b in self._busy.items() if allowed(k)), key=_by_start)),
             calendars=tuple(sorted((c for k, c in self._calendars.items() if allowed(k)), key=_by_span)),
+            decisions={id: each for id, each in self._taught.in_order if allowed(id)},
+            corrected={id: change for id, change in self._taught.corrected.items() if allowed(id)},
+            tuning=tuned(self._taught.ratings),
         )
 
 

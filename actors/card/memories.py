@@ -8,6 +8,7 @@ from actors.card.attribution import ROOM
 from parley.identity import derived_id
 from parley.language.quotation import own_and_others
 from parley.ports import NewMemory
+from parley.preferences import Decision
 from parley.records import Episode, EpisodeKind, Evidence, EvidenceSource, Memory, Span, Whose
 
 CHAT_KEPT = timedelta(days=90)
@@ -88,6 +89,8 @@ def _of(person: str, episode: Episode) -> Iterator[NewMemory]:
                 project=payload.get("project"),
                 private=payload.get("private") or None,
             )
+        case EpisodeKind.CHOICE:
+            yield _memory(episode, Decision.model_validate(episode.payload).told, "own", "preference", "choice")
         case EpisodeKind.MEMORY:
             project = episode.payload.get("project")
             told = _memory(episode, episode.payload["text"], "other", "verdict", "decision", project=project)

@@ -7,7 +7,9 @@ from typing import Any
 
 from actors.card.attribution import borrows
 from actors.card.card import CardFold
+from actors.card.voice import in_voice
 from actors.chat.answers.card_sentences import Statements
+from actors.chat.corrected import as_cited
 from actors.chat.forgetting import Forgetting, Forgotten
 from actors.chat.prompt import checked, messages, quotable, usurps
 from actors.chat.question_context import Asked, Reply
@@ -70,11 +72,11 @@ class Conversation:
         hearing = await self._hearing(message)
         recalled = await self._retrieval.gather(hearing)
         asked = await as_of_now(self._asked(message, hearing, recalled, fold), self._meaning, fold)
-        reply = await self._spoken(message, asked) or await self._composed(asked, recalled)
+        reply = await self._spoken(message, asked) or _voiced(await self._composed(asked, recalled), asked, fold)
         await self._publish_whole(message, reply)
         return Answer(
             text=reply.answer,
-            evidence=_verbatim(reply.evidence, recalled, fold.card),
+            evidence=as_cited(_verbatim(reply.evidence, recalled, fold.card), reply.evidence, fold, asked.asker),
             missing_sources=tuple(dict.fromkeys(recalled.missing)),
         )
 
@@ -166,6 +168,11 @@ class Conversation:
 
 
 _SENTENCE_END = re.compile(r"[.!?\n]\s*$")
+
+
+def _voiced(reply: Reply, asked: Asked, fold: CardFold) -> Reply:
+    told = in_voice(reply.answer, reply.evidence, asked.card, fold.style, opening=not asked.turns)
+    return reply.model_copy(update={"answer": told}) if reply.known else reply
 
 
 def _cited(stored: dict[str, Any]) -> Evidence:

@@ -2,11 +2,11 @@
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
-from hashlib import sha256
 from typing import Any, NamedTuple
 
 from actors.card.attribution import cut, may_answer_for_owner
 from actors.card.card import CardFold
+from actors.card.corrections import fingerprint
 from actors.card.memories import evidence_of
 from actors.chat.retrieval import Retrieval
 from actors.dependencies import Person, TwinDependencies
@@ -229,11 +229,6 @@ def taken_back(request: Episode, answer: Draft, forgotten: Forgotten) -> Draft:
             "silenced": list(forgotten.silenced),
         },
     )
-
-
-def fingerprint(sentence: str) -> str:
-    """Knows a sentence again without keeping it."""
-    return sha256(_bare(sentence).encode()).hexdigest()[:32]
 
 
 def _bare(text: str) -> str:

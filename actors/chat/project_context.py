@@ -3,6 +3,7 @@
 from typing import Any
 
 from actors.card.attribution import PROJECT
+from actors.card.corrections import without
 from actors.dependencies import TwinDependencies
 from memory.recall.keyword_index import KeywordIndex
 from parley.errors import RetrievalError, SyncError
@@ -23,6 +24,7 @@ class SharedContext:
         self._positions: dict[str, int] = {}
         self._texts: dict[str, dict[str, Episode]] = {}
         self._indices: dict[str, KeywordIndex] = {}
+        self._withheld: dict[str, dict[str, list[str]]] = {}  # person -> corrected entry -> fingerprints
 
     async def nearest(self, project: str, query: str, limit: int) -> list[Evidence]:
         """The texts that share most with the query, best first; all of them while they are few. RetrievalError."""
@@ -31,7 +33,13 @@ class SharedContext:
         scores = self._indices[project].search(query, limit=limit)
         if len(texts) <= _FEW:
             scores |= {id: 0.0 for id in texts if id not in scores}
-        return [_evidence(texts[id], score, self._person) for id, score in scores.items()]
+        found = (_evidence(self._corrected(texts[id]), score, self._person) for id, score in scores.items())
+        return [each for each in found if each.quote]
+
+    def _corrected(self, text: Episode) -> Episode:
+        """Without what the person who shared it has disowned, ended or made private since."""
+        withheld = set[str]().union(*self._withheld.get(text.payload.get("person", ""), {}).values())
+        return text.model_copy(update={"payload": text.payload | {"text": without(text.payload["text"], withheld)}})
 
     async def _follow(self, project: str) -> None:
         texts = self._texts.setdefault(project, {})
@@ -44,6 +52,9 @@ class SharedContext:
                     if episode.kind is EpisodeKind.CONTEXT:
                         texts[str(episode.id)] = told = _without_secrets(episode)
                         index.add(str(episode.id), told.payload["text"])
+                    elif episode.kind is EpisodeKind.CORRECTION:
+                        said = episode.payload
+                        self._withheld.setdefault(said["person"], {})[said["entry"]] = said["withheld"]
                 self._positions[project] = news[-1].version
         except SyncError as error:
             raise RetrievalError(f"what {project} shares cannot be read: {error}", retryable=True) from error

@@ -13,7 +13,8 @@ import numpy as np
 
 from actors.card.attribution import may_answer_for_owner, sentences
 from actors.card.card import CardFold, is_overtaken
-from actors.chat.forgetting import fingerprint
+from actors.card.corrections import fingerprint
+from actors.chat.corrected import as_corrected
 from actors.chat.question_context import Asked
 from actors.matching.availability import zone_of
 from actors.matching.judgements import Judgements, Vector
@@ -54,7 +55,7 @@ class Told(NamedTuple):
 
 async def as_of_now(asked: Asked, meaning: Meaning, fold: CardFold) -> Asked:
     """The same question on what still holds. Without an embedder, only the card tells what was overtaken."""
-    asked = _unrepeated(_remembered(asked, fold))
+    asked = _unrepeated(_remembered(as_corrected(asked, fold), fold))
     ended = _ended_by_slot(asked.card)
     plain = [known for known in asked.card.current if known.preference.kind is PreferenceKind.FACT][-_WEIGHED:]
     said = [*_told(asked.evidence), *(_stated(known) for known in plain), *_just_said(asked)]

@@ -1,16 +1,22 @@
 """A recommendation outside any room: a stance on each option of a question its person has (pure)."""
 
 import re
+from collections.abc import Sequence
+from datetime import datetime
+from typing import Self
 
 from pydantic import AwareDatetime
 
 from actors.matching.preference_match import Similarity
+from actors.matching.words import stems
+from actors.prediction.polarity import leanings, offered
+from actors.prediction.precedents import Wording, chosen_for
 from actors.voting.positions import open_candidates
-from actors.voting.stance import frame_of, judge
+from actors.voting.stance import frame_of, issue_stance
 from parley.ballots import Candidate, Issue, Proposal, Stance
 from parley.identity import derived_id
-from parley.preferences import PreferenceCard
-from parley.records import Value
+from parley.preferences import CHOSEN, PASSED_OVER, Decision, PreferenceCard, Rated
+from parley.records import Episode, Value
 
 _SUBJECT = "choice"
 _PASTIME = re.compile(r"\b(?:what|anything|something|ideas?)\b.*\b(?:do|activit(?:y|ies))\b(?! (?:about|with)\b)", re.I)
@@ -34,27 +40,80 @@ class Advice(Value):
     stance: Stance
 
 
-def advise(card: PreferenceCard, request: Recommending, similarity: Similarity) -> list[Advice]:
-    """Best first; equal scores by confidence, then label. Empty when there is nothing to choose from."""
+class Shown(Value):
+    """A recommendation as it was given."""
+
+    request: Recommending
+    advice: tuple[Advice, ...]
+
+    @classmethod
+    def of(cls, episode: Episode) -> Self:
+        return cls.model_validate({name: episode.payload[name] for name in cls.model_fields})
+
+    @property
+    def subject(self) -> str:
+        return f"recommendation:{self.request.id}"
+
+
+def proposal_of(request: Recommending, person: str, timezone: str) -> Proposal:
+    """As a room of one would be asked."""
     subject = "activity" if _PASTIME.search(request.context) else _SUBJECT
-    issue = Issue(name=subject, candidates=_given(request.options or ()))
-    proposal = Proposal(
+    return Proposal(
         id=derived_id("recommendation", request.id).hex,
         room=derived_id("recommendation", request.id).hex,
         project=request.project or "none",
         question=request.context,
-        issues=(issue,),
-        participants=(card.person,),
+        issues=(Issue(name=subject, candidates=_given(request.options or ())),),
+        participants=(person,),
         asked_at=request.asked_at,
-        timezone=card.timezone,
+        timezone=timezone,
     )
+
+
+def advise(
+    card: PreferenceCard, request: Recommending, similarity: Similarity, said: Sequence[Wording] = ()
+) -> list[Advice]:
+    """Best first. Empty when there is nothing to choose from."""
+    proposal = proposal_of(request, card.person, card.timezone)
+    issue = proposal.issues[0]
     if request.options is None:
-        found = open_candidates(card, proposal, similarity).get(subject, ())
-        issue = issue.model_copy(update={"candidates": found})
+        liked = open_candidates(card, proposal, similarity).get(issue.name, ())
+        found = {
+            each.label.casefold(): each for each in (*liked, *_given(chosen_for(request.context, card, similarity)))
+        }
+        issue = issue.model_copy(update={"candidates": tuple(found.values())})
         proposal = proposal.model_copy(update={"issues": (issue,)})
-    frame = frame_of(card, proposal, issue)
-    advice = [Advice(label=each.label, stance=judge(card, each, frame, similarity)) for each in issue.candidates]
+    stances = issue_stance(card, frame_of(card, proposal, issue), similarity, said).stances
+    return best_first([each.label for each in issue.candidates], stances)
+
+
+def best_first(labels: Sequence[str], stances: Sequence[Stance]) -> list[Advice]:
+    """Equal scores by confidence, then label."""
+    advice = [Advice(label=label, stance=stance) for label, stance in zip(labels, stances, strict=True)]
     return sorted(advice, key=lambda one: (-one.stance.score, -one.stance.confidence, one.label))
+
+
+def option_meant(said: str, labels: Sequence[str]) -> str | None:
+    """The label that was said, or the only one that stands in the words without being turned down there."""
+    if exact := [label for label in labels if label.casefold() == said[:300].casefold()]:
+        return exact[0]
+    named = stems(offered(said).has).difference(*map(stems, leanings(said).unwanted))
+    meant = [label for label in labels if named and stems(label) and (stems(label) <= named or named <= stems(label))]
+    return meant[0] if len(meant) == 1 else None
+
+
+def decided(shown: Shown, chosen: str, why: str, at: datetime) -> Decision:
+    """`chosen` may be something that was not shown."""
+    rated = {
+        each.label: Rated(
+            label=each.label, score=PASSED_OVER, expected=each.stance.score, confidence=each.stance.confidence
+        )
+        for each in shown.advice
+    }
+    rated[chosen] = rated.get(chosen, Rated(label=chosen, score=CHOSEN)).model_copy(update={"score": CHOSEN})
+    return Decision(
+        subject=shown.subject, question=shown.request.context, options=tuple(rated.values()), at=at, why=why
+    )
 
 
 def _given(labels: tuple[str, ...]) -> tuple[Candidate, ...]:

@@ -12,6 +12,7 @@ from actors.matching.availability import Availability, Statement, availability, 
 from actors.matching.domains import Domain, domain_of
 from actors.matching.preference_match import Impression, Offer, Similarity, impression
 from actors.matching.times import patterns
+from actors.prediction.precedents import Asking, Wording, after_decisions, after_wordings
 from actors.voting.tasks import asked_first, burdened, others_share, task_impressions
 from actors.voting.yes_no import Answer, answers, declined, thing_asked
 from parley.ballots import (
@@ -106,9 +107,14 @@ def _with_load(card: PreferenceCard, option: Option, stance: Stance, proposal: P
     return stance.model_copy(update={"score": score, "reasons": reasons})
 
 
-def issue_stance(card: PreferenceCard, frame: Frame, similarity: Similarity) -> IssueStance:
-    """Stances on all candidates of one issue."""
+def issue_stance(
+    card: PreferenceCard, frame: Frame, similarity: Similarity, said: Sequence[Wording] = ()
+) -> IssueStance:
+    """Stances on all candidates of one issue: by the card's entries, then the sentences `said`, then decisions."""
     stances = tuple(judge(card, candidate, frame, similarity) for candidate in frame.issue.candidates)
+    if frame.issue.concerns(card.person) and frame.issue.kind is not IssueKind.ASSIGNMENT:
+        asking = Asking(frame.question, [candidate.label for candidate in frame.issue.candidates])
+        stances = tuple(after_decisions(after_wordings(stances, said, asking, similarity), card, asking, similarity))
     return IssueStance(issue=frame.issue.name, stances=stances)
 
 
@@ -285,6 +291,8 @@ def _merged(option: str, stances: Sequence[Stance]) -> Stance:
         unknowns=tuple(dict.fromkeys(unknown for each in ranked for unknown in each.unknowns)),
         veto=next((each.veto for each in ranked if each.veto is not None), None),
         cost=sum(costs) if costs else None,
+        predicted=any(each.predicted for each in stances)
+        and all(each.predicted or not each.evidence for each in stances),
     )
 
 

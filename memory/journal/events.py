@@ -19,7 +19,7 @@ K = EpisodeKind
 PROJECTED: dict[str, frozenset[EpisodeKind]] = {
     "twin": frozenset(
         {K.CHAT_TURN, K.DOCUMENT, K.CHUNK, K.PREFERENCE, K.BUSY, K.CALENDAR, K.MEMORY}
-        | {K.ITEM, K.MENTIONS, K.RETRACTED, K.SUMMARY}
+        | {K.ITEM, K.MENTIONS, K.RETRACTED, K.SUMMARY, K.CHOICE, K.CORRECTION, K.RATING}
     ),
     "project": frozenset({K.CONTEXT, K.DOCUMENT}),
     "room": frozenset({K.CHARTER, K.BALLOT, K.UNSEALED, K.REVISED, K.TALLY, K.VERDICT}),

@@ -12,7 +12,9 @@ from parley.errors import RequestError
 from parley.identity import new_transaction
 from parley.records import Value
 
-type Thing = Literal["project", "membership", "invitation", "person", "room", "proposal", "upload", "dead_letter"]
+type Thing = Literal[
+    "project", "membership", "invitation", "person", "room", "proposal", "upload", "dead_letter", "recommendation"
+]
 
 _MEMBER_OF = "SELECT project FROM project_member WHERE person = %(person)s"
 _PROJECTS = f"{_MEMBER_OF} UNION SELECT unnest(%(plans)s::text[])"
@@ -25,6 +27,9 @@ _REACHED: dict[Thing, LiteralString] = {
     "room": f"EXISTS ({_CHARTERS} AND stream = 'room/' || asked)",
     "proposal": f"EXISTS ({_CHARTERS} AND payload -> 'proposal' ->> 'id' = asked)",
     "upload": "EXISTS (SELECT FROM upload WHERE person = %(person)s AND id = asked)",
+    "recommendation": (
+        "EXISTS (SELECT FROM event WHERE stream = 'twin/' || %(person)s AND key = 'recommendation:' || asked)"
+    ),
     "dead_letter": "EXISTS (SELECT FROM dead_letter WHERE person = %(person)s AND id = asked)",
 }
 

@@ -11,8 +11,15 @@ from pydantic import Field
 
 import parley.ballots
 import parley.outcomes
+import parley.preferences
 import parley.records
 from parley.client.calls import Model
+
+
+class Agreement(Model):
+    at: datetime
+    top1: float
+    """over the ten decisions up to then"""
 
 
 class CandidateIn(Model):
@@ -29,6 +36,16 @@ class ChatOut(Model):
     evidence: list[parley.records.Evidence]
     missing_sources: list[str]
     cost: Cost | None = None
+
+
+class ChoiceOut(Model):
+    id: str
+    """its entry in the profile"""
+    person: str
+    chosen: str
+    recommended: str | None
+    """what the twin had put first"""
+    matched: bool
 
 
 class ConfidencesIn(Model):
@@ -54,6 +71,13 @@ class ConnectionOut(Model):
 
 class ContextOut(Model):
     id: str
+
+
+class CorrectionOut(Model):
+    id: str
+    change: Literal["confirm", "not_me", "not_any_more", "stronger", "weaker", "private", "not_private"]
+    entry: ProfileEntry | None
+    """as it is now; null: gone"""
 
 
 class Cost(Model):
@@ -102,6 +126,27 @@ class DeadLetterOut(Model):
     reason: str
     attempts: int
     at: datetime
+
+
+class Faithfulness(Model):
+    """The twin's ballots and recommendations beside its person's own decisions. Null: nothing to measure it on
+    yet.
+    """
+
+    decisions: int
+    top1: float | None
+    """how often its first option was theirs; a tie counts by its share"""
+    kendall_tau: float | None
+    """tau-b of its scores and theirs, -1 to 1, the mean over decisions"""
+    calibration_error: float | None
+    """gap between its confidence in its first option and top1"""
+    likeness: float | None
+    """correlation of its scores with other twins' in the same rooms"""
+    drift: float | None
+    """top1 earlier less top1 lately"""
+    alerts: list[str]
+    history: list[Agreement]
+    ratings: Ratings
 
 
 class FileStatus(Model):
@@ -233,10 +278,19 @@ class PersonOut(Model):
 
 
 class ProfileEntry(Model):
-    kind: Literal["like", "dislike", "dealbreaker", "interest", "skill", "relation", "availability", "fact"]
+    id: str
+    kind: (
+        Literal["like", "dislike", "dealbreaker", "interest", "skill", "relation", "availability", "fact"]
+        | Literal["choice"]
+    )
     object: str
     polarity: int
     strength: float
+    confidence: float
+    """that it was read rightly: more for each time it was said, 1 when confirmed"""
+    confirmed: bool
+    """its person has confirmed or corrected it"""
+    private: bool
     valid_from: datetime
     dated_by: str
     superseded: bool
@@ -252,6 +306,11 @@ class ProfileOut(Model):
     style: dict[str, Any]
     """how they write, in numbers: parley/style says what each is"""
     entries: list[ProfileEntry]
+    manner: parley.preferences.Manner
+    """how the twin speaks: by their writing and their ratings"""
+    tendencies: list[str]
+    """how they tend to decide, from their own decisions"""
+    faithfulness: Faithfulness
     stats: ProfileStats
 
 
@@ -285,6 +344,20 @@ class ProposalStatus(Model):
     winner: str | None
 
 
+class RatingOut(Model):
+    id: str
+    manner: parley.preferences.Manner
+    """how the twin speaks from now on"""
+
+
+class Ratings(Model):
+    """Means from 1 to 5."""
+
+    count: int
+    content: float | None
+    voice: float | None
+
+
 class Recommendation(Model):
     option: str
     score: float
@@ -293,6 +366,8 @@ class Recommendation(Model):
     reasons: list[str]
     evidence: list[parley.records.Evidence]
     unknowns: list[str]
+    predicted: bool = False
+    """a guess from like wishes, choices or people, as sure as `confidence`"""
 
 
 class RecommendationsOut(Model):
@@ -342,6 +417,15 @@ class RoomState(Model):
     cost: Cost | None = None
 
 
+class ShownOut(Model):
+    id: str
+    person: str
+    recommendations: list[Recommendation]
+    """best first"""
+    context: str
+    chosen: str | None
+
+
 class SignInOut(Model):
     required: bool
     """false: whoever sits at this machine owns the house"""
@@ -367,6 +451,19 @@ class SourceCounts(Model):
 class SubmissionOut(Model):
     id: str
     """in the journal; it has been counted when the room's phase is `done` again"""
+
+
+class TwinQuestion(Model):
+    id: str
+    text: str
+    answers: list[str]
+    """empty: it is answered in words"""
+    decisions: int
+    """open decisions that have this very option"""
+
+
+class TwinQuestions(Model):
+    questions: list[TwinQuestion]
 
 
 class Understanding(Model):

@@ -10,6 +10,7 @@ from typing import Any, Literal
 
 import parley.ballots
 import parley.outcomes
+import parley.preferences
 import parley.records
 from parley.client import models
 from parley.client.calls import LEFT_OUT, File
@@ -167,7 +168,9 @@ class Operations:
 
     @operation("GET", "/twin/{uid}/profile")
     def profile(self, uid: str) -> models.ProfileOut:
-        """Everything the twin holds of its person's wishes, superseded ones included, each with its evidence."""
+        """What the twin believes of its person, since when, how surely and from which words; and how right it has
+        been.
+        """
 
     @operation("POST", "/rooms")
     def open_room(
@@ -273,3 +276,66 @@ class Operations:
 
         All are asked at once and have a moment to answer: what hangs is named like what is away.
         """
+
+    @operation("GET", "/recommendations/{id}")
+    def recommendation(self, id: str) -> models.ShownOut:
+        """A recommendation as it was shown, and what its person chose."""
+
+    @operation("POST", "/recommendations/{id}/choice")
+    def choose(
+        self, id: str, *, option: str | None = LEFT_OUT, words: str | None = LEFT_OUT, why: str | None = LEFT_OUT
+    ) -> models.ChoiceOut:
+        """Tell the twin what its person chose. It counts from the next request on; choosing again replaces it."""
+
+    @operation("PATCH", "/twin/{uid}/profile/{entry}")
+    def correct_entry(
+        self,
+        uid: str,
+        entry: str,
+        *,
+        change: Literal["confirm", "not_me", "not_any_more", "stronger", "weaker", "private", "not_private"],
+    ) -> models.CorrectionOut:
+        """Correct an entry, and every other time the same was said. It holds at once in answers; rooms count
+        again.
+        """
+
+    @operation("DELETE", "/twin/{uid}/profile/{entry}")
+    def delete_entry(self, uid: str, entry: str) -> models.CorrectionOut:
+        """That is not me: the twin no longer believes or tells it. The file or message it was read from is kept."""
+
+    @operation("POST", "/twin/{uid}/ratings")
+    def rate_answer(
+        self,
+        uid: str,
+        *,
+        session_id: str,
+        message_id: str,
+        content: int | None = LEFT_OUT,
+        voice: int | None = LEFT_OUT,
+        wish: Literal["shorter", "longer", "more_formal", "more_casual"] | None = LEFT_OUT,
+        rewrite: str | None = LEFT_OUT,
+    ) -> models.RatingOut:
+        """Rate an answer, content and voice apart. Both are watched on the profile; the voice tunes the next
+        answers.
+        """
+
+    @operation("GET", "/twin/{uid}/questions")
+    def twin_questions(self, uid: str) -> models.TwinQuestions:
+        """At most three questions: those whose answers would change most open decisions, and tell most about the
+        rest.
+        """
+
+    @operation("POST", "/twin/{uid}/questions/{question}/answer")
+    def answer_twin(
+        self,
+        uid: str,
+        question: str,
+        *,
+        answer: Literal["yes", "pass", "no"] | None = LEFT_OUT,
+        words: str | None = LEFT_OUT,
+    ) -> models.TwinQuestions:
+        """Answer one, and get the next. The answer is for the twin alone; answering again replaces it."""
+
+    @operation("GET", "/metrics")
+    def metrics(self) -> str:
+        """Prometheus's text format: how faithful each twin is. What cannot be measured yet has no sample."""

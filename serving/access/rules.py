@@ -86,6 +86,7 @@ invited_to = _reaching("invitation", "invited to the project")
 in_room = _reaching("room", "a member or planner of the room's project")
 in_proposal = _reaching("proposal", "a member or planner of the proposal's project")
 own_upload = _reaching("upload", "the person whose upload it is")
+own_recommendation = _reaching("recommendation", "the person it was made for")
 own_letter = _reaching("dead_letter", "the person whose job it was")
 fellows = _reaching("person", "whoever shares a project with those named")
 

@@ -19,6 +19,7 @@ from serving.access.rules import (
     member_of,
     oneself,
     own_letter,
+    own_recommendation,
     own_upload,
 )
 
@@ -47,6 +48,13 @@ WHO_MAY: dict[str, Rule] = {
     "POST /twin/{uid}/chat": asks_twin("uid") & if_named(in_project, "body.project"),
     "GET /twin/{uid}/profile": oneself("uid"),
     "POST /recommendations/generate": oneself("body.person") & if_named(member_of, "body.project"),
+    "GET /recommendations/{id}": own_recommendation("id"),
+    "POST /recommendations/{id}/choice": own_recommendation("id"),
+    "PATCH /twin/{uid}/profile/{entry}": oneself("uid"),
+    "DELETE /twin/{uid}/profile/{entry}": oneself("uid"),
+    "POST /twin/{uid}/ratings": oneself("uid"),
+    "GET /twin/{uid}/questions": oneself("uid"),
+    "POST /twin/{uid}/questions/{question}/answer": oneself("uid"),
     # Projects
     "PUT /projects/{id}": A_PERSON,  # a free name, or their own project: decided under its lock
     "PUT /projects/{id}/members/{uid}": oneself("uid") & (invited_to("id") | member_of("id")),
@@ -65,6 +73,7 @@ WHO_MAY: dict[str, Rule] = {
     "GET /proposals/open": SIGNED_IN,
     "GET /proposals/{pid}/status": in_proposal("pid"),
     # Running the house
+    "GET /metrics": OPERATOR,
     "GET /ingestion": OPERATOR,
     "POST /ingestion/{task}": OPERATOR,
     "GET /dead-letters": OPERATOR | oneself("query.person"),

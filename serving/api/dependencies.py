@@ -8,6 +8,7 @@ from starlette.requests import HTTPConnection
 from actors.directory import Directory, TwinHandle
 from actors.stores_host import Stores
 from ingestion.events.normalise import Turn, chat_drafts
+from memory.journal.feedback import Feedback
 from parley.records import Draft
 from parley.settings import Settings
 from serving.api.news import News
@@ -21,6 +22,7 @@ class Replica:
     def __init__(self, settings: Settings, adapters: Adapters) -> None:
         self.settings, self.adapters = settings, adapters
         self.directory: Directory = directory(adapters)
+        self.feedback = Feedback(adapters.postgres)
         self.stores = Stores(settings, build_stores)
         self.listeners = Places(settings.serve.requests // 2)  # the rest stays for whoever asks something
         self.news = News()

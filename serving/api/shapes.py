@@ -14,7 +14,6 @@ from parley.ballots import Ballot, Issue, IssueKind, Move, Option, Rule, Verdict
 from parley.identity import PersonId, ProjectId, RoomId, SessionId, Title
 from parley.llm.cost import Cost
 from parley.outcomes import Outcome
-from parley.preferences import PreferenceKind
 from parley.records import Evidence
 
 
@@ -187,37 +186,6 @@ class UploadStatus(Shape):
     cost: Cost = Cost()
 
 
-class ProfileEntry(Shape):
-    kind: PreferenceKind
-    object: str
-    polarity: int
-    strength: float
-    valid_from: datetime
-    dated_by: str
-    superseded: bool
-    superseded_at: datetime | None
-    evidence: Evidence
-
-
-class ProfileStats(Shape):
-    entries: int
-    superseded: int
-    documents: int
-    chat_turns: int
-    busy_times: int
-    position: int = Field(description="events of this person's journal that are in both views")
-    head: int = Field(description="events of this person's journal")
-
-
-class ProfileOut(Shape):
-    person: PersonId
-    name: str
-    voice: str = Field(description="how they write, in words; empty while too little is known")
-    style: dict[str, Any] = Field(description="how they write, in numbers: parley/style says what each is")
-    entries: list[ProfileEntry]
-    stats: ProfileStats
-
-
 class ChatIn(Shape):
     model_config = ConfigDict(
         json_schema_extra={"examples": [{"message": "Is there anything you can't eat?", "session_id": "s1"}]}
@@ -258,6 +226,7 @@ class Recommendation(Shape):
     reasons: list[str]
     evidence: list[Evidence]
     unknowns: list[str]
+    predicted: bool = Field(False, description="a guess from like wishes, choices or people, as sure as `confidence`")
 
 
 class RecommendationsOut(Shape):

@@ -1,30 +1,39 @@
 """What a twin knows its person by, each entry with its evidence; and journal ids told as evidence."""
 
+from collections import Counter
 from collections.abc import Iterable
 
 from fastapi import APIRouter
 
+from actors.card.card import claim, family
+from actors.card.voice import manner_of
+from actors.prediction.faithfulness import tendencies
+from actors.voting.recommendation import Advice
 from parley.identity import twin_address
-from parley.preferences import Busy, KnownPreference, Preference
+from parley.preferences import Busy, Decision, KnownPreference, Preference, PreferenceCard
 from parley.records import Episode, EpisodeKind, Evidence
 from parley.style import describe, voice
 from serving.api.dependencies import Replica
-from serving.api.shapes import ProfileEntry, ProfileOut, ProfileStats
+from serving.api.shapes import Recommendation
+from serving.learning.metrics import watched
+from serving.learning.shapes import ProfileEntry, ProfileOut, ProfileStats
 from serving.routes.people import TheReplica, Uid
 
 router = APIRouter(tags=["twins"])
 
+_MISREAD = 0.14  # of what the reader finds: docs/decisions/reading-preferences.md
+
 
 @router.get("/twin/{uid}/profile", responses={404: {}})
 async def profile(uid: Uid, replica: TheReplica) -> ProfileOut:
-    """Everything the twin holds of its person's wishes, superseded ones included, each with its evidence."""
+    """What the twin believes of its person, since when, how surely and from which words; and how right it has been."""
     person = await replica.adapters.registry.person(uid)
     card = await replica.twin(uid).card()
-    stream = twin_address(uid)
+    entries, stream = entries_of(card), twin_address(uid)
     counts = await replica.adapters.journal.counts(stream)
     stats = ProfileStats(
-        entries=len(card.preferences),
-        superseded=len(card.preferences) - len(card.current),
+        entries=len(entries),
+        superseded=sum(each.superseded for each in entries),
         documents=counts.get(EpisodeKind.DOCUMENT, 0),
         chat_turns=counts.get(EpisodeKind.CHAT_TURN, 0),
         busy_times=len(card.busy),
@@ -37,14 +46,50 @@ async def profile(uid: Uid, replica: TheReplica) -> ProfileOut:
         name=person.name,
         voice=describe(style, person.name),
         style=dict(voice(style)),
-        entries=[_entry(known) for known in card.preferences],
+        entries=entries,
+        manner=manner_of(style, card.tuning),
+        tendencies=list(tendencies([each for each in card.decisions.values() if each.valid_until is None])),
+        faithfulness=(await watched(replica.feedback, uid))[uid],
         stats=stats,
     )
 
 
-def _entry(known: KnownPreference) -> ProfileEntry:
+def entries_of(card: PreferenceCard) -> list[ProfileEntry]:
+    """What was said, then what was decided; superseded entries too."""
+    claims = [(family(known.preference), claim(known.preference)) for known in card.preferences]
+    times = Counter(claims)
+    said = [
+        _entry(known, times[each], known.evidence_id in card.corrected)
+        for known, each in zip(card.preferences, claims, strict=True)
+    ]
+    return said + [_choice(id, each, id in card.corrected) for id, each in card.decisions.items()]
+
+
+def _choice(id: str, decision: Decision, confirmed: bool) -> ProfileEntry:
+    return ProfileEntry(
+        id=id,
+        kind="choice",
+        object=decision.best.label,
+        polarity=decision.polarity,
+        strength=decision.strength,
+        confidence=1.0,
+        confirmed=confirmed,
+        private=decision.private,
+        valid_from=decision.at,
+        dated_by="message",
+        superseded=decision.valid_until is not None,
+        superseded_at=decision.valid_until,
+        evidence=_of_decision(id, decision),
+    )
+
+
+def _entry(known: KnownPreference, times: int, confirmed: bool) -> ProfileEntry:
     preference = known.preference
     return ProfileEntry(
+        id=known.evidence_id,
+        confidence=1.0 if confirmed else round(1 - _MISREAD / times, 3),
+        confirmed=confirmed,
+        private=preference.private,
         kind=preference.kind,
         object=preference.object,
         polarity=preference.polarity,
@@ -55,6 +100,17 @@ def _entry(known: KnownPreference) -> ProfileEntry:
         superseded_at=known.superseded_at,
         evidence=_of_preference(known.evidence_id, preference),
     )
+
+
+async def recommendations_of(replica: Replica, uid: str, advice: Iterable[Advice]) -> list[Recommendation]:
+    return [
+        Recommendation(
+            option=one.label,
+            evidence=await cited(replica, twin_address(uid), one.stance.evidence),
+            **one.stance.model_dump(include={"score", "confidence", "reasons", "unknowns", "predicted"}),
+        )
+        for one in advice
+    ]
 
 
 async def cited(replica: Replica, stream: str, ids: Iterable[str]) -> list[Evidence]:
@@ -74,6 +130,8 @@ def _evidence(episode: Episode) -> Evidence:
         case EpisodeKind.PREFERENCE:
             known = {key: value for key, value in payload.items() if key in Preference.model_fields}
             return _of_preference(identity, Preference.model_validate(known))
+        case EpisodeKind.CHOICE:
+            return _of_decision(identity, Decision.model_validate(payload))
         case EpisodeKind.BUSY:
             busy = Busy.model_validate({key: value for key, value in payload.items() if key in Busy.model_fields})
             return Evidence(
@@ -113,3 +171,7 @@ def _of_preference(identity: str, preference: Preference) -> Evidence:
         valid_from=preference.valid_from,
         span=preference.span,
     )
+
+
+def _of_decision(identity: str, decision: Decision) -> Evidence:
+    return Evidence(id=identity, source="preference", whose="own", quote=decision.told, valid_from=decision.at)

@@ -19,13 +19,13 @@ from parley.clock import later_than
 from parley.errors import RequestError, TwinError
 from parley.identity import chat_key, new_transaction, planned_by, twin_address
 from parley.log import bound
-from parley.records import EpisodeKind, Evidence
+from parley.records import EpisodeKind
 from serving.access.guard import TheAccess
 from serving.api.dependencies import Replica
-from serving.api.shapes import ChatIn, ChatOut, Recommendation, RecommendationIn, RecommendationsOut
+from serving.api.shapes import ChatIn, ChatOut, RecommendationIn, RecommendationsOut
 from serving.api.sse import Event, EventStream
 from serving.routes.people import TheReplica, Uid, member
-from serving.routes.profiles import cited
+from serving.routes.profiles import recommendations_of
 
 router = APIRouter(tags=["twins"])
 
@@ -159,17 +159,5 @@ async def recommend(body: RecommendationIn, replica: TheReplica) -> Recommendati
         asked_at=replica.adapters.clock.now(),
     )
     advice = await replica.twin(body.person).recommend(request)
-    recommendations: list[Recommendation] = []
-    for one in advice:
-        evidence: list[Evidence] = await cited(replica, twin_address(body.person), one.stance.evidence)
-        recommendations.append(
-            Recommendation(
-                option=one.label,
-                score=one.stance.score,
-                confidence=one.stance.confidence,
-                reasons=list(one.stance.reasons),
-                evidence=evidence,
-                unknowns=list(one.stance.unknowns),
-            )
-        )
+    recommendations = await recommendations_of(replica, body.person, advice)
     return RecommendationsOut(id=request.id, person=body.person, recommendations=recommendations)

@@ -1,0 +1,97 @@
+"""A project's own votes as the factorisation's matrix: what one member would say, and what to ask them (pure)."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from functools import lru_cache
+from typing import NamedTuple
+
+import numpy as np
+
+from actors.matching.judgements import Vector
+from actors.prediction.factorisation import Positions, Votes, agreement, fit, information, place
+from parley.ballots import Stance
+from parley.preferences import Decision, vote_of
+
+SEVERAL = 2
+"""Other people who must have voted on a statement before it is predicted: one would only be echoed."""
+
+
+class Statement(NamedTuple):
+    """What can be agreed with: one option of one question."""
+
+    question: str
+    label: str
+
+    @property
+    def text(self) -> str:
+        return f"{self.question} {self.label}"
+
+
+type Opinions = Mapping[Statement, int]
+"""Disagree (-1), pass (0) or agree (1)."""
+
+
+def opinions_of(decisions: Iterable[Decision]) -> Opinions:
+    """Of decisions in their order: the later holds."""
+    held = (each for each in decisions if each.valid_until is None)
+    return {Statement(each.question, one.label): vote_of(one.score) for each in held for one in each.options}
+
+
+class Crowd:
+    """Everybody's votes, fitted. `vectors` has the text of every statement that was voted on or will be asked about."""
+
+    def __init__(self, people: Mapping[str, Opinions], vectors: Mapping[Statement, Vector]) -> None:
+        self._people = people
+        self._columns = {statement: column for column, statement in enumerate(sorted(vectors))}
+        votes = self._votes([people[person] for person in sorted(people)])
+        texts = np.array([vectors[statement] for statement in self._columns], dtype=np.float32)
+        self._statements = _fitted(np.array(votes).tobytes(), texts.tobytes(), len(texts))
+
+    def chances(self, person: str, own: Opinions) -> dict[Statement, float]:
+        """That the person agrees, for what several others voted on. Nothing for somebody who never voted with them."""
+        others = [opinions for who, opinions in self._people.items() if who != person]
+        shared = {each for each in self._columns if sum(each in opinions for opinions in others) >= SEVERAL}
+        if not shared & own.keys():
+            return {}
+        chance = agreement(self._placed(own), self._statements)[0]
+        return {each: float(chance[self._columns[each]]) for each in shared}
+
+    def worth(self, own: Opinions, stakes: Mapping[Statement, float]) -> dict[Statement, float]:
+        """What the answer to each statement would tell about those at stake; 1 for the best."""
+        weights = np.array([stakes.get(each, 0.0) for each in self._columns])
+        gain = information(self._placed(own), self._statements, weights)[0]
+        return dict(zip(self._columns, (gain / max(gain.max(), 1e-9)).tolist(), strict=True))
+
+    def _placed(self, own: Opinions) -> Positions:
+        return place(1, self._statements, self._votes([own]))
+
+    def _votes(self, people: Sequence[Opinions]) -> Votes:
+        cast = [
+            (row, self._columns[each], vote)
+            for row, opinions in enumerate(people)
+            for each, vote in sorted(opinions.items())
+            if each in self._columns
+        ]
+        return Votes(*np.array(cast, dtype=np.intp).reshape(-1, 3).T)
+
+
+@lru_cache(maxsize=8)
+def _fitted(votes: bytes, texts: bytes, statements: int) -> Positions:
+    """Every twin of a room asks for the same fit."""
+    vectors = np.frombuffer(texts, dtype=np.float32).reshape(statements, -1).astype(np.float64)
+    return fit(Votes(*np.frombuffer(votes, dtype=np.intp).reshape(3, -1)), vectors)
+
+
+def is_open(stance: Stance) -> bool:
+    """Whether nothing that the person said or did is about the option itself."""
+    return stance.veto is None and (stance.predicted or not stance.evidence)
+
+
+def predicted(stance: Stance, chance: float) -> Stance:
+    """Its confidence is the chance that the score is on the right side of "no opinion"."""
+    changed = {
+        "score": round(5 * chance, 3),
+        "confidence": round(max(chance, 1 - chance), 3),
+        "reasons": (f"would probably be {'for' if chance > 0.5 else 'against'} it, going by earlier votes",),
+        "predicted": True,
+    }
+    return stance.model_copy(update=changed)

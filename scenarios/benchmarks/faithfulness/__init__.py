@@ -1,0 +1,1 @@
+"""How right twins are about people: votes, choices, learning, recall."""

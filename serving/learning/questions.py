@@ -1,0 +1,96 @@
+"""What a twin would most like to ask its person, and their answers."""
+
+from fastapi import APIRouter
+
+from actors.prediction.crowd import Statement
+from actors.prediction.questions import AT_A_TIME, Question
+from actors.voting.recommendation import Shown, proposal_of
+from negotiation.charter import read_charter
+from parley.ballots import Proposal
+from parley.errors import RequestError
+from parley.identity import chat_key, new_transaction, twin_address
+from parley.preferences import Decision, Rated
+from parley.records import EpisodeKind
+from serving.api.dependencies import Replica
+from serving.api.room_view import read_room
+from serving.learning.shapes import TwinAnswerIn, TwinQuestion, TwinQuestions
+from serving.learning.votes import decision_drafts, message_drafts, moment
+from serving.routes.people import TheReplica, Uid
+
+router = APIRouter(prefix="/twin/{uid}/questions", tags=["twins"])
+
+_SCORES = {"yes": 5.0, "pass": 2.5, "no": 0.0}
+_LATEST = 20  # rooms, and recommendations, that may still be open
+
+
+@router.get("", responses={404: {}})
+async def twin_questions(uid: Uid, replica: TheReplica) -> TwinQuestions:
+    """At most three questions: those whose answers would change most open decisions, and tell most about the rest."""
+    return TwinQuestions(
+        questions=[
+            TwinQuestion(
+                id=each.id, text=each.text, answers=list(_SCORES) if each.about else [], decisions=each.decisions
+            )
+            for each in (await _open(uid, replica))[:AT_A_TIME]
+        ]
+    )
+
+
+@router.post("/{question}/answer", responses={404: {}})
+async def answer_twin(uid: Uid, question: Uid, body: TwinAnswerIn, replica: TheReplica) -> TwinQuestions:
+    """Answer one, and get the next. The answer is for the twin alone; answering again replaces it."""
+    asked = next((each for each in await _open(uid, replica) if each.id == question), None) or await _earlier(
+        uid, question, replica
+    )
+    if asked.about is not None and body.answer is not None:
+        decision = Decision(
+            subject=_subject(question),
+            question=asked.about.question,
+            options=(Rated(label=asked.about.label, score=_SCORES[body.answer]),),
+            at=await moment(replica, uid),
+            why=body.words or "",
+        )
+        drafts = await decision_drafts(replica, uid, decision)
+    elif asked.about is None and body.words is not None:
+        drafts = await message_drafts(replica, uid, body.words, _subject(question))
+    else:
+        raise RequestError("That does not answer it.", 422, f"Give `{'answer' if asked.about else 'words'}`.")
+    await replica.adapters.journal.append(drafts, new_transaction())
+    return await twin_questions(uid, replica)
+
+
+def _subject(question: str) -> str:
+    return f"question-{question}"
+
+
+async def _earlier(uid: str, question: str, replica: Replica) -> Question:
+    for each in (await replica.twin(uid).card()).decisions.values():
+        if each.subject == _subject(question):
+            return Question(id=question, text=each.question, about=Statement(each.question, each.best.label))
+    raise RequestError(f"No question {question!r} is open.", 404, f"See GET /twin/{uid}/questions.")
+
+
+async def _open(uid: str, replica: Replica) -> list[Question]:
+    person, journal = await replica.adapters.registry.person(uid), replica.adapters.journal
+    decided = {each.payload["subject"] for each in await replica.feedback.events(EpisodeKind.CHOICE, uid)}
+    shown = map(Shown.of, (await replica.feedback.events(EpisodeKind.RECOMMENDATION, uid))[-_LATEST:])
+    unchosen = [proposal_of(each.request, uid, person.timezone) for each in shown if each.subject not in decided]
+    return [
+        each
+        for each in await replica.twin(uid).questions([*await _rooms(uid, decided, replica), *unchosen])
+        if each.about or not await journal.find(twin_address(uid), chat_key(_subject(each.id), "1", "person"))
+    ]
+
+
+async def _rooms(uid: str, decided: set[str], replica: Replica) -> list[Proposal]:
+    """The person's rooms that are under way, came to no clear end, or ended without their opinion."""
+    journal, found = replica.adapters.journal, list[Proposal]()
+    projects = {each.id for each in await replica.adapters.registry.projects_of(uid)}
+    theirs = [each for each in await journal.openings() if uid in each.payload["proposal"]["participants"]]
+    for opening in theirs[-_LATEST:]:
+        charter = read_charter(opening.payload)
+        if opening.stream not in decided and charter.proposal.project in projects:
+            room = read_room(charter, await journal.read(opening.stream))
+            if room.verdict is None or room.verdict.outcome != "decided" or uid in room.verdict.without_opinion:
+                found.append(charter.proposal.model_copy(update={"issues": tuple(room.issues)}))
+    return found

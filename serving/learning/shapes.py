@@ -1,0 +1,140 @@
+"""What the routes of this package take and give."""
+
+from datetime import datetime
+from typing import Annotated, Any, Literal, Self
+
+from pydantic import ConfigDict, Field, model_validator
+
+from actors.prediction.faithfulness import Faithfulness
+from parley.identity import PersonId, SessionId
+from parley.preferences import Change, Manner, PreferenceKind, Wish
+from parley.records import Evidence
+from serving.api.shapes import RecommendationsOut, Shape, Words
+
+Said = Annotated[Words, Field(min_length=1, max_length=2_000)]
+Stars = Annotated[int, Field(ge=1, le=5)]
+
+
+class ProfileEntry(Shape):
+    id: str
+    kind: PreferenceKind | Literal["choice"]
+    object: str
+    polarity: int
+    strength: float
+    confidence: float = Field(description="that it was read rightly: more for each time it was said, 1 when confirmed")
+    confirmed: bool = Field(description="its person has confirmed or corrected it")
+    private: bool
+    valid_from: datetime
+    dated_by: str
+    superseded: bool
+    superseded_at: datetime | None
+    evidence: Evidence
+
+
+class ProfileStats(Shape):
+    entries: int
+    superseded: int
+    documents: int
+    chat_turns: int
+    busy_times: int
+    position: int = Field(description="events of this person's journal that are in both views")
+    head: int = Field(description="events of this person's journal")
+
+
+class ProfileOut(Shape):
+    person: PersonId
+    name: str
+    voice: str = Field(description="how they write, in words; empty while too little is known")
+    style: dict[str, Any] = Field(description="how they write, in numbers: parley/style says what each is")
+    entries: list[ProfileEntry]
+    manner: Manner = Field(description="how the twin speaks: by their writing and their ratings")
+    tendencies: list[str] = Field(description="how they tend to decide, from their own decisions")
+    faithfulness: Faithfulness
+    stats: ProfileStats
+
+
+class ChoiceIn(Shape):
+    """What the person chose: an `option` that was shown, or anything in their own `words`."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"option": "Pizza at home", "why": "I hate queues."}]})
+    option: Said | None = None
+    words: Said | None = None
+    why: Words | None = Field(None, max_length=2_000)
+
+    @model_validator(mode="after")
+    def _one(self) -> Self:
+        if bool((self.option or "").strip()) == bool((self.words or "").strip()):
+            raise ValueError("give either option or words")
+        return self
+
+
+class ChoiceOut(Shape):
+    id: str = Field(description="its entry in the profile")
+    person: PersonId
+    chosen: str
+    recommended: str | None = Field(description="what the twin had put first")
+    matched: bool
+
+
+class ShownOut(RecommendationsOut):
+    context: str
+    chosen: str | None
+
+
+class CorrectionIn(Shape):
+    """not_me: as if it had never been said. not_any_more: it was so until now. confirm: it is so (again)."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"change": "not_any_more"}]})
+    change: Change
+
+
+class CorrectionOut(Shape):
+    id: str
+    change: Change
+    entry: ProfileEntry | None = Field(description="as it is now; null: gone")
+
+
+class RatingIn(Shape):
+    """Of one answer, from 1 to 5: whether it was right, and whether it sounded like its person. The last one holds."""
+
+    model_config = ConfigDict(
+        json_schema_extra={
+            "examples": [{"session_id": "s1", "message_id": "m1", "content": 5, "voice": 2, "wish": "shorter"}]
+        }
+    )
+    session_id: SessionId
+    message_id: SessionId
+    content: Stars | None = None
+    voice: Stars | None = None
+    wish: Wish | None = None
+    rewrite: Said | None = Field(None, description="how the person would have put it")
+
+    @model_validator(mode="after")
+    def _any(self) -> Self:
+        if not (self.content or self.voice or self.wish or self.rewrite):
+            raise ValueError("give content, voice, wish or rewrite")
+        return self
+
+
+class RatingOut(Shape):
+    id: str
+    manner: Manner = Field(description="how the twin speaks from now on")
+
+
+class TwinQuestion(Shape):
+    id: str
+    text: str
+    answers: list[str] = Field(description="empty: it is answered in words")
+    decisions: int = Field(description="open decisions that have this very option")
+
+
+class TwinQuestions(Shape):
+    questions: list[TwinQuestion]
+
+
+class TwinAnswerIn(Shape):
+    """An `answer`, with or without `words` about it; to a question without answers, `words` alone."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"answer": "yes"}]})
+    answer: Literal["yes", "pass", "no"] | None = None
+    words: Said | None = None

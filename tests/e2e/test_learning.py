@@ -1,0 +1,117 @@
+"""People teach their twins over HTTP: choices, corrections, ratings, answers."""
+
+from typing import Any
+
+import pytest
+
+from tests.e2e.house import Visitor, refused
+
+DINNERS = ("Sushi", "Pizza", "Peanut curry")
+
+
+def recommend(visitor: Visitor, uid: str, *labels: str, context: str = "Dinner on Friday") -> dict[str, Any]:
+    asked = {"person": uid, "context": context, "options": labels or DINNERS}
+    return visitor.http.post("/recommendations/generate", json=asked).raise_for_status().json()
+
+
+def scores(shown: dict[str, Any]) -> dict[str, float]:
+    return {each["option"]: each["score"] for each in shown["recommendations"]}
+
+
+def choose(visitor: Visitor, shown: dict[str, Any], **body: str) -> dict[str, Any]:
+    return visitor.http.post(f"/recommendations/{shown['id']}/choice", json=body).raise_for_status().json()
+
+
+def correct(visitor: Visitor, uid: str, thing: str, change: str) -> dict[str, Any]:
+    *_, entry = (each for each in visitor.profile(uid)["entries"] if each["object"] == thing)
+    return visitor.http.patch(f"/twin/{uid}/profile/{entry['id']}", json={"change": change}).raise_for_status().json()
+
+
+def test_a_choice_outweighs_words_is_remembered_and_is_measured(visitor: Visitor) -> None:
+    ana = visitor.person("ana-chooses")
+    visitor.ask(ana, "I love sushi.")
+    shown = recommend(visitor, ana)
+    choice = choose(visitor, shown, option="pizza", why="I hate queues.")
+    assert (choice["chosen"], choice["recommended"], choice["matched"]) == ("Pizza", "Sushi", False)
+    assert choose(visitor, shown, option="Pizza", why="I hate queues.") == choice
+    first = recommend(visitor, ana)["recommendations"][0]
+    assert (first["option"], first["evidence"][0]["id"]) == ("Pizza", choice["id"])
+    kept = visitor.http.get(f"/recommendations/{shown['id']}").json()
+    assert (kept["recommendations"], kept["chosen"]) == (shown["recommendations"], "Pizza")
+    assert visitor.wishes(ana) == ["choice Pizza", "dislike queues", "like sushi"]
+    choose(visitor, recommend(visitor, ana), words="We had pizza, not sushi")
+    profile = visitor.profile(ana)
+    assert [each["top1"] for each in profile["faithfulness"]["history"]] == [0, 0.5]
+    assert "Stayed with an earlier choice in 1 of 1 decisions." in profile["tendencies"]
+    assert f'parley_twin_top1_agreement{{twin="{ana}"}} 0.5' in visitor.http.get("/metrics").text
+    visitor.caught_up()
+    assert "Pizza" in visitor.ask(ana, "What did I choose for dinner on Friday?")["answer"]
+
+
+def test_a_choice_lifts_no_veto_and_can_be_changed_and_taken_back(visitor: Visitor) -> None:
+    ana = visitor.person("ana-wavers")
+    visitor.ask(ana, "I am allergic to peanuts.")
+    shown = recommend(visitor, ana)
+    refused(visitor.http.post(f"/recommendations/{shown['id']}/choice", json={"option": "Tacos"}), 422)
+    refused(visitor.http.post("/recommendations/none/choice", json={"option": "Pizza"}), 404)
+    choose(visitor, shown, option="Peanut curry")
+    assert scores(recommend(visitor, ana))["Peanut curry"] == 0
+    entry = choose(visitor, shown, words="Tacos")["id"]
+    assert visitor.wishes(ana) == ["choice Tacos", "dealbreaker peanuts"]
+    assert visitor.http.delete(f"/twin/{ana}/profile/{entry}").json()["entry"] is None
+    assert scores(recommend(visitor, ana)) == scores(shown)
+    refused(visitor.http.delete(f"/twin/{ana}/profile/{entry}"), 404)
+
+
+@pytest.mark.parametrize("change", ["not_me", "not_any_more", "private"])
+def test_a_correction_reaches_every_twin_that_could_tell_it(visitor: Visitor, change: str) -> None:
+    project = change.replace("_", "")
+    ana, ben = visitor.group(project, {"ana": {}, "ben": {}})
+    visitor.upload(ana, {"notes.md": "I love sushi and hiking. I hate olives.\n"}, project)
+    visitor.ask(ana, "I really love sushi.")
+
+    def told() -> list[bool]:
+        answers = [
+            visitor.ask(ana, "What do you like?"),
+            visitor.ask(ana, "What do you like?", asker=ben),
+            visitor.ask(ben, "Who loves hiking?"),
+        ]
+        assert all("hiking" in each["answer"] for each in answers[:2])
+        return ["sushi" in str(each) for each in answers]
+
+    assert told() == [True, True, True]
+    correct(visitor, ana, "sushi", change)
+    assert told() == [change == "private", False, False]
+    assert (scores(recommend(visitor, ana))["Sushi"] > 2.5) == (change == "private")
+    if change != "not_me":
+        correct(visitor, ana, "sushi", "not_private" if change == "private" else "confirm")
+        assert told() == [True, True, True]
+
+
+def test_stronger_raises_a_score_and_a_rating_tunes_the_voice(visitor: Visitor) -> None:
+    ana = visitor.person("ana-rates")
+    visitor.ask(ana, "I like pizza. I don't like olives.")
+    before = scores(recommend(visitor, ana))["Pizza"]
+    assert correct(visitor, ana, "pizza", "stronger")["entry"]["confidence"] == 1
+    assert scores(recommend(visitor, ana))["Pizza"] > before
+    place = {"session_id": "rated", "message_id": "m"}
+    rating = place | {"content": 5, "voice": 2, "wish": "more_formal"}
+    refused(visitor.http.post(f"/twin/{ana}/ratings", json=rating), 404)
+    assert "I don't like olives" in visitor.ask(ana, "What do you dislike?", **place)["answer"]
+    for _ in range(2):
+        visitor.http.post(f"/twin/{ana}/ratings", json=rating).raise_for_status()
+    assert "I do not like olives" in visitor.ask(ana, "What do you dislike?")["answer"]
+    assert visitor.profile(ana)["faithfulness"]["ratings"] == {"count": 1, "content": 5, "voice": 2}
+
+
+def test_the_first_question_is_about_what_most_open_decisions_share(visitor: Visitor) -> None:
+    ana = visitor.person("ana-is-asked")
+    path = f"/twin/{ana}/questions"
+    visitor.http.post(f"{path}/dealbreaker/answer", json={"words": "I am allergic to peanuts."}).raise_for_status()
+    recommend(visitor, ana, "Burgers", "Ramen", "Peanut curry")
+    recommend(visitor, ana, "Falafel", "Ramen", "Peanut curry", context="Team lunch")
+    first, *rest = visitor.http.get(path).json()["questions"]
+    assert ("Ramen" in first["text"], first["decisions"], len(rest)) == (True, 2, 2)
+    after = visitor.http.post(f"{path}/{first['id']}/answer", json={"answer": "no"}).raise_for_status()
+    assert "Ramen" not in after.text and "Peanut" not in after.text
+    assert scores(recommend(visitor, ana, "Ramen", "Falafel"))["Ramen"] < 1.5
