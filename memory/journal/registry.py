@@ -1,5 +1,6 @@
 """People and projects: who there is, what they are called, who belongs together."""
 
+from functools import cache
 from typing import Annotated
 from zoneinfo import available_timezones
 
@@ -11,6 +12,7 @@ from parley.identity import PersonId, ProjectId, Title, readable
 from parley.records import Value
 
 _Name = Annotated[Title, Field(max_length=200)]
+_timezones = cache(available_timezones)  # it walks the whole database on disk at every call
 
 
 class Person(Value):
@@ -24,7 +26,7 @@ class Person(Value):
     @field_validator("timezone")
     @classmethod
     def _known(cls, timezone: str) -> str:
-        if timezone not in available_timezones():
+        if timezone not in _timezones():
             raise ValueError("not an IANA time zone: write it like Europe/Lisbon or UTC")
         return timezone
 

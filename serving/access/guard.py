@@ -18,14 +18,14 @@ from serving.access.rules import ANYBODY, LOCAL_OWNER, Named
 from serving.access.sign_in import CALLER
 from serving.access.table import WHO_MAY
 from serving.access.tokens import Caller, unauthenticated
-from serving.api.dependencies import Replica, the_replica
+from serving.api.dependencies import Replica
 from serving.api.shapes import ChatIn
 
 
 class Access:
     """One caller, and what is theirs."""
 
-    def __init__(self, connection: HTTPConnection, replica: Annotated[Replica, Depends(the_replica)]) -> None:
+    def __init__(self, connection: HTTPConnection, replica: Replica) -> None:
         self.caller: Caller = connection.scope[CALLER]
         self._adapters = replica.adapters
         self._limiter: Limiter = connection.app.state.limiter
@@ -33,7 +33,7 @@ class Access:
 
     @classmethod
     def of(cls, connection: HTTPConnection) -> Self:
-        return cls(connection, the_replica(connection))
+        return cls(connection, connection.app.state.replica)
 
     async def require(self, route: str, /, **values: object) -> None:
         """Apply a route's row to what came through another door. Raises RequestError 401, 403, 429."""
@@ -97,7 +97,11 @@ class Access:
         return message.model_copy(update={"asker": asker, "session_id": f"guest-{session}"})
 
 
-TheAccess = Annotated[Access, Depends()]
+async def _access(connection: HTTPConnection) -> Access:
+    return Access.of(connection)  # async: FastAPI would send a class to a thread
+
+
+TheAccess = Annotated[Access, Depends(_access)]
 
 
 async def guard(connection: HTTPConnection) -> AsyncGenerator[None]:

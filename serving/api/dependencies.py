@@ -46,8 +46,8 @@ class Replica:
         await self.adapters.close()
 
 
-def the_replica(request: HTTPConnection) -> Replica:
-    """The replica that serves this request, for FastAPI's `Depends`."""
+async def the_replica(request: HTTPConnection) -> Replica:
+    """The replica that serves this request, for FastAPI's `Depends`, which sends what is not async to a thread."""
     replica = request.app.state.replica
     assert isinstance(replica, Replica)
     return replica

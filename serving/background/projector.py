@@ -72,10 +72,11 @@ class Projector:
         charter = next((episode for episode in episodes if episode.kind is EpisodeKind.CHARTER), None)
         if charter is None:
             raise SyncError(f"{stream} has no charter")
-        await self._share(charter.payload["proposal"]["project"], episodes)
+        await self._share(charter.payload["proposal"]["project"], episodes, charter.payload["proposal"]["participants"])
 
-    async def _share(self, project: str, episodes: list[Episode]) -> None:
-        names = {person.uid: called(person.name, person.uid) for person in await self._sources.registry.people()}
+    async def _share(self, project: str, episodes: list[Episode], people: list[str] | None = None) -> None:
+        """`people`: those whom the events may name; None: anybody."""
+        names = {person.uid: called(person.name, person.uid) for person in await self._sources.registry.people(people)}
         try:
             await self._sources.graph.put_entities(project_group(project), shared_entities(project, episodes))
             await self._sources.graph.put_facts(shared_facts(project, episodes, names))

@@ -78,7 +78,7 @@ def issue_requests(issues: Sequence[IssueIn]) -> tuple[IssueRequest, ...]:
 async def _circumstances(room: str, body: RoomIn, replica: Replica) -> Circumstances:
     adapters = replica.adapters
     project = await adapters.registry.project(body.project)
-    people = await adapters.registry.people()
+    people = await adapters.registry.people([*project.members, *body.participants])
     known = {person.uid: person for person in people}
     if unknown := [uid for uid in body.participants if uid not in known]:
         raise RequestError(f"nobody is known as {unknown[0]}", 404, f"Create them first: PUT /people/{unknown[0]}")
