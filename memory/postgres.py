@@ -47,7 +47,7 @@ def named_statements(text: str) -> dict[str, bytes]:
     return {name: body.strip().rstrip(";").encode() for name, body in zip(names, lines, strict=True)}
 
 
-SQL = named_statements((HERE / "queries.sql").read_text())
+SQL = named_statements("\n".join(file.read_text() for file in sorted(HERE.rglob("queries.sql"))))
 
 
 def kept_alive(conninfo: str) -> str:

@@ -28,6 +28,7 @@ FILE = "parley.log"
 
 # These print prompts, memories or addresses at INFO.
 TALKATIVE = (
+    "mcp",
     "procrastinate",
     "autogen_core",
     "autogen_agentchat",

@@ -51,6 +51,7 @@ class EpisodeKind(StrEnum):
     COUNT = "count"
     WAITING = "waiting"
     WAITED = "waited"
+    ACTION = "action"
 
 
 class Draft(Value):

@@ -30,6 +30,7 @@ QUIET = {
     "TOKENIZERS_PARALLELISM": "false",
 }
 
+_NETWORKS = r"^([0-9a-fA-F.:]+/\d{1,3}(,|$))*$"
 _HTTP = r"^https?://[^\s/]+"
 
 
@@ -211,11 +212,20 @@ class Website(_Group):
     ports: str = Field("80,443", pattern=r"^\d+(,\d+)*$", description="Ports that may be asked")
     networks: str = Field(
         "",
-        pattern=r"^([0-9a-fA-F.:]+/\d{1,3}(,|$))*$",
+        pattern=_NETWORKS,
         description="Private networks that may be reached all the same: 10.1.0.0/16,fd00::/8",
     )
     timeout_s: float = Field(15.0, gt=0, description="Seconds one page may take")
     fetch_s: float = Field(300.0, gt=0, description="Seconds after which a crawl pauses; the next round goes on")
+
+
+class Webhooks(_Group):
+    """Verdicts posted to planners, never inside a private network."""
+
+    networks: str = Field("", pattern=_NETWORKS, description="Private networks that may be posted to all the same")
+    tries: int = Field(9, ge=1, le=20, description="Tries before a delivery is given up")
+    retry_s: float = Field(5.0, gt=0, description="Seconds before the second try; four times as many each time after")
+    timeout_s: float = Field(15.0, gt=0, description="Seconds a receiver has to answer")
 
 
 class LinkedIn(_Group):
@@ -285,6 +295,7 @@ class Settings(BaseSettings):
     telegram: Telegram = Telegram.model_validate({})
     google: Google = Google.model_validate({})
     website: Website = Website.model_validate({})
+    webhooks: Webhooks = Webhooks.model_validate({})
     linkedin: LinkedIn = LinkedIn.model_validate({})
     mem0: Mem0 = Mem0.model_validate({})
     room: Room = Room.model_validate({})

@@ -15,6 +15,7 @@ from serving.api.bodies import FromDisk
 from serving.api.dependencies import Replica
 from serving.api.gate import ARRIVING, before_the_door
 from serving.background.hosts import start_hosts
+from serving.doors import actions, calendars, mcp_endpoint, openai_api, webhooks, websocket
 from serving.learning import corrections, metrics, questions, recommendations
 from serving.routes import (
     health,
@@ -31,6 +32,9 @@ from serving.routes import (
 
 ROUTERS = (sign_in, people, uploads, ingestion, twins, profiles, rooms, room_submissions, proposals, health, pages)
 LEARNING = (recommendations, corrections, questions, metrics)
+
+DOORS = (calendars, actions, webhooks, openai_api, websocket, mcp_endpoint)
+"""Routed first: /rooms/{id} would take /rooms/{id}.ics for its own."""
 
 
 def front_door(settings: Settings) -> FastAPI:
@@ -56,7 +60,7 @@ def front_door(settings: Settings) -> FastAPI:
         redoc_url=None,
     )
     app.state.limiter = Limiter(settings.limits)
-    for routes in (*ROUTERS, *LEARNING):
+    for routes in (*DOORS, *ROUTERS, *LEARNING):
         app.include_router(routes.router)
     problems.install(app)
     return app

@@ -32,6 +32,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date, datetime
 from typing import Any, Literal
 from pydantic import Field
+from parley.client import models
 from parley.client.calls import LEFT_OUT, File, Model
 from parley.client.sse import ServerEvent
 from parley.client.transports import operation, stream
@@ -57,7 +58,6 @@ class Generator:
     def __init__(self, document: Schema) -> None:
         self._paths, self._schemas = document["paths"], document["components"]["schemas"]
         self._named: list[str] = []
-        self._imports: set[str] = set()
 
     def sources(self) -> dict[str, str]:
         """By file name, not yet formatted."""
@@ -68,12 +68,10 @@ class Generator:
             for text in self._methods(verb.upper(), path, operation)
         ]
         models = sorted(self._model(name) for name in self._named)  # the list grows as models name others
-        imports = "".join(sorted(self._imports))
+        operations = "class Operations:\n" + textwrap.indent("\n".join(methods), "    ")
         return {
-            "models.py": _HEAD.format(title="The API's shapes.") + imports + "\n".join(models).replace("models.", ""),
-            "operations.py": _HEAD.format(title="The API's routes, each declared once for both clients.")
-            + f"{imports}from parley.client import models\nclass Operations:\n"
-            + textwrap.indent("\n".join(methods), "    "),
+            "models.py": _module("The API's shapes.", re.sub(r"\bmodels\.(?=[A-Z])", "", "\n".join(models))),
+            "operations.py": _module("The API's routes, each declared once for both clients.", operations),
         }
 
     def _methods(self, verb: str, path: str, operation: Schema) -> Iterator[str]:
@@ -147,7 +145,6 @@ class Generator:
 
     def _reference(self, name: str) -> str:
         if (shared := _shared_word(self._schemas[name])) is not None:
-            self._imports.add(f"import {shared.__module__}\n")
             return f"{shared.__module__}.{shared.__name__}"
         if "properties" not in self._schemas[name]:
             return self._type(self._schemas[name])
@@ -166,11 +163,16 @@ class Generator:
         annotation, default = self._type(schema), schema.get("default")
         if annotation.startswith(("list[", "dict[")) and "anyOf" not in schema:
             value = f"Field(default_factory={annotation.partition('[')[0]})"
-        elif required or (default is not None and "." not in annotation):
+        elif required or (default is not None and not annotation.startswith(("models.", "parley."))):
             value = repr(default)
         else:
             annotation, value = annotation.removesuffix(" | None") + " | None", "None"
         return f"    {name}: {annotation}{'' if required else f' = {value}'}\n{_docstring(schema, 4)}"
+
+
+def _module(title: str, body: str) -> str:
+    shared = sorted(set(re.findall(r"\b(parley\.\w+)\.[A-Z]", body)))
+    return _HEAD.format(title=title) + "".join(f"import {each}\n" for each in shared) + body
 
 
 def _shared_word(schema: Schema) -> type | None:

@@ -3,8 +3,9 @@
 
 import asyncio
 import zlib
-from collections.abc import AsyncIterator, Iterable, Mapping
-from dataclasses import dataclass, field
+from collections.abc import AsyncGenerator, AsyncIterator, Iterable, Mapping
+from contextlib import asynccontextmanager
+from dataclasses import dataclass, field, replace
 from types import TracebackType
 from typing import Any, Self
 
@@ -58,7 +59,7 @@ class Door:
 
 
 class Pages:
-    """GET and nothing else; redirects are the caller's to follow, so that it can look at each. For `async with`."""
+    """Redirects are the caller's to follow, so that it can look at each. For `async with`."""
 
     def __init__(self, door: Door) -> None:
         self._door = door
@@ -84,32 +85,35 @@ class Pages:
 
         Raises NoPage, and Refused("forbidden_address").
         """
+        accepted = {"Accept": ", ".join(media_types) or "*/*", "Accept-Encoding": "gzip"}
+        async with self._asked("GET", address, {**accepted, **(headers or {})}) as (page, chunks):
+            if page.status != 200 or (media_types and page.media_type not in media_types):
+                return page
+            body, too_large = await _body(chunks, page.headers.get("content-encoding", ""), limit)
+            return replace(page, body=body, too_large=too_large)
+
+    async def post(self, address: WebAddress, body: bytes, headers: Mapping[str, str]) -> Page:
+        """The answer without its body. Raises as `get` does."""
+        async with self._asked("POST", address, headers, body) as (page, _):
+            return page
+
+    @asynccontextmanager
+    async def _asked(
+        self, method: str, address: WebAddress, more: Mapping[str, str], body: bytes | None = None
+    ) -> AsyncGenerator[tuple[Page, AsyncIterator[bytes]]]:
+        headers = {"Host": address.origin.partition("://")[2], "User-Agent": self._door.user_agent, **more}
+        timeouts = dict.fromkeys(("connect", "read", "write", "pool"), self._door.timeout_s)
         try:
-            async with asyncio.timeout(self._door.timeout_s):
-                return await self._get(address, media_types, limit, dict(headers or {}))
+            url = httpcore.URL(scheme=address.scheme, host=address.host, port=address.port, target=address.target)
+            raw = [(name.encode(), value.encode("latin-1")) for name, value in headers.items()]
+            asking = self._pool.stream(method, url, headers=raw, content=body, extensions={"timeout": timeouts})
+            async with asyncio.timeout(self._door.timeout_s), asking as response:
+                told = {name.decode("latin-1").lower(): value.decode("latin-1") for name, value in response.headers}
+                yield Page(address, response.status, told), response.aiter_stream()
         except (httpcore.NetworkError, httpcore.TimeoutException, httpcore.ProtocolError, NoAddress, OSError) as cause:
             raise NoPage(type(cause).__name__) from cause
         except (zlib.error, UnicodeError, ValueError) as cause:
             raise NoPage("its answer is broken") from cause
-
-    async def _get(self, address: WebAddress, media_types: tuple[str, ...], limit: int, more: dict[str, str]) -> Page:
-        headers = {
-            "Host": address.origin.partition("://")[2],
-            "User-Agent": self._door.user_agent,
-            "Accept": ", ".join(media_types) or "*/*",
-            "Accept-Encoding": "gzip",
-            **more,
-        }
-        url = httpcore.URL(scheme=address.scheme, host=address.host, port=address.port, target=address.target)
-        timeouts = dict.fromkeys(("connect", "read", "write", "pool"), self._door.timeout_s)
-        raw = [(name.encode(), value.encode("latin-1")) for name, value in headers.items()]
-        async with self._pool.stream("GET", url, headers=raw, extensions={"timeout": timeouts}) as response:
-            told = {name.decode("latin-1").lower(): value.decode("latin-1") for name, value in response.headers}
-            page = Page(address, response.status, told)
-            if page.status != 200 or (media_types and page.media_type not in media_types):
-                return page
-            body, too_large = await _body(response.aiter_stream(), told.get("content-encoding", ""), limit)
-            return Page(address, page.status, told, body, too_large)
 
 
 async def _body(chunks: AsyncIterator[bytes], encoding: str, limit: int) -> tuple[bytes, bool]:

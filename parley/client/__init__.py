@@ -19,8 +19,8 @@ class _Methods(Operations):
     wait_for_upload = Operations.upload_status.until(lambda upload: upload.done)
     """The upload, once each of its files is ingested or set aside."""
 
-    wait_for_verdict = Operations.room_state.until(lambda room: room.verdict is not None)
-    """The room, once it has a verdict."""
+    wait_for_verdict = Operations.room_state.until(lambda room: room.phase == "done")
+    """The room, once it has a verdict that has heard all that was handed in."""
 
 
 class Client(_Methods, SyncTransport):

@@ -10,16 +10,30 @@ from typing import Any, Literal
 from pydantic import Field
 
 import parley.ballots
-import parley.outcomes
 import parley.preferences
 import parley.records
 from parley.client.calls import Model
+
+
+class Action(Model):
+    status: Literal["accepted", "done", "cancelled"] = "done"
+    """accepted: it is going to be done"""
+    note: str = ""
+    """for everybody in the project to read"""
+    person: str | None = None
+    """who told it; null: a program, or the local owner"""
+    at: datetime
 
 
 class Agreement(Model):
     at: datetime
     top1: float
     """over the ten decisions up to then"""
+
+
+class CalendarFeed(Model):
+    url: str
+    """told only this once; whoever has it can read the feed"""
 
 
 class CandidateIn(Model):
@@ -48,6 +62,38 @@ class ChoiceOut(Model):
     matched: bool
 
 
+class Completion(Model):
+    """`evidence` and `missing_sources` are ours; in a stream they come with the chunk that finishes."""
+
+    id: str
+    created: int
+    model: str
+    choices: list[CompletionChoice]
+    usage: CompletionUsage
+    evidence: list[parley.records.Evidence]
+    missing_sources: list[str]
+    object: Literal["chat.completion"] = "chat.completion"
+
+
+class CompletionChoice(Model):
+    message: CompletionMessage
+    index: int = 0
+    finish_reason: Literal["stop"] = "stop"
+
+
+class CompletionMessage(Model):
+    role: str
+    content: str | list[ContentPart] | None = None
+
+
+class CompletionUsage(Model):
+    """What the house's language model read and wrote for it: nothing, for a composed answer."""
+
+    prompt_tokens: int = 0
+    completion_tokens: int = 0
+    total_tokens: int = 0
+
+
 class ConfidencesIn(Model):
     """In the rooms of which projects what a person told in confidence may count. In all others it does not."""
 
@@ -67,6 +113,13 @@ class ConnectionOut(Model):
     """why the last poll failed, for machines"""
     reason: str | None
     """why the last poll failed, and what to do"""
+
+
+class ContentPart(Model):
+    """Pictures, sound and files are passed over."""
+
+    type: str
+    text: str = ""
 
 
 class ContextOut(Model):
@@ -448,9 +501,28 @@ class SourceCounts(Model):
     done: int
 
 
+class StreamOptions(Model):
+    include_usage: bool | None = None
+
+
 class SubmissionOut(Model):
     id: str
     """in the journal; it has been counted when the room's phase is `done` again"""
+
+
+class TwinModel(Model):
+    """A twin as a model. `id` is its person's uid."""
+
+    id: str
+    name: str
+    object: Literal["model"] = "model"
+    created: int = 0
+    owned_by: str = "parley"
+
+
+class TwinModels(Model):
+    data: list[TwinModel]
+    object: Literal["list"] = "list"
 
 
 class TwinQuestion(Model):
@@ -509,3 +581,21 @@ class Waiting(Model):
     what: Literal["understanding", "votes", "answers"]
     people: list[str]
     until: datetime
+
+
+class Webhook(Model):
+    """Deliveries are counted by where they stand; `last_error` is of the latest that did not arrive."""
+
+    id: str
+    url: str
+    delivered: int
+    waiting: int
+    given_up: int
+    last_error: str | None
+
+
+class WebhookOut(Model):
+    url: str
+    id: str
+    secret: str
+    """for any Standard Webhooks library to verify deliveries with"""

@@ -8,10 +8,7 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any, Literal
 
-import parley.ballots
 import parley.outcomes
-import parley.preferences
-import parley.records
 from parley.client import models
 from parley.client.calls import LEFT_OUT, File
 from parley.client.sse import ServerEvent
@@ -19,6 +16,101 @@ from parley.client.transports import operation, stream
 
 
 class Operations:
+    @operation("GET", "/rooms/{id}.ics")
+    def room_calendar(self, id: str) -> str:
+        """The times a room decided, as iCalendar. Imported again after a change, it moves the events that are
+        there.
+        """
+
+    @operation("POST", "/people/{uid}/calendar-feed")
+    def create_calendar_feed(self, uid: str) -> models.CalendarFeed:
+        """A secret address to subscribe to, with the decisions this person is part of. An earlier one is revoked."""
+
+    @operation("DELETE", "/people/{uid}/calendar-feed")
+    def revoke_calendar_feed(self, uid: str) -> None:
+        """The feed's address answers no more."""
+
+    @operation("GET", "/calendar/{secret}.ics")
+    def calendar_feed(self, secret: str) -> str:
+        """A person's feed. It needs no token, since calendars have none, and follows when a decision changes."""
+
+    @operation("POST", "/rooms/{id}/actions")
+    def record_action(
+        self, id: str, *, status: Literal["accepted", "done", "cancelled"] = LEFT_OUT, note: str = LEFT_OUT
+    ) -> models.Action:
+        """Record what was done with a room's decision. The last one holds; the same again changes nothing."""
+
+    @operation("GET", "/rooms/{id}/actions")
+    def room_actions(self, id: str) -> list[models.Action]:
+        """What was done with a room's decision, the oldest first."""
+
+    @operation("POST", "/projects/{id}/webhooks")
+    def add_webhook(self, id: str, *, url: str) -> models.WebhookOut:
+        """Have each verdict of this project's rooms posted to a public address, as `room.decided`, signed.
+
+        The same address again is the same webhook, with the same secret.
+        """
+
+    @operation("GET", "/projects/{id}/webhooks")
+    def list_webhooks(self, id: str) -> list[models.Webhook]:
+        """Where the project's verdicts go, and whether they arrive. Addresses end at their host: a path may be a
+        secret.
+        """
+
+    @operation("POST", "/projects/{id}/webhooks/{webhook}/redrive")
+    def redrive_webhook(self, id: str, webhook: str) -> models.Redriven:
+        """Send again, now, what has not arrived."""
+
+    @operation("DELETE", "/projects/{id}/webhooks/{webhook}")
+    def remove_webhook(self, id: str, webhook: str) -> None:
+        """Nothing more is sent there, not even what waits."""
+
+    @operation("GET", "/v1/models")
+    def list_models(self) -> models.TwinModels:
+        """The twins you may ask, each as a model."""
+
+    @operation("GET", "/v1/models/{model}")
+    def get_model(self, model: str) -> models.TwinModel:
+        """One twin as a model."""
+
+    @operation(
+        "POST", "/v1/chat/completions", headers=["x_openwebui_chat_id", "x_openwebui_task"], fixed={"stream": False}
+    )
+    def complete_chat(
+        self,
+        *,
+        model: str,
+        messages: Sequence[models.CompletionMessage],
+        x_openwebui_chat_id: str = LEFT_OUT,
+        x_openwebui_task: str = LEFT_OUT,
+        stream_options: models.StreamOptions | None = LEFT_OUT,
+        n: Literal[1] | None = LEFT_OUT,
+        user: str | None = LEFT_OUT,
+    ) -> models.Completion:
+        """Ask a twin. Only the last message is new to it: the rest of the talk, and system messages, are not
+        learned.
+
+        A chat program's requests for titles, tags and follow-ups are answered and not remembered.
+        """
+
+    @stream("POST", "/v1/chat/completions", headers=["x_openwebui_chat_id", "x_openwebui_task"], fixed={"stream": True})
+    def complete_chat_events(
+        self,
+        *,
+        model: str,
+        messages: Sequence[models.CompletionMessage],
+        x_openwebui_chat_id: str = LEFT_OUT,
+        x_openwebui_task: str = LEFT_OUT,
+        stream_options: models.StreamOptions | None = LEFT_OUT,
+        n: Literal[1] | None = LEFT_OUT,
+        user: str | None = LEFT_OUT,
+    ) -> ServerEvent:
+        """Ask a twin. Only the last message is new to it: the rest of the talk, and system messages, are not
+        learned.
+
+        A chat program's requests for titles, tags and follow-ups are answered and not remembered.
+        """
+
     @operation("GET", "/auth")
     def sign_in_settings(self) -> models.SignInOut:
         """Whether one has to sign in here, and where."""

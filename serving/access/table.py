@@ -72,6 +72,22 @@ WHO_MAY: dict[str, Rule] = {
     "GET /rooms/{id}/events": in_room("id").counted("streams"),
     "GET /proposals/open": SIGNED_IN,
     "GET /proposals/{pid}/status": in_proposal("pid"),
+    # Other programs' protocols. What is only SIGNED_IN applies the rows above to each thing it is asked for
+    "GET /v1/models": SIGNED_IN,
+    "GET /v1/models/{model}": asks_twin("model"),
+    "POST /v1/chat/completions": asks_twin("body.model").counted("streams"),
+    "WS /twin/{uid}/ws": asks_twin("uid").counted("streams"),
+    "POST /mcp": SIGNED_IN.counted("streams"),
+    "POST /rooms/{id}/actions": in_room("id"),
+    "GET /rooms/{id}/actions": in_room("id"),
+    "GET /rooms/{id}.ics": in_room("id"),
+    "POST /people/{uid}/calendar-feed": oneself("uid"),
+    "DELETE /people/{uid}/calendar-feed": oneself("uid"),
+    "GET /calendar/{secret}.ics": ANYBODY,  # who knows the secret
+    "POST /projects/{id}/webhooks": in_project("id"),
+    "GET /projects/{id}/webhooks": in_project("id"),
+    "POST /projects/{id}/webhooks/{webhook}/redrive": in_project("id"),
+    "DELETE /projects/{id}/webhooks/{webhook}": in_project("id"),
     # Running the house
     "GET /metrics": OPERATOR,
     "GET /ingestion": OPERATOR,

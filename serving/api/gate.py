@@ -17,7 +17,7 @@ from parley.settings import Serve, Settings, load_settings
 from serving.access.headers import SecurityHeaders, cors
 from serving.access.sign_in import SignIn
 from serving.api.bodies import Body, InMemory, OnDisk
-from serving.api.problems import PROBLEM_JSON, refuse, unavailable
+from serving.api.problems import refuse, unavailable
 
 _MB = 1024 * 1024
 _BODY_MB = 2  # the largest room there can be, with every letter escaped
@@ -126,7 +126,7 @@ class Gate:
 
 
 class _Answer:
-    """Sends on what the app says. An error that is no problem+json is Serve's own: there was no app to answer."""
+    """Sends on what the app says. An error that is no JSON is Serve's own: there was no app to answer."""
 
     def __init__(self, send: Send) -> None:
         self._send = send
@@ -135,7 +135,7 @@ class _Answer:
     async def __call__(self, message: Message) -> None:
         if message["type"] == "http.response.start":
             kind = dict(message.get("headers", ())).get(b"content-type", b"")
-            self.begun = message["status"] < 400 or kind.decode() == PROBLEM_JSON
+            self.begun = message["status"] < 400 or b"json" in kind
         if self.begun:
             await self._send(message)
 

@@ -3,16 +3,16 @@
 import logging
 from collections.abc import Iterator, Mapping
 from http import HTTPStatus
-from typing import Any
+from typing import Any, Self
 
 from fastapi import FastAPI, Request
 from fastapi.exceptions import RequestValidationError
 from fastapi.responses import JSONResponse
-from pydantic import BaseModel
+from pydantic import BaseModel, ValidationError
 from starlette.exceptions import HTTPException
 from starlette.routing import Match
 from starlette.status import WS_1008_POLICY_VIOLATION
-from starlette.types import ASGIApp, Scope
+from starlette.types import ASGIApp, Receive, Scope, Send
 from starlette.websockets import WebSocketClose
 
 from parley.errors import ErrorCode, RequestError, TwinError
@@ -47,6 +47,46 @@ class Problem(BaseModel):
     code: str
     what_to_do: str = ""
 
+    @classmethod
+    def of(cls, error: RequestError | TwinError) -> Self:
+        """Also for where no status line can tell it: in a stream, on a socket, as a tool's result."""
+        if isinstance(error, RequestError):
+            status, advice = error.status, error.what_to_do
+        else:
+            status = STATUS[error.code]
+            advice = "Try again in a moment." if error.retryable else "See the server's log for the cause."
+        code = getattr(error, "code", "REQUEST_ERROR")
+        return cls(title=HTTPStatus(status).phrase, status=status, detail=str(error), code=code, what_to_do=advice)
+
+    @property
+    def as_openai(self) -> dict[str, str | None]:
+        kind = "server_error" if self.status >= 500 else "invalid_request_error"
+        return {"message": f"{self.detail} {self.what_to_do}".strip(), "type": kind, "param": None, "code": self.code}
+
+
+class _ProblemResponse(JSONResponse):
+    """Under /v1 it has one more member, `error`: that is where OpenAI's clients look."""
+
+    media_type = PROBLEM_JSON
+
+    def __init__(self, told: Problem) -> None:
+        super().__init__(told.model_dump(), told.status, {"Retry-After": "1"} if told.status == 503 else None)
+        self._told = told
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        if scope["path"].startswith("/v1/"):
+            self.body = self.render(self._told.model_dump() | {"error": self._told.as_openai})
+            self.headers["content-length"] = str(len(self.body))
+        await super().__call__(scope, receive, send)
+
+
+def invalid(
+    error: ValidationError | RequestValidationError, advice: str = "Mend the named fields; /docs shows every shape."
+) -> RequestError:
+    """Names the fields that are wrong, never what was in them."""
+    lines = [f"{'.'.join(map(str, item['loc'])) or 'body'}: {item['msg']}" for item in error.errors()]
+    return RequestError("; ".join(lines), 422, advice)
+
 
 def unavailable() -> JSONResponse:
     """What is said while no replica can answer."""
@@ -56,15 +96,14 @@ def unavailable() -> JSONResponse:
 
 def problem(status: int, detail: str, code: str, what_to_do: str = "") -> JSONResponse:
     body = Problem(title=HTTPStatus(status).phrase, status=status, detail=detail, code=code, what_to_do=what_to_do)
-    headers = {"Retry-After": "1"} if status == HTTPStatus.SERVICE_UNAVAILABLE else None
-    return JSONResponse(body.model_dump(), status, headers, media_type=PROBLEM_JSON)
+    return _ProblemResponse(body)
 
 
 def refuse(error: RequestError, scope: Scope, headers: Mapping[str, str] | None = None) -> ASGIApp:
     """The answer to a wrong request. A WebSocket is closed, which before it was accepted is a 403."""
     if scope["type"] == "websocket":
         return WebSocketClose(WS_1008_POLICY_VIOLATION, HTTPStatus(error.status).phrase)
-    answer = problem(error.status, str(error), getattr(error, "code", "REQUEST_ERROR"), error.what_to_do)
+    answer = _ProblemResponse(Problem.of(error))
     answer.headers.update(headers or getattr(error, "headers", {}))
     return answer
 
@@ -77,14 +116,12 @@ async def _request_error(request: Request, error: Exception) -> Any:
 async def _twin_error(_: Request, error: Exception) -> JSONResponse:
     assert isinstance(error, TwinError)
     log.warning("request failed", extra={"code": error.code, "error": error})
-    advice = "Try again in a moment." if error.retryable else "See the server's log for the cause."
-    return problem(STATUS[error.code], str(error), error.code, advice)
+    return _ProblemResponse(Problem.of(error))
 
 
 async def _invalid(_: Request, error: Exception) -> JSONResponse:
     assert isinstance(error, RequestValidationError)
-    lines = [f"{'.'.join(str(part) for part in item['loc'])}: {item['msg']}" for item in error.errors()]
-    return problem(422, "; ".join(lines), "REQUEST_ERROR", "Mend the named fields; /docs shows every shape.")
+    return _ProblemResponse(Problem.of(invalid(error)))
 
 
 async def _http(request: Request, error: Exception) -> JSONResponse:

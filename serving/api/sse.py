@@ -15,13 +15,16 @@ from parley.errors import RequestError
 
 @dataclass(frozen=True)
 class Event:
-    kind: str
+    """`data` is written as JSON, unless it is text already."""
+
+    kind: str | None
     data: object
     id: str | None = None
 
     @property
     def wire(self) -> bytes:
-        return format_sse_event(data_str=json.dumps(self.data, ensure_ascii=False), event=self.kind, id=self.id)
+        data = self.data if isinstance(self.data, str) else json.dumps(self.data, ensure_ascii=False)
+        return format_sse_event(data_str=data, event=self.kind, id=self.id)
 
 
 HEARTBEAT_S = 15.0

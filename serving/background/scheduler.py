@@ -10,9 +10,11 @@ from memory.jobs import Handler, Job, JobRunner, RetryJob
 from memory.journal.connections import POLL, ConnectionName
 from memory.journal.documents import READ_FILE
 from memory.journal.name_search import FIND_NAMES
+from memory.subscriptions.webhooks import Webhooks
 from parley.errors import SyncError
 from serving.background.nightly_jobs import SUMMARISE, TRIM
 from serving.background.watched_folder import Watch
+from serving.background.webhook_sender import WebhookSender
 from serving.composition import Adapters, conninfo
 
 log = logging.getLogger(__name__)
@@ -37,6 +39,7 @@ class Scheduler:
         options = adapters.settings.ingestion
         self._workers = options.workers or adapters.settings.ray.cpus
         self._watch = Watch(adapters, options.watch)
+        self._webhooks = WebhookSender(Webhooks(adapters.postgres), adapters.journal, adapters.settings.webhooks)
 
     async def run(self) -> None:
         """For ever. A database that is lost is waited for."""
@@ -70,7 +73,7 @@ class Scheduler:
 
     async def _tick(self) -> None:
         """What fails in one tick is logged and tried in the next. Raises SyncError when the database may be lost."""
-        for step in (self._adapters.connections.enqueue_due, self._watch.look):
+        for step in (self._adapters.connections.enqueue_due, self._webhooks.send_due, self._watch.look):
             try:
                 await step()
             except Exception as error:

@@ -22,6 +22,7 @@ from parley.log import bound
 from parley.records import EpisodeKind
 from serving.access.guard import TheAccess
 from serving.api.dependencies import Replica
+from serving.api.problems import Problem
 from serving.api.shapes import ChatIn, ChatOut, RecommendationIn, RecommendationsOut
 from serving.api.sse import Event, EventStream
 from serving.routes.people import TheReplica, Uid, member
@@ -30,7 +31,7 @@ from serving.routes.profiles import recommendations_of
 router = APIRouter(tags=["twins"])
 
 _LATEST = 100  # events in which the last chat turn is looked for
-_TOLD: dict[int | str, dict[str, Any]] = {
+CHAT_RESPONSES: dict[int | str, dict[str, Any]] = {
     200: {"content": {EventStream.media_type: {"schema": {"type": "string"}}}},
     403: {},
     404: {},
@@ -39,7 +40,7 @@ _TOLD: dict[int | str, dict[str, Any]] = {
 }
 
 
-@router.post("/twin/{uid}/chat", response_model=ChatOut, responses=_TOLD)
+@router.post("/twin/{uid}/chat", response_model=ChatOut, responses=CHAT_RESPONSES)
 async def chat(
     uid: Uid, body: ChatIn, replica: TheReplica, access: TheAccess, stream: bool = True
 ) -> Response | ChatOut:
@@ -49,12 +50,23 @@ async def chat(
     With `?stream=false`, the same as JSON at once. The same message_id again: the same answer, written once.
     """
     body = await access.signed(uid, body)
+    message_id = await keep_message(uid, body, replica)
+    if stream:
+        return EventStream(answer_events(uid, body.session_id, message_id, replica))
+    return await whole_answer(uid, body.session_id, message_id, replica)
+
+
+async def keep_message(uid: str, body: ChatIn, replica: Replica) -> str:
+    """Where every door's chat begins, once its asker is signed. Returns the message's id."""
     message_id = body.message_id or uuid.uuid4().hex
     with bound(transaction=(transaction := new_transaction()), twin=uid):
         await _keep(uid, body, message_id, transaction, replica)
-    if stream:
-        return EventStream(_tell(uid, body.session_id, message_id, replica))
-    return _shape(message_id, await replica.twin(uid).reply(body.session_id, message_id))
+    return message_id
+
+
+async def whole_answer(uid: str, session_id: str, message_id: str, replica: Replica) -> ChatOut:
+    """The committed answer to a message that was kept."""
+    return _shape(message_id, await replica.twin(uid).reply(session_id, message_id))
 
 
 async def _keep(uid: str, body: ChatIn, message_id: str, transaction: str, replica: Replica) -> None:
@@ -107,7 +119,7 @@ async def _last_said(uid: str, replica: Replica) -> datetime | None:
     return max((each.occurred_at for each in latest if each.kind is EpisodeKind.CHAT_TURN), default=None)
 
 
-async def _tell(uid: str, session_id: str, message_id: str, replica: Replica) -> AsyncGenerator[Event]:
+async def answer_events(uid: str, session_id: str, message_id: str, replica: Replica) -> AsyncGenerator[Event]:
     """Tokens as they are made, as far as they can be heard; then what was committed, or why nothing was."""
     async with replica.adapters.streams.subscription(channel(uid, session_id, message_id)) as pieces:
         replying = asyncio.create_task(replica.twin(uid).reply(session_id, message_id))
@@ -117,7 +129,7 @@ async def _tell(uid: str, session_id: str, message_id: str, replica: Replica) ->
         try:
             done = _shape(message_id, await replying)
         except (TwinError, RequestError) as error:
-            yield Event("error", {"code": getattr(error, "code", "REQUEST_ERROR"), "detail": str(error)})
+            yield Event("error", Problem.of(error).model_dump())
             return
     yield Event("done", done.model_dump(mode="json"))
 

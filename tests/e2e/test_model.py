@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 
+from parley.client.models import CompletionMessage
 from scenarios.benchmarks.bench_house import until
 from tests.e2e.conftest import NAMELESS
 from tests.e2e.house import Visitor, options, running_house, winner
@@ -74,6 +75,15 @@ def visitor(endpoint: ModelEndpoint, tmp_path_factory: pytest.TempPathFactory) -
         visitor.group("dinner", {"ana": {"a.md": LIKES_SUSHI}, "ben": {"b.md": "I like pizza.\n"}})
         yield visitor
         visitor.http.close()
+
+
+def test_openais_stream_tells_a_models_answer_as_it_was_committed(visitor: Visitor) -> None:
+    asked = [CompletionMessage(role="user", content="What do you love to eat?")]
+    *chunks, _ = visitor.api.complete_chat_events(model="ana-dinner", messages=asked)
+    whole = visitor.api.complete_chat(model="ana-dinner", messages=asked)
+    streamed = "".join(each.json["choices"][0]["delta"].get("content", "") for each in chunks)
+    assert streamed == whole.choices[0].message.content and streamed.startswith("Sushi, always, says the model.")
+    assert whole.usage.total_tokens > 0
 
 
 def test_the_answer_is_the_models_streamed_and_its_hallucinated_citation_is_dropped(
