@@ -26,7 +26,7 @@ from actors.voting.recommendation import Advice, Recommending, Shown
 from actors.voting.revision import next_move, revise
 from actors.voting.stance import take_stances
 from graph.projection import personal_facts
-from parley.ballots import Ballot, BallotRound, Move, Option, Position, Proposal, spoken_label
+from parley.ballots import Ballot, BallotRound, Move, Option, Position, Proposal
 from parley.errors import RetrievalError, SyncError, TwinError, VoteError
 from parley.identity import chat_key, new_transaction, person_group, twin_address
 from parley.language.quotation import called
@@ -291,7 +291,7 @@ class Twin:
         return self.me.uid
 
     async def take_position(self, proposal: Proposal) -> Position:
-        card = await self._card_for_a_room(proposal.project)
+        card = await self._card_for_a_room(proposal)
         if any(not issue.candidates for issue in proposal.issues):
             added = await self._judge(lambda similarity: open_candidates(card, proposal, similarity))
             return Position(person=self.me.uid, candidates=added)
@@ -305,12 +305,10 @@ class Twin:
         heard: Sequence[Move] = (),
         cast: Ballot | None = None,
     ) -> Ballot:
-        card = await self._card_for_a_room(proposal.project)
+        card = await self._card_for_a_room(proposal)
         if round == "revision" and cast is not None:
             return await self._judge(lambda _: revise(card, proposal, options, cast, heard))
         stances = await self._judge(lambda similarity: take_stances(card, options, proposal, similarity))
-        labels = [spoken_label(option, proposal.issues) for option in options]
-        stances = await self._predictor.completed(stances, labels, proposal, card)
         ballot = Ballot(person=self.me.uid, round="sealed", stances=stances)
         chosen = ballot.stance(ballot.choice)  # cast on what the twin could not ask its person about?
         return ballot.model_copy(
@@ -318,17 +316,18 @@ class Twin:
         )
 
     async def speak(self, proposal: Proposal, options: Sequence[Option], cast: Ballot, heard: Sequence[Move]) -> Move:
-        card = await self._card_for_a_room(proposal.project)
+        card = await self._card_for_a_room(proposal)
         move = await self._judge(lambda _: next_move(card, proposal, options, cast, heard))
         with bound(room=proposal.room):
             return await self._conversation.phrase(move, heard, voice_of(card, self._fold.style))
 
-    async def _card_for_a_room(self, project: str) -> PreferenceCard:
+    async def _card_for_a_room(self, proposal: Proposal) -> PreferenceCard:
         """What was told in confidence moves nothing in a room, unless its owner allowed it there."""
         try:
-            confided = project in await self._ports.people.confided_to(self.me.uid)
+            confided = proposal.project in await self._ports.people.confided_to(self.me.uid)
             card = await self.current_card()
-            return for_a_room(card if confided else self._fold.open_card)
+            card = for_a_room(card if confided else self._fold.open_card)
+            return await self._predictor.informed(card, proposal.project, proposal.room)
         except TwinError as error:
             raise VoteError(f"{self.me.uid}'s journal cannot be read: {error}", retryable=error.retryable) from error
 

@@ -136,8 +136,8 @@ WHERE kind = 'recommendation' AND key = %(key)s;
 SELECT e.stream, e.payload - 'why'
 FROM event e
 WHERE e.kind = 'choice' AND e.payload ->> 'shared_in' = %(project)s
-  AND (e.payload ->> 'subject' = 'room/' || %(room)s::text
-       OR EXISTS (SELECT FROM event u WHERE u.stream = e.payload ->> 'subject' AND u.key = 'unsealed'))
+  AND (split_part(e.payload ->> 'subject', '#', 1) = 'room/' || %(room)s::text
+       OR EXISTS (SELECT FROM event u WHERE u.stream = split_part(e.payload ->> 'subject', '#', 1) AND u.key = 'unsealed'))
   AND NOT EXISTS (
     SELECT FROM event later
     WHERE later.stream = e.stream AND later.version > e.version AND later.kind IN ('choice', 'correction')

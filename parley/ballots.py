@@ -296,6 +296,15 @@ class VetoRecord(Value):
     label: str = ""  # what the option is called
 
 
+class Prediction(Value):
+    """A score that was counted although it is a guess at its person, and how sure their twin was, 0..1."""
+
+    person: PersonId
+    option: str
+    score: float
+    confidence: float
+
+
 class Certificate(Value):
     """What every result says about itself, so that a stranger can check it."""
 
@@ -314,6 +323,7 @@ class Certificate(Value):
     lot: tuple[str, ...]  # options that were tied and drawn among; empty: no lot was drawn
     charter_hash: str
     predicted_share: float
+    predictions: tuple[Prediction, ...] = ()
     flips: tuple[Flip, ...] = ()
     struck: tuple[VetoRecord, ...] = ()  # vetoes that did not count: their person's memory does not bear them out
 

@@ -93,20 +93,16 @@ CHOSEN, PASSED_OVER = 5.0, 1.5
 
 
 class Rated(Value):
-    """One option of a decision: the person's own `score`, and what their twin had `expected` (0..5) how surely.
-
-    `parts`: the labels of what a room's option is composed of.
-    """
+    """One option of a decision: the person's own `score`, and what their twin had `expected` (0..5) how surely."""
 
     label: str
-    parts: tuple[str, ...] = ()
     score: float = Field(ge=0, le=5)
     expected: float | None = None
     confidence: float = 0.0
 
 
 class Decision(Value):
-    """A person's own choice or vote. Of several on one `subject` (a recommendation, a room) the last holds.
+    """An own choice or vote. Of several on one `subject` (a recommendation, `room/<id>#<issue>`) the last holds.
 
     `shared_in`: the project in whose room it was cast; only such votes help to predict other people.
     `strength`, `private`, `valid_until`: as of a Preference, and changed by the same corrections.
@@ -180,7 +176,7 @@ class PreferenceCard(Value):
     """A fold over one person's journal up to `position`; independent of the order things arrived in.
 
     `decisions` by evidence id, oldest first. `corrected`: entry -> its person's last word on it. `tuning`: what
-    their ratings add to the voice.
+    their ratings add to the voice. `chances`, within a project: (question, option) -> that they are for it, predicted.
     """
 
     person: str
@@ -193,6 +189,7 @@ class PreferenceCard(Value):
     decisions: dict[str, Decision] = Field(default_factory=dict)
     corrected: dict[str, Change] = Field(default_factory=dict)
     tuning: Manner = Manner()
+    chances: dict[tuple[str, str], float] = Field(default_factory=dict[tuple[str, str], float])
 
     @property
     def current(self) -> tuple[KnownPreference, ...]:

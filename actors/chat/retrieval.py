@@ -71,7 +71,7 @@ class Retrieval:
         """Memories that were just written. Before the index is first used there is nothing to keep up to date."""
         if self._index is not None:
             for new in memories:
-                self._keep(_written(self._me.uid, new))
+                self._keep(as_stored(self._me.uid, new))
 
     def forget(self, journal_ids: Sequence[str]) -> None:
         """Memories of events that were taken back: the store has lost them already."""
@@ -168,7 +168,7 @@ def may_be_told(memory: Memory, hearing: Hearing) -> bool:
     return shared and not has_credentials(memory.text)  # some was stored before such things were known
 
 
-def _written(person: str, new: NewMemory) -> Memory:
+def as_stored(person: str, new: NewMemory) -> Memory:
     """A memory as the store will give it back."""
     part = new.extra.get("part", 0)
     fields = new.model_dump(mode="json", exclude={"text", "extra", "embedded_text"})

@@ -8,7 +8,7 @@ import numpy as np
 
 from actors.matching.judgements import Vector
 from actors.prediction.factorisation import Positions, Votes, agreement, fit, information, place
-from parley.ballots import Stance
+from parley.ballots import Issue, Proposal, Stance
 from parley.preferences import Decision, vote_of
 
 SEVERAL = 2
@@ -28,6 +28,11 @@ class Statement(NamedTuple):
 
 type Opinions = Mapping[Statement, int]
 """Disagree (-1), pass (0) or agree (1)."""
+
+
+def question_of(proposal: Proposal, issue: Issue) -> str:
+    """What a vote on this issue answers."""
+    return proposal.question if len(proposal.issues) < 2 else f"{proposal.question} ({issue.name})"
 
 
 def opinions_of(decisions: Iterable[Decision]) -> Opinions:
@@ -86,8 +91,10 @@ def is_open(stance: Stance) -> bool:
     return stance.veto is None and (stance.predicted or not stance.evidence)
 
 
-def predicted(stance: Stance, chance: float) -> Stance:
-    """Its confidence is the chance that the score is on the right side of "no opinion"."""
+def predicted(stance: Stance, chance: float | None) -> Stance:
+    """Its confidence is the chance that the score is on the right side of "no opinion". An opinion stays."""
+    if chance is None or not is_open(stance):
+        return stance
     changed = {
         "score": round(5 * chance, 3),
         "confidence": round(max(chance, 1 - chance), 3),

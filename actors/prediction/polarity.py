@@ -10,27 +10,34 @@ from typing import NamedTuple
 
 from actors.matching.words import content_words
 
+_UNPLEASANT = "hard|difficult|tedious|boring|annoying|frustrating|stressful|unpleasant|unappealing|overwhelming"
 _AGAINST = (
     r"avoid\w*|avers\w+|dislik\w+|hate\w*|detest|despise|loathe|abhor|refuse|reject|boycott|allerg(?:ic|y|ies)|"
     r"intoleran\w+|sensitiv\w+ to|afraid|scared|terrified|fear|phobia|distaste|disdain|oppos\w+|against|"
     r"(?:un|dis)interest\w*|uncomfortable|unwilling|unable|struggle|(?:stay|steer|keep) (?:away|clear)|tired of|"
-    r"find it (?:hard|difficult)|(?:trouble|difficulty) \w+ing|abstain|too"
+    rf"find it (?:{_UNPLEASANT})|(?:trouble|difficulty) \w+ing|abstain|too"
 )
 _FOR = (
     r"prefer\w*|love|enjoy|adore|want|need|require|insist|favou?r|prioriti[sz]e|value|opt for|only|exclusively|"
     r"interest(?:ed)? in|fan of|keen on|passionate|best|follow|adhere|stick to|would rather|(?<=\bi )like|(?<=t )like"
 )
 _CUE = re.compile(
-    rf"\b(?:(?P<against>{_AGAINST})|(?P<wanted>{_FOR})|(?P<contrast>over|rather than|instead of|as opposed to|unless|"
+    rf"\b(?:(?P<against>{_AGAINST})|(?<!that )(?<!which )(?P<wanted>{_FOR})|"
+    r"(?P<contrast>over|rather than|instead of|as opposed to|unless|"
     r"except|other than)|(?P<negation>\w+n't|cannot|not|never|no|without|free (?:of|from))|"
     r"(?P<reason>because|due to|(?:as|since)(?= (?:i|they|it)\b))|"
     r"(?P<clause>but|so|(?<=and )i|(?<=, )i))\b|(?P<end>[.;!?](?= |$))"
 )
 _TURNED_DOWN = re.compile(r"(?:n't|not) (?:\w+ ){0,2}(?:appeal|work|suit|interest me|align|fit|seem|for me|my )")
+_DIET = re.compile(r"\bi(?:'m| am) (?:an? |strict\w* )*(vegan|vegetarian|pescatarian)\b")
+_NAMED_FIRST = re.compile(
+    rf"\b(\w+) (?:allerg(?:y|ies)|intoleran\w+)\b(?! to)|\bfind (?!it )([^,.;]{{1,80}}?) (?:{_UNPLEASANT})\b"
+)
 _ENUMERATION = re.compile(r",|\b(?:and|or|like|such as|including|especially)\b")
 _LACKS = re.compile(
-    r"\b(\w+)[- ]free\b|\b(?:non|low|no|faux)-(\w+)|\b(?:without|no|not|free (?:of|from)|avoid\w*|away from|instead of|"
-    r"rather than|\w+n't) ([^,.;:]+)"
+    r"\b(\w+)[- ]free\b|\b(?:non-|low-|no-|faux[- ]|(?<=vegan ))(\w+)|"
+    r"\b(?:without|no|not|free (?:of|from)|avoid\w*|away from|instead of|"
+    r"rather than|minimal|zero|alternatives? to|\w+n't) ([^,.;:]+)"
 )
 _FILLER = re.compile(
     r"\b(?:i(?:'m| am| have)?(?: an?)?|strong(?:ly)?|strict(?:ly)?|absolutely|really|severe|any|"
@@ -59,6 +66,8 @@ def leanings(text: str) -> Leanings:
         subject_of_no = not sign and _TURNED_DOWN.match(plain, cue.end() - 3)
         scopes[-1 if subject_of_no else sign].append(scope)
         sign, start = 0 if subject_of_no else _after(cue.lastgroup, sign, bool(scope)), cue.end()
+    scopes[1] += _DIET.findall(plain)
+    scopes[-1] += [thing for hit in _NAMED_FIRST.finditer(plain) if (thing := _trimmed(hit[1] or hit[2]))]
     return Leanings(tuple(filter(None, scopes[1])), tuple(filter(None, scopes[-1])))
 
 
@@ -72,7 +81,7 @@ def _after(cue: str | None, sign: int, named: bool) -> int:
         case "contrast":
             return -sign
         case "negation":
-            return 1 if sign < 0 and named else -1
+            return 0 if sign < 0 and named else -1
         case _:
             return 0
 

@@ -119,8 +119,7 @@ def score_in(decision: Decision, question: str, label: str) -> float | None:
     """What the person gave this very option there. A bare "yes" or "3" is the same only under the same question."""
     if not _names_a_thing(label) and words(question) != words(decision.question):
         return None
-    with_it = (each for each in decision.options if label.casefold() in map(str.casefold, (each.label, *each.parts)))
-    return max((each.score for each in with_it), default=None)
+    return next((each.score for each in decision.options if each.label.casefold() == label.casefold()), None)
 
 
 def _names_a_thing(label: str) -> bool:

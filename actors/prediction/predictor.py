@@ -13,11 +13,10 @@ from actors.card.corrections import fingerprint, fingerprints
 from actors.card.memories import evidence_of
 from actors.dependencies import TwinDependencies
 from actors.matching.similarity import Meaning
-from actors.prediction.crowd import SEVERAL, Crowd, Opinions, Statement, is_open, opinions_of, predicted
+from actors.prediction.crowd import SEVERAL, Crowd, Opinions, Statement, opinions_of
 from actors.prediction.polarity import leanings
 from actors.prediction.precedents import Wording, wordings_of
 from actors.prediction.questions import Pending, Question, first_questions, ranked, stakes_of
-from parley.ballots import Proposal, Stance
 from parley.errors import RetrievalError, SyncError
 from parley.preferences import PreferenceCard
 
@@ -32,23 +31,16 @@ class Predictor:
     def __init__(self, person: str, ports: TwinDependencies, meaning: Meaning) -> None:
         self._person, self._ports, self._meaning = person, ports, meaning
 
-    async def completed(
-        self, stances: Sequence[Stance], labels: Sequence[str], proposal: Proposal, card: PreferenceCard
-    ) -> tuple[Stance, ...]:
-        """With a prediction where the card has no opinion and the project's votes give one. Never raises."""
+    async def informed(self, card: PreferenceCard, project: str, room: str = "") -> PreferenceCard:
+        """The card with what the project's votes predict, and without the person's own in this room. Never raises."""
+        earlier = {id: each for id, each in card.decisions.items() if not each.subject.startswith(f"room/{room}#")}
         chances: dict[Statement, float] = {}
         try:
-            if card.decisions and any(map(is_open, stances)):
-                people = await self._opinions(proposal.project, proposal.room)
-                if len(people) >= SEVERAL:
-                    chances = (await self._crowd(people)).chances(self._person, opinions_of(card.decisions.values()))
+            if earlier and len(people := await self._opinions(project, room)) >= SEVERAL:
+                chances = (await self._crowd(people)).chances(self._person, opinions_of(earlier.values()))
         except (RetrievalError, SyncError) as error:
             log.warning("nothing is predicted: a store is away", extra={"code": error.code})
-        found = (chances.get(Statement(proposal.question, label)) for label in labels)
-        return tuple(
-            predicted(stance, chance) if chance is not None and is_open(stance) else stance
-            for stance, chance in zip(stances, found, strict=True)
-        )
+        return card.model_copy(update={"decisions": earlier, "chances": chances}) if card.decisions else card
 
     async def questions(self, pending: Sequence[Pending], card: PreferenceCard) -> list[Question]:
         """All that is worth asking, best first. Raises RetrievalError, SyncError."""

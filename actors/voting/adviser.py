@@ -6,7 +6,7 @@ from actors.card.card import CardFold
 from actors.matching.similarity import Meaning, Similarity
 from actors.prediction.predictor import Predictor
 from actors.prediction.questions import Pending, Question
-from actors.voting.recommendation import Recommending, Shown, advise, best_first, proposal_of
+from actors.voting.recommendation import Recommending, Shown, advise
 from actors.voting.stance import frame_of, issue_stance
 from parley.ballots import IssueKind, Proposal
 
@@ -22,13 +22,11 @@ class Adviser:
 
     async def recommend(self, request: Recommending) -> Shown:
         card = self._fold.card
+        if request.project is not None:
+            card = await self._predictor.informed(card, request.project)
         described = any(len(label.split()) >= _DESCRIBED for label in request.options or ())
         said = await self._predictor.wordings(request.context, self._fold) if described else []
         advice = await self._meaning.judge(lambda similarity: advise(card, request, similarity, said))
-        if request.project is not None:
-            labels, proposal = [each.label for each in advice], proposal_of(request, card.person, card.timezone)
-            stances = await self._predictor.completed([each.stance for each in advice], labels, proposal, card)
-            advice = best_first(labels, stances)
         return Shown(request=request, advice=tuple(advice))
 
     async def questions(self, proposals: Sequence[Proposal]) -> list[Question]:
@@ -39,7 +37,7 @@ class Adviser:
             for frame in (frame_of(card, proposal, issue) for proposal in proposals for issue in proposal.issues):
                 if frame.issue.concerns(card.person) and frame.issue.kind is not IssueKind.ASSIGNMENT:
                     judged = zip(frame.issue.candidates, issue_stance(card, frame, similarity).stances, strict=True)
-                    found.append(Pending(frame.question, {each.label: stance for each, stance in judged}))
+                    found.append(Pending(frame.matter, {each.label: stance for each, stance in judged}))
             return found
 
         return await self._predictor.questions(await self._meaning.judge(pending), card)

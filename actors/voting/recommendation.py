@@ -104,16 +104,14 @@ def option_meant(said: str, labels: Sequence[str]) -> str | None:
 
 def decided(shown: Shown, chosen: str, why: str, at: datetime) -> Decision:
     """`chosen` may be something that was not shown."""
-    rated = {
-        each.label: Rated(
-            label=each.label, score=PASSED_OVER, expected=each.stance.score, confidence=each.stance.confidence
-        )
-        for each in shown.advice
-    }
-    rated[chosen] = rated.get(chosen, Rated(label=chosen, score=CHOSEN)).model_copy(update={"score": CHOSEN})
-    return Decision(
-        subject=shown.subject, question=shown.request.context, options=tuple(rated.values()), at=at, why=why
-    )
+    stances = {each.label: each.stance for each in shown.advice}
+    scores = dict.fromkeys(stances, PASSED_OVER) | {chosen: CHOSEN}
+    rated = tuple(rated_beside(label, score, stances.get(label)) for label, score in scores.items())
+    return Decision(subject=shown.subject, question=shown.request.context, options=rated, at=at, why=why)
+
+
+def rated_beside(label: str, score: float, twins: Stance | None) -> Rated:
+    return Rated(label=label, score=score, expected=twins and twins.score, confidence=twins.confidence if twins else 0)
 
 
 def _given(labels: tuple[str, ...]) -> tuple[Candidate, ...]:

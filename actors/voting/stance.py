@@ -12,6 +12,7 @@ from actors.matching.availability import Availability, Statement, availability, 
 from actors.matching.domains import Domain, domain_of
 from actors.matching.preference_match import Impression, Offer, Similarity, impression
 from actors.matching.times import patterns
+from actors.prediction.crowd import predicted, question_of
 from actors.prediction.precedents import Asking, Wording, after_decisions, after_wordings
 from actors.voting.tasks import asked_first, burdened, others_share, task_impressions
 from actors.voting.yes_no import Answer, answers, declined, thing_asked
@@ -50,6 +51,7 @@ class Frame(NamedTuple):
     domain: Domain
     answers: Mapping[str, Answer] = {}
     timed: frozenset[str] = frozenset()
+    matter: str = ""  # the question, with the issue where there are several
 
 
 def frame_of(card: PreferenceCard, proposal: Proposal, issue: Issue) -> Frame:
@@ -58,7 +60,15 @@ def frame_of(card: PreferenceCard, proposal: Proposal, issue: Issue) -> Frame:
     labels = [thing_asked(issue, proposal.question)] if told else [candidate.label for candidate in issue.candidates]
     said = proposal.asked_at.astimezone(zone_of(card.timezone)).date()
     timed = frozenset(each.id for each in issue.candidates if each.id not in told and _names_a_time(each.label, said))
-    return Frame(issue, proposal.question, said, domain_of(issue.name, proposal.question, labels), told, timed)
+    return Frame(
+        issue,
+        proposal.question,
+        said,
+        domain_of(issue.name, proposal.question, labels),
+        told,
+        timed,
+        question_of(proposal, issue),
+    )
 
 
 def take_stance(
@@ -110,11 +120,12 @@ def _with_load(card: PreferenceCard, option: Option, stance: Stance, proposal: P
 def issue_stance(
     card: PreferenceCard, frame: Frame, similarity: Similarity, said: Sequence[Wording] = ()
 ) -> IssueStance:
-    """Stances on all candidates of one issue: by the card's entries, then the sentences `said`, then decisions."""
+    """Stances on all candidates of one issue: by the card's entries, the sentences `said`, decisions, the crowd."""
     stances = tuple(judge(card, candidate, frame, similarity) for candidate in frame.issue.candidates)
     if frame.issue.concerns(card.person) and frame.issue.kind is not IssueKind.ASSIGNMENT:
-        asking = Asking(frame.question, [candidate.label for candidate in frame.issue.candidates])
+        asking = Asking(frame.matter, [candidate.label for candidate in frame.issue.candidates])
         stances = tuple(after_decisions(after_wordings(stances, said, asking, similarity), card, asking, similarity))
+        stances = tuple(map(predicted, stances, (card.chances.get((frame.matter, label)) for label in asking.labels)))
     return IssueStance(issue=frame.issue.name, stances=stances)
 
 

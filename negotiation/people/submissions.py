@@ -43,7 +43,7 @@ class BallotPaper:
     """What can be voted for, by id or by name: the candidates of the issues, and the options once there are any."""
 
     def __init__(self, issues: Sequence[Issue], options: Sequence[Option]) -> None:
-        self._issues, self._options = issues, options
+        self.issues, self.options = issues, options
 
     def vote(self, person: str, chosen: str | None, scores: Mapping[str, float]) -> Submission:
         """Raises RequestError (422) for a name that is not on the paper, or is there twice."""
@@ -79,14 +79,14 @@ class BallotPaper:
 
     def _option(self, name: str) -> Option | None:
         wanted = name.strip().casefold()
-        return next((o for o in self._options if wanted in (o.id, spoken_label(o, self._issues).casefold())), None)
+        return next((o for o in self.options if wanted in (o.id, spoken_label(o, self.issues).casefold())), None)
 
     def _marks(self, name: str) -> list[Mark]:
         if (option := self._option(name)) is not None:
             return [
                 Mark(issue=c.issue, candidate=one.id, says="chosen") for c in option.choices for one in c.candidates
             ]
-        listed = [(issue.name, each) for issue in self._issues for each in issue.candidates]
+        listed = [(issue.name, each) for issue in self.issues for each in issue.candidates]
         found = [
             Mark(issue=issue, candidate=each.id, says="chosen")
             for issue, each in listed

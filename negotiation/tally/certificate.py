@@ -11,6 +11,7 @@ from negotiation.tally.voting_rules import Count, Lot, Points, Result, approval,
 from parley.ballots import (
     Absence,
     Certificate,
+    Prediction,
     Regret,
     Verdict,
     VetoRecord,
@@ -87,6 +88,7 @@ def _certificate(held: Proceedings, counted: Count, result: Result | None, lot: 
         lot=() if result is None else result.drawn,
         charter_hash=held.charter.hash,
         predicted_share=sum(ballot.predicted for ballot in ballots) / len(ballots) if ballots else 0.0,
+        predictions=_predictions(held),
     )
 
 
@@ -158,3 +160,13 @@ def _regrets(charter: Charter, counted: Count, winner: str) -> tuple[Regret, ...
         points = round(float(liking[row, best] - liking[row, at]), 9)
         regrets.append(Regret(person=person, points=points, own_best=counted.options[best]))
     return tuple(regrets)
+
+
+def _predictions(held: Proceedings) -> tuple[Prediction, ...]:
+    guessed = {
+        (ballot.person, each.option): each for ballot in held.ballots for each in ballot.stances if each.predicted
+    }
+    return tuple(
+        Prediction(person=person, option=option, score=each.score, confidence=each.confidence)
+        for (person, option), each in sorted(guessed.items())
+    )

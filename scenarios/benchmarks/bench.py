@@ -9,9 +9,12 @@ from functools import partial
 from pathlib import Path
 from typing import TextIO
 
+from parley.settings import REPOSITORY
 from scenarios.benchmarks import calbench
 from scenarios.benchmarks.answers import scoring as answers
 from scenarios.benchmarks.entities import scoring as ner
+from scenarios.benchmarks.faithfulness import learning, polis, prefeval
+from scenarios.benchmarks.faithfulness.report import plot_option, show
 from scenarios.benchmarks.ingestion import throughput as ingestion
 from scenarios.benchmarks.preferences import ablation
 from scenarios.benchmarks.preferences import scoring as preferences
@@ -114,6 +117,10 @@ BENCHMARKS: dict[str, Benchmark] = {
     "answers": Benchmark(answers.run, answers.PEOPLE, half_option),
     "calbench": Benchmark(calbench.run),
     "ingestion": Benchmark(ingestion.run, ingestion.HERE, ingestion_options, by_measurement),
+    "learning": Benchmark(learning.run, REPOSITORY.parent / "shared" / "data", plot_option, show),
+    "polis": Benchmark(polis.run, None, plot_option, show),
+    "prefeval": Benchmark(prefeval.run_recall, None, plot_option, show),
+    "prefeval-choice": Benchmark(prefeval.run_choice, None, plot_option, show),
     "ner": Benchmark(ner.run, show=by_entity_set),
     "preferences": Benchmark(read_preferences, preferences.LABELS, preference_options, by_group),
     "rooms": Benchmark(scale.run, scale.HERE, partial(scale.add_options, parts=["rooms"]), scale.show),

@@ -21,7 +21,9 @@ log = logging.getLogger(__name__)
 LATEST_ROOMS = 50
 """Of a person, followed by themselves; an older one is counted again on request."""
 
-_MOVE_NO_CARD = frozenset(("chat_turn", "document", "chunk", "item", "mentions", "summary", "recommendation", "memory"))
+_MOVE_NO_CARD = frozenset(
+    ("chat_turn", "document", "chunk", "item", "mentions", "summary", "recommendation", "rating", "memory")
+)
 
 
 async def whole_stream(journal: Journal, stream: str) -> list[Episode]:

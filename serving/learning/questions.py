@@ -5,14 +5,14 @@ from fastapi import APIRouter
 from actors.prediction.crowd import Statement
 from actors.prediction.questions import AT_A_TIME, Question
 from actors.voting.recommendation import Shown, proposal_of
-from negotiation.charter import read_charter
+from negotiation.history import History
 from parley.ballots import Proposal
 from parley.errors import RequestError
 from parley.identity import chat_key, new_transaction, twin_address
 from parley.preferences import Decision, Rated
 from parley.records import EpisodeKind
 from serving.api.dependencies import Replica
-from serving.api.room_view import read_room
+from serving.background.recounts import whole_stream
 from serving.learning.shapes import TwinAnswerIn, TwinQuestion, TwinQuestions
 from serving.learning.votes import decision_drafts, message_drafts, moment
 from serving.routes.people import TheReplica, Uid
@@ -72,7 +72,9 @@ async def _earlier(uid: str, question: str, replica: Replica) -> Question:
 
 async def _open(uid: str, replica: Replica) -> list[Question]:
     person, journal = await replica.adapters.registry.person(uid), replica.adapters.journal
-    decided = {each.payload["subject"] for each in await replica.feedback.events(EpisodeKind.CHOICE, uid)}
+    decided = {
+        each.payload["subject"].partition("#")[0] for each in await replica.feedback.events(EpisodeKind.CHOICE, uid)
+    }
     shown = map(Shown.of, (await replica.feedback.events(EpisodeKind.RECOMMENDATION, uid))[-_LATEST:])
     unchosen = [proposal_of(each.request, uid, person.timezone) for each in shown if each.subject not in decided]
     return [
@@ -86,11 +88,10 @@ async def _rooms(uid: str, decided: set[str], replica: Replica) -> list[Proposal
     """The person's rooms that are under way, came to no clear end, or ended without their opinion."""
     journal, found = replica.adapters.journal, list[Proposal]()
     projects = {each.id for each in await replica.adapters.registry.projects_of(uid)}
-    theirs = [each for each in await journal.openings() if uid in each.payload["proposal"]["participants"]]
-    for opening in theirs[-_LATEST:]:
-        charter = read_charter(opening.payload)
-        if opening.stream not in decided and charter.proposal.project in projects:
-            room = read_room(charter, await journal.read(opening.stream))
-            if room.verdict is None or room.verdict.outcome != "decided" or uid in room.verdict.without_opinion:
-                found.append(charter.proposal.model_copy(update={"issues": tuple(room.issues)}))
+    for room in await journal.rooms_of(uid, _LATEST):
+        history = History(await whole_stream(journal, room))
+        proposal, verdict = history.proposal(history.current), history.current.verdict
+        settled = verdict is not None and verdict.outcome == "decided" and uid not in verdict.without_opinion
+        if not settled and room not in decided and proposal.project in projects:
+            found.append(proposal)
     return found

@@ -1,58 +1,78 @@
 """A person's own decision as events of their twin's stream, wherever it was made."""
 
-from collections.abc import Mapping, Sequence
-from contextlib import suppress
+import asyncio
+from collections.abc import Sequence
 from datetime import datetime
 
+from actors.prediction.crowd import question_of
+from actors.voting.recommendation import rated_beside
 from ingestion.events.normalise import Turn
 from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.privacy import private_spans
-from parley.ballots import IssueKind, Option, Proposal, Stance, spoken_label
+from negotiation.people.submissions import Submission
+from parley.ballots import Candidate, Issue, IssueKind, Option, Proposal, Stance
 from parley.clock import later_than
 from parley.errors import VoteError
 from parley.identity import derived_id, room_address, twin_address
-from parley.preferences import Decision, Rated
+from parley.preferences import PASSED_OVER, Decision
 from parley.records import Draft, EpisodeKind
 from serving.api.dependencies import Replica
 
+_PATIENCE_S = 20
 _LATEST = 100  # events in which the last thing said is looked for
 
 
 async def vote_drafts(
-    replica: Replica,
-    uid: str,
-    proposal: Proposal,
-    options: Sequence[Option],
-    scores: Mapping[str, float],
-    why: str | None,
+    replica: Replica, said: Submission, proposal: Proposal, options: Sequence[Option], why: str = ""
 ) -> list[Draft]:
-    """`scores`: option id -> 0..5. The twin is asked before it hears of them; one that is away is not measured."""
-    expected: dict[str, Stance] = {}
-    with suppress(VoteError):
-        expected = {each.option: each for each in (await replica.twin(uid).vote(proposal, options, "sealed")).stances}
-    tasks = {issue.name for issue in proposal.issues if issue.kind is IssueKind.ASSIGNMENT}
-    rated = tuple(
-        Rated(
-            label=spoken_label(each, proposal.issues),
-            parts=tuple(one.label for choice in each.choices if choice.issue not in tasks for one in choice.candidates),
-            score=scores[each.id],
-            expected=expected[each.id].score if each.id in expected else None,
-            confidence=expected[each.id].confidence if each.id in expected else 0.0,
+    """A decision for each issue that a vote or an answer speaks of, beside the stances of the person's twin.
+
+    In a room a twin does not go by the votes of that room, so it is measured alike whether it voted before or after.
+    """
+    uid, room = said.person or "", room_address(proposal.room)
+    scored = {issue: scores for issue in proposal.issues if (scores := _scores(said, issue, options))}
+    expected = await _expected(replica, uid, proposal) if scored else {}
+    drafts: list[Draft] = []
+    for issue, scores in scored.items():
+        task = f"{issue.name}: " if issue.kind is IssueKind.ASSIGNMENT else ""
+        rated = (
+            rated_beside(task + each.label, score, expected.get((issue.name, each.id)))
+            for each, score in scores.items()
         )
-        for each in options
-        if each.id in scores
-    )
-    if not rated:
-        return []
-    decision = Decision(
-        subject=room_address(proposal.room),
-        question=proposal.question,
-        options=rated,
-        at=await moment(replica, uid),
-        why=why or "",
-        shared_in=proposal.project,
-    )
-    return await decision_drafts(replica, uid, decision)
+        decision = Decision(
+            subject=f"{room}#{issue.name}",
+            question=question_of(proposal, issue),
+            options=tuple(rated),
+            at=await moment(replica, uid),
+            why="" if drafts else why,
+            shared_in=proposal.project,
+        )
+        drafts += await decision_drafts(replica, uid, decision)
+    return drafts
+
+
+def _scores(said: Submission, issue: Issue, options: Sequence[Option]) -> dict[Candidate, float]:
+    """By its own mark; else by the best whole option that has it; else as passed over, where a rival was chosen."""
+    marks = [each for each in said.marks if each.issue == issue.name and each.says in ("chosen", "scored")]
+    picked = issue.kind is not IssueKind.SUBSET and any(each.says == "chosen" for each in marks)
+    scores = {each.id: PASSED_OVER for each in issue.candidates if picked}
+    for option in sorted((each for each in options if each.id in said.scores), key=lambda each: said.scores[each.id]):
+        parts = (one.id for choice in option.choices if choice.issue == issue.name for one in choice.candidates)
+        scores |= dict.fromkeys(parts, said.scores[option.id])
+    scores |= {each.candidate: each.score for each in marks}
+    return {
+        each: scores[each.id] for each in (*issue.candidates, *said.proposed.get(issue.name, ())) if each.id in scores
+    }
+
+
+async def _expected(replica: Replica, uid: str, proposal: Proposal) -> dict[tuple[str, str], Stance]:
+    """By issue and candidate. A twin that is away keeps nobody from voting: it is not measured."""
+    listed = proposal.model_copy(update={"issues": tuple(each for each in proposal.issues if each.candidates)})
+    try:
+        position = await asyncio.wait_for(replica.twin(uid).take_position(listed), _PATIENCE_S)
+    except (VoteError, TimeoutError):
+        return {}
+    return {(each.issue, stance.option): stance for each in position.stances for stance in each.stances}
 
 
 async def decision_drafts(replica: Replica, uid: str, decision: Decision) -> list[Draft]:

@@ -13,12 +13,12 @@ from negotiation.people.submissions import BallotPaper, Submission
 from parley.errors import RequestError
 from parley.identity import derived_id, new_transaction
 from parley.outcomes import Question
-from parley.records import Draft
 from serving.access.guard import TheAccess
 from serving.api.dependencies import Replica
 from serving.api.shapes import IssueIn, Shape, Words
 from serving.background.hosts import start_room
 from serving.background.recounts import handed_in
+from serving.learning.votes import vote_drafts
 from serving.routes.people import TheReplica, Uid
 from serving.routes.rooms import issue_requests, room_episodes
 
@@ -84,7 +84,7 @@ async def cast_vote(id: Uid, uid: Uid, body: VoteIn, replica: TheReplica) -> Sub
     history = await _room_of(uid, id, replica)
     if not history.charter().elects(uid):
         raise RequestError(f"{uid} is not of this room's electorate.", 409, "Ask its planner for another room.")
-    return await _hand_in(_paper(history).vote(uid, body.option, body.scores), history, replica)
+    return await _hand_in(_paper(history).vote(uid, body.option, body.scores), history, replica, body.why or "")
 
 
 @router.get("/questions/{uid}")
@@ -125,8 +125,8 @@ def _paper(history: History) -> BallotPaper:
     return BallotPaper(asked.issues, ())
 
 
-async def _hand_in(submission: Submission, history: History, replica: Replica, *learned: Draft) -> SubmissionOut:
-    """The same again is a retry, and changes nothing. `learned`: what the person's twin is told with it."""
+async def _hand_in(submission: Submission, history: History, replica: Replica, why: str = "") -> SubmissionOut:
+    """The same again is a retry, and changes nothing. The person's twin learns from it, and from `why`."""
     by_them = [(id, each) for id, each in history.heard().items() if each.person == submission.person]
     earlier = [(id, each) for id, each in by_them if each.kind == submission.kind]
     if earlier and earlier[-1][1] == submission and (submission.kind != "recount" or history.has_news):
@@ -135,6 +135,9 @@ async def _hand_in(submission: Submission, history: History, replica: Replica, *
         raise RequestError(f"This room has heard that {MOST_SUBMISSIONS} times.", 409, "Open a new one: POST /rooms.")
     name = derived_id("submission", str(len(earlier)), submission.model_dump_json()).hex
     draft = handed_in(submission, name, history, replica.adapters.clock)
+    paper = _paper(history)
+    proposal = history.charter().proposal.model_copy(update={"issues": tuple(paper.issues)})
+    learned = await vote_drafts(replica, submission, proposal, paper.options, why)
     await replica.adapters.journal.append([draft, *learned], new_transaction())
     await asyncio.to_thread(start_room, replica.settings, history.charter().proposal.room)
     return SubmissionOut(id=str(draft.id))

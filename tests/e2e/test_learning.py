@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from tests.e2e.house import Visitor, refused
+from tests.e2e.house import Visitor, accepted, options, refused, wait_for
 
 DINNERS = ("Sushi", "Pizza", "Peanut curry")
 
@@ -115,3 +115,27 @@ def test_the_first_question_is_about_what_most_open_decisions_share(visitor: Vis
     after = visitor.http.post(f"{path}/{first['id']}/answer", json={"answer": "no"}).raise_for_status()
     assert "Ramen" not in after.text and "Peanut" not in after.text
     assert scores(recommend(visitor, ana, "Ramen", "Falafel"))["Ramen"] < 1.5
+
+
+def test_own_votes_teach_a_twin_and_predict_whoever_voted_alike(visitor: Visitor) -> None:
+    ana, *others = everybody = visitor.group("camps", {name: {} for name in ("ana", "bo", "cy", "di", "ed")})
+
+    def voted(question: str, labels: list[str], voters: list[str]) -> dict[str, Any]:
+        """Ana, Bo and Cy are for every other option, Di and Ed for the rest."""
+        issues = [{"name": "plan", "options": options(*labels)}]
+        room = visitor.decide("camps", question, everybody, issues=issues, mode="poll")["room_id"]
+        for uid in voters:
+            given = {label: 5 * (at % 2 == (uid in everybody[3:])) for at, label in enumerate(labels)}
+            accepted(visitor.http.put(f"/rooms/{room}/votes/{uid}", json={"scores": given}))
+        return wait_for(lambda: (state := visitor.room(room))["phase"] == "done" and state, "the votes are counted")
+
+    voted("What shall we fund?", ["Trams", "Motorways", "Libraries", "Casinos", "Parks", "Garages"], everybody)
+    state = voted("Which motion?", ["7", "8"], others)
+    guessed = {state["labels"][each["option"]]: each for each in state["verdict"]["certificate"]["predictions"]}
+    assert {each["person"] for each in guessed.values()} == {ana}
+    assert guessed["7"]["score"] > 3 > 2 > guessed["8"]["score"] and 0.6 < guessed["7"]["confidence"] < 1
+    assert "Which motion?" in visitor.http.get(f"/twin/{ana}/questions").json()["questions"][0]["text"]
+    assert scores(recommend(visitor, ana, "Casinos", "Parks"))["Parks"] > 3.5
+    accepted(visitor.http.put(f"/rooms/{state['room_id']}/votes/{ana}", json={"option": "7"}))
+    watched = visitor.profile(ana)["faithfulness"]
+    assert (watched["decisions"], watched["top1"], watched["kendall_tau"]) == (2, 0.75, 1)
