@@ -5,7 +5,7 @@ unexport PYTHONDONTWRITEBYTECODE
 export PYTHONUNBUFFERED := 1
 PY := .venv/bin/python
 
-.PHONY: help demo test serve stop lint check neo4j rebuild client doctor clean reset
+.PHONY: help demo test serve stop lint check neo4j rebuild client doctor pictures clean reset
 
 help: ## what there is
 	@grep -hE '^[a-z0-9]+:.*## ' Makefile | sed -E 's/^([a-z0-9]+):[^#]*## /  make \1\t/' | expand -t 18
@@ -21,6 +21,7 @@ demo: .venv/.ready ## four twins decide a barbecue, end to end, over HTTP
 
 test: .venv/.ready ## the whole test suite
 	@$(MAKE) --no-print-directory neo4j-for-tests
+	@command -v chromium >/dev/null || echo "NOT RUN: the page in a browser. For it: apt-get install chromium" >&2
 	@$(PY) -m pytest -n auto --dist loadgroup --no-loadscope-reorder --durations 10
 
 neo4j-for-tests:
@@ -54,6 +55,10 @@ client: .venv/.ready ## bring parley.client up to date with the routes
 
 doctor: .venv/.ready ## what is installed, up, reachable
 	@$(PY) -m serving doctor
+
+pictures: .venv/.ready ## the README's pictures of the page, by its browser test
+	@PARLEY_TEST_PICTURES=out/page $(PY) -m pytest -q tests/e2e/page/test_page.py
+	@for picture in docs/page/*.png; do cp out/page/$${picture##*/} $$picture; done
 
 clean: ## remove what can be made again; never people's memory
 	@rm -rf .venv build out *.egg-info .pytest_cache .ruff_cache .hypothesis .import_linter_cache .neo4j/lib

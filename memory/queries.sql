@@ -159,6 +159,27 @@ WHERE b.payload -> 'own' IS DISTINCT FROM 'true';
 -- name: stream_addresses
 SELECT address FROM stream WHERE head > 0 AND starts_with(address, %(prefix)s) ORDER BY address;
 
+-- ──────────────────────────────────────────────────────────────── listings ──
+
+-- name: list_sessions
+SELECT session_id, (array_agg(left(content, 120) ORDER BY version))[1], max(ts)
+FROM chat_message WHERE person = %(person)s AND role = 'person' AND content <> ''
+GROUP BY session_id ORDER BY max(version) DESC LIMIT %(limit)s OFFSET %(offset)s;
+
+-- name: list_uploads
+SELECT u.id FROM upload u JOIN upload_file f ON f.upload = u.id WHERE u.person = %(person)s
+GROUP BY u.id ORDER BY max(f.number) DESC LIMIT %(limit)s OFFSET %(offset)s;
+
+-- name: list_rooms
+SELECT e.stream FROM stream s JOIN event e ON e.stream = s.address AND e.key = 'charter'
+WHERE starts_with(s.address, 'room/') AND e.payload -> 'proposal' ->> 'project' = %(project)s
+ORDER BY e.recorded_at DESC, e.stream LIMIT %(limit)s OFFSET %(offset)s;
+
+-- name: list_notes
+SELECT id, payload ->> 'text' FROM event
+WHERE stream = 'project/' || %(project)s AND kind = 'context' AND NOT payload ? 'sha256'
+ORDER BY version DESC LIMIT %(limit)s OFFSET %(offset)s;
+
 -- ────────────────────────────────────────────────────────────────── outbox ──
 
 -- Rows that may be projected now. A stream waits behind its first row that is to be tried again later.

@@ -15,12 +15,12 @@ from serving.api.bodies import FromDisk
 from serving.api.dependencies import Replica
 from serving.api.gate import ARRIVING, before_the_door
 from serving.background.hosts import start_hosts
+from serving.browser import code_flow, overview, pages
 from serving.doors import actions, calendars, mcp_endpoint, openai_api, webhooks, websocket
 from serving.learning import corrections, metrics, questions, recommendations
 from serving.routes import (
     health,
     ingestion,
-    pages,
     people,
     profiles,
     proposals,
@@ -30,7 +30,8 @@ from serving.routes import (
     uploads,
 )
 
-ROUTERS = (sign_in, people, uploads, ingestion, twins, profiles, rooms, room_submissions, proposals, health, pages)
+ROUTERS = (sign_in, people, uploads, ingestion, twins, profiles, rooms, room_submissions, proposals, health)
+BROWSER = (overview, code_flow, pages)
 LEARNING = (recommendations, corrections, questions, metrics)
 
 DOORS = (calendars, actions, webhooks, openai_api, websocket, mcp_endpoint)
@@ -56,11 +57,11 @@ def front_door(settings: Settings) -> FastAPI:
         lifespan=lifespan,
         middleware=[*before_the_door(settings), Middleware(FromDisk)],
         dependencies=[Depends(guard)],
-        docs_url=None,  # serving/routes/pages: FastAPI's own are made of others' files
+        docs_url=None,  # serving/browser/pages: FastAPI's own are made of others' files
         redoc_url=None,
     )
     app.state.limiter = Limiter(settings.limits)
-    for routes in (*DOORS, *ROUTERS, *LEARNING):
+    for routes in (*DOORS, *ROUTERS, *LEARNING, *BROWSER):
         app.include_router(routes.router)
     problems.install(app)
     return app

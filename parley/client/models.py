@@ -181,6 +181,15 @@ class DeadLetterOut(Model):
     at: datetime
 
 
+class Excerpt(Model):
+    """A quote and what stands around it; "…" where the file goes on."""
+
+    name: str
+    before: str
+    quote: str
+    after: str
+
+
 class Faithfulness(Model):
     """The twin's ballots and recommendations beside its person's own decisions. Null: nothing to measure it on
     yet.
@@ -284,6 +293,15 @@ class JobsOut(Model):
     dead_letters: int
 
 
+class JoinedProject(Model):
+    id: str
+    title: str
+    members: dict[str, str]
+    """uid -> name"""
+    confided: bool
+    """what the person told in confidence counts in its rooms"""
+
+
 class Lag(Model):
     rows: int
     """outbox rows that the views have not seen"""
@@ -314,12 +332,28 @@ class ModelUsage(Model):
     """of the last 31, those on which the model was needed"""
 
 
+class Note(Model):
+    """What all members of a project were told."""
+
+    id: str
+    text: str
+
+
 class OpenProposal(Model):
     proposal_id: str
     room_id: str
     project: str
     question: str
     phase: str
+
+
+class Person(Model):
+    """`aliases` are other names they go by in texts; `timezone` is an IANA name: Europe/Lisbon."""
+
+    uid: str
+    name: str
+    aliases: list[str] = Field(default_factory=list)
+    timezone: str = "UTC"
 
 
 class PersonOut(Model):
@@ -470,6 +504,36 @@ class RoomState(Model):
     cost: Cost | None = None
 
 
+class RoomSummary(Model):
+    room_id: str
+    question: str
+    asked_at: datetime
+    phase: str
+    outcome: (
+        Literal[
+            "decided",
+            "decided_by_few",
+            "tied",
+            "split",
+            "no_opinion",
+            "no_candidates",
+            "all_vetoed",
+            "no_quorum",
+            "set_aside",
+        ]
+        | None
+    )
+    winner: str | None
+
+
+class Session(Model):
+    """A talk of a person with their own twin. `opening`: how their first message begins; `at`: their last one."""
+
+    session_id: str
+    opening: str
+    at: datetime
+
+
 class ShownOut(Model):
     id: str
     person: str
@@ -508,6 +572,15 @@ class StreamOptions(Model):
 class SubmissionOut(Model):
     id: str
     """in the journal; it has been counted when the room's phase is `done` again"""
+
+
+class TurnOut(Model):
+    message_id: str
+    role: Literal["person", "twin"]
+    content: str
+    at: datetime
+    evidence: list[parley.records.Evidence] = Field(default_factory=list)
+    """of a twin's turn"""
 
 
 class TwinModel(Model):

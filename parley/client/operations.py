@@ -135,6 +135,10 @@ class Operations:
     ) -> models.PersonOut:
         """Create a person, or change what they are called."""
 
+    @operation("GET", "/people/{uid}")
+    def get_person(self, uid: str) -> models.Person:
+        """What a person is called, and their time zone."""
+
     @operation("PUT", "/people/{uid}/confidences")
     def put_confidences(self, uid: str, *, projects: Sequence[str]) -> models.ConfidencesIn:
         """Let what a person told in confidence count in the rooms of these projects, and of no others. At first:
@@ -157,6 +161,10 @@ class Operations:
     @operation("POST", "/projects/{id}/context")
     def add_context(self, id: str, *, text: str) -> models.ContextOut:
         """Tell all members of a project something. The same text again changes nothing."""
+
+    @operation("GET", "/projects/{id}/context", query=["limit", "offset"])
+    def list_context(self, id: str, *, limit: int = LEFT_OUT, offset: int = LEFT_OUT) -> list[models.Note]:
+        """What a project's members were told, the newest first; without the documents shared with it."""
 
     @operation("POST", "/upload", query=["dry_run"], files=["files"])
     def upload(
@@ -431,3 +439,33 @@ class Operations:
     @operation("GET", "/metrics")
     def metrics(self) -> str:
         """Prometheus's text format: how faithful each twin is. What cannot be measured yet has no sample."""
+
+    @operation("GET", "/people")
+    def list_people(self) -> list[models.Person]:
+        """Everybody in the house, for its local owner."""
+
+    @operation("GET", "/people/{uid}/projects")
+    def list_projects(self, uid: str) -> list[models.JoinedProject]:
+        """The projects a person is a member of, and with whom."""
+
+    @operation("GET", "/people/{uid}/uploads", query=["limit", "offset"])
+    def list_uploads(self, uid: str, *, limit: int = LEFT_OUT, offset: int = LEFT_OUT) -> list[models.UploadStatus]:
+        """A person's uploads and where each file stands, the newest first."""
+
+    @operation("GET", "/people/{uid}/documents/{sha256}", query=["start", "end"])
+    def get_excerpt(self, uid: str, sha256: str, *, start: int = LEFT_OUT, end: int = LEFT_OUT) -> models.Excerpt:
+        """The place that an evidence's `span` names, bytes [start, end), in one of the person's own files."""
+
+    @operation("GET", "/twin/{uid}/sessions", query=["limit", "offset"])
+    def list_sessions(self, uid: str, *, limit: int = LEFT_OUT, offset: int = LEFT_OUT) -> list[models.Session]:
+        """A person's talks with their own twin, the latest first."""
+
+    @operation("GET", "/twin/{uid}/sessions/{session_id}", query=["last"])
+    def list_turns(self, uid: str, session_id: str, *, last: int = LEFT_OUT) -> list[models.TurnOut]:
+        """The last turns of such a talk, the oldest first. What guests asked, and were answered, is not among
+        them.
+        """
+
+    @operation("GET", "/projects/{id}/rooms", query=["limit", "offset"])
+    def list_rooms(self, id: str, *, limit: int = LEFT_OUT, offset: int = LEFT_OUT) -> list[models.RoomSummary]:
+        """A project's rooms, the newest first."""

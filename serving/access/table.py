@@ -6,6 +6,7 @@
 from serving.access.rules import (
     A_PERSON,
     ANYBODY,
+    LOCAL_OWNER,
     OPERATOR,
     SIGNED_IN,
     Rule,
@@ -26,15 +27,24 @@ from serving.access.rules import (
 WHO_MAY: dict[str, Rule] = {
     # What holds nothing of anybody
     "GET /": ANYBODY,
+    "GET /page/{name:path}": ANYBODY,
     "GET /docs": ANYBODY,
     "GET /docs/show.js": ANYBODY,
     "GET /docs/{name}": ANYBODY,
     "GET /openapi.json": ANYBODY,
     "GET /auth": ANYBODY,
+    "POST /auth/authorize": ANYBODY,
+    "POST /auth/token": ANYBODY,
     "GET /.well-known/oauth-protected-resource{resource:path}": ANYBODY,
     "GET /healthz": ANYBODY,
     # A person's own
     "GET /me": SIGNED_IN,
+    "GET /people/{uid}": oneself("uid"),
+    "GET /people/{uid}/projects": oneself("uid"),
+    "GET /people/{uid}/uploads": oneself("uid"),
+    "GET /people/{uid}/documents/{sha256}": oneself("uid"),
+    "GET /twin/{uid}/sessions": oneself("uid"),
+    "GET /twin/{uid}/sessions/{session_id:path}": oneself("uid"),
     "PUT /people/{uid}": oneself("uid"),
     "PUT /people/{uid}/confidences": oneself("uid") & if_named(member_of, "body.projects"),
     "GET /people/{uid}/ingestion": oneself("uid"),
@@ -56,6 +66,8 @@ WHO_MAY: dict[str, Rule] = {
     "GET /twin/{uid}/questions": oneself("uid"),
     "POST /twin/{uid}/questions/{question}/answer": oneself("uid"),
     # Projects
+    "GET /projects/{id}/context": in_project("id"),
+    "GET /projects/{id}/rooms": in_project("id"),
     "PUT /projects/{id}": A_PERSON,  # a free name, or their own project: decided under its lock
     "PUT /projects/{id}/members/{uid}": oneself("uid") & (invited_to("id") | member_of("id")),
     "DELETE /projects/{id}/members/{uid}": oneself("uid"),
@@ -90,6 +102,7 @@ WHO_MAY: dict[str, Rule] = {
     "DELETE /projects/{id}/webhooks/{webhook}": in_project("id"),
     # Running the house
     "GET /metrics": OPERATOR,
+    "GET /people": LOCAL_OWNER,
     "GET /ingestion": OPERATOR,
     "POST /ingestion/{task}": OPERATOR,
     "GET /dead-letters": OPERATOR | oneself("query.person"),

@@ -81,14 +81,13 @@ def test_every_route_stands_in_the_table_of_who_may(app: FastAPI) -> None:
 
 
 async def test_a_method_a_path_has_not_is_refused_with_those_it_has(client: httpx.AsyncClient) -> None:
-    for path, allowed in (("/people/ana", "PUT"), ("/people/ana/sources/website/x", "POST, PUT, DELETE")):
+    for path, allowed in (("/people/ana/confidences", "PUT"), ("/people/ana/sources/website/x", "POST, PUT, DELETE")):
         answer = await client.get(path)
         assert (answer.status_code, answer.headers["allow"]) == (405, allowed)
 
 
 async def test_the_docs_are_made_of_our_own_files_and_may_load_no_others(client: httpx.AsyncClient) -> None:
-    page = await client.get("/", follow_redirects=True)
-    assert page.url.path == "/docs"
+    page = await client.get("/docs")
     assert "default-src 'none'; script-src 'self';" in page.headers["content-security-policy"]
     assert re.findall(r"<script>|<style|style=|on\w+=", page.text) == []
     named = re.findall(r'(?:src|href)="([^"]+)"', page.text)

@@ -1,13 +1,14 @@
-"""What a browser is shown: /docs, made of files that are here (swagger-ui-bundle-v2), and nobody else's."""
+"""What a browser is shown: the page (serving/page) and /docs (swagger-ui-bundle-v2), no files of anybody else."""
 
 from typing import Literal
 
-from fastapi import APIRouter
-from fastapi.responses import FileResponse, HTMLResponse, RedirectResponse, Response
+from fastapi import APIRouter, Request
+from fastapi.responses import FileResponse, HTMLResponse, Response
+from fastapi.staticfiles import StaticFiles
 
 router = APIRouter(include_in_schema=False)
 
-_PAGE = """<!doctype html>
+_DOCS = """<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
@@ -26,16 +27,27 @@ _ONLY_OURS = (
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; "
     "base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
 )
+_NO_HTML_FROM_STRINGS = "require-trusted-types-for 'script'; trusted-types 'none'"
+_FILES = StaticFiles(packages=[("serving", "page")])
 
 
 @router.get("/")
-async def root() -> RedirectResponse:
-    return RedirectResponse("docs")
+async def page(request: Request) -> Response:
+    return await page_file("index.html", request)
+
+
+@router.get("/page/{name:path}")
+async def page_file(name: str, request: Request) -> Response:
+    """Browsers ask each time whether a file is still the same: modules of two versions never meet."""
+    response = await _FILES.get_response(name, request.scope)
+    response.headers["Cache-Control"] = "no-cache"
+    response.headers["Content-Security-Policy"] = f"{_ONLY_OURS}; {_NO_HTML_FROM_STRINGS}"
+    return response
 
 
 @router.get("/docs")
 async def docs() -> HTMLResponse:
-    return HTMLResponse(_PAGE, headers={"Content-Security-Policy": _ONLY_OURS})
+    return HTMLResponse(_DOCS, headers={"Content-Security-Policy": _ONLY_OURS})
 
 
 @router.get("/docs/show.js")

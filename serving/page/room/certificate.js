@@ -1,0 +1,66 @@
+// What a verdict says about itself, and what would change it.
+
+import { download, path } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { quiet, section } from "../lib/widgets.js";
+import { count, dotted, listed, percent, time } from "../lib/words.js";
+import { quotations } from "../twin/evidence.js";
+
+const RULES = { star: "STAR", schulze: "Schulze", approval: "approval", condorcet: "one against one", least_cost: "least cost" };
+const MARGINS = { star: ["vote in the runoff", "votes in the runoff"], schulze: ["vote"], approval: ["approval"], least_cost: ["unit of cost", "units of cost"] };
+
+const finding = (tone, title, ...lines) => h("li.finding", { class: tone }, h("b", title), lines.map((line) => line && h("p", line)));
+
+export function certificate(state) {
+  const { certificate, remedy, winner, outcome, explanation } = state.verdict;
+  const changes = [remedy, ...certificate.flips].filter(Boolean);
+  const save = () => download(path`rooms/${state.room_id}`, `room-${state.room_id}.json`);
+  return [
+    changes.length > 0 && section("What would change it", "", h("ul.rows", changes.map(({ text }) => h("li", text)))),
+    section("The certificate", outcome === "decided" && explanation,
+      h("ul.rows",
+        turnout(state, certificate),
+        winner && strength(state, certificate),
+        vetoes(state, certificate),
+        state.history.length > 1 && finding("", `Counted ${state.history.length} times`, ...state.history.map(({ at, winner }) => `${time(at)}: ${winner ?? "no decision"}`)),
+        h("li.spread", h("small", dotted(`Charter ${certificate.charter_hash.slice(0, 12)}`, RULES[certificate.rule])), quiet("Download the record", save)))),
+  ];
+}
+
+function turnout({ verdict, name }, { present, quorum, absences, predicted_share }) {
+  const caveats = [
+    absences.length > 0 && `No answer from ${listed(absences.map(({ person }) => name(person)))}.`,
+    verdict.without_opinion.length > 0 && `Without an opinion: ${listed(verdict.without_opinion.map(name))}.`,
+    predicted_share > 0 && `${percent(predicted_share)} of the ballots rest on something that a twin had to guess.`,
+  ];
+  return finding(present < quorum ? "bad" : caveats.some(Boolean) ? "fair" : "good", `${present} voted, ${quorum} needed`, ...caveats);
+}
+
+function strength({ labels, name }, { rule, margin, lot, contested, winners, pareto, dominated_by, regrets }) {
+  const named = Object.entries(winners).filter(([, option]) => option);
+  const gaveWay = regrets.filter(({ points }) => points >= 0.05).sort((one, other) => other.points - one.points);
+  return [
+    margin > 0
+      ? finding("good", `Ahead by ${count(margin, ...MARGINS[rule])}`)
+      : finding("fair", "A close call", lot.length ? `Drawn by lot among ${listed(lot.map((id) => labels[id]))}.` : "It did not lead in the last comparison."),
+    contested
+      ? finding("fair", "Other rules choose differently", ...named.map(([rule, option]) => `By ${RULES[rule]}: ${labels[option]}`))
+      : finding("good", "The voting rules agree", `${listed(named.map(([rule]) => RULES[rule]))}.`),
+    pareto ? finding("good", "No option is better for everybody") : finding("bad", "Another would please some more and nobody less", labels[dominated_by]),
+    gaveWay.length
+      ? finding("", "Who gave way", `Below their own best option: ${listed(gaveWay.map(({ person, points }) => `${name(person)} by ${count(points, "point")}`))}.`)
+      : finding("good", "Nobody had to give way"),
+  ];
+}
+
+function vetoes({ me, own, name, labels }, { vetoes, struck }) {
+  const lines = (records) =>
+    [...Map.groupBy(records, ({ person, veto }) => `${name(person)}: ${veto.reason}`)].map(
+      ([why, some]) => `${why} (${some.length > 2 ? count(some.length, "option") : listed(some.map(({ label, option }) => label || labels[option]))})`);
+  const evidence = own.map((veto) => veto.evidence).filter(Boolean);
+  return [
+    vetoes.length > 0 && finding("", "Ruled out", ...lines(vetoes)),
+    struck.length > 0 && finding("fair", "Vetoes without evidence, not counted", ...lines(struck)),
+    evidence.length > 0 && h("li.stack.belief", h("small", "What your vetoes rest on. Only you see this."), quotations(me, evidence, 2)),
+  ];
+}

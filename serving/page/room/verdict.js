@@ -1,0 +1,54 @@
+// How a room ended, and what one can do with that.
+
+import { download, path } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { actions, button, section, tag } from "../lib/widgets.js";
+import { dotted, listed } from "../lib/words.js";
+import { correctButton } from "./issues.js";
+import { voteButton } from "./vote.js";
+
+/** The outcomes of parley/outcomes.py: words and tone. */
+export const OUTCOMES = {
+  decided: ["Decided", "good"],
+  decided_by_few: ["Decided on the word of a few", "fair"],
+  tied: ["Tied, and drawn by lot", "fair"],
+  split: ["Split into groups", "fair"],
+  no_opinion: ["Nobody has an opinion yet", "fair"],
+  no_candidates: ["Nobody proposed anything", "fair"],
+  all_vetoed: ["Every option is ruled out", "bad"],
+  no_quorum: ["Too few answered", "bad"],
+  set_aside: ["The room could not go on", "bad"],
+};
+const NO_OPINION = 2.5;
+
+export function verdict(state) {
+  const { outcome, winner, explanation, subgroups, changed } = state.verdict;
+  const [title, tone] = OUTCOMES[outcome];
+  const settled = winner
+    ? winner.choices.map(({ issue, candidates }) => [issue, candidates.map(({ label }) => label).join(", ")])
+    : subgroups.map(({ people, label }) => [listed(people.map(state.name)), label]);
+  const hasTime = winner?.choices.some(({ candidates }) => candidates.some(({ start }) => start));
+  return [
+    settled.length > 0 && h("dl.decision", settled.map(([what, how]) => h("div", h("dt.kicker", what), h("dd", how)))),
+    outcome !== "decided" && h(".card.notice", { class: tone }, h("h2", title), h("p", explanation)),
+    changed && h("p", tag("Counted again"), " ", changed),
+    actions(
+      hasTime && button("Add to my calendar", () => download(path`rooms/${state.room_id}.ics`, "decision.ics"), { class: "primary" }),
+      voteButton(state),
+      correctButton(state)),
+  ];
+}
+
+/** Where a set was asked for: each thing that might have been in it, and who was for and against. */
+export function sets({ verdict, name }) {
+  const member = ({ label, contested, scores, vetoed_by }) => {
+    const side = (word, people) => people.length > 0 && `${word} ${listed(people.map(name))}`;
+    const who = (sign) => Object.keys(scores).filter((uid) => Math.sign(scores[uid] - NO_OPINION) === sign && !vetoed_by.includes(uid));
+    return h("li", h("p", label, " ", contested && tag("contested", "fair")), h("small", dotted(side("for:", who(1)), side("against:", who(-1)), side("ruled out by", vetoed_by))));
+  };
+  const column = ([status, title]) => {
+    const members = verdict.members.filter((each) => each.status === status);
+    return members.length > 0 && h(".card.stack", h("h3.kicker", title), h("ul.stack", members.map(member)));
+  };
+  return section("Item by item", "", h(".grid", Object.entries({ in: "In", optional: "For who wants it", out: "Out" }).map(column)));
+}
