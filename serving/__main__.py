@@ -5,7 +5,9 @@ import asyncio
 import logging
 import re
 import sys
+import webbrowser
 from collections.abc import Callable
+from contextlib import suppress
 
 from parley.errors import RequestError, TwinError
 from parley.identity import UID_PATTERN
@@ -17,13 +19,17 @@ def up(settings: Settings) -> int:
     from serving.house import lifecycle
 
     found = lifecycle.up(settings)
-    print(f"Parley is up at {found.url} (docs: {found.url}/docs). Try:")
-    print(
-        f"  curl -X PUT {found.url}/people/ana -H 'content-type: application/json' "
-        """-d '{"name": "Ana", "timezone": "Europe/Lisbon"}'"""
-    )
+    print(f"Parley is up at {found.url} (for programs: {found.url}/docs). Open it in a browser to begin.")
+    if sys.stdout.isatty():
+        _open_in_browser(found.url)
     print("`make stop` ends it; people's memory stays in", settings.folder)
     return 0
+
+
+def _open_in_browser(url: str) -> None:
+    """On a desktop only: elsewhere `webbrowser.open` would start a text browser in this terminal."""
+    with suppress(webbrowser.Error):
+        webbrowser.get("xdg-open").open(url)
 
 
 def down(settings: Settings) -> int:

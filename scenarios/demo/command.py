@@ -3,13 +3,15 @@
 import argparse
 import json
 import os
+import select
+import shlex
 import shutil
 import signal
 import subprocess
 import sys
 import time
 from collections.abc import Generator, Mapping
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from types import FrameType
 
@@ -18,6 +20,8 @@ from rich.console import Console
 from parley.settings import REPOSITORY, load_settings
 from scenarios.demo.runner import play
 from scenarios.demo.story import Story, load_story, stories
+
+_STAY_S = 600
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -35,8 +39,24 @@ def run(arguments: argparse.Namespace) -> int:
     out = arguments.out or REPOSITORY / "out" / story.name
     with house_of(story, console, own_stores=arguments.own_stores) as url:
         code = play(story, url, out, console)
-    console.print(f"Done in {time.monotonic() - began:.0f} s, from the first server to the last.")
+        console.print(f"Done in {time.monotonic() - began:.0f} s.")
+        if sys.stdin.isatty() and sys.stdout.isatty():
+            _stay(console)
+    again = f"PARLEY_STATE={shlex.quote(str(_state(story)))} PARLEY_NOW={story.now.isoformat()} make serve"
+    console.print(f"To see these people and their room in the page again: {again}", markup=False, soft_wrap=True)
     return code
+
+
+def _stay(console: Console) -> None:
+    """Somebody is watching: leave them time to open the room."""
+    console.print(f"The room stays open for {_STAY_S // 60} minutes: vote in it, ask the twins. Enter ends the demo.")
+    with suppress(KeyboardInterrupt):
+        if select.select([sys.stdin], [], [], _STAY_S)[0]:
+            sys.stdin.readline()
+
+
+def _state(story: Story) -> Path:
+    return load_settings().folder / "stories" / story.name
 
 
 def _leave(_: int, __: FrameType | None) -> None:
@@ -51,7 +71,7 @@ def house_of(story: Story, console: Console, *, own_stores: bool = False) -> Gen
     Its stores are embedded and its twins compose, whatever your settings say: a story's people are not put beside
     real ones, and nobody's model is paid for. Unless you ask for it.
     """
-    state = load_settings().folder / "stories" / story.name
+    state = _state(story)
     environment = dict(os.environ) if own_stores else _bare(os.environ)  # noqa: TID251  the child's environment is ours
     environment |= {
         "PARLEY_STATE": str(state),

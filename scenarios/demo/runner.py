@@ -46,11 +46,16 @@ def play(story: Story, base_url: str, out: Path, console: Console, patience: Pat
     narrator.chapter("Was everything as promised?")
     narrator.checks(record.checks)
     narrator.line(f"\nThe whole story: {write_report(record, out)}", "bold")
+    narrator.line(f"The room: {_in_the_page(base_url, record.room.room_id)}", "bold")
     broken = [check for check in record.checks if not check.kept]
     if broken:
         said = "One promise was not kept" if len(broken) == 1 else f"{len(broken)} promises were not kept"
         console.print(Text(f"{said}: see ✗ above.", style="bold red"))
     return 1 if broken else 0
+
+
+def _in_the_page(base_url: str, room: str) -> str:
+    return f"{base_url.rstrip('/')}/#/rooms/{room}"
 
 
 @dataclass
@@ -147,6 +152,7 @@ class Performance:
         self.narrator.chapter(self.story.room.question)
         plan = self.story.room.model_dump(exclude_none=True, exclude_defaults=True)
         room = self.client.open_room(project=self.story.project.id, **plan).room_id
+        self.narrator.line(f"Watch it live: {_in_the_page(str(self.client.http.base_url), room)}", "bold")
         for event in self.client.room_events(room):
             self._hear(event)
         state = RoomState.of(self.client.room_state(room))
