@@ -120,6 +120,7 @@ def test_the_moment_before_the_revision_is_just_before_its_first_vote() -> None:
 
 ROOM = {"room_id": "r1", "proposal_id": "p1", "project": "bbq", "question": "", "charter_hash": "", "winner": None}
 ROOM |= {"participants": [], "issues": [], "absences": [], "labels": {}, "times": {}}
+ROOM |= {"understanding": {"read_by": "planner", "text": "", "issues": []}, "count": 1, "waiting": None, "history": []}
 
 
 def upload_of(**file: str) -> httpx.Response:
