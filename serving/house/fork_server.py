@@ -2,7 +2,7 @@
 """Workers of a local Ray are forked from one process that has imported what they need, as multiprocessing's are.
 
 Started by Ray, each imports Ray twice and then Parley: seconds of a core and memory of its own, again after every kill.
-This process never connects to anything and has one thread; where either would not hold, Ray's own way is taken.
+This process connects to nothing, has one thread and draws no id; it checks the last two before it forks a worker.
 """
 
 import argparse
@@ -17,12 +17,14 @@ import socket
 import subprocess
 import sys
 import threading
+from collections.abc import Iterable
 from pathlib import Path
+from unittest.mock import patch
 
 from parley.processes import bound_to_us
 
 PRELOADED = (
-    ("parley.settings", "ray", "serving.composition"),
+    ("serving.composition",),
     ("ray.serve._private.controller", "ray.serve._private.replica", "serving.api.gate"),
     ("serving.front_door", "serving.background.hosts"),
 )
@@ -48,17 +50,41 @@ def start(address: Path) -> subprocess.Popen[bytes]:
         return subprocess.Popen(command, pass_fds=[listener.fileno()], env=environment)
 
 
+def preload(modules: Iterable[str]) -> None:
+    """Ends this process where its forks would not be sound: workers then start in Ray's own way."""
+    import parley.settings  # noqa: F401  # isort: skip  # telemetry is off before Ray is imported
+
+    from ray import ActorClassID
+
+    # Each `@ray.remote` class draws an id, and after one draw all forks draw alike: their calls would share task ids.
+    with patch("ray.actor.ActorClassID", from_random=lambda: ActorClassID(os.urandom(ActorClassID.size()))):
+        for module in modules:
+            importlib.import_module(module)
+    if len(list(Path("/proc/self/task").iterdir())) > 1:
+        sys.exit("Workers are not forked: an import has started a thread.")
+    if _drawn_by_a_fork() == _drawn_by_a_fork():
+        sys.exit("Workers are not forked: an import has seeded Ray's ids.")
+    gc.freeze()  # or a worker's collector writes to every page that they share
+
+
+def _drawn_by_a_fork() -> bytes:
+    from ray import NodeID
+
+    ours, theirs = socket.socketpair()
+    with ours, theirs:
+        if os.fork() == 0:
+            theirs.send(NodeID.from_random().binary())
+            os._exit(0)
+        return ours.recv(64)
+
+
 def _serve(listener: socket.socket) -> socket.socket:
     """Returns in each worker, with the connection of who asked for it; in the server never."""
     signal.signal(signal.SIGCHLD, signal.SIG_IGN)
     gc.disable()
     stages = list(PRELOADED)
     while True:
-        for module in stages.pop(0):
-            importlib.import_module(module)
-        if len(list(Path("/proc/self/task").iterdir())) > 1:
-            sys.exit("An import has started a thread: workers are not forked, and start slowly.")
-        gc.freeze()  # or a worker's collector writes to every page that they share
+        preload(stages.pop(0))
         while not stages or select.select([listener], [], [], 0)[0]:
             asker, _ = listener.accept()
             if os.fork() == 0:
