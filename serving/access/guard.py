@@ -18,7 +18,7 @@ from serving.access.rules import ANYBODY, LOCAL_OWNER, Named
 from serving.access.sign_in import CALLER
 from serving.access.table import WHO_MAY
 from serving.access.tokens import Caller, unauthenticated
-from serving.api.dependencies import Replica
+from serving.api.dependencies import Replica, the_replica
 from serving.api.shapes import ChatIn
 
 
@@ -97,8 +97,8 @@ class Access:
         return message.model_copy(update={"asker": asker, "session_id": f"guest-{session}"})
 
 
-async def _access(connection: HTTPConnection) -> Access:
-    return Access.of(connection)  # async: FastAPI would send a class to a thread
+async def _access(connection: HTTPConnection, replica: Annotated[Replica, Depends(the_replica)]) -> Access:
+    return Access(connection, replica)  # async: FastAPI would send a class to a thread
 
 
 TheAccess = Annotated[Access, Depends(_access)]
