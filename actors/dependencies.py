@@ -8,8 +8,8 @@ from parley.ports import ChatModel, Clock, Embedder, FactGraph, Journal, Leases,
 from parley.preferences import Decision
 from parley.records import Episode
 
-Publish = Callable[[str, str], Awaitable[object]]
-"""Sends a provisional piece of text on a channel; whether anybody hears it changes nothing."""
+Publish = Callable[[str, *tuple[str, ...]], Awaitable[object]]
+"""Sends provisional pieces of text on a channel; whether anybody hears them changes nothing."""
 
 SharedVotes = Callable[[str, str], Awaitable[Mapping[str, Sequence[Decision]]]]
 """(project, room) -> by person, oldest first: their own votes in that room and in the project's unsealed ones."""

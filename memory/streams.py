@@ -22,6 +22,7 @@ from parley.liveness import Pulse, Shared, Silent
 from parley.processes import ServerFailed
 
 _RELEASE = "if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('del', KEYS[1]) else return 0 end"
+_PUBLISH = "for i = 2, #ARGV do redis.call('publish', ARGV[1], ARGV[i]) end return 1"
 _REST_S = 2.0  # between two looks for a server that is gone, or hangs
 _ANSWERED_S = 5.0  # also a server that answers others may have lost our connection
 _SOON_S = 1.0  # a server that is silent for so long is asked whether it hangs: what is said here is worth little later
@@ -49,9 +50,9 @@ class Streams:
         if client is not None:
             await client.aclose()
 
-    async def publish(self, channel: str, message: str) -> bool:
-        """Whether the message was handed to Redis; who listens at that moment hears it."""
-        return await self._do("PUBLISH", channel, message) is not None
+    async def publish(self, channel: str, *messages: str) -> bool:
+        """Whether they were handed to Redis, in one round trip; who listens at that moment hears each."""
+        return await self._do("EVAL", _PUBLISH, 0, channel, *messages) is not None
 
     @asynccontextmanager
     async def subscription(self, channel: str) -> AsyncGenerator[AsyncGenerator[str]]:

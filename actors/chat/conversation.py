@@ -143,13 +143,9 @@ class Conversation:
             await self._publish_all(message, [f"{word} " for word in reply.answer.split(" ")])
 
     async def _publish_all(self, message: Episode, pieces: Sequence[str]) -> None:
-        for piece in pieces:
-            await self._publish(message, piece)
-
-    async def _publish(self, message: Episode, piece: str) -> None:
         payload = message.payload
         place = channel(self._me.uid, str(payload["session_id"]), str(payload["message_id"]))
-        await self._ports.publish(place, piece)
+        await self._ports.publish(place, *pieces)
 
     async def phrase(self, move: Move, heard: Sequence[Move], voice: str) -> Move:
         """The move as its person would say it, where there is a model; what it says about options stays as it was."""

@@ -42,7 +42,7 @@ class Workshop:
         """A twin's tools; `instead` replaces some."""
         adapters = self.adapters
 
-        async def unheard(_: str, __: str) -> None:
+        async def unheard(*_: str) -> None:
             pass
 
         tools = TwinDependencies(

@@ -123,8 +123,8 @@ class Village:
             model=model,
         )
 
-    async def _publish(self, _: str, piece: str) -> None:
-        self.heard.append(piece)
+    async def _publish(self, _: str, *pieces: str) -> None:
+        self.heard += pieces
 
     async def person(self, uid: str) -> Person:
         return Person(uid, self.names[uid], (), "UTC")
