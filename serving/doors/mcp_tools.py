@@ -82,7 +82,7 @@ async def _as_route(context: Context, route: str, **named: object) -> AsyncGener
     request = cast(Request, context.request_context.request)
     try:
         await (access := Access.of(request)).require(route, **named)
-        yield the_replica(request), access
+        yield await the_replica(request), access
     except (RequestError, TwinError, ValidationError) as error:
         told = Problem.of(invalid(error) if isinstance(error, ValidationError) else error)
         raise ToolError(f"{told.status} {told.code}: {told.detail} {told.what_to_do}") from error
