@@ -126,7 +126,7 @@ def make_charter(request: RoomRequest, here: Circumstances, drafted: tuple[Issue
             id=derived_id("proposal", here.room).hex,
             room=here.room,
             project=request.project,
-            question=asked.question,
+            question=" ".join(asked.question.split()),
             issues=_checked(_given(request.issues, asked, request) or drafted or read_issues(asked), asked, request),
             participants=tuple(asked.participants),
             asked_at=here.asked_at,
@@ -154,11 +154,11 @@ def make_charter(request: RoomRequest, here: Circumstances, drafted: tuple[Issue
 
 
 def question_of(request: RoomRequest, here: Circumstances) -> Asked:
-    """The question as it is read, in one line. Raises RequestError where it cannot be put to these people."""
+    """The question as it is read, with its lines. Raises RequestError where it cannot be put to these people."""
     _check_people(request, here)
     _check_terms(request)
     asked = Asked(
-        question=" ".join(request.question.split()),
+        question=request.question.strip(),
         participants={uid: called(here.names[uid]) for uid in sorted(request.participants)},
         asked_at=here.asked_at,
         timezone=here.timezone,

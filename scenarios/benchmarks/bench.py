@@ -20,6 +20,7 @@ from scenarios.benchmarks.preferences import ablation
 from scenarios.benchmarks.preferences import scoring as preferences
 from scenarios.benchmarks.preferences.reader_parts import PARTS
 from scenarios.benchmarks.scale import report as scale
+from scenarios.benchmarks.questions import scoring as questions
 from scenarios.benchmarks.table import Bench, Figures, Progress, complain, print_table, versions, write_json
 from scenarios.benchmarks.understanding import playing as understanding
 
@@ -108,6 +109,11 @@ def understanding_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--with-model", action="store_true", help="twins read and speak with OPENAI_BASE_URL's model")
 
 
+def question_options(parser: argparse.ArgumentParser) -> None:
+    half_option(parser)
+    parser.add_argument("--with-model", action="store_true", help="also as OPENAI_BASE_URL's model drafts them")
+
+
 def ingestion_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--only", nargs="+", choices=ingestion.PARTS, metavar="PART", help=", ".join(ingestion.PARTS))
     parser.add_argument("--mb", type=float, default=1.5, help="of Markdown that goes through the whole path")
@@ -125,6 +131,7 @@ BENCHMARKS: dict[str, Benchmark] = {
     "preferences": Benchmark(read_preferences, preferences.LABELS, preference_options, by_group),
     "rooms": Benchmark(scale.run, scale.HERE, partial(scale.add_options, parts=["rooms"]), scale.show),
     "scale": Benchmark(scale.run, scale.HERE, scale.add_options, scale.show),
+    "questions": Benchmark(questions.run, questions.QUESTIONS, question_options, by_half),
     "understanding": Benchmark(understanding.run, understanding.WORLDS, understanding_options, by_half),
 }
 

@@ -9,6 +9,7 @@ from actors.directory import Directory, TwinHandle
 from actors.stores_host import Stores
 from ingestion.events.normalise import Turn, chat_drafts
 from memory.journal.feedback import Feedback
+from parley.ports import ChatModel
 from parley.records import Draft
 from parley.settings import Settings
 from serving.api.news import News
@@ -32,6 +33,10 @@ class Replica:
     @classmethod
     async def open(cls, settings: Settings) -> "Replica":
         return cls(settings, await open_adapters(settings))
+
+    @cached_property
+    def model(self) -> ChatModel | None:
+        return self.adapters.model()
 
     def twin(self, person: str) -> TwinHandle:
         return self.directory.twin(person)

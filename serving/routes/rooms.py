@@ -14,8 +14,10 @@ from negotiation.charter import (
     IssueRequest,
     RoomRequest,
     make_charter,
+    question_of,
     read_charter,
 )
+from negotiation.framing.model_draft import drafted_issues
 from negotiation.framing.understanding import Understanding, understanding_of
 from negotiation.history import History
 from parley.errors import RequestError
@@ -57,7 +59,9 @@ async def preview_room(body: RoomIn, replica: TheReplica) -> Understanding:
 
 async def _charter(room: str, body: RoomIn, replica: Replica) -> Charter:
     request, here = requested(body), await _circumstances(room, body, replica)
-    return make_charter(request, here)
+    model = None if request.issues else replica.model
+    drafted = await drafted_issues(question_of(request, here), model) if model else ()
+    return await asyncio.to_thread(make_charter, request, here, drafted)
 
 
 def requested(body: RoomIn) -> RoomRequest:

@@ -1,0 +1,142 @@
+"""The times of a list's items, each completed from its neighbours and from the question. Pure.
+
+"Tuesday 3 or Thursday 12 March, 7 to 9 pm" names the month and the hours once. Dates and clock times are read by
+`parley.language`; here is only decided what belongs to which.
+"""
+
+import re
+from collections.abc import Sequence
+from datetime import date, datetime, timedelta
+from typing import NamedTuple
+
+from negotiation.framing.time_windows import read_window
+from negotiation.framing.wording import find, pattern, without
+from negotiation.options.candidates import local_midnight
+from parley.language.amounts import amounts
+from parley.language.date_forms import Days
+from parley.language.dates import read_days
+from parley.language.hours import DAY_MINUTES, Minutes, compounds_apart, hours_in, without_hours
+from parley.language.locale import WEEKDAYS, locales
+from parley.language.words import folded
+
+_NTH = r"\d\d?(?:st|nd|rd|th|[.·])?"
+_TO = r" ?(?:-|\u2013|<to>) ?"
+_HOUR = r"(?<![\d.:€£$])(?:[01]?\d|2[0-4])"
+_CLOCK = rf"{_HOUR}(?:(?:[:.·]\d\d)? ?(?:[ap][.·]?m\b\.?|uhr\b|o'clock)|:\d\d)"
+_ANY_CLOCK = rf"{_HOUR}(?:[:.]\d\d)?(?: ?(?:[ap]\.?m\b\.?|uhr\b))?"
+TIME_BEGINS = (
+    rf"(?:<preposition> )?(?:<article> )?(?:(?:this |next |nächsten |diesen )?<weekday>(?! (?!<month>)(?-i:[A-Z][a-z]))"
+    rf"|<short_weekday>\W+\d|\b{_NTH}(?:{_TO}{_NTH})? ?(?:of )?<month>|<month> \d|\d{{4}}-\d\d-|\b\d\d?[.·]\d\d?[.·]"
+    rf"|{_CLOCK}|\btomorrow|\btonight)"
+)
+CLOSING_HOURS = rf", (?:<preposition> |ab )?(?:{_HOUR}(?:[:·]\d\d)?(?: ?[ap]m)?{_TO})?{_CLOCK}(?: <all>| each)?$"
+BARE_DAY = rf"(?:<weekday>\W+)?(?:<article> )?(?<![\w:.·])(?:{_NTH}{_TO})?{_NTH}"
+"""A day, or days, that leave their month to a neighbour."""
+
+_MEALS = ("breakfast", "lunch")  # alone they are things to choose
+_WAKING = (9 * 60, 22 * 60)
+_EVENING = (18 * 60, 22 * 60)
+
+
+class Span(NamedTuple):
+    start: datetime
+    end: datetime
+
+
+class Setting(NamedTuple):
+    """What holds for all times of a list: `text` is the question without its lists."""
+
+    text: str
+    today: date
+    timezone: str
+
+
+def is_time(text: str) -> bool:
+    """Whether it names a time and nothing else."""
+    plain = compounds_apart(folded(text))
+    days, rest = read_days(plain, date(2000, 1, 1))
+    named = days or (hours_in(plain) and plain not in _MEALS) or find("<weekday>", plain)
+    small = r"<weekday>|<short_weekday>|<preposition>|<article>|<to>|<all>|<time>|<occasion>|<and>|\b(?:ab|each)\b|[\W\d_]"
+    return bool(named) and not without(small, without_hours(without(r"(?<=\d)(?:st|nd|rd|th)\b", rest)))
+
+
+def with_months(items: Sequence[str], elsewhere: str = "") -> list[str]:
+    """ "7", "14", "21 March" -> each with the month of its next neighbour that has one."""
+    months = [find(r"(?:(?<=\d)|(?<=\d\S)|(?<=\d\w\w))(?: of)? (<month>(?: \d{4})?)|(<month>)(?= \d)", x) for x in items]
+    named = find(r"<preposition> (<month>)()", elsewhere)
+    completed: list[str] = []
+    for at, item in enumerate(items):
+        day = find(rf"^(?:<preposition> )?{BARE_DAY}(?=$|,| \(| <preposition>| \d)", item)
+        sure = named if find(r"<weekday>|\d(?:st|nd|rd|th|[.·])", item) else None
+        month = next(filter(None, [*months[at:], *reversed(months[:at]), sure]), None)
+        if day and month and not months[at] and not find(rf"^(?:<weekday> |<preposition> )*{_ANY_CLOCK}{_TO}{_CLOCK}", item):
+            item = f"{item[: day.end()]} {month[1] or month[2]}{item[day.end() :]}"
+        completed.append(item)
+    return completed
+
+
+def spans_of(items: Sequence[str], setting: Setting) -> list[Span | None]:
+    """The time of each item; None where it names none. A clock time alone is on the day named before it."""
+    length = minutes_of(setting.text)
+    days = [_days(item, setting) for item in items]
+    hours = [hours_of(item, length) for item in items]
+    usual = hours_of(setting.text, length, clocked=True)
+    if not any(hours[:-1]) and hours[-1]:
+        usual = hours[-1]
+    usual = usual or hours_of(setting.text, length)
+    day = _days(setting.text, setting)
+    day = day if day and day.first == day.last else None
+    spans: list[Span | None] = []
+    for named, clock in zip(days, hours, strict=True):
+        day = named or day
+        spans.append(span(day, clock or usual, setting.timezone) if day and (named or clock) else None)
+    return spans
+
+
+def span(days: Days, hours: Minutes | None, timezone: str) -> Span:
+    start, end = hours if hours and days.first == days.last else (0, DAY_MINUTES)
+    first, last = (local_midnight(day, timezone) for day in days)
+    return Span(first + timedelta(minutes=start), last + timedelta(minutes=end))
+
+
+def minutes_of(text: str) -> int | None:
+    """How long something is said to take."""
+    numbers = {name: str(number) for locale in locales() for name, number in locale.numbers.items()}
+    plain = pattern("<an_hour>").sub("60 min", pattern("<half_an_hour>").sub("30 min", text))
+    plain = pattern("<number>").sub(lambda hit: numbers.get(hit[0].lower(), hit[0]), plain)
+    return next((round(each.value * 60) for each in amounts(plain) if each.unit == "hours"), None) or None
+
+
+def hours_of(text: str, length: int | None, *, clocked: bool = False) -> Minutes | None:
+    """From and to, the end perhaps past midnight. A beginning alone lasts `length`, else an hour, two in the evening."""
+    plain = read_days(compounds_apart(folded(text)), date(2000, 1, 1))[1]
+    if both := pattern(rf"({_ANY_CLOCK}){_TO}({_CLOCK}|(?<=\.\d\d-){_HOUR}\.\d\d)").search(plain):
+        start, end = (hours_in(f"at {each}")[0][0] for each in both.groups())
+        read = hours_in(f"{both[1]}-{both[2]}")
+        return read[0] if read and read[0][1] == end else (start, end + DAY_MINUTES * (end <= start))
+    if one := pattern(rf"{_CLOCK}|(?:(?<=\bat )|(?<=\bum )){_ANY_CLOCK}(?= *(?:$|[,;?()]|<preposition>))").search(plain):
+        start = hours_in(f"at {one[0]}")[0][0]
+        start += 12 * 60 * (start < 8 * 60 and re.fullmatch(r"[1-7](?:[:.]\d\d)?", one[0]) is not None)  # "at 7"
+        return start, start + (length if length and length <= DAY_MINUTES else 120 if start >= 17 * 60 else 60)
+    parts = [] if clocked else hours_in(without(r"\d|(?:\ba|per|pro|\d) (?:nights?|nacht)|breakfast", plain))
+    if not parts:
+        return None
+    start, end = parts[0]
+    return _EVENING if start >= 17 * 60 else (max(start, _WAKING[0]) if end > _WAKING[0] else start, end)
+
+
+def _days(text: str, setting: Setting) -> Days | None:
+    """A weekday alone is the first such day of the days that the question speaks of, else the next."""
+    plain = compounds_apart(folded(text))
+    dated = without(r"(?:<weekday>|<short_weekday>)\.?,?(?= (?:<article> )?(?:\d|<month>))", plain)
+    found = [days for days in read_days(dated, setting.today, "next")[0] if days.first > date.min]
+    found = [Days(days.first, days.first) if days.last == date.max else days for days in found]
+    weekday = pattern("<weekday>").search(plain)
+    if found and (weekday is None or found[0].first.weekday() == WEEKDAYS[weekday[0]] or dated != plain):
+        return found[0]
+    if weekday is None:
+        return None
+    window = read_window(text if found else without("<weekday>", setting.text), setting.today)
+    first = window.first if window else setting.today + timedelta(days=1)
+    day = first + timedelta(days=(WEEKDAYS[weekday[0]] - first.weekday()) % 7)
+    return Days(day, day)
