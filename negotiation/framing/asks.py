@@ -12,7 +12,10 @@ Wanted = Literal["one", "some", "time", "task", "tasks", "cost", "whether"]
 
 _OPENING = r"^(?:<filler>,? )*(?:<preposition> )?"
 _NOUN_ENDS = r" (?:<modal>|<verb>|<preposition>|<occasion>|<we>|that\b).*| ?[,(].*"
-_SHARES_WORK = r"<who> (?:<modal> )?<takes> <whatever>|<divide>.{0,25}<work>|<work>.{0,25}<divide>|<how>.{0,12}<divide>|<divide>.{0,25} (?:among|between|unter) (?:us|uns)"
+_SHARES_WORK = (
+    r"<who> (?:<modal> )?<takes> <whatever>|<divide>.{0,25}<work>|<work>.{0,25}<divide>"
+    r"|<how>.{0,12}<divide>|<divide>.{0,25} (?:among|between|unter) (?:us|uns)"
+)
 _SETS = {"<eat>": "menu", "<drink>": "drinks"}
 
 
@@ -36,7 +39,11 @@ def asks_in(text: str) -> list[Ask]:
     if find("<somebody>", text):
         tasks = split(r"^.*?<somebody>|(?:<and> )?<somebody>", text)
         return [Ask(each, "task", each) for each in tasks]
-    return [ask for clause in split(r"(?:[,:;]|<and>)(?: <and>)? (?=(?:<preposition> )?<asks>)", text) for ask in _asks(clause)]
+    return [
+        ask
+        for clause in split(r"(?:[,:;]|<and>)(?: <and>)? (?=(?:<preposition> )?<asks>)", text)
+        for ask in _asks(clause)
+    ]
 
 
 def named(noun: str, clause: str = "") -> Ask:
@@ -57,7 +64,9 @@ def named(noun: str, clause: str = "") -> Ask:
 def _asks(clause: str) -> list[Ask]:
     if find(_SHARES_WORK, clause):
         return [Ask("tasks", "tasks", clause)]
-    asking = find(f"{_OPENING}(<asks>)|(?:^|<to> |, )(<wants>)|(?:decide|know|settle|klären|entscheiden),? (<asks>)", clause)
+    asking = find(
+        f"{_OPENING}(<asks>)|(?:^|<to> |, )(<wants>)|(?:decide|know|settle|klären|entscheiden),? (<asks>)", clause
+    )
     if asking is None:
         return []
     word, rest = next(filter(None, asking.groups())), without(r"^'s", clause[asking.end() :])

@@ -16,7 +16,7 @@ from negotiation.framing.lists import Item
 from negotiation.framing.outline import Outline
 from negotiation.framing.time_windows import Days, read_window
 from negotiation.framing.times import TIME_BEGINS, Setting, Span, hours_of, is_time, minutes_of, span, spans_of
-from negotiation.framing.wording import find, without
+from negotiation.framing.wording import find, pattern, without
 from negotiation.options.candidates import MOST_CANDIDATES, local_midnight
 from parley.ballots import Candidate, Issue, IssueKind
 from parley.errors import RequestError
@@ -27,6 +27,7 @@ from parley.language.words import folded, words
 from parley.records import Value
 
 DEFAULT_DAYS = 28
+_MOST_PARTS = 100  # each is compared with the others: beyond this, reading takes seconds
 _WORKING_DAY = (9 * 60, 17 * 60)
 
 
@@ -39,6 +40,12 @@ class Asked(Value):
     timezone: str = "UTC"
 
     @property
+    def first_names(self) -> dict[str, str]:
+        """In lower case -> uid. An id is often what somebody is called."""
+        called = {name.partition(" ")[0].casefold(): uid for uid, name in self.participants.items()}
+        return {uid: uid for uid in self.participants if len(uid) > 2} | called
+
+    @property
     def today(self) -> date:
         return self.asked_at.astimezone(ZoneInfo(self.timezone)).date()
 
@@ -46,9 +53,11 @@ class Asked(Value):
 def read_issues(asked: Asked) -> tuple[Issue, ...]:
     """The issues the question asks for, each name once; at least one.
 
-    Raises RequestError when it asks who does what without saying what there is to do.
+    Raises RequestError when it asks who does what without saying what there is to do, or lists too much.
     """
-    outline = Outline(asked.question)
+    if max(len(pattern(each).findall(asked.question)) for each in ("[,;?]|: |<or>", r"\d[\d:.-]*")) > _MOST_PARTS:
+        raise RequestError("the question lists too much to be read", what_to_do="give its options in `issues`")
+    outline = Outline(asked.question, asked.first_names)
     setting = Setting("; ".join(outline.rest), asked.today, asked.timezone)
     issues: list[Issue] = []
     for ask in outline.asks:
@@ -81,7 +90,9 @@ def issue_of(ask: Ask, asked: Asked, spans: Sequence[Span | None] = ()) -> Issue
     if people or (ask.wanted == "task" and not ask.items):
         everybody = tuple(Candidate(id=uid, label=called) for uid, called in sorted(asked.participants.items()))
         minutes = minutes_of(ask.clause)
-        return Issue(name=name, kind=IssueKind.ASSIGNMENT, candidates=people or everybody, hours=minutes and minutes / 60)
+        return Issue(
+            name=name, kind=IssueKind.ASSIGNMENT, candidates=people or everybody, hours=minutes and minutes / 60
+        )
     if ask.wanted == "whether":
         return Issue(name=name, candidates=(Candidate(id="yes", label="yes"), Candidate(id="no", label="no")))
     if ask.wanted == "time" and not ask.items:
@@ -120,8 +131,7 @@ def _is_dated(fact: str) -> bool:
 
 def _people(items: Sequence[Item], asked: Asked) -> tuple[Candidate, ...]:
     """Where each item begins with another participant, "Ana drives or Ben drives", a task is given away."""
-    first_names = {name.split()[0].casefold(): uid for uid, name in asked.participants.items() if name.split()}
-    found = {first_names.get(item.label.partition(" ")[0].casefold()): item for item in items}
+    found = {asked.first_names.get(item.label.partition(" ")[0].casefold()): item for item in items}
     people = tuple(Candidate(id=uid, label=item.label[:300]) for uid, item in found.items() if uid)
     return people if len(people) == len(items) else ()
 
@@ -168,7 +178,9 @@ def _weekdays(name: str, text: str) -> Sequence[int]:
     told = name if find("<not>", text) else f"{name}; {text}"
     if day := find(f"{some}(<weekday>)", told):
         return [WEEKDAYS[folded(day[1])]]
-    return (5, 6) if find(some + day_word("weekend"), told) else range(5) if find(some + day_word("weekday"), told) else ()
+    return (
+        (5, 6) if find(some + day_word("weekend"), told) else range(5) if find(some + day_word("weekday"), told) else ()
+    )
 
 
 def _hours(name: str, text: str, days: int) -> list[Minutes]:

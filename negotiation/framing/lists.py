@@ -1,4 +1,4 @@
-"""What a sentence lists, and what it says about each item: "Pottery (indoors, €40), a cat for £60 or Climbing". Pure."""
+"""What a sentence lists, and says about each item: "Pottery (indoors, €40), a cat for £60 or Climbing". Pure."""
 
 import re
 from collections.abc import Sequence
@@ -68,7 +68,9 @@ def _goes_on(piece: str, before: str, last: str) -> bool:
     if is_time(label):
         dated = r"<weekday>|<month>|\d[.·]\d\d?[.·]|\d{4}-|tomorrow"
         is_times = is_time(model) or find(f"{BARE_DAY}$", model)
-        return not is_times or bool(find(dated, model) and not find(dated, label))
+        return not is_times or bool(
+            find(dated, model) and find(f"{dated}|{BARE_DAY}$", before) and not find(dated, label)
+        )
     if _is_amount(label):
         return not _is_amount(model)
     if piece.lower().split()[:1] == last.lower().split()[:1]:
@@ -81,14 +83,16 @@ def _goes_on(piece: str, before: str, last: str) -> bool:
 
 def _is_amount(text: str) -> bool:
     begins = pattern(_AMOUNT_BEGINS).match(text)
-    return begins is not None and bool(amounts(text[: begins.end()] + re.split(r"(?<=[^\W\d]) ", text[begins.end() :])[0]))
+    return begins is not None and bool(
+        amounts(text[: begins.end()] + re.split(r"(?<=[^\W\d]) ", text[begins.end() :])[0])
+    )
 
 
 def item_of(text: str, *, sentence: bool = False) -> Item:
     """Its name ends where a bracket, a comma, a price or a time begins; that of a `sentence` also at its verb."""
     ends = [find(r" ?[(\[]|,| [-\u2013\u2014] |: (?-i:[^A-Z])", text), find(" <tells>|:", text) if sentence else None]
     cuts = [hit.start() for hit in ends if hit]
-    priced = (hit.start() for hit in pattern(_AMOUNT_BEGINS).finditer(text) if _is_amount(text[hit.start() :]))
+    priced = (hit.start() for hit in pattern(_AMOUNT_BEGINS).finditer(text) if _is_amount(text[hit.start() :][:40]))
     cuts += [at for at in priced if without("<article>|<preposition>", text[:at])][:1] if not _is_amount(text) else []
     cut = min((at for at in cuts if at), default=len(text))
     if is_time(text[:cut]):
@@ -100,7 +104,9 @@ def item_of(text: str, *, sentence: bool = False) -> Item:
         cut = place.start() if is_time(text[: place.start()]) else cut
     label = without(r"^(?:(?:in|on|at|to|am|im|ins|nach|zum|zur|an) )?(?:(?-i:(?=[a-z]))<article> )?", text[:cut])
     facts = split(r"[,;]| [-\u2013\u2014] ", re.sub(r"[()\[\]]", ", ", text[cut:]))
-    return Item(text, label.strip('"“”„') or text, tuple(without(r"^(?::|for\b|für\b)", each) for each in facts))
+    return Item(
+        text, label.strip('"“”„') or text, tuple(without(r"^(?::|(?:for|für|is|ist|are)\b)", each) for each in facts)
+    )
 
 
 def read_items(items: Sequence[str]) -> list[Item]:
@@ -111,7 +117,8 @@ def read_items(items: Sequence[str]) -> list[Item]:
 
 def stem_apart(items: Sequence[str]) -> tuple[str, list[str]]:
     """A list inside a sentence: "Should we rent a boat", "a car for the day" -> the sentence's own words, the items."""
-    if len(items) > 2 and not find(f"{TIME_BEGINS}|{BARE_DAY}$", items[0]) and find(f"^{TIME_BEGINS}", items[-1]):
+    timed = [find(f"{TIME_BEGINS}|{BARE_DAY}$", item) for item in items[:2]]
+    if len(items) > 2 and timed[1] and not timed[0] and find(f"^{TIME_BEGINS}", items[-1]):
         return stem_apart([f"{items[0]}, {items[1]}", *items[2:]])  # "As for the date, 13 June or 27 June"
     first, second, last = items[0], with_months(items)[1], items[-1]
     at = _first_begins(first, _time_alone(second))

@@ -1,6 +1,6 @@
 """Which list of a question answers which of its asks, and what its other sentences say about the items. Pure."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
 from negotiation.framing.asks import Ask, asks_in, is_asking, named
@@ -29,10 +29,13 @@ class _List(NamedTuple):
 
 
 class Outline:
-    """A question taken apart: its `asks` with their items, and the `rest` of its words, which hold for all."""
+    """A question taken apart: its `asks` with their items, and the `rest` of its words, which hold for all.
 
-    def __init__(self, question: str) -> None:
-        self._question = question
+    `names`: what the participants are called, in lower case.
+    """
+
+    def __init__(self, question: str, names: Collection[str]) -> None:
+        self._question, self._names = question, names
         self.asks: list[Ask] = []
         self.rest: list[str] = []
         self._lists: list[_List] = []
@@ -41,7 +44,9 @@ class Outline:
             for part in _parts(sentence.rstrip("?! ")):
                 self._read(part, asked=sentence.endswith("?"))
         self._hear_remarks()
-        for listed in sorted(self._lists, key=lambda each: (not each.near, not any(_shares(each, a) for a in self.asks))):
+        for listed in sorted(
+            self._lists, key=lambda each: (not each.near, not any(_shares(each, a) for a in self.asks))
+        ):
             self._attach(listed)
         self.asks = [ask for ask in self.asks if not self._is_answered_elsewhere(ask)]
 
@@ -77,7 +82,7 @@ class Outline:
         if found.near or (alike and not self._names_options(part)):
             return True
         if found.either:
-            return asked or bool(find(f"{_COLON}|<offer>|<either>", part)) or not find("<not>", part)
+            return asked or bool(find(f"{_COLON}|<offer>|<either>", part)) or not find("<not>", found.items[0].text)
         if sum(has_price(item.text) for item in found.items) == 1 and not find("<offer>", found.heading):
             return False
         bare = not find("<tells>|<we>", " ".join(item.label for item in found.items))
@@ -121,13 +126,16 @@ class Outline:
             about = piece if self._names_options(piece) else about
             for listed in self._lists:
                 listed.items[:] = [
-                    item._replace(facts=(*item.facts, piece)) if _is_about(about, item) else item for item in listed.items
+                    item._replace(facts=(*item.facts, piece)) if _is_about(about, item) else item
+                    for item in listed.items
                 ]
 
     def _attach(self, listed: _List) -> None:
         """To the ask of its own sentence, else to the one its heading names, else to the first of its kind."""
         priced = all(has_price(item.label) for item in listed.items)
         kinds = ("time",) if listed.is_of_times else ("cost", "one") if priced else ("one", "some", "tasks")
+        if listed.either and all(item.label.partition(" ")[0].casefold() in self._names for item in listed.items):
+            kinds = ("task",)
         free = [ask for ask in self.asks if not (ask.items or ask.wanted == "whether" or _is_idle(ask))]
         own = [ask for ask in reversed(listed.near) if not ask.items]
         fitting = [ask for ask in [*own, *free] if ask.wanted in kinds]
@@ -165,18 +173,27 @@ def _is_figure_of_speech(found: _List, part: str) -> bool:
     if not found.either and find("<we> <is>", found.heading) and has_price(found.items[0].label):
         return not all(has_price(item.text) for item in found.items)  # "we have 800 euros and ten days"
     roughly = not found.near and find(r"(?:<we>|<is>) .*(?:<number>|\b\d+) <or> (?:<number>|\d+) ", part)
-    return bool(roughly and not has_price(part) and not find("^<modal>", part)) or any(find("^<status>", each.label) for each in found.items)
+    return bool(roughly and not has_price(part) and not find("^<modal>", part)) or any(
+        find("^<status>", each.label) for each in found.items
+    )
 
 
 def _parts(sentence: str) -> list[str]:
     """A sentence is cut behind a list where another ask or another list begins."""
     if begun := pattern(rf"\([^()]*<or>[^()]*\)|{OR}").search(sentence):
         rest = sentence[begun.end() :]
-        if cut := find(f"{_NEXT_ASK}|, <and> (?=.*<or>)|, (?=[^,]*(?:<either>|<is>).*<or>)|(?:{_COLON}) ?(?=<asks>)", rest):
+        if cut := find(
+            f"{_NEXT_ASK}|, <and> (?=.*<or>)|, (?=[^,]*(?:<either>|<is>).*<or>)|(?:{_COLON}) ?(?=<asks>)", rest
+        ):
             return [*_parts(sentence[: begun.end() + cut.start()].rstrip(", ")), *_parts(rest[cut.end() :])]
     pieces = split(";", sentence)
-    lists = [find(rf"\w.*(?<!,) (?:{OR})", piece) or is_asking(piece) for piece in pieces[1:]]
+    lists = [find(rf"\w.*(?<!,) (?:{OR})", piece) or is_asking(piece) or _lists_times(piece) for piece in pieces[1:]]
     return pieces if all(lists) or (pieces and find(OR, pieces[0])) else [sentence]
+
+
+def _lists_times(text: str) -> bool:
+    items = with_months(items_of(_head_apart(text)[1])[0])
+    return len(items) > 1 and all(map(is_time, items))
 
 
 def _head_apart(part: str) -> tuple[str, str]:
@@ -227,4 +244,4 @@ def _of_heading(listed: _List) -> Ask:
     if find("<work>", heading) and not listed.either:
         return Ask("tasks", "tasks", listed.heading)
     name = named(heading).name
-    return Ask("day" if name == "choice" and listed.is_of_times else name, "one", listed.heading)
+    return Ask("day" if (name == "choice" or len(name) < 3) and listed.is_of_times else name, "one", listed.heading)

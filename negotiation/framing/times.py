@@ -25,7 +25,8 @@ _HOUR = r"(?<![\d.:€£$])(?:[01]?\d|2[0-4])"
 _CLOCK = rf"{_HOUR}(?:(?:[:.·]\d\d)? ?(?:[ap][.·]?m\b\.?|uhr\b|o'clock)|:\d\d)"
 _ANY_CLOCK = rf"{_HOUR}(?:[:.]\d\d)?(?: ?(?:[ap]\.?m\b\.?|uhr\b))?"
 TIME_BEGINS = (
-    rf"(?:<preposition> )?(?:<article> )?(?:(?:this |next |nächsten |diesen )?<weekday>(?! (?!<month>)(?-i:[A-Z][a-z]))"
+    rf"(?:<preposition> )?(?:<article> )?(?:<time> of )?(?:(?:this |next |nächsten |diesen )?"
+    rf"<weekday>(?! (?!<month>)(?-i:[A-Z][a-z]))"
     rf"|<short_weekday>\W+\d|\b{_NTH}(?:{_TO}{_NTH})? ?(?:of )?<month>|<month> \d|\d{{4}}-\d\d-|\b\d\d?[.·]\d\d?[.·]"
     rf"|{_CLOCK}|\btomorrow|\btonight)"
 )
@@ -56,20 +57,29 @@ def is_time(text: str) -> bool:
     plain = compounds_apart(folded(text))
     days, rest = read_days(plain, date(2000, 1, 1))
     named = days or (hours_in(plain) and plain not in _MEALS) or find("<weekday>", plain)
-    small = r"<weekday>|<short_weekday>|<preposition>|<article>|<to>|<all>|<time>|<occasion>|<and>|\b(?:ab|each)\b|[\W\d_]"
+    small = (
+        r"<weekday>|<short_weekday>|<preposition>|<article>|<to>|<all>|<time>|<occasion>|<and>|\b(?:ab|each)\b|[\W\d_]"
+    )
     return bool(named) and not without(small, without_hours(without(r"(?<=\d)(?:st|nd|rd|th)\b", rest)))
 
 
 def with_months(items: Sequence[str], elsewhere: str = "") -> list[str]:
     """ "7", "14", "21 March" -> each with the month of its next neighbour that has one."""
-    months = [find(r"(?:(?<=\d)|(?<=\d\S)|(?<=\d\w\w))(?: of)? (<month>(?: \d{4})?)|(<month>)(?= \d)", x) for x in items]
+    months = [
+        find(r"(?:(?<=\d)|(?<=\d\S)|(?<=\d\w\w))(?: of)? (<month>(?: \d{4})?)|(<month>)(?= \d)", x) for x in items
+    ]
     named = find(r"<preposition> (<month>)()", elsewhere)
     completed: list[str] = []
     for at, item in enumerate(items):
         day = find(rf"^(?:<preposition> )?{BARE_DAY}(?=$|,| \(| <preposition>| \d)", item)
         sure = named if find(r"<weekday>|\d(?:st|nd|rd|th|[.·])", item) else None
         month = next(filter(None, [*months[at:], *reversed(months[:at]), sure]), None)
-        if day and month and not months[at] and not find(rf"^(?:<weekday> |<preposition> )*{_ANY_CLOCK}{_TO}{_CLOCK}", item):
+        if (
+            day
+            and month
+            and not months[at]
+            and not find(rf"^(?:<weekday> |<preposition> )*{_ANY_CLOCK}{_TO}{_CLOCK}", item)
+        ):
             item = f"{item[: day.end()]} {month[1] or month[2]}{item[day.end() :]}"
         completed.append(item)
     return completed
@@ -85,7 +95,7 @@ def spans_of(items: Sequence[str], setting: Setting) -> list[Span | None]:
         usual = hours[-1]
     usual = usual or hours_of(setting.text, length)
     day = _days(setting.text, setting)
-    day = day if day and day.first == day.last else None
+    day = day if day and day.first == day.last else next(filter(None, days), None)
     spans: list[Span | None] = []
     for named, clock in zip(days, hours, strict=True):
         day = named or day
@@ -108,13 +118,15 @@ def minutes_of(text: str) -> int | None:
 
 
 def hours_of(text: str, length: int | None, *, clocked: bool = False) -> Minutes | None:
-    """From and to, the end perhaps past midnight. A beginning alone lasts `length`, else an hour, two in the evening."""
+    """From and to, perhaps past midnight. A beginning alone lasts `length`, else an hour, two in the evening."""
     plain = read_days(compounds_apart(folded(text)), date(2000, 1, 1))[1]
     if both := pattern(rf"({_ANY_CLOCK}){_TO}({_CLOCK}|(?<=\.\d\d-){_HOUR}\.\d\d)").search(plain):
         start, end = (hours_in(f"at {each}")[0][0] for each in both.groups())
         read = hours_in(f"{both[1]}-{both[2]}")
         return read[0] if read and read[0][1] == end else (start, end + DAY_MINUTES * (end <= start))
-    if one := pattern(rf"{_CLOCK}|(?:(?<=\bat )|(?<=\bum )){_ANY_CLOCK}(?= *(?:$|[,;?()]|<preposition>))").search(plain):
+    if one := pattern(rf"{_CLOCK}|(?:(?<=\bat )|(?<=\bum )){_ANY_CLOCK}(?= *(?:$|[,;?()]|<preposition>))").search(
+        plain
+    ):
         start = hours_in(f"at {one[0]}")[0][0]
         start += 12 * 60 * (start < 8 * 60 and re.fullmatch(r"[1-7](?:[:.]\d\d)?", one[0]) is not None)  # "at 7"
         return start, start + (length if length and length <= DAY_MINUTES else 120 if start >= 17 * 60 else 60)

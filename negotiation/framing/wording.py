@@ -10,9 +10,7 @@ from pathlib import Path
 
 from parley.language.locale import MONTH, WEEKDAY, WEEKDAYS, around, locales, one_of
 
-_WHOLE = (
-    r"\((?:[^()]|\([^()]*\))*\)|\[[^\]]*\]|[\"“„][^\"“”„]*[\"“”]"  # brackets and quotations
-)
+_WHOLE = r"\((?:[^()]|\([^()]*\))*\)|\[[^\]]*\]|[\"“„][^\"“”„]*[\"“”]"  # brackets and quotations
 _JOINING = (
     r"<weekday>\.?,?(?= (?:<article> )?(?:\d|<month>))|<short_weekday>\.?,?(?= \d)|<month>\.? \d\w{0,3},(?= \d{4})"
     r"|(?<=\d)[.,:](?=\d)|(?<![\d:])\d\d?\.(?=,|-|\u2013| ?<month>| (?-i:[a-z(\d]))|<abbreviation>\."
@@ -33,7 +31,9 @@ def _words() -> dict[str, str]:
         "number": [name for locale in locales() for name in locale.numbers],
         "asks": [word for key in ("what", "which", "when", "where", "who", "how") for word in found[key]],
     }
-    return {key: rf"(?:(?<!\w)(?:{'|'.join(sorted(each, key=len, reverse=True))})(?!\w))" for key, each in found.items()}
+    return {
+        key: rf"(?:(?<!\w)(?:{'|'.join(sorted(each, key=len, reverse=True))})(?!\w))" for key, each in found.items()
+    }
 
 
 @cache
@@ -67,7 +67,10 @@ def without(written: str, text: str) -> str:
 
 def sentences(question: str) -> list[str]:
     """With their question marks. Bullets and numbers become one list with semicolons, other lines sentences."""
-    marker = r"(?:^|\s)\(?(?:\d|[a-h])\)\s|\n\s*(?:[-*•]|\d\.(?! <month>))\s|\s•\s|\boption (?:\d|[a-h])(?::| <is>)\s|(?<=[.?;:,])\s(?-i:[A-H]):\s"
+    marker = (
+        r"(?:^|\s)\(?(?:\d|[a-h])\)\s|\n\s*(?:[-*•]|\d\.(?! <month>))\s|\s•\s"
+        r"|\boption (?:\d|[a-h])(?::| <is>)\s|(?<=[.?;:,])\s(?-i:[A-H]):\s"
+    )
     head, *items = pattern(marker).split(question)
     if len(items) > 1 and head.count("(") == head.count(")"):
         listed = "; ".join(re.sub(r"\n+", ". ", each.strip().rstrip(",;.")) for each in items)
@@ -75,6 +78,12 @@ def sentences(question: str) -> list[str]:
     text = " ".join(re.sub(r"(?<![.?!:,;\s])[ \r]*\n\s*(?=[A-ZÄÖÜ])", ". ", question).split())
     text = pattern(rf"\b({WEEKDAY})s\b").sub(r"\1", text)
     text = pattern(r"\b((?:choose|decide|pick|choice is) between)(?! \d)").sub("Options:", text)
-    text = re.sub(r" ?(?:\.{3}|…)", "", text.replace("\u2019", "'"))
+    text = re.sub(r" ?(?:\.{3}|…)", "", text.replace("\u2019", "'").replace("There's", "There is"))
     text = pattern(r"(^|[.?!] )[^.?!]*?<whether> (<we>[^.?!]*)[.?!]?").sub(r"\1Should \2?", text)
-    return split(r"(?<=\?)\s+(?!<or>)|[.!](?:\s+|$)", pattern(r"[.?] (?=<or>)").sub(", ", text))
+    text = pattern(r"(?:^|(?<=[.?!] ))(?:(?!<asks>)\w+\?(?: |$)){2,}").sub(_as_alternatives, text)
+    return split(r"(?<=\?)\s+|[.!](?:\s+|$)", pattern(r"(?:\?|\.(?= (?-i:[A-Z]))) (?=<or>)").sub(", ", text))
+
+
+def _as_alternatives(hit: re.Match[str]) -> str:
+    """ "Sushi? Tacos?" -> "Sushi or Tacos?"."""
+    return " or ".join(hit[0].replace("?", "").split()) + "? "

@@ -19,8 +19,8 @@ from scenarios.benchmarks.ingestion import throughput as ingestion
 from scenarios.benchmarks.preferences import ablation
 from scenarios.benchmarks.preferences import scoring as preferences
 from scenarios.benchmarks.preferences.reader_parts import PARTS
-from scenarios.benchmarks.scale import report as scale
 from scenarios.benchmarks.questions import scoring as questions
+from scenarios.benchmarks.scale import report as scale
 from scenarios.benchmarks.table import Bench, Figures, Progress, complain, print_table, versions, write_json
 from scenarios.benchmarks.understanding import playing as understanding
 
