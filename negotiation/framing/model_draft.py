@@ -15,7 +15,7 @@ from negotiation.framing.given import LONGEST_TIME, YEARS, check_issues
 from negotiation.framing.issues import Asked, issue_of, named_apart
 from negotiation.framing.lists import Item
 from negotiation.framing.times import Span, with_months
-from negotiation.framing.wording import find
+from negotiation.framing.wording import find, without
 from parley.ballots import Issue, IssueKind
 from parley.errors import LlmError, RequestError
 from parley.language.dates import read_days
@@ -139,9 +139,9 @@ def _span(option: DraftOption, asked: Asked) -> Span | None:
 
 def _check_day(label: str, start: datetime, asked: Asked) -> None:
     """A date or a weekday that the label spells out is the one it begins on."""
-    dates = read_days(folded(label), start.date(), "near")[0] if find(r"\d", label) and find("<month>", label) else []
-    weekday = find("^<weekday>", folded(label))
-    if weekday is not None and WEEKDAYS[weekday[0]] == start.weekday() and (not dates or f"{start.day}" in label):
-        return
-    if (dates or weekday) and not any(days.first <= start.date() <= days.last for days in dates):
+    plain = folded(label)
+    dates = read_days(without("<weekday>", plain), start.date())[0] if find(r"\d.*<month>|<month> \d", plain) else []
+    weekday = find("^<weekday>", plain)
+    on_weekday = weekday is None or WEEKDAYS[weekday[0]] == start.weekday()
+    if not (any(days.first <= start.date() <= days.last for days in dates) if dates else on_weekday):
         raise ValueError(f"{label!r} does not begin on {start:%A %Y-%m-%d}; today is {asked.today}")

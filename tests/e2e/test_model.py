@@ -38,6 +38,9 @@ class Model:
     def __call__(self, request: Request) -> Reply:
         if self.down:
             return Refuses(500)
+        if request.shape == "QuestionDraft":
+            drafted = [{"label": "sushi"}, {"label": "the curry", "facts": ["peanuts"]}]
+            return Says({"issues": [{"name": "dinner", "asks": "one", "options": drafted}]})
         if request.shape == "StatementsTold":
             found = [told for sentence, told in WISHES.items() if sentence in request.prompt]
             dear = {**WISHES["I like pizza."], "quote": "a " * 400}
@@ -127,6 +130,17 @@ def test_a_room_speaks_through_the_model_and_is_counted_by_code(visitor: Visitor
     assert state["cost"]["calls"] >= sum(move["kind"] != "pass" for move in state["talk"]) > 0
     assert state["charter"]["model"] == "gpt-4o-mini"
     assert visitor.http.get("/healthz").json()["model"] == "gpt-4o-mini"
+
+
+def test_a_question_is_read_by_the_model_unless_its_draft_does_not_stand_in_it(visitor: Visitor) -> None:
+    def understood(question: str) -> tuple[str, str]:
+        asked = {"project": "dinner", "question": question, "participants": ["ana-dinner", "ben-dinner"]}
+        told = visitor.http.post("/rooms/preview", json=asked).json()
+        return told["read_by"], told["text"]
+
+    chatty = "Some say sushi, others swear by the curry, peanuts and all."
+    assert understood(chatty) == ("model", "dinner: one of sushi; the curry (peanuts)")
+    assert understood("Dinner: soup or salad?") == ("rules", "dinner: one of soup; salad")
 
 
 def test_an_answer_tells_its_cost_and_adds_it_to_its_persons_day(visitor: Visitor, endpoint: ModelEndpoint) -> None:

@@ -6,6 +6,9 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 
 from negotiation.charter import Charter, Circumstances, IssueRequest, OptionRequest, RoomRequest, make_charter
+from negotiation.history import History
+from negotiation.people.submissions import BallotPaper, Submission
+from serving.background.recounts import handed_in
 from negotiation.minutes import Minutes
 from negotiation.room import Room
 from parley.ballots import (
@@ -42,6 +45,8 @@ class Person:
     proposes: Mapping[str, Sequence[Candidate]] = field(default_factory=dict[str, Sequence[Candidate]])
     costs: Mapping[str, float] = field(default_factory=dict[str, float])
     talks: bool = True
+    guesses: bool = False  # its scores are predictions
+    unsure_of: frozenset[str] = frozenset()
     persuaded_to: Mapping[str, float] = field(default_factory=dict[str, float])  # candidate -> score after the talk
     fails_in: frozenset[str] = frozenset()  # position, sealed, revision, talk
     hangs_in: frozenset[str] = frozenset()
@@ -101,6 +106,8 @@ class Person:
             option=about,
             score=sum(scores) / len(scores),
             confidence=0.9,
+            predicted=self.guesses,
+            unknowns=tuple(f"whether {each.id} will do" for each in candidates if each.id in self.unsure_of),
             evidence=tuple(f"{self.person}-{each.id}" for each in candidates if each.id in self.likes),
             veto=None if ruled_out is None else veto(f"no-{ruled_out}"),
             cost=sum(costs) if costs else None,
@@ -161,6 +168,18 @@ class House:
         room = self.charter.proposal.room
         minutes = Minutes(room, self.journal, self.leases, self.clock, owner)
         return Room(self.charter, {person.person: person for person in people}, minutes)
+
+    @property
+    def paper(self) -> BallotPaper:
+        return BallotPaper(self.charter.proposal.issues, ())
+
+    async def history(self) -> History:
+        return History(await self.events())
+
+    async def hand_in(self, submission: Submission) -> None:
+        await self.journal.append([self.charter.opening()], "t")
+        history = await self.history()
+        await self.journal.append([handed_in(submission, str(history.version), history, self.clock)], "t")
 
     async def events(self) -> list[Episode]:
         return await self.journal.read(f"room/{self.charter.proposal.room}")

@@ -1,0 +1,82 @@
+"""From a question alone to a decision, and what planners and people can do about it, over HTTP."""
+
+from typing import Any
+
+from scenarios.benchmarks.bench_house import until
+from tests.e2e.house import Visitor, options, refused
+
+DINNER = "What do we eat: sushi, pizza or burgers?"
+
+
+def group(visitor: Visitor, project: str, **notes: str) -> list[str]:
+    return visitor.group(project, {name: {"n.md": f"Date: 2026-05-20\n\n{text}\n"} for name, text in notes.items()})
+
+
+def reached(visitor: Visitor, room: str, phase: str = "done", verdicts: int = 0) -> dict[str, Any]:
+    def look() -> dict[str, Any] | None:
+        state = visitor.room(room)
+        return state if state["phase"] == phase and len(state["history"]) >= verdicts else None
+
+    return until(look, f"the room is in the phase {phase}", 0.05)
+
+
+def test_what_a_question_says_about_an_option_is_held_against_limits(visitor: Visitor) -> None:
+    ana, ben = "I love climbing.\nI like pottery.\nI can't do Tuesdays.", "I can spend at most 50 euros."
+    people = group(visitor, "workshop", ana=ana, ben=ben)
+    question = (
+        "Which workshop in July, which evening, and what may it cost? "
+        "Pottery (indoors, €40), Climbing (outdoors, from €55); Tuesday 7 or Thursday 16 July"
+    )
+    state = visitor.decide("workshop", question, people, mode="poll")
+    assert (state["winner"], state["talk"]) == ("Pottery · Thursday 16 July", [])
+    assert "Climbing (outdoors, from €55)" in state["understanding"]["text"]
+    asked = {"project": "workshop", "question": question, "participants": people}
+    assert visitor.http.post("/rooms/preview", json=asked).json() == state["understanding"]
+
+
+def test_a_planner_corrects_the_understanding_and_a_person_approves_before_anybody_votes(visitor: Visitor) -> None:
+    ana, ben = people = group(visitor, "careful", ana="I love tacos.", ben="I like tacos.")
+    room = visitor.open_room("careful", DINNER, people, confirm=True, autonomy={ana: "ask_first"})["room_id"]
+    assert reached(visitor, room, "understanding")["options"] == []
+    issues = [{"name": "dinner", "options": options("Soup", "Tacos")}]
+    corrected = visitor.http.put(f"/rooms/{room}/understanding", json={"issues": issues}).json()
+    assert corrected["text"] == "dinner: one of Soup; Tacos"
+    waiting = reached(visitor, room, "waiting")
+    assert (waiting["waiting"]["people"], waiting["ballots"]) == ([ana], [])
+    [question] = visitor.http.get(f"/rooms/{room}/questions/{ana}").json()
+    assert question["text"] == "Your twin would vote for Tacos. Shall it?"
+    answer = {"question": question["id"], "answer": "yes"}
+    refused(visitor.http.post(f"/rooms/{room}/answers/{ben}", json=answer), 404)
+    visitor.http.post(f"/rooms/{room}/answers/{ana}", json=answer).raise_for_status()
+    done = reached(visitor, room)
+    assert (done["winner"], done["verdict"]["without_opinion"]) == ("Tacos", [])
+
+
+def test_a_correction_and_an_own_vote_each_count_again_and_the_past_stays_readable(visitor: Visitor) -> None:
+    ana, ben = people = group(visitor, "again", ana="I love sushi.\nI like pizza.", ben="I can't eat fish.")
+    first = visitor.decide("again", DINNER, people)
+    room, [entry] = first["room_id"], visitor.profile(ben)["entries"]
+    visitor.http.delete(f"/twin/{ben}/profile/{entry['id']}").raise_for_status()
+    changed = reached(visitor, room, verdicts=2)["verdict"]["changed"]
+    assert "on sushi: from a veto to" in changed and changed.endswith("The result was pizza and is now sushi.")
+    refused(visitor.http.put(f"/rooms/{room}/votes/{ana}", json={"option": "Soup"}), 422)
+    votes = [visitor.http.put(f"/rooms/{room}/votes/{ana}", json={"option": "Burgers"}).json() for _ in range(2)]
+    assert votes[0] == votes[1]
+    assert [each["winner"] for each in reached(visitor, room)["history"]] == ["pizza", "sushi", "burgers"]
+    then = {"as_of": first["times"]["verdict"]}
+    assert visitor.http.get(f"/rooms/{room}", params=then).json() == first
+    visitor.caught_up()
+    path = f"/proposals/{first['proposal_id']}/status"
+    before, now = (visitor.http.get(path, params=params).json() for params in (then, {}))
+    assert (before["winner"], now["winner"]) == ("pizza", "burgers")
+    assert before["votes"][0]["label"] != now["votes"][0]["label"] == "burgers"
+    assert "burgers" in visitor.ask(ben, "What did we decide to eat?")["answer"].rpartition("?")[2]
+
+
+def test_an_open_question_is_answered_by_a_set_from_everybodys_cards(visitor: Visitor) -> None:
+    notes = {"ana": "I love grilled halloumi.\nI love prawns.", "ben": "I like halloumi.\nI am allergic to shellfish."}
+    people = group(visitor, "menu", **notes, cleo="I love potato salad.")
+    state = visitor.decide("menu", "What should be on the menu?", people)
+    members = {each["label"]: (each["status"], each["contested"]) for each in state["verdict"]["members"]}
+    assert members == {"Halloumi": ("in", False), "Potato salad": ("in", False), "Prawns": ("out", True)}
+    assert {len(ballot["members"][0]["stances"]) for ballot in state["ballots"]} == {3}

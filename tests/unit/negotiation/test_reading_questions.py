@@ -1,0 +1,71 @@
+"""A question alone becomes issues: by rule, and as a model's draft that code has checked."""
+
+import json
+from typing import Any, cast
+
+import pytest
+
+from negotiation.framing.issues import read_issues
+from negotiation.framing.model_draft import QuestionDraft, checked, drafted_issues
+from parley.errors import LlmError, RequestError
+from scenarios.benchmarks.questions.scoring import QUESTIONS, Case, faults, read_cases
+
+CASES = [case for name in ("open", "mended") for case in read_cases(QUESTIONS / f"{name}.yaml")]
+WORKSHOP = CASES[0]
+
+
+@pytest.mark.parametrize("case", CASES, ids=lambda case: case.text[:40])
+def test_a_question_is_read_whole(case: Case) -> None:
+    assert faults(case, read_issues(case.asked)) == set()
+
+
+@pytest.mark.parametrize(
+    ("right", "wrong", "aspect"), [("€40", "€45", "prices"), ("12 M", "19 M", "times"), ("outdoors, ", "", "options")]
+)
+def test_the_benchmark_sees_one_wrong_detail(right: str, wrong: str, aspect: str) -> None:
+    other = WORKSHOP.model_copy(update={"text": WORKSHOP.text.replace(right, wrong)})
+    assert faults(WORKSHOP, read_issues(other.asked)) == {aspect}
+
+
+def test_a_question_that_would_take_seconds_to_read_is_refused() -> None:
+    with pytest.raises(RequestError, match="too much"):
+        read_issues(WORKSHOP.asked.model_copy(update={"question": "a or b, and " * 160}))
+
+
+def draft(**option: Any) -> str:
+    return json.dumps({"issues": [{"name": "it", "asks": "one", "options": [option]}]})
+
+
+@pytest.mark.parametrize(
+    ("option", "complaint"),
+    [
+        ({"label": "Skydiving"}, "does not stand"),
+        ({"label": "Pottery", "facts": ["€4"]}, "does not stand"),
+        ({"label": "Pottery", "facts": ["$40"]}, "does not stand"),
+        ({"label": "Tuesday 3", "start": "2026-02-30"}, "out of range"),
+        ({"label": "Thursday 12 March", "start": "2026-03-19"}, "does not begin"),
+        ({"label": "Thursday 12 March", "start": "2026-02-12"}, "does not begin"),
+        ({"label": "Tuesday 3", "start": "2026-03-03T19:00", "end": "2026-03-03T18:00"}, "must end after"),
+    ],
+)
+def test_a_draft_may_only_point_at_what_the_question_says(option: dict[str, Any], complaint: str) -> None:
+    with pytest.raises(ValueError, match=complaint):
+        checked(QuestionDraft.model_validate_json(draft(**option)), WORKSHOP.asked)
+
+
+class Scripted:
+    def __init__(self, *answers: str) -> None:
+        self.answers = list(answers)
+
+    async def complete(self, *_: object, **__: object) -> str:
+        if not self.answers:
+            raise LlmError("the endpoint is away")
+        return self.answers.pop(0)
+
+
+async def test_a_wrong_draft_is_sent_back_once_and_then_left_to_the_rules() -> None:
+    wrong, right = draft(label="Skydiving"), draft(label="Climbing", facts=["outdoors", "from €55"])
+    (mended,) = await drafted_issues(WORKSHOP.asked, cast(Any, Scripted(wrong, right)))
+    assert mended.candidates[0].described == "Climbing, outdoors, from €55"
+    for model in (Scripted(wrong, wrong, right), Scripted()):
+        assert await drafted_issues(WORKSHOP.asked, cast(Any, model)) == ()
