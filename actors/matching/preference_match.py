@@ -6,7 +6,7 @@ from typing import NamedTuple
 from actors.matching.concepts import Match, among, excluded_by, is_food_object, match
 from actors.matching.domains import Domain
 from actors.matching.offers import chosen, offered
-from actors.matching.phrases import phrase
+from actors.matching.phrases import phrase, words_of
 from actors.matching.taxonomy import Kinds
 from actors.matching.words import overlap, vocabulary
 from parley.ballots import Veto
@@ -25,6 +25,10 @@ SAME = 0.66
 FOODS_NEAR = 0.5
 """The same for two foods, which are near each other whatever they are."""
 
+_OPPOSITES = (
+    (vocabulary("needs a roof"), vocabulary("has no roof")),
+    (vocabulary("needs no steps"), vocabulary("has steps")),
+)
 _SOFT = 0.6
 _DREAD = vocabulary("dread")
 
@@ -241,7 +245,11 @@ def _of_requirement(known: KnownPreference, thing: str, offer: Offer, similarity
 
 
 def _contradicted(text: str, thing: str) -> bool:
-    kinds = Kinds.shipped()
+    """The text says that it lacks the thing, or names its opposite and no way round that."""
+    kinds, needed, there = Kinds.shipped(), words_of(thing), words_of(offered(text))
+    for need, opposite in _OPPOSITES:
+        if needed & need and there & opposite and not there & {*need, "lift", "elevator", "ramp", "aufzug"}:
+            return True
     return any(kinds.is_a(kinds.familiar(thing), lacking) for lacking in phrase(text).lacks)
 
 
@@ -249,10 +257,11 @@ def _applies(thing: str, offer: Offer, similarity: Similarity) -> bool:
     """Whether such a thing could have the property at all: a menu has no wheelchair ramp."""
     if offer.domain is Domain.FOOD:
         return is_food_object(thing)
-    if offer.domain in (Domain.PLACE, Domain.VENUE):
+    of_places = words_of(thing) & vocabulary("amenities") or (offer.domain is Domain.VENUE and is_food_object(thing))
+    if offer.domain in (Domain.PLACE, Domain.VENUE) and of_places:
         return True
     near = (similarity(thing, offer.text), similarity(thing, offer.asked))
-    return offer.domain is Domain.OTHER and max(near) >= 0.45
+    return offer.domain is not Domain.PROFILE and max(near) >= 0.45
 
 
 def _of_limit(known: KnownPreference, offer: Offer, wanted: bool) -> Impression | None:

@@ -1,5 +1,6 @@
 """What a twin brings into a room: candidates for open issues, stances, up to three whole options (pure)."""
 
+import re
 from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
 from itertools import islice, product
@@ -14,6 +15,7 @@ from actors.matching.words import content_words, vocabulary
 from actors.voting.stance import NEUTRAL, frame_of, importance, issue_stance, judge, take_stances
 from parley.ballots import Candidate, Choice, Issue, IssueKind, IssueStance, Option, Position, Proposal, make_option
 from parley.language.amounts import limit_of
+from parley.language.foods import food_named
 from parley.language.words import words
 from parley.preferences import KnownPreference, PreferenceCard, PreferenceKind
 
@@ -31,7 +33,9 @@ MAYBE = 0.7
 FITS = 0.33
 """Cosine of an object to an issue from which it may be an answer, where no kind decides."""
 
-_PROPOSING = (PreferenceKind.LIKE, PreferenceKind.INTEREST)
+_PROPOSING = (PreferenceKind.LIKE, PreferenceKind.INTEREST, PreferenceKind.DEALBREAKER)
+_SYNONYMS = dict(pair.split("=") for pair in vocabulary("synonyms"))
+_ON_A_PROFILE = re.compile(r" (?:on|in|im|auf) (?:\w+ )?profile?s?$| fields?$", re.IGNORECASE)
 
 
 def open_candidates(
@@ -67,7 +71,8 @@ def _for_issue(card: PreferenceCard, proposal: Proposal, issue: Issue, similarit
         case IssueKind.ASSIGNMENT:
             return ()  # its candidates are the participants: the room knows them
         case _:
-            return tuple(islice(_wishes(card, proposal, issue, similarity), PROPOSED))
+            most = PROPOSED * (2 if issue.kind is IssueKind.SUBSET else 1)
+            return tuple(islice(_wishes(card, proposal, issue, similarity), most))
 
 
 def _wishes(card: PreferenceCard, proposal: Proposal, issue: Issue, similarity: Similarity) -> Iterator[Candidate]:
@@ -79,9 +84,12 @@ def _wishes(card: PreferenceCard, proposal: Proposal, issue: Issue, similarity: 
     )
     seen: set[str] = set()
     for fit, known in ranked:
-        thing = bare(named(known.preference)) if frame.domain is Domain.PROFILE else _offered(named(known.preference))
+        if fit <= 0:
+            return
+        thing = named(known.preference)
+        thing = bare(_ON_A_PROFILE.sub("", thing)) if frame.domain is Domain.PROFILE else _offered(thing)
         candidate = Candidate(id=_id_of(thing) or "thing", label=_label(thing) or "thing")
-        if fit <= 0 or not thing or candidate.id in seen:
+        if not thing or candidate.id in seen:
             continue
         stance = judge(card, candidate, frame, similarity)
         if stance.veto is None and stance.score > NEUTRAL:
@@ -100,6 +108,8 @@ def _fit(known: KnownPreference, issue: Issue, question: str, domain: Domain, si
     preference = known.preference
     if preference.kind not in _PROPOSING or sign_of(preference) < 0 or preference.private:
         return 0.0
+    if preference.kind is PreferenceKind.DEALBREAKER and issue.kind is not IssueKind.SUBSET:
+        return 0.0  # what has to be there can be part of a set, but is no answer by itself
     said = preference.valid_from.date()
     if only_time(preference.object, said) or limit_of(preference.object, wanted=True) is not None:
         return 0.0
@@ -123,6 +133,8 @@ def _fits_by_kind(known: KnownPreference, issue: Issue, domain: Domain) -> bool 
     diet = kinds.diet_of(thing)
     food = is_food_object(thing) and (diet is None or kinds.term(thing) in diet.excludes)
     match domain:
+        case Domain.FOOD if kinds.term(issue.name) == "drink":
+            return match(thing, "beverage", domain) is not None
         case Domain.FOOD:
             return food
         case Domain.PLACE:
@@ -146,9 +158,12 @@ def _is_shown(known: KnownPreference) -> bool:
 
 
 def _id_of(thing: str) -> str:
-    """The same thing gets the same id, whoever proposes it."""
+    """The same thing gets the same id, whoever proposes it: "grilled aubergines", "eggplant", "Auberginen"."""
     kinds = Kinds.shipped()
-    return "-".join(kinds.hypernyms.singular(word) for word in content_words(thing))[:128]
+    said = [kinds.hypernyms.singular(word) for word in content_words(food_named(thing))]
+    core = [word for word in said[:-1] if word not in vocabulary("manner")] + said[-1:]
+    name = "-".join(said if kinds.knows(" ".join(said)) else core)[:128]
+    return _SYNONYMS.get(name, name)
 
 
 def _label(thing: str) -> str:

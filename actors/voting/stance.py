@@ -14,6 +14,7 @@ from actors.matching.preference_match import Impression, Offer, Similarity, impr
 from actors.matching.times import patterns
 from actors.prediction.crowd import predicted, question_of
 from actors.prediction.precedents import Asking, Wording, after_decisions, after_wordings
+from actors.voting.needs import is_about
 from actors.voting.tasks import asked_first, burdened, others_share, task_impressions
 from actors.voting.yes_no import Answer, answers, declined, thing_asked
 from parley.ballots import (
@@ -64,7 +65,7 @@ def frame_of(card: PreferenceCard, proposal: Proposal, issue: Issue) -> Frame:
         issue,
         proposal.question,
         said,
-        domain_of(issue.name, proposal.question, labels),
+        domain_of(f"{issue.name} {proposal.question}" if issue.personal else issue.name, proposal.question, labels),
         told,
         timed,
         question_of(proposal, issue),
@@ -163,9 +164,9 @@ def _of_offer(card: PreferenceCard, candidate: Candidate, frame: Frame, similari
         at = availability(card, candidate, frame.said)
         cost = at.displaced if span_of(candidate, zone_of(card.timezone), frame.said) else None
         found += time_impressions(card, at, candidate)
-    if frame.issue.kind is not IssueKind.DAY:
+    if thing := ", ".join(candidate.facts) if frame.issue.kind is IssueKind.DAY else candidate.described:
         asked = f"{frame.issue.name} {frame.question}"
-        found += _told(card, Offer(candidate.described, frame.domain, asked, frame.issue.name), similarity)
+        found += _told(card, Offer(thing, frame.domain, asked, frame.issue.name), similarity)
     return _stance(candidate.id, found).model_copy(update={"cost": cost})
 
 
@@ -187,7 +188,8 @@ def _names_a_time(label: str, said: date, *, dated: bool = False) -> bool:
 
 def _told(card: PreferenceCard, offer: Offer, similarity: Similarity) -> list[Impression]:
     about_time = {statement.known.evidence_id for statement in statements(card)}
-    said = (impression(known, offer, similarity) for known in card.current if known.evidence_id not in about_time)
+    concerned = (known for known in card.current if is_about(known.preference, offer, similarity))
+    said = (impression(known, offer, similarity) for known in concerned if known.evidence_id not in about_time)
     return [each for each in said if each is not None]
 
 

@@ -1,4 +1,4 @@
-"""How open issues are filled: everything anybody proposes, once, in one order. Pure."""
+"""How open issues are filled: everything anybody proposes, once under its plainest name, in one order. Pure."""
 
 import re
 from collections import Counter
@@ -46,7 +46,7 @@ def _union(issue: Issue, timezone: str, added: Iterable[Mapping[str, tuple[Candi
         for mine in added
     ]
     by_id: dict[str, Candidate] = {}
-    for candidate in sorted(chain(*proposed), key=lambda each: (each.id, each.label, str(each.start))):
+    for candidate in sorted(chain(*proposed), key=lambda each: (each.id, len(each.label), each.label, str(each.start))):
         by_id.setdefault(candidate.id, candidate)
     by_label: dict[str, Candidate] = {}
     for candidate in by_id.values():

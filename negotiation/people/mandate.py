@@ -5,7 +5,19 @@ from collections.abc import Mapping, Sequence
 from negotiation.options.opinions import Opinions
 from negotiation.people.submissions import Mark, Submission
 from negotiation.terms import Terms
-from parley.ballots import NO_OPINION, Ballot, Issue, IssueKind, IssueStance, Option, Position, Proposal, Stance, Veto
+from parley.ballots import (
+    NO_OPINION,
+    Ballot,
+    Candidate,
+    Issue,
+    IssueKind,
+    IssueStance,
+    Option,
+    Position,
+    Proposal,
+    Stance,
+    Veto,
+)
 
 FINE = 3.5
 """What something is worth at least that a person has called all right: as much as a free time in a calendar."""
@@ -42,9 +54,7 @@ class Mandate:
             return twins
         opinions = Opinions(proposal, {self._person: twins})
         stances = tuple(
-            IssueStance(
-                issue=issue.name, stances=tuple(self._on(issue, each.id, opinions) for each in issue.candidates)
-            )
+            IssueStance(issue=issue.name, stances=tuple(self._on(issue, each, opinions) for each in issue.candidates))
             for issue in proposal.issues
             if issue.concerns(self._person)
         )
@@ -61,10 +71,11 @@ class Mandate:
         )
         return cast.model_copy(update={"stances": stances, "own": self.has_spoken, "predicted": self._guess})
 
-    def _on(self, issue: Issue, candidate: str, opinions: Opinions) -> Stance:
-        stance = opinions.stance(self._person, issue.name, candidate) or _blank(candidate)
-        if (issue.name, candidate) in self._marks:
-            return self._limited(_marked(stance, *self._marks[issue.name, candidate]))
+    def _on(self, issue: Issue, candidate: Candidate, opinions: Opinions) -> Stance:
+        stance = opinions.stance(self._person, issue.name, candidate.id) or _blank(candidate.id)
+        for name in (candidate.id, candidate.label.lower()):  # what a person proposed may stand under a twin's id
+            if (issue.name, name) in self._marks:
+                return self._limited(_marked(stance, *self._marks[issue.name, name]))
         passed_over = any(mark.issue == issue.name and mark.says == "chosen" for mark, _ in self._marks.values())
         if passed_over and issue.kind is not IssueKind.SUBSET and stance.score > NO_OPINION:
             stance = stance.model_copy(update={"score": NO_OPINION, "reasons": ()})

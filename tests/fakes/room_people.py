@@ -7,9 +7,8 @@ from datetime import UTC, datetime
 
 from negotiation.charter import Charter, Circumstances, IssueRequest, OptionRequest, RoomRequest, make_charter
 from negotiation.history import History
-from negotiation.people.submissions import BallotPaper, Submission
-from serving.background.recounts import handed_in
 from negotiation.minutes import Minutes
+from negotiation.people.submissions import BallotPaper, Submission
 from negotiation.room import Room
 from parley.ballots import (
     Ballot,
@@ -31,6 +30,7 @@ from parley.clock import SetClock
 from parley.errors import VoteError
 from parley.records import Episode
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
+from serving.background.recounts import handed_in
 
 NINE_O_CLOCK = datetime(2026, 6, 1, 9, 0, tzinfo=UTC)
 

@@ -94,7 +94,9 @@ async def test_outside_the_electorate_only_a_veto_counts() -> None:
     assert (verdict.outcome, verdict.winner.label, verdict.without_opinion) == ("decided", "b", ())
 
 
-@pytest.mark.parametrize(("autonomy", "winner", "mute"), [("decide", "a", 0), ("ask_first", "a", 1), ("advise", "b", 1)])
+@pytest.mark.parametrize(
+    ("autonomy", "winner", "mute"), [("decide", "a", 0), ("ask_first", "a", 1), ("advise", "b", 1)]
+)
 async def test_after_the_deadline_a_twin_counts_as_far_as_it_may(autonomy: str, winner: str, mute: int) -> None:
     verdict = await ended([Person("ana", {"a": 5}), Person("ben", {"b": 3})], autonomy={"ana": autonomy}, wait_s=0.001)
     assert (verdict.winner.label, len(verdict.without_opinion)) == (winner, mute)

@@ -1,0 +1,58 @@
+"""What a need is about: a limit for lunch says nothing of a holiday, nor "dark mode" of a hotel (pure).
+
+In doubt a need applies: a veto too many is seen and can be corrected, one too few is found out at the table.
+"""
+
+import re
+
+from actors.matching.concepts import match
+from actors.matching.domains import Domain
+from actors.matching.phrases import words_of
+from actors.matching.preference_match import Offer, Similarity
+from actors.matching.words import content_words, overlap, vocabulary
+from parley.language.amounts import amounts, limit_of
+from parley.preferences import Preference
+
+_OCCASIONS = {name: vocabulary(f"spent on {name}") for name in ("meals", "travel", "outings", "presents", "living")}
+_OF_DOMAIN = {Domain.FOOD: {"meals"}, Domain.VENUE: {"meals", "outings"}}
+_OF_MEASURE = vocabulary("measuring")
+_ALIKE = 0.45
+
+
+def is_about(preference: Preference, offer: Offer, similarity: Similarity) -> bool:
+    """False for a limit of money or hours that was set for something else than what is on offer."""
+    limit = limit_of(preference.object, wanted=preference.polarity > 0)
+    if limit is not None and limit.amount.is_money:
+        return _is_spent_on(preference, offer)
+    return limit is None or limit.amount.unit != "hours" or _is_measured(preference, offer, similarity)
+
+
+def _is_spent_on(preference: Preference, offer: Offer) -> bool:
+    """By the clause that names the amount: in "the rent went up, so 30 euros at most" the rent is only the reason."""
+    clauses = re.split(r"[,;.] | (?:but|so|because|since|aber|weil) ", preference.quote)
+    own = [clause for clause in clauses if set(amounts(clause)) & set(amounts(preference.object))]
+    meant = _occasions(" ".join([preference.object, *own]))
+    asked = _occasions(f"{offer.asked} {offer.text}") | _OF_DOMAIN.get(offer.domain, set[str]())
+    asked = asked or {"travel", "outings", *(["meals"] if offer.domain is Domain.PLACE else [])}
+    return not meant or bool(meant & asked) or ("outings" in meant and "meals" in asked)
+
+
+def _occasions(text: str) -> set[str]:
+    return {name for name, listed in _OCCASIONS.items() if listed & words_of(text)}
+
+
+def _is_measured(preference: Preference, offer: Offer, similarity: Similarity) -> bool:
+    """ "flights longer than 4 hours" is about "flight 5 hours", not about "5 hours by car" or a long workshop."""
+    limited = _measured(preference.object)
+    parts = [part for part in re.split(r", |[;()]", offer.text) if any(a.unit == "hours" for a in amounts(part))]
+    if not limited or not parts:
+        return True
+    stated = _measured(" ".join(parts))
+    if offer.domain is Domain.PLACE and (not stated or words_of(limited) & {"travel", "journey", "trip"}):
+        return True
+    things = [stated or offer.text, offer.issue if offer.domain is not Domain.PLACE else ""]
+    return any(overlap(limited, x) or match(x, limited) or similarity(limited, x) >= _ALIKE for x in things if x)
+
+
+def _measured(text: str) -> str:
+    return " ".join(word for word in content_words(text) if word.isalpha() and word not in _OF_MEASURE)
