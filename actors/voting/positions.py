@@ -13,6 +13,7 @@ from actors.matching.taxonomy import Kinds
 from actors.matching.times import only_time
 from actors.matching.words import content_words, vocabulary
 from actors.voting.stance import NEUTRAL, frame_of, importance, issue_stance, judge, take_stances
+from actors.voting.tasks import hours_for_tasks
 from parley.ballots import Candidate, Choice, Issue, IssueKind, IssueStance, Option, Position, Proposal, make_option
 from parley.language.amounts import limit_of
 from parley.language.foods import food_named
@@ -60,6 +61,7 @@ def take_position(card: PreferenceCard, proposal: Proposal, similarity: Similari
         candidates=open_candidates(card, proposal, similarity),
         stances=tuple(each for each in judged if each.stances),
         proposals=_proposals(card, proposal, judged, similarity),
+        hours=hours_for_tasks(card) if any(each.kind is IssueKind.ASSIGNMENT for each in proposal.issues) else None,
         importance=importance(each for each in judged if each.stances),
     )
 

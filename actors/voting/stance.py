@@ -109,9 +109,11 @@ def take_stances(
 
 def _with_load(card: PreferenceCard, option: Option, stance: Stance, proposal: Proposal) -> Stance:
     """The stance after counting how many of the tasks would fall to the person."""
-    tasks = {issue.name for issue in proposal.issues if issue.kind is IssueKind.ASSIGNMENT}
-    mine = sum(choice.issue in tasks and choice.candidates[0].id == card.person for choice in option.choices)
-    score = round(burdened(stance.score, mine, len(tasks), len(proposal.participants)), 3)
+    tasks = {issue.name: issue.hours or 1.0 for issue in proposal.issues if issue.kind is IssueKind.ASSIGNMENT}
+    mine = [
+        tasks[each.issue] for each in option.choices if each.issue in tasks and each.candidates[0].id == card.person
+    ]
+    score = round(burdened(stance.score, mine, list(tasks.values()), len(proposal.participants)), 3)
     if score == stance.score:
         return stance
     reasons = ("would have more than a fair share to do", *stance.reasons)[:4]

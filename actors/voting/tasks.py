@@ -1,10 +1,13 @@
 """Who should do it: what a person's card says about a task (pure)."""
 
+from collections.abc import Sequence
+
 from actors.matching.concepts import match, same_field
 from actors.matching.preference_match import Impression, Offer, Similarity, named
 from actors.matching.words import overlap, vocabulary
 from parley.ballots import Stance, Veto
 from parley.language.words import words
+from parley.language.workload import spare_hours
 from parley.preferences import KnownPreference, PreferenceCard, PreferenceKind
 
 _NEUTRAL = 2.5
@@ -87,7 +90,22 @@ def others_share(own: Stance, candidate: str, task: str) -> Stance:
     )
 
 
-def burdened(score: float, taken: int, tasks: int, people: int) -> float:
-    """What an option is worth to somebody who gets `taken` of its tasks: each beyond an even share costs something."""
-    fair = -(-tasks // max(1, people))
-    return max(0.0, score - _EXTRA * max(0, taken - fair))
+def burdened(score: float, own: Sequence[float], everybodys: Sequence[float], people: int) -> float:
+    """What an option is worth to who gets the tasks of `own` hours: what is beyond an even share costs something."""
+    if len(own) < 2:
+        return score
+    average = sum(everybodys) / len(everybodys)
+    fair = -(-len(everybodys) // max(1, people))
+    return max(0.0, score - _EXTRA * max(0.0, sum(own) / average - fair))
+
+
+def hours_for_tasks(card: PreferenceCard) -> float | None:
+    """What the person last said they can spare; of two words at once the less."""
+    said = (known.preference for known in card.current)
+    told = [
+        (each.valid_from, hours)
+        for each in said
+        for text in (f"I {each.object}", each.quote)
+        if (hours := spare_hours(text)) is not None
+    ]
+    return max(told, key=lambda each: (each[0], -each[1]))[1] if told else None

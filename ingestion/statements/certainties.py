@@ -20,6 +20,8 @@ from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import Speaker, as_owner
 from ingestion.statements.grammar.timings import timings
 from ingestion.statements.merge import as_noted
+from parley.language.workload import spare_hours
+from parley.preferences import PreferenceKind
 
 _I = r"(?:i|we|ich|wir)"
 _IS = r"(?:am|is|are|have|has|been|bin|ist|sind|habe?|hat|eat|eats|esse|isst|live|lebe|ernähre|react|reagiere|follow|keep|went|became|turned)"
@@ -68,7 +70,7 @@ def read_certain(sentence: Passage, person: Speaker, *, pronouns: bool) -> list[
         said = Clause(tuple(words), "")
         if clause.start in others or is_over(clause):
             continue
-        for noted in (*_harmful(said, sentence), *_limit(said, clause), *_times(said, clause)):
+        for noted in (*_harmful(said, sentence), *_limit(said, clause), *_times(said, clause), *_workload(said)):
             found.setdefault((noted.kind, noted.slot), noted)
     return said_in(sentence, found.values())
 
@@ -98,6 +100,12 @@ def _limit(said: Clause, clause: Passage) -> Iterator[Noted]:
         money = amount.group() if own and CEILING.search(around) else ""
     if money:
         yield budget(money)
+
+
+def _workload(said: Clause) -> Iterator[Noted]:
+    """The hours they have for tasks. A fact, not a dealbreaker: it rules out no long hike."""
+    if (hours := spare_hours(said.norm)) is not None:
+        yield Noted(PreferenceKind.FACT, 0, 0.5, f"can spare {hours:g} hours", "workload")
 
 
 def _times(said: Clause, clause: Passage) -> Iterator[Noted]:
