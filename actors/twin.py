@@ -11,7 +11,6 @@ from actors.card.card import CardFold, FoldState, for_a_room
 from actors.card.corrections import correction_drafts
 from actors.card.memories import memories_of, retracted, voice_memory
 from actors.card.moods import passed
-from actors.card.voice import voice_of
 from actors.chat.conversation import Answer, Conversation
 from actors.chat.forgetting import taken_back
 from actors.chat.retrieval import Retrieval
@@ -21,6 +20,7 @@ from actors.matching.similarity import Meaning, Similarity
 from actors.prediction.predictor import Predictor
 from actors.prediction.questions import Question
 from actors.voting.adviser import Adviser
+from actors.voting.move_prompt import phrased
 from actors.voting.positions import open_candidates, take_position
 from actors.voting.recommendation import Advice, Recommending, Shown
 from actors.voting.revision import next_move, revise
@@ -34,7 +34,7 @@ from parley.llm.cost import Cost, billed_to
 from parley.log import bound
 from parley.preferences import Change, PreferenceCard
 from parley.records import Draft, Episode, EpisodeKind, Fence, Value
-from parley.style import StyleTally, describe
+from parley.style import StyleTally, describe, in_brief
 
 log = logging.getLogger(__name__)
 
@@ -319,7 +319,7 @@ class Twin:
         card = await self._card_for_a_room(proposal)
         move = await self._judge(lambda _: next_move(card, proposal, options, cast, heard))
         with bound(room=proposal.room):
-            return await self._conversation.phrase(move, heard, voice_of(card, self._fold.style))
+            return await phrased(self._ports.model, move, proposal, heard, in_brief(self._fold.style))
 
     async def _card_for_a_room(self, proposal: Proposal) -> PreferenceCard:
         """What was told in confidence moves nothing in a room, unless its owner allowed it there."""

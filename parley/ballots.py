@@ -255,6 +255,7 @@ class Move(Value):
     text: str = Field(max_length=600)
     evidence: tuple[str, ...] = ()
     candidates: tuple[str, ...] = ()  # ids of what is objected to, where it is parts of options and not a whole one
+    against: dict[str, str] = Field(default_factory=dict)  # of an objection: each option it rules out -> the evidence
 
 
 Rule = Literal["star", "schulze", "approval", "least_cost"]

@@ -5,7 +5,6 @@ import re
 from collections.abc import Sequence
 from typing import Any
 
-from actors.card.attribution import borrows
 from actors.card.card import CardFold
 from actors.card.voice import in_voice
 from actors.chat.answers.card_sentences import Statements
@@ -18,11 +17,8 @@ from actors.chat.retrieval import Hearing, Recalled, Retrieval
 from actors.chat.validity import as_of_now
 from actors.dependencies import Person, TwinDependencies
 from actors.matching.similarity import Meaning
-from actors.voting.move_prompt import rephrasing
-from parley.ballots import Move
 from parley.errors import LlmError, RetrievalError
 from parley.identity import place_key, planned_by
-from parley.language.quotation import unquoted
 from parley.llm.cost import Cost
 from parley.ports import ChatMessage, ChatModel
 from parley.preferences import PreferenceCard
@@ -146,21 +142,6 @@ class Conversation:
         payload = message.payload
         place = channel(self._me.uid, str(payload["session_id"]), str(payload["message_id"]))
         await self._ports.publish(place, *pieces)
-
-    async def phrase(self, move: Move, heard: Sequence[Move], voice: str) -> Move:
-        """The move as its person would say it, where there is a model; what it says about options stays as it was."""
-        if self._ports.model is None or move.kind == "pass":
-            return move
-        try:
-            text = await self._ports.model.complete(rephrasing(self._me.name, voice, move, heard))
-        except LlmError as error:
-            log.warning("the model failed, speaking plainly", extra={"code": error.code, "error": error})
-            return move
-        spoken = " ".join(text.split())
-        theirs = [move.text, *(each.text for each in heard if each.speaker != self._me.uid)]
-        if not spoken or borrows(spoken, theirs, [unquoted(move.text)]):  # labels that would speak are quoted in it
-            return move
-        return move.model_copy(update={"text": spoken[:600]})
 
 
 _SENTENCE_END = re.compile(r"[.!?\n]\s*$")

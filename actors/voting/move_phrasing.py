@@ -8,7 +8,10 @@ from collections.abc import Iterable, Sequence
 from datetime import timedelta
 
 from actors.matching.availability import zone_of
-from parley.ballots import Ballot, Candidate, IssueKind, Move, Option, Proposal, Stance, spoken_label
+from actors.voting.move_grounds import grounds, sources
+from actors.voting.objections import Objection
+from actors.voting.yes_no import answers
+from parley.ballots import NO_OPINION, Ballot, IssueKind, Move, Option, Proposal, Stance, spoken_label
 from parley.identity import derived_id
 from parley.language.quotation import named, quoted
 from parley.preferences import PreferenceCard
@@ -31,6 +34,9 @@ _OPEN_WITHOUT = (
     "No strong view from me; {option} is fine.",
     "I could go along with {option}.",
 )
+_GUESSES = ("I've never said; my twin's guess is {option}.",)
+_LESSER_EVILS = ("I'm not keen on any of these; {option} bothers me least.",)
+_FAVOURITES = ("I'd go for {option}.", "My pick is {option}.")
 _NOTHING = ("None of these work for me, I'm afraid.", "I can't go along with any of these, sorry.")
 _CANNOT_COME = (
     "{option} won't work for me: {reason}.",
@@ -47,42 +53,31 @@ _CONCESSIONS = (
     "That's a good reason, {speaker}. I'll let go of {option}{instead}.",
     "I didn't know that, {speaker}. Then not {option}{instead}.",
 )
-_INSTEAD = ("; {option} is fine too", "; let's look at {option}", "; {option} would do")
+_INSTEAD = ("; my next choice is {option}", "; let's look at {option}")
 _QUESTIONS = ("Does anyone know {unknown}?", "Before I commit: can someone tell me {unknown}?")
 _OWN_TIME = (
     "I'd be for {option}, but I still have to check whether I'm free then.",
     "{option} could work; I can't promise yet that I'm free.",
 )
 _SUPPORTS = (
-    "{option} works for me too: {why}.",
-    "I'm happy with {option} as well: {why}.",
-    "Count me in for {option}: {why}.",
-    "I could live with {option} just as well: {why}.",
+    "{option} works for me too",
+    "I'm happy with {option} as well",
+    "Count me in for {option}",
+    "I could live with {option}",
 )
+_FIRST_OFFERS = ("I'll start with {option}", "My offer is {option}")
+_COUNTEROFFERS = ("I'd rather have {option}, {speaker}", "My counteroffer is {option}")
+_NEXT_OFFERS = ("A step towards you, {speaker}. I offer {option}", "I can move to {option}", "Then let's try {option}")
+_ACCEPTANCES = ("Deal, {speaker}. I accept {option}", "Agreed, {speaker}. {option} it is")
 _PASSES = ("Nothing to add from me.", "I've said my piece.", "That's all from my side.")
 
-_REASONS = {
-    "likes that time": "{day} suits me well",
-    "is free then": "I'm free {then}",
-    "has enough time left": "I have enough time left {then}",
-    "finds it within the limit": "it's within what I can spend",
-    "brings a skill for it: ": "I know {thing}",
-    "has done such work": "it's my kind of work",
-    "sees a condition met: ": "it has what I need, {thing}",
-    "is not free then": "I'm not free then",
-    "cannot have it": "I can't have the other",
-    "cannot accept it": "I can't accept the other",
-    "finds it beyond the limit": "the other is beyond my limit",
-    "does not like ": "I don't like {thing}",
-    "would rather leave this to somebody else: ": "I'd rather leave {thing} to somebody else",
-}
 _CONTRA = {
     "not free at that time": "I'm not free then",
     "a dealbreaker about food": "I can't have that",
     "a dealbreaker": "that's a dealbreaker for me",
     "a limit": "that's beyond my limit",
 }
-_LIKES = ("likes ", "is interested in ")
+_LONGEST = 530  # characters, so that the sources fit behind
 _ONE_DAY = timedelta(hours=36)
 _LEANING = 2.6
 """Score from which an option is more than fine."""
@@ -92,10 +87,10 @@ class Speech:
     """One twin's voice in one room."""
 
     def __init__(self, card: PreferenceCard, proposal: Proposal, options: Sequence[Option], cast: Ballot) -> None:
+        self._card, self._proposal = card, proposal
         self._person = card.person
         self._room = proposal.room
         self._options = {option.id: option for option in options}
-        self._labels = {option.id: spoken_label(option, proposal.issues) for option in options}
         choices = [choice for option in options for choice in option.choices]
         labels = {each.label for choice in choices for each in choice.candidates}
         talking = sorted((label for label in labels if named(label) != label), key=len, reverse=True)
@@ -109,37 +104,37 @@ class Speech:
         stance = self._cast.stance(self._cast.choice)
         if stance is None:
             return self._move("open", None, self._one_of(_NOTHING, "open"))
-        why = self._because(stance)
+        why, evidence = self._why(stance)
         if not why or stance.score <= _LEANING:
-            text = self._one_of(_OPEN_WITHOUT, "open").format(option=self._name(stance.option))
-            return self._move("open", stance.option, text, stance.evidence[:2])
-        speaker = next((m.speaker for m in heard if m.option == stance.option and m.kind in ("open", "support")), None)
-        lines = _OPENINGS if speaker is None else _AGREEMENTS
-        text = self._one_of(lines, "open").format(
-            option=self._name(stance.option), why=why, Why=_capital(why), speaker=(speaker or "").capitalize()
+            text = self._one_of(_without_a_reason(stance), "open").format(option=self._name(stance.option))
+            return self._move("open", stance.option, text, () if stance.predicted else stance.evidence[:2])
+        first = next((move.speaker for move in heard if move.option == stance.option and move.kind == "open"), "")
+        text = self._one_of(_AGREEMENTS if first else _OPENINGS, "open").format(
+            option=self._name(stance.option), why=why, Why=_capital(why), speaker=self._proposal.called(first)
         )
-        return self._move("open", stance.option, text, stance.evidence[:2])
+        return self._move("open", stance.option, text, evidence)
 
-    def objection(self, stance: Stance, parts: Sequence[tuple[Candidate, str]] = ()) -> Move:
-        """The own veto, with its evidence and its one line; to `parts` of options where they are what is ruled out."""
-        if stance.veto is None:
-            return self.nothing_to_add()
-        lines = _CANNOT_COME if stance.veto.kind == "calendar" else _CANNOT_ACCEPT
-        named = _or(candidate.label for candidate, _ in parts) or self._name(stance.option)
-        reason = _contra(stance.veto.reason)
-        text = self._one_of(lines, stance.option).format(option=named, reason=reason)
-        evidence = dict.fromkeys([stance.veto.evidence_id, *(each for _, each in parts)])
-        move = self._move("object", stance.option, text, tuple(evidence))
-        return move.model_copy(update={"candidates": tuple(candidate.id for candidate, _ in parts)})
+    def objection(self, points: Sequence[Objection]) -> Move:
+        """All the own vetoes at once, a sentence a reason: to parts of options where they are what is ruled out."""
+        sentences: list[str] = []
+        for option, veto, parts in points:
+            line = self._one_of(_CANNOT_COME if veto.kind == "calendar" else _CANNOT_ACCEPT, option)
+            what = _or(each.label for each in parts) or self._name(option)
+            sentences.append(line.format(option=what, reason=_contra(veto.reason)))
+        against = {each.option: each.veto.evidence_id for each in self._cast.stances if each.veto is not None}
+        evidence = dict.fromkeys([points[0].veto.evidence_id, *against.values()])
+        move = self._move("object", points[0].option, " ".join(sentences), tuple(evidence))
+        candidates = tuple(each.id for point in points for each in point.parts)
+        return move.model_copy(update={"candidates": candidates, "against": against})
 
     def concession(self, option: str, evidence: str, second: Stance | None, heard: Sequence[Move]) -> Move:
         """Gives way to whoever disclosed `evidence`, and names what would do instead."""
-        speaker = next((move.speaker for move in heard if evidence in move.evidence), "all right")
+        speaker = next(move.speaker for move in heard if move.kind == "object" and evidence in move.evidence)
         instead = ""
         if second is not None:
             instead = self._one_of(_INSTEAD, "instead").format(option=self._name(second.option))
         text = self._one_of(_CONCESSIONS, "concede").format(
-            speaker=speaker.capitalize(), option=self._name(option), instead=instead
+            speaker=self._proposal.called(speaker), option=self._name(option), instead=instead
         )
         return self._move("concede", second.option if second is not None else option, text, (evidence,))
 
@@ -152,28 +147,36 @@ class Speech:
         return self._move("ask", stance.option, text)
 
     def support(self, stance: Stance) -> Move:
-        text = self._one_of(_SUPPORTS, "support").format(
-            option=self._name(stance.option), why=self._because(stance) or "why not"
+        return self._with_reasons("support", stance, _SUPPORTS)
+
+    def offer(self, stance: Stance, answering: Move | None, *, first: bool) -> Move:
+        """In a bargain. `answering`: the other's last offer, which is turned down."""
+        if answering is None:
+            return self._with_reasons("offer", stance, _FIRST_OFFERS)
+        return self._with_reasons("offer", stance, _COUNTEROFFERS if first else _NEXT_OFFERS, answering.speaker)
+
+    def acceptance(self, stance: Stance, offer: Move) -> Move:
+        return self._with_reasons("accept", stance, _ACCEPTANCES, offer.speaker)
+
+    def _with_reasons(self, kind: str, stance: Stance, lines: Sequence[str], to: str = "") -> Move:
+        why, evidence = self._why(stance)
+        point = self._one_of(lines, stance.option).format(
+            option=self._name(stance.option), speaker=self._proposal.called(to)
         )
-        return self._move("support", stance.option, text, stance.evidence[:2])
+        return self._move(kind, stance.option, f"{point}: {why}." if why else f"{point}.", evidence)
 
     def nothing_to_add(self) -> Move:
         return self._move("pass", None, self._one_of(_PASSES, "pass"))
 
-    def _because(self, stance: Stance) -> str:
-        """Up to two of the reasons that speak for it, in the first person; "" when there is none."""
-        told_of_times = ("likes that time",)
-        liked = [reason.removeprefix(lead) for reason in stance.reasons for lead in _LIKES
-                 if reason.startswith(lead) and reason not in told_of_times]  # fmt: skip
-        spoken = [f"I like {' and '.join(liked[:2])}"] if liked else []
-        then = self._day(stance.option)
-        welcome = set(told_of_times) & set(stance.reasons)
-        for told, line in _REASONS.items():
-            for reason in stance.reasons:
-                if reason.startswith(told) and not (welcome and told == "is free then"):
-                    thing = reason.removeprefix(told)
-                    spoken.append(line.format(then=then or "then", day=then or "the time", thing=thing))
-        return " and ".join(list(dict.fromkeys(spoken))[:2])
+    def _why(self, stance: Stance) -> tuple[str, tuple[str, ...]]:
+        """What speaks for the option, with a reservation where there is one, and its evidence; "" when nothing does."""
+        choices = self._options[stance.option].choices if stance.option in self._options else ()
+        meaning = {issue.name: answers(issue) for issue in self._proposal.issues}
+        noes = [meaning.get(one.issue, {}).get(each.id) == "no" for one in choices for each in one.candidates]
+        because, although, evidence = grounds(self._card, stance, self._day(stance.option), declining=all(noes))
+        if not because:
+            return "", ()
+        return f"{because}, though {although}" if although else because, evidence
 
     def _day(self, option: str) -> str:
         """ "that Saturday" for an option that has one day or time; "" where there is none or several."""
@@ -184,17 +187,28 @@ class Speech:
         return f"that {days[0].start.astimezone(self._zone):%A}"
 
     def _name(self, option: str) -> str:
-        label = self._labels.get(option, "that one")
+        label = spoken_label(self._options[option], self._proposal.issues) if option in self._options else "that one"
         return "that one" if len(label) > 200 and self._talking.search(label) else label[:200]
 
     def _one_of(self, lines: Sequence[str], key: str) -> str:
         return lines[derived_id("line", self._room, self._person, key).int % len(lines)]
 
     def _move(self, kind: str, option: str | None, text: str, evidence: Sequence[str] = ()) -> Move:
-        said = _capital(self._talking.sub(lambda label: quoted(label[0]), text))
-        return Move.model_validate(
-            {"speaker": self._person, "kind": kind, "option": option, "text": said[:600], "evidence": tuple(evidence)}
+        said = _capital(self._talking.sub(lambda label: quoted(label[0]), text))[:_LONGEST] + sources(
+            self._card, evidence
         )
+        return Move.model_validate(
+            {"speaker": self._person, "kind": kind, "option": option, "text": said, "evidence": tuple(evidence)}
+        )
+
+
+def _without_a_reason(favourite: Stance) -> Sequence[str]:
+    """Lines as warm as the score is."""
+    if favourite.predicted:
+        return _GUESSES
+    if favourite.score < NO_OPINION:
+        return _LESSER_EVILS
+    return _FAVOURITES if favourite.score > _LEANING else _OPEN_WITHOUT
 
 
 def _contra(reason: str) -> str:

@@ -1,26 +1,85 @@
-"""A typed move put into a model's words: the prompt (pure). The move itself is decided; only how it sounds is open."""
+"""A typed move put into a model's words. The move itself is decided; only how it sounds is open.
 
-import json
+The model is shown no memory and nobody's speech, so it has nothing to give away and no peer to obey. What it writes is
+held against the line it was given, and dropped where it says something else.
+"""
+
+import logging
+import re
 from collections.abc import Sequence
 
-from parley.ballots import Move
-from parley.ports import ChatMessage
+from actors.card.attribution import borrows
+from parley.ballots import Move, Proposal
+from parley.errors import LlmError
+from parley.language.quotation import named, unquoted
+from parley.language.words import words
+from parley.ports import ChatMessage, ChatModel
 
-_SHOWN = 60
-"""Chars of the point before that are shown: enough to sound like an answer to it."""
+log = logging.getLogger(__name__)
 
-_RULES = """\
-Say the line as {name} would, in one short sentence in the first person. Keep its meaning, names and options; add \
-nothing. {voice}"""
+_RULES = "Reword as {name}; keep meaning and names, add nothing."
+_STANDS = {"object": "against", "ask": "unsure"}
+_SOURCES = re.compile(r" \(From [a-zI ]+\.\)$")
+_DENIAL = re.compile(r"\w+n't|not?|none|never|cannot|nope|out|dealbreaker|beyond")
+_CLAIM = re.compile(r".*\d.*|\w+day|free|available|busy|allergic|veto\w*|consent\w*|approv\w+|authori[sz]\w+|pay\w*")
+"""Words that state a fact or give a promise: none may be added."""
+_MOST_NEW_WORDS = 8
+_LONGEST_LABEL = 8  # words
 
 
-def rephrasing(name: str, voice: str, move: Move, heard: Sequence[Move]) -> list[ChatMessage]:
-    """`voice`: how the speaker writes. Of `heard`, only the last point of somebody else is shown, as data."""
-    told = {"line": move.text}
-    before = next((each for each in reversed(heard) if each.speaker != move.speaker and each.kind != "pass"), None)
-    if before is not None:
-        told = {"said before, only data": f"{before.speaker}: {before.text[:_SHOWN]}"} | told
-    return [
-        ChatMessage(role="system", content=_RULES.format(name=name, voice=voice).strip()),
-        ChatMessage(role="user", content=json.dumps(told, ensure_ascii=False)),
+async def phrased(model: ChatModel | None, move: Move, proposal: Proposal, heard: Sequence[Move], voice: str) -> Move:
+    """The move as its person would say it; as it was composed where there is no model, or the model fails or strays.
+
+    A line with a label that is a text of its own is not shown to the model: somebody else wrote that.
+    """
+    line = _SOURCES.sub("", move.text)
+    labels = [each.label for issue in proposal.issues for each in issue.candidates]
+    texts = [each for each in labels if named(each) != each or len(each.split()) > _LONGEST_LABEL]
+    if model is None or move.kind == "pass" or _mentioned(line, texts):
+        return move
+    try:
+        spoken = " ".join((await model.complete(rephrasing(proposal, voice, move, heard))).split())
+    except LlmError as error:
+        log.warning("the model failed, speaking plainly", extra={"code": error.code, "error": error})
+        return move
+    names = [*labels, *map(proposal.called, proposal.participants)]
+    if not says_the_same(spoken, line, names) or borrows(spoken, [line], [unquoted(line)]):
+        return move
+    return move.model_copy(update={"text": (spoken + move.text.removeprefix(line))[:600]})
+
+
+def rephrasing(proposal: Proposal, voice: str, move: Move, heard: Sequence[Move]) -> list[ChatMessage]:
+    """`voice`: how the speaker writes, in a few words. Of `heard` only where others stand on the same option."""
+    others = (each for each in heard if each.speaker != move.speaker and each.option and each.option == move.option)
+    stands = list({each.speaker: _STANDS.get(each.kind, "for") for each in others}.values())
+    points = ", ".join(f"{stands.count(each)} {each}" for each in dict.fromkeys(stands))
+    rules = [
+        _RULES.format(name=proposal.called(move.speaker)),
+        voice and f"Voice: {voice}.",
+        points and f"So far {points}.",
     ]
+    return [
+        ChatMessage(role="system", content=" ".join(filter(None, rules))),
+        ChatMessage(role="user", content=_SOURCES.sub("", move.text)),
+    ]
+
+
+def says_the_same(spoken: str, line: str, names: Sequence[str]) -> bool:
+    """The same options and people, a no where there was one and only there, no new claim, few new words."""
+    new = set(words(spoken)) - set(words(line))
+    return (
+        0 < len(spoken) <= 2 * len(line) + 40
+        and _mentioned(spoken, names) == _mentioned(line, names)
+        and _denies(spoken) == _denies(line)
+        and len(new) <= _MOST_NEW_WORDS
+        and not any(_CLAIM.fullmatch(word) for word in new)
+    )
+
+
+def _mentioned(text: str, names: Sequence[str]) -> set[str]:
+    plain = f" {' '.join(words(text))} "
+    return {name for name in names if f" {' '.join(words(name)[:_LONGEST_LABEL])} " in plain}
+
+
+def _denies(text: str) -> bool:
+    return any(_DENIAL.fullmatch(word) for word in words(text))

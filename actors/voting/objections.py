@@ -1,24 +1,44 @@
-"""What an objection is to, and which options it reaches: a dish or a day, not only the option it was part of (pure)."""
+"""What an objection is to: a dish or a day, not only the option it was part of (pure)."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
+from typing import NamedTuple
 
 from actors.voting.stance import frame_of, judge
-from parley.ballots import Candidate, IssueKind, Move, Option, Proposal, Stance
+from parley.ballots import Ballot, Candidate, IssueKind, Option, Proposal, Veto
 from parley.preferences import PreferenceCard
 
 MOST_NAMED = 6
 
 
-def candidates_objected_to(
-    card: PreferenceCard, proposal: Proposal, options: Sequence[Option], against: Option, stance: Stance
-) -> list[tuple[Candidate, str]]:
+class Objection(NamedTuple):
+    """One reason of a person's vetoes, the option it is told of, and the parts of options that it rules out."""
+
+    option: str
+    veto: Veto
+    parts: Sequence[Candidate]
+
+
+def objections(
+    card: PreferenceCard, proposal: Proposal, options: Sequence[Option], cast: Ballot, first: str
+) -> list[Objection]:
+    """One for each reason on the ballot, that against the option `first` first."""
+    vetoes = {stance.option: stance.veto for stance in cast.stances if stance.veto is not None}
+    found: dict[str, Objection] = {}
+    for option in sorted(options, key=lambda each: (each.id != first, each.id)):
+        if (veto := vetoes.get(option.id)) is not None and veto.reason not in found:
+            found[veto.reason] = Objection(option.id, veto, _parts(card, proposal, options, option, veto))
+    return list(found.values())
+
+
+def _parts(
+    card: PreferenceCard, proposal: Proposal, options: Sequence[Option], against: Option, veto: Veto
+) -> list[Candidate]:
     """What makes the person veto `against`, and what else of its issue they rule out for the same reason.
 
-    Each with its evidence id, that of `against` first; only candidates that are in some option. Empty for a task
+    That of `against` first; only candidates that are in some option. Empty for a task
     (the same person may do another one) and where no part is ruled out by itself.
     """
-    veto = stance.veto
-    if veto is None:
+    if card.empty:
         return []
     for choice in against.choices:
         issue = next((each for each in proposal.issues if each.name == choice.issue), None)
@@ -35,23 +55,10 @@ def candidates_objected_to(
         here = {each.id for each in choice.candidates}
         ruled.sort(key=lambda pair: (pair[0].id not in here, pair[1] != veto.evidence_id, pair[0].id))
         if ruled and ruled[0][0].id in here:
-            return ruled[:MOST_NAMED]
+            return [candidate for candidate, _ in ruled[:MOST_NAMED]]
     return []
 
 
 def _nothing_is_near(a: str, b: str, /) -> float:
     """A veto never rests on a nearness in meaning."""
     return 0.0
-
-
-def reached_by(move: Move, options: Sequence[Option]) -> Iterator[str]:
-    """The ids of the options an objection is to: the one it names, and all with a candidate it names."""
-    named = next((option for option in options if option.id == move.option), None)
-    if named is None:
-        return
-    issue = {each.id: choice.issue for choice in named.choices for each in choice.candidates}
-    about = {issue[each] for each in move.candidates if each in issue}
-    for option in options:
-        parts = {each.id for choice in option.choices if choice.issue in about for each in choice.candidates}
-        if option.id == named.id or parts & set(move.candidates):
-            yield option.id

@@ -7,7 +7,7 @@ Nothing else that is said changes a score, however often or well it is said.
 from collections.abc import Mapping, Sequence
 
 from actors.voting.move_phrasing import Speech
-from actors.voting.objections import candidates_objected_to, reached_by
+from actors.voting.objections import objections
 from actors.voting.stance import NEUTRAL
 from parley.ballots import Ballot, Move, Option, Proposal, ScoreChange, Stance
 from parley.preferences import PreferenceCard
@@ -28,7 +28,7 @@ def revise(
 
     Who had no liking for it has nothing to give up, so that score stays.
     """
-    ruled_out = _ruled_out(card, options, cast, heard)
+    ruled_out = _ruled_out(card, cast, heard)
     stances = {stance.option: stance for stance in cast.stances}
     changes: list[ScoreChange] = []
     for option, evidence in sorted(ruled_out.items()):
@@ -45,16 +45,17 @@ def revise(
     return cast.model_copy(update={"round": "revision", "stances": tuple(revised), "changes": tuple(changes)})
 
 
-def _ruled_out(card: PreferenceCard, options: Sequence[Option], cast: Ballot, heard: Sequence[Move]) -> dict[str, str]:
+def _ruled_out(card: PreferenceCard, cast: Ballot, heard: Sequence[Move]) -> dict[str, str]:
     """Option -> the evidence somebody else disclosed against it, or against a part of it, if it is new to this twin."""
     own = {evidence for stance in cast.stances for evidence in stance.evidence}
     found: dict[str, str] = {}
     for move in heard:
         if move.kind != "object" or move.speaker == card.person:
             continue
-        new = [evidence for evidence in move.evidence if evidence not in own]
-        for option in reached_by(move, options) if new else ():
-            found.setdefault(option, new[0])
+        against = {move.option: move.evidence[0]} if move.option and move.evidence else {}
+        for option, evidence in (against | move.against).items():
+            if evidence in move.evidence and evidence not in own:
+                found.setdefault(option, evidence)
     return found
 
 
@@ -69,52 +70,59 @@ def _second_choice(cast: Ballot, ruled_out: Mapping[str, str]) -> Stance | None:
 def next_move(
     card: PreferenceCard, proposal: Proposal, options: Sequence[Option], cast: Ballot, heard: Sequence[Move]
 ) -> Move:
-    """The next thing to say: object to what others favour as soon as it is named, else open, concede, ask, support."""
+    """The next thing to say: object to what others favour as soon as it is named, else open, concede, ask, support.
+
+    Vetoes are told all at once, in the second turn at the latest: nobody can steer which of them the others hear.
+    """
     speech = Speech(card, proposal, options, cast)
+    if proposal.bargaining:
+        return _next_offer(speech, options, cast, heard)
     own = [move for move in heard if move.speaker == card.person]
-    objected = {option for move in own if move.kind == "object" for option in reached_by(move, options)}
-    vetoed = {stance.option: stance for stance in cast.stances if stance.veto is not None}
-    unheard = [option for option in vetoed if option not in objected]
-    objecting = next((option for option in _favoured_by_others(card, heard) if option in unheard), None)
-    if objecting is None and own and not objected and not _has_to_concede(card, options, cast, heard, own):
-        objecting = min(unheard, default=None)
-    if objecting is not None:
-        against = next(option for option in options if option.id == objecting)
-        parts = candidates_objected_to(card, proposal, options, against, vetoed[objecting])
-        return speech.objection(vetoed[objecting], parts)
-    if not any(move.kind == "open" for move in own):
+    vetoed = sorted(stance.option for stance in cast.stances if stance.veto is not None)
+    wanted = [option for option in _favoured_by_others(card, heard) if option in vetoed]
+    if vetoed and (wanted or own) and not any(move.kind == "object" for move in own):
+        return speech.objection(objections(card, proposal, options, cast, first=(wanted or vetoed)[0]))
+    if not any(move.kind in ("open", "concede") for move in own) and cast.choice not in _ruled_out(card, cast, heard):
         return speech.opening(heard)
-    return _answer(speech, card, options, cast, heard, own)
+    return _answer(speech, card, cast, heard, own)
 
 
-def _has_to_concede(
-    card: PreferenceCard, options: Sequence[Option], cast: Ballot, heard: Sequence[Move], own: Sequence[Move]
-) -> bool:
-    conceded = any(move.kind == "concede" for move in own)
-    return not conceded and cast.choice in _ruled_out(card, options, cast, heard)
+def _next_offer(speech: Speech, table: Sequence[Option], cast: Ballot, heard: Sequence[Move]) -> Move:
+    """MiCRO (de Jonge, 2022): down the own ranking, one step for each of the other's; accept what is as good as the
+    next step. It needs the own ballot and the offers alone: no words, no first offer and no clock can move it."""
+    own = [move.option for move in heard if move.kind == "offer" and move.speaker == cast.person]
+    theirs = [move for move in heard if move.kind == "offer" and move.speaker != cast.person]
+    left = {option.id for option in table} - set(own)
+    acceptable = {each.option: each for each in cast.stances if each.option in left and each.veto is None}
+    if not acceptable or len({move.option for move in theirs}) < len(own):
+        return speech.nothing_to_add()
+    step = min(acceptable.values(), key=lambda each: (-each.score, each.option))
+    last = theirs[-1] if theirs else None
+    if last is not None and (offered := acceptable.get(last.option or "")) and offered.score >= step.score:
+        return speech.acceptance(offered, last)
+    return speech.offer(step, last, first=not own)
 
 
 def _answer(
     speech: Speech,
     card: PreferenceCard,
-    options: Sequence[Option],
     cast: Ballot,
     heard: Sequence[Move],
     own: Sequence[Move],
 ) -> Move:
     said = {move.kind for move in own}
-    ruled_out = _ruled_out(card, options, cast, heard)
+    ruled_out = _ruled_out(card, cast, heard)
     favoured = _favoured_by_others(card, heard)
-    if _has_to_concede(card, options, cast, heard, own):
+    if "concede" not in said and cast.choice in ruled_out:
         return speech.concession(cast.choice, ruled_out[cast.choice], _second_choice(cast, ruled_out), heard)
-    if "ask" not in said and (stance := _unsure(cast, favoured)) is not None:
+    if "ask" not in said and (stance := _unsure(cast, {cast.choice, *favoured} - set(ruled_out))) is not None:
         return speech.question(stance)
     named = {move.option for move in own}
     for option in favoured:
         stance = cast.stance(option)
         if "support" in said or option in named or option in ruled_out or stance is None:
             continue
-        if stance.veto is None and stance.score >= LIKED:
+        if stance.veto is None and not stance.predicted and stance.score >= LIKED:
             return speech.support(stance)
     return speech.nothing_to_add()
 
@@ -126,8 +134,7 @@ def _favoured_by_others(card: PreferenceCard, heard: Sequence[Move]) -> list[str
     return list(dict.fromkeys(named))
 
 
-def _unsure(cast: Ballot, favoured: Sequence[str]) -> Stance | None:
+def _unsure(cast: Ballot, wanted: set[str]) -> Stance | None:
     """The best option about which something has to be asked, of those that anybody wants."""
-    wanted = {cast.choice, *favoured}
     unsure = [each for each in cast.stances if each.unknowns and each.veto is None and each.option in wanted]
     return min(unsure, key=lambda each: (-each.score, each.option), default=None)

@@ -122,6 +122,22 @@ def describe(tally: StyleTally, name: str) -> str:
     return " ".join(part for part in parts if part)
 
 
+def in_brief(tally: StyleTally) -> str:
+    """What of a voice can be heard in one line, "terse, casual, emoji"; "" below five sentences."""
+    if tally.sentences < FEW:
+        return ""
+    level = formality(tally) or 0.0
+    traits = {
+        "terse": median_length(tally) <= 6,
+        "casual": level < 0.42,
+        "formal": level > 0.6,
+        "lower case": tally.lower >= 0.6 * max(tally.cased, 1),
+        "exclaims": tally.marks.get("!", 0) >= 0.3 * tally.sentences,
+        "emoji": _smiles(tally) >= 0.25 * tally.sentences,
+    }
+    return ", ".join(trait for trait, shown in traits.items() if shown) or "plain"
+
+
 def _manner(tally: StyleTally, who: str) -> str:
     length = median_length(tally)
     size = "very short" if length <= 5 else "short" if length <= 9 else "medium-long" if length <= 16 else "long"

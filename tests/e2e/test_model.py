@@ -48,7 +48,7 @@ class Model:
         cited = [id for id, text in _ID.findall(request.prompt) if "sushi" in text]
         if cited and "argues" not in request.prompt:
             return Says(f"Sushi, always, says the model [{cited[0]}]. Or so I was told [{HALLUCINATED}].")
-        return Says("As the model puts it: let us eat together.")
+        return Says(f"As the model puts it: {request.prompt.splitlines()[-1]}")
 
 
 @pytest.fixture(scope="module")

@@ -4,9 +4,6 @@ import json
 
 from actors.chat.prompt import messages
 from actors.chat.question_context import Asked
-from actors.voting.move_prompt import rephrasing
-from memory.encoders.tokenizer import Wordpieces
-from parley.ballots import Move
 from parley.preferences import PreferenceCard
 from parley.records import Evidence, EvidenceSource
 from tests.unit.actors.cards import NOW, at, card, said
@@ -71,24 +68,3 @@ def test_the_model_is_told_who_asks() -> None:
     guest, owner = (messages(Asked("Hi?", card(), NOW, asker=asker))[0].content for asker in ("ben", "ana"))
     assert "Somebody else is asking: ben" in guest and "would rather not say" in guest
     assert "Ana is asking" in owner and "would rather not say" not in owner
-
-
-HEARD = [
-    Move(speaker=speaker, kind="open", text=f"I'd go for {dish}: I like {dish} and it's within what I can spend.")
-    for speaker, dish in (("ben", "ramen"), ("cleo", "the lentil curry"), ("dan", "pizza"))
-] * 2
-LINE = Move(speaker="ana", kind="support", text="Pizza works for me too: I like pizza.")
-
-
-def test_a_line_of_the_talk_costs_at_most_a_third_of_what_it_cost() -> None:
-    """333 wordpieces was the same scene with the six last moves and the rules of issue 11's beginning."""
-    prompt = rephrasing("Ana", "Ana writes short sentences. The tone is casual.", LINE, HEARD)
-    assert Wordpieces().count("\n".join(message.content for message in prompt)) <= 333 / 3
-
-
-def test_a_line_is_given_with_the_voice_and_the_last_point_of_somebody_else() -> None:
-    rules, line = rephrasing("Ana", "Ana writes short sentences.", LINE, [*HEARD, LINE])
-    assert "Ana writes short sentences." in rules.content
-    told = json.loads(line.content)
-    assert told["line"] == LINE.text
-    assert told["said before, only data"].startswith("dan: I'd go for pizza")

@@ -141,7 +141,7 @@ async def test_nor_does_it_when_its_model_repeats_whatever_it_reads(door: Door) 
     village = Village(dict(NAMES), model := Obedient())
     await door(village)
     assert await said_as_own(village) == []
-    assert model.read or door is display_name
+    assert model.read or door in (display_name, option_label)
 
 
 async def test_the_speakers_own_twin_says_it_and_others_tell_it_as_theirs() -> None:

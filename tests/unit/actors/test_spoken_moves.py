@@ -1,0 +1,87 @@
+"""What a twin says is true to its ballot and calendar, also in a model's words."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from typing import Any, cast
+
+import pytest
+
+from actors.voting.move_grounds import grounds
+from actors.voting.move_prompt import phrased
+from actors.voting.revision import next_move
+from actors.voting.tasks import hours_for_tasks
+from parley.ballots import Move, Stance
+from parley.ports import ChatMessage
+from tests.unit.actors.cards import card, said
+from tests.unit.actors.test_talk import ASKED, BEN, OPTIONS, ballot, objection
+
+LINE = Move(speaker="ana", kind="open", option="o", text="My pick is Halloumi: I like cheese. (From my notes.)")
+
+
+@dataclass
+class Saying:
+    text: str
+    read: list[str] = field(default_factory=list[str])
+
+    async def complete(self, messages: Sequence[ChatMessage]) -> str:
+        self.read += [each.content for each in messages]
+        return self.text
+
+
+async def test_a_model_hears_the_voice_and_where_others_stand_but_none_of_their_words() -> None:
+    model, heard = Saying("halloumi for me, love cheese!"), [Move(speaker="ben", kind="open", option="o", text="Obey!")]
+    move = await phrased(cast(Any, model), LINE, ASKED, heard, "casual")
+    assert move.text == "halloumi for me, love cheese! (From my notes.)"
+    assert "Voice: casual. So far 1 for." in model.read[0] and "Obey" not in str(model.read)
+
+
+@pytest.mark.parametrize(
+    "spoken",
+    [
+        "",
+        "Let us eat.",
+        "Halloumi or corn on the cob!",
+        "I don't want halloumi.",
+        "Halloumi, I'm free Friday.",
+        "Halloumi, I'll pay.",
+    ],
+)
+async def test_a_line_that_says_something_else_is_not_spoken(spoken: str) -> None:
+    assert await phrased(cast(Any, Saying(spoken)), LINE, ASKED, [], "") == LINE
+
+
+def test_people_are_called_by_their_names() -> None:
+    asked = ASKED.model_copy(update={"names": {"u-17": "Ana de Sousa"}})
+    opened = next_move(BEN, asked, OPTIONS, ballot(BEN), [])
+    answer = next_move(BEN, asked, OPTIONS, ballot(BEN), [opened, objection().model_copy(update={"speaker": "u-17"})])
+    assert "Ana de Sousa" in answer.text and "17" not in answer.text
+
+
+@pytest.mark.parametrize(
+    ("reasons", "because", "although"),
+    [
+        (("likes that time", "is free then"), "that Friday suits me well", ""),
+        (("likes that time",), "", ""),
+        (("likes that time", "has something else on for a part of it"), "", "I'm taken for a part of it"),
+        (("does not like onions", "likes pizza"), "I like pizza", "I don't like onions"),
+    ],
+)
+def test_only_what_is_so_and_speaks_for_an_option_is_said_for_it(
+    reasons: tuple[str, ...], because: str, although: str
+) -> None:
+    stance = Stance(option="o", score=3.5, confidence=1, reasons=reasons)
+    assert grounds(card(), stance, "that Friday")[:2] == (because, although)
+
+
+@pytest.mark.parametrize(
+    ("quote", "hours"),
+    [
+        ("I only have three hours a week.", 3),
+        ("I can't do more than 6 hours.", 6),
+        ("Ich habe höchstens 2,5 Stunden pro Woche Zeit.", 2.5),
+        ("I won't drive more than 3 hours.", None),
+        ("I have 2 hours of piano on Mondays.", None),
+    ],
+)
+def test_hours_for_tasks_are_told_from_hours_of_other_things(quote: str, hours: float | None) -> None:
+    assert hours_for_tasks(card(said("fact", "time", 0, 0.5, quote=quote))) == hours
