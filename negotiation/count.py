@@ -21,6 +21,7 @@ from negotiation.outcomes.questions import approval
 from negotiation.people.mandate import Mandate, implied_ballot
 from negotiation.talk.autogen_chat import Speak
 from negotiation.talk.disclosure import disclosed_ballot, disclosed_move, disclosed_position
+from negotiation.tally.bargain import Table, is_in_order, table_of
 from negotiation.tally.proceedings import Proceedings
 from negotiation.validation import (
     examined_ballot,
@@ -62,7 +63,9 @@ class Count:
         ballots = await self._revised_ballots(proposal, pool, sealed, moves)
         absences = list(self._sheet.read(Absence, "absence:").values())
         return await self._tally(
-            Proceedings(self._charter, proposal, positions, pool.options, list(ballots.values()), absences, pool.exact)
+            Proceedings(
+                self._charter, proposal, positions, pool.options, list(ballots.values()), absences, pool.exact, moves
+            )
         )
 
     async def _candidates(self) -> Proposal:
@@ -152,13 +155,20 @@ class Count:
         if len(order) < self._charter.quorum or self._minutes.keys("ballot:revision:") or "revised" in self._minutes:
             return said
         self._charter.chance("order").shuffle(order)
-        speakers = {person: self._speaker(person, proposal, pool.options, sealed[person]) for person in order}
-        async for move in self._talk(speakers, order, tuple(said), self._charter.speeches * len(order)):
+        options, budget, table = pool.options, self._charter.speeches * len(order), None
+        if proposal.bargaining and (table := table_of(options, list(sealed.values()), self._charter.chance("lot"))):
+            options = [each for each in options if each.id in table.options]
+            order, budget = table.order, len(options) + 1
+        proposal = proposal.model_copy(update={"bargaining": table is not None})  # without a table they say why
+        speakers = {person: self._speaker(person, proposal, options, sealed[person], table) for person in order}
+        async for move in self._talk(speakers, order, tuple(said), budget):
             said.append(move)
             await self._minutes.write(EpisodeKind.MOVE, f"move:{len(said)}", _wire(move))
         return said
 
-    def _speaker(self, person: str, proposal: Proposal, options: Sequence[Option], cast: Ballot) -> Speak:
+    def _speaker(
+        self, person: str, proposal: Proposal, options: Sequence[Option], cast: Ballot, table: Table | None
+    ) -> Speak:
         names = _names(proposal, options)
 
         async def speak(heard: Sequence[Move]) -> Move:
@@ -171,6 +181,8 @@ class Count:
             except VoteError as cause:
                 await self._note_absence(person, "talk", cause)
                 return Move(speaker=person, kind="pass", text="")
+            if not is_in_order(examined, heard, table):
+                examined = Move(speaker=person, kind="pass", text="")
             return disclosed_move(examined, self._charter.disclosure, names)
 
         return speak
@@ -178,8 +190,8 @@ class Count:
     async def _revised_ballots(
         self, proposal: Proposal, pool: Pool, sealed: Mapping[str, Ballot], moves: Sequence[Move]
     ) -> dict[str, Ballot]:
-        """One revision, if anything was said. Who does not revise keeps the sealed ballot."""
-        if any(move.kind != "pass" for move in moves) and "revised" not in self._minutes:
+        """One revision, if anything was argued. Who does not revise keeps the sealed ballot."""
+        if any(move.kind not in ("pass", "offer", "accept") for move in moves) and "revised" not in self._minutes:
             names = _names(proposal, pool.options)
 
             async def ask(participant: Participant, person: str) -> dict[str, Any]:

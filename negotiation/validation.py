@@ -126,7 +126,7 @@ def examined_revision(revised: Ballot, sealed: Ballot, options: Sequence[Option]
             and change.because in new
             and (change.before, change.after) == (before.score, after.score)
         ):
-            stances.append(after)
+            stances.append(before.model_copy(update={"score": after.score}))
             kept.append(before.option)
         else:
             stances.append(before)
@@ -147,17 +147,22 @@ def _same(before: Stance, after: Stance) -> bool:
 
 
 def examined_move(move: Move, person: str, cast: Ballot, options: Sequence[Option]) -> Move:
-    """The move, if it is this person's; it may cite only what the person's ballot rests on. Raises VoteError."""
+    """The move as far as the speaker's ballot bears it out; a pass where it says the opposite.
+
+    It may cite only what that ballot rests on. Raises VoteError on another's name.
+    """
     if move.speaker != person:
         raise VoteError(f"{person} spoke in the name of {move.speaker}")
-    own = {each for stance in cast.stances for each in stance.evidence}
-    own |= {stance.veto.evidence_id for stance in cast.stances if stance.veto is not None}
-    known = {option.id for option in options}
+    vetoes = {stance.option: stance.veto.evidence_id for stance in cast.stances if stance.veto is not None}
+    if move.kind != "pass" and (move.kind == "object") != (move.option in vetoes):
+        return Move(speaker=person, kind="pass", text="")
+    own = {each for stance in cast.stances for each in stance.evidence} | set(vetoes.values())
     parts = {each.id for option in options for choice in option.choices for each in choice.candidates}
     return move.model_copy(
         update={
-            "option": move.option if move.option in known else None,
+            "option": move.option if any(option.id == move.option for option in options) else None,
             "evidence": tuple(each for each in move.evidence if each in own),
             "candidates": tuple(each for each in move.candidates if each in parts),
+            "against": {option: each for option, each in move.against.items() if vetoes.get(option) == each},
         }
     )

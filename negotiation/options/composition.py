@@ -1,8 +1,8 @@
 """What the mediator composes from typed stances, never from text. Pure.
 
 Looks at every combination of the choices (as many an issue as keep the whole under a bound), scores each for each
-person, and takes in turn the best sum, the best for the worst off, the best Nash product, the most even split of
-tasks, and each person's favourite. Which people answered first makes no difference.
+person, and takes the best compromises; then in turn the best sum, the best for the worst off, the best Nash product
+and each person's favourite. Which people answered first makes no difference.
 """
 
 from collections.abc import Sequence
@@ -13,10 +13,12 @@ import numpy as np
 from numpy.typing import NDArray
 
 from negotiation.options.opinions import Opinions, overlapping, share_somebody
-from parley.ballots import Choice, Issue, IssueKind, Option, make_option
+from parley.ballots import Choice, Option, make_option
 
 MOST_COMPOSED = 16
 MOST_COMBINATIONS = 20_000
+_COMPROMISES = 12
+_INEQUALITY_AVERSION = 1.5  # docs/decisions/lying.md
 
 Points = NDArray[np.float64]
 
@@ -64,19 +66,48 @@ def _shortlist(opinions: Opinions, choices: Sequence[Choice], most: int) -> tupl
 
 
 def compose(opinions: Opinions, combined: Combinations) -> list[Option]:
-    """At most sixteen options, the best of every measure in turn."""
+    """At most sixteen options, of those that the fewest walk away from. For a bargain: along the Pareto frontier."""
     if not len(combined):
         return []
-    points = _points(opinions, combined)
+    points = _points(opinions, combined).round(9)
+    walking = (points < np.array([[opinions.reservation(person) - 1e-6] for person in opinions.people])).sum(axis=0)
+    rational = np.flatnonzero(walking == walking.min())
+    choose = _along_the_frontier if opinions.proposal.bargaining and len(points) == 2 else _best
+    return [combined.option(int(rational[at])) for at in choose(points[:, rational])]
+
+
+def _best(points: Points) -> list[int]:
     total = points.sum(axis=0)
     rankings = [
         _ranking(total),
         _ranking(points.min(axis=0), total),
         _ranking(np.log(np.maximum(points, 1e-6)).sum(axis=0), total),
-        *_even_splits(opinions.proposal.issues, combined, total),
         *(_ranking(row, total) for row in points),
     ]
-    return [combined.option(m) for m in _in_turn(rankings, MOST_COMPOSED)]
+    compromises = _ranking(_welfare(points), total)[:_COMPROMISES]
+    return list(dict.fromkeys([*compromises, *_in_turn(rankings, MOST_COMPOSED)]))[:MOST_COMPOSED]
+
+
+def _welfare(points: Points) -> Points:
+    """Kolm-Pollak welfare of standard scores: the worse off weigh more, and nobody more for being louder or sadder."""
+    standard = (points - points.mean(axis=1, keepdims=True)) / np.maximum(points.std(axis=1, keepdims=True), 1e-6)
+    return -np.exp(-_INEQUALITY_AVERSION * standard).sum(axis=0)
+
+
+def frontier(points: Points) -> list[int]:
+    """Of points[2, n] the efficient places, from the first person's best to the second's; of equals the first."""
+    ranked = np.lexsort((-points[1], -points[0]))
+    second = points[1, ranked]
+    best_before = np.concatenate(([-np.inf], np.maximum.accumulate(second)[:-1]))
+    return [int(at) for at in ranked[second > best_before]]
+
+
+def _along_the_frontier(points: Points) -> list[int]:
+    """All of it, or an odd number of even steps, so that its middle stays its middle."""
+    efficient = frontier(points)
+    if len(efficient) <= MOST_COMPOSED:
+        return efficient
+    return [efficient[round(at)] for at in np.linspace(0, len(efficient) - 1, MOST_COMPOSED - 1)]
 
 
 def _points(opinions: Opinions, combined: Combinations) -> Points:
@@ -92,23 +123,10 @@ def _points_of(opinions: Opinions, choices: Sequence[Choice]) -> Points:
     return np.array([[opinions.score_of_choice(person, choice) for choice in choices] for person in opinions.people])
 
 
-def _even_splits(issues: Sequence[Issue], combined: Combinations, total: Points) -> list[list[int]]:
-    """Where people are the candidates of several tasks: nobody gets more of them than need be."""
-    tasks = [i for i, issue in enumerate(issues) if issue.kind is IssueKind.ASSIGNMENT]
-    if len(tasks) < 2:
-        return []
-    people = sorted({candidate.id for i in tasks for candidate in issues[i].candidates})
-    load = np.zeros((len(people), len(combined)))
-    for i in tasks:
-        takers = np.array([people.index(choice.candidates[0].id) for choice in combined.choices[i]])
-        np.add.at(load, (takers[combined.picks[:, i]], np.arange(len(combined))), 1)
-    return [_ranking(-load.max(axis=0), total)]
-
-
 def _ranking(values: Points, then: Points | None = None) -> list[int]:
     """Places by falling value, then by `then`, then in order. Rounded: sums may not hang on the order of adding."""
     keys = [-np.round(values, 9)] if then is None else [-np.round(then, 9), -np.round(values, 9)]
-    return [int(at) for at in np.lexsort(keys)]
+    return np.lexsort(keys).tolist()
 
 
 def _in_turn(rankings: Sequence[Sequence[int]], most: int) -> list[int]:

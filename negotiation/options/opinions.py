@@ -5,6 +5,7 @@ Nobody is asked about an issue that does not concern them.
 """
 
 from collections.abc import Mapping, Sequence
+from math import inf
 
 from parley.ballots import NO_OPINION, Choice, Issue, Position, Proposal, Stance, score_of_set
 
@@ -68,6 +69,16 @@ class Opinions:
         named = {each.name: max(0.0, self._positions[person].importance.get(each.name, 0.0)) for each in mine}
         total = sum(named.values())
         return named[issue.name] / total if total > 0 else 1 / len(mine)
+
+    def hours(self, person: str) -> float:
+        """What the person has for tasks: the less of what the planner and they themselves say; infinite if neither."""
+        own = self._positions[person].hours if person in self._positions else None
+        return min(self.proposal.hours.get(person, inf), inf if own is None else own)
+
+    def reservation(self, person: str) -> float:
+        """The score of a whole option below which the person walks away."""
+        named = self._positions[person].reservation
+        return 0.0 if named is None else named.score
 
     def _issue(self, name: str) -> Issue:
         return next(issue for issue in self.proposal.issues if issue.name == name)

@@ -5,6 +5,7 @@ from itertools import combinations
 from math import prod
 from random import Random
 
+from negotiation.options.assignment import best_splits, overtime, tasks_of
 from negotiation.options.choices import acceptable, as_motions, choices_of
 from negotiation.options.composition import MOST_COMPOSED, combine, compose, promising
 from negotiation.options.opinions import Opinions, overlapping, share_somebody
@@ -12,9 +13,11 @@ from negotiation.options.schedule import cheapest, cost_table
 from parley.ballots import Candidate, Choice, Issue, IssueKind, Option, Position, Proposal, Rule, make_option
 from parley.records import Value
 
+_MOST_SPLITS = 8
+
 
 class Pool(Value):
-    """Options in the order shown. `exact` is false where the cheapest could only be sought one issue at a time."""
+    """Options in the order shown. `exact` is false where the search for the best was cut short."""
 
     options: tuple[Option, ...]
     exact: bool = True
@@ -27,20 +30,34 @@ def gather(proposal: Proposal, positions: Mapping[str, Position], rule: Rule, ch
     sixteen options or fewer, all of them are in the pool, also those somebody rules out (but no set with such a part).
     The mediator composes nothing that somebody rules out. What a twin proposes stays although another's dealbreaker
     rules it out: it cannot win, but its veto is then cast, told and heard, and who proposed it can give way.
+    Nothing is in the pool that puts somebody above their hours.
     """
     opinions = Opinions(proposal, positions)
-    allowed = {issue.name: acceptable(issue, opinions) for issue in proposal.issues}
-    composed, exact = _composed(opinions, allowed, rule)
-    proposed = [motion for option in _proposed(proposal, positions) for motion in as_motions(option, opinions)]
+    composed, exact = _assigned(opinions, positions, rule) if tasks_of(proposal) else _composed(opinions, rule)
+    in_time = (option for option in _proposed(proposal, positions) if not overtime(opinions, option.choices))
+    proposed = [motion for option in in_time for motion in as_motions(option, opinions)]
     options = sorted({option.id: option for option in [*proposed, *composed]}.values(), key=lambda each: each.id)
     chance.shuffle(options)
     return Pool(options=tuple(options), exact=exact)
 
 
-def _composed(
-    opinions: Opinions, allowed: Mapping[str, tuple[Candidate, ...]], rule: Rule
-) -> tuple[list[Option], bool]:
+def _assigned(opinions: Opinions, positions: Mapping[str, Position], rule: Rule) -> tuple[list[Option], bool]:
+    """The best splits of the tasks, each with every way to settle what else is asked."""
     issues = opinions.proposal.issues
+    rests, exact = [make_option(())], True
+    if others := tuple(issue for issue in issues if issue.kind is not IssueKind.ASSIGNMENT):
+        rests, exact = _composed(Opinions(opinions.proposal.model_copy(update={"issues": others}), positions), rule)
+    splits = best_splits(opinions, keep=min(_MOST_SPLITS, MOST_COMPOSED // max(1, len(rests))))
+    place = {issue.name: at for at, issue in enumerate(issues)}
+    settled = ((*split, *rest.choices) for split in splits.found for rest in rests)
+    return [
+        make_option(sorted(each, key=lambda choice: place[choice.issue])) for each in settled
+    ], exact and splits.exact
+
+
+def _composed(opinions: Opinions, rule: Rule) -> tuple[list[Option], bool]:
+    issues = opinions.proposal.issues
+    allowed = {issue.name: acceptable(issue, opinions) for issue in issues}
     every = [choices_of(issue, opinions, _given(issue, allowed[issue.name])) for issue in issues]
     if prod(len(of_issue) for of_issue in every) <= MOST_COMPOSED:
         combined = combine(opinions, every)

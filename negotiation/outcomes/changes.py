@@ -26,7 +26,7 @@ def is_touched(before: Position, now: Position, *, was_asked: bool) -> bool:
         only_added = not old.is_opinion or set(old.evidence) < set(new.evidence)
         if was_asked or not only_added or (old.veto is None) != (new.veto is None):
             return True
-    return False
+    return before.hours != now.hours
 
 
 def what_changed(history: History, verdict: Verdict) -> str:

@@ -3,8 +3,9 @@
 from collections.abc import Mapping, Sequence
 from itertools import combinations
 
+from negotiation.options.assignment import Splits
 from negotiation.tally.proceedings import Proceedings
-from parley.ballots import NO_OPINION, Option, Stance, Verdict, spoken_label
+from parley.ballots import NO_OPINION, Option, Stance, Verdict, make_option, spoken_label
 from parley.outcomes import Remedy, Subgroup
 
 MOST_SUBGROUPS = 3
@@ -25,6 +26,8 @@ def remedy(held: Proceedings) -> Remedy | None:
         kinds = [each.veto.kind for each in cast if each.veto is not None]
         return len(kinds), kinds.count("dealbreaker"), -round(sum(each.score for each in cast), 9), option.id
 
+    if held.overrun:
+        return _more_hours(held, held.overrun)
     nearest = min(held.options, key=distance)
     vetoes = {person: each.veto for person, each in sorted(stances(nearest).items()) if each.veto is not None}
     if not vetoes:
@@ -37,6 +40,12 @@ def remedy(held: Proceedings) -> Remedy | None:
     without = f", or without {named(vetoes)}" if len(held.ballots) - len(vetoes) > 1 else ""
     text = f"The smallest change: {label} would be possible if {changes}{without}."
     return Remedy(label=label, people=tuple(vetoes), text=text)
+
+
+def _more_hours(held: Proceedings, splits: Splits) -> Remedy:
+    label = spoken_label(make_option(splits.nearest), held.proposal.issues)
+    needed = " and ".join(f"{held.name(person)} had {hours:g} h more" for person, hours in splits.overtime.items())
+    return Remedy(label=label, people=tuple(splits.overtime), text=f"They would if {needed}: {label}.")
 
 
 def subgroups(held: Proceedings, verdict: Verdict) -> tuple[Subgroup, ...]:

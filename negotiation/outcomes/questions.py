@@ -105,7 +105,7 @@ def _whether(person: str, issue: Issue, candidate: Candidate, unknown: str) -> Q
 def _rivals(held: Proceedings, winner: Option) -> list[Option]:
     options = {option.id: option for option in held.options}
     counted = count(list(options), held.ballots)
-    ranked = sorted(zip(-counted.totals(), counted.options, strict=True))
+    ranked = sorted(zip(-counted.totals, counted.options, strict=True))
     return [options[id] for _, id in ranked if id != winner.id][:_RIVALS]
 
 

@@ -39,7 +39,7 @@ _READS_AS = "{name}: {text}"
 async def converse(
     speakers: Mapping[str, Speak], order: Sequence[str], said: Sequence[Move], budget: int
 ) -> AsyncIterator[Move]:
-    """Yield moves until everybody passed in a row or `budget` moves were made, `said` included.
+    """Yield moves until an offer is accepted, all passed in a row or `budget` moves were made, `said` included.
 
     The n-th move is the n-th speaker's in `order`, round and round: where a talk stands follows from how many moves
     there are. The next twin is asked only when the consumer comes back for more, so each move can be written first.
@@ -51,7 +51,7 @@ async def converse(
     team = _team(speakers, order, names, lambda: order[len(moves) % len(order)])
     thread: list[BaseChatMessage] = [_message(names[move.speaker], move) for move in moves]
     thread = thread or [StructuredMessage[Said](content=_call_to_order(), source="user", format_string=_READS_AS)]
-    while len(moves) < budget and not _all_passed(moves, len(order)):
+    while len(moves) < budget and not _is_over(moves, len(order)):
         result = await team.run(task=thread or None)
         thread = []
         last = result.messages[-1]
@@ -76,7 +76,9 @@ def _team(
     )
 
 
-def _all_passed(moves: Sequence[Move], people: int) -> bool:
+def _is_over(moves: Sequence[Move], people: int) -> bool:
+    if moves and moves[-1].kind == "accept":
+        return True
     return len(moves) >= people and all(move.kind == "pass" for move in moves[-people:])
 
 

@@ -42,6 +42,9 @@ def disclosed_veto(veto: Veto, names: Collection[str] = ()) -> Veto:
 
 
 def disclosed_stance(stance: Stance, tier: DisclosureTier, names: Collection[str] = ()) -> Stance:
+    if not (stance.reasons or stance.unknowns or stance.veto or stance.struck):
+        return stance
+
     def lines(texts: tuple[str, ...]) -> tuple[str, ...]:
         return tuple(line for text in texts if (line := one_line(text, names)) is not None)
 
@@ -50,6 +53,7 @@ def disclosed_stance(stance: Stance, tier: DisclosureTier, names: Collection[str
             "reasons": lines(stance.reasons) if tier == "reasons" else (),
             "unknowns": lines(stance.unknowns) if tier == "reasons" else (),
             "veto": None if stance.veto is None else disclosed_veto(stance.veto, names),
+            "struck": None if stance.struck is None else disclosed_veto(stance.struck, names),
         }
     )
 

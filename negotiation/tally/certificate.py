@@ -5,13 +5,28 @@ from collections.abc import Sequence
 from negotiation.charter import Charter
 from negotiation.failures import MOST_FAILURES, Failure
 from negotiation.options.opinions import Opinions
+from negotiation.tally.bargain import lay_table
 from negotiation.tally.explanation import explain
+from negotiation.tally.flips import flips
 from negotiation.tally.proceedings import Proceedings
-from negotiation.tally.voting_rules import Count, Lot, Points, Result, approval, condorcet, count, decide, schulze, star
+from negotiation.tally.voting_rules import (
+    Count,
+    Lot,
+    Points,
+    Result,
+    approval,
+    condorcet,
+    count,
+    decide,
+    least_cost,
+    schulze,
+    star,
+)
 from parley.ballots import (
     Absence,
     Certificate,
     Prediction,
+    Move,
     Regret,
     Verdict,
     VetoRecord,
@@ -28,11 +43,21 @@ def pronounce(held: Proceedings) -> Verdict:
     counted = count(ids, held.ballots)
     lot = Lot(ids, charter.chance("lot"))
     outcome = _outcome(held, counted)
-    result = decide(counted, charter.rule, lot) if outcome == "decided" else None
+    result = _result(charter, counted, lot, held.moves) if outcome == "decided" else None
     certificate = _certificate(held, counted, result, lot)
     winner = None if result is None else next(option for option in held.options if option.id == result.winner)
     verdict = Verdict(outcome=outcome, winner=winner, explanation="", certificate=certificate)
     return verdict.model_copy(update={"explanation": explain(held, verdict)})
+
+
+def _result(charter: Charter, counted: Count, lot: Lot, moves: Sequence[Move] = ()) -> Result:
+    """Of a count with a ballot and a standing option. A bargain has no margin."""
+    if charter.mode == "bargain" and (table := lay_table(counted, lot)) is not None:
+        deal = table.agreed(moves) or table.compromise
+        return Result(deal, (deal,), 0.0, table.drawn if deal == table.compromise else ())
+    result = decide(counted, charter.rule, lot)
+    assert result is not None
+    return result
 
 
 def set_aside(charter: Charter, failure: Failure, absences: Sequence[Absence], present: int) -> Verdict:
@@ -62,6 +87,8 @@ def set_aside(charter: Charter, failure: Failure, absences: Sequence[Absence], p
 
 
 def _outcome(held: Proceedings, counted: Count) -> Outcome:
+    if held.overrun:
+        return "all_vetoed"
     if not held.options:
         return "no_quorum" if held.absences and len(held.positions) < held.charter.quorum else "no_candidates"
     if len(held.ballots) < held.charter.quorum:
@@ -71,11 +98,12 @@ def _outcome(held: Proceedings, counted: Count) -> Outcome:
 
 def _certificate(held: Proceedings, counted: Count, result: Result | None, lot: Lot) -> Certificate:
     ballots = held.ballots
-    witness = None if result is None else dominator(counted.options, _liking(held.charter, counted), result.winner)
+    witness = None if result is None else dominator(counted.options, counted.liking(held.charter.rule), result.winner)
+    winners = _winners(counted, result, lot)
     return Certificate(
         rule=held.charter.rule,
-        winners=_winners(counted, result, lot),
-        contested=result is not None and _contested(counted, result, lot),
+        winners=winners,
+        contested=result is not None and _contested(winners, result.winner),
         margin=0.0 if result is None else result.margin,
         vetoes=_vetoes(held),
         absences=tuple(sorted(held.absences, key=lambda each: (each.phase, each.person))),
@@ -89,6 +117,8 @@ def _certificate(held: Proceedings, counted: Count, result: Result | None, lot: 
         charter_hash=held.charter.hash,
         predicted_share=sum(ballot.predicted for ballot in ballots) / len(ballots) if ballots else 0.0,
         predictions=_predictions(held),
+        flips=() if result is None else flips(held, counted, lambda other: _result(held.charter, other, lot).winner),
+        struck=_struck(held),
     )
 
 
@@ -105,14 +135,23 @@ def _winners(counted: Count, result: Result | None, lot: Lot) -> Winners:
         schulze=named(schulze(counted, lot)),
         approval=named(approval(counted, lot)),
         condorcet=condorcet(counted),
+        least_cost=named(least_cost(counted, lot)) if counted.costs.any() else None,
     )
 
 
-def _contested(counted: Count, result: Result, lot: Lot) -> bool:
+def _contested(names: Winners, winner: str) -> bool:
     """Whether a rule would have chosen another option outright, or another one beats all one against one."""
-    names = _winners(counted, result, lot)
-    named = {names.star, names.schulze, names.approval, names.condorcet or result.winner}
-    return named != {result.winner}
+    return {names.star, names.schulze, names.approval, names.condorcet or winner} != {winner}
+
+
+def _struck(held: Proceedings) -> tuple[VetoRecord, ...]:
+    records = [
+        VetoRecord(person=ballot.person, option=stance.option, veto=stance.struck, label=held.label(stance.option))
+        for ballot in held.ballots
+        for stance in ballot.stances
+        if stance.struck is not None
+    ]
+    return tuple(sorted(records, key=lambda each: (each.person, each.option)))
 
 
 def _vetoes(held: Proceedings) -> tuple[VetoRecord, ...]:
@@ -138,11 +177,6 @@ def _vetoes(held: Proceedings) -> tuple[VetoRecord, ...]:
     return tuple(records)
 
 
-def _liking(charter: Charter, counted: Count) -> Points:
-    """liking[person, option]: points, or with the least-cost rule what the person does not have to pay."""
-    return -counted.costs if charter.rule == "least_cost" else counted.scores
-
-
 def dominator(options: Sequence[str], liking: Points, winner: str) -> str | None:
     """An option that nobody likes less than the winner and somebody likes more; the first in order, or None."""
     won = liking[:, [options.index(winner)]]
@@ -152,7 +186,7 @@ def dominator(options: Sequence[str], liking: Points, winner: str) -> str | None
 
 def _regrets(charter: Charter, counted: Count, winner: str) -> tuple[Regret, ...]:
     """How far the winner is from what each person could have had best among the options nobody vetoes."""
-    liking = _liking(charter, counted)
+    liking = counted.liking(charter.rule)
     at = counted.options.index(winner)
     regrets: list[Regret] = []
     for row, person in enumerate(counted.people):

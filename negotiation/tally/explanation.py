@@ -3,10 +3,11 @@
 from collections import defaultdict
 from collections.abc import Mapping
 
+from negotiation.options.assignment import loads, tasks_of
 from negotiation.options.candidates import left_open
 from negotiation.options.opinions import Opinions
 from negotiation.tally.proceedings import Proceedings
-from parley.ballots import NO_OPINION, Ballot, IssueKind, Rule, Verdict, VetoRecord, spoken_label
+from parley.ballots import NO_OPINION, Ballot, IssueKind, Option, Rule, Verdict, VetoRecord, spoken_label
 
 _DISSENT_BELOW = 2.5
 _MOST_NAMED = 6
@@ -35,21 +36,43 @@ def _decided(held: Proceedings, verdict: Verdict) -> list[str]:
     certificate, winner = verdict.certificate, verdict.winner
     assert winner is not None
     labels = _labels(held)
-    said = [
-        f"Decided: {labels[winner.id]}, by {_RULES[certificate.rule]} among {_counted(len(held.options), 'option')}."
-    ]
+    said = [f"Decided: {labels[winner.id]}, {_how(held, winner.id)}.", *_hours(held, winner)]
     if certificate.lot:
         tied = "; ".join(sorted(labels[option] for option in certificate.lot))
         said.append(f"It was a tie, and a lot drawn from the charter's hash decided among: {tied}.")
     said += [*_in_favour(held, winner.id), *_dissent(held, winner.id), *_to_be_asked(held, winner.id)]
-    said += [*_ruled_out(held, verdict), *_predicted(held)]
+    said += [*_ruled_out(held, verdict), *_struck(held, verdict), *_predicted(held)]
     if certificate.contested:
         said.append(f"The rules do not agree: {_other_winners(verdict, labels)}.")
     if certificate.dominated_by is not None:
         said.append(f"{labels[certificate.dominated_by]} would have been as good for all and better for somebody.")
     if not held.exact:
-        said.append("There were too many combinations to search all: it was settled one issue at a time.")
+        said.append("There were too many combinations to search all: a better one may exist.")
     return said
+
+
+def _how(held: Proceedings, winner: str) -> str:
+    if held.charter.mode != "bargain" or len(held.ballots) != 2:
+        return f"by {_RULES[held.charter.rule]} among {_counted(len(held.options), 'option')}"
+    offers = _counted(sum(move.kind == "offer" for move in held.moves), "offer")
+    for move in held.moves:
+        if move.kind == "accept" and move.option == winner:
+            return f"accepted by {held.name(move.speaker)} after {offers}"
+    return "as the middle between the two ballots, since no offer was accepted"
+
+
+def _hours(held: Proceedings, winner: Option) -> list[str]:
+    """Each one's load, beside the hours the planner gave them. What they told their own twin is not told."""
+    if not any(task.hours for task in tasks_of(held.proposal)):
+        return []
+    given = {person: f" of {hours:g}" for person, hours in held.proposal.hours.items()}
+    taken = loads(held.proposal, winner.choices)
+    return [f"Hours: {', '.join(f'{held.name(each)} {taken[each]:g}{given.get(each, "")}' for each in taken)}."]
+
+
+def _struck(held: Proceedings, verdict: Verdict) -> list[str]:
+    people = sorted({held.name(record.person) for record in verdict.certificate.struck})
+    return [f"Vetoes without evidence did not count: {', '.join(people)}."] if people else []
 
 
 def _labels(held: Proceedings) -> dict[str, str]:
@@ -64,14 +87,14 @@ def _in_favour(held: Proceedings, winner: str) -> list[str]:
         if (stance := ballot.stance(winner)) is not None and stance.score > NO_OPINION and stance.reasons
     ]
     liking.sort(key=lambda pair: (-pair[1].score, pair[0]))
-    told = [f"{_name(held, person)} {stance.reasons[0]}" for person, stance in liking[:_MOST_REASONS]]
+    told = [f"{held.name(person)} {stance.reasons[0]}" for person, stance in liking[:_MOST_REASONS]]
     return [f"In favour: {'; '.join(told)}."] if told else []
 
 
 def _to_be_asked(held: Proceedings, winner: str) -> list[str]:
     """What somebody's twin does not know about the winner: the person has to say."""
     told = [
-        f"{_name(held, ballot.person)} ({stance.unknowns[0]})"
+        f"{held.name(ballot.person)} ({stance.unknowns[0]})"
         for ballot in sorted(held.ballots, key=lambda each: each.person)
         if (stance := ballot.stance(winner)) is not None and stance.unknowns
     ]
@@ -96,6 +119,8 @@ def _no_candidates(held: Proceedings, verdict: Verdict) -> list[str]:
 
 
 def _all_vetoed(held: Proceedings, verdict: Verdict) -> list[str]:
+    if not held.options:
+        return ["Nothing was decided: the tasks do not fit into people's hours.", *_ruled_out(held, verdict)]
     said = "Nothing was decided: there is no option that everybody can accept."
     return [
         said,
@@ -119,7 +144,7 @@ def _ruled_out(held: Proceedings, verdict: Verdict) -> list[str]:
     for record in verdict.certificate.vetoes:
         for identity, label, reason in _what_is_ruled_out(held, opinions, record):
             grouped[record.person][reason.rstrip(".")][identity] = label
-    return [sentence for person in sorted(grouped) for sentence in _sentences(_name(held, person), grouped[person])]
+    return [sentence for person in sorted(grouped) for sentence in _sentences(held.name(person), grouped[person])]
 
 
 def _what_is_ruled_out(held: Proceedings, opinions: Opinions, record: VetoRecord) -> list[tuple[str, str, str]]:
@@ -155,7 +180,7 @@ def _sentences(name: str, by_reason: Mapping[str, Mapping[str, str]]) -> list[st
 
 def _dissent(held: Proceedings, winner: str) -> list[str]:
     against = [
-        f"{_name(held, ballot.person)} ({stance.score:g} of 5)"
+        f"{held.name(ballot.person)} ({stance.score:g} of 5)"
         for ballot in sorted(held.ballots, key=lambda each: each.person)
         if (stance := ballot.stance(winner)) is not None and stance.score < _DISSENT_BELOW
     ]
@@ -163,7 +188,7 @@ def _dissent(held: Proceedings, winner: str) -> list[str]:
 
 
 def _predicted(held: Proceedings) -> list[str]:
-    predicted = [_name(held, ballot.person) for ballot in held.ballots if ballot.predicted]
+    predicted = [held.name(ballot.person) for ballot in held.ballots if ballot.predicted]
     return [f"Predicted, on something not known of them: {', '.join(sorted(predicted))}."] if predicted else []
 
 
@@ -173,7 +198,7 @@ def _still_open(held: Proceedings) -> list[str]:
 
 
 def _silent(held: Proceedings) -> list[str]:
-    silent = [_name(held, ballot.person) for ballot in held.ballots if had_nothing_to_say(ballot)]
+    silent = [held.name(ballot.person) for ballot in held.ballots if had_nothing_to_say(ballot)]
     return [f"{', '.join(sorted(silent))} had nothing to say on this."] if silent else []
 
 
@@ -188,11 +213,7 @@ def had_nothing_to_say(ballot: Ballot) -> bool:
 def _absent(held: Proceedings) -> list[str]:
     voted = {ballot.person for ballot in held.ballots}
     reasons = {each.person: each.reason for each in held.absences if each.person not in voted}
-    return [f"{_name(held, person)} did not vote: {reason.rstrip('.')}." for person, reason in sorted(reasons.items())]
-
-
-def _name(held: Proceedings, person: str) -> str:
-    return held.charter.names.get(person, person)
+    return [f"{held.name(person)} did not vote: {reason.rstrip('.')}." for person, reason in sorted(reasons.items())]
 
 
 def _counted(number: int, noun: str) -> str:

@@ -2,9 +2,12 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from functools import cached_property
 
 from negotiation.charter import Charter
-from parley.ballots import Absence, Ballot, Option, Position, Proposal
+from negotiation.options.assignment import Splits, best_splits, tasks_of
+from negotiation.options.opinions import Opinions
+from parley.ballots import Absence, Ballot, Move, Option, Position, Proposal, spoken_label
 
 
 @dataclass(frozen=True)
@@ -21,3 +24,18 @@ class Proceedings:
     ballots: Sequence[Ballot]
     absences: Sequence[Absence] = ()
     exact: bool = True
+    moves: Sequence[Move] = ()
+
+    @cached_property
+    def overrun(self) -> Splits | None:
+        """Where nothing was put to the vote because the tasks do not fit into people's hours: by how much."""
+        if self.options or not tasks_of(self.proposal):
+            return None
+        splits = best_splits(Opinions(self.proposal, self.positions), keep=1)
+        return splits if splits.overtime else None
+
+    def name(self, person: str) -> str:
+        return self.charter.names.get(person, person)
+
+    def label(self, option: str) -> str:
+        return spoken_label(next(each for each in self.options if each.id == option), self.proposal.issues)

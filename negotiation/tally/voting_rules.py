@@ -6,6 +6,7 @@ Ties are broken by the higher sum of points, then by one lot over all options, d
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from functools import cached_property
 from random import Random
 
 import numpy as np
@@ -27,9 +28,15 @@ class Count:
     scores: Points
     costs: Points
 
+    def liking(self, rule: Rule) -> Points:
+        """liking[person, option]: points, or with the least-cost rule what the person does not have to pay."""
+        return -self.costs if rule == "least_cost" else self.scores
+
+    @cached_property
     def totals(self) -> Points:
         return np.round(self.scores.sum(axis=0), 9)
 
+    @cached_property
     def preferring(self) -> Points:
         """preferring[a, b]: how many people score a above b."""
         return (self.scores[:, :, None] > self.scores[:, None, :]).sum(axis=0).astype(np.float64)
@@ -69,7 +76,7 @@ def count(options: Sequence[str], ballots: Sequence[Ballot]) -> Count:
     people = sorted(ballots, key=lambda ballot: ballot.person)
     vetoed = {stance.option for ballot in people for stance in ballot.stances if stance.veto is not None}
     standing = sorted(set(options) - vetoed)
-    stances = [[_of(ballot, option) for option in standing] for ballot in people]
+    stances = [_marks(ballot, standing) for ballot in people]
     shape = (len(people), len(standing))
     return Count(
         people=tuple(ballot.person for ballot in people),
@@ -79,11 +86,11 @@ def count(options: Sequence[str], ballots: Sequence[Ballot]) -> Count:
     )
 
 
-def _of(ballot: Ballot, option: str) -> tuple[float, float]:
-    stance = ballot.stance(option)
-    if stance is None:
-        raise ValueError(f"the ballot of {ballot.person} has no stance on {option}")
-    return stance.score, stance.cost or 0.0
+def _marks(ballot: Ballot, options: Sequence[str]) -> list[tuple[float, float]]:
+    given = {stance.option: (stance.score, stance.cost or 0.0) for stance in ballot.stances}
+    if missing := [option for option in options if option not in given]:
+        raise ValueError(f"the ballot of {ballot.person} has no stance on {missing[0]}")
+    return [given[option] for option in options]
 
 
 def decide(counted: Count, rule: Rule, lot: Lot) -> Result | None:
@@ -116,17 +123,19 @@ def star(counted: Count, lot: Lot) -> Result:
 
 def _finalists(counted: Count, among: Sequence[int]) -> list[int]:
     """Who may take a place in the runoff: the highest sum, of those who beats most of the others; several if level."""
-    totals, preferring = counted.totals(), counted.preferring()
+    totals, preferring = counted.totals, counted.preferring
     top = max(totals[at] for at in among)
     tied = [at for at in among if totals[at] == top]
-    beats = {at: sum(preferring[at, other] > preferring[other, at] for other in tied) for at in tied}
-    return [at for at in tied if beats[at] == max(beats.values())]
+    if len(tied) == 1:
+        return tied
+    beats = (preferring > preferring.T)[tied][:, tied].sum(axis=1)
+    return [tied[at] for at in np.flatnonzero(beats == beats.max())]
 
 
 def _possible(counted: Count, pair: tuple[int, int]) -> tuple[int, ...]:
     """Who can win this runoff: one, or both where only a lot can tell. The first has at least the other's sum."""
     first, second = pair
-    totals, preferring = counted.totals(), counted.preferring()
+    totals, preferring = counted.totals, counted.preferring
     ahead, behind = preferring[first, second], preferring[second, first]
     if ahead == behind and totals[first] == totals[second]:
         return pair
@@ -135,21 +144,19 @@ def _possible(counted: Count, pair: tuple[int, int]) -> tuple[int, ...]:
 
 def _runoff(counted: Count, pair: tuple[int, int], lot: Lot) -> tuple[int, float]:
     """The winner, and by how many votes."""
-    preferring = counted.preferring()
+    preferring = counted.preferring
     winner = min(_possible(counted, pair), key=lambda at: lot.place(counted.options[at]))
     return winner, float(abs(preferring[pair] - preferring[pair[::-1]]))
 
 
 def schulze(counted: Count, lot: Lot) -> Result:
     """Strongest paths of pairwise margins. The margin reported is the lead in the closest pairwise contest."""
-    leads = counted.preferring() - counted.preferring().T
+    leads = counted.preferring - counted.preferring.T
     strength = np.where(leads > 0, leads, 0.0)
     for via in range(len(leads)):
         strength = np.maximum(strength, np.minimum(strength[:, via : via + 1], strength[via : via + 1, :]))
     np.fill_diagonal(strength, 0.0)
-    best = [
-        at for at in range(len(leads)) if all(strength[at, other] >= strength[other, at] for other in range(len(leads)))
-    ]
+    best = [int(at) for at in np.flatnonzero((strength >= strength.T).all(axis=1))]
     winner = _broken(counted, best, lot)
     at = counted.options.index(winner.winner)
     rivals = [float(leads[at, other]) for other in range(len(leads)) if other != at]
@@ -169,7 +176,7 @@ def least_cost(counted: Count, lot: Lot) -> Result:
 
 def condorcet(counted: Count) -> str | None:
     """The option that beats every other one against one, if there is one."""
-    leads = counted.preferring() - counted.preferring().T
+    leads = counted.preferring - counted.preferring.T
     for at, option in enumerate(counted.options):
         if all(leads[at, other] > 0 for other in range(len(counted.options)) if other != at):
             return option if counted.people else None
@@ -187,7 +194,7 @@ def _highest(counted: Count, values: Points, lot: Lot) -> Result:
 
 def _broken(counted: Count, tied: Sequence[int], lot: Lot) -> Result:
     """A tie goes to the higher sum of points, then to the lot."""
-    totals = counted.totals()
+    totals = counted.totals
     names = tuple(counted.options[at] for at in tied)
     top = max(totals[at] for at in tied)
     level = tuple(counted.options[at] for at in tied if totals[at] == top)

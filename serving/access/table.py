@@ -80,6 +80,7 @@ WHO_MAY: dict[str, Rule] = {
     "PUT /rooms/{id}/votes/{uid}": oneself("uid") & in_room("id"),
     "GET /rooms/{id}/questions/{uid}": oneself("uid") & in_room("id"),
     "POST /rooms/{id}/answers/{uid}": oneself("uid") & in_room("id"),
+    "GET /people/{uid}/rooms/{id}/certificate": oneself("uid") & in_room("id"),
     "GET /rooms/{id}": in_room("id"),
     "GET /rooms/{id}/events": in_room("id").counted("streams"),
     "GET /proposals/open": SIGNED_IN,

@@ -16,6 +16,7 @@ from negotiation.charter import read_charter
 from negotiation.minutes import Minutes
 from negotiation.room import Room
 from negotiation.room_actor import RoomHost
+from negotiation.tally.audit import Audited
 from parley.errors import SyncError
 from parley.identity import owner_of, room_address
 from parley.liveness import Once
@@ -143,7 +144,8 @@ class Rooms:
             participants = {person: twins.twin(person) for person in charter.proposal.participants}
             minutes = Minutes(room, adapters.journal, adapters.leases, adapters.clock, owner=f"pid-{os.getpid()}")
             await _wake(participants.values(), charter.deadline_s)
-            yield Room(charter, participants, minutes)
+            audited = {person: Audited(twin, adapters.journal.by_id) for person, twin in participants.items()}
+            yield Room(charter, audited, minutes)
 
 
 async def _wake(participants: Iterable[TwinHandle], within_s: float) -> None:

@@ -26,6 +26,7 @@ from parley.log import bound
 from parley.records import Episode, EpisodeKind
 from serving.access.guard import TheAccess
 from serving.api.dependencies import Replica
+from serving.api.own_certificate import OwnCertificate, for_its_owner
 from serving.api.room_view import public_event, read_room
 from serving.api.shapes import IssueIn, Moment, RoomIn, RoomOut, RoomState
 from serving.api.sse import Event, EventStream
@@ -120,6 +121,17 @@ async def room_state(
         raise RequestError(f"The room {id!r} was not open yet then.", 404, "Give a later as_of, or none.")
     state = read_room(read_charter(episodes[0].payload), episodes)
     return state.model_copy(update={"cost": await replica.adapters.ledger.of_room(id)})
+
+
+@router.get("/people/{uid}/rooms/{id}/certificate", responses={404: {}, 409: {}})
+async def own_certificate(uid: Uid, id: Uid, replica: TheReplica) -> OwnCertificate:
+    """The certificate of the room's last verdict, with the file and the quote behind each of this person's vetoes."""
+    history = History(await room_episodes(id, replica))
+    if uid not in history.charter().proposal.participants:
+        raise RequestError(f"{uid} takes no part in the room {id!r}.", 404, f"Read it as anybody: GET /rooms/{id}.")
+    if not history.ratified or (verdict := history.ratified[-1].verdict) is None:
+        raise RequestError("The room has no verdict yet.", 409, f"Wait for it: GET /rooms/{id}/events.")
+    return await for_its_owner(verdict.certificate, uid, replica.adapters.journal.by_id)
 
 
 @router.get("/rooms/{id}/events", status_code=200, response_class=EventStream, responses={404: {}})

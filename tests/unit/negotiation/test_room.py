@@ -365,7 +365,10 @@ async def test_nothing_a_twin_quotes_gets_into_the_rooms_record() -> None:
         async def speak(
             self, proposal: Proposal, options: Sequence[Option], cast: Ballot, heard: Sequence[Move]
         ) -> Move:
-            return Move(speaker=self.person, kind="object", text=f"No: {secret}.", evidence=("e2", "not-mine"))
+            vetoed = next(each.option for each in cast.stances if each.veto)
+            return Move(
+                speaker=self.person, kind="object", option=vetoed, text=f"No: {secret}.", evidence=("e2", "not-mine")
+            )
 
     house = House(films())
     await house.room(*likers()[:2], Indiscreet("cara")).run()

@@ -1,0 +1,50 @@
+"""Assigning, bargaining and the owner's certificate, with twins that have read their people's files."""
+
+from typing import Any
+
+import pytest
+
+from tests.e2e.house import Visitor
+
+FILES = {
+    "ana": {
+        "work.md": "I am good at web design. I am good at accounting. I can spare 6 hours for the project.",
+        "food.md": "I love sushi. I like pizza. I hate burgers. I am allergic to peanuts.",
+    },
+    "ben": {"notes.md": "I love burgers. I like pizza. I hate sushi. I am good at photography."},
+}
+DINNER = [{"name": "Dinner", "options": [{"label": each} for each in ("Sushi", "Pizza", "Burgers", "Peanut curry")]}]
+
+
+@pytest.fixture(scope="module")
+def people(visitor: Visitor) -> list[str]:
+    return visitor.group("modes", FILES)
+
+
+@pytest.fixture(scope="module")
+def bargain(visitor: Visitor, people: list[str]) -> dict[str, Any]:
+    return visitor.decide("modes", "What shall we eat?", people, mode="bargain", issues=DINNER)
+
+
+def test_tasks_go_by_skill_within_the_hours_that_somebody_wrote_down(visitor: Visitor, people: list[str]) -> None:
+    hours = {"Web design": 5, "Accounting": 7, "Photography": 2}
+    tasks = [{"name": name, "kind": "assignment", "hours": each} for name, each in hours.items()]
+    state = visitor.decide("modes", "Who does what?", people, mode="assign", issues=tasks)
+    assert state["winner"] == "Web design: Ana · Accounting: Ben · Photography: Ben"
+
+
+def test_two_twins_bargain_their_way_to_what_both_like(bargain: dict[str, Any]) -> None:
+    told = [(move["kind"], bargain["labels"][move["option"]]) for move in bargain["talk"]]
+    assert told == [("offer", "Sushi"), ("offer", "Burgers"), ("offer", "Pizza"), ("accept", "Pizza")]
+    assert bargain["winner"] == "Pizza"
+    assert all(move["text"].endswith("(From my notes.)") and "-modes" not in move["text"] for move in bargain["talk"])
+
+
+def test_a_vetos_file_and_quote_are_told_to_its_owner_only(
+    visitor: Visitor, people: list[str], bargain: dict[str, Any]
+) -> None:
+    ana, ben = (visitor.http.get(f"/people/{uid}/rooms/{bargain['room_id']}/certificate").json() for uid in people)
+    [evidence] = [each["evidence"] for each in ana["own_vetoes"]]
+    assert (evidence["source_file"], evidence["quote"]) == ("food.md", "I am allergic to peanuts.")
+    assert [each["veto"]["reason"] for each in ben["certificate"]["vetoes"]] == ["a dealbreaker about food"]
+    assert not any(word in str([ben, bargain]) for word in ("allergic", "food.md"))
