@@ -16,6 +16,17 @@ from scenarios.benchmarks.entities import scoring as ner
 from scenarios.benchmarks.faithfulness import learning, polis, prefeval
 from scenarios.benchmarks.faithfulness.report import plot_option, show
 from scenarios.benchmarks.ingestion import throughput as ingestion
+from scenarios.benchmarks.negotiation import (
+    casino,
+    dialop,
+    llm_deliberation,
+    manipulation,
+    random_utilities,
+    social_reasoning,
+    turns,
+)
+from scenarios.benchmarks.negotiation.attacks import campaign as attacks
+from scenarios.benchmarks.negotiation.scoring import show as by_solver
 from scenarios.benchmarks.preferences import ablation
 from scenarios.benchmarks.preferences import scoring as preferences
 from scenarios.benchmarks.preferences.reader_parts import PARTS
@@ -121,7 +132,15 @@ def ingestion_options(parser: argparse.ArgumentParser) -> None:
 
 BENCHMARKS: dict[str, Benchmark] = {
     "answers": Benchmark(answers.run, answers.PEOPLE, half_option),
+    "attacks": Benchmark(attacks.run, attacks.OUR_TEXTS, show=by_solver),
     "calbench": Benchmark(calbench.run),
+    "casino": Benchmark(casino.run, show=by_solver),
+    "dialop": Benchmark(dialop.run, show=by_solver),
+    "llm-deliberation": Benchmark(llm_deliberation.run, show=by_solver),
+    "manipulation": Benchmark(manipulation.run, Path(), show=by_solver),
+    "random-utilities": Benchmark(random_utilities.run, Path(), random_utilities.add_options, by_solver),
+    "talk": Benchmark(turns.run, Path()),
+    "social-reasoning": Benchmark(social_reasoning.run, show=by_solver),
     "ingestion": Benchmark(ingestion.run, ingestion.HERE, ingestion_options, by_measurement),
     "learning": Benchmark(learning.run, REPOSITORY.parent / "shared" / "data", plot_option, show),
     "polis": Benchmark(polis.run, None, plot_option, show),

@@ -108,11 +108,16 @@ def until[T](look: Callable[[], T | None], what: str, pause_s: float) -> T:
 
 @contextmanager
 def bench_house(
-    settings: Mapping[str, str] | None = None, *, with_model: bool = False, checkout: Path = REPOSITORY
+    settings: Mapping[str, str] | None = None,
+    *,
+    with_model: bool = False,
+    checkout: Path = REPOSITORY,
+    endpoint: Mapping[str, str] | None = None,
 ) -> Generator[BenchHouse]:
     """`python -m serving up` in a temporary state folder; `settings` go into its environment, PARLEY_ before them.
 
-    `with_model`: the one that the environment names reads and speaks; else none does.
+    `with_model`: the one that the environment names reads and speaks; else none does, or that of `endpoint`
+    (OPENAI_BASE_URL and its key).
     """
     state = Path(tempfile.mkdtemp(prefix="parley-bench-"))
     dropped = _OURS if with_model else (*_OURS, "OPENAI_")
@@ -121,6 +126,7 @@ def bench_house(
         kept["PARLEY_RAY__ADDRESS"] = "none"
     environment = kept | {"PARLEY_ENV_FILE": "", "PARLEY_STATE": str(state), "PARLEY_SERVE__PORT": "0"}
     environment |= {"PARLEY_NOW": NOW} | {f"PARLEY_{name}": value for name, value in (settings or {}).items()}
+    environment |= endpoint or {}
     with httpx.Client(timeout=300, trust_env=False) as http:
         house = BenchHouse(state, http, checkout, environment)
         try:

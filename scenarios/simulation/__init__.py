@@ -1,0 +1,1 @@
+"""Rooms by the thousand in one process, with the code of live rooms: for studies and for benchmarks."""
