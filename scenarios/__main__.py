@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from scenarios.benchmarks import bench
 from scenarios.demo import command as demo
+from scenarios.studies import command as simulate
 
 
 class Command(NamedTuple):
@@ -18,6 +19,7 @@ class Command(NamedTuple):
 COMMANDS: dict[str, Command] = {
     "demo": Command("play a story, end to end, over HTTP", demo.add_arguments, demo.run),
     "bench": Command("score the house on a task nobody here wrote", bench.add_arguments, bench.run),
+    "simulate": Command("hold the rooms of a study, and its what-ifs", simulate.add_arguments, simulate.run),
 }
 
 

@@ -1,0 +1,127 @@
+"""Where the people of a study come from, and how a room's group is drawn from them."""
+
+from collections.abc import Mapping, Sequence
+from datetime import datetime, timedelta
+from functools import cache
+from pathlib import Path
+from random import Random
+from typing import NamedTuple, Protocol
+
+import numpy as np
+
+from negotiation.charter import IssueRequest
+from parley.identity import twin_address
+from parley.preferences import PreferenceCard
+from parley.records import Draft, EpisodeKind
+from scenarios.benchmarks.faithfulness.polis_data import read_conversations
+from scenarios.simulation.card_twin import CardTwin, read_files
+from scenarios.simulation.delegate import Delegate
+from scenarios.simulation.games import Game, issues_of, random_game
+from scenarios.simulation.sitting import Simulated, remembered
+from scenarios.studies.study import Kind
+
+_STATEMENTS = 8
+
+
+class Group(NamedTuple):
+    """`members`: who `people` are in the population. `issues`: what their tables are about, if they have tables."""
+
+    members: Sequence[object]
+    people: Sequence[Simulated]
+    issues: tuple[IssueRequest, ...] = ()
+    game: Game | None = None
+
+
+class Population(Protocol):
+    def draw(self, size: int, chance: Random, says: Mapping[str, str]) -> Group:
+        """Raises ValueError."""
+        ...
+
+
+@cache
+def population(kind: Kind, people: int, path: Path, seed: int, now: datetime) -> Population:
+    """Made once in a process. Raises ValueError, OSError and Refused."""
+    match kind:
+        case "random":
+            return _RandomPeople(random_game(people, seed, 0))
+        case "polis":
+            return _PolisPeople(path)
+        case "files":
+            folders = [each for each in path.iterdir() if each.is_dir()]
+            return _Twins(
+                {each.name: read_files(each.name, _files(each), now - timedelta(hours=1)) for each in folders}, now
+            )
+        case "cards":
+            cards = [PreferenceCard.model_validate_json(file.read_bytes()) for file in path.glob("*.json")]
+            return _Twins({card.person: _journal(card) for card in cards}, now)
+
+
+def _files(folder: Path) -> dict[str, bytes]:
+    return {
+        str(file.relative_to(folder)): file.read_bytes() for file in sorted(folder.rglob("[!.]*")) if file.is_file()
+    }
+
+
+def _journal(card: PreferenceCard) -> list[Draft]:
+    entries = [*(each.preference for each in card.current), *(each.busy for each in card.busy)]
+    spans = [
+        Draft(
+            stream=twin_address(card.person),
+            kind=EpisodeKind.CALENDAR,
+            key=f"calendar:{at}",
+            occurred_at=span.start,
+            payload=span.model_dump(mode="json"),
+        )
+        for at, span in enumerate(card.calendars)
+    ]
+    return [*(remembered(card.person, str(at), each) for at, each in enumerate(entries)), *spans]
+
+
+def _sample[Member](members: Sequence[Member], size: int, chance: Random) -> list[Member]:
+    if len(members) < size:
+        raise ValueError(f"rooms of {size} cannot be drawn from {len(members)} people: give a smaller size")
+    return chance.sample(members, size)
+
+
+class _RandomPeople(NamedTuple):
+    everybody: Game
+
+    def draw(self, size: int, chance: Random, says: Mapping[str, str]) -> Group:
+        members = _sample(range(len(self.everybody.points)), size, chance)
+        game = self.everybody.among(members)
+        people = game.delegates()
+        return Group(members, people, issues_of(people[0]), game)
+
+
+class _PolisPeople:
+    """A group adopts one of the eight statements that most of it voted on: agree is 5, disagree 0, else no opinion."""
+
+    def __init__(self, folder: Path) -> None:
+        [talk] = read_conversations(folder, seed=0, limit=1)
+        self._votes = np.zeros((talk.people, len(talk.texts)))
+        for person, statement, value in (talk.known, talk.hidden):
+            self._votes[person, statement] = value
+        self._voters: list[int] = np.flatnonzero(np.abs(self._votes).sum(axis=1) >= _STATEMENTS).tolist()
+
+    def draw(self, size: int, chance: Random, says: Mapping[str, str]) -> Group:
+        members = _sample(self._voters, size, chance)
+        asked = np.argsort(-np.abs(self._votes[members]).sum(axis=0), kind="stable")[:_STATEMENTS]
+        tables = ({"statement": {str(at): float(self._votes[each, at] + 1) for at in asked}} for each in members)
+        people = [Delegate(f"p{at}", table, scale=2) for at, table in enumerate(tables)]
+        return Group(members, people, issues_of(people[0]))
+
+
+class _Twins:
+    def __init__(self, journals: Mapping[str, list[Draft]], now: datetime) -> None:
+        self._journals, self._names, self._now = journals, sorted(journals), now
+        self._twin = cache(self._woken)
+
+    def draw(self, size: int, chance: Random, says: Mapping[str, str]) -> Group:
+        if strangers := says.keys() - self._journals.keys():
+            raise ValueError(f"{min(strangers)} is not in the population, and can say nothing")
+        members = _sample(self._names, size, chance)
+        return Group(members, [self._twin(person, says.get(person, "")) for person in members])
+
+    def _woken(self, person: str, says: str) -> CardTwin:
+        told = read_files(person, {"correction.md": says.encode()}, self._now) if says else []
+        return CardTwin(person, [*self._journals[person], *told])

@@ -1,0 +1,70 @@
+"""`python -m scenarios simulate`: populations, what-ifs, and going on after a kill."""
+
+import csv
+from pathlib import Path
+
+import pytest
+import yaml
+
+from scenarios.__main__ import main
+from tests.unit.actors.cards import card, said
+
+DINNER = {
+    "question": "Dinner?",
+    "issues": [{"name": "Dinner", "options": [{"label": "Satay with peanuts"}, {"label": "Pizza"}]}],
+}
+
+
+def simulate(folder: Path, **study: object) -> int:
+    asked = {"title": "<A study>", "population": {"kind": "random"}, "rooms": 1, "size": 2, **study}
+    (folder / "study.yaml").write_text(yaml.safe_dump(asked, sort_keys=False))
+    return main(["simulate", str(folder / "study.yaml"), "--out", str(folder / "out"), "--workers", "1"])
+
+
+def column(folder: Path, name: str) -> list[str]:
+    return [row[name] for row in csv.DictReader((folder / "out" / "rooms.csv").read_text().splitlines())]
+
+
+def test_what_ifs_have_the_same_people_and_only_what_is_missing_is_played_again(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    study = {"size": 3, "what_if": {"all must come": {"absent": 1, "quorum": 3}, "lie": {"liar": "truncate"}}}
+    assert simulate(tmp_path, **study) == 0
+    assert column(tmp_path, "outcome") == ["decided", "no_quorum", "decided"]
+    assert len(set(column(tmp_path, "members"))) == 1
+    page = (tmp_path / "out" / "report.html").read_text()
+    assert page.count("<svg") == 3 and "&lt;A study&gt;" in page
+    min((tmp_path / "out" / "batches").iterdir()).unlink()
+    simulate(tmp_path, **study)
+    assert "\n1 rooms played now" in capsys.readouterr().out
+    assert (tmp_path / "out" / "report.html").read_text() == page
+
+
+@pytest.mark.parametrize("kind", ["files", "cards"])
+def test_one_corrected_memory_changes_the_winner(tmp_path: Path, kind: str) -> None:
+    for person in ("ana", "ben"):
+        (tmp_path / "people" / person).mkdir(parents=True)
+        (tmp_path / "people" / person / "notes.md").write_text("I love satay.")
+        (tmp_path / "people" / f"{person}.json").write_text(
+            card(said("like", "satay", 1, 0.9), person=person).model_dump_json()
+        )
+    what_if = {"allergy": {"says": {"ana": "I am allergic to peanuts."}}}
+    assert simulate(tmp_path, population={"kind": kind, "path": "people"}, charter=DINNER, what_if=what_if) == 0
+    assert column(tmp_path, "winner") == ["Satay with peanuts", "Pizza"]
+
+
+def test_polis_people_adopt_the_statement_both_agreed_with(tmp_path: Path) -> None:
+    (polis := tmp_path / "polis").mkdir()
+    (polis / "comments.csv").write_text("comment-id,comment-body\n")
+    votes = [range(20), [1 if at in (1, 3) else -1 for at in range(20)], [1 if at > 2 else -1 for at in range(20)]]
+    (polis / "participants-votes.csv").write_text("\n".join(",".join(map(str, row)) for row in votes))
+    assert simulate(tmp_path, population={"kind": "polis", "path": "polis"}) == 0
+    assert column(tmp_path, "winner") == ["statement 3"]
+
+
+@pytest.mark.parametrize(("what_if", "told"), [({"rool": "star"}, "rool is no term"), ({"quorum": 9}, "quorum of 9")])
+def test_a_study_that_cannot_be_played_says_why(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str], what_if: object, told: str
+) -> None:
+    assert simulate(tmp_path, what_if={"odd": what_if}) == 2
+    assert told in capsys.readouterr().err
