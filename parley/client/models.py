@@ -347,6 +347,20 @@ class OpenProposal(Model):
     phase: str
 
 
+class OwnCertificate(Model):
+    certificate: parley.ballots.Certificate
+    own_vetoes: list[OwnVeto]
+
+
+class OwnVeto(Model):
+    """`reason` is all that others are told. `evidence` is null for a no that the person gave the room themselves."""
+
+    option: str
+    label: str
+    reason: str
+    evidence: parley.records.Evidence | None
+
+
 class Person(Model):
     """`aliases` are other names they go by in texts; `timezone` is an IANA name: Europe/Lisbon."""
 

@@ -326,6 +326,12 @@ class Operations:
     def room_state(self, id: str, *, as_of: datetime | None = LEFT_OUT) -> models.RoomState:
         """The room as it stands: phase, options, talk; once they are unsealed its ballots; at the end its verdict."""
 
+    @operation("GET", "/people/{uid}/rooms/{id}/certificate")
+    def own_certificate(self, uid: str, id: str) -> models.OwnCertificate:
+        """The certificate of the room's last verdict, with the file and the quote behind each of this person's
+        vetoes.
+        """
+
     @stream("GET", "/rooms/{id}/events", headers=["last_event_id"])
     def room_events(self, id: str, *, last_event_id: int = LEFT_OUT) -> ServerEvent:
         """The room's events as server-sent events, from after `Last-Event-ID` until its verdict."""
