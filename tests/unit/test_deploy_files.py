@@ -172,7 +172,7 @@ def test_no_secret_stands_in_a_deploy_file() -> None:
 
 def test_the_image_holds_every_package_of_the_house() -> None:
     project = tomllib.loads((REPOSITORY / "pyproject.toml").read_text(encoding="utf-8"))
-    packages = {name.split(".")[0] for name in project["tool"]["setuptools"]["packages"]}
+    packages = {name.rstrip("*") for name in project["tool"]["setuptools"]["packages"]["find"]["include"]}
     copied = set(re.findall(r"^COPY (\w+) \./\1$", dockerfile(), flags=re.MULTILINE))
     assert packages <= copied
     assert [name for name in sorted(copied) if not (REPOSITORY / name).is_dir()] == []
