@@ -44,6 +44,7 @@ class GraphitiGraph:
         self._revive = Shared(revive) if revive else None
         self._pulse = Pulse(database.ping)
         self._vendor_embedder = GraphitiEmbedder(embedder)
+        self._readable: set[str] = set()  # groups whose vectors were found to be this embedder's
         self._writing: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
 
     @classmethod
@@ -135,6 +136,7 @@ class GraphitiGraph:
 
     async def clear(self, group: str) -> None:
         """Drop everything the group holds, its record of the embedder too."""
+        self._readable.discard(group)
         await self._attempt(lambda: self._database.drop(_checked(group)))
 
     async def close(self) -> None:
@@ -173,7 +175,10 @@ class GraphitiGraph:
 
     async def _read(self, group: str, query: str, params: Mapping[str, Any]) -> list[dict[str, Any]]:
         """Rows; none for a group that was never written. Refuses vectors of another model."""
-        return await self._database.read(group, query, params) if await self._known(group) else []
+        if group not in self._readable and not await self._known(group):
+            return []
+        self._readable.add(group)
+        return await self._database.read(group, query, params)
 
     async def _known(self, group: str) -> bool:
         records = await self._database.read(group, queries.FIND_RECORD, {})

@@ -96,6 +96,11 @@ WHERE c.person = %(person)s AND c.session_id = %(session_id)s
 ORDER BY c.version DESC
 LIMIT %(last)s;
 
+-- name: last_said
+SELECT max(occurred_at) FROM (
+    SELECT kind, occurred_at FROM event WHERE stream = %(stream)s ORDER BY version DESC LIMIT 100
+) latest WHERE kind = 'chat_turn';
+
 -- name: has_key
 SELECT 1 FROM event WHERE stream = %(stream)s AND starts_with(key, %(prefix)s) LIMIT 1;
 

@@ -11,7 +11,7 @@ from pydantic_core import PydanticSerializationError, from_json, to_json
 
 from memory.postgres import SQL, Connection, Postgres
 from parley.errors import Fenced, RequestError, SyncError
-from parley.identity import owner_of
+from parley.identity import owner_of, twin_address
 from parley.ports import Clock
 from parley.records import Draft, Episode, EpisodeKind, Fence
 
@@ -132,6 +132,11 @@ class PostgresJournal:
     async def turns(self, person: str, session_id: str, last: int = 6) -> list[Episode]:
         """The last chat turns of one session with this person's twin, oldest first."""
         return (await self._episodes("last_turns", person=person, session_id=session_id, last=last))[::-1]
+
+    async def last_said(self, person: str) -> datetime | None:
+        """When this person's twin last had a turn, if among its last hundred events: the next one must be later."""
+        row = await self._postgres.row("last_said", stream=twin_address(person))
+        return row[0] if row else None
 
     async def counts(self, stream: str) -> dict[str, int]:
         """How many events of each kind a stream has."""

@@ -4,7 +4,6 @@ import asyncio
 import uuid
 from collections.abc import AsyncGenerator, AsyncIterator
 from contextlib import aclosing
-from datetime import datetime
 from typing import Any
 
 from fastapi import APIRouter
@@ -19,7 +18,6 @@ from parley.clock import later_than
 from parley.errors import RequestError, TwinError
 from parley.identity import chat_key, new_transaction, planned_by, twin_address
 from parley.log import bound
-from parley.records import EpisodeKind
 from serving.access.guard import TheAccess
 from serving.api.dependencies import Replica
 from serving.api.problems import Problem
@@ -30,7 +28,6 @@ from serving.routes.profiles import recommendations_of
 
 router = APIRouter(tags=["twins"])
 
-_LATEST = 100  # events in which the last chat turn is looked for
 CHAT_RESPONSES: dict[int | str, dict[str, Any]] = {
     200: {"content": {EventStream.media_type: {"schema": {"type": "string"}}}},
     403: {},
@@ -90,7 +87,9 @@ async def _keep(uid: str, body: ChatIn, message_id: str, transaction: str, repli
         message_id=message_id,
         turn=last[-1].payload["turn"] + 1 if last else 1,
         content=body.message,
-        said_at=await adapters.documents.not_before(uid, later_than(adapters.clock, await _last_said(uid, replica))),
+        said_at=await adapters.documents.not_before(
+            uid, later_than(adapters.clock, await adapters.journal.last_said(uid))
+        ),
         project=body.project,
     )
     await adapters.journal.append_together(await replica.drafts(turn), transaction)
@@ -102,6 +101,8 @@ async def _refuse_another(uid: str, body: ChatIn, message_id: str, sender: str, 
 
     Looked at before it is read, and after: two may come at once, and of the second nothing is kept.
     """
+    if not body.message_id:  # we drew it
+        return
     keys = [chat_key(body.session_id, message_id, role) for role in ("person", "guest")]
     found = [await replica.adapters.journal.find(twin_address(uid), key) for key in keys]
     kept = sorted((turn for turn in found if turn is not None), key=lambda turn: turn.version)
@@ -109,14 +110,6 @@ async def _refuse_another(uid: str, body: ChatIn, message_id: str, sender: str, 
         raise RequestError(
             f"message_id {message_id!r} of this session is another message", 409, "Give a new message its own id."
         )
-
-
-async def _last_said(uid: str, replica: Replica) -> datetime | None:
-    """When this person's twin was last spoken to: what is said later is later, also when the clock stands still."""
-    stream = twin_address(uid)
-    head = await replica.adapters.journal.head(stream)
-    latest = await replica.adapters.journal.read(stream, after=max(0, head - _LATEST))
-    return max((each.occurred_at for each in latest if each.kind is EpisodeKind.CHAT_TURN), default=None)
 
 
 async def answer_events(uid: str, session_id: str, message_id: str, replica: Replica) -> AsyncGenerator[Event]:
