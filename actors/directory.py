@@ -8,6 +8,7 @@ from typing import Any
 from actors.prediction.questions import Question
 from actors.ray_calls import Failed, Gone, Hangs
 from actors.runtime import Actor, actor_named
+from actors.tracing import traceparent
 from actors.twin import Advice, Answer
 from actors.twin_actor import OpenFactory, TwinActor
 from parley.ballots import Ballot, BallotRound, Move, Option, Position, Proposal
@@ -77,7 +78,7 @@ class Directory:
         last: Exception | None = None
         for attempt in range(_TRIES):
             try:
-                return await (await self._host(person)).call("ask", person, method, args)
+                return await (await self._host(person)).call("ask", person, method, args, traceparent())
             except Hangs as error:  # asked again it would hang again
                 raise broken(f"{person}'s twin hangs: {error}", retryable=True, person=person) from error
             except (Gone, Fenced) as error:
@@ -115,6 +116,10 @@ class TwinHandle:
 
     async def observe(self, batch: Sequence[Episode]) -> int:
         return await self._ask(SyncError, "observe", list(batch))
+
+    async def mend(self) -> bool:
+        """Whether its views agree with the journal afterwards."""
+        return await self._ask(SyncError, "mend")
 
     async def take_position(self, proposal: Proposal) -> Position:
         return await self._ask(VoteError, "take_position", proposal)

@@ -10,6 +10,7 @@ from typing import Any
 
 from actors.ray_calls import Failed, Gone, tracing
 from actors.runtime import Actor, actor_named
+from actors.tracing import call_span
 from parley.errors import RetrievalError
 from parley.ports import Embedder, FactGraph, NewMemory, Recall
 from parley.records import Entity, Fact, Memory
@@ -74,7 +75,8 @@ class _Remote:
 
     async def _call(self, method: str, *args: object, **options: object) -> Any:
         try:
-            return await self._host.call("carry", self.store, method, args, options)
+            with call_span(f"{self.store}.{method}"):
+                return await self._host.call("carry", self.store, method, args, options)
         except Gone as error:
             raise RetrievalError(f"the stores' host is away: {error}", retryable=True) from error
         except Failed as error:
@@ -114,6 +116,9 @@ class RemoteGraph(_Remote):
 
     async def retract(self, group: str, evidence_ids: Sequence[str]) -> int:
         return await self._call("retract", group, evidence_ids)
+
+    async def cypher(self, group: str, query: str) -> list[dict[str, Any]]:
+        return await self._call("cypher", group, query)
 
     async def facts_as_of(
         self, group: str, at: datetime, *, source: Entity | None = None, relation: str | None = None

@@ -19,6 +19,7 @@ from actors.mailbox import Mailbox
 from actors.matching.similarity import Meaning, Similarity
 from actors.prediction.predictor import Predictor
 from actors.prediction.questions import Question
+from actors.reconciliation import mend
 from actors.voting.adviser import Adviser
 from actors.voting.move_prompt import phrased
 from actors.voting.positions import open_candidates, take_position
@@ -167,6 +168,10 @@ class Twin:
         self._unseen = [episode for episode in self._unseen if episode.version > reached]
         self._retrieval.remember(memories)
         self._retrieval.forget(gone)
+
+    async def mend(self) -> bool:
+        async with self._projecting:
+            return await mend(self.me.uid, self.me.name, self._ports, self.fence, self._position)
 
     async def _let_moods_pass(self, episodes: Sequence[Episode]) -> None:
         """Take back what was only a mood, before it is anywhere but in the journal."""

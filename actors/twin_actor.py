@@ -12,6 +12,7 @@ from functools import partial
 from typing import Any, Protocol
 
 from actors.ray_calls import tracing
+from actors.tracing import span, start_tracing
 from actors.twin import Twin
 from parley.errors import Fenced, TwinError
 from parley.liveness import Once
@@ -48,6 +49,7 @@ class TwinActor:
     """Wakes a twin at its first call. It sleeps when it was idle for long, or longest of all in a host that is full."""
 
     def __init__(self, settings: Settings, name: str, open_factory: OpenFactory) -> None:
+        start_tracing(settings)
         self._idle_s, self._capacity = settings.ray.twin_idle_s, settings.ray.twins_per_host
         self._factory = Once(partial(open_factory, settings, name))
         self._residents: OrderedDict[str, _Resident] = OrderedDict()  # least recently asked first
@@ -57,11 +59,11 @@ class TwinActor:
         """Connect before the first twin needs it."""
         await self._factory()
 
-    async def ask(self, person: str, method: str, args: tuple[object, ...]) -> Any:
+    async def ask(self, person: str, method: str, args: tuple[object, ...], traceparent: str = "") -> Any:
         """A method of this person's `Twin`. Raises Fenced when it lives elsewhere by now: whoever asked looks again."""
         resident = self._enter(person)
         try:
-            with bound(twin=person), tracing("twin"):
+            with bound(twin=person), tracing("twin"), span(f"twin.{method}", traceparent):
                 return await getattr(await resident.twin(), method)(*args)
         except Fenced:
             self._evict(person, resident)

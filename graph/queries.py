@@ -38,6 +38,11 @@ RETURN e.uuid AS id, s.uuid AS source, e.name AS relation, e.slot AS slot, e.val
        e.precedence AS precedence, e.episodes AS episodes, e.stated_end AS stated_end, e.invalid_at AS invalid_at
 """
 
+FACT_IDS = """
+MATCH (:Entity {group_id: $group})-[e:RELATES_TO]->(:Entity) RETURN collect([e.uuid, e.episodes[0]]) AS facts
+"""
+"""One row, whatever limit the server sets to rows: each fact's id with that of its evidence."""
+
 DELETE_FACTS = """
 MATCH (s:Entity {group_id: $group})-[e]->() WHERE s.uuid IN $sources AND e.uuid IN $ids
 DELETE e

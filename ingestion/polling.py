@@ -34,7 +34,7 @@ class Polling:
                 return await self._read(connection)
             except Refused as refusal:
                 await self._connections.failed(name, refusal.code, f"{refusal} {refusal.what_to_do}".strip())
-                return DONE
+                return Outcome(again=False, reason=refusal.code)
             except IngestionError as error:
                 await self._connections.failed(name, error.code.value, str(error))
                 wait = error.context.get("retry_after_s")

@@ -303,7 +303,8 @@ WHERE starts_with(s.address, %(prefix)s) AND s.head > 0
   AND (l.address IS NULL
        OR l.released AND s.head > l.position
           AND EXISTS (SELECT FROM event e WHERE e.stream = s.address AND e.version > l.position AND e.kind = 'submission')
-       OR NOT l.released AND l.beat_at <= clock_timestamp() - make_interval(secs => %(within_s)s))
+       OR NOT l.released AND l.beat_at <= clock_timestamp() - make_interval(secs => %(within_s)s * 2 ^ (
+          SELECT least(count(*), 5) FROM event e WHERE e.stream = s.address AND e.kind = 'failure')))
 ORDER BY s.address;
 
 -- ──────────────────────────────────────────────────────── people, projects ──

@@ -143,6 +143,10 @@ class FactGraph(Protocol):
         """Delete the facts that rest on these events; what they had superseded holds again. Returns how many facts."""
         ...
 
+    async def cypher(self, group: str, query: str) -> list[dict[str, Any]]:
+        """Rows of a read-only query that names its group as `$group`."""
+        ...
+
     async def facts_as_of(
         self, group: str, at: datetime, *, source: Entity | None = None, relation: str | None = None
     ) -> list[Fact]:

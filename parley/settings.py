@@ -46,6 +46,7 @@ class Stores(_Group):
     graph_user: str = Field("neo4j", description="User of the graph database")
     graph_password: SecretStr = Field(SecretStr(""), description="Password of the graph database")
     redis_url: str | None = Field(None, description="Any Redis: redis://host:6379/0. Only wake-ups and token streams")
+    reconcile: str = Field("17 * * * *", description="Cron line (UTC) of comparing the views with the journal")
     connections: int = Field(6, ge=2, le=100, description="Most connections a process opens to Postgres")
 
 
@@ -58,6 +59,8 @@ class Model(_Group):
     retries: int = Field(2, ge=0, le=10, description="Tries after the first, with backoff")
     breaker_failures: int = Field(5, ge=1, description="Failures in a row that open the breaker")
     breaker_rest_s: float = Field(30.0, gt=0, description="Seconds the open breaker rests before it tries again")
+    price_read: float = Field(0.15, ge=0, description="What a million tokens cost that it reads, for /metrics")
+    price_written: float = Field(0.6, ge=0, description="What a million tokens cost that it writes")
     tokens_per_answer: int = Field(400, ge=16, description="Most tokens of one answer; four times as many for a list")
     tokens_per_day: int = Field(
         2_000_000, ge=0, description="Budget of a person and day (UTC); then as without a model"
@@ -277,6 +280,9 @@ class Settings(BaseSettings):
     mem0_api_key: SecretStr | None = Field(
         None, validation_alias=AliasChoices("MEM0_API_KEY"), description="Key of Mem0 Cloud; empty: Mem0 in Postgres"
     )
+    otel_exporter_otlp_endpoint: str | None = Field(
+        None, validation_alias="OTEL_EXPORTER_OTLP_ENDPOINT", description="Where traces go: http://collector:4318"
+    )
     tiktoken_cache_dir: Path | None = Field(
         None,
         validation_alias=AliasChoices("TIKTOKEN_CACHE_DIR"),
@@ -379,7 +385,7 @@ def example() -> str:
             for inner, leaf in group.model_fields.items():
                 lines += _entry(f"PARLEY_{name}__{inner}".upper(), leaf.description, leaf.default)
         else:
-            prefix = "" if name.startswith(("openai", "gemini_api", "mem0_api", "tiktoken")) else "PARLEY_"
+            prefix = "" if name.startswith(("openai", "gemini_api", "mem0_api", "otel", "tiktoken")) else "PARLEY_"
             lines += _entry(f"{prefix}{name}".upper(), field.description, field.default)
     return "\n".join(lines) + "\n"
 

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 from actors.dependencies import Person, TwinDependencies
 from actors.directory import Directory, host_names, twin_hosts
 from actors.stores_host import Stores
+from actors.tracing import TracedModel, start_tracing
 from actors.twin import Twin
 from graph import embedded_falkordb
 from memory import embedded_postgres
@@ -65,7 +66,11 @@ class Adapters:
         """The settings' language model, on the ledger and within its budget; None where they name none."""
         if not self.settings.has_model:
             return None
-        return MeteredModel(OpenAIModel.from_settings(self.settings), self.ledger, self.settings.model.tokens_per_day)
+        return MeteredModel(
+            TracedModel(OpenAIModel.from_settings(self.settings), self.settings.model.name),
+            self.ledger,
+            self.settings.model.tokens_per_day,
+        )
 
     async def close(self) -> None:
         await self.streams.close()
@@ -91,6 +96,7 @@ async def open_adapters(settings: Settings, connections: int | None = None) -> A
     `connections`: the most this process opens to Postgres, where it needs fewer than the settings allow.
     """
     configure(settings)
+    start_tracing(settings)
     stores, clock = settings.stores, settings.clock
     postgres = await Postgres(_postgres(settings), connections=connections or stores.connections).open()
     redis = stores.redis_url or partial(embedded_falkordb.start_or_join, graph_folder(settings))

@@ -1,11 +1,13 @@
 """The front door as a FastAPI app: every route, and every error as problem+json."""
 
+import asyncio
 import tempfile
 from contextlib import asynccontextmanager
 
 from fastapi import Depends, FastAPI
 from starlette.middleware import Middleware
 
+from memory.watch.figures import Figures
 from parley.settings import Settings
 from serving.access import routes as sign_in
 from serving.access.guard import guard
@@ -17,7 +19,7 @@ from serving.api.gate import ARRIVING, before_the_door
 from serving.background.hosts import start_hosts
 from serving.browser import code_flow, overview, pages
 from serving.doors import actions, calendars, mcp_endpoint, openai_api, webhooks, websocket
-from serving.learning import corrections, metrics, questions, recommendations
+from serving.learning import corrections, questions, recommendations
 from serving.routes import (
     health,
     ingestion,
@@ -29,10 +31,12 @@ from serving.routes import (
     twins,
     uploads,
 )
+from serving.watch import routes as watch
+from serving.watch.requests import RequestTally, Watched
 
 ROUTERS = (sign_in, people, uploads, ingestion, twins, profiles, rooms, room_submissions, proposals, health)
 BROWSER = (overview, code_flow, pages)
-LEARNING = (recommendations, corrections, questions, metrics)
+LEARNING = (recommendations, corrections, questions)
 
 DOORS = (calendars, actions, webhooks, openai_api, websocket, mcp_endpoint)
 """Routed first: /rooms/{id} would take /rooms/{id}.ics for its own."""
@@ -40,6 +44,7 @@ DOORS = (calendars, actions, webhooks, openai_api, websocket, mcp_endpoint)
 
 def front_door(settings: Settings) -> FastAPI:
     """The app. It opens its stores, and sees to it that the hosts run, when it is started."""
+    requests = RequestTally()
 
     @asynccontextmanager
     async def lifespan(app: FastAPI):
@@ -47,7 +52,9 @@ def front_door(settings: Settings) -> FastAPI:
         (settings.folder / ARRIVING).mkdir(exist_ok=True)
         tempfile.tempdir = str(settings.folder / ARRIVING)  # files of a form go there; /tmp is memory on many machines
         start_hosts(settings)
+        flushing = asyncio.create_task(requests.keep_flushing(Figures(app.state.replica.adapters.postgres)))
         yield
+        flushing.cancel()
         await app.state.replica.close()
 
     app = problems.DescribedApp(
@@ -55,13 +62,14 @@ def front_door(settings: Settings) -> FastAPI:
         version="0.1.0",
         description="Digital twins that negotiate for the people they represent.",
         lifespan=lifespan,
-        middleware=[*before_the_door(settings), Middleware(FromDisk)],
+        middleware=[Middleware(Watched, requests), *before_the_door(settings), Middleware(FromDisk)],
         dependencies=[Depends(guard)],
         docs_url=None,  # serving/browser/pages: FastAPI's own are made of others' files
         redoc_url=None,
     )
+    app.state.requests = requests
     app.state.limiter = Limiter(settings.limits)
-    for routes in (*DOORS, *ROUTERS, *LEARNING, *BROWSER):
+    for routes in (*DOORS, *ROUTERS, *LEARNING, watch, *BROWSER):
         app.include_router(routes.router)
     problems.install(app)
     return app

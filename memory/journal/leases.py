@@ -63,7 +63,10 @@ class PostgresLeases:
         return row[0] if row and row[4] and not row[3] else None
 
     async def abandoned(self, prefix: str, within_s: float) -> list[str]:
-        """Addresses that have events, are not released, and whose owner was not heard of for `within_s` seconds."""
+        """Addresses that have events, are not released, and whose owner was not heard of for `within_s` seconds.
+
+        Each failure in its stream doubles that pause.
+        """
         return [address for (address,) in await self._postgres.rows("abandoned", prefix=prefix, within_s=within_s)]
 
     async def rewind(self, prefix: str) -> int:

@@ -246,6 +246,8 @@ class Health(Model):
     model: str
     """the language model, or 'composed' when twins answer by code"""
     version: str
+    last_success: dict[str, datetime | None] = Field(default_factory=dict)
+    """of nightly work, polls and reconciliation"""
 
 
 class IngestionOut(Model):
@@ -478,6 +480,16 @@ class RecommendationsOut(Model):
     """best first"""
 
 
+class Reconciled(Model):
+    """One person's views as they were found. `consistent`: they agree with the journal now, mended or not."""
+
+    person: str
+    at: datetime
+    mem0: ViewCounts
+    graph: ViewCounts
+    consistent: bool
+
+
 class Redriven(Model):
     redriven: int
 
@@ -647,6 +659,14 @@ class UploadStatus(Model):
     """what of its zips is no file of its own, and why"""
     files: list[FileStatus]
     cost: Cost | None = None
+
+
+class ViewCounts(Model):
+    """What a view held, what of the journal it lacked, and what it held that the journal does not say."""
+
+    held: int
+    missing: int
+    stray: int
 
 
 class VoteOut(Model):

@@ -190,7 +190,7 @@ class Operations:
 
     @operation("POST", "/ingestion/{task}")
     def run_now(self, task: str) -> models.JobsOut:
-        """Do what the night does (`trim`, `summarise`, `find_names`) now."""
+        """Do what the night does (`trim`, `summarise`, `find_names`) or each hour (`reconcile`) now."""
 
     @operation("GET", "/dead-letters", query=["person"])
     def dead_letters(self, *, person: str | None = LEFT_OUT) -> list[models.DeadLetterOut]:
@@ -444,7 +444,19 @@ class Operations:
 
     @operation("GET", "/metrics")
     def metrics(self) -> str:
-        """Prometheus's text format: how faithful each twin is. What cannot be measured yet has no sample."""
+        """Prometheus's text format: the whole house, whichever replica answers. What was not measured has no
+        sample.
+        """
+
+    @operation("PUT", "/metrics/evaluations")
+    def publish_evaluation(
+        self, *, measure: Literal["golden_recall", "entity_f1"], values: Mapping[str, float]
+    ) -> None:
+        """Figures that were measured on labelled data, for /metrics to show until the next ones."""
+
+    @operation("GET", "/reconciliation")
+    def reconciliation(self) -> list[models.Reconciled]:
+        """How each person's views last compared with their journal. POST /ingestion/reconcile compares them now."""
 
     @operation("GET", "/people")
     def list_people(self) -> list[models.Person]:

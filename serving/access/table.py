@@ -103,6 +103,8 @@ WHO_MAY: dict[str, Rule] = {
     "DELETE /projects/{id}/webhooks/{webhook}": in_project("id"),
     # Running the house
     "GET /metrics": OPERATOR,
+    "PUT /metrics/evaluations": OPERATOR,
+    "GET /reconciliation": OPERATOR,
     "GET /people": LOCAL_OWNER,
     "GET /ingestion": OPERATOR,
     "POST /ingestion/{task}": OPERATOR,

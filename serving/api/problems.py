@@ -32,6 +32,8 @@ STATUS: dict[ErrorCode, int] = {
 
 
 PROBLEM_JSON = "application/problem+json"
+ERROR_CODE = "parley.error"
+"""Where in the ASGI scope the code stands that a request was answered with."""
 
 
 class Problem(BaseModel):
@@ -74,6 +76,7 @@ class _ProblemResponse(JSONResponse):
         self._told = told
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        scope[ERROR_CODE] = str(self._told.code)
         if scope["path"].startswith("/v1/"):
             self.body = self.render(self._told.model_dump() | {"error": self._told.as_openai})
             self.headers["content-length"] = str(len(self.body))

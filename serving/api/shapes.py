@@ -366,3 +366,4 @@ class Health(Shape):
     stores: dict[str, bool]
     model: str = Field(description="the language model, or 'composed' when twins answer by code")
     version: str
+    last_success: dict[str, datetime | None] = Field({}, description="of nightly work, polls and reconciliation")

@@ -12,6 +12,7 @@ from zlib import crc32
 from actors.directory import Directory, TwinHandle, twin_hosts
 from actors.runtime import Actor, actor_named, tell
 from actors.stores_host import Stores
+from actors.tracing import span
 from negotiation.charter import read_charter
 from negotiation.minutes import Minutes
 from negotiation.room import Room
@@ -139,7 +140,7 @@ class Rooms:
         adapters, twins = await self._opened()
         opening = await adapters.journal.find(room_address(room), "charter")
         assert opening is not None, "the front door writes the charter before it starts a room"
-        with bound(room=room, transaction=opening.transaction_id):
+        with bound(room=room, transaction=opening.transaction_id), span("room", "", root=True):
             charter = read_charter(opening.payload)
             participants = {person: twins.twin(person) for person in charter.proposal.participants}
             minutes = Minutes(room, adapters.journal, adapters.leases, adapters.clock, owner=f"pid-{os.getpid()}")

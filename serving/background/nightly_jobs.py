@@ -7,7 +7,9 @@ from ingestion.events.drafts import draft_of, short
 from ingestion.events.versions import Rank, Version, decided, revision_of
 from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.privacy import private_spans
+from memory.journal.connections import POLL
 from memory.journal.events import About, PostgresJournal
+from memory.journal.name_search import FIND_NAMES
 from memory.journal.registry import Registry
 from parley.clock import Clock
 from parley.identity import twin_address
@@ -16,8 +18,11 @@ from parley.log import bound
 from parley.ports import ChatModel
 from parley.records import Episode, EpisodeKind
 
-TRIM, SUMMARISE = "trim", "summarise"
-"""Tasks of the queue; neither takes arguments."""
+TRIM, SUMMARISE, RECONCILE = "trim", "summarise", "reconcile"
+"""Tasks of the queue; none takes arguments."""
+
+ROUTINES = (TRIM, SUMMARISE, FIND_NAMES, POLL, RECONCILE)
+"""What the house does by itself: /healthz tells when each last succeeded."""
 
 _TURNS = 200  # of a session that are read for its summary
 

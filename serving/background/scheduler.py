@@ -11,8 +11,9 @@ from memory.journal.connections import POLL, ConnectionName
 from memory.journal.documents import READ_FILE
 from memory.journal.name_search import FIND_NAMES
 from memory.subscriptions.webhooks import Webhooks
+from memory.watch.figures import Figures
 from parley.errors import SyncError
-from serving.background.nightly_jobs import SUMMARISE, TRIM
+from serving.background.nightly_jobs import RECONCILE, ROUTINES, SUMMARISE, TRIM
 from serving.background.watched_folder import Watch
 from serving.background.webhook_sender import WebhookSender
 from serving.composition import Adapters, conninfo
@@ -55,11 +56,12 @@ class Scheduler:
 
     async def _work(self, held: Callable[[], Awaitable[bool]]) -> None:
         await self._adapters.documents.adopt()
-        handlers: dict[str, Handler] = dict.fromkeys((READ_FILE, FIND_NAMES, POLL, TRIM, SUMMARISE), self._handle)
+        handlers: dict[str, Handler] = dict.fromkeys((READ_FILE, *ROUTINES), self._handle)
         nightly: dict[str, str] = dict.fromkeys(
             (FIND_NAMES, TRIM, SUMMARISE), self._adapters.settings.ingestion.nightly
         )
-        runner = JobRunner(await conninfo(self._adapters.settings), handlers, self._workers, nightly)
+        periodic = nightly | {RECONCILE: self._adapters.settings.stores.reconcile}
+        runner = JobRunner(await conninfo(self._adapters.settings), handlers, self._workers, periodic)
         running = asyncio.create_task(runner.run())
         try:
             while not running.done() and await held():
@@ -84,6 +86,8 @@ class Scheduler:
     async def _handle(self, job: Job) -> None:
         outcome = await self._dispatch(job.task, job.args)
         if not outcome.again:
+            if job.task in ROUTINES and not outcome.reason:
+                await Figures(self._adapters.postgres).succeeded(job.task)
             return
         options = self._adapters.settings.ingestion
         if job.task != READ_FILE and job.attempts + 1 >= options.tries:

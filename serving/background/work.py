@@ -26,9 +26,10 @@ from memory.journal.registry import Person
 from parley.errors import TwinError
 from parley.identity import new_transaction
 from parley.settings import Settings
-from serving.background.nightly_jobs import SUMMARISE, TRIM, Night
+from serving.background.nightly_jobs import RECONCILE, SUMMARISE, TRIM, Night
 from serving.composition import Adapters, build_stores, open_adapters
 from serving.ingestion_composition import extractor, ingestion_stores, remotes
+from serving.watch.reconciler import reconcile
 
 log = logging.getLogger(__name__)
 
@@ -142,6 +143,7 @@ TASKS: dict[str, Callable[[Adapters, dict[str, Any]], Awaitable[Outcome]]] = {
     FIND_NAMES: _find_names,
     POLL: _poll,
     TRIM: _trim,
+    RECONCILE: reconcile,
     SUMMARISE: _summarise,
 }
 

@@ -4,8 +4,6 @@ import asyncio
 from collections import defaultdict
 from collections.abc import Callable, Mapping
 
-from fastapi import APIRouter
-from fastapi.responses import PlainTextResponse
 from prometheus_client import CollectorRegistry, Gauge, generate_latest
 
 from actors.prediction.faithfulness import Faithfulness, faithfulness
@@ -13,9 +11,6 @@ from memory.journal.feedback import Feedback
 from parley.identity import owner_of
 from parley.preferences import Decision, Rating
 from parley.records import EpisodeKind
-from serving.routes.people import TheReplica
-
-router = APIRouter(tags=["house"])
 
 _GAUGES: dict[str, tuple[str, Callable[[Faithfulness], float | None]]] = {
     "decisions": ("Own decisions that the twin is measured on", lambda of: of.decisions),
@@ -31,13 +26,7 @@ _GAUGES: dict[str, tuple[str, Callable[[Faithfulness], float | None]]] = {
 }
 
 
-@router.get("/metrics", response_class=PlainTextResponse)
-async def metrics(replica: TheReplica) -> PlainTextResponse:
-    """Prometheus's text format: how faithful each twin is. What cannot be measured yet has no sample."""
-    return PlainTextResponse(_exposed(await watched(replica.feedback)), media_type="text/plain; version=0.0.4")
-
-
-def _exposed(twins: Mapping[str, Faithfulness]) -> bytes:
+def twin_metrics(twins: Mapping[str, Faithfulness]) -> bytes:
     registry = CollectorRegistry()
     for name, (meaning, read) in _GAUGES.items():
         gauge = Gauge(f"parley_twin_{name}", meaning, ["twin"], registry=registry)

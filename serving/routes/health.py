@@ -6,8 +6,10 @@ from importlib.metadata import version
 
 from fastapi import APIRouter
 
+from memory.watch.figures import Figures
 from parley.errors import SyncError, TwinError
 from serving.api.shapes import Health, Lag
+from serving.background.nightly_jobs import ROUTINES
 from serving.routes.people import TheReplica
 
 router = APIRouter(tags=["health"])
@@ -24,8 +26,9 @@ async def health(replica: TheReplica) -> Health:
     All are asked at once and have a moment to answer: what hangs is named like what is away.
     """
     adapters, stores = replica.adapters, replica.stores
-    lag, redis, graph, memories = await asyncio.gather(
+    lag, succeeded, redis, graph, memories = await asyncio.gather(
         _soon(adapters.outbox.lag()),
+        _soon(Figures(adapters.postgres).last_successes()),
         _soon(adapters.streams.alive()),
         _soon(stores.graph.facts_as_of("project-healthz", adapters.clock.now())),
         _soon(stores.recall.everything(_NOBODY)),
@@ -47,6 +50,7 @@ async def health(replica: TheReplica) -> Health:
         stores=answers,
         model=model,
         version=version("parley"),
+        last_success={task: (succeeded or {}).get(task) for task in ROUTINES},
     )
 
 

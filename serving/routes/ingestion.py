@@ -16,7 +16,7 @@ from serving.access.guard import TheAccess
 from serving.access.tokens import Caller
 from serving.api.shapes import ConnectionIn, ConnectionOut, DeadLetterOut, IngestionOut, JobsOut, Redriven, SourceCounts
 from serving.background.hosts import wake_projector
-from serving.background.nightly_jobs import SUMMARISE, TRIM
+from serving.background.nightly_jobs import RECONCILE, SUMMARISE, TRIM
 from serving.ingestion_composition import remotes
 from serving.routes.people import TheReplica, Uid
 
@@ -54,9 +54,9 @@ async def jobs(replica: TheReplica) -> JobsOut:
 
 @router.post("/ingestion/{task}", status_code=202, responses={404: {}})
 async def run_now(task: str, replica: TheReplica) -> JobsOut:
-    """Do what the night does (`trim`, `summarise`, `find_names`) now."""
-    if task not in (TRIM, SUMMARISE, FIND_NAMES):
-        raise RequestError(f"{task!r} is not done by night", 404, f"Use {TRIM}, {SUMMARISE} or {FIND_NAMES}.")
+    """Do what the night does (`trim`, `summarise`, `find_names`) or each hour (`reconcile`) now."""
+    if task not in (TRIM, SUMMARISE, FIND_NAMES, RECONCILE):
+        raise RequestError(f"{task!r} is no routine", 404, f"Use {TRIM}, {SUMMARISE}, {FIND_NAMES} or {RECONCILE}.")
 
     async def work(connection: Any) -> None:
         await enqueue(connection, [NewJob(task=task, only=task)])
