@@ -129,6 +129,7 @@ async def planner(house: House, token: str, mode: str = "auto") -> AsyncGenerato
     from mcp import Client
     from mcp.client.streamable_http import streamable_http_client
 
+    httpx2.post(f"{house.url}/mcp", trust_env=False, timeout=90)  # loads the SDK: a client waits only 10 s for that
     headers = {"Authorization": f"Bearer {token}"} if token else {}
     async with (
         httpx2.AsyncClient(headers=headers, timeout=90, trust_env=False) as http,
@@ -138,9 +139,15 @@ async def planner(house: House, token: str, mode: str = "auto") -> AsyncGenerato
 
 
 async def call(client: Any, tool: str, **arguments: object) -> Any:
-    """Its result, or the text of its error."""
     result = await client.call_tool(tool, arguments)
-    return result.content[0].text if result.is_error else result.structured_content
+    assert not result.is_error, result.content[0].text
+    return result.structured_content
+
+
+async def refusal_of(client: Any, tool: str, **arguments: object) -> str:
+    result = await client.call_tool(tool, arguments)
+    assert result.is_error
+    return result.content[0].text
 
 
 @pytest.mark.parametrize(("mode", "version"), [("auto", "2026-07-28"), ("legacy", "2025-11-25")])
@@ -158,11 +165,11 @@ async def test_a_planner_goes_from_a_question_to_what_was_done_and_a_stranger_ge
             await call(client, "record_action", **room, note="Garden booked.")
         assert [each["note"] for each in (await call(client, "get_room", **room))["actions"]] == ["Garden booked."]
         assert await call(client, "list_open_proposals") == {"proposals": []}
-        assert "at least two people" in await call(client, "open_room", **ROOM | {"participants": [ANA]})
+        assert "at least two people" in await refusal_of(client, "open_room", **ROOM | {"participants": [ANA]})
         asking = {"person": ANA, "question": ALLERGY, "in_their_words": True}
         assert "peanuts" not in (await call(client, "ask_twin", **asking))["answer"]
         for tool, arguments in {"open_room": ROOM, "get_room": room, "record_action": room, "ask_twin": asking}.items():
-            assert "403" in await call(stranger, tool, **arguments)
+            assert "403" in await refusal_of(stranger, tool, **arguments)
 
 
 async def test_what_a_planner_says_on_ones_own_machine_does_not_become_the_persons_wish(
