@@ -9,6 +9,7 @@ from functools import partial
 from pathlib import Path
 from typing import TextIO
 
+from parley.client import Unanswered
 from parley.settings import REPOSITORY
 from scenarios.benchmarks import calbench
 from scenarios.benchmarks.answers import scoring as answers
@@ -146,7 +147,7 @@ BENCHMARKS: dict[str, Benchmark] = {
     "polis": Benchmark(polis.run, None, plot_option, show),
     "prefeval": Benchmark(prefeval.run_recall, None, plot_option, show),
     "prefeval-choice": Benchmark(prefeval.run_choice, None, plot_option, show),
-    "ner": Benchmark(ner.run, show=by_entity_set),
+    "ner": Benchmark(ner.run, add_options=ner.add_options, show=by_entity_set),
     "preferences": Benchmark(read_preferences, preferences.LABELS, preference_options, by_group),
     "rooms": Benchmark(scale.run, scale.HERE, partial(scale.add_options, parts=["rooms"]), scale.show),
     "scale": Benchmark(scale.run, scale.HERE, scale.add_options, scale.show),
@@ -180,7 +181,7 @@ def run(arguments: argparse.Namespace) -> int:
     try:
         with Progress(sys.stderr) as progress:
             figures, baselines = benchmark.run(bench, progress)
-    except ValueError as cause:
+    except (ValueError, Unanswered) as cause:
         return complain(f"{bench.name}: {cause}")
     seconds = round(time.monotonic() - began, 3)
     benchmark.show(f"{bench.name}, seed {bench.seed}, {seconds:.1f} s", (figures, baselines), sys.stdout)

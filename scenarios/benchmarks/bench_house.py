@@ -16,6 +16,7 @@ from typing import Any
 import httpx
 
 from memory import embedded_postgres
+from parley.client import Client, Patience
 from parley.settings import REPOSITORY
 
 NOW = "2026-06-01T09:00:00+00:00"
@@ -28,7 +29,7 @@ class BenchHouse:
     """Of the code in `checkout`. `pid`: the process everything of the house but its servers descends from."""
 
     state: Path
-    http: httpx.Client
+    api: Client
     checkout: Path
     environment: Mapping[str, str]
     pid: int = 0
@@ -38,7 +39,7 @@ class BenchHouse:
         self._serving("up")
         told = json.loads((self.state / "house.json").read_text())
         self.pid, self.url = told["pid"], told["url"]
-        self.http.base_url = self.url
+        self.api.http.base_url = self.url
 
     def stop(self) -> None:
         self._serving("down")
@@ -60,40 +61,33 @@ class BenchHouse:
         return embedded_postgres.start_or_join(self.state / "postgres")
 
     def person(self, uid: str, **known: Any) -> str:
-        self.call("PUT", f"/people/{uid}", json={"name": uid.title()} | known)
+        known.setdefault("name", uid.title())
+        self.api.put_person(uid, **known)
         return uid
 
     def call(self, method: str, path: str, **options: Any) -> Any:
         """The answer's JSON. Raises ValueError."""
         try:
-            return self.http.request(method, path, **options).raise_for_status().json()
+            return self.api.http.request(method, path, **options).raise_for_status().json()
         except httpx.HTTPError as cause:
             raise ValueError(f"the house did not answer {method} {path}: {cause}") from cause
 
     def upload(self, person: str, files: Mapping[str, bytes], project: str | None = None) -> str:
-        parts = [("files", (name, data)) for name, data in files.items()]
-        form = {"person": person} | ({"project": project} if project else {})
-        return self.call("POST", "/upload", data=form, files=parts)["upload_id"]
+        return str(self.api.upload(person=person, files=[*files.items()], project=project).upload_id)
 
-    def ingested(self, upload: str) -> list[dict[str, Any]]:
-        """The files of an upload, once all are. Raises ValueError when one is set aside."""
-
-        def look() -> list[dict[str, Any]] | None:
-            status = self.call("GET", f"/uploads/{upload}")
-            return status["files"] if status["done"] else None
-
-        files = until(look, f"upload {upload} is ingested", 0.5)
-        if aside := [file for file in files if file["state"] != "ingested"]:
-            raise ValueError(f"{aside[0]['name']} was set aside: {aside[0]['reason']}")
-        return files
+    def ingested(self, upload: str) -> None:
+        """Wait until all its files are. Raises ValueError when one is set aside."""
+        for file in self.api.wait_for_upload(upload).files:
+            if file.state != "ingested":
+                raise ValueError(f"{file.name} was set aside: {file.reason}")
 
     def named(self, person: str) -> None:
         """Wait until this person's texts were looked through for names and the twin has taken those in."""
-        until(lambda: self.call("GET", f"/people/{person}/ingestion")["names_waiting"] == 0, "names are found", 0.5)
+        until(lambda: self.api.progress(person).names_waiting == 0, "names are found", 0.5)
         self.caught_up()
 
     def caught_up(self) -> None:
-        until(lambda: self.call("GET", "/healthz")["lag"]["rows"] == 0, "the views catch up", 0.5)
+        until(lambda: self.api.health().lag.rows == 0, "the views catch up", 0.5)
 
 
 def until[T](look: Callable[[], T | None], what: str, pause_s: float) -> T:
@@ -127,8 +121,8 @@ def bench_house(
     environment = kept | {"PARLEY_ENV_FILE": "", "PARLEY_STATE": str(state), "PARLEY_SERVE__PORT": "0"}
     environment |= {"PARLEY_NOW": NOW} | {f"PARLEY_{name}": value for name, value in (settings or {}).items()}
     environment |= endpoint or {}
-    with httpx.Client(timeout=300, trust_env=False) as http:
-        house = BenchHouse(state, http, checkout, environment)
+    with Client(patience=Patience(request_s=300, wait_s=_LONGEST_S, pause_s=0.1)) as api:
+        house = BenchHouse(state, api, checkout, environment)
         try:
             house.start()
             yield house

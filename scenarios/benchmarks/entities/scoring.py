@@ -6,6 +6,7 @@ is taken for the whole token. Labels are read by the scorer alone.
 Data: see the README beside it; parts that are in the folder are measured, dev and test apart.
 """
 
+import argparse
 import asyncio
 import time
 from collections import Counter, defaultdict
@@ -19,6 +20,7 @@ from rich.table import Table
 from ingestion.entities import EntityExtractor, Extractor, Mention
 from ingestion.entities.encoder import EncoderExtractor
 from ingestion.entities.spacy_pipeline import MEDIUM, SpacyExtractor
+from parley.client import Client
 from parley.settings import load_settings
 from scenarios.benchmarks.entities.data_sets import SETS, TYPES, NerSet, Sentence, read_set
 from scenarios.benchmarks.table import Bench, Figures, Progress, ratio
@@ -141,7 +143,22 @@ def run(bench: Bench, progress: Progress) -> tuple[dict[str, Figures], dict[str,
                 figures[f"{f'{name} {which}'.strip()}/{extractor.name}"] = found
             progress.step(f"{extractor.name}: {name}")
     tokens = sum(len(sentence.tokens) for sentences in parts.values() for sentence in sentences)
+    if url := bench.options.get("publish"):
+        _publish(url, [figures[f"{name}/{there[0].name}"] for name in parts])
     return figures | _pace(tokens, seconds), {}
+
+
+def add_options(parser: argparse.ArgumentParser) -> None:
+    parser.add_argument("--publish", metavar="URL", help="a house whose /metrics is to show the first extractor's F1")
+
+
+def _publish(url: str, parts: Sequence[Figures]) -> None:
+    """Of each type the mean over the parts that label it. Raises Unanswered."""
+    scores = {kind: [f1 for part in parts if (f1 := part.get(f"{kind} f1")) is not None] for kind in KINDS.values()}
+    means = {kind: sum(each) / len(each) / 100 for kind, each in scores.items() if each}
+    token = load_settings().token
+    with Client(url, token=token.get_secret_value() if token else None) as house:
+        house.publish_evaluation(measure="entity_f1", values=means)
 
 
 def _pace(tokens: int, seconds: Mapping[str, float]) -> dict[str, Figures]:

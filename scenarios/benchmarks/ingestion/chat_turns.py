@@ -96,5 +96,4 @@ def _over_http(house: BenchHouse, people: list[str]) -> Figures:
 
 
 def _ask(house: BenchHouse, person: str, session: str, number: int) -> None:
-    body = {"session_id": session, "message_id": f"m{number}", "message": _LINES[number % len(_LINES)]}
-    house.call("POST", f"/twin/{person}/chat", params={"stream": "false"}, json=body)
+    house.api.chat(person, session_id=session, message_id=f"m{number}", message=_LINES[number % len(_LINES)])

@@ -6,6 +6,7 @@ from collections.abc import Generator
 from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
+from parley.client.models import IngestionOut
 from scenarios.benchmarks.bench_house import bench_house, until
 from scenarios.benchmarks.ingestion.prose import Prose
 from scenarios.benchmarks.table import Figures
@@ -39,22 +40,22 @@ def _read(seed: int, workers: int) -> float:
             person = house.person("reader")
             house.ingested(house.upload(person, {"warm-up.md": b"I love rowing.\n"}))
             warm_up = f"http://127.0.0.1:{port}/warm-up"
-            house.call("PUT", f"/people/{person}/sources/website/{warm_up}", json={})
-            until(lambda: _ingested(house.call("GET", f"/people/{person}/ingestion")) > 1 or None, "it is warm", 0.1)
+            house.api.connect(person, "website", warm_up)
+            until(lambda: _ingested(house.api.progress(person)) > 1 or None, "it is warm", 0.1)
             began = time.monotonic()
             for site in range(SITES):
-                house.call("PUT", f"/people/{person}/sources/website/http://127.0.0.1:{port}/{site}/0", json={})
+                house.api.connect(person, "website", f"http://127.0.0.1:{port}/{site}/0")
             wanted = 2 + SITES * PAGES
             until(
-                lambda: _ingested(house.call("GET", f"/people/{person}/ingestion")) >= wanted or None,
+                lambda: _ingested(house.api.progress(person)) >= wanted or None,
                 "all is read",
                 0.1,
             )
             return time.monotonic() - began
 
 
-def _ingested(told: dict[str, dict[str, dict[str, int]]]) -> int:
-    return sum(each["ingested"] for each in told["sources"].values())
+def _ingested(told: IngestionOut) -> int:
+    return sum(each.ingested for each in told.sources.values())
 
 
 @contextmanager

@@ -85,7 +85,7 @@ def _path(house: BenchHouse, documents: Sequence[str]) -> dict[str, Figures]:
     after = computed(house.state, house.pid)
     house.named(person)
     named = time.monotonic() - began
-    stats = house.call("GET", f"/twin/{person}/profile")["stats"]
+    stats = house.api.profile(person).stats
     busy: Figures = {kind: (after[kind] - before[kind]) / (size / MB) for kind in after}
     figures: Figures = {
         "MB_a_minute": size / MB / seconds * 60,
@@ -94,8 +94,8 @@ def _path(house: BenchHouse, documents: Sequence[str]) -> dict[str, Figures]:
         "seconds": seconds,
         "files": len(documents),
         "wordpieces": _wordpieces(documents),
-        "events": stats["head"],
-        "preferences": stats["entries"],
+        "events": stats.head,
+        "preferences": stats.entries,
         "peak_GB_of_the_whole_house": footprint.peak / 1e9,
     }
     return {"whole path": figures, "core-seconds a MB": busy}

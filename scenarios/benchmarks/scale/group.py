@@ -81,7 +81,7 @@ class Group:
         self._figures, self._curves = measured.figures, measured.curves
         for upload in [house.upload(house.person(uid), {"notes.md": self._notes()}) for uid in PEOPLE]:
             house.ingested(upload)
-        house.call("PUT", f"/projects/{_PROJECT}", json={"title": "Club", "members": PEOPLE})
+        house.api.put_project(_PROJECT, title="Club", members=PEOPLE)
 
     def _notes(self) -> bytes:
         loved, liked, disliked = self._prose.dishes(3)

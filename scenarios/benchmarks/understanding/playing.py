@@ -12,7 +12,8 @@ from typing import Any, NamedTuple, TextIO
 from rich.console import Console
 from rich.table import Table
 
-from scenarios.benchmarks.bench_house import BenchHouse, bench_house, until
+from parley.client.models import IssueIn
+from scenarios.benchmarks.bench_house import BenchHouse, bench_house
 from scenarios.benchmarks.table import Bench, Figures, Progress, ratio
 from scenarios.benchmarks.understanding.judging import answered, decided, kept, known
 from scenarios.benchmarks.understanding.world import Person, Room, World, read_world
@@ -80,13 +81,13 @@ class _Visit:
             zone = person.timezone or world.timezone
             house.person(person.id, name=person.name, aliases=list(person.aliases), timezone=zone)
         members = [person.id for person in world.people]
-        house.call("PUT", "/projects/world", json={"title": world.title, "members": members})
+        house.api.put_project("world", title=world.title, members=members)
         for text in (world.project, *world.context):
-            house.call("POST", "/projects/world/context", json={"text": text})
+            house.api.add_context("world", text=text)
         uploads = [upload for person in world.people for upload in self._handed_over(person)]
         for upload in uploads:
-            until(lambda upload=upload: house.call("GET", f"/uploads/{upload}")["done"], "files are read", 0.5)
-        until(lambda: house.call("GET", "/healthz")["lag"]["rows"] == 0, "the views catch up", 0.5)
+            house.api.wait_for_upload(upload)
+        house.caught_up()
 
     def _handed_over(self, person: Person) -> Iterator[str]:
         for files, project in ((person.files, None), (person.shared, "world")):
@@ -96,8 +97,7 @@ class _Visit:
 
     def _ask(self, person: str, message: str, **body: Any) -> str:
         self._asked += 1
-        asked = {"message": message, "session_id": f"q{self._asked}", **body}
-        return self._house.call("POST", f"/twin/{person}/chat", params={"stream": "false"}, json=asked)["answer"]
+        return self._house.api.chat(person, message=message, session_id=f"q{self._asked}", **body).answer
 
     def _questions(self) -> Iterator[Judged]:
         for each in self._world.questions:
@@ -108,7 +108,8 @@ class _Visit:
 
     def _beliefs(self) -> Iterator[Judged]:
         profiles = {
-            person.id: self._house.call("GET", f"/twin/{person.id}/profile")["entries"] for person in self._world.people
+            person.id: self._house.api.profile(person.id).model_dump(mode="json")["entries"]
+            for person in self._world.people
         }
         for each in self._world.wishes:
             outcome = "right" if known(each, profiles[each.person]) else "wrong"
@@ -134,13 +135,8 @@ class _Visit:
 
     def _winner(self, room: Room, issues: list[dict[str, Any]]) -> str | None:
         asked: dict[str, Any] = {"project": "world", "question": room.question, "participants": list(room.participants)}
-        opened = self._house.call("POST", "/rooms", json=asked | ({"issues": issues} if issues else {}) | {"seed": 1})
-
-        def look() -> dict[str, Any] | None:
-            state = self._house.call("GET", f"/rooms/{opened['room_id']}")
-            return state if state["verdict"] else None
-
-        return until(look, "a room decides", 0.5)["winner"]
+        opened = self._house.api.open_room(**asked, issues=[IssueIn(**each) for each in issues] or None, seed=1)
+        return self._house.api.wait_for_verdict(opened.room_id).winner
 
 
 def print_figures(title: str, halves: Mapping[str, Figures], stream: TextIO) -> None:
