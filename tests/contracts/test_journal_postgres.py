@@ -1,6 +1,7 @@
 """What the journal on Postgres promises beyond its port: outbox, chat, listening, text it refuses, who is awake."""
 
 import asyncio
+from datetime import timedelta
 from uuid import UUID
 
 import pytest
@@ -9,6 +10,7 @@ from memory.journal.events import PROJECTED, PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.journal.outbox import Outbox
 from memory.postgres import Connection, Postgres
+from memory.watch.figures import Figures
 from parley.errors import Fenced, RequestError
 from parley.records import Draft, EpisodeKind, Fence
 from tests.contracts.journal_events import SAID_AT, event, new_stream, turn
@@ -165,6 +167,18 @@ async def test_who_beats_lives_and_who_does_not_is_abandoned(journal: PostgresJo
     assert set(await leases.abandoned("room/", 60)) & {owned, orphan, silent} == {orphan}
     assert set(await leases.abandoned("room/", 0)) >= {owned, orphan, silent}
     assert await leases.live(silent, 0) is None
+
+
+async def test_a_room_that_failed_is_woken_later_and_its_silence_is_measured(
+    journal: PostgresJournal, leases: PostgresLeases, postgres: Postgres
+) -> None:
+    room = new_stream("room")
+    [*_, last] = await journal.append([event(room, f"failure:{n}", EpisodeKind.FAILURE) for n in (1, 2)], "t")
+    await leases.claim(room, "host")
+    aged = "UPDATE lease SET beat_at = now() - interval '3 hours' WHERE address = %s"
+    await postgres.run(lambda connection: connection.execute(aged, [room]))
+    assert [room in await leases.abandoned("room/", pause_s) for pause_s in (3600, 1800)] == [False, True]
+    assert (await Figures(postgres).usage(last.recorded_at + timedelta(hours=3))).room_silence_s == 3 * 3600
 
 
 async def test_a_released_address_is_left_in_peace_until_it_is_claimed(

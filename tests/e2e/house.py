@@ -124,6 +124,7 @@ def started_house(state: Path, now: str = JUNE, **settings: str) -> House:
 
 def _environment(state: Path, now: str, settings: Mapping[str, str]) -> dict[str, str]:
     inherited = {name: value for name, value in os.environ.items() if not name.startswith(_OURS)}
+    inherited["PARLEY_STORES__RECONCILE"] = "17 0 1 * *"  # at its start, and not in the middle of a test
     if os.environ.get("PARLEY_TEST_RAY") == "0":  # while one works on a route
         inherited |= ONE_PROCESS
     return inherited | {"PARLEY_STATE": str(state), "PARLEY_NOW": now, "PARLEY_SERVE__PORT": "0", **settings}

@@ -6,11 +6,13 @@ from collections.abc import Iterator
 from typing import Any
 
 import pytest
+from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTraceServiceRequest
 
 from parley.client.models import CompletionMessage
 from scenarios.benchmarks.bench_house import until
 from tests.e2e.conftest import NAMELESS
-from tests.e2e.house import Visitor, options, running_house, winner
+from tests.e2e.house import Visitor, options, running_house, wait_for, winner
+from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.model_endpoint import ModelEndpoint, Refuses, Reply, Request, Says
 
 LIKES_SUSHI = "Date: 2026-05-20\n\nI love sushi.\nI can't eat peanuts, I am allergic to them.\n"
@@ -63,10 +65,20 @@ def endpoint(model: Model) -> Iterator[ModelEndpoint]:
 
 
 @pytest.fixture(scope="module")
-def visitor(endpoint: ModelEndpoint, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Visitor]:
+def collector() -> Iterator[HttpServer]:
+    with HttpServer(lambda _: Answer(media_type="application/x-protobuf")) as collector:
+        yield collector
+
+
+@pytest.fixture(scope="module")
+def visitor(
+    endpoint: ModelEndpoint, collector: HttpServer, tmp_path_factory: pytest.TempPathFactory
+) -> Iterator[Visitor]:
     """In front of a house whose twins speak through the endpoint; two people live in it."""
     settings = {
         "OPENAI_BASE_URL": endpoint.base_url,
+        "OTEL_EXPORTER_OTLP_ENDPOINT": collector.base_url,
+        "OTEL_BSP_SCHEDULE_DELAY": "200",
         "OPENAI_API_KEY": "sk-scripted",
         "PARLEY_MODEL__RETRIES": "0",
         "PARLEY_MODEL__BREAKER_FAILURES": "1000",
@@ -78,6 +90,22 @@ def visitor(endpoint: ModelEndpoint, tmp_path_factory: pytest.TempPathFactory) -
         visitor.group("dinner", {"ana": {"a.md": LIKES_SUSHI}, "ben": {"b.md": "I like pizza.\n"}})
         yield visitor
         visitor.http.close()
+
+
+def test_one_trace_leads_from_a_request_through_twin_stores_and_model(visitor: Visitor, collector: HttpServer) -> None:
+    trace, asked = "ab" * 16, {"message": "Do you love sushi?", "session_id": "traced"}
+    visitor.http.post("/twin/ana-dinner/chat", json=asked, headers={"traceparent": f"00-{trace}-{'c' * 16}-01"})
+
+    def parents() -> dict[str, str | None]:
+        batches = [ExportTraceServiceRequest.FromString(each.body).resource_spans[0] for each in collector.requests]
+        spans = [span for each in batches for span in each.scope_spans[0].spans if span.trace_id.hex() == trace]
+        names = {span.span_id: span.name for span in spans}
+        return {span.name: names.get(span.parent_span_id) for span in spans}
+
+    wanted = dict.fromkeys(("recall.search", "graph.search", "chat gpt-4o-mini"), "twin.reply")
+    wanted["twin.reply"] = "POST /twin/{uid}/chat"
+    wait_for(lambda: wanted.items() <= parents().items(), "the whole trace is exported")
+    assert not any(word in each.body for each in collector.requests for word in (b"sushi", b"ana-dinner"))
 
 
 def test_openais_stream_tells_a_models_answer_as_it_was_committed(visitor: Visitor) -> None:
