@@ -28,7 +28,7 @@ class ViewDifference[Entry: (NewMemory, Fact)]:
     missing: list[Entry] = field(default_factory=list)
 
     def __post_init__(self) -> None:
-        self.stray = dict(self.held)
+        self.stray, self.missing = dict(self.held), []
 
     def __bool__(self) -> bool:
         return bool(self.stray or self.missing)

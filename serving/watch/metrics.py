@@ -9,7 +9,6 @@ from itertools import groupby
 
 from prometheus_client import generate_latest
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, HistogramMetricFamily, Metric
-from prometheus_client.utils import floatToGoString
 
 from memory.jobs import count_jobs
 from memory.watch.figures import Figures, RequestCount
@@ -18,6 +17,7 @@ from serving.api.dependencies import Replica
 from serving.watch.requests import BUCKETS_S
 
 _ANSWERED_S = 3.0
+_BOUNDS = {le: str(le).replace("inf", "+Inf") for le in BUCKETS_S}
 
 
 @dataclass
@@ -40,7 +40,7 @@ def _requests(counts: Sequence[RequestCount]) -> Iterator[Metric]:
     seconds = HistogramMetricFamily("parley_request_seconds", "Time to the last byte", labels=["route"])
     for route, group in groupby(counts, lambda each: each.route):
         rows = list(group)
-        buckets = [(floatToGoString(le), sum(each.requests for each in rows if each.bucket <= le)) for le in BUCKETS_S]
+        buckets = [(name, sum(each.requests for each in rows if each.bucket <= le)) for le, name in _BOUNDS.items()]
         seconds.add_metric([route], buckets, sum(each.seconds for each in rows))
     yield seconds
     errors = CounterMetricFamily("parley_errors", "Requests that were answered with an error", labels=["code"])

@@ -81,3 +81,13 @@ def test_views_that_were_broken_by_hand_are_mended_and_what_was_taken_back_stays
     assert (found.graph.missing, found.graph.stray, found.consistent) == (2, 1, True)
     assert (memories(house, uid), facts(house, f"person-{uid}")) == whole
     assert "Gaivota" in visitor.ask(uid, "What is your boat called?")["answer"]
+
+
+def test_votes_that_failed_are_cast_by_hand(visitor: Visitor) -> None:
+    uids = visitor.group("late", {"ana": {}, "ben": {}})
+    issues = [{"name": "do", "options": options("Golf", "Rowing")}]
+    room = visitor.decide("late", "What?", uids, issues=issues, deadline_s=1e-9)
+    assert room["verdict"]["outcome"] == "no_quorum"
+    for uid in uids:
+        visitor.api.cast_vote(room["room_id"], uid, option="Rowing")
+    assert visitor.api.wait_for_verdict(room["room_id"]).winner == "Rowing"
