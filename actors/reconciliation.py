@@ -25,7 +25,7 @@ class ViewDifference[Entry: (NewMemory, Fact)]:
 
     held: dict[str, str]
     stray: dict[str, str] = field(init=False)
-    missing: list[Entry] = field(default_factory=list)
+    missing: list[Entry] = field(init=False)
 
     def __post_init__(self) -> None:
         self.stray, self.missing = dict(self.held), []
