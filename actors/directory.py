@@ -5,6 +5,7 @@ import logging
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from typing import Any
 
+from actors.card.golden import Examined, GoldenFact
 from actors.prediction.questions import Question
 from actors.ray_calls import Failed, Gone, Hangs
 from actors.runtime import Actor, actor_named
@@ -151,6 +152,9 @@ class TwinHandle:
 
     async def questions(self, proposals: Sequence[Proposal]) -> list[Question]:
         return await self._ask(RetrievalError, "questions", list(proposals))
+
+    async def examine(self, fact: GoldenFact) -> Examined:
+        return await self._ask(RetrievalError, "examine", fact)
 
     async def correct(self, entry: str, change: Change, transaction: str) -> PreferenceCard:
         return await self._ask(SyncError, "correct", entry, change, transaction)

@@ -9,6 +9,7 @@ from typing import Self
 
 from actors.card.card import CardFold, FoldState, for_a_room
 from actors.card.corrections import correction_drafts
+from actors.card.golden import Examined, GoldenFact
 from actors.card.memories import memories_of, retracted, voice_memory
 from actors.card.moods import passed
 from actors.chat.conversation import Answer, Conversation
@@ -279,6 +280,10 @@ class Twin:
         """What is worth asking the person while these are open, best first."""
         await self._catch_up()
         return await self._adviser.questions(proposals)
+
+    async def examine(self, fact: GoldenFact) -> Examined:
+        await self._catch_up()
+        return await self._conversation.examine(fact, self._fold)
 
     async def correct(self, entry: str, change: Change, transaction: str) -> PreferenceCard:
         """The card after its person's word on an entry; once a transaction. Raises RequestError (404)."""

@@ -5,6 +5,7 @@ import sys
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
+from scenarios import selftest
 from scenarios.benchmarks import bench
 from scenarios.demo import command as demo
 from scenarios.studies import command as simulate
@@ -18,6 +19,7 @@ class Command(NamedTuple):
 
 COMMANDS: dict[str, Command] = {
     "demo": Command("play a story, end to end, over HTTP", demo.add_arguments, demo.run),
+    "selftest": Command("ask a twin what it should know", selftest.add_arguments, selftest.run),
     "bench": Command("score the house on a task nobody here wrote", bench.add_arguments, bench.run),
     "simulate": Command("hold the rooms of a study, and its what-ifs", simulate.add_arguments, simulate.run),
 }

@@ -5,6 +5,7 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from actors.card.attribution import ROOM
+from memory.recall.query import without_address
 from parley.identity import derived_id
 from parley.language.quotation import own_and_others
 from parley.ports import NewMemory
@@ -150,6 +151,8 @@ def _item(person: str, episode: Episode) -> Iterator[NewMemory]:
             project=payload.get("project"),
             private=payload.get("private"),
         )
+        if payload["kind"] == "message":
+            told = told.model_copy(update={"embedded_text": without_address(told.text)})
         known = not payload["own"] and payload["kind"] != "repost"  # who passes words on has not written them
         yield told.model_copy(update={"speaker": payload["author"] or None}) if known else told
 

@@ -3,9 +3,11 @@
 import logging
 import re
 from collections.abc import Sequence
+from datetime import datetime
 from typing import Any
 
 from actors.card.card import CardFold
+from actors.card.golden import Examined, GoldenFact
 from actors.card.voice import in_voice
 from actors.chat.answers.card_sentences import Statements
 from actors.chat.corrected import as_cited
@@ -18,11 +20,11 @@ from actors.chat.validity import as_of_now
 from actors.dependencies import Person, TwinDependencies
 from actors.matching.similarity import Meaning
 from parley.errors import LlmError, RetrievalError
-from parley.identity import place_key, planned_by
+from parley.identity import new_transaction, place_key, planned_by, twin_address
 from parley.llm.cost import Cost
 from parley.ports import ChatMessage, ChatModel
 from parley.preferences import PreferenceCard
-from parley.records import Episode, Evidence, Value
+from parley.records import Draft, Episode, EpisodeKind, Evidence, Value
 
 log = logging.getLogger(__name__)
 
@@ -74,6 +76,22 @@ class Conversation:
             text=reply.answer,
             evidence=as_cited(_verbatim(reply.evidence, recalled, fold.card), reply.evidence, fold, asked.asker),
             missing_sources=tuple(dict.fromkeys(recalled.missing)),
+        )
+
+    async def examine(self, fact: GoldenFact, fold: CardFold) -> Examined:
+        """Asked as by its person, in a session that nobody hears and nothing keeps."""
+        message = _unkept(fact.question, self._me.uid, self._ports.clock.now())
+        hearing = await self._hearing(message)
+        recalled = await self._retrieval.gather(hearing)
+        asked = await as_of_now(self._asked(message, hearing, recalled, fold), self._meaning, fold)
+        spoken = await self._spoken(message, asked)
+        reply = spoken or await self._composed(asked, recalled)
+        raw = [each.quote for each in recalled.evidence if each.source != "preference"][:_RECALLED]
+        cited = [each.quote for each in reply.evidence if spoken or each.source == "preference"]  # in other words
+        told = reply.known and any(map(fact.stands_in, [reply.answer, *cited]))
+        own = reply.known and any(each.whose == "own" for each in reply.evidence)
+        return Examined(
+            fact=fact, recalled=any(map(fact.stands_in, raw)), told=told, answer=reply.answer, abstained=not own
         )
 
     async def _hearing(self, message: Episode) -> Hearing:
@@ -144,7 +162,15 @@ class Conversation:
         await self._ports.publish(place, *pieces)
 
 
+_RECALLED = 5  # passages and messages, among which a self-test looks
 _SENTENCE_END = re.compile(r"[.!?\n]\s*$")
+
+
+def _unkept(text: str, person: str, at: datetime) -> Episode:
+    key = new_transaction()
+    payload = {"sender": person, "content": text, "session_id": key, "message_id": key}
+    draft = Draft(stream=twin_address(person), kind=EpisodeKind.CHAT_TURN, key=key, occurred_at=at, payload=payload)
+    return Episode(**dict(draft), version=0, recorded_at=at, transaction_id=key)
 
 
 def _voiced(reply: Reply, asked: Asked, fold: CardFold) -> Reply:

@@ -11,9 +11,8 @@ from actors.card.memories import evidence_of
 from actors.chat.project_context import SharedContext
 from actors.dependencies import Person, TwinDependencies
 from graph.ontology import twin
-from memory.recall.keyword_index import KeywordIndex
+from memory.recall.namespace import Namespace, Search
 from memory.recall.query import Question, read_question
-from memory.recall.ranking import merge, rank
 from parley.errors import RetrievalError
 from parley.identity import derived_id, person_group, project_group
 from parley.language.credentials import has_credentials
@@ -64,32 +63,30 @@ class Retrieval:
     def __init__(self, me: Person, ports: TwinDependencies) -> None:
         self._me, self._ports = me, ports
         self._shared = SharedContext(me.uid, ports)
-        self._index: KeywordIndex | None = None
-        self._known: dict[str, Memory] = {}
+        self._namespace: Namespace | None = None
 
     def remember(self, memories: Sequence[NewMemory]) -> None:
         """Memories that were just written. Before the index is first used there is nothing to keep up to date."""
-        if self._index is not None:
+        if self._namespace is not None:
             for new in memories:
-                self._keep(as_stored(self._me.uid, new))
+                self._namespace.keep(as_stored(self._me.uid, new))
 
     def forget(self, journal_ids: Sequence[str]) -> None:
         """Memories of events that were taken back: the store has lost them already."""
-        gone = set(journal_ids)
-        for id in [id for id, memory in self._known.items() if memory.metadata["journal_id"] in gone]:
-            del self._known[id]
+        if self._namespace is not None:
+            self._namespace.forget(journal_ids)
 
     async def own_words(self) -> list[Memory]:
         """All that is remembered of what the person said, wrote or gave. Raises RetrievalError."""
-        await self._keywords()
-        return [memory for memory in self._known.values() if may_answer_for_owner(evidence_of(memory))]
+        known = (await self._indexed()).known.values()
+        return [memory for memory in known if may_answer_for_owner(evidence_of(memory))]
 
     async def gather(self, hearing: Hearing) -> Recalled:
         """Never raises: a source that cannot be asked is named in `missing`."""
         question = read_question(hearing.text, [self._me.name, *self._me.aliases])
         recalled, began = Recalled(), time.perf_counter()
         await self._turns(hearing, recalled)
-        await self._memories(hearing, question, recalled)
+        await self._memories(hearing, recalled)
         if hearing.projects is None:
             await self._facts(person_group(self._me.uid), question, recalled)
         mine = await self._projects(hearing, recalled)
@@ -112,18 +109,17 @@ class Retrieval:
             and turn.payload["message_id"] in theirs  # what others said to the twin is nobody's own words
         ]
 
-    async def _memories(self, hearing: Hearing, question: Question, recalled: Recalled) -> None:
+    async def _memories(self, hearing: Hearing, recalled: Recalled) -> None:
+        names = [self._me.name, *self._me.aliases]
+        search = Search(hearing.text, names, self._ports.clock.now(), lambda memory: may_be_told(memory, hearing))
         try:
-            index = await self._keywords()
-            dense = await self._ports.recall.search(self._me.uid, question.dense)
+            found = await (await self._indexed()).search(search)
         except RetrievalError:
             recalled.missing.append("memories")
             return
-        candidates = merge(dense, index.search(question.keywords, limit=60), self._known, at=self._ports.clock.now())
-        allowed = [found for found in candidates if may_be_told(found.memory, hearing)]
         most = UNREAD if self._ports.model is None else MEMORIES
-        best = rank(allowed, question, person=self._me.uid)[:most]
-        recalled.add(evidence_of(found.memory.model_copy(update={"score": found.score})) for found in best)
+        best = found[:most]
+        recalled.add(map(evidence_of, best))
 
     async def _facts(self, group: str, question: Question, recalled: Recalled, *, anchored: bool = True) -> None:
         anchor = twin(self._me.uid, self._me.name) if anchored else None
@@ -144,18 +140,11 @@ class Retrieval:
             return hearing.projects
         return frozenset(project.id for project in await self._ports.people.projects_of(self._me.uid))
 
-    async def _keywords(self) -> KeywordIndex:
-        if self._index is None:
+    async def _indexed(self) -> Namespace:
+        if self._namespace is None:
             everything = await self._ports.recall.everything(self._me.uid)
-            self._index = KeywordIndex()
-            for memory in everything:
-                self._keep(memory)
-        return self._index
-
-    def _keep(self, memory: Memory) -> None:
-        assert self._index is not None
-        self._known[memory.id] = memory
-        self._index.add(memory.id, memory.text)
+            self._namespace = Namespace(self._me.uid, self._ports.recall, everything)
+        return self._namespace
 
 
 def may_be_told(memory: Memory, hearing: Hearing) -> bool:

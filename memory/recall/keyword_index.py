@@ -4,6 +4,7 @@ import math
 import re
 import unicodedata
 from collections import Counter
+from collections.abc import Mapping
 from functools import lru_cache
 from typing import Any
 
@@ -92,11 +93,20 @@ class KeywordIndex:
         scores: dict[str, float] = {}
         for term, asked in Counter(terms(query)).items():
             holders = self._postings.get(term, {})
-            idf = math.log(1 + (len(self._texts) - len(holders) + 0.5) / (len(holders) + 0.5))
+            idf = self._idf(holders)
             for id, count in holders.items():
                 scores[id] = scores.get(id, 0.0) + asked * idf * self._saturated(count, id)
         best = sorted(scores.items(), key=lambda scored: (-scored[1], scored[0]))
         return dict(best[:limit])
+
+    def shares(self, query: str) -> list[tuple[float, Mapping[str, int]]]:
+        """For each word of the query its share of their idf, and the texts that have it."""
+        postings = [self._postings.get(term, {}) for term in dict.fromkeys(terms(query))]
+        total = sum(map(self._idf, postings))
+        return [(self._idf(holders) / total, holders) for holders in postings]
+
+    def _idf(self, holders: Mapping[str, int]) -> float:
+        return math.log(1 + (len(self._texts) - len(holders) + 0.5) / (len(holders) + 0.5))
 
     def _saturated(self, count: int, id: str) -> float:
         mean = self._total / len(self._texts)

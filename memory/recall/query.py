@@ -36,6 +36,8 @@ AGREEMENT = (
     (re.compile(r"\b(about|at|beside|by|for|from|of|on|to|with|without) I\b", re.I), r"\1 me"),
 )
 SELF = re.compile(r"\b(?:I|me|my|mine|myself)\b")
+_ADDRESS = re.compile(r",\s+[A-Z][a-z]+(?=\s*[.!?])|(?:(?<=^Hey)|(?<=^Hi)|(?<=^Thanks)|(?<=^Wow)),? [A-Z][a-z]+")
+_TOGETHER = re.compile(r"[A-Z]\w+(?:'s)?,? (?:and|or) [A-Z]|\bboth\b")
 NAMES_THAT_OPEN = frozenset({"may", "mark"})
 WHEN = re.compile(
     r"\b(when|what (?:time|date|day|month|year|week)|how long|since when|which (?:day|month|year))\b", re.I
@@ -46,6 +48,7 @@ class Question(Value):
     """`asked` as it was put; `dense` in the first person; `keywords` without names.
 
     `about_self`: it is about the person whose memory is asked. `asks_when`: the answer is a time.
+    Of the other speakers of their chats, `named` stand in it, and it is `about` some of those.
     """
 
     asked: str
@@ -53,6 +56,8 @@ class Question(Value):
     keywords: str
     about_self: bool
     asks_when: bool
+    about: tuple[str, ...] = ()
+    named: tuple[str, ...] = ()
 
 
 def read_question(asked: str, own: Sequence[str], others: Sequence[str] = ()) -> Question:
@@ -68,6 +73,51 @@ def read_question(asked: str, own: Sequence[str], others: Sequence[str] = ()) ->
         about_self=SELF.search(dense) is not None,
         asks_when=WHEN.search(asked) is not None,
     )
+
+
+def among_speakers(asked: str, own: Sequence[str], speakers: Sequence[str]) -> Question:
+    """As `read_question`, in the first person of whoever it names first, unless it says "I" or "you"."""
+    plain = asked.lower()
+    places = {
+        name: hit.start()
+        for name in (*own, *speakers)
+        if any(part in plain for part in name.lower().split()) and (pattern := _names((name,), _lower(asked)))
+        if (hit := pattern.search(asked)) and not _opens_as_word(hit, asked)
+    }
+    named = tuple(name for name in places if name not in own)
+    question = read_question(asked, own, named)
+    if not named:
+        return question
+    first = (
+        ()
+        if SELF.search(first_person(asked, ()))
+        else tuple(name for name in named if places[name] == min(places.values()))
+    )
+    together = _TOGETHER.search(asked) is not None
+    changed = {
+        "dense": without_names(first_person(asked, first or own), [*own, *named]) or asked,
+        "about_self": question.about_self and (together or not first),
+        "about": named if together else first,
+        "named": named,
+    }
+    return question.model_copy(update=changed)
+
+
+def speaks_of(text: str, names: Sequence[str]) -> bool:
+    """Whether one of them is spoken of, and not only spoken to."""
+    pattern = _names(tuple(names), False)
+    if pattern is None or not pattern.search(text):
+        return False
+    bare = _unaddressed(without_address(text), pattern)
+    return any(
+        re.search(r"(?:^|[.!?] |\b[a-z]+ )$", bare[: hit.start()]) and not bare.startswith((",", "!"), hit.end())
+        for hit in pattern.finditer(bare)
+    )
+
+
+def without_address(message: str) -> str:
+    """ "Thanks, Mel!" without its Mel, whoever that is: what of a message is embedded."""
+    return _ADDRESS.sub("", message)
 
 
 def first_person(text: str, own: Sequence[str]) -> str:

@@ -10,7 +10,7 @@ from datetime import date, datetime
 
 from pydantic import Field
 
-from memory.recall.keyword_index import terms
+from memory.recall.keyword_index import terms, words
 from memory.recall.query import Question
 from parley.language.locale import SURE_MONTH, WEEKDAY
 from parley.records import Memory, Value
@@ -20,6 +20,7 @@ TIME_WORD = re.compile(
     rf"months?|years?|days?|{SURE_MONTH}|{WEEKDAY})\b",
     re.I,
 )
+_FILLERS = frozenset(["a", "an", "the", "really", "very", "just", "so", "also", "still", "absolutely", "oh", "btw"])
 LONG_ENOUGH = 12  # content words from which on a text is not held back for being short
 
 
@@ -31,16 +32,10 @@ class Recipe(Value):
     is_question: float = -0.1  # a turn that asks seldom answers
     brevity: float = -0.2  # for a text without content words; less the nearer it is to LONG_ENOUGH of them
     names_time: float = 0.1  # a when-question, and the text names a time
-    own_words: float = 0.0  # the question is about the person, and the person said it
-    neighbour: float = 0.0  # share of the better neighbouring turn's legs
-    session: float = 0.0  # share of the mean of the session's three best
 
 
 MEMORIES = Recipe()
 """A twin's namespace: turns, passages of documents, verdicts. What was said there, its own person said."""
-
-CONVERSATIONS = Recipe(own_words=0.3, neighbour=0.4, session=0.2)
-"""Talk between people, turn by turn: who speaks tells, and what answers stands beside what asks."""
 
 PREFERENCES = Recipe(dense=1.0, keyword=0.0, is_question=0.0, brevity=0.0, names_time=0.0)
 PREFERENCE_SOURCE = "preference"
@@ -71,22 +66,16 @@ def merge(
     ]
 
 
-def rank(
-    candidates: Sequence[Candidate], question: Question, recipe: Recipe = MEMORIES, *, person: str = ""
-) -> list[Candidate]:
-    """Every candidate with its score, best first. Preferences are scored by PREFERENCES whatever the recipe.
-
-    A memory's own words are those whose metadata names `person` as `sender`.
-    """
+def rank(candidates: Sequence[Candidate], question: Question, recipe: Recipe = MEMORIES) -> list[Candidate]:
+    """Every candidate with its score, best first. Preferences are scored by PREFERENCES whatever the recipe."""
     dense = stretched({found.memory.id: found.dense for found in candidates})
     keyword = stretched({found.memory.id: found.keyword for found in candidates}, floor=0.0)
     recipes = {found.memory.id: PREFERENCES if is_preference(found.memory) else recipe for found in candidates}
     legs = {id: used.dense * dense[id] + used.keyword * keyword[id] for id, used in recipes.items()}
-    lent = _lent(candidates, legs, recipe)
     scored: list[Candidate] = []
     for found in candidates:
         id = found.memory.id
-        score = legs[id] + lent.get(id, 0.0) + _prior(found.memory, question, recipes[id], person)
+        score = legs[id] + _prior(found.memory, question, recipes[id])
         scored.append(found.model_copy(update={"score": score}))
     return top(scored, len(scored))
 
@@ -121,7 +110,7 @@ def expired(memory: Memory, at: datetime) -> bool:
     return last_day is not None and date.fromisoformat(last_day) < at.date()
 
 
-def _prior(memory: Memory, question: Question, recipe: Recipe, person: str) -> float:
+def _prior(memory: Memory, question: Question, recipe: Recipe) -> float:
     prior = 0.0
     if recipe.brevity:
         prior += recipe.brevity * (1 - min(len(terms(memory.text)), LONG_ENOUGH) / LONG_ENOUGH)
@@ -129,27 +118,25 @@ def _prior(memory: Memory, question: Question, recipe: Recipe, person: str) -> f
         prior += recipe.is_question
     if question.asks_when and TIME_WORD.search(memory.text):
         prior += recipe.names_time
-    if question.about_self and person and memory.metadata.get("sender") == person:
-        prior += recipe.own_words
     return prior
 
 
-def _lent(candidates: Sequence[Candidate], legs: Mapping[str, float], recipe: Recipe) -> dict[str, float]:
-    """What neighbouring turns and the whole session lend; only turns have a session and a place in it."""
-    if not (recipe.neighbour or recipe.session):
-        return {}
-    turns = {place: found.memory.id for found in candidates if (place := _place(found.memory)) is not None}
-    sessions: dict[str, list[float]] = {}
-    for (session, _), id in turns.items():
-        sessions.setdefault(session, []).append(legs[id])
-    best = {session: sum(sorted(found)[-3:]) / min(len(found), 3) for session, found in sessions.items()}
-    lent: dict[str, float] = {}
-    for (session, turn), id in turns.items():
-        beside = [legs[turns[near]] for near in ((session, turn - 1), (session, turn + 1)) if near in turns]
-        lent[id] = recipe.neighbour * max(beside, default=0.0) + recipe.session * best[session]
-    return lent
+def distinct(ranked: Iterable[Memory]) -> list[Memory]:
+    """Near duplicates merged: in the place of the best stands the latest, a message rather than the wish read from it."""
+    merged: dict[tuple[object, ...], Memory] = {}
+    for memory in ranked:
+        first = merged.setdefault(gist := _gist(memory), memory)
+        if _recency(memory) > _recency(first):
+            merged[gist] = memory.model_copy(update={"score": first.score})
+    return list(merged.values())
 
 
-def _place(memory: Memory) -> tuple[str, int] | None:
-    session, turn = memory.metadata.get("session_id"), memory.metadata.get("turn")
-    return (session, turn) if isinstance(session, str) and isinstance(turn, int) else None
+def _gist(memory: Memory) -> tuple[object, ...]:
+    """Who says which words, fillers aside. Not by cosine: "I eat pork" is next to "I don't". "Today" differs by the day."""
+    data, said = memory.metadata, (word for word in words(memory.text) if word not in _FILLERS)
+    day = data.get("created_at", "")[:10] if TIME_WORD.search(memory.text) else ""
+    return (data.get("whose"), data.get("speaker"), day, "?" in memory.text, *said)
+
+
+def _recency(memory: Memory) -> tuple[str, bool]:
+    return (memory.metadata.get("created_at", "")[:19], not is_preference(memory))

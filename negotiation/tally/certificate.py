@@ -25,8 +25,8 @@ from negotiation.tally.voting_rules import (
 from parley.ballots import (
     Absence,
     Certificate,
-    Prediction,
     Move,
+    Prediction,
     Regret,
     Verdict,
     VetoRecord,

@@ -181,6 +181,19 @@ class DeadLetterOut(Model):
     at: datetime
 
 
+class Examined(Model):
+    """`recalled`: from files and messages alone, with the card held out. `told`: the ordinary `answer` rests on
+    it.
+    """
+
+    fact: GoldenFact
+    recalled: bool
+    told: bool
+    answer: str
+    abstained: bool
+    """it gave none of its person's words as the answer"""
+
+
 class Excerpt(Model):
     """A quote and what stands around it; "…" where the file goes on."""
 
@@ -237,6 +250,13 @@ class FileStatus(Model):
     """what of it was not read, and why"""
     warning: str | None = None
     """why having read it is no success: nothing in it is the person's own"""
+
+
+class GoldenFact(Model):
+    """Asked `question`, the twin has to find where its person `said` these words. They are not given to it."""
+
+    question: str
+    said: str
 
 
 class Health(Model):

@@ -266,8 +266,8 @@ class Operations:
     ) -> models.RecommendationsOut:
         """What a person's twin recommends, option by option, best first, and what it rests on."""
 
-    @operation("GET", "/twin/{uid}/profile")
-    def profile(self, uid: str) -> models.ProfileOut:
+    @operation("GET", "/twin/{uid}/profile", query=["as_of"])
+    def profile(self, uid: str, *, as_of: datetime | None = LEFT_OUT) -> models.ProfileOut:
         """What the twin believes of its person, since when, how surely and from which words; and how right it has
         been.
         """
@@ -423,6 +423,12 @@ class Operations:
     ) -> models.RatingOut:
         """Rate an answer, content and voice apart. Both are watched on the profile; the voice tunes the next
         answers.
+        """
+
+    @operation("POST", "/twin/{uid}/selftest")
+    def selftest(self, uid: str, *, facts: Sequence[models.GoldenFact] | None = LEFT_OUT) -> list[models.Examined]:
+        """Ask the twin what it should know: the latest entries that its person confirmed or corrected. Nothing is
+        kept.
         """
 
     @operation("GET", "/twin/{uid}/questions")

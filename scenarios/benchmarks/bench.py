@@ -14,7 +14,7 @@ from parley.settings import REPOSITORY
 from scenarios.benchmarks import calbench
 from scenarios.benchmarks.answers import scoring as answers
 from scenarios.benchmarks.entities import scoring as ner
-from scenarios.benchmarks.faithfulness import learning, polis, prefeval
+from scenarios.benchmarks.faithfulness import learning, locomo, polis, prefeval
 from scenarios.benchmarks.faithfulness.report import plot_option, show
 from scenarios.benchmarks.ingestion import throughput as ingestion
 from scenarios.benchmarks.negotiation import (
@@ -144,6 +144,7 @@ BENCHMARKS: dict[str, Benchmark] = {
     "social-reasoning": Benchmark(social_reasoning.run, show=by_solver),
     "ingestion": Benchmark(ingestion.run, ingestion.HERE, ingestion_options, by_measurement),
     "learning": Benchmark(learning.run, REPOSITORY.parent / "shared" / "data", plot_option, show),
+    "locomo": Benchmark(locomo.run, None, locomo.options, show),
     "polis": Benchmark(polis.run, None, plot_option, show),
     "prefeval": Benchmark(prefeval.run_recall, None, plot_option, show),
     "prefeval-choice": Benchmark(prefeval.run_choice, None, plot_option, show),

@@ -62,6 +62,7 @@ WHO_MAY: dict[str, Rule] = {
     "POST /recommendations/{id}/choice": own_recommendation("id"),
     "PATCH /twin/{uid}/profile/{entry}": oneself("uid"),
     "DELETE /twin/{uid}/profile/{entry}": oneself("uid"),
+    "POST /twin/{uid}/selftest": oneself("uid"),
     "POST /twin/{uid}/ratings": oneself("uid"),
     "GET /twin/{uid}/questions": oneself("uid"),
     "POST /twin/{uid}/questions/{question}/answer": oneself("uid"),

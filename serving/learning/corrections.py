@@ -1,13 +1,14 @@
-"""A person corrects what their twin believes, and rates what it said."""
+"""A person corrects what their twin believes, rates what it said, and tests what it knows."""
 
 from fastapi import APIRouter
 
+from actors.card.golden import Examined, golden_set
 from actors.card.voice import manner_of, measured
 from parley.errors import RequestError
 from parley.identity import chat_key, new_transaction, twin_address
 from parley.preferences import Rating
 from parley.records import Draft, EpisodeKind
-from serving.learning.shapes import CorrectionIn, CorrectionOut, RatingIn, RatingOut
+from serving.learning.shapes import MOST_FACTS, CorrectionIn, CorrectionOut, RatingIn, RatingOut, SelftestIn
 from serving.routes.people import TheReplica, Uid
 from serving.routes.profiles import entries_of
 
@@ -50,3 +51,12 @@ async def rate_answer(uid: Uid, body: RatingIn, replica: TheReplica) -> RatingOu
     await adapters.journal.append([draft], transaction)
     twin = replica.twin(uid)
     return RatingOut(id=str(draft.id), manner=manner_of(await twin.voice(), (await twin.card()).tuning))
+
+
+@router.post("/selftest", responses={404: {}})
+async def selftest(uid: Uid, body: SelftestIn, replica: TheReplica) -> list[Examined]:
+    """Ask the twin what it should know: the latest entries that its person confirmed or corrected. Nothing is kept."""
+    await replica.adapters.registry.person(uid)
+    twin = replica.twin(uid)
+    facts = golden_set(await twin.card())[-MOST_FACTS:] if body.facts is None else body.facts
+    return [await twin.examine(fact) for fact in facts]

@@ -5,11 +5,14 @@ from typing import Annotated, Any, Literal, Self
 
 from pydantic import ConfigDict, Field, model_validator
 
+from actors.card.golden import GoldenFact
 from actors.prediction.faithfulness import Faithfulness
 from parley.identity import PersonId, SessionId
 from parley.preferences import Change, Manner, PreferenceKind, Wish
 from parley.records import Evidence
 from serving.api.shapes import RecommendationsOut, Shape, Words
+
+MOST_FACTS = 50
 
 Said = Annotated[Words, Field(min_length=1, max_length=2_000)]
 Stars = Annotated[int, Field(ge=1, le=5)]
@@ -29,6 +32,9 @@ class ProfileEntry(Shape):
     superseded: bool
     superseded_at: datetime | None
     evidence: Evidence
+
+    def held_at(self, at: datetime) -> bool:
+        return self.valid_from <= at and (self.superseded_at is None or at < self.superseded_at)
 
 
 class ProfileStats(Shape):
@@ -138,3 +144,10 @@ class TwinAnswerIn(Shape):
     model_config = ConfigDict(json_schema_extra={"examples": [{"answer": "yes"}]})
     answer: Literal["yes", "pass", "no"] | None = None
     words: Said | None = None
+
+
+class SelftestIn(Shape):
+    model_config = ConfigDict(
+        json_schema_extra={"examples": [{"facts": [{"question": "Which fish do you like?", "said": "love sardines"}]}]}
+    )
+    facts: list[GoldenFact] | None = Field(None, max_length=MOST_FACTS, description="left out: what was confirmed")

@@ -2,8 +2,9 @@
 
 from collections import Counter
 from collections.abc import Iterable
+from typing import Annotated
 
-from fastapi import APIRouter
+from fastapi import APIRouter, Query
 
 from actors.card.card import claim, family
 from actors.card.voice import manner_of
@@ -14,7 +15,7 @@ from parley.preferences import Busy, Decision, KnownPreference, Preference, Pref
 from parley.records import Episode, EpisodeKind, Evidence
 from parley.style import describe, voice
 from serving.api.dependencies import Replica
-from serving.api.shapes import Recommendation
+from serving.api.shapes import Moment, Recommendation
 from serving.learning.metrics import watched
 from serving.learning.shapes import ProfileEntry, ProfileOut, ProfileStats
 from serving.routes.people import TheReplica, Uid
@@ -25,7 +26,11 @@ _MISREAD = 0.14  # of what the reader finds: docs/decisions/reading-preferences.
 
 
 @router.get("/twin/{uid}/profile", responses={404: {}})
-async def profile(uid: Uid, replica: TheReplica) -> ProfileOut:
+async def profile(
+    uid: Uid,
+    replica: TheReplica,
+    as_of: Annotated[Moment | None, Query(description="only the entries that held then")] = None,
+) -> ProfileOut:
     """What the twin believes of its person, since when, how surely and from which words; and how right it has been."""
     person = await replica.adapters.registry.person(uid)
     card = await replica.twin(uid).card()
@@ -46,7 +51,7 @@ async def profile(uid: Uid, replica: TheReplica) -> ProfileOut:
         name=person.name,
         voice=describe(style, person.name),
         style=dict(voice(style)),
-        entries=entries,
+        entries=[each for each in entries if as_of is None or each.held_at(as_of)],
         manner=manner_of(style, card.tuning),
         tendencies=list(tendencies([each for each in card.decisions.values() if each.valid_until is None])),
         faithfulness=(await watched(replica.feedback, uid))[uid],

@@ -6,6 +6,7 @@ from typing import Any, cast
 
 import numpy as np
 
+from actors.card.golden import GoldenFact
 from actors.chat.retrieval import Hearing, Retrieval, as_stored
 from actors.dependencies import Person, TwinDependencies
 from actors.matching.judgements import Vector
@@ -136,6 +137,9 @@ class VolatileTwin:
     async def recall(self, question: str) -> list[Evidence]:
         """What an answer would be given, best first. Call it when all has been told."""
         return (await self._retrieval.gather(Hearing(question, "asking", "", "me"))).evidence
+
+    async def abstains(self, question: str) -> bool:
+        return (await self.twin.examine(GoldenFact(question=question, said=question))).abstained
 
     def _next(self) -> str:
         self._requests += 1

@@ -9,10 +9,9 @@ import pytest
 from memory.recall.keyword_index import KeywordIndex, terms
 from memory.recall.query import first_person, read_question, without_names
 from memory.recall.ranking import (
-    CONVERSATIONS,
-    MEMORIES,
     Candidate,
     Recipe,
+    distinct,
     expired,
     merge,
     rank,
@@ -198,19 +197,6 @@ def test_a_turn_that_asks_and_a_turn_that_is_short_are_held_back() -> None:
     assert scores["tells"] - scores["short"] == pytest.approx(0.2 * 11 / 12)
 
 
-def test_the_persons_own_words_come_first_when_they_are_asked_about() -> None:
-    own = memory("z", "a marathon in spring", 0.5, sender="mel")
-    told = memory("a", "a marathon in spring", 0.5, sender="bo")
-    found = merge([own, told], {}, {})
-
-    about = rank(found, read_question("Did Melanie run?", ["Melanie"]), CONVERSATIONS, person="mel")
-    general = rank(found, read_question("Who ran?", ["Melanie"]), CONVERSATIONS, person="mel")
-
-    assert order(about) == ["z", "a"]
-    assert about[0].score - about[1].score == pytest.approx(0.3)
-    assert order(general) == ["a", "z"]
-
-
 def test_a_time_is_worth_more_where_a_time_is_asked_for() -> None:
     dated = memory("z", "the race was last Sunday", 0.5)
     undated = memory("a", "the race was cold and long", 0.5)
@@ -219,15 +205,16 @@ def test_a_time_is_worth_more_where_a_time_is_asked_for() -> None:
     assert order(rank(merge([dated, undated], {}, {}), read_question("How was the race?", []))) == ["a", "z"]
 
 
-def test_a_turn_gains_from_the_turn_beside_it_only_in_conversations() -> None:
-    asks = memory("asks", "", 1.0, session_id="s", turn=1)
-    answers = memory("answers", "", 0.2, session_id="s", turn=2)
-    elsewhere = memory("elsewhere", "", 0.3, session_id="t", turn=1)
-    found = merge([asks, answers, elsewhere], {}, {})
-    question = read_question("race", [])
-
-    assert order(rank(found, question, CONVERSATIONS)) == ["asks", "answers", "elsewhere"]
-    assert order(rank(found, question, MEMORIES)) == ["asks", "elsewhere", "answers"]
+def test_near_duplicates_are_merged_into_the_latest_but_not_opposites_speakers_or_days() -> None:
+    said = [
+        memory("old", "I really love the sea!", 0.9, created_at="2025-01-01"),
+        memory("not", "I don't love the sea"),
+        memory("bo", "I love the sea", speaker="Bo"),
+        memory("new", "i love the sea", 0.2, created_at="2026-01-01"),
+        *(memory(day, "I ran today", created_at=day) for day in ("2026-01-02", "2026-01-03")),
+    ]
+    assert [each.id for each in distinct(said)] == ["new", "not", "bo", "2026-01-02", "2026-01-03"]
+    assert distinct(said)[0].score == 0.9
 
 
 def test_an_entry_expires_when_its_utc_day_has_passed() -> None:
