@@ -89,13 +89,14 @@ def _stems(text: str) -> set[str]:
     return {word for word in slot_of(text).split() if len(word) > 2 or word.isdigit()} or set(slot_of(text).split())
 
 
-def as_noted(kind: str, named: str, sentence: str, over: str | None = None) -> list[Noted]:
+def as_noted(kind: str, named: str, sentence: str, over: str | None = None, language: str = "") -> list[Noted]:
     """What a sentence says of the words it names, where a reader (the tagger, a model, a table) says what kind it is.
 
     `kind` is one of tools/preference_sentences; times and limits of money come out as those of lists do.
+    `language`: of the words that are named, where it is not the sentence's.
     """
     text = named.strip(" .,;:!?\"'()*_\x00")
-    german = language_of(sentence) == "de"
+    german = (language or language_of(sentence)) == "de"
     if not text or VAGUE.fullmatch(text.lower()):
         return []
     if kind == "relation":

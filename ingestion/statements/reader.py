@@ -69,6 +69,7 @@ class Statement(Value):
     end: int
     valid_from: AwareDatetime
     dated_by: DatedBy
+    valid_until: AwareDatetime | None = None
     over: str | None = None
     private: bool = False
     confided: bool = True

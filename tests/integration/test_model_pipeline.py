@@ -8,7 +8,7 @@ import pytest_asyncio
 from pydantic import BaseModel
 
 from ingestion.pipeline import Pipeline
-from ingestion.statements.llm_reader import StatementsTold, ToldStatement
+from ingestion.statements.llm_prompt import StatementsTold, ToldStatement
 from memory.journal.documents import Documents, FilePlace, NewFile, NewUpload
 from parley.errors import SyncError
 from parley.identity import new_transaction, twin_address

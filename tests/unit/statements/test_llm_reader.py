@@ -9,10 +9,13 @@ from datetime import UTC, datetime
 
 import pytest
 
+from actors.card.card import fold_preferences
+from ingestion.events.findings import as_preference
 from ingestion.statements import tagger as wishes
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import Speaker
-from ingestion.statements.llm_reader import PASSAGE, ModelReading, StatementsTold, ToldStatement, read_with_model
+from ingestion.statements.llm_prompt import StatementsTold, ToldStatement
+from ingestion.statements.llm_reader import PASSAGE, ModelReading, read_with_model
 from ingestion.statements.reader import Said
 from ingestion.statements.tagger import Asked
 from ingestion.tagging.sequence_tagger import Tag
@@ -239,3 +242,34 @@ def test_one_thread_at_a_time_is_in_the_tagger_of_wishes(monkeypatch: pytest.Mon
     with ThreadPoolExecutor(4) as threads:
         list(threads.map(ask, range(4)))
     assert tagger.most == 1
+
+
+@pytest.mark.parametrize(
+    ("kind", "thing", "text", "english", "noted"),
+    [
+        ("refuse", "candeggina", "La candeggina mai.", "bleach", "bleach (candeggina)"),
+        ("unavailable", "mercoledì", "Il mercoledì gioco.", "Wednesday evenings", "wednesday evenings"),
+        ("refuse", "Erdnüsse", "Ich bin allergisch gegen Erdnüsse.", "strawberries", "erdnüsse"),
+    ],
+)
+async def test_a_thing_is_noted_in_english_but_no_allergen_is_left_to_a_translation(
+    kind: str, thing: str, text: str, english: str, noted: str
+) -> None:
+    reading = await read(text, tells(kind, thing, text).model_copy(update={"english": english}))
+    assert reading.found[0].object.lower().startswith(noted)
+
+
+@pytest.mark.parametrize(("until", "ends"), [("2026-12-05", datetime(2026, 12, 6, tzinfo=UTC)), ("soon", None)])
+async def test_a_wish_holds_from_and_until_the_days_that_are_told(until: str, ends: datetime | None) -> None:
+    text = "No sugar for me from New Year to the race."
+    told = tells("refuse", "sugar", text).model_copy(update={"since": "2026-01-01", "until": until})
+    [found] = (await read(text, told)).found
+    assert (found.valid_from, found.valid_until) == (datetime(2026, 1, 1, tzinfo=UTC), ends)
+
+
+async def test_indifference_ends_a_dislike_and_is_no_liking() -> None:
+    before, now = "I hate jazz.", "These days jazz is all the same to me."
+    reading = await read(f"{before} {now}", tells("dislike", "jazz", before), tells("indifferent", "jazz", now))
+    stated = {str(at): said for at, each in enumerate(reading.found) if (said := as_preference(each))}
+    holding = [each.preference for each in fold_preferences(stated, SAID.at) if each.superseded_at is None]
+    assert [(each.kind.value, each.object) for each in holding] == [("fact", "does not mind jazz")]
