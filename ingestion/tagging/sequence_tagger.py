@@ -27,8 +27,9 @@ from ingestion.tagging.decoding import Floats, Ints, best_paths, certainties
 from ingestion.tagging.gazetteer import NameList
 from ingestion.tagging.word_features import CONTINUED, SLOTS, Word, each_word, features_of, shape_of
 from memory.encoders.embedding import FOLDER as BASE
-from memory.encoders.embedding import StoredTensor, in_bytes, open_session
+from memory.encoders.embedding import StoredTensor, in_bytes
 from memory.encoders.embedding import read_manifest as read_base
+from memory.encoders.sessions import open_session
 from memory.encoders.tokenizer import Wordpieces
 from parley.errors import NerError, translate
 

@@ -2,28 +2,28 @@
 
 import asyncio
 import hashlib
+import threading
 from collections.abc import Collection, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any, cast
 
 import numpy as np
-import onnxruntime
-from numpy.typing import NDArray
 from pydantic import BaseModel, ConfigDict, ValidationError
 
+from memory.encoders.foreign import is_foreign
+from memory.encoders.multilingual import Multilingual, unit
+from memory.encoders.sessions import open_session, rounds
 from memory.encoders.tokenizer import Wordpieces
+from memory.encoders.transformer import Floats
 from parley.errors import RetrievalError, translate
 from parley.ports import Embedder
 from parley.settings import Settings
 
 FOLDER = Path(__file__).parent / "model"
-ROUND = 512
-"""Wordpieces, padding included, that are computed at once: what they touch stays in the processor's cache. Measured on
-two cores of an EPYC without AVX-512, wordpieces a second: 2,800 in rounds of 512, 1,200 in rounds of 8,000."""
+AS_WRITTEN = 0.6
+"""What the English model's vector of a foreign text weighs beside its meaning's: it knows names and rare words."""
 REBUILD = "restore the folder from the repository, or build it again: python -m tools.build_embedder"
-
-Floats = NDArray[np.float32]
 
 
 class _File(BaseModel):
@@ -55,7 +55,8 @@ class ShippedEmbedder:
     """all-MiniLM-L6-v2 with 8-bit weights. Reads the first 254 wordpieces of a text.
 
     A text's vector does not depend on what else is in its batch (to 1e-6): nothing is scaled per batch. It is the
-    published one to a cosine of .995 to .999.
+    published one to a cosine of .995 to .999. A text that is not English is put near its translation, by a second
+    model that is loaded when the first such text comes.
     `threads`: how many rounds of a batch are computed side by side.
     Loading takes about 0.3 s and 200 MB, so one process holds one. Raises RetrievalError, not retryable,
     when a file is missing or is not the one that was shipped.
@@ -67,6 +68,8 @@ class ShippedEmbedder:
         tensors = in_bytes(dict(read_tensors(folder / "weights.bin", self._manifest)), self._manifest.in_bytes)
         self._session = open_session(folder / "graph.onnx", tensors)
         self._threads = threads
+        self._multilingual: Multilingual | None = None
+        self._loading = threading.Lock()
 
     @property
     def model(self) -> str:
@@ -90,19 +93,29 @@ class ShippedEmbedder:
         return cast(list[list[float]], vectors.tolist())
 
     def _vectors(self, texts: list[str]) -> Floats:
+        vectors = self.english(texts)
+        if foreign := [place for place, text in enumerate(texts) if is_foreign(text)]:
+            with self._loading:
+                self._multilingual = self._multilingual or Multilingual()
+            meant = self._multilingual.as_english([texts[place] for place in foreign])
+            vectors[foreign] = unit(meant + np.float32(AS_WRITTEN) * vectors[foreign])
+        return vectors
+
+    def english(self, texts: list[str]) -> Floats:
+        """By the English model alone, (texts, dimension)."""
         rows = self._wordpieces.ids(texts, self._manifest.wordpieces)
         vectors = np.empty((len(rows), self.dimension), dtype=np.float32)
 
         def compute(places: list[int]) -> None:
             vectors[places] = self._run([rows[place] for place in places])
 
-        rounds = list(_rounds([len(row) for row in rows]))
-        if len(rounds) == 1 or self._threads == 1:
-            for places in rounds:
+        batches = list(rounds([len(row) for row in rows]))
+        if len(batches) == 1 or self._threads == 1:
+            for places in batches:
                 compute(places)
         else:
             with ThreadPoolExecutor(self._threads) as pool:
-                list(pool.map(compute, rounds))
+                list(pool.map(compute, batches))
         return vectors
 
     def _run(self, rows: Sequence[Sequence[int]]) -> Floats:
@@ -113,17 +126,6 @@ class ShippedEmbedder:
             ids[place, : len(row)] = row
             mask[place, : len(row)] = 1
         return cast(Floats, self._session.run(["vectors"], {"ids": ids, "mask": mask})[0])
-
-
-def _rounds(lengths: Sequence[int]) -> Iterator[list[int]]:
-    """Places of texts that are computed together: of like length, so that little is computed for padding."""
-    places: list[int] = []
-    for place in sorted(range(len(lengths)), key=lambda place: lengths[place]):
-        if places and lengths[place] * (len(places) + 1) > ROUND:
-            yield places
-            places = []
-        places.append(place)
-    yield places
 
 
 def read_manifest(folder: Path) -> Manifest:
@@ -164,21 +166,6 @@ def in_bytes(tensors: dict[str, Floats], chosen: Collection[str]) -> dict[str, A
         else:
             ready[name] = tensor
     return ready
-
-
-def open_session(graph: Path, weights: dict[str, Any], threads: int = 1) -> Any:
-    """A session whose single run is computed by `threads`; runs side by side use two cores better than one on both."""
-    runtime: Any = onnxruntime  # its types are missing
-    options = runtime.SessionOptions()
-    options.intra_op_num_threads = threads
-    options.inter_op_num_threads = 1
-    # A thread that spins while it waits takes its core from the other processes of the house.
-    options.add_session_config_entry("session.intra_op.allow_spinning", "0")
-    options.enable_cpu_mem_arena = False  # the arena keeps the largest batch ever seen: 270 MB more, no faster
-    # The session copies what it is handed: the tensors may go once it is made.
-    values = [runtime.OrtValue.ortvalue_from_numpy(tensor) for tensor in weights.values()]
-    options.add_external_initializers(list(weights), values)
-    return runtime.InferenceSession(str(graph), options, providers=["CPUExecutionProvider"])
 
 
 def make_embedder(settings: Settings, *, threads: int = 1) -> Embedder:

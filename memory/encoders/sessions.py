@@ -1,0 +1,37 @@
+"""What every encoder here needs: a network with its weights, and texts of like length computed together."""
+
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from typing import Any
+
+import onnxruntime
+
+ROUND = 512
+"""Wordpieces, padding included, that are computed at once: what they touch stays in the processor's cache. Measured on
+two cores of an EPYC without AVX-512, wordpieces a second: 2,800 in rounds of 512, 1,200 in rounds of 8,000."""
+
+
+def rounds(lengths: Sequence[int]) -> Iterator[list[int]]:
+    """Places of texts that are computed together: of like length, so that little is computed for padding."""
+    places: list[int] = []
+    for place in sorted(range(len(lengths)), key=lambda place: lengths[place]):
+        if places and lengths[place] * (len(places) + 1) > ROUND:
+            yield places
+            places = []
+        places.append(place)
+    yield places
+
+
+def open_session(graph: Path, weights: dict[str, Any], threads: int = 1) -> Any:
+    """A session whose single run is computed by `threads`; runs side by side use two cores better than one on both."""
+    runtime: Any = onnxruntime  # its types are missing
+    options = runtime.SessionOptions()
+    options.intra_op_num_threads = threads
+    options.inter_op_num_threads = 1
+    # A thread that spins while it waits takes its core from the other processes of the house.
+    options.add_session_config_entry("session.intra_op.allow_spinning", "0")
+    options.enable_cpu_mem_arena = False  # the arena keeps the largest batch ever seen: 270 MB more, no faster
+    # The session copies what it is handed: the tensors may go once it is made.
+    values = [runtime.OrtValue.ortvalue_from_numpy(tensor) for tensor in weights.values()]
+    options.add_external_initializers(list(weights), values)
+    return runtime.InferenceSession(str(graph), options, providers=["CPUExecutionProvider"])
