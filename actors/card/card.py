@@ -42,7 +42,7 @@ def is_overtaken(known: KnownPreference, card: PreferenceCard) -> bool:
 
 
 def claim(said: Preference) -> tuple[bool, int, str]:
-    return (said.kind is PreferenceKind.DEALBREAKER, said.polarity, said.object)
+    return (said.kind is PreferenceKind.DEALBREAKER, said.polarity, said.object.split(" (")[0].casefold())
 
 
 class Heard(Value):

@@ -10,6 +10,8 @@ from actors.card.attribution import borrows, by
 from actors.card.card import is_overtaken
 from actors.card.voice import voice_of
 from actors.chat.question_context import DONT_KNOW, Asked, QuestionContext, Reply, recorded
+from actors.chat.reported_speech import asks
+from actors.matching.availability import zone_of
 from graph.ontology import Relation
 from parley.language.quotation import unquoted
 from parley.language.sentences import sentences
@@ -39,6 +41,7 @@ Name the evidence you used by its id in square brackets at the end, like [{examp
 _TO_OWNER = '{name} is asking. What is "private" is for {name} alone: bring it up only when asked about it.'
 _TO_GUEST = """Somebody else is asking: {asker}. You see only what {name} shared with them. Asked about health, money, \
 beliefs or a secret that the evidence does not tell, say that you would rather not say."""
+_PAGE = 200  # characters that no two people write alike
 _HOUSEKEEPING = frozenset({Relation.HAS_TWIN, Relation.AUTHORED, Relation.MENTIONS, Relation.CHATTED})
 """Facts about files and talks: they say where something stands, never how it is with anybody."""
 
@@ -71,14 +74,15 @@ def quotable(asked: Asked) -> list[Evidence]:
 
 
 def _only_asks(text: str) -> bool:
-    return all(text[start:end].rstrip().endswith("?") for start, end in sentences(text, 0, len(text)))
+    return all(asks(text[start:end]) for start, end in sentences(text, 0, len(text)))
 
 
 def _once(found: Sequence[Evidence]) -> list[Evidence]:
-    """Without what stands word for word in a longer piece by the same person."""
+    """Without what stands word for word in a longer piece by the same person, or is a page that several shared."""
     kept: list[Evidence] = []
     for each in sorted(found, key=lambda one: len(one.quote), reverse=True):
-        if not any(by(each) == by(other) and _stands_in(each.quote, other.quote) for other in kept):
+        copy = len(each.quote) > _PAGE and each.whose != "own"
+        if not any((copy or by(each) == by(other)) and _stands_in(each.quote, other.quote) for other in kept):
             kept.append(each)
     return [each for each in found if each in kept]
 
@@ -89,8 +93,8 @@ def _stands_in(sentence: str, text: str) -> bool:
     return len(words.split()) >= 3 and words in around
 
 
-def _since(evidence: Evidence) -> str:
-    return evidence.valid_from.date().isoformat() if evidence.valid_from else ""
+def _since(evidence: Evidence, timezone: str = "UTC") -> str:
+    return evidence.valid_from.astimezone(zone_of(timezone)).date().isoformat() if evidence.valid_from else ""
 
 
 def _fenced(evidence: Evidence, card: PreferenceCard) -> str:
@@ -100,7 +104,7 @@ def _fenced(evidence: Evidence, card: PreferenceCard) -> str:
         for known in card.preferences
         if known.evidence_id == evidence.id or _stands_in(known.preference.quote, evidence.quote)
     ]
-    told: dict[str, object] = {"id": evidence.id, "since": _since(evidence) or None, "by": by(evidence)}
+    told: dict[str, object] = {"id": evidence.id, "since": _since(evidence, card.timezone) or None, "by": by(evidence)}
     told["text"] = evidence.quote
     if any(known.preference.private for known in stated):
         told["private"] = True

@@ -25,10 +25,21 @@ _IRONY = re.compile(
 _TITLE_WORD = re.compile(r"^(?:what|how|why|when|where|who|which) ", re.IGNORECASE)
 
 
+_ASKS = re.compile(
+    r"(?:(?:what|which|who|how|why|where|when|wer|wie|wo|wann|warum|welche\w*)(?:'?s)? (?!(?:i|we|an?|ich|wir)\b)|(?:do|did|am|have|can|should) (?:i|we|you) )[^.!]*$",
+    re.IGNORECASE,
+)
+
+
+def asks(sentence: str) -> bool:
+    """Whether it is a question, which many type without its mark."""
+    return sentence.rstrip().rstrip("!").endswith("?") or _ASKS.match(sentence.strip()) is not None
+
+
 def speaks(sentence: str) -> bool:
     """Whether it states something: no question, and no heading such as "What I like to eat"."""
     text = sentence.strip()
-    if text.endswith(("?", ":")):
+    if text.endswith(":") or asks(text):
         return False
     if _IRONY.search(text):
         return False

@@ -5,6 +5,7 @@ The card knows by its slots; of the rest the later sentence is judged beside the
 """
 
 import logging
+import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date, datetime, timedelta
 from typing import NamedTuple
@@ -16,6 +17,7 @@ from actors.card.card import CardFold, is_overtaken
 from actors.card.corrections import fingerprint
 from actors.chat.corrected import as_corrected
 from actors.chat.question_context import Asked
+from actors.chat.reported_speech import asks
 from actors.matching.availability import zone_of
 from actors.matching.judgements import Judgements, Vector
 from actors.matching.similarity import Meaning
@@ -38,6 +40,9 @@ _EVENING = timedelta(hours=16)
 NEAR = 0.25
 """Cosine below which two sentences are about different things, whatever else is judged of them."""
 
+_ONE_TRAIT, _ONE_MATTER = 0.4, 0.65  # the same in files: of two sentences about oneself, and of any two
+_STATEMENT = range(4, 21)  # words
+_OF_ONESELF = re.compile(r"(?:\S+ ){0,3}?(?:i|my|we|our|ich|mein\w*|wir|unser\w*)\b")
 _AS_WELL = 0.15
 _WEIGHED = 40  # of the card's plain statements, the latest: a portrait is drawn from them
 _KEPT = (PreferenceKind.DEALBREAKER, PreferenceKind.AVAILABILITY)
@@ -51,6 +56,7 @@ class Told(NamedTuple):
     whose: str
     at: datetime
     turn: int
+    in_file: bool = False
 
 
 async def as_of_now(asked: Asked, meaning: Meaning, fold: CardFold) -> Asked:
@@ -122,6 +128,7 @@ def _judged(
     """
     last = {(each.whose, _bare(each.text)): each for each in sorted(said, key=lambda each: (each.at, each.turn))}
     moods = {key for key, each in last.items() if judgements.passing(vectors[each.text]) >= PASSING}
+    moods = {key for key in moods if not last[key].in_file or _OF_ONESELF.match(key[1])}
     ended = {bare: last[whose, bare].at for whose, bare in moods if question.at - last[whose, bare].at > _EVENING}
     lasting = [each for key, each in last.items() if key not in moods]
     if len(lasting) < 2:
@@ -131,9 +138,24 @@ def _judged(
     for old, new in np.argwhere(rows @ rows.T > NEAR).tolist():
         before, after = lasting[old], lasting[new]
         later = before.whose == after.whose and (before.at, before.turn) < (after.at, after.turn)
+        if after.in_file and not _comparable(_bare(before.text), _bare(after.text), float(rows[old] @ rows[new])):
+            continue
+        if before.in_file and len(after.text.split()) < 3:  # "Go on." corrects no file
+            continue
         if later and answering[new] > answering[old] - _AS_WELL and judgements.overtaken(rows[old], rows[new]) >= SURE:
             ended[_bare(before.text)] = min(after.at, ended.get(_bare(before.text), after.at))
     return ended
+
+
+def _comparable(before: str, after: str, near: float) -> bool:
+    """Whether two bare sentences are statements of one matter, the only kind that the judgement has learned.
+
+    Files are full of other things, and among thousands of pairs one in seven sentences found another that "ended" it.
+    """
+    if before in after or after in before or not all(len(each.split()) in _STATEMENT for each in (before, after)):
+        return False
+    own = _OF_ONESELF.match(before) and _OF_ONESELF.match(after)
+    return near >= (_ONE_TRAIT if own else _ONE_MATTER)
 
 
 def _told(found: Iterable[Evidence]) -> Iterable[Told]:
@@ -143,8 +165,9 @@ def _told(found: Iterable[Evidence]) -> Iterable[Told]:
             continue
         whose = "" if may_answer_for_owner(evidence) else evidence.speaker or "?"
         for number, sentence in enumerate(sentences(evidence)):
-            if sentence.strip() and not sentence.rstrip().endswith("?"):
-                yield Told(sentence, whose, evidence.valid_from, number if evidence.source == "chat" else 0)
+            if sentence.strip() and not asks(sentence):
+                turn = number if evidence.source == "chat" else 0
+                yield Told(sentence, whose, evidence.valid_from, turn, evidence.source_file is not None)
 
 
 def _just_said(asked: Asked) -> list[Told]:
@@ -159,7 +182,7 @@ def _just_said(asked: Asked) -> list[Told]:
 
 
 def _stated(known: KnownPreference) -> Told:
-    return Told(known.preference.quote, "", known.preference.valid_from, 0)
+    return Told(known.preference.quote, "", known.preference.valid_from, 0, known.preference.source_file is not None)
 
 
 def _settled(card: PreferenceCard, ended: dict[str, datetime]) -> PreferenceCard:
