@@ -4,7 +4,7 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Protocol
 
-from parley.ports import ChatModel, Clock, Embedder, FactGraph, Journal, Leases, Recall, Snapshots
+from parley.ports import ChatModel, Clock, Embedder, FactGraph, Journal, Leases, Reader, Recall, Snapshots
 from parley.preferences import Decision
 from parley.records import Episode
 
@@ -65,7 +65,7 @@ class People(Protocol):
 
 @dataclass(frozen=True)
 class TwinDependencies:
-    """The twin's tools. `model` is None when it reasons and speaks by code."""
+    """The twin's tools. `model` is None when it reasons and speaks by code; `reader` when it goes by nearness alone."""
 
     journal: Conversations
     leases: Leases
@@ -78,3 +78,4 @@ class TwinDependencies:
     publish: Publish
     model: ChatModel | None = None
     shared_votes: SharedVotes = _no_votes
+    reader: Reader | None = None

@@ -12,13 +12,13 @@ from actors.ray_calls import Failed, Gone, tracing
 from actors.runtime import Actor, actor_named
 from actors.tracing import call_span
 from parley.errors import RetrievalError
-from parley.ports import Embedder, FactGraph, NewMemory, Recall
+from parley.ports import Answering, Embedder, FactGraph, NewMemory, Reader, Recall
 from parley.records import Entity, Fact, Memory
 from parley.settings import Settings
 
 HOST_NAME = "stores"
 
-BuildStores = Callable[[Settings], Awaitable[tuple[Recall, FactGraph, Embedder]]]
+BuildStores = Callable[[Settings], Awaitable[tuple[Recall, FactGraph, Embedder, Reader]]]
 """Made by the composition root; runs inside the host's process, so that only it imports the vendors."""
 
 
@@ -46,13 +46,13 @@ class StoresHost:
     async def _open(self) -> dict[str, Any]:
         async with self._opening:
             if not self._stores:
-                recall, graph, embedder = await self._build(self._settings)
-                self._stores = {"recall": recall, "graph": graph, "embedder": embedder}
+                recall, graph, embedder, reader = await self._build(self._settings)
+                self._stores = {"recall": recall, "graph": graph, "embedder": embedder, "reader": reader}
         return self._stores
 
 
 class Stores:
-    """The host as its users see it: three ports over one actor, found or started."""
+    """The host as its users see it: four ports over one actor, found or started."""
 
     def __init__(self, settings: Settings, build: BuildStores) -> None:
         host = actor_named(settings, HOST_NAME, StoresHost, settings, build, max_restarts=-1, max_task_retries=2)
@@ -60,6 +60,7 @@ class Stores:
         self.recall: Recall = RemoteRecall(host)
         self.graph = RemoteGraph(host)
         self.embedder: Embedder = RemoteEmbedder(host)
+        self.reader: Reader = RemoteReader(host)
 
     def begin(self) -> None:
         """Put a first question to each store, and do not wait: whoever comes first would wait for the vendors."""
@@ -132,6 +133,13 @@ class RemoteGraph(_Remote):
 
     async def clear(self, group: str) -> None:
         await self._call("clear", group)
+
+
+class RemoteReader(_Remote):
+    store = "reader"
+
+    async def read(self, question: str, sentences: Sequence[str]) -> list[Answering]:
+        return await self._call("read", question, list(sentences))
 
 
 class RemoteEmbedder(_Remote):

@@ -85,6 +85,21 @@ class Embedder(Protocol):
         ...
 
 
+class Answering(Value):
+    """How much a sentence answers. `score`: what it adds to the log odds that this one does. `margin`: of its best
+    span over "no answer", in logits; None in a language that the reader has not learned.
+    """
+
+    score: float
+    margin: float | None
+
+
+class Reader(Protocol):
+    """Reads sentences together with a question. Raises RetrievalError."""
+
+    async def read(self, question: str, sentences: Sequence[str]) -> list[Answering]: ...
+
+
 class NewMemory(Value):
     """What a twin writes into its namespace. `journal_id` derives the memory's id; `whose`, `speaker`: see Evidence."""
 

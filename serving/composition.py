@@ -34,7 +34,7 @@ from parley.errors import Fenced
 from parley.llm.metered import MeteredModel
 from parley.llm.openai_model import OpenAIModel
 from parley.log import configure
-from parley.ports import ChatModel, Clock, Embedder
+from parley.ports import ChatModel, Clock, Embedder, Reader
 from parley.settings import Settings
 from serving.house.embedded_servers import graph_folder, postgres_folder
 
@@ -126,10 +126,11 @@ def _recall(settings: Settings, embedder: Embedder) -> "Mem0Recall | Mem0Cloud":
     return Mem0Recall(_postgres(settings), embedder, settings.clock)
 
 
-async def build_stores(settings: Settings) -> "tuple[Mem0Recall | Mem0Cloud, GraphitiGraph, Embedder]":
+async def build_stores(settings: Settings) -> "tuple[Mem0Recall | Mem0Cloud, GraphitiGraph, Embedder, Reader]":
     """The vendors: Mem0, Graphiti and the embedder. Runs in the stores' host, which alone imports them."""
     from graph.graphiti_graph import open_graph
     from memory.encoders.embedding import make_embedder
+    from memory.encoders.reader import ShippedReader
 
     configure(settings)
     embedder, stores = RecentVectors(make_embedder(settings, threads=settings.ray.cpus)), settings.stores
@@ -138,7 +139,7 @@ async def build_stores(settings: Settings) -> "tuple[Mem0Recall | Mem0Cloud, Gra
     start_graph = partial(embedded_falkordb.start_or_join, graph_folder(settings))
     place = stores.graph_url or await asyncio.to_thread(start_graph)
     revive = None if stores.graph_url else start_graph
-    return recall, open_graph(place, embedder, settings.clock, login=login, revive=revive), embedder
+    return recall, open_graph(place, embedder, settings.clock, login=login, revive=revive), embedder, ShippedReader()
 
 
 @dataclass(frozen=True)
@@ -175,6 +176,7 @@ async def open_twins(settings: Settings, host: str) -> Twins:
         publish=adapters.streams.publish,
         shared_votes=Feedback(adapters.postgres).shared_votes,
         model=adapters.model(),
+        reader=stores.reader if settings.model.reader else None,
     )
     return Twins(host, adapters, dependencies)
 

@@ -17,7 +17,7 @@ async def drop_views(adapters: Adapters) -> int:
     Positions go back first, so that a twin that is at work is refused before its view is emptied; and once more
     afterwards, for a twin that woke up in between and wrote into a view that was then emptied.
     """
-    recall, graph, _ = await build_stores(adapters.settings)
+    recall, graph, *_ = await build_stores(adapters.settings)
     try:
         await adapters.leases.rewind("twin/")
         for person in await adapters.registry.people():

@@ -14,7 +14,7 @@ from actors.chat.corrected import as_cited
 from actors.chat.forgetting import Forgetting, Forgotten
 from actors.chat.prompt import checked, messages, quotable, usurps
 from actors.chat.question_context import Asked, Reply
-from actors.chat.reply import compose
+from actors.chat.reply import compose, read_and_compose
 from actors.chat.retrieval import Hearing, Recalled, Retrieval
 from actors.chat.validity import as_of_now
 from actors.dependencies import Person, TwinDependencies
@@ -146,7 +146,7 @@ class Conversation:
 
     async def _composed(self, asked: Asked, recalled: Recalled) -> Reply:
         try:
-            return await self._meaning.judge(lambda similarity: compose(asked, similarity))
+            return await read_and_compose(asked, self._meaning, self._ports.reader)
         except RetrievalError:
             recalled.missing.append("meaning")
             return compose(asked, lambda _, __: 0.0)

@@ -8,6 +8,7 @@ from actors.chat.answers.card_sentences import Statements
 from actors.chat.question import Reading, read
 from actors.matching.availability import zone_of
 from actors.matching.preference_match import Similarity
+from memory.recall.query import first_person
 from parley.ports import ChatMessage
 from parley.preferences import KnownPreference, PreferenceCard
 from parley.records import Evidence, Fact, Value
@@ -53,6 +54,7 @@ class QuestionContext:
         self.asked, self.similarity = asked, similarity
         self.card: PreferenceCard = asked.card
         self.question: str = asked.question
+        self.own_question: str = first_person(asked.question, [asked.card.name])
         self.reading: Reading = read(asked.question)
         self.said: date = asked.now.astimezone(zone_of(asked.card.timezone)).date()
         self.words = Statements(asked.card)

@@ -2,9 +2,11 @@
 
 import logging
 import time
+from bisect import bisect_right
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import timedelta
+from itertools import accumulate
 
 from actors.card.attribution import may_answer_for_owner
 from actors.card.memories import evidence_of
@@ -21,9 +23,12 @@ from parley.records import Episode, Evidence, Fact, Memory
 
 log = logging.getLogger(__name__)
 
-TURNS, MEMORIES, FACTS, SHARED = 6, 5, 5, 3
-UNREAD = 12
-"""Memories that are gathered where no model has to read them: the best of them is looked for sentence by sentence."""
+TURNS, FACTS, SHARED = 6, 5, 3
+MEMORIES, FOR_A_MODEL = 12, 30
+"""Memories that are gathered. Of strangers' questions the best 5 hold the answer to 68 %, 12 to 83 %, 24 to 91 %."""
+
+CHARACTERS = 9_000
+"""Of all memories together: with the rules and the last turns, a context of 4,000 tokens holds them."""
 
 GRACE = timedelta(days=90)
 """A fact that ended within this time is still worth telling, as what was so until lately."""
@@ -117,9 +122,9 @@ class Retrieval:
         except RetrievalError:
             recalled.missing.append("memories")
             return
-        most = UNREAD if self._ports.model is None else MEMORIES
-        best = found[:most]
-        recalled.add(map(evidence_of, best))
+        best = found[: MEMORIES if self._ports.model is None else FOR_A_MODEL]
+        fitting = bisect_right(list(accumulate(len(each.text) for each in best)), CHARACTERS)
+        recalled.add(map(evidence_of, best[: max(1, fitting)]))
 
     async def _facts(self, group: str, question: Question, recalled: Recalled, *, anchored: bool = True) -> None:
         anchor = twin(self._me.uid, self._me.name) if anchored else None

@@ -125,7 +125,7 @@ async def open_workshop(folder: Path, postgres: str, falkordb: str) -> AsyncIter
     stores = Stores(postgres_url=postgres, graph_url=falkordb, redis_url=falkordb)  # pyright: ignore[reportCallIssue]
     settings = Settings(state=folder, now=NOW, stores=stores)  # pyright: ignore[reportArgumentType, reportCallIssue]
     adapters = await open_adapters(settings)
-    recall, graph, embedder = await build_stores(settings)
+    recall, graph, embedder, _ = await build_stores(settings)
     assert isinstance(recall, Mem0Recall) and isinstance(graph, GraphitiGraph)
     try:
         yield Workshop(adapters, recall, graph, embedder)

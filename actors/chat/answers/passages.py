@@ -1,132 +1,120 @@
-"""Answers by retrieval: the place in what was recalled that is nearest to the question, whatever its form (pure)."""
+"""Answers by retrieval, whatever the question's form: the place that answers, or what comes nearest as such (pure)."""
 
-import math
 import re
-from collections import Counter
 from collections.abc import Sequence
-from itertools import pairwise
+from functools import cache
+from pathlib import Path
 from typing import NamedTuple
 
-from actors.card.attribution import is_told_as_own, sentences, told
-from actors.chat.answers.plain_facts import LONGEST, fit, has_what_is_asked, quotable
-from actors.chat.question_context import QuestionContext, Reply
-from actors.chat.reported_speech import speaks
-from memory.recall.keyword_index import terms, words
-from memory.recall.query import first_person
-from parley.language.quotation import quoted, unquoted
-from parley.records import Evidence
+import numpy as np
 
-ANSWERS = 0.65
-"""Relevance from which a place is told as the answer: one in twenty such answers is wrong (`bench answers`)."""
+from actors.card.attribution import is_told_as_own, told
+from actors.chat.answers.plain_facts import LONGEST
+from actors.chat.answers.shortlist import Listed, Place
+from actors.chat.question_context import Reply
+from actors.matching.judgements import Vector
+from parley.language.quotation import quoted
+from parley.ports import Answering
 
-WORTH = 0.3
-"""Cosine from which a place that may not answer is worth showing."""
+WEIGHTS = Path(__file__).parents[2] / "knowledge" / "signs.npy"
+"""Of `sign_features`; fitted together with the reader's head, by tools/train_reader.py."""
+
+SURE = 0.68
+"""Likelihood from which a place is told as the answer (`bench answers`)."""
+
+BEYOND_DOUBT = 9.0
+"""Margin from which the reader's word is enough: the head has seen hard questions only, and doubts the easy ones."""
+
+WORTH = 0.1
+"""Likelihood from which a place that may not answer is worth showing."""
+
+PLAIN, NEAR = 0.6, 0.3
+"""Unread: the mix of nearness and shared words from which a place is told, and the cosine from which it is shown."""
+
+_LEANS_BACK = re.compile(r"\W*(?:it|he|she|they|that|this|those|there|so|but|and|er|sie|es|das|da)\b", re.IGNORECASE)
+_HALF_SENTENCE = 3  # words
 
 
-class Place(NamedTuple):
-    """A sentence and the one after it, which often holds the answer."""
+class Found(NamedTuple):
+    """A place with as much around it as is told, and how likely it answers, 0..1."""
 
-    evidence: Evidence
-    sentence: str
-    after: str
-
-    @property
-    def text(self) -> str:
-        whole = f"{self.sentence} {self.after}".strip()
-        return whole if len(whole) <= LONGEST else self.sentence
+    place: Place
+    text: str
+    likely: float
 
 
-def passage(context: QuestionContext) -> Reply | None:
-    """What stands there, as its owner's or under the name of who wrote it; None when nothing answers well enough."""
-    found = nearest_place(context)
-    if found is None or found[0] < ANSWERS:
+def sign_features(listed: Sequence[Listed]) -> Vector:
+    """A row for each place: its signs, the best of each among all places, and 1."""
+    signs = np.array([each.signs for each in listed], np.float32)
+    return np.hstack([signs, np.broadcast_to(signs.max(axis=0), signs.shape), np.ones_like(signs[:, :1])])
+
+
+def as_read(listed: Sequence[Listed], read: Sequence[Answering]) -> list[Found]:
+    """The likeliest first, by a softmax over the places and "none answers". `read`: the reader's word on each."""
+    odds = np.exp(np.array([each.score for each in read]) + sign_features(listed) @ _weights())
+    likely = {each.place.sentence: float(own / (1 + odds.sum())) for each, own in zip(listed, odds, strict=True)}
+    best, margin = listed[odds.argmax()], read[odds.argmax()].margin
+    if _is_plain(best) if margin is None else margin >= BEYOND_DOUBT:
+        likely[best.place.sentence] = max(SURE, *likely.values())
+    elif best.signs.near_text < NEAR and (margin is None or margin < 0):
+        return []
+    return [_widened(each, likely) for each in sorted(listed, key=lambda each: -likely[each.place.sentence])]
+
+
+def unread(listed: Sequence[Listed]) -> list[Found]:
+    """Without a reader: the nearest place, sure only where it nearly repeats the question."""
+    best = max(listed, key=lambda each: each.signs.relevance, default=None)
+    if best is None or best.signs.near < NEAR:
+        return []
+    return [_widened(best, {best.place.sentence: SURE if _is_plain(best) else WORTH})]
+
+
+def _is_plain(listed: Listed) -> bool:
+    return listed.signs.typed * (0.55 * listed.signs.near + 0.4 * listed.signs.shared) >= PLAIN
+
+
+def passage(found: Sequence[Found]) -> Reply | None:
+    """What stands there, as its owner's or under the name of who wrote it; None when nothing answers surely."""
+    if not found or found[0].likely < SURE:
         return None
-    place = found[1]
-    return Reply(answer=told(_shortest(context, place), place.evidence), evidence=(place.evidence,))
+    evidence = found[0].place.evidence
+    return Reply(answer=told(found[0].text, evidence), evidence=(evidence,))
 
 
-def nearest(context: QuestionContext) -> Reply | None:
-    """What comes nearest where nothing answers surely, shown as just that: two times in three the answer is in it."""
-    asked = first_person(context.question, [context.card.name])
-    places = _places(context)
-    weights = _weights(places)
-    near = [(_nearness(context, asked, place, weights), place) for place in places]
-    found = max(near, key=lambda each: (round(each[0], 6), each[1].evidence.id, each[1].sentence), default=None)
-    if found is None or context.similarity(asked, found[1].sentence) < WORTH:
+def nearest(found: Sequence[Found]) -> Reply | None:
+    """What may answer, shown as just that: the likeliest place, and a second that is not far behind."""
+    if not found or found[0].likely < WORTH:
         return None
-    place = found[1]
-    shown = quoted(place.text) if is_told_as_own(place.evidence) else told(place.text, place.evidence)
-    return Reply(answer=f"I'm not sure. What comes nearest is this: {shown}", evidence=(place.evidence,), known=False)
+    best = found[0]
+    apart = [each for each in found if each.place.sentence not in best.text and best.place.sentence not in each.text]
+    shown = [best, *(each for each in apart[:1] if each.likely >= max(WORTH, best.likely / 4))]
+    texts = (quoted(text) if is_told_as_own(at.evidence) else told(text, at.evidence) for at, text, _ in shown)
+    evidence = {each.place.evidence.id: each.place.evidence for each in shown}
+    answer = f"I'm not sure. What comes nearest is this: {' Or this: '.join(texts)}"
+    return Reply(answer=answer, evidence=tuple(evidence.values()), known=False)
 
 
-def _nearness(context: QuestionContext, asked: str, place: Place, weights: dict[str, float]) -> float:
-    near = context.similarity(asked, place.sentence) + 0.5 * context.similarity(asked, place.text)
-    return near + 0.5 * _shared(asked, place, weights)
+def _widened(listed: Listed, likely: dict[str, float]) -> Found:
+    """With each neighbour that may hold the answer instead, or without which the sentence is not understood.
+
+    What is only shown comes with both: whoever asked has to judge it.
+    """
+    place = listed.place
+    text = place.sentence
+    unsure = likely[text] < SURE
+    leans = _LEANS_BACK.match(text) is not None or len(text.split()) <= _HALF_SENTENCE
+    goes_on = "?" in text or not listed.signs.typed
+    for other, needed, joined in ((place.after, goes_on, "{0} {1}"), (place.before, leans, "{1} {0}")):
+        chance = likely.get(other, 0.0)
+        if other not in text and (needed or unsure or chance >= WORTH) and len(text) + len(other) <= 1.25 * LONGEST:
+            text = joined.format(_ended(text), _ended(other))
+    return Found(place, text, likely[place.sentence])
 
 
-def _shortest(context: QuestionContext, place: Place) -> str:
-    """The sentence alone where it answers as well as with the next one; a question in it is answered after it."""
-    asked = first_person(context.question, [context.card.name])
-    alone = context.similarity(asked, place.sentence) >= context.similarity(asked, place.text)
-    enough = has_what_is_asked(context.question, _beyond(context.question, place.sentence))
-    return place.sentence if alone and enough and "?" not in place.sentence else place.text
+def _ended(line: str) -> str:
+    return f"{line}." if line[-1].isalnum() else line
 
 
-def nearest_place(context: QuestionContext) -> tuple[float, Place] | None:
-    """The place that answers best, with its relevance, 0..1."""
-    places = _places(context)
-    asked = first_person(context.question, [context.card.name])
-    weights = _weights(places)
-    found = [(_relevance(context, asked, place, weights), place) for place in places]
-    return max(found, key=lambda each: (round(each[0], 6), each[1].evidence.id, each[1].sentence), default=None)
-
-
-def _places(context: QuestionContext) -> list[Place]:
-    """Every sentence that may answer, once, with the one after it."""
-    known: dict[str, Place] = {}
-    for evidence in quotable(context):
-        said = [part for sentence in sentences(evidence) for part in _cut(" ".join(sentence.split()))]
-        told = [part if fit(context, part, evidence) == [part] else "" for part in said]
-        for sentence, after in pairwise([*told, ""]):
-            if speaks(sentence) and 0 < len(sentence) <= LONGEST:
-                kept = known.get(sentence)
-                if kept is None or len(kept.after) < len(after):
-                    known[sentence] = Place(evidence, sentence, after)
-    return list(known.values())
-
-
-def _cut(sentence: str) -> list[str]:
-    """What was typed without capitals has ends too; a quotation is never cut."""
-    long = len(sentence) > LONGEST and unquoted(sentence) == sentence
-    parts = re.split(r"(?<=[.!?])\s+", sentence) if long else [sentence]
-    return [part for part in parts if re.search(r"\w", part)]
-
-
-def _weights(places: Sequence[Place]) -> dict[str, float]:
-    """How much a shared word tells: the rarer it is in what was recalled, the more."""
-    held = Counter(term for place in places for term in set(terms(place.sentence)))
-    return {term: math.log(1 + len(places) / count) for term, count in held.items()}
-
-
-def _relevance(context: QuestionContext, asked: str, place: Place, weights: dict[str, float]) -> float:
-    if not has_what_is_asked(context.question, _beyond(context.question, place.text)):
-        return 0.0
-    shared = _shared(asked, place, weights)
-    near = max(0.0, context.similarity(asked, place.sentence), context.similarity(asked, place.text))
-    own = 0.05 if is_told_as_own(place.evidence) else 0.0
-    return 0.55 * near + 0.4 * shared + own
-
-
-def _shared(asked: str, place: Place, weights: dict[str, float]) -> float:
-    """0..1: how much of the question's words the place has; half as much where only the next sentence does."""
-    wanted = set(terms(asked))
-    most = math.log(1 + len(weights))
-    whole = sum(weights.get(word, most) for word in wanted) or 1.0
-    here, beside = set(terms(place.sentence)), set(terms(place.after))
-    return sum(weights.get(word, 0.0) * (1.0 if word in here else 0.5) for word in wanted & (here | beside)) / whole
-
-
-def _beyond(question: str, text: str) -> str:
-    """The text without the question's own words: a name that was asked about is no answer."""
-    asked = set(words(question))
-    return re.sub(r"\w+", lambda word: "_" if asked.intersection(words(word[0])) else word[0], text)
+@cache
+def _weights() -> Vector:
+    return np.load(WEIGHTS)

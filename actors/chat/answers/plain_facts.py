@@ -99,7 +99,7 @@ def best_sentence(context: QuestionContext) -> Reply | None:
     found = [
         (relevance, sentence, evidence)
         for evidence in stated(context)
-        for whole in filter(None, map(_unmarked, sentences(evidence)))
+        for whole in filter(None, map(unmarked, sentences(evidence)))
         for sentence in fit(context, whole, evidence)
         if len(sentence) <= LONGEST and (relevance := _relevance(context, sentence)) >= RELEVANT
     ]
@@ -190,7 +190,7 @@ def has_what_is_asked(question: str, sentence: str) -> bool:
     return True
 
 
-def _unmarked(part: str) -> str:
+def unmarked(part: str) -> str:
     """Without Markdown: emphasis, list marks, and a table's row as "key: value". "" for a heading or a quotation."""
     if part.lstrip().startswith(("#", ">")):
         return ""

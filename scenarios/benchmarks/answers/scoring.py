@@ -1,6 +1,7 @@
 """`python -m scenarios bench answers`: invented people ask their own notes, and are answered without a model.
 
 Only finding and telling are measured: everything a person wrote is at hand as evidence, and no card.
+The reader's head was fitted on the open half: only the sealed one says how well it does.
 """
 
 import asyncio
@@ -10,10 +11,12 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from actors.chat.question_context import Asked, Reply
-from actors.chat.reply import compose
+from actors.chat.reply import read_and_compose
 from actors.matching.similarity import Meaning
 from memory.encoders.embedding import ShippedEmbedder
+from memory.encoders.reader import ShippedReader
 from parley.language.words import words
+from parley.ports import Reader
 from parley.preferences import PreferenceCard
 from parley.records import Evidence
 from scenarios.benchmarks.answers.people import Person, Question, read_people
@@ -31,12 +34,13 @@ def run(bench: Bench, progress: Progress) -> tuple[dict[str, Figures], dict[str,
     meaning = Meaning(ShippedEmbedder())
     found: dict[str, Figures] = {}
     for half, files in styles.items():
-        outcomes = Counter[str]()
+        outcomes, unread = Counter[str](), Counter[str]()
         for file in files:
             people = read_people(file)[: bench.limit]
-            outcomes.update(asyncio.run(_asked(people, meaning)))
+            outcomes.update(asyncio.run(_asked(people, meaning, ShippedReader())))
+            unread.update(asyncio.run(_asked(people, meaning, None)))
             progress.step(file.stem)
-        found[half] = figures(outcomes)
+        found |= {half: figures(outcomes), f"{half}, without the reader": figures(unread)}
     return found, {}
 
 
@@ -51,19 +55,21 @@ def figures(outcomes: Counter[str]) -> Figures:
     }
 
 
-async def _asked(people: list[Person], meaning: Meaning) -> Counter[str]:
+async def _asked(people: list[Person], meaning: Meaning, reader: Reader | None) -> Counter[str]:
     outcomes = Counter[str]()
     for person in people:
-        card = PreferenceCard(person="me", name=person.name, timezone="UTC", position=0)
-        evidence = [
-            Evidence(id=f"n{number}", source="document", whose="own", quote="\n".join(note.values()))
-            for number, note in enumerate(person.notes)
-        ]
         for question in person.questions:
-            asked = Asked(question.text, card, NOW, evidence, asker="me")
-            reply = await meaning.judge(lambda similarity, asked=asked: compose(asked, similarity))
-            outcomes[judged(person, question, reply)] += 1
+            outcomes[judged(person, question, await read_and_compose(put_to(person, question), meaning, reader))] += 1
     return outcomes
+
+
+def put_to(person: Person, question: Question) -> Asked:
+    card = PreferenceCard(person="me", name=person.name, timezone="UTC", position=0)
+    evidence = [
+        Evidence(id=f"n{number}", source="document", whose="own", quote="\n".join(note.values()))
+        for number, note in enumerate(person.notes)
+    ]
+    return Asked(question.text, card, NOW, evidence, asker="me")
 
 
 def judged(person: Person, question: Question, reply: Reply) -> str:

@@ -5,11 +5,12 @@ from typing import Any, cast
 import pytest
 
 from actors.chat.question_context import Asked, Reply
-from actors.chat.reply import compose
+from actors.chat.reply import read_and_compose
 from actors.chat.retrieval import Hearing, Retrieval
 from actors.dependencies import Person
 from actors.matching.similarity import Meaning
 from memory.encoders.embedding import ShippedEmbedder
+from memory.encoders.reader import ShippedReader
 from parley.preferences import PreferenceCard
 from parley.records import Evidence
 from tests.unit.actors.cards import NOW, card, said
@@ -30,7 +31,7 @@ CARD = card(
 
 
 async def ask(question: str, known: PreferenceCard, *evidence: Evidence) -> Reply:
-    return await MEANING.judge(lambda similarity: compose(Asked(question, known, NOW, evidence), similarity))
+    return await read_and_compose(Asked(question, known, NOW, evidence), MEANING, ShippedReader())
 
 
 async def test_an_answer_that_stands_in_the_next_sentence_is_told_with_the_one_that_was_found() -> None:
@@ -41,6 +42,24 @@ async def test_an_answer_that_stands_in_the_next_sentence_is_told_with_the_one_t
 
 async def test_a_place_without_the_price_that_is_asked_for_is_no_answer() -> None:
     assert not (await ask("how much did the bakery with the blue door in Tavira cost?", card(), NOTES)).known
+
+
+async def test_a_sentence_about_the_right_thing_answers_only_what_it_says() -> None:
+    note = NOTES.model_copy(update={"quote": "My sister Ida lives in Oslo. I love sushi."})
+    assert (await ask("What is my sister's name?", card(), note)).answer == "My sister Ida lives in Oslo."
+    assert not (await ask("What is my sister's job?", card(), note)).known
+
+
+async def test_a_question_that_was_typed_without_its_mark_is_no_answer() -> None:
+    typed = NOTES.model_copy(update={"source": "chat", "quote": "where did i put the spare key"})
+    assert not (await ask("Where is the spare key?", card(), typed)).evidence
+
+
+async def test_a_later_file_does_not_end_a_sentence_that_it_only_resembles() -> None:
+    village = Village({"nora": "Nora"})
+    await village.upload("nora", "a.txt", "Date: 2026-01-05\n\nthinking about Whitby", shared=False)
+    await village.upload("nora", "b.txt", "Date: 2026-03-05\n\nGo to Whitby.", shared=False)
+    assert "thinking about Whitby" in (await village.talk("nora", "What was I thinking about?"))[0]
 
 
 async def test_a_fact_is_told_in_the_sentence_that_holds_it() -> None:
@@ -91,11 +110,11 @@ async def test_the_answer_to_a_question_in_ones_notes_is_told_with_it() -> None:
     assert reply.answer == "The bakery with the blue door in Tavira = Pão Doce?? no. Pão Quente."
 
 
-@pytest.mark.parametrize(("model", "found"), [(None, 12), (object(), 5)])
-async def test_more_is_gathered_where_no_model_has_to_read_it(model: object, found: int) -> None:
+@pytest.mark.parametrize(("model", "found"), [(None, 12), (object(), 14)])
+async def test_more_is_gathered_for_a_model(model: object, found: int) -> None:
     village = Village({"nora": "Nora"}, cast(Any, model))
     for number in range(14):
-        await village.upload("nora", f"{number}.txt", f"The tent is green{'!' * number}", shared=False)
+        await village.upload("nora", f"{number}.txt", f"The tent number {number} is green.", shared=False)
     me = Person("nora", "Nora", (), "UTC")
     await village.twin("nora")
     recalled = await Retrieval(me, village.ports).gather(Hearing("Which colour is the tent?", "s", "asked", "nora"))

@@ -16,6 +16,7 @@ from ingestion.sources import read
 from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.reader import statements
 from memory.encoders.embedding import ShippedEmbedder
+from memory.encoders.reader import ShippedReader
 from memory.recall.mem0_recall import memory_id, payload
 from negotiation.charter import Circumstances, IssueRequest, OptionRequest, RoomRequest, make_charter
 from negotiation.minutes import Minutes
@@ -121,6 +122,7 @@ class Village:
             clock=self.clock,
             publish=self._publish,
             model=model,
+            reader=ShippedReader(),
         )
 
     async def _publish(self, _: str, *pieces: str) -> None:
