@@ -13,6 +13,7 @@ from actors.matching.words import overlap, stems, vocabulary
 from actors.voting.stance import NEUTRAL, UNSURE, Frame, judge
 from parley.ballots import Candidate, Issue
 from parley.language.amounts import amounts, limit_of
+from parley.language.locale import WEEKDAY
 from parley.preferences import KnownPreference, PreferenceKind
 
 _TASTES = (PreferenceKind.LIKE, PreferenceKind.INTEREST, PreferenceKind.DISLIKE)
@@ -21,7 +22,7 @@ _AT = frozenset(["good", "skilled", "experienced"])
 _TASTE_VERBS = vocabulary("taste verbs")
 _ABLE = vocabulary("ability")
 _SLIGHT = 0.2
-_HOUR = re.compile(r"\b(?:night|evening|morning|weekend|(?:mon|tues|wednes|thurs|fri|satur|sun)day)")
+_HOUR = re.compile(rf"\b(?:night|evening|morning|weekend|{WEEKDAY})")
 
 
 def yes_or_no(context: QuestionContext) -> Reply | None:

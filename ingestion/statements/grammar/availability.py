@@ -5,13 +5,11 @@ import re
 from collections.abc import Sequence
 
 from ingestion.statements.grammar.english import Clause, Word
-from parley.language.locale import language
+from parley.language.locale import full_names, language, one_of
 
-DAYS = (
-    r"(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*-(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*|"
-    r"(?:mon|tues|wednes|thurs|fri|satur|sun)day(?:'?s)?|mon|tues?|wed|thu(?:rs?)?|fri|sat|sun|weekends?|weekdays?|"
-    r"week-?ends?|workdays?|(?:mon|tues|wednes|thurs|fri|satur|sun)day-(?:mon|tues|wednes|thurs|fri|satur|sun)day"
-)
+_DAY = one_of(name for names in language("en").weekdays for name in names.split())
+_FULL_DAY = one_of(full_names(language("en").weekdays))
+DAYS = rf"{_DAY}[a-z]*-{_DAY}[a-z]*|{_FULL_DAY}(?:'?s)?|{_DAY}|week-?ends?|weekdays?|workdays?"
 PARTS = (
     r"mornings?|afternoons?|evenings?|eves|nights?|lunchtimes?|noon|midday|midnight|today|tonight|tomorrow|weeknights?|"
     r"school nights?|easter|christmas|summer|winter|spring|autumn|new year's(?: eve)?|daytime"

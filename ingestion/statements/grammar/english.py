@@ -8,14 +8,14 @@ import re
 from bisect import bisect_right
 from dataclasses import dataclass, field
 
+from parley.language.locale import MONTH
+
 ONE_TO_ONE = str.maketrans({
     "’": "'", "‘": "'", "´": "'", "`": " ", "“": '"', "”": '"', "„": '"', "«": '"', "»": '"',
     "—": ";", "―": ";", "…": ".", "\xa0": " ", "\ufeff": " ", "\n": " ", "\r": " ", "\t": " ", "\u202f": " ",
 })  # fmt: skip
 COMMENT = re.compile(r"<!--.*?(?:-->|$)|</?[a-zA-Z][^<>\n]{0,80}>", re.DOTALL)
-DATE_RANGE = re.compile(
-    r"((?:\d|am|pm|\b(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*)) [-–] (?=\d)", re.IGNORECASE
-)
+DATE_RANGE = re.compile(rf"((?:\d|am|pm|\b{MONTH})) [-–] (?=\d)", re.IGNORECASE)
 EMPHASIS = re.compile(r"(?<!\w)[*_~]+(?=\S)|(?<=\S)[*_~]+(?!\w)")
 LINK = re.compile(r"\]\([^)\s]*\)|(?<!\w)\[(?=[^\]]*\]\()")
 WORD = re.compile(

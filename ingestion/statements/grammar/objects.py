@@ -9,6 +9,7 @@ from typing import Any
 import snowballstemmer
 
 from ingestion.statements.grammar.english import Word
+from parley.language.locale import SURE_MONTH
 
 STEMMER: Any = snowballstemmer.stemmer("english")  # pyright: ignore[reportUnknownMemberType]
 LONGEST = 14  # words; an object is a phrase, not a story
@@ -30,8 +31,8 @@ TRAILING = re.compile(
     r"like that|away from me|any time|by the way|btw|at the moment|for the time being|as a rule|if possible|ideally|with a passion|to death|any day|all the time|no matter what|for (?:\w+ ){1,2}reasons|by far|"
     r"inside out|like the back of my hand|by heart|under any circumstances|in any case|to bits|again|ever|period|full stop|already|instead|every day|all day(?: long)?|forever|for hours|especially|also|and|or|"
     r"really|personally|obviously|always|whatsoever|of any kind|in particular|for sure|i guess|you know|right|ever since|"
-    r"to|is|are|so|that|since (?:i|then|january|february|march|april|may|june|july|august|september|october|november|"
-    r"december|last|the|\d)[\w ]*|for (?:\w+ ){0,2}(?:years|months|decades|ages)(?: now)?|since|for|as|of|in))+$"
+    rf"to|is|are|so|that|since (?:i|then|may|{SURE_MONTH}|"
+    r"last|the|\d)[\w ]*|for (?:\w+ ){0,2}(?:years|months|decades|ages)(?: now)?|since|for|as|of|in))+$"
 )
 PAIRS = re.compile(
     r"(?:fish and chips|salt and (?:pepper|vinegar)|rock (?:and|n) roll|bed and breakfast|b and b|arts and crafts|"

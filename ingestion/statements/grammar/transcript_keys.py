@@ -3,17 +3,19 @@
 
 import re
 
+from parley.language.locale import WEEKDAY, full_names, language, one_of
+
 KEY = re.compile(
     r"(?:(?:first|last|full|nick|sur|user|file|family|middle)?[ -]?names?|dates?|times?|when|where|who|what|why|how|place|location|venue|city|town|country|address|street|ages?|born|birthday|e-?mails?|phone|mobile|tel|fax|website|url|links?|"
     r"titles?|subject|from|to|cc|bcc|sent|received|by|author|authors|re|fwd?|notes?|nb|ps|p\.s|todos?|to do|tasks?|done|questions?|answers?|q\d*|a\d*|q&a|pros?|cons?|ratings?|prices?|costs?|totals?|budget|status|state|type|kind|"
     r"category|categories|tags?|topics?|summary|abstract|description|details?|comments?|remarks?|examples?|e\.g|i\.e|tip|tips|warning|caution|important|hint|source|sources|references?|version|update|edit|id|number|no|nr|item|items|"
     r"ingredients?|steps?|method|directions?|instructions?|preparation|serves|servings|likes?|dislikes?|loves?|hates?|hobbies|interests?|skills?|languages?|education|experience|job|jobs|work|role|position|company|employer|"
     r"diet|allergies|availability|free|busy|attendees|participants|present|absent|agenda|decisions?|actions?|action items?|next steps?|result|results|outcome|goals?|plans?|options?|reason|reasons|problem|solution|issue|cause|"
-    r"breakfast|lunch|dinner|snacks?|drinks?|food|music|travel|transport|hotel|flights?|weather|morning|afternoon|evening|night|today|yesterday|tomorrow|week|weekend|monday|tuesday|wednesday|thursday|friday|saturday|sunday|"
-    r"january|february|march|april|may|june|july|august|september|october|november|december|input|output|error|info|debug|warn|scene|act|chapter|part|section|page|track|artist|album|genre|director|cast|"
+    r"breakfast|lunch|dinner|snacks?|drinks?|food|music|travel|transport|hotel|flights?|weather|morning|afternoon|evening|night|today|yesterday|tomorrow|week|weekend|"
+    rf"{WEEKDAY}|{one_of(full_names(language('en').months))}|input|output|error|info|debug|warn|scene|act|chapter|part|section|page|track|artist|album|genre|director|cast|"
     r"vorname|nachname|datum|zeit|uhrzeit|wann|wo|wer|was|warum|wie|ort|stadt|land|adresse|alter|geburtstag|telefon|handy|betreff|von|an|titel|thema|themen|notiz|notizen|hinweis|wichtig|frage|fragen|antwort|antworten|vorteile?|nachteile?|"
     r"preis|kosten|summe|typ|art|kategorie|beschreibung|bemerkung|kommentar|beispiel|quelle|stand|zutaten|zubereitung|schritte?|mag|mag nicht|hobbys|interessen|sprachen|ausbildung|beruf|arbeit|essen|musik|reisen|wetter|frühstück|"
-    r"mittag|abend|morgen|heute|gestern|montag|dienstag|mittwoch|donnerstag|freitag|samstag|sonntag|ergebnis|ziel|ziele|plan|grund|problem|lösung|anwesend|teilnehmer|tagesordnung|beschluss|aufgaben?)",
+    r"mittag|abend|morgen|heute|gestern|ergebnis|ziel|ziele|plan|grund|problem|lösung|anwesend|teilnehmer|tagesordnung|beschluss|aufgaben?)",
     re.IGNORECASE,
 )
 _SPOKEN = re.compile(

@@ -8,9 +8,10 @@ from ingestion.statements.grammar.noted import Noted, said_in
 from ingestion.statements.grammar.objects import slot_of
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.structure.speaker_turns import is_place
+from parley.language.locale import MONTH
 
 WHEN = re.compile(
-    r"(?:jan|feb|mar|mär|apr|mai|may|jun|jul|aug|sep|okt|oct|nov|dez|dec)[a-zäö]*|present|heute|now|today|ongoing|aktuell|seit|since|from|until|till|to|bis|years?|months?|yrs?|mos?|jahre?|monate?|full|part|time|vollzeit|teilzeit|spring|summer|autumn|fall|winter",
+    rf"{MONTH}|present|heute|now|today|ongoing|aktuell|seit|since|from|until|till|to|bis|years?|months?|yrs?|mos?|jahre?|monate?|full|part|time|vollzeit|teilzeit|spring|summer|autumn|fall|winter",
     re.IGNORECASE,
 )
 PLACE_ALONE = re.compile(
