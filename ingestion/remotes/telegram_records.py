@@ -5,6 +5,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 from telethon import utils
+from telethon.helpers import add_surrogate, del_surrogate
 from telethon.tl import types
 
 
@@ -37,7 +38,19 @@ def written(message: Any) -> dict[str, Any]:
         record["reply_to_message_id"] = message.reply_to_msg_id
     if message.poll is not None:
         record["poll"] = {"question": message.poll.poll.question.text}
-    return {**record, "text": "" if message.action is not None else message.message or ""}
+    return {**record, "text": "" if message.action is not None else text_of(message)}
+
+
+def text_of(message: Any) -> str | list[str | dict[str, str]]:
+    """Plain, or in pieces where it quotes somebody. Telegram counts places in units of UTF-16."""
+    text, at = add_surrogate(message.message or ""), 0
+    pieces: list[str | dict[str, str]] = []
+    for entity in message.entities or ():
+        if isinstance(entity, types.MessageEntityBlockquote):
+            before, at = text[at : entity.offset], entity.offset + entity.length
+            pieces += [del_surrogate(before), {"type": "blockquote", "text": del_surrogate(text[entity.offset : at])}]
+    rest = del_surrogate(text[at:])
+    return [*pieces, rest] if pieces else rest
 
 
 def _sender(message: Any) -> str:

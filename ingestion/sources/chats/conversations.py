@@ -44,10 +44,19 @@ def conversation(name: str, media_type: str, source: str, written: "Written", in
     if not written.messages:
         raise nothing_said(name, written.unreadable)
     refuse_too_many(name, len(written.messages))
-    text, items = _rendered(written.messages, ZoneInfo(intake.timezone))
+    messages = map(_with_long_quotation, written.messages) if source in ("discord", "slack") else written.messages
+    text, items = _rendered(messages, ZoneInfo(intake.timezone))
     if written.unreadable:
         text += f"\n({written.unreadable:,} messages could not be read.)\n"
-    return Reading(name=name, media_type=media_type, text=text, text_is_upload=False, source=source, items=tuple(items))
+    return Reading(
+        name=name,
+        media_type=media_type,
+        text=text,
+        text_is_upload=False,
+        source=source,
+        items=tuple(items),
+        left_out=not_read(written.unreadable),
+    )
 
 
 class Written:
@@ -74,11 +83,22 @@ def nothing_said(name: str, unreadable: int) -> Refused:
     return Refused("empty", f"{name!r} has no written messages in it.", "Export a chat in which somebody wrote.")
 
 
+def not_read(unreadable: int) -> tuple[str, ...]:
+    """For `Reading.left_out`."""
+    return (f"Messages that cannot be read were left out: {unreadable:,}.",) if unreadable else ()
+
+
 def refuse_too_many(name: str, messages: int) -> None:
     if messages > MOST_MESSAGES:
         raise Refused(
             "too_large", f"{name!r} has more than {MOST_MESSAGES:,} messages.", "Split it, or export a shorter period."
         )
+
+
+def _with_long_quotation(message: Message) -> Message:
+    """In Discord and Slack ">>>" at a line's beginning quotes all that follows."""
+    own, mark, quoted = f"\n{message.text}".partition("\n>>>")
+    return message._replace(text=(own + as_quotation(quoted)).strip()) if mark else message
 
 
 def _rendered(messages: Iterable[Message], zone: ZoneInfo) -> tuple[str, list[Item]]:
@@ -125,6 +145,11 @@ def printable(text: str) -> str:
     except UnicodeEncodeError:
         text = text.encode("utf-16", "surrogatepass").decode("utf-16", "replace")  # halves that belong together meet
     return text
+
+
+def as_quotation(words: str) -> str:
+    """On lines of their own that begin with ">": nobody's wishes are read from those."""
+    return "\n> " + words.strip().replace("\n", "\n> ") + "\n"
 
 
 @lru_cache(maxsize=4096)  # a chat has few names and many messages

@@ -11,6 +11,7 @@ from zoneinfo import ZoneInfo
 from ingestion.sources.chats.conversations import (
     Message,
     Written,
+    as_quotation,
     conversation,
     one_line,
     since_epoch,
@@ -135,4 +136,6 @@ def _text(message: Record) -> str:
 def _piece(piece: Any) -> str:
     if isinstance(piece, str):
         return piece
-    return text_at(cast(Record, piece), "text") if isinstance(piece, dict) else ""
+    record = cast(Record, piece if isinstance(piece, dict) else {})
+    words = text_at(record, "text")
+    return as_quotation(words) if text_at(record, "type") == "blockquote" else words

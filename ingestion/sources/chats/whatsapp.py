@@ -16,6 +16,7 @@ from ingestion.sources.chats.conversations import (
     Message,
     item_of,
     local_moment,
+    not_read,
     nothing_said,
     one_line,
     refuse_too_many,
@@ -96,6 +97,7 @@ class WhatsAppChat:
             text_is_upload=same and not is_archive,
             source="whatsapp",
             items=tuple(items),
+            left_out=not_read(unreadable),
         )
 
 
@@ -164,7 +166,9 @@ class _Chat:
         return found, unreadable
 
     def _moment(self, header: re.Match[str], order: Order) -> datetime | None:
-        day, clock = day_of(numbers_of(header), order), _clock(header)
+        """A date that is none in the file's order is read in the other: exports of two phones, put together."""
+        numbers, clock = numbers_of(header), _clock(header)
+        day = day_of(numbers, order) or day_of(numbers, "mdy" if order == "dmy" else "dmy")
         return None if day is None or clock is None else local_moment(datetime.combine(day, clock), self._zone)
 
     def _lines(self) -> Iterator[_Line]:

@@ -23,7 +23,26 @@ MAGIC = olefile.MAGIC
 _PROPERTIES = "__properties_version1.0"
 _MOST_BYTES = 8_000_000  # of one field
 _MOST_ATTACHED = 20
-_SENT = 0x0039
+_SENT, _CODE_PAGE, _INTERNET_CODE_PAGE = 0x0039, 0x3FFD, 0x3FDE
+_STORED_AS = {
+    **{page: page for page in (874, 932, 936, 949, 950, *range(1250, 1259))},
+    50220: 932,
+    50221: 932,
+    50222: 932,
+    51932: 932,
+    54936: 936,
+    51949: 949,
+    20866: 1251,
+    21866: 1251,
+    28592: 1250,
+    28595: 1251,
+    28596: 1256,
+    28597: 1253,
+    28598: 1255,
+    38598: 1255,
+    28599: 1254,
+}
+"""A mail's code page -> the one of Windows in which Outlook keeps its text where it does not use Unicode."""
 _EPOCH = datetime(1601, 1, 1, tzinfo=UTC)
 _KIND, _HEADER, _BODY, _HTML = "001A", "007D", "1000", "1013"
 _KEPT = ("From", "To", "Cc", "Subject", "Date", "Message-ID", "In-Reply-To", "References", "Auto-Submitted")
@@ -55,6 +74,9 @@ class _Fields:
         if raw := self.raw(f"{folder}__substg1.0_{tag}001F"):
             return raw.decode("utf-16-le", "replace").rstrip("\x00")
         old = self.raw(f"{folder}__substg1.0_{tag}001E")
+        page = self._number(_CODE_PAGE) or self._number(_INTERNET_CODE_PAGE)
+        if stored := _STORED_AS.get(page & 0xFFFF):
+            return old.decode(f"cp{stored}", "replace").rstrip("\x00")
         return decode("a field", old)[0].rstrip("\x00") if old else ""
 
     def raw(self, path: str) -> bytes:
@@ -64,12 +86,16 @@ class _Fields:
             return stream.read()
 
     def sent(self) -> datetime | None:
-        """Dates are not streams: 16 bytes each, behind a head of 32, a tag first and a value last."""
+        ticks = self._number(_SENT)
+        return _EPOCH + timedelta(microseconds=min(ticks // 10, 2**57)) if ticks else None
+
+    def _number(self, wanted: int) -> int:
+        """Numbers are not streams: 16 bytes each, behind a head of 32, a tag first and a value last. 0 without it."""
         stream = self.raw(_PROPERTIES)[32:]
         for tag, value in struct.iter_unpack("<I4xQ", stream[: len(stream) // 16 * 16]):
-            if tag >> 16 == _SENT:
-                return _EPOCH + timedelta(microseconds=min(value // 10, 2**57))
-        return None
+            if tag >> 16 == wanted:
+                return value
+        return 0
 
     def attached(self) -> Iterator[str]:
         folders = {path[0] for path in self._container.listdir() if path[0].startswith("__attach")}

@@ -31,6 +31,10 @@ _RULE = re.compile(r"[-_=*\u2013\u2014\u2500\s]{5,}")
 _TITLED = re.compile(
     r"\*?(?P<dashes>[-\u2013\u2014]{2,}+)(?P<title>[^-\u2013\u2014]{3,200}+(?:-[^-]{1,60}+){0,8})[-\u2013\u2014]{2,}\*?"
 )
+_RUN_IN = re.compile(
+    rf"(?<![-_])(?:-{{4,}}+[^-]{{3,60}}+-{{4,}}+|_{{8,}}+)\s*+[^\W\d_][^\d:]{{0,24}}:[^@]{{0,100}}?{_ADDRESS.pattern}"
+)
+"""A divider with the other mail's fields on the same line, as Yahoo and Android's mail write their plain text."""
 _SURELY_A_DIVIDER = 5  # dashes before a title: people who write headings take fewer
 _ENDED = re.compile(r"(?:(?<![\d.]\d)(?<!^\d)\.|[!?:。])$")
 """A sentence's end, which the point behind a day's number is not."""
@@ -76,6 +80,8 @@ def new_part(text: str, known: Correspondence = NOTHING_KNOWN) -> str:
     for at, line in enumerate(plain):
         if not line or marked[at]:
             continue
+        if (run_in := _RUN_IN.search(lines[at])) is not None:
+            return _kept([*lines[:at], lines[at][: run_in.start()]], marked, heads, at + 1)
         if page.is_divided(at) or page.is_header(at) or page.is_signed(at):
             return _kept(lines, marked, heads, _without_announcement(plain, at))
         if (above := page.attribution(at)) is not None:
@@ -138,7 +144,7 @@ class _Page(NamedTuple):
         if when and who:
             return True
         if who:  # "Dear Tom Reed:" begins a mail, "Tom Reed wrote:" a quotation
-            return start > 0 and "name" in signs
+            return start > 0 and ("name" in signs or ("bracket" in signs and bool(self.known.answers)))
         return bool(when) and start == end and bool(self.known.answers) and self._is_past(end, sure=len(when) > 1)
 
     def _is_past(self, at: int, *, sure: bool) -> bool:

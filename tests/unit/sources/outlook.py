@@ -20,6 +20,11 @@ def msg(fields: dict[str, str | bytes], sent: datetime | None = None) -> bytes:
     return _compound(streams)
 
 
+def msg_without_unicode(body: bytes, code_page: int) -> bytes:
+    properties = bytes(32) + struct.pack("<IIQ", 0x3FDE0003, 6, code_page)
+    return _compound({"__substg1.0_1000001E": body, "__properties_version1.0": properties})
+
+
 def _compound(streams: dict[str, bytes]) -> bytes:
     """One table of sectors first, then the directory, the table of small sectors, and the small sectors."""
     small, chains, entries = b"", list[int](), list[bytes]()

@@ -198,3 +198,8 @@ def test_spoiled_records_read_or_are_refused(whole: object) -> None:
         reads_or_is_refused("message_1.json", data)
 
     reads()
+
+
+def test_three_marks_quote_to_the_end_of_a_message_of_discord() -> None:
+    table = 'ID,Timestamp,Contents,Attachments\n1,2026-05-13 19:25:10+00:00,"Look\n>>> No.\nI hate boats.",\n'
+    assert chat("messages.csv", table).items[0].text == "Look\n> No.\n> I hate boats."

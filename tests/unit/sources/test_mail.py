@@ -10,7 +10,7 @@ from ingestion.events.items import own_authors
 from ingestion.sources import Refused, read, source_of
 from ingestion.statements.grammar.speakers import Speaker
 from tests.unit.sources.chats import reads_or_is_refused, said, spoiled
-from tests.unit.sources.outlook import msg
+from tests.unit.sources.outlook import msg, msg_without_unicode
 from tests.unit.sources.readings import intake
 
 HEAD = (
@@ -286,3 +286,11 @@ def test_apple_mails_own_file_is_its_mail_without_what_the_program_notes() -> No
     noted = '<?xml version="1.0"?>\n<plist version="1.0"><dict><key>flags</key><integer>1</integer></dict></plist>\n'
     [item] = read("1234.emlx", f"{len(mail)}        \n{mail}{noted}".encode(), intake()).items
     assert item.text == "I love hiking."
+
+
+@pytest.mark.parametrize(
+    ("words", "codec", "page"), [("I love 寿司", "cp932", 50220), ("I love Łódź", "cp1250", 28592)]
+)
+def test_outlooks_file_without_unicode_is_read_by_its_code_page(words: str, codec: str, page: int) -> None:
+    (item,) = read("a.msg", msg_without_unicode(words.encode(codec), page), intake()).items
+    assert item.text == words

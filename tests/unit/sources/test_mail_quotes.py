@@ -153,3 +153,16 @@ def test_a_mail_knows_by_its_header_whom_it_quotes() -> None:
     head = "From: Ana Sousa <ana@mail.example>\nTo: Ben Hall <ben@mail.example>\nSubject: Trip\nMessage-ID: <1@x>\n"
     mail = f"{head}\nI love hiking.\n\nBen Hall wrote:\n\n{QUOTED}\n"
     assert [item.text for item in read("a.eml", mail.encode(), intake()).items] == ["I love hiking."]
+
+
+@pytest.mark.parametrize(
+    "head",
+    [
+        f"\n  ----- Message transmis ----- De : {BEN}À : Ana <ana@mail.example>Envoyé : samedi 13 juin 2026, 20:01:10 UTC+2Objet : Trip\n",
+        f"-------- Original message --------From: {BEN} Date: 13/06/2026  20:01  (GMT+01:00) To: Ana Subject: Trip ",
+        f"\n________________________________From: {BEN}Sent: 13 June 2026 20:01\n",
+        "\n\nTom Reed <tom@mail.example> wrote:\n\n",
+    ],
+)
+def test_a_head_is_known_without_line_breaks_and_by_a_strangers_address(head: str) -> None:
+    assert new_part(f"I love hiking.{head}{QUOTED}", KNOWN) == "I love hiking."

@@ -1,11 +1,14 @@
 """Telegram Desktop's result.json: one chat, or a whole account."""
 
 import json
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 from hypothesis import given, settings
+from telethon.tl import types
 
+from ingestion.remotes.telegram_records import text_of
 from ingestion.sources import Refused, read
 from ingestion.sources.chats.telegram import bare_id
 from tests.unit.sources.chats import chat, local, reads_or_is_refused, said, spoiled
@@ -186,3 +189,17 @@ def test_a_spoiled_export_reads_or_is_refused(data: bytes) -> None:
 @given(data=spoiled(dumped(ACCOUNT)))
 def test_a_spoiled_account_reads_or_is_refused(data: bytes) -> None:
     reads_or_is_refused("result.json", data)
+
+
+def test_what_a_message_quotes_is_marked_in_an_export_and_in_a_poll() -> None:
+    exported = ["Look 🙂", {"type": "blockquote", "text": "No.\nI hate boats."}, "Pity"]
+    quote = types.MessageEntityBlockquote(offset=7, length=17)
+    assert text_of(SimpleNamespace(message="Look 🙂No.\nI hate boats.Pity", entities=[quote])) == exported
+    reading = chat("result.json", json.dumps(GROUP | {"messages": [message(1, exported)]}))
+    assert said(reading) == [("Ana Sousa", "Look 🙂\n> No.\n> I hate boats.\nPity")]
+
+
+def test_a_message_that_cannot_be_read_is_told() -> None:
+    messages = [message(1, "Hello"), message(2, "Lost", date="never", date_unixtime=None)]
+    reading = chat("result.json", json.dumps(GROUP | {"messages": messages}))
+    assert reading.left_out == ("Messages that cannot be read were left out: 1.",)

@@ -368,3 +368,10 @@ def test_a_spoiled_chat_reads_or_is_refused(data: bytes) -> None:
 @given(data=spoiled(zipped(**{"_chat.txt": IPHONE})))
 def test_a_spoiled_zip_reads_or_is_refused(data: bytes) -> None:
     reads_or_is_refused("WhatsApp Chat - Ben.zip", data)
+
+
+def test_dates_of_two_orders_are_both_read_and_one_that_is_none_is_told() -> None:
+    dates = ("5/30/26", "31/5/2026", "31/31/26")
+    reading = chat("WhatsApp Chat with Ben.txt", "".join(f"{day}, 16:14 - Ben: hello\n" for day in dates))
+    assert [local(item, "%m-%d") for item in reading.items] == ["05-30", "05-31"]
+    assert reading.left_out == ("Messages that cannot be read were left out: 1.",)

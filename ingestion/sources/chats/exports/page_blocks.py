@@ -9,6 +9,7 @@ from typing import Any
 import lxml.etree as etree
 from lxml.html import HTMLParser, fragment_fromstring
 
+from ingestion.sources.chats.conversations import as_quotation
 from ingestion.sources.documents.markup import html_text, rewritten
 
 SHOWN_AS = frozenset({"title", "alt"})
@@ -71,8 +72,7 @@ def _parts(element: Any, as_laid_out: bool) -> Iterator[str]:
         elif child.tag == "img":
             yield child.get("alt") or ""
         elif child.tag == "blockquote" or "chatlog__markdown-quote-content" in (child.get("class") or ""):
-            quoted = "".join(_parts(child, as_laid_out)).strip()
-            yield "\n> " + quoted.replace("\n", "\n> ") + "\n"
+            yield as_quotation("".join(_parts(child, as_laid_out)))
         elif isinstance(child.tag, str):
             yield from _parts(child, as_laid_out)
         yield _laid_out(child.tail, as_laid_out)
