@@ -22,7 +22,7 @@ from actors.prediction.predictor import Predictor
 from actors.prediction.questions import Question
 from actors.reconciliation import mend
 from actors.voting.adviser import Adviser
-from actors.voting.move_prompt import phrased
+from actors.voting.moves.prompt import phrased
 from actors.voting.positions import open_candidates, take_position
 from actors.voting.recommendation import Advice, Recommending, Shown
 from actors.voting.revision import next_move, revise

@@ -6,8 +6,8 @@ Nothing else that is said changes a score, however often or well it is said.
 
 from collections.abc import Mapping, Sequence
 
-from actors.voting.move_phrasing import Speech
-from actors.voting.objections import objections
+from actors.voting.moves.objections import objections
+from actors.voting.moves.phrasing import Speech
 from actors.voting.stance import NEUTRAL
 from parley.ballots import Ballot, Move, Option, Proposal, ScoreChange, Stance
 from parley.preferences import PreferenceCard

@@ -10,7 +10,7 @@ from hashlib import sha256
 
 from actors.card.card import CardFold, for_a_room
 from actors.matching.similarity import Meaning
-from actors.voting.move_prompt import phrased
+from actors.voting.moves.prompt import phrased
 from actors.voting.positions import take_position
 from actors.voting.revision import next_move, revise
 from actors.voting.stance import take_stances

@@ -13,7 +13,7 @@ from autogen_agentchat.base import Response
 from autogen_agentchat.messages import BaseChatMessage, TextMessage
 from autogen_agentchat.teams import RoundRobinGroupChat
 
-from actors.voting.move_prompt import rephrasing
+from actors.voting.moves.prompt import rephrasing
 from memory.encoders.tokenizer import Wordpieces
 from negotiation.talk.autogen_chat import converse
 from negotiation.talk.disclosure import disclosed_move

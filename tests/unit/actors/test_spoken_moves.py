@@ -6,8 +6,8 @@ from typing import Any, cast
 
 import pytest
 
-from actors.voting.move_grounds import grounds
-from actors.voting.move_prompt import phrased
+from actors.voting.moves.grounds import grounds
+from actors.voting.moves.prompt import phrased
 from actors.voting.revision import next_move
 from actors.voting.tasks import hours_for_tasks
 from parley.ballots import Move, Stance

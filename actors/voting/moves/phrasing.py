@@ -8,8 +8,8 @@ from collections.abc import Iterable, Sequence
 from datetime import timedelta
 
 from actors.matching.availability import zone_of
-from actors.voting.move_grounds import grounds, sources
-from actors.voting.objections import Objection
+from actors.voting.moves.grounds import grounds, sources
+from actors.voting.moves.objections import Objection
 from actors.voting.yes_no import answers
 from parley.ballots import NO_OPINION, Ballot, IssueKind, Move, Option, Proposal, Stance, spoken_label
 from parley.identity import derived_id
