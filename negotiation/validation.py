@@ -3,6 +3,7 @@
 Nothing is repaired in anybody's favour: a refused ballot is an Absence, an unproven change leaves the score as it was.
 """
 
+from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
@@ -103,12 +104,12 @@ class Revision:
 
 
 def examined_revision(revised: Ballot, sealed: Ballot, options: Sequence[Option], heard: Sequence[Move]) -> Revision:
-    """The sealed ballot with those changes that name new evidence: something another twin cited in the talk.
+    """The sealed ballot with those changes that name new evidence: something another twin cited on that option.
 
     Raises VoteError as `examined_ballot` does. Everything else that differs from the sealed ballot is as it was.
     """
     sent = examined_ballot(revised, sealed.person, "revision", options)
-    disclosed = {each for move in heard if move.speaker != sealed.person for each in move.evidence}
+    disclosed = _bearing_on(sealed, heard)
     changes = {change.option: change for change in sent.changes}
     labels = {option.id: option.label for option in options}
     stances: list[Stance] = []
@@ -120,7 +121,7 @@ def examined_revision(revised: Ballot, sealed: Ballot, options: Sequence[Option]
             stances.append(before)
             continue
         change = changes.get(before.option)
-        new = disclosed - set(before.evidence)
+        new = disclosed[before.option] - set(before.evidence)
         if (
             change is not None
             and change.because in new
@@ -135,6 +136,20 @@ def examined_revision(revised: Ballot, sealed: Ballot, options: Sequence[Option]
         update={"stances": tuple(stances), "changes": tuple(each for each in sent.changes if each.option in kept)}
     )
     return Revision(ballot, tuple(ignored))
+
+
+def _bearing_on(sealed: Ballot, heard: Sequence[Move]) -> defaultdict[str | None, set[str]]:
+    """Option -> the evidence that others cited on it. What rules out the favourite bears on the next choice too."""
+    cited = defaultdict[str | None, set[str]](set)
+    ruled_out: set[str | None] = set()
+    for move in (each for each in heard if each.speaker != sealed.person):
+        for option in (move.option, *move.against):
+            cited[option].update(move.evidence)
+            if move.kind == "object":
+                ruled_out.add(option)
+    left = tuple(stance for stance in sealed.stances if stance.option not in ruled_out)
+    cited[sealed.model_copy(update={"stances": left}).choice] |= cited[sealed.choice]
+    return cited
 
 
 def _stance_on(ballot: Ballot, option: str) -> Stance:

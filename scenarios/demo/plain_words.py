@@ -30,6 +30,8 @@ VERBS: dict[str, str] = {
     "support": "supports",
     "object": "objects",
     "concede": "concedes",
+    "offer": "offers",
+    "accept": "accepts",
     "ask": "asks",
     "pass": "passes",
 }

@@ -16,7 +16,7 @@ from scenarios.simulation.delegate import Delegate, dealbreaker
 from scenarios.simulation.games import issues_of, numbered
 from scenarios.simulation.liars import INVENTED, Liar, Persuader
 from scenarios.simulation.sitting import NOW, Simulated, Sitting, remembered, sit
-from tests.fakes.room_people import charter_for
+from tests.fakes.room_people import House, Person, charter_for, issue
 
 HOUR = timedelta(hours=1)
 
@@ -55,6 +55,14 @@ async def test_a_veto_counts_only_on_an_own_dealbreaker_or_an_appointment_in_the
     assert held.picks == {"A": "1" if counts else "0"}
     assert [each.person for each in held.verdict.certificate.struck] == ([] if counts else ["eve"])
     assert ("Vetoes without evidence did not count: Eve." in held.verdict.explanation) is not counts
+
+
+async def test_evidence_on_one_option_is_no_excuse_to_move_another() -> None:
+    charter = charter_for(PAIR, {"issues": [issue("film", "a", "b", "c")]})
+    house = House(charter)
+    await house.room(Person("ana", {"a": 5}), Person("ben", {"b": 5, "c": 4}, persuaded_to={"a": 3, "c": 0})).run()
+    revised = await house.journal.find("room/r1", "ballot:revision:ben")
+    assert revised is not None and [each["after"] for each in revised.payload["changes"]] == [3]
 
 
 # --- the certificate
