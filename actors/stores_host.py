@@ -102,8 +102,8 @@ class RemoteRecall(_Remote):
     async def trim(self, at: datetime) -> int:
         return await self._call("trim", at)
 
-    async def clear(self, person: str) -> None:
-        await self._call("clear", person)
+    async def clear(self, person: str) -> int:
+        return await self._call("clear", person)
 
 
 class RemoteGraph(_Remote):
@@ -131,8 +131,11 @@ class RemoteGraph(_Remote):
     ) -> list[Fact]:
         return await self._call("search", group, query, anchor=anchor, at=at, grace_days=grace_days, limit=limit)
 
-    async def clear(self, group: str) -> None:
-        await self._call("clear", group)
+    async def clear(self, group: str) -> int:
+        return await self._call("clear", group)
+
+    async def compact(self) -> bool:
+        return await self._call("compact")
 
 
 class RemoteReader(_Remote):

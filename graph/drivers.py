@@ -83,6 +83,8 @@ class Database(Protocol):
 
     async def drop(self, group: str) -> None: ...
 
+    async def compact(self) -> bool: ...
+
     async def ping(self) -> object:
         """Ends when the server answers anything, also while every connection is busy."""
         ...
@@ -194,6 +196,31 @@ class FalkorGroups:
             if "empty key" not in str(cause):
                 raise
 
+    async def compact(self) -> bool:
+        """Its append-only file holds every query there was, and its telemetry streams the latest ones."""
+        server = self._client.connection
+        try:
+            async for key in server.scan_iter("telemetry{*}", count=1000):
+                await server.delete(key)
+            kept = await server.config_get("appendonly", "save")
+            await self._saved()
+            if kept["appendonly"] == "yes":
+                await server.bgrewriteaof()
+                await self._saved()
+            if kept["save"]:
+                await server.bgsave()
+            return await self._saved()
+        except redis.exceptions.ResponseError:  # a server that others run for us allows none of this
+            return False
+
+    async def _saved(self) -> bool:
+        """Waits until no file is being written; whether the last ones came out well."""
+        while True:
+            told = await self._client.connection.info("persistence")
+            if not (told["aof_rewrite_in_progress"] or told["aof_rewrite_scheduled"] or told["rdb_bgsave_in_progress"]):
+                return told["aof_last_bgrewrite_status"] == told["rdb_last_bgsave_status"] == "ok"
+            await asyncio.sleep(0.05)
+
     async def ping(self) -> object:
         return await self._aside.execute_command("PING")
 
@@ -244,6 +271,11 @@ class Neo4jGroups:
     async def drop(self, group: str) -> None:
         while (await self.write(group, queries.CLEAR_SOME, {}))[0]["deleted"]:
             pass
+
+    async def compact(self) -> bool:
+        """It has no way to. Whoever runs it may have emptied it instead, and its indices with it."""
+        self._indexed = False
+        return False
 
     async def ping(self) -> object:
         """Stays out while nobody is there: work would be tried for half a minute by the client itself."""

@@ -87,4 +87,4 @@ def _prepare(server: Server, executable: Path, module: Path) -> Launch:
         "loadmodule": str(module),
     }
     words = [word for name, value in options.items() for word in (f"--{name}", value)]
-    return Launch((str(executable), *words))
+    return Launch((str(executable), *words, "CMD_INFO", "no"))  # else it keeps the last queries, with their texts

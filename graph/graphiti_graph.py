@@ -134,10 +134,15 @@ class GraphitiGraph:
         found = await self._attempt(lambda: self._database.read(_checked(group), query, params))
         return [{name: rows.portable(value) for name, value in row.items()} for row in found]
 
-    async def clear(self, group: str) -> None:
-        """Drop everything the group holds, its record of the embedder too."""
+    async def clear(self, group: str) -> int:
+        """Drop everything the group holds, its record of the embedder too. Returns how many facts."""
         self._readable.discard(group)
-        await self._attempt(lambda: self._database.drop(_checked(group)))
+        counted = await self.cypher(group, queries.COUNT_FACTS)
+        await self._attempt(lambda: self._database.drop(group))
+        return sum(row["facts"] for row in counted)
+
+    async def compact(self) -> bool:
+        return await self._attempt(self._database.compact)
 
     async def close(self) -> None:
         await self._database.close()
@@ -208,18 +213,17 @@ class GraphitiGraph:
                 await self._database.write(group, queries.DELETE_FACTS, ids)
             await self._project(group, fresh.values(), edges)
             await self._save(group, [], edges)
-            await self._settle(group, facts)
+            await self._settle_places(group, {rows.moment_of(fact).place for fact in facts})
 
     async def _retract(self, group: str, evidence_ids: list[str]) -> int:
         async with self._writing[group]:
             if not await self._known(group):
                 return 0
             found = await self._database.read(group, queries.RESTING_ON, {"evidence": evidence_ids})
-            if not found:
-                return 0
             moments = [rows.moment_from(row) for row in found]
             ids = {"sources": sorted({each.source for each in moments}), "ids": [each.id for each in moments]}
             await self._database.write(group, queries.DELETE_FACTS, ids)
+            await self._database.write(group, queries.DELETE_ORPHANS, {})
             await self._settle_places(group, {moment.place for moment in moments})
             return len(moments)
 
@@ -314,14 +318,11 @@ class GraphitiGraph:
         for relation, batch in relations.items():
             await self._database.write(group, queries.project(relation), {"facts": batch})
 
-    async def _settle(self, group: str, facts: Sequence[Fact]) -> None:
+    async def _settle_places(self, group: str, places: set[Slot]) -> None:
         """End what is superseded, and look again until nothing is left to end.
 
         Of writers at once each sees only what was saved before it looked; the last to write looks after all of them.
         """
-        await self._settle_places(group, {rows.moment_of(fact).place for fact in facts})
-
-    async def _settle_places(self, group: str, places: set[Slot]) -> None:
         while changed := changes.resettled((await self._stored_at(group, places)).values()):
             by_relation: dict[Relation, list[dict[str, Any]]] = {}
             for moment in changed:

@@ -1,11 +1,12 @@
 """A real Neo4j 5.26 on this machine, without Docker: fetched from Maven Central, run on Java 17.
 
-`python -m graph.local_neo4j fetch|start|stop|status --folder .neo4j`
+`python -m graph.local_neo4j fetch|start|stop|status|empty --folder .neo4j`
 """
 
 import argparse
 import json
 import secrets
+import shlex
 import shutil
 import socket
 import subprocess
@@ -89,6 +90,20 @@ def end(home: Path) -> bool:
     return stop(_server(home.resolve()), within_s=60.0)
 
 
+def empty(home: Path, library: Path) -> Login:
+    """Start it again without its data. Deleted text stays in Neo4j's store, log and indices until they are removed."""
+    end(home)
+    for kept in (home / "data" / part / "neo4j" for part in ("databases", "transactions")):
+        if kept.exists():
+            shutil.rmtree(kept)
+    return start(home, library)
+
+
+def emptying(folder: Path) -> str:
+    """The command for PARLEY_ERASURE__EMPTY_GRAPH."""
+    return shlex.join([sys.executable, "-m", "graph.local_neo4j", "empty", "--folder", str(folder.resolve())])
+
+
 def _server(home: Path) -> Server:
     return Server("neo4j", home, lambda _: _answers(home))
 
@@ -150,7 +165,7 @@ def _first_login(login: Login, within_s: float) -> None:
 
 def main(arguments: list[str] | None = None) -> int:
     parser = argparse.ArgumentParser(prog="python -m graph.local_neo4j", description=__doc__)
-    parser.add_argument("command", choices=["fetch", "start", "stop", "status"])
+    parser.add_argument("command", choices=["fetch", "start", "stop", "status", "empty"])
     parser.add_argument("--folder", type=Path, default=REPOSITORY / ".neo4j")
     chosen = parser.parse_args(arguments)
     try:
@@ -166,22 +181,26 @@ def _run(command: str, folder: Path) -> int:
         case "fetch":
             print(f"Neo4j's jars are in {fetch(folder)}")
         case "start":
-            print(_shown(start(home, fetch(folder))))
+            print(_shown(start(home, fetch(folder)), folder))
+        case "empty":
+            empty(home, fetch(folder))
+            print("Neo4j is empty: `make rebuild` fills it again")
         case "stop":
             print("Neo4j is stopped" if end(home) else "Neo4j was not running")
         case _:
             login = running(home)
-            print(_shown(login) if login else "Neo4j is not running")
+            print(_shown(login, folder) if login else "Neo4j is not running")
             return 0 if login else 3
     return 0
 
 
-def _shown(login: Login) -> str:
+def _shown(login: Login, folder: Path) -> str:
     """As lines for .env."""
     return (
         f"PARLEY_STORES__GRAPH_URL={login.url}\n"
         f"PARLEY_STORES__GRAPH_USER={login.user}\n"
-        f"PARLEY_STORES__GRAPH_PASSWORD={login.password}"
+        f"PARLEY_STORES__GRAPH_PASSWORD={login.password}\n"
+        f'PARLEY_ERASURE__EMPTY_GRAPH="{emptying(folder)}"'
     )
 
 

@@ -48,6 +48,11 @@ MATCH (s:Entity {group_id: $group})-[e]->() WHERE s.uuid IN $sources AND e.uuid 
 DELETE e
 """
 
+DELETE_ORPHANS = "MATCH (n:Entity {group_id: $group}) WHERE NOT n:Proposal AND NOT (n)--() DELETE n"
+"""A topic or a name that no fact leads to would still tell what was said."""
+
+COUNT_FACTS = "MATCH (:Entity {group_id: $group})-[e:RELATES_TO]->() RETURN count(e) AS facts"
+
 
 def project(relation: Relation) -> str:
     """Write `(:Source)-[:RELATION {ts, until}]->(:Target)` beside RELATES_TO, so that plain Cypher reads naturally."""

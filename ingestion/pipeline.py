@@ -32,7 +32,7 @@ from memory.journal.events import About, PostgresJournal
 from memory.journal.originals import Originals
 from memory.journal.registry import Person, Registry
 from parley.clock import Clock
-from parley.errors import IngestionError, SyncError
+from parley.errors import IngestionError, RequestError, SyncError
 from parley.identity import twin_address
 from parley.log import bound
 from parley.ports import ChatModel
@@ -102,6 +102,9 @@ class Pipeline:
         except Refused as refusal:
             advice = f" {refusal.what_to_do}" if refusal.what_to_do else ""
             await documents.set_aside(job, refusal.code, f"{refusal}{advice}")
+        except RequestError as refusal:  # it was erased meanwhile, or holds what cannot be stored
+            await documents.holdings.discard([job.sha256])
+            return await self._again(job, "unreadable", f"It could not be read: {type(refusal).__name__}.")
         except SyncError as error:
             return await self._again(job, "store_unavailable", str(error))
         except Exception as error:
@@ -200,7 +203,9 @@ class _Reading:
         names = (person.name, *person.aliases)
         intake = Intake(now=job.uploaded_at, timezone=person.timezone, names=names, limit_bytes=stores.limit_bytes)
         reading = await asyncio.to_thread(read, job.name, data, intake)
-        if not reading.text_is_upload:
+        if reading.text_is_upload:
+            await stores.originals.drop_text(job.sha256)
+        else:
             await stores.originals.put_text(job.sha256, reading.text)
         about = Upload(
             person=Speaker(uid=person.uid, name=person.name, aliases=person.aliases),

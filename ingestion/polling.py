@@ -66,5 +66,6 @@ class Polling:
             nonlocal same
             same = await self._connections.polled(connection, read, fetched.cursor)
 
-        await self._documents.receive(NewUpload(read.person, None, files, new_transaction()), advance)
+        upload = NewUpload(read.person, None, files, new_transaction(), connection=f"{read.kind}/{read.name}")
+        await self._documents.receive(upload, advance)
         return same

@@ -31,6 +31,8 @@ _SETTINGS = {
     "shared_buffers": "64MB",
     "fsync": "on",
     "wal_level": "minimal",
+    "wal_recycle": "off",  # a segment that is kept for reuse keeps what was erased
+    "log_error_verbosity": "terse",  # the details of an error quote rows
     "max_wal_senders": "0",
     "jit": "off",
     "timezone": "UTC",

@@ -390,8 +390,8 @@ VALUES (%(person)s, %(sha256)s, %(name)s, %(media_type)s, %(size)s, %(project)s,
 ON CONFLICT (person, sha256) DO UPDATE SET project = coalesce(document.project, excluded.project);
 
 -- name: put_upload
-INSERT INTO upload (id, person, project, uploaded_at, transaction_id, left_out)
-VALUES (%(id)s, %(person)s, %(project)s, %(at)s, %(transaction_id)s, %(left_out)s::text[])
+INSERT INTO upload (id, person, project, uploaded_at, transaction_id, left_out, connection)
+VALUES (%(id)s, %(person)s, %(project)s, %(at)s, %(transaction_id)s, %(left_out)s::text[], %(connection)s)
 ON CONFLICT DO NOTHING;
 
 -- name: last_accepted
@@ -478,6 +478,10 @@ SELECT id, person, project, uploaded_at, left_out FROM upload WHERE id = %(id)s;
 -- name: upload_files
 SELECT place, found, owned, since, until, left_out, name, sha256, state, code, reason, source, items, done
 FROM upload_file WHERE upload = %(id)s ORDER BY place;
+
+-- name: files_held
+SELECT DISTINCT f.sha256 FROM upload_file f JOIN upload u ON u.id = f.upload
+WHERE f.sha256 = ANY(%(files)s) AND f.size > 0 AND u.person IS DISTINCT FROM %(other_than)s;
 
 -- name: documents_of
 SELECT person, sha256, name, media_type, size, project, stored_at FROM document

@@ -18,7 +18,7 @@ from negotiation.talk.disclosure import DisclosureTier
 from negotiation.terms import WEEK_S, Terms
 from parley.ballots import Issue, IssueKind, Proposal, Rule
 from parley.errors import RequestError
-from parley.identity import UID_PATTERN, derived_id, room_address
+from parley.identity import UID_PATTERN, derived_id, is_pseudonym, room_address
 from parley.records import Draft, EpisodeKind, Value
 
 __all__ = ["IssueRequest", "OptionRequest"]  # parts of a request
@@ -75,6 +75,11 @@ class Charter(Terms):
     names: Mapping[str, str] = Field(default_factory=dict)  # what the participants are called
     read_by: ReadBy = "planner"
     opened_by: str | None = None  # the person who was signed in
+    redacted_from: str | None = Field(default=None, exclude_if=lambda hash: hash is None)  # its hash before an erasure
+
+    @property
+    def has_erased_people(self) -> bool:
+        return any(map(is_pseudonym, self.proposal.participants))
 
     @property
     def electors(self) -> tuple[str, ...]:
@@ -96,6 +101,8 @@ class Charter(Terms):
         Where and when the room is held is not among the terms: the same question put to the same people under the
         same rule draws the same lots, in whichever room.
         """
+        if self.redacted_from:
+            return self.redacted_from
         terms = self.model_dump(
             mode="json", exclude={"read_by": True, "opened_by": True, "proposal": {"id", "room", "asked_at", "names"}}
         )

@@ -4,6 +4,7 @@ An id is a function of what it names (uuid5), never of when or in which order it
 arrival of the same thing gets the same id, and a rebuilt view gets the ids it had.
 """
 
+import re
 from collections.abc import Iterable
 from typing import Annotated, NewType
 from unicodedata import category
@@ -81,6 +82,15 @@ def planner_of(projects: Iterable[str]) -> str:
 def planned_by(sender: str) -> frozenset[str]:
     """The projects for which a planner asks; none of a person."""
     return frozenset(sender.partition("planner:")[2].split(",")) - {""}
+
+
+def new_pseudonym() -> str:
+    """What a room calls somebody who was erased. Nothing leads back from it, or on to another room."""
+    return f"former-{uuid4().hex[:12]}"
+
+
+def is_pseudonym(person: str) -> bool:
+    return re.fullmatch("former-[0-9a-f]{12}", person) is not None
 
 
 def person_group(person: str) -> str:

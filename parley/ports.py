@@ -142,7 +142,9 @@ class Recall(Protocol):
         """Delete, in every namespace, what had expired by `at`. Returns how many memories."""
         ...
 
-    async def clear(self, person: str) -> None: ...
+    async def clear(self, person: str) -> int:
+        """Returns how many memories went."""
+        ...
 
 
 class FactGraph(Protocol):
@@ -174,7 +176,13 @@ class FactGraph(Protocol):
         """Facts valid at `at` or ended within `grace_days` before it, nearest in meaning first."""
         ...
 
-    async def clear(self, group: str) -> None: ...
+    async def clear(self, group: str) -> int:
+        """Returns how many facts went."""
+        ...
+
+    async def compact(self) -> bool:
+        """Have the database write its files anew, without what was deleted. False: it cannot."""
+        ...
 
 
 class ChatMessage(Value):

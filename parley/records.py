@@ -35,6 +35,7 @@ class EpisodeKind(StrEnum):
     CORRECTION = "correction"
     RATING = "rating"
     MEMORY = "memory"
+    ERASED = "erased"
     # a room's phases
     CHARTER = "charter"
     POSITION = "position"

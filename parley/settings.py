@@ -119,7 +119,19 @@ class Limits(_Group):
     requests: int = Field(1200, ge=1, description="Requests a minute")
     rooms: int = Field(60, ge=1, description="Rooms opened an hour")
     uploads: int = Field(600, ge=1, description="Uploads, polls, imports and exports an hour")
+    erasures: int = Field(120, ge=1, description="Erasures an hour; that of a whole person is never refused")
     streams: int = Field(16, ge=1, description="Answers under way, event streams and WebSockets at a time")
+
+
+class Erasure(_Group):
+    """What is erased is gone from every store at once. Its bytes go when the stores' files are written anew."""
+
+    rewrite_after_s: float = Field(
+        0.0, ge=0, description="Seconds that erasures gather before that; it locks each table a while. 0: at once"
+    )
+    empty_graph: str | None = Field(
+        None, description="For Neo4j, which cannot: a command that restarts it empty. The graph is then rebuilt"
+    )
 
 
 class Ray(_Group):
@@ -295,6 +307,7 @@ class Settings(BaseSettings):
     serve: Serve = Serve.model_validate({})
     auth: Auth = Auth.model_validate({})
     limits: Limits = Limits.model_validate({})
+    erasure: Erasure = Erasure.model_validate({})
     ray: Ray = Ray.model_validate({})
     ingestion: Ingestion = Ingestion.model_validate({})
     gemini: Gemini = Gemini.model_validate({})

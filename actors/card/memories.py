@@ -31,7 +31,7 @@ SUMMARY = 0.6
 
 def memories_of(person: str, episodes: Iterable[Episode]) -> list[NewMemory]:
     """Every memory these events leave with this person."""
-    return [memory for episode in episodes for memory in _of(person, episode)]
+    return [memory for episode in episodes for memory in _of(person, episode) if memory.text.strip()]
 
 
 def voice_memory(person: str, text: str, at: datetime) -> NewMemory:

@@ -7,6 +7,7 @@ from typing import Any, Literal
 
 from pydantic_core import to_json
 
+from memory.erasure.holdings import Holdings
 from memory.jobs import NewJob, enqueue
 from memory.journal.connections import POLL, ConnectionName
 from memory.journal.contents import Contents
@@ -46,13 +47,14 @@ class NewFile:
 
 @dataclass(frozen=True)
 class NewUpload:
-    """`left_out`: what of its zips is no file of its own, and why."""
+    """`left_out`: what of its zips is no file of its own, and why. `connection`: `kind/name` of its source."""
 
     person: PersonId
     project: ProjectId | None
     files: Sequence[NewFile]
     transaction_id: str
     left_out: Sequence[str] = ()
+    connection: str | None = None
 
 
 class Document(Value):
@@ -153,6 +155,7 @@ class Documents:
         self._postgres = postgres
         self._originals = originals
         self._clock = clock
+        self.holdings = Holdings(postgres, originals)
 
     async def keep(self, file: NewFile) -> NewFile:
         """Store one file now, so that a large upload is never held as a whole."""
@@ -171,6 +174,7 @@ class Documents:
             "project": upload.project,
             "at": await self.not_before(upload.person, self._clock.now()),
             "transaction_id": upload.transaction_id,
+            "connection": upload.connection,
             "left_out": [_storable(each) for each in upload.left_out],
         }
         rows: list[dict[str, Any]] = [
@@ -192,7 +196,8 @@ class Documents:
             if also is not None:
                 await also(connection)
 
-        await self._postgres.run(work)
+        async with self.holdings.unless_refused([row["sha256"] for row in rows]):
+            await self._postgres.run(work)
         return id
 
     async def not_before(self, person: PersonId, now: datetime) -> datetime:

@@ -26,10 +26,11 @@ _REACHED: dict[Thing, LiteralString] = {
     "person": f"asked IN (SELECT person FROM project_member WHERE project IN ({_PROJECTS}))",
     "room": f"EXISTS ({_CHARTERS} AND stream = 'room/' || asked)",
     "proposal": f"EXISTS ({_CHARTERS} AND payload -> 'proposal' ->> 'id' = asked)",
-    "upload": "EXISTS (SELECT FROM upload WHERE person = %(person)s AND id = asked)",
     "recommendation": (
         "EXISTS (SELECT FROM event WHERE stream = 'twin/' || %(person)s AND key = 'recommendation:' || asked)"
     ),
+    "upload": "EXISTS (SELECT FROM upload WHERE person = %(person)s AND id = asked) "
+    "OR EXISTS (SELECT FROM erasure WHERE person = %(person)s AND target = mark_of('upload//' || asked))",
     "dead_letter": "EXISTS (SELECT FROM dead_letter WHERE person = %(person)s AND id = asked)",
 }
 

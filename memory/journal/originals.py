@@ -5,7 +5,7 @@ import hashlib
 import os
 import re
 import tempfile
-from collections.abc import Generator
+from collections.abc import Generator, Iterable
 from contextlib import contextmanager
 from pathlib import Path
 
@@ -44,12 +44,28 @@ class Originals:
 
     async def put_text(self, sha256: str, text: str) -> None:
         """The text that spans of this document point into, where it is not the file itself (PDF)."""
-        await asyncio.to_thread(_write, self._text_path(sha256), text.encode())
+        await asyncio.to_thread(_write, self._text_path(sha256), text.encode(), anew=True)
+
+    async def drop_text(self, sha256: str) -> None:
+        """Its spans point into the file itself, whatever an erasure or an import has left beside it."""
+        await asyncio.to_thread(_remove, self._text_path(sha256))
 
     async def text(self, sha256: str) -> bytes:
         """What spans of this document point into: the extracted text (UTF-8), else the file as uploaded."""
         path = self._text_path(sha256)
         return await asyncio.to_thread(self._bytes, path if path.exists() else self.path(sha256))
+
+    async def remove(self, sha256: str) -> None:
+        await asyncio.to_thread(_remove, self.path(sha256), self._text_path(sha256))
+
+    async def redact(self, sha256: str, holes: Iterable[tuple[int, int]]) -> None:
+        """Keep only its text, with spaces in these byte ranges. Twice is as good as once."""
+        if self.path(sha256).exists() or self._text_path(sha256).exists():
+            text = bytearray(await self.text(sha256))
+            for start, end in holes:
+                text[start:end] = b" " * (end - start)
+            await asyncio.to_thread(_write, self._text_path(sha256), bytes(text), anew=True)
+            await asyncio.to_thread(_remove, self.path(sha256))
 
     def path(self, sha256: str) -> Path:
         """Where the original lies. Raises RequestError 404 for what is not a sha256."""
@@ -70,9 +86,16 @@ class Originals:
 
 
 @_on_disk()
-def _write(path: Path, data: bytes) -> None:
+def _remove(*paths: Path) -> None:
+    for path in filter(Path.exists, paths):
+        path.unlink()
+        _sync(path.parent)
+
+
+@_on_disk()
+def _write(path: Path, data: bytes, *, anew: bool = False) -> None:
     """All of it or nothing, and on the disk before we say so. What is there already has the same content."""
-    if path.exists():
+    if path.exists() and not anew:
         return
     path.parent.mkdir(parents=True, exist_ok=True)
     descriptor, name = tempfile.mkstemp(dir=path.parent)

@@ -91,9 +91,9 @@ class Mem0Cloud:
         rows = await self._rows("*", {"metadata": {"expires": "yes"}})
         return await self._delete([row for row in rows if _expired(_memory(row), at)])
 
-    async def clear(self, person: str) -> None:
+    async def clear(self, person: str) -> int:
         """By ids, so that nothing written afterwards can be caught by it."""
-        await self._delete(await self._rows(person))
+        return await self._delete(await self._rows(person))
 
     async def _delete(self, rows: Sequence[Row]) -> int:
         for some in batched(rows, _MOST_DELETED):

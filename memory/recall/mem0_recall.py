@@ -140,8 +140,8 @@ class Mem0Recall:
     async def trim(self, at: datetime) -> int:
         return await self._answered(self._collection.trim, at.timestamp())
 
-    async def clear(self, person: str) -> None:
-        await self._answered(self._collection.clear, person)
+    async def clear(self, person: str) -> int:
+        return await self._answered(self._collection.clear, person)
 
     async def drop(self) -> None:
         """Forget every namespace, and which model its vectors are of: the first step of `make rebuild`."""

@@ -74,14 +74,9 @@ class Collection:
 
         return self.run(select)
 
-    def clear(self, person: str) -> None:
+    def clear(self, person: str) -> int:
         """Delete one person's rows, at once: Mem0's own `delete_all` reads and deletes them one by one."""
-
-        def delete(pool: ConnectionPool) -> None:
-            with pool.connection() as connection:
-                connection.execute(self._sql("DELETE FROM {table} WHERE payload->>'user_id' = %s"), [person])
-
-        self.run(delete)
+        return self._deleted("DELETE FROM {table} WHERE payload->>'user_id' = %s", [person])
 
     def forget(self, person: str, journal_ids: Sequence[str]) -> int:
         """Delete what these journal events left with a person. Returns how many rows."""

@@ -10,7 +10,7 @@ from typing import Literal
 from parley.errors import RequestError
 from parley.settings import Limits
 
-type Rate = Literal["requests", "rooms", "uploads"]
+type Rate = Literal["requests", "rooms", "uploads", "erasures"]
 
 _SWEPT_EVERY_S = 60.0
 
@@ -33,6 +33,7 @@ class Limiter:
             "requests": (limits.requests, 60.0, "a minute"),
             "rooms": (limits.rooms, 3600.0, "an hour"),
             "uploads": (limits.uploads, 3600.0, "an hour"),
+            "erasures": (limits.erasures, 3600.0, "an hour"),
         }
         self._full_at: dict[tuple[str, Rate], float] = {}
         self._swept_at = clock()

@@ -51,9 +51,17 @@ WHO_MAY: dict[str, Rule] = {
     "GET /people/{uid}/usage": oneself("uid"),
     "PUT /people/{uid}/sources/{kind}/{name:path}": oneself("uid").counted("uploads"),
     "POST /people/{uid}/sources/{kind}/{name:path}": oneself("uid").counted("uploads"),
-    "DELETE /people/{uid}/sources/{kind}/{name:path}": oneself("uid"),
+    "DELETE /people/{uid}/sources/{kind}/{name:path}": oneself("uid").counted("erasures"),
     "POST /upload": oneself("form.person").counted("uploads") & if_named(member_of, "form.project"),
     "GET /uploads/{id}": own_upload("id"),
+    # Out and away
+    "DELETE /people/{uid}": oneself("uid"),
+    "DELETE /uploads/{id}": own_upload("id").counted("erasures"),
+    "GET /twin/{uid}/memories": oneself("uid"),
+    "DELETE /twin/{uid}/memories/{id}": oneself("uid").counted("erasures"),
+    "GET /projects/{id}/context": in_project("id"),
+    "DELETE /projects/{id}/context": member_of("id").counted("erasures"),
+    "DELETE /projects/{id}/context/{note}": member_of("id").counted("erasures"),
     # Twins
     "POST /twin/{uid}/chat": asks_twin("uid") & if_named(in_project, "body.project"),
     "GET /twin/{uid}/profile": oneself("uid"),

@@ -10,6 +10,7 @@ from functools import partial
 from zlib import crc32
 
 from actors.directory import Directory, TwinHandle, twin_hosts
+from actors.ray_calls import Gone, tracing
 from actors.runtime import Actor, actor_named, tell
 from actors.stores_host import Stores
 from actors.tracing import span
@@ -29,6 +30,8 @@ from serving.background.recounts import Recounts
 from serving.background.scheduler import Scheduler
 from serving.background.work import dispatched
 from serving.composition import Adapters, build_stores, directory, open_adapters, open_twins
+from serving.erasure.eraser import Eraser
+from serving.erasure.receipts import Receipt, Target
 
 log = logging.getLogger(__name__)
 
@@ -40,7 +43,7 @@ _WAKE_WITHIN_S = 300.0
 
 
 class ProjectorHost:
-    """Runs the one projector and the one scheduler, wakes rooms whose owner is gone.
+    """Runs the one projector, scheduler and eraser, wakes rooms whose owner is gone.
 
     Woken by the journal's NOTIFY, polling each second. A second host waits for the locks and takes over.
     """
@@ -49,6 +52,7 @@ class ProjectorHost:
         self._settings = settings
         self._news = asyncio.Event()
         self._running: asyncio.Task[None] | None = None
+        self._eraser = Once(self._assembled)
 
     async def run(self) -> None:
         """Work for ever. Called once by whoever starts the host: killed, Ray starts it and calls this again."""
@@ -60,9 +64,20 @@ class ProjectorHost:
         """There is something to do."""
         self._news.set()
 
+    async def erase(self, target: Target) -> Receipt:
+        with tracing("erasure"):
+            return await (await self._eraser()).erase(target)
+
+    async def _assembled(self) -> Eraser:
+        adapters, stores = await self._opened(), Stores(self._settings, build_stores)
+        return Eraser(
+            adapters, stores.recall, stores.graph, Projector(self._sources(adapters)), directory(adapters).sleep
+        )
+
     async def _run(self) -> None:
-        adapters = await self._opened()
-        projector = Projector(self._sources(adapters))
+        eraser = await self._eraser()
+        adapters, projector = eraser.adapters, eraser.projector
+        erasing = asyncio.create_task(eraser.run())
         listening = asyncio.create_task(self._listen(adapters))
         scheduling = asyncio.create_task(Scheduler(adapters, partial(dispatched, self._settings)).run())
         try:
@@ -75,6 +90,7 @@ class ProjectorHost:
                     log.warning("the projector waits for Postgres", extra={"error": str(error)})
                     await asyncio.sleep(_POLL_S)
         finally:
+            erasing.cancel()
             scheduling.cancel()
             listening.cancel()
             await adapters.close()
@@ -182,6 +198,14 @@ def start_hosts(settings: Settings) -> None:
     _projector_host(settings).send("run")
     for number in range(settings.ray.room_hosts):
         _room_host(settings, number).send("held")
+
+
+async def erase(settings: Settings, target: Target) -> Receipt:
+    """It goes on when its caller leaves. Raises RequestError 404; SyncError and RetrievalError: ask again."""
+    try:
+        return await _projector_host(settings).call("erase", target)
+    except Gone as error:
+        raise SyncError(f"The erasure is not finished: {error}", retryable=True) from error
 
 
 async def wake_projector(settings: Settings) -> None:

@@ -2,18 +2,20 @@
 
 import asyncio
 import logging
-from collections.abc import Callable
+from collections.abc import AsyncGenerator, Callable, Collection
+from contextlib import asynccontextmanager
 from dataclasses import dataclass
 
 from graph.projection import shared_entities, shared_facts
 from memory.journal.documents import Documents
+from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.journal.outbox import Batch, Outbox
 from memory.journal.registry import Registry
 from parley.errors import SyncError, TwinError
-from parley.identity import owner_of, project_group, twin_address
+from parley.identity import owner_of, project_address, project_group, twin_address
 from parley.language.quotation import called
-from parley.ports import FactGraph, Journal, Observer
+from parley.ports import FactGraph, Observer
 from parley.records import Episode, EpisodeKind
 from serving.background.recounts import Recounts, whole_stream
 
@@ -25,7 +27,7 @@ class Sources:
     """What the projector reads, and where it writes. `observer`: a person's twin."""
 
     outbox: Outbox
-    journal: Journal
+    journal: PostgresJournal
     registry: Registry
     documents: Documents
     leases: PostgresLeases
@@ -39,13 +41,40 @@ class Projector:
 
     def __init__(self, sources: Sources) -> None:
         self._sources = sources
+        self._under_way: dict[str, asyncio.Task[int]] = {}
+        self._apart: Collection[str] | None = ()
 
     async def step(self) -> int:
         """Project what may be projected now; returns how many rows left the outbox. Streams do not wait for another."""
         batches = await self._sources.outbox.pending()
-        done = await asyncio.gather(*(self._project(batch) for batch in batches))
+        free = (batch for batch in batches if not self._is_apart(batch.stream))
+        self._under_way = {batch.stream: asyncio.create_task(self._project(batch)) for batch in free}
+        done = await asyncio.gather(*self._under_way.values())
         await self._finish_files()
         return sum(done)
+
+    @asynccontextmanager
+    async def apart(self, streams: Collection[str] | None) -> AsyncGenerator[None]:
+        """Within, nothing of these streams (None: of any) is on its way into the views. For one caller at a time."""
+        self._apart = streams
+        try:
+            if begun := [task for stream, task in self._under_way.items() if self._is_apart(stream)]:
+                await asyncio.wait(begun)
+            yield
+        finally:
+            self._apart = ()
+
+    def _is_apart(self, stream: str) -> bool:
+        return self._apart is None or stream in self._apart
+
+    async def share_anew(self, project: str) -> None:
+        """A project's group from nothing, after its events were changed."""
+        journal = self._sources.journal
+        await self._sources.graph.clear(project_group(project))
+        await self._share(project, await whole_stream(journal, project_address(project)))
+        for opening in await journal.openings():
+            if opening.payload["proposal"]["project"] == project:
+                await self._share_room(opening.stream)
 
     async def _project(self, batch: Batch) -> int:
         try:

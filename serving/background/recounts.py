@@ -87,7 +87,9 @@ class Recounts:
 
 
 def _is_past(history: History, now: datetime) -> bool:
-    """What has taken place is not decided anew."""
+    """What has taken place is not decided anew; nor what was decided with somebody who is erased."""
+    if history.ratified and history.charter().has_erased_people:
+        return True
     verdict = history.current.verdict
     choices = verdict.winner.choices if verdict and verdict.winner else ()
     ends = [each.end for choice in choices for each in choice.candidates if each.end is not None]

@@ -15,8 +15,9 @@ from parley.identity import UID_PATTERN
 from serving.access.guard import TheAccess
 from serving.access.tokens import Caller
 from serving.api.shapes import ConnectionIn, ConnectionOut, DeadLetterOut, IngestionOut, JobsOut, Redriven, SourceCounts
-from serving.background.hosts import wake_projector
+from serving.background import hosts
 from serving.background.nightly_jobs import RECONCILE, SUMMARISE, TRIM
+from serving.erasure.receipts import Receipt, Target
 from serving.ingestion_composition import remotes
 from serving.routes.people import TheReplica, Uid
 
@@ -76,7 +77,7 @@ async def redrive(id: str, replica: TheReplica) -> Redriven:
     """Queue a job again that was given up."""
     if not await replica.adapters.documents.redrive(id):
         raise RequestError(f"There is no dead letter {id!r}.", 404, "GET /dead-letters lists them.")
-    await wake_projector(replica.settings)
+    await hosts.wake_projector(replica.settings)
     return Redriven(redriven=1)
 
 
@@ -86,7 +87,7 @@ async def redrive_all(replica: TheReplica, person: Person = None) -> Redriven:
     driven = 0
     for letter in await replica.adapters.documents.dead_letters(person, limit=None):
         driven += await replica.adapters.documents.redrive(letter.id)
-    await wake_projector(replica.settings)
+    await hosts.wake_projector(replica.settings)
     return Redriven(redriven=driven)
 
 
@@ -119,9 +120,14 @@ async def poll_now(uid: Uid, kind: str, name: str, replica: TheReplica) -> Conne
     return _shown(found)
 
 
-@router.delete("/people/{uid}/sources/{kind}/{name:path}", status_code=204, responses={404: {}})
-async def disconnect(uid: Uid, kind: str, name: str, replica: TheReplica) -> Response:
-    """Read it no more, and forget what was given to sign in. What was read stays."""
+@router.delete("/people/{uid}/sources/{kind}/{name:path}", response_model=Receipt, responses={204: {}, 404: {}})
+async def disconnect(uid: Uid, kind: str, name: str, replica: TheReplica, erase: bool = False) -> Response | Receipt:
+    """Read it no more, and forget what was given to sign in. What was read stays (204).
+
+    With `?erase=true` that is erased too, also of a source that was disconnected before.
+    """
+    if erase:
+        return await hosts.erase(replica.settings, Target(what="source", of=uid, name=f"{kind}/{name}"))
     connection = ConnectionName(person=uid, kind=kind, name=name)
     if not await replica.adapters.connections.drop(connection):
         raise _unknown(connection)

@@ -131,6 +131,10 @@ async def _hand_in(submission: Submission, history: History, replica: Replica, w
     earlier = [(id, each) for id, each in by_them if each.kind == submission.kind]
     if earlier and earlier[-1][1] == submission and (submission.kind != "recount" or history.has_news):
         return SubmissionOut(id=earlier[-1][0])
+    if history.ratified and history.charter().has_erased_people:
+        raise RequestError(
+            "A participant was erased: the verdict stays as it is.", 409, "Open a new room: POST /rooms."
+        )
     if len(earlier) >= MOST_SUBMISSIONS:
         raise RequestError(f"This room has heard that {MOST_SUBMISSIONS} times.", 409, "Open a new one: POST /rooms.")
     name = derived_id("submission", str(len(earlier)), submission.model_dump_json()).hex

@@ -1,0 +1,217 @@
+-- The statements of erasure, by name. Those that select `id` name events: `Rewrite.ids` and `Rewrite.events` run them.
+
+-- ─────────────────────────────────────────────────────── changing the journal ──
+
+-- name: fence
+UPDATE lease SET epoch = epoch + 1 WHERE address = ANY(%(addresses)s);
+
+-- name: lock_leases
+SELECT FROM lease WHERE address = ANY(%(addresses)s) ORDER BY address FOR UPDATE;
+
+-- name: lock_streams
+SELECT FROM stream WHERE address = ANY(%(addresses)s) ORDER BY address FOR UPDATE;
+
+-- Whoever adds a row of this person waits.
+-- name: lock_person
+SELECT uid FROM person WHERE uid = %(person)s FOR UPDATE;
+
+-- name: episodes
+SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id,
+       CASE WHEN c.id IS NULL THEN e.payload ELSE e.payload || jsonb_build_object('content', c.content) END AS payload
+FROM unnest(%(ids)s::uuid[]) AS wanted (id) JOIN event e USING (id) LEFT JOIN chat_message c USING (id)
+ORDER BY e.stream, e.version;
+
+-- name: drop_messages
+DELETE FROM chat_message USING unnest(%(ids)s::uuid[]) AS gone (id) WHERE chat_message.id = gone.id;
+
+-- Its place stays, so that versions are gapless; its key is free, so that the same can be given again.
+-- name: blank
+UPDATE event e
+SET kind = 'erased', key = 'erased:' || gen_random_uuid(), id = gen_random_uuid(), payload = '{}',
+    occurred_at = e.recorded_at
+FROM unnest(%(ids)s::uuid[]) AS gone (id) JOIN event was USING (id)
+WHERE e.id = gone.id
+RETURNING e.stream, gone.id::text, was.kind;
+
+-- name: replace
+WITH said AS (UPDATE chat_message SET content = %(content)s WHERE id = %(was)s)
+UPDATE event SET id = %(id)s, key = %(key)s, payload = %(payload)s::jsonb WHERE id = %(was)s;
+
+-- name: drop_snapshots
+DELETE FROM snapshot WHERE address = ANY(%(addresses)s);
+
+-- name: bury
+INSERT INTO tombstone SELECT mark_of(name), %(transaction_id)s FROM unnest(%(names)s::text[]) AS name
+ON CONFLICT DO NOTHING;
+
+-- ───────────────────────────────────────────────────────────── finding events ──
+
+-- Wherever in its payload: a kind of event that is added later is found too. What is read from files cites nothing.
+-- name: citing
+SELECT DISTINCT e.id
+FROM event e, regexp_matches(e.payload::text, '[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}', 'g') AS cited
+WHERE e.kind NOT IN ('chunk', 'item', 'mentions', 'busy', 'context', 'erased') AND e.stream = ANY(%(streams)s)
+  AND cited[1] IN (SELECT unnest(%(ids)s::text[]));
+
+-- name: containing
+SELECT e.id FROM event e LEFT JOIN chat_message c USING (id)
+WHERE (e.stream = 'twin/' || %(person)s OR e.stream = ANY(%(projects)s) AND e.payload ->> 'person' = %(person)s)
+  AND EXISTS (
+      SELECT FROM unnest(%(words)s::text[]) AS word WHERE strpos(concat(e.payload::text, c.content), word) > 0);
+
+-- name: of_files
+SELECT id FROM event
+WHERE (stream = 'twin/' || %(person)s OR stream = ANY(%(projects)s) AND payload ->> 'person' = %(person)s)
+  AND (%(kind)s::text IS NULL OR kind = %(kind)s)
+  AND (coalesce(payload ->> 'sha256', payload -> 'span' ->> 'document', substring(key FROM '^calendar:(.*)'))
+       = ANY(%(files)s) OR kind = 'busy' AND transaction_id = ANY(%(transactions)s));
+
+-- name: given_to_projects
+SELECT id FROM event WHERE stream = ANY(%(projects)s) AND %(person)s IN (payload ->> 'person', payload ->> 'by');
+
+-- name: notes_by
+SELECT id FROM event WHERE stream = ANY(%(projects)s) AND kind = 'context' AND payload ->> 'by' = %(person)s;
+
+-- name: said_to_others
+SELECT id FROM chat_message WHERE sender = %(person)s AND person <> %(person)s;
+
+-- name: answers_to
+SELECT answer.id FROM chat_message asked JOIN chat_message answer USING (person, session_id, message_id)
+WHERE asked.id = ANY(%(ids)s::uuid[]) AND answer.role = 'twin';
+
+-- name: notes_of_project
+SELECT id FROM event
+WHERE stream = 'project/' || %(project)s AND kind = 'context' AND NOT payload ? 'sha256'
+  AND (%(id)s::text IS NULL OR id::text = %(id)s);
+
+-- name: charters
+SELECT id FROM event
+WHERE key = 'charter' AND starts_with(stream, 'room/')
+  AND (payload -> 'proposal' -> 'participants' ? %(person)s OR payload ->> 'opened_by' = %(person)s
+       OR 'project/' || (payload -> 'proposal' ->> 'project') = ANY(%(projects)s));
+
+-- name: of_stream
+SELECT id FROM event WHERE stream = %(stream)s;
+
+-- What a room left with twins: its verdicts, their people's own votes.
+-- name: left_by_room
+SELECT id FROM event
+WHERE stream = ANY(%(twins)s) AND kind NOT IN ('chunk', 'item', 'mentions', 'busy', 'chat_turn', 'retracted')
+  AND (payload ->> 'room' = %(room)s OR strpos(payload ->> 'subject', %(room)s) > 0);
+
+-- name: living
+SELECT id FROM event WHERE stream = %(stream)s AND (%(all)s OR id IN (SELECT unnest(%(ids)s::uuid[])))
+EXCEPT
+SELECT jsonb_array_elements_text(payload -> 'ids')::uuid FROM event WHERE stream = %(stream)s AND kind = 'retracted';
+
+-- What a twin was asked to forget, once its person's next message was answered or a day has passed.
+-- name: past_undoing
+SELECT e.id FROM event e
+WHERE e.payload ? 'undoable' AND (e.recorded_at < %(now)s - interval '1 day' OR EXISTS (
+    SELECT FROM chat_message asked JOIN chat_message answer USING (person, session_id, message_id)
+    WHERE asked.person = split_part(e.stream, '/', 2) AND asked.role = 'person' AND answer.role = 'twin'
+      AND answer.version > e.version));
+
+-- ─────────────────────────────────────────────────────── projects and uploads ──
+
+-- Those the person is in, or has left something in.
+-- name: projects_of
+SELECT 'project/' || project FROM project_member WHERE person = %(person)s
+UNION
+SELECT 'project/' || project FROM upload WHERE person = %(person)s AND project IS NOT NULL
+UNION
+SELECT e.stream FROM project p JOIN event e ON e.stream = 'project/' || p.id WHERE e.payload ->> 'by' = %(person)s;
+
+-- name: twins_in
+SELECT DISTINCT 'twin/' || person FROM project_member WHERE 'project/' || project = ANY(%(projects)s);
+
+-- name: every_twin
+SELECT 'twin/' || uid FROM person;
+
+-- name: abandon_projects
+UPDATE project p SET title = id
+WHERE ARRAY(SELECT person FROM project_member WHERE project = p.id) = ARRAY[%(person)s::text]
+RETURNING id;
+
+-- name: uploader
+SELECT person FROM upload WHERE id = %(id)s;
+
+-- name: uploads_of
+SELECT id FROM upload WHERE person = %(person)s;
+
+-- Uploads from before they named their source are known by what it calls its files.
+-- name: uploads_of_source
+SELECT u.id FROM upload u
+WHERE u.person = %(person)s AND (u.connection = %(kind)s || '/' || %(name)s OR u.connection IS NULL AND EXISTS (
+    SELECT FROM upload_file f WHERE f.upload = u.id AND CASE %(kind)s::text
+        WHEN 'website' THEN f.own AND starts_with(
+            regexp_replace(f.name, '^https?://', ''), rtrim(regexp_replace(%(name)s, '^https?://', ''), '/') || '/')
+        WHEN 'twitter' THEN lower(f.name) = lower('x.com/' || ltrim(%(name)s, '@') || '.json')
+        ELSE f.name = replace(%(kind)s, '_', '-') || '/' || regexp_replace(%(name)s, '^-(100)?', '') || '.json' END));
+
+-- name: drop_source
+WITH letters AS (DELETE FROM dead_letter WHERE person = %(person)s AND source = %(kind)s AND name = %(name)s),
+     jobs AS (DELETE FROM procrastinate_jobs
+              WHERE (args ->> 'person', args ->> 'kind', args ->> 'name') = (%(person)s, %(kind)s, %(name)s))
+DELETE FROM source_connection WHERE person = %(person)s AND kind = %(kind)s AND name = %(name)s;
+
+-- name: files_of
+SELECT DISTINCT sha256 FROM upload_file WHERE upload = ANY(%(uploads)s);
+
+-- Later exports of the same kind left no events for what these had brought already.
+-- name: overlapping
+SELECT DISTINCT later.sha256
+FROM upload_file later JOIN upload u ON u.id = later.upload
+JOIN upload_file gone ON gone.source = later.source AND gone.upload = ANY(%(uploads)s)
+WHERE u.person = %(person)s AND later.sha256 <> ALL(%(files)s) AND later.number > gone.number
+  AND later.source NOT IN ('', 'document');
+
+-- name: read_again
+UPDATE upload_file f SET state = 'queued', version = NULL, attempts = 0 FROM upload u
+WHERE u.id = f.upload AND u.person = %(person)s AND f.sha256 = ANY(%(files)s) AND f.version IS NOT NULL
+RETURNING f.upload, f.place;
+
+-- The same file in another upload of the person goes too.
+-- name: drop_files
+WITH gone AS (
+    DELETE FROM upload_file f USING upload u
+    WHERE u.id = f.upload AND u.person = %(person)s
+      AND (f.upload = ANY(%(uploads)s) OR f.size > 0 AND f.sha256 = ANY(%(files)s))
+    RETURNING f.upload, f.place::text),
+letters AS (DELETE FROM dead_letter WHERE (args ->> 'upload', args ->> 'place') IN (SELECT * FROM gone)),
+documents AS (DELETE FROM document WHERE person = %(person)s AND sha256 = ANY(%(files)s))
+SELECT upload FROM gone;
+
+-- name: drop_empty_uploads
+DELETE FROM upload u WHERE id = ANY(%(uploads)s) AND NOT EXISTS (SELECT FROM upload_file WHERE upload = u.id)
+RETURNING transaction_id;
+
+-- name: documents_of
+SELECT sha256 FROM document WHERE person = %(person)s;
+
+-- ─────────────────────────────────────────────────────────────────── receipts ──
+
+-- name: begin_erasure
+INSERT INTO erasure (target, person, receipt, pending, transaction_id)
+VALUES (mark_of(%(target)s), (SELECT uid FROM person WHERE uid = %(person)s), %(receipt)s::jsonb, %(pending)s::jsonb,
+        %(transaction_id)s);
+
+-- Those of a person who goes still have to be finished.
+-- name: disown_pending
+UPDATE erasure SET person = NULL WHERE person = %(person)s AND pending IS NOT NULL;
+
+-- name: pending_erasures
+SELECT number, receipt, pending, extract(epoch FROM clock_timestamp() - begun_at)::float8
+FROM erasure WHERE pending IS NOT NULL ORDER BY number;
+
+-- name: advance_erasure
+UPDATE erasure SET receipt = %(receipt)s::jsonb, pending = %(pending)s::jsonb WHERE number = %(number)s;
+
+-- name: last_receipt
+SELECT receipt FROM erasure WHERE target = mark_of(%(target)s) ORDER BY number DESC LIMIT 1;
+
+-- The twin hears of its last event once more: it tells its person's voice anew, and its rooms look again.
+-- name: nudge
+INSERT INTO outbox (stream, version, transaction_id)
+SELECT stream, max(version), %(transaction_id)s FROM event WHERE stream = %(stream)s AND kind = 'erased' GROUP BY stream
+ON CONFLICT DO NOTHING;

@@ -1,0 +1,144 @@
+"""What is erased is in no answer and in no file of the house; what was beside it is as it was."""
+
+from collections.abc import Iterator
+from typing import Any
+
+import pytest
+
+from tests.e2e.house import ONE_PROCESS, House, Visitor, accepted, options, refused, running_house, wait_for
+from tests.fakes.http_server import Answer, HttpServer
+from tests.raw_files import found_in
+
+PAGE = (
+    b"<html><title>Me</title><body><article><p>I love zymurgy. It is what I do on every weekend.</p></article></html>"
+)
+
+
+@pytest.fixture(scope="module")
+def site() -> Iterator[HttpServer]:
+    with HttpServer(lambda asked: Answer(200, PAGE, "text/html") if asked.path == "/" else Answer(404)) as site:
+        yield site
+
+
+@pytest.fixture(scope="module")
+def home(tmp_path_factory: pytest.TempPathFactory, site: HttpServer) -> Iterator[House]:
+    """A house of its own: all of its files are searched."""
+    reach = {"NETWORKS": "127.0.0.0/8", "PORTS": str(site.port), "DELAY_S": "0"}
+    settings = ONE_PROCESS | {f"PARLEY_WEBSITE__{name}": value for name, value in reach.items()}
+    with running_house(tmp_path_factory.mktemp("erasure"), **settings) as house:
+        yield house
+
+
+@pytest.fixture(scope="module")
+def owner(home: House) -> Iterator[Visitor]:
+    visitor = Visitor.at(home.url)
+    yield visitor
+    visitor.http.close()
+
+
+def erased(owner: Visitor, home: House, path: str, *words: str) -> dict[str, Any]:
+    """The receipt, after seeing that the words were in the files, are so no longer, and that a repetition is safe."""
+    owner.caught_up()
+    assert set(found_in(home.state, *words)) == set(words)
+    receipt = owner.http.delete(path).raise_for_status().json()
+    owner.caught_up()
+    assert found_in(home.state, *words) == {}
+    assert receipt["files_rewritten"] and owner.http.delete(path).json() == receipt
+    return receipt
+
+
+def uploaded(owner: Visitor, person: str, files: dict[str, str], project: str | None = None) -> str:
+    owner.settled(upload := accepted(owner.send(person, files, project))["upload_id"])
+    return upload
+
+
+def test_a_person_is_in_no_file_and_their_rooms_keep_their_verdicts(owner: Visitor, home: House) -> None:
+    her, ben = owner.person("quirina", "Quirina Zwackelmann"), owner.person("ben")
+    owner.project("feast", her, ben)
+    diary = "I love pizza. I'm allergic to peanuts. I love gazpacho. My sister Xanthippe lives in Ouagadougou."
+    owner.upload(her, {"kryptic-diary.md": diary})
+    owner.upload(her, {"offer.md": "I can lend everybody my didgeridoo."}, project="feast")
+    owner.upload(ben, {"ben.md": "I love pizza. I hate soup."})
+    owner.ask(her, "I collect vuvuzelas.", session_id="wednesdayish")
+    owner.ask(ben, "Do you like my flugelhorn?", asker=her)
+    assert "didgeridoo" in owner.ask(ben, "Who can lend something?")["answer"]
+    owner.http.post("/recommendations/generate", json={"person": her, "context": "Dinner with Balthazar"})
+    issues = [{"name": "Dinner", "options": options("Pizza", "Peanut curry")}]
+    rooms = [
+        owner.decide("feast", "What for dinner?", [her, ben], issues=issues),
+        owner.decide("feast", "What should we eat?", [her, ben], issues=[{"name": "food", "kind": "choice"}]),
+        owner.decide("feast", "Who does what?", [her, ben], issues=[{"name": "cooking", "kind": "assignment"}]),
+    ]
+    owner.named(her)
+    words = "quirina Zwackelmann kryptic gazpacho Xanthippe Ouagadougou didgeridoo vuvuzela wednesdayish flugelhorn"
+
+    removed = erased(owner, home, f"/people/{her}", *words.split(), "Balthazar", "peanuts")["removed"]
+
+    assert min(removed["journal"], removed["mem0"], removed["graph"]) > 0
+    assert (removed["person"], removed["originals"], removed["rooms_redacted"]) == (1, 2, 3)
+    refused(owner.http.get(f"/twin/{her}/profile"), 404)
+    for was in rooms:
+        now = owner.room(was["room_id"])
+        assert now["verdict"]["outcome"] == was["verdict"]["outcome"] and now["charter_hash"] == was["charter_hash"]
+        assert len(owner.http.get(f"/proposals/{was['proposal_id']}/status").json()["votes"]) == 2
+    assert owner.room(rooms[0]["room_id"])["winner"] == "Pizza"
+    assert "Pizza" in owner.ask(ben, "What did we decide for dinner?")["answer"]
+    assert owner.wishes(ben) == ["dislike soup", "like pizza"]
+    owner.ask(owner.person(her), "I love tea.")
+    assert owner.wishes(her) == ["like tea"]
+
+
+def test_an_upload_goes_with_all_that_rests_on_it_and_can_be_given_again(owner: Visitor, home: House) -> None:
+    cleo, dan = owner.group("lunch", {"cleo": {"stays.md": "I love tea."}, "dan": {"dan.md": "I love pasta."}})
+    files = {"goes.md": "I love kohlrabi. I'm allergic to shellfish."}
+    upload = uploaded(owner, cleo, files, "lunch")
+    assert "kohlrabi" in owner.ask(cleo, "What food do you love?", asker=dan)["answer"]
+    owner.decide("lunch", "Lunch?", [cleo, dan], issues=[{"name": "Lunch", "options": options("Pasta", "Shrimp")}])
+
+    erased(owner, home, f"/uploads/{upload}", "kohlrabi", "shellfish", "goes.md")
+
+    assert owner.wishes(cleo) == ["like tea"]
+    refused(owner.http.get(f"/uploads/{upload}"), 404)
+    owner.upload(cleo, files)
+    assert "kohlrabi" in owner.ask(cleo, "What food do you love?")["answer"]
+
+
+def test_what_a_later_export_has_too_stays(owner: Visitor, home: House) -> None:
+    lines = [f"[1{n}/05/2026, 09:00:00] Gus: I love {it}.\n" for n, it in enumerate(("rhubarb", "jazz", "chess"), 3)]
+    first = uploaded(owner, owner.person("gus"), {"chat.txt": "".join(lines[:2])})
+    owner.upload("gus", {"chat.txt": "".join(lines[1:])})
+    erased(owner, home, f"/uploads/{first}", "rhubarb")
+    wait_for(lambda: owner.wishes("gus") == ["like chess", "like jazz"], "the later export is read again")
+
+
+def test_a_memory_goes_wherever_it_was_said_and_its_neighbours_stay(owner: Visitor, home: House) -> None:
+    owner.upload(owner.person("eva"), {"notes.md": "I love marzipan. The shed key is under the blue pot."})
+    owner.ask("eva", "I love marzipan. I hate opera.")
+    entry = next(each for each in owner.profile("eva")["entries"] if each["object"] == "marzipan")
+    refused(owner.http.delete(f"/twin/{owner.person('fay')}/memories/{entry['evidence']['id']}"), 404)
+
+    erased(owner, home, f"/twin/eva/memories/{entry['evidence']['id']}", "marzipan")
+
+    assert owner.wishes("eva") == ["dislike opera"]
+    assert "blue pot" in owner.ask("eva", "Where is the shed key?")["answer"]
+
+
+def test_a_projects_context_goes_from_charters_and_answers_too(owner: Visitor, home: House) -> None:
+    people = owner.group("garden", {"hal": {}, "ida": {}})
+    path = "/projects/garden/context"
+    notes = [owner.http.post(path, json={"text": text}).json() for text in ("The garden is in Timbuktu.", "No dogs.")]
+    assert "Timbuktu" in owner.ask(people[0], "Where is the garden?")["answer"]
+    owner.decide("garden", "Which?", people, issues=[{"name": "Which", "options": options("Roses", "Tulips")}])
+
+    erased(owner, home, f"{path}/{notes[0]['id']}", "Timbuktu")
+
+    assert "Timbuktu" not in owner.ask(people[0], "Where is the garden?")["answer"]
+    assert [note["text"] for note in owner.http.get(path).json()] == ["No dogs."]
+
+
+def test_what_a_source_gave_goes_when_that_is_asked_for(owner: Visitor, home: House, site: HttpServer) -> None:
+    path = f"/people/{owner.person('jon')}/sources/website/{site.base_url}/"
+    owner.http.put(path, json={}).raise_for_status()
+    wait_for(lambda: owner.wishes("jon"), "the site is read")
+    assert owner.http.delete(path).status_code == 204 and owner.wishes("jon")
+    erased(owner, home, f"{path}?erase=true", "zymurgy")
