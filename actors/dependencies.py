@@ -24,6 +24,8 @@ class Conversations(Journal, Protocol):
 
     async def turns(self, person: str, session_id: str, last: int = 6) -> list[Episode]: ...
 
+    async def by_id(self, id: str) -> Episode | None: ...
+
 
 @dataclass
 class Person:

@@ -13,7 +13,7 @@ from actors.card.golden import Examined, GoldenFact
 from actors.card.memories import memories_of, retracted, voice_memory
 from actors.card.moods import passed
 from actors.chat.conversation import Answer, Conversation
-from actors.chat.forgetting import taken_back
+from actors.chat.forgetting import restored, taken_back
 from actors.chat.retrieval import Retrieval
 from actors.dependencies import Person, TwinDependencies
 from actors.mailbox import Mailbox
@@ -154,6 +154,7 @@ class Twin:
 
     async def _project(self, episodes: list[Episode]) -> None:
         """Write events into both views, then acknowledge them. Repeating it changes nothing."""
+        episodes = [*await restored(episodes, self._ports.journal), *episodes]
         memories, gone = memories_of(self.me.uid, episodes), retracted(episodes)
         try:
             await self._ports.recall.write(self.me.uid, memories)
@@ -256,7 +257,7 @@ class Twin:
                 "cost": sum(bill, Cost()).model_dump(exclude_defaults=True),
             },
         )
-        drafts = [draft] if answer.forgotten is None else [draft, taken_back(question, draft, answer.forgotten)]
+        drafts = [draft] if answer.forgotten is None else [draft, *taken_back(question, draft, answer.forgotten)]
         await self._ports.journal.append(drafts, question.transaction_id, fence=self.fence)
         await self._catch_up()
 

@@ -62,6 +62,16 @@ def alive(folder: Path) -> bool:
     return server_alive(_server(folder.resolve()))
 
 
+def run_client(folder: Path, program: str, *arguments: str) -> None:
+    """pg_dump or pg_restore on this server, which is started for it if need be. Raises ServerFailed."""
+    was_up = alive(folder)
+    done = _run([str(_binaries() / program), f"--dbname={start_or_join(folder)}", *arguments])
+    if not was_up:
+        stop(folder)
+    if done.returncode:
+        raise ServerFailed(f"{program} failed: {done.stdout.decode(errors='replace').strip()}")
+
+
 def needs_passage(folder: Path) -> bool:
     """Whether the server of `folder` runs as another user, who has to pass through the folders above it."""
     return os.geteuid() == 0 and not (_owner(folder / "data") in (None, 0) and _namespace())

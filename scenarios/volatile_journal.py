@@ -71,5 +71,8 @@ class VolatileJournal:
     async def head(self, stream: str) -> int:
         return len(self._streams.get(stream, []))
 
+    async def by_id(self, id: str) -> Episode | None:
+        return next((each for each in self._by_key.values() if str(each.id) == id), None)
+
     async def find(self, stream: str, key: str) -> Episode | None:
         return self._by_key.get((stream, key))

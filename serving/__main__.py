@@ -1,4 +1,4 @@
-"""The house from the command line: `python -m serving up | down | doctor | rebuild | reset | token`."""
+"""The house from the command line."""
 
 import argparse
 import asyncio
@@ -8,6 +8,7 @@ import sys
 import webbrowser
 from collections.abc import Callable
 from contextlib import suppress
+from pathlib import Path
 
 from parley.errors import RequestError, TwinError
 from parley.identity import UID_PATTERN
@@ -75,6 +76,23 @@ def token(settings: Settings, name: str, planner: list[str], operator: bool, hou
     return 0
 
 
+def backup(settings: Settings, file: Path) -> int:
+    """Write the embedded house into one file, also while it runs."""
+    from serving.backup import back_up
+
+    back_up(settings, file.resolve())
+    print(f"Wrote {file} ({file.stat().st_size / 1e6:.1f} MB). It holds everybody's words and secrets, unencrypted.")
+    return 0
+
+
+def restore(settings: Settings, file: Path) -> int:
+    """Make a house of a backup, in an empty state folder."""
+    from serving import backup
+
+    print(f"Restored {backup.restore(settings, file)} events into {settings.folder}. `make serve` opens the door.")
+    return 0
+
+
 COMMANDS: dict[str, Callable[..., int]] = {
     "up": up,
     "down": down,
@@ -82,6 +100,8 @@ COMMANDS: dict[str, Callable[..., int]] = {
     "rebuild": rebuild,
     "reset": reset,
     "token": token,
+    "backup": backup,
+    "restore": restore,
 }
 
 
@@ -93,6 +113,8 @@ def _parser() -> argparse.ArgumentParser:
     of["token"].add_argument("--planner", action="append", default=[], metavar="PROJECT", help="may be repeated")
     of["token"].add_argument("--operator", action="store_true")
     of["token"].add_argument("--hours", type=float, default=24.0, help="how long it holds (24)")
+    for name in ("backup", "restore"):
+        of[name].add_argument("file", type=Path, help="parley.tar.gz")
     return parser
 
 

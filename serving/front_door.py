@@ -19,7 +19,9 @@ from serving.api.gate import ARRIVING, before_the_door
 from serving.background.hosts import start_hosts
 from serving.browser import code_flow, overview, pages
 from serving.doors import actions, calendars, mcp_endpoint, openai_api, webhooks, websocket
+from serving.erasure import routes as erasure
 from serving.learning import corrections, questions, recommendations
+from serving.portability import routes as portability
 from serving.routes import (
     health,
     ingestion,
@@ -36,10 +38,13 @@ from serving.watch.requests import RequestTally, Watched
 
 ROUTERS = (sign_in, people, uploads, ingestion, twins, profiles, rooms, room_submissions, proposals, health)
 BROWSER = (overview, code_flow, pages)
+LEAVING = (portability, erasure)
 LEARNING = (recommendations, corrections, questions)
 
 DOORS = (calendars, actions, webhooks, openai_api, websocket, mcp_endpoint)
 """Routed first: /rooms/{id} would take /rooms/{id}.ics for its own."""
+
+EVERY_ROUTER = (*DOORS, *ROUTERS, *LEARNING, *LEAVING, watch, *BROWSER)
 
 
 def front_door(settings: Settings) -> FastAPI:
@@ -69,7 +74,7 @@ def front_door(settings: Settings) -> FastAPI:
     )
     app.state.requests = requests
     app.state.limiter = Limiter(settings.limits)
-    for routes in (*DOORS, *ROUTERS, *LEARNING, watch, *BROWSER):
+    for routes in EVERY_ROUTER:
         app.include_router(routes.router)
     problems.install(app)
     return app

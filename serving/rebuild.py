@@ -1,11 +1,14 @@
 """Both views dropped and made again from the journal, by the projector of a running house."""
 
 import asyncio
+from dataclasses import replace
 
 from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeElapsedColumn
 
 from parley.identity import person_group, project_group
 from parley.settings import Settings
+from serving.background.hosts import projector_sources
+from serving.background.projector import Projector
 from serving.composition import Adapters, build_stores, open_adapters
 from serving.house import lifecycle
 from serving.house.record import running
@@ -46,6 +49,23 @@ async def rebuild_views(settings: Settings) -> int:
             await asyncio.to_thread(lifecycle.down, settings)
     print(f"Rebuilt from {rows} events of the journal.")
     return 0
+
+
+async def fill_views(settings: Settings) -> int:
+    """Write what the views lack, in this process and with no door open: after a restore. Returns how many events."""
+    alone = settings.model_copy(update={"ray": settings.ray.model_copy(update={"address": "none"})})
+    adapters = await open_adapters(alone)
+    try:
+        await adapters.leases.rewind("twin/")
+        rows = await adapters.outbox.refill()
+        projector = Projector(replace(projector_sources(adapters), recounts=None))
+        showing = asyncio.create_task(_wait(adapters, rows))
+        while await projector.step():  # what fails stays in the outbox, for the house
+            pass
+        showing.cancel()
+    finally:
+        await adapters.close()
+    return rows
 
 
 async def _wait(adapters: Adapters, rows: int) -> None:

@@ -45,7 +45,7 @@ def operations(document: Document) -> Iterator[Operation]:
 
 def _body(content: dict[str, Any], document: Document) -> dict[str, Any]:
     if "multipart/form-data" in content:
-        return {"data": {"person": "described"}, "files": {"files": ("a.txt", b"I love tea.")}}
+        return {"data": {"person": "described"}, "files": dict.fromkeys(("files", "file"), ("a.txt", b"I love tea."))}
     if "application/json" in content:
         name = content["application/json"]["schema"]["$ref"].rsplit("/", 1)[1]
         return {"json": document["components"]["schemas"][name]["examples"][0]}

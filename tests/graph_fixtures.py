@@ -9,6 +9,7 @@ import os
 import warnings
 from collections.abc import AsyncIterator, Iterator, Sequence
 from datetime import UTC, datetime
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 import pytest
@@ -70,10 +71,16 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, config: p
 
 
 @pytest.fixture(scope="session")
-def neo4j_login(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Login]:
-    """A Neo4j of the session's own; its jars are those of `make neo4j`, fetched if they are not there yet."""
-    library = local_neo4j.fetch(REPOSITORY / ".neo4j")
-    home = tmp_path_factory.mktemp("neo4j")
+def neo4j_folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """For a Neo4j of the session's own; its jars are those of `make neo4j`, fetched if they are not there yet."""
+    folder = tmp_path_factory.mktemp("neo4j")
+    (folder / "lib").symlink_to(local_neo4j.fetch(REPOSITORY / ".neo4j"))
+    return folder
+
+
+@pytest.fixture(scope="session")
+def neo4j_login(neo4j_folder: Path) -> Iterator[Login]:
+    home, library = neo4j_folder / "home", neo4j_folder / "lib"
     try:
         yield local_neo4j.start(home, library)
     finally:

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable
 from datetime import datetime
 
 from actors.card.feedback import Taught
+from actors.card.undo import SetAside
 from actors.card.voice import own_writing, tuned
 from parley.language.credentials import has_credentials
 from parley.preferences import (
@@ -71,6 +72,7 @@ class FoldState(Value):
     forgotten: frozenset[str] = frozenset()
     silenced: frozenset[str] = frozenset()
     taught: Taught = Taught()
+    set_aside: SetAside | None = None
 
 
 class CardFold:
@@ -93,6 +95,7 @@ class CardFold:
         self.silenced: frozenset[str] = frozenset()
         self._quoted: tuple[str, int] | None = None
         self._taught = Taught()
+        self.set_aside: SetAside | None = None
         self._heard: Heard | None = None
         self._preferences: dict[str, Preference] = {}
         self._busy: dict[str, KnownBusy] = {}
@@ -144,17 +147,35 @@ class CardFold:
             case EpisodeKind.ITEM:  # a chat has no date, its messages have
                 self.undated -= {str(payload.get("sha256"))}
             case EpisodeKind.RETRACTED:
-                if payload.get("asked"):
-                    self.forgotten |= frozenset(map(str, payload["ids"]))
-                    self.silenced |= frozenset(map(str, payload["silenced"]))
-                for id in payload["ids"]:
-                    self._preferences.pop(id, None)
-                    self._busy.pop(id, None)
-                    self.projects.pop(id, None)
+                self._retract(episode)
             case _:
                 pass
         if project:
             self.projects[evidence] = str(project)
+
+    def _retract(self, episode: Episode) -> None:
+        payload, ids = episode.payload, frozenset(map(str, episode.payload["ids"]))
+        if (aside := self.set_aside) and payload.get("undoes") == aside.event:
+            self._preferences |= {id: each for id, each in aside.preferences.items() if id in payload["restores"]}
+            self._taught = self._taught.model_copy(update={"decisions": self._taught.decisions | aside.decisions})
+            self.projects |= aside.projects
+            self.forgotten -= frozenset(map(str, payload["restores"]))
+            self.silenced, self.set_aside = self.silenced - aside.silenced, None
+        if payload.get("undoable"):
+            self.set_aside = SetAside(
+                event=str(episode.id),
+                preferences={id: each for id, each in self._preferences.items() if id in ids},
+                decisions={id: each for id, each in self._taught.decisions.items() if id in ids},
+                projects={id: each for id, each in self.projects.items() if id in ids},
+                silenced=frozenset(map(str, payload["silenced"])) - self.silenced,
+            )
+        if payload.get("asked"):
+            self.forgotten |= ids
+            self.silenced |= frozenset(map(str, payload["silenced"]))
+        for id in ids:
+            self._preferences.pop(id, None)
+            self._busy.pop(id, None)
+            self.projects.pop(id, None)
 
     def _learn(self, episode: Episode) -> None:
         self._taught = self._taught.after(episode)
@@ -174,6 +195,8 @@ class CardFold:
 
     def _hear(self, episode: Episode) -> None:
         """Somebody who asks for silence speaks of their message before; of the next one, where there is none."""
+        if self.set_aside and self.set_aside.next_message is None:
+            self.set_aside = self.set_aside.model_copy(update={"next_message": str(episode.id)})
         session = str(episode.payload["session_id"])
         before = self._heard if self._heard is not None and self._heard.session == session else None
         hushes = bool(episode.payload.get("hushes"))
@@ -207,6 +230,7 @@ class CardFold:
             forgotten=self.forgotten,
             silenced=self.silenced,
             taught=self._taught,
+            set_aside=self.set_aside,
         )
 
     def restore(self, state: FoldState) -> None:
@@ -216,7 +240,7 @@ class CardFold:
         self._calendars, self.projects = dict(state.calendars), dict(state.projects)
         self.style, self._quoted, self._heard = state.style, state.quoted, state.heard
         self.undated, self.forgotten, self.silenced = state.undated, state.forgotten, state.silenced
-        self._taught = state.taught
+        self._taught, self.set_aside = state.taught, state.set_aside
 
     @property
     def card(self) -> PreferenceCard:

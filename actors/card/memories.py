@@ -56,8 +56,11 @@ def voice_id(person: str) -> str:
 
 
 def retracted(episodes: Iterable[Episode]) -> list[str]:
-    """Journal ids of what these events take back."""
-    return [id for episode in episodes if episode.kind is EpisodeKind.RETRACTED for id in episode.payload["ids"]]
+    """Journal ids of what these events take back, and do not restore afterwards."""
+    gone: dict[str, bool] = {}
+    for payload in (each.payload for each in episodes if each.kind is EpisodeKind.RETRACTED):
+        gone |= dict.fromkeys(payload["ids"], True) | dict.fromkeys(payload.get("restores", ()), False)
+    return [id for id, is_gone in gone.items() if is_gone]
 
 
 def _of(person: str, episode: Episode) -> Iterator[NewMemory]:

@@ -1,5 +1,6 @@
 """What a person asks their twin to forget: found wherever it was said, taken back, and told once more as it goes."""
 
+import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from typing import Any, NamedTuple
@@ -9,10 +10,11 @@ from actors.card.card import CardFold
 from actors.card.corrections import fingerprint
 from actors.card.memories import evidence_of
 from actors.chat.retrieval import Retrieval
-from actors.dependencies import Person, TwinDependencies
+from actors.dependencies import Conversations, Person, TwinDependencies
 from actors.matching.similarity import Meaning
 from actors.matching.words import content_words, stem, stems, vocabulary
 from parley.errors import RetrievalError
+from parley.identity import owner_of, project_address
 from parley.language.quotation import QUOTATION, quoted
 from parley.language.words import words
 from parley.records import Draft, Episode, EpisodeKind, Memory, Value
@@ -25,6 +27,7 @@ NEAR = 0.3
 
 MOST = 4  # statements that are quoted in an answer
 WHICH = "Which do you mean:"
+CAN_BE_UNDONE = 'Say "undo" next to bring it back.'
 _EARLIER = 8  # turns in which "that" is looked for
 _SHORT = 6  # words of an answer to "which?"
 _FRAME = vocabulary("forgetting words") | vocabulary("forgetting verbs") | vocabulary("asking words")
@@ -40,13 +43,18 @@ class Left(Value):
 class Forgotten(Value):
     """`answer` tells what was forgotten, or asks which is meant. `ids`: events that are taken back whole.
 
-    `silenced`: fingerprints of sentences in files, which stay there and are told no more.
+    `silenced`: fingerprints of sentences in files, which stay there and are told no more. `withheld`: those of all
+    that go, which `projects` may have been given. `undoes`: an earlier retraction, of whose ids it `restores` these.
     """
 
     answer: str
     ids: tuple[str, ...] = ()
     left: tuple[Left, ...] = ()
     silenced: tuple[str, ...] = ()
+    withheld: tuple[str, ...] = ()
+    projects: tuple[str, ...] = ()
+    undoes: str | None = None
+    restores: tuple[str, ...] = ()
 
 
 class Source(NamedTuple):
@@ -70,6 +78,8 @@ class Forgetting:
         if message.payload["sender"] != self._me.uid:
             return None
         text, session = str(message.payload["content"]), str(message.payload["session_id"])
+        if undone := await self._undone(message, fold):
+            return undone
         turns = await self._ports.journal.turns(self._me.uid, session, _EARLIER)
         earlier = [turn for turn in turns if turn.version < message.version]
         picked = _picked(text, earlier)
@@ -82,7 +92,24 @@ class Forgetting:
         found = await self._found(
             text, picked, sources, [turn for turn in earlier if str(turn.id) not in fold.forgotten]
         )
-        return found.model_copy(update={"ids": (*found.ids, *read)})
+        projects = tuple(sorted(set(fold.projects.values()))) if found.silenced else ()
+        return found.model_copy(update={"ids": (*found.ids, *read), "projects": projects})
+
+    async def _undone(self, message: Episode, fold: CardFold) -> Forgotten | None:
+        """None when the message asks for no such thing."""
+        said, aside = _bare(str(message.payload["content"])), fold.set_aside
+        in_time = aside and aside.next_message in (None, str(message.id)) and _UNDO.fullmatch(said)
+        if not (aside and in_time and (request := await self._ports.journal.by_id(aside.event))):
+            return Forgotten(answer=_TOO_LATE, undoes="") if said in ("undo", "undo that") else None
+        gone = [await self._ports.journal.by_id(id) for id in request.payload["ids"]]
+        back = [str(each.id) for each in gone if each and each.transaction_id != request.transaction_id]
+        return Forgotten(
+            answer="Undone: I remember it again.",
+            ids=(aside.event,),
+            projects=request.payload["projects"],
+            undoes=aside.event,
+            restores=tuple(back),
+        )
 
     async def _found(
         self, text: str, picked: frozenset[str], sources: Sequence[Source], earlier: Sequence[Episode]
@@ -142,6 +169,14 @@ class Forgetting:
         return list({(source.id, source.text): source for source in said}.values())
 
 
+_TOO_LATE = "There is nothing to undo: what I forget can be brought back only with your very next message."
+_UNDO = re.compile(
+    r"((no|wait|oh|oops|sorry|actually|please|can you|could you|nein|halt|doch|bitte) )*"
+    r"(undo|revert|restore|cancel|never ?mind|keep|remember|do(n.?t| not) forget|(i )?(bring|take|put) \w+ back"
+    r"|i changed my mind|i did(n.?t| not) mean|that was a mistake|(mach )?(das |es )?(bitte )?r.ckg.ngig|doch nicht)"
+    r"( (undo|keep|that|it|this|them|the|last|forgetting|again|after all|please|i changed my mind|machen|bitte))*"
+)
+"""A whole message, in bare words, right after something was forgotten."""
 _HOW = 'I\'m not sure what to forget. Say it like "forget what I said about the party".'
 
 
@@ -191,9 +226,10 @@ def _forget(sources: Sequence[Source], is_meant: Callable[[str], bool]) -> Forgo
             continue
         told |= {_bare(part): part.strip() for part in gone if not _asks(part) and _bare(part) not in told}
         some = not source.derived and len(gone) < len(parts)
-        if some and source.file:
+        if source.file:
             files[source.file] = None
             silenced |= dict.fromkeys(map(fingerprint, gone))
+        if some and source.file:
             continue
         ids[source.id] = None
         if some:
@@ -202,7 +238,11 @@ def _forget(sources: Sequence[Source], is_meant: Callable[[str], bool]) -> Forgo
     if not told:
         return None
     return Forgotten(
-        answer=_told(list(told.values()), files), ids=tuple(ids), left=tuple(left), silenced=tuple(silenced)
+        answer=f"{_told(list(told.values()), files)} {CAN_BE_UNDONE}",
+        withheld=tuple(map(fingerprint, told)),
+        ids=tuple(ids),
+        left=tuple(left),
+        silenced=tuple(silenced),
     )
 
 
@@ -213,22 +253,27 @@ def _told(sentences: Sequence[str], files: Iterable[str]) -> str:
     return f"{answer} It still stands in {still}, but I won't tell it from there." if still else answer
 
 
-def taken_back(request: Episode, answer: Draft, forgotten: Forgotten) -> Draft:
-    """The event that the card and the views follow. The request and its answer name what is forgotten: they go too."""
+def taken_back(request: Episode, answer: Draft, forgotten: Forgotten) -> Iterator[Draft]:
+    """The event that the card and the views follow, and a word to each project that was given the sentences.
+
+    The request and its answer name what is forgotten: they go too. What is `undoable` is erased once it is so no more.
+    """
     item = f"forgotten:{request.id}"
-    return Draft(
-        stream=request.stream,
-        kind=EpisodeKind.RETRACTED,
-        key=f"retracted:{item}",
-        occurred_at=answer.occurred_at,
-        payload={
-            "item": item,
-            "asked": True,
-            "ids": [*forgotten.ids, str(request.id), str(answer.id)],
-            "left": [each.model_dump() for each in forgotten.left],
-            "silenced": list(forgotten.silenced),
-        },
-    )
+    payload = forgotten.model_dump(mode="json", exclude={"answer", "withheld"})
+    payload |= {"item": item, "asked": True, "ids": [*forgotten.ids, str(request.id), str(answer.id)]}
+    if forgotten.undoes is None:
+        payload["undoable"] = bool(forgotten.withheld)
+    own = answer.model_copy(update={"kind": EpisodeKind.RETRACTED, "key": f"retracted:{item}", "payload": payload})
+    yield own
+    told = {"person": owner_of(own.stream), "entry": forgotten.undoes or str(own.id), "withheld": forgotten.withheld}
+    for stream in map(project_address, forgotten.projects):
+        yield Draft(stream=stream, kind=EpisodeKind.CORRECTION, key=item, occurred_at=own.occurred_at, payload=told)
+
+
+async def restored(episodes: Sequence[Episode], journal: Conversations) -> list[Episode]:
+    """The earlier events of their stream that these bring back."""
+    found = [await journal.by_id(id) for each in episodes for id in each.payload.get("restores", ())]
+    return [each for each in found if each is not None and each.stream == episodes[0].stream]
 
 
 def _bare(text: str) -> str:

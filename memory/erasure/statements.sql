@@ -104,10 +104,13 @@ SELECT id FROM event WHERE stream = %(stream)s AND (%(all)s OR id IN (SELECT unn
 EXCEPT
 SELECT jsonb_array_elements_text(payload -> 'ids')::uuid FROM event WHERE stream = %(stream)s AND kind = 'retracted';
 
+-- name: undoing
+SELECT id FROM event WHERE stream = %(stream)s AND kind = 'retracted' AND payload ->> 'undoes' = %(id)s;
+
 -- What a twin was asked to forget, once its person's next message was answered or a day has passed.
 -- name: past_undoing
 SELECT e.id FROM event e
-WHERE e.payload ? 'undoable' AND (e.recorded_at < %(now)s - interval '1 day' OR EXISTS (
+WHERE e.payload ? 'undoable' AND e.kind = 'retracted' AND (e.recorded_at < %(now)s - interval '1 day' OR EXISTS (
     SELECT FROM chat_message asked JOIN chat_message answer USING (person, session_id, message_id)
     WHERE asked.person = split_part(e.stream, '/', 2) AND asked.role = 'person' AND answer.role = 'twin'
       AND answer.version > e.version));
@@ -210,8 +213,23 @@ UPDATE erasure SET receipt = %(receipt)s::jsonb, pending = %(pending)s::jsonb WH
 -- name: last_receipt
 SELECT receipt FROM erasure WHERE target = mark_of(%(target)s) ORDER BY number DESC LIMIT 1;
 
--- The twin hears of its last event once more: it tells its person's voice anew, and its rooms look again.
+-- The twin hears of its last event once more: it tells its person's voice anew.
 -- name: nudge
 INSERT INTO outbox (stream, version, transaction_id)
 SELECT stream, max(version), %(transaction_id)s FROM event WHERE stream = %(stream)s AND kind = 'erased' GROUP BY stream
 ON CONFLICT DO NOTHING;
+
+-- ────────────────────────────────────────────────────────── export and import ──
+
+-- name: part_in_rooms
+SELECT id FROM event
+WHERE stream = ANY(%(rooms)s) AND %(person)s IN (payload ->> 'person', payload ->> 'speaker', payload ->> 'by');
+
+-- name: files_by
+SELECT f.sha256 FROM upload_file f JOIN upload u ON u.id = f.upload WHERE u.person = %(person)s;
+
+-- Their events come with the export: their jobs find nothing to do.
+-- name: read_elsewhere
+UPDATE upload_file f SET state = 'ingested', version = 0, source = told.source, items = told.items, done = told.items
+FROM upload u, jsonb_to_recordset(%(files)s::jsonb) AS told (sha256 text, state text, source text, items int)
+WHERE u.transaction_id = %(upload)s AND f.upload = u.id AND f.sha256 = told.sha256 AND told.state = 'ingested';

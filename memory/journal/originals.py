@@ -44,27 +44,27 @@ class Originals:
 
     async def put_text(self, sha256: str, text: str) -> None:
         """The text that spans of this document point into, where it is not the file itself (PDF)."""
-        await asyncio.to_thread(_write, self._text_path(sha256), text.encode(), anew=True)
+        await asyncio.to_thread(_write, self.text_path(sha256), text.encode(), anew=True)
 
     async def drop_text(self, sha256: str) -> None:
         """Its spans point into the file itself, whatever an erasure or an import has left beside it."""
-        await asyncio.to_thread(_remove, self._text_path(sha256))
+        await asyncio.to_thread(_remove, self.text_path(sha256))
 
     async def text(self, sha256: str) -> bytes:
         """What spans of this document point into: the extracted text (UTF-8), else the file as uploaded."""
-        path = self._text_path(sha256)
+        path = self.text_path(sha256)
         return await asyncio.to_thread(self._bytes, path if path.exists() else self.path(sha256))
 
     async def remove(self, sha256: str) -> None:
-        await asyncio.to_thread(_remove, self.path(sha256), self._text_path(sha256))
+        await asyncio.to_thread(_remove, self.path(sha256), self.text_path(sha256))
 
     async def redact(self, sha256: str, holes: Iterable[tuple[int, int]]) -> None:
         """Keep only its text, with spaces in these byte ranges. Twice is as good as once."""
-        if self.path(sha256).exists() or self._text_path(sha256).exists():
+        if self.path(sha256).exists() or self.text_path(sha256).exists():
             text = bytearray(await self.text(sha256))
             for start, end in holes:
                 text[start:end] = b" " * (end - start)
-            await asyncio.to_thread(_write, self._text_path(sha256), bytes(text), anew=True)
+            await asyncio.to_thread(_write, self.text_path(sha256), bytes(text), anew=True)
             await asyncio.to_thread(_remove, self.path(sha256))
 
     def path(self, sha256: str) -> Path:
@@ -73,7 +73,7 @@ class Originals:
             raise RequestError("There is no such document.", 404, "Name it by its sha256, 64 hex digits.")
         return self._folder / sha256[:2] / sha256
 
-    def _text_path(self, sha256: str) -> Path:
+    def text_path(self, sha256: str) -> Path:
         return self.path(sha256).with_suffix(".txt")
 
     @staticmethod

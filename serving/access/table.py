@@ -55,11 +55,12 @@ WHO_MAY: dict[str, Rule] = {
     "POST /upload": oneself("form.person").counted("uploads") & if_named(member_of, "form.project"),
     "GET /uploads/{id}": own_upload("id"),
     # Out and away
+    "GET /people/{uid}/export": oneself("uid").counted("uploads"),
+    "POST /people/{uid}/import": oneself("uid").counted("uploads"),
     "DELETE /people/{uid}": oneself("uid"),
     "DELETE /uploads/{id}": own_upload("id").counted("erasures"),
     "GET /twin/{uid}/memories": oneself("uid"),
     "DELETE /twin/{uid}/memories/{id}": oneself("uid").counted("erasures"),
-    "GET /projects/{id}/context": in_project("id"),
     "DELETE /projects/{id}/context": member_of("id").counted("erasures"),
     "DELETE /projects/{id}/context/{note}": member_of("id").counted("erasures"),
     # Twins

@@ -26,7 +26,7 @@ log = logging.getLogger(__name__)
 LOCAL = "local"
 """Issuer and audience of the tokens that the house makes itself."""
 
-_KEY_FILE = "sign-in.key"
+KEY_FILE = "sign-in.key"
 _PLAN, _OPERATE = "plan:", "operate"
 _ASYMMETRIC = ("RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512", "EdDSA")
 _LEEWAY_S = 5  # between the issuer's clock and ours
@@ -67,7 +67,7 @@ def local_token(folder: Path, name: str, plans: Iterable[str] = (), operator: bo
 
 def _local_key(folder: Path) -> bytes:
     """Made by whoever needs it first; a link appears whole or not at all."""
-    path = folder / _KEY_FILE
+    path = folder / KEY_FILE
     if not path.exists():
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         with tempfile.NamedTemporaryFile(dir=folder, buffering=0) as draft, suppress(FileExistsError):

@@ -5,6 +5,7 @@ around the app, for a Ray whose proxies were started without it. The first one t
 """
 
 import asyncio
+import re
 from collections.abc import Mapping
 from ipaddress import ip_address
 from pathlib import Path
@@ -27,6 +28,7 @@ _SLOWEST = 10_000  # bytes a second: whoever sends fewer only keeps a place
 _SAFE = ("GET", "HEAD", "OPTIONS")
 _THIS_MACHINE = ("localhost", "127.0.0.1", "::1")
 _EVERY_ADDRESS = ("0.0.0.0", "::")
+_WITH_FILES = re.compile("/upload|/people/[^/]+/import")
 _PASSED = "parley.gate"
 
 ARRIVING = "arriving"
@@ -80,7 +82,7 @@ class Gate:
         try:
             self._callers.check(scope.get("method", "WS"), headers)
             if scope["type"] == "http" and ("content-length" in headers or "transfer-encoding" in headers):
-                is_upload = scope["path"] == "/upload"
+                is_upload = _WITH_FILES.fullmatch(scope["path"])
                 bodies.append(body := OnDisk(self._folder) if is_upload else InMemory())
                 most_mb = self._archive_mb if is_upload else _BODY_MB
                 if await self._arrived(body, receive, int(headers.get("content-length", 0)), most_mb):

@@ -71,7 +71,7 @@ class ProjectorHost:
     async def _assembled(self) -> Eraser:
         adapters, stores = await self._opened(), Stores(self._settings, build_stores)
         return Eraser(
-            adapters, stores.recall, stores.graph, Projector(self._sources(adapters)), directory(adapters).sleep
+            adapters, stores.recall, stores.graph, Projector(projector_sources(adapters)), directory(adapters).sleep
         )
 
     async def _run(self) -> None:
@@ -117,19 +117,6 @@ class ProjectorHost:
             with suppress(TimeoutError):
                 await asyncio.wait_for(self._news.wait(), _POLL_S)
 
-    def _sources(self, adapters: Adapters) -> Sources:
-        twins = directory(adapters)
-        return Sources(
-            outbox=adapters.outbox,
-            journal=adapters.journal,
-            registry=adapters.registry,
-            documents=adapters.documents,
-            leases=adapters.leases,
-            graph=Stores(self._settings, build_stores).graph,
-            observer=twins.twin,
-            recounts=Recounts(adapters.journal, adapters.clock, twins.twin),
-        )
-
     async def _listen(self, adapters: Adapters) -> None:
         async for _ in adapters.journal.listen():
             self._news.set()
@@ -138,6 +125,20 @@ class ProjectorHost:
         for address in await adapters.leases.abandoned("room/", _ABANDONED_S):
             log.info("waking a room without an owner", extra={"room": address})
             await asyncio.to_thread(start_room, self._settings, owner_of(address))
+
+
+def projector_sources(adapters: Adapters) -> Sources:
+    twins = directory(adapters)
+    return Sources(
+        outbox=adapters.outbox,
+        journal=adapters.journal,
+        registry=adapters.registry,
+        documents=adapters.documents,
+        leases=adapters.leases,
+        graph=Stores(adapters.settings, build_stores).graph,
+        observer=twins.twin,
+        recounts=Recounts(adapters.journal, adapters.clock, twins.twin),
+    )
 
 
 class Rooms:

@@ -12,7 +12,7 @@ from negotiation.people.submissions import Submission
 from parley.ballots import Position
 from parley.clock import later_than
 from parley.errors import VoteError
-from parley.identity import owner_of
+from parley.identity import new_transaction, owner_of
 from parley.ports import Clock, Journal, Participant
 from parley.records import Draft, Episode, EpisodeKind
 
@@ -53,7 +53,9 @@ class Recounts:
 
     async def follow(self, learned: Sequence[Episode]) -> None:
         """Tell the rooms that these events of one twin touch. Safe to repeat; raises what may pass."""
-        if all(each.kind in _MOVE_NO_CARD or each.key.startswith("retracted:verdict:") for each in learned):
+        if all(
+            each.kind in _MOVE_NO_CARD or each.key.startswith(("retracted:verdict:", "erased:")) for each in learned
+        ):
             return
         last, person = learned[-1], owner_of(learned[-1].stream)
         for room in await self.journal.rooms_of(person, LATEST_ROOMS):
@@ -61,7 +63,7 @@ class Recounts:
             try:
                 if not _is_past(history, self.clock.now()) and await self._is_touched(history, person):
                     news = handed_in(Submission(kind="memory", person=person), last.id.hex, history, self.clock)
-                    await self.journal.append([news], last.transaction_id)
+                    await self.journal.append([news], new_transaction())
             except VoteError as error:
                 if error.retryable:
                     raise

@@ -6,9 +6,11 @@ It runs beside the projector, which alone has views written: so it can wait for 
 import asyncio
 import logging
 import shlex
+import time
 from collections import Counter
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, field
+from functools import partial
 from itertools import chain
 from subprocess import DEVNULL
 
@@ -51,7 +53,7 @@ class Eraser:
     async def erase(self, target: Target) -> Receipt:
         """Raises RequestError 404 for what never was."""
         async with self._one_at_a_time:
-            await self._committed(lambda rewrite: self._begin(target, rewrite))
+            await self._committed(partial(self._begin, target))
             await self._finish()
         for (receipt,) in await self._committed(lambda rewrite: rewrite.rows("last_receipt", target=target.key)):
             return Receipt.model_validate(receipt)
@@ -63,18 +65,19 @@ class Eraser:
             now = self.adapters.clock.now()
             for each in await self._committed(lambda rewrite: rewrite.events("past_undoing", now=now)):
                 target = Target(what="forgotten", of=owner_of(each.stream), name=str(each.id))
-                await self._committed(lambda rewrite, target=target: self._begin(target, rewrite))
+                await self._committed(partial(self._begin, target))
             await self._finish()
 
     async def run(self) -> None:
-        """For ever."""
+        """For ever. It rests longer than it worked: who has a twin forget all day does not keep the tables locked."""
         while True:
+            began = time.monotonic()
             try:
                 await self.catch_up()
             except Exception as error:
                 log.warning("an erasure is not finished yet", exc_info=error)
                 await asyncio.sleep(_REST_S)
-            await asyncio.sleep(_TICK_S)
+            await asyncio.sleep(max(_TICK_S, 3 * (time.monotonic() - began)))
 
     async def _committed[T](self, work: Callable[[Rewrite], Awaitable[T]]) -> T:
         return await self.adapters.postgres.run(lambda connection: work(Rewrite(connection)))

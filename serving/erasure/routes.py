@@ -5,22 +5,14 @@ from typing import Annotated
 from fastapi import APIRouter, Path, Query
 
 from actors.card.memories import evidence_of, voice_id
-from parley.identity import project_address
-from parley.records import EpisodeKind, Evidence
-from serving.api.shapes import Shape
+from parley.records import Evidence
 from serving.background.hosts import erase
-from serving.background.recounts import whole_stream
 from serving.erasure.receipts import Receipt, Target
 from serving.routes.people import TheReplica, Uid
 
 router = APIRouter(tags=["export and erasure"], responses={404: {}})
 
 MemoryId = Annotated[str, Path(max_length=64, description="of a memory, of a profile's entry, or of any evidence")]
-
-
-class Note(Shape):
-    id: str
-    text: str
 
 
 @router.delete("/people/{uid}")
@@ -47,7 +39,9 @@ async def list_memories(
     if about:
         found = await replica.stores.recall.search(uid, about, limit=limit)
     else:
-        found = sorted(await replica.stores.recall.everything(uid), key=lambda each: each.metadata["created_at"])[::-1]
+        found = sorted(
+            await replica.stores.recall.everything(uid), key=lambda each: (each.metadata["created_at"], each.id)
+        )[::-1]
     return [evidence_of(each) for each in found if each.metadata["journal_id"] != voice_id(uid)][:limit]
 
 
@@ -55,15 +49,6 @@ async def list_memories(
 async def erase_memory(uid: Uid, id: MemoryId, replica: TheReplica) -> Receipt:
     """Erase one memory's sentences wherever the person said them. Of a file with them, only its other text stays."""
     return await erase(replica.settings, Target(what="memory", of=uid, name=id))
-
-
-@router.get("/projects/{id}/context")
-async def list_context(id: Uid, replica: TheReplica) -> list[Note]:
-    """What all members of a project were told, the oldest first. Shared files are their uploaders' to erase."""
-    await replica.adapters.registry.project(id)
-    told = await whole_stream(replica.adapters.journal, project_address(id))
-    notes = (each for each in told if each.kind is EpisodeKind.CONTEXT and "sha256" not in each.payload)
-    return [Note(id=str(each.id), text=each.payload["text"]) for each in notes]
 
 
 @router.delete("/projects/{id}/context")

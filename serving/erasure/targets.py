@@ -177,6 +177,10 @@ class JournalErasure:
         """What can be undone no longer. A file keeps what it says: a twin only tells it no more."""
         for request in await self._own([id]):
             payload = {name: value for name, value in request.payload.items() if name != "undoable"}
+            for undo in await self._rewrite.events("undoing", stream=request.stream, id=id):
+                ids = [each for each in payload["ids"] if each not in undo.payload["restores"]]
+                payload |= {"ids": ids, "left": [], "silenced": []}
+                await self._rewrite.replace(undo, undo.payload | {"restores": []})
             await self._rewrite.replace(request, payload)
             said = [each for each in await self._own(payload["ids"]) if _file_of(each) is None]
             await self._rewrite.blank([str(each.id) for each in said])

@@ -6,7 +6,9 @@ from typing import Any
 
 import pytest
 
+from parley.settings import Limits
 from serving.access.tokens import local_token
+from tests.described import operations
 from tests.e2e.house import House, Visitor, accepted, options, refused
 
 type SignedIn = Callable[..., Visitor]
@@ -77,3 +79,36 @@ def test_an_operator_sees_dead_letters_without_anybodys_text(signed_in: SignedIn
     assert own["name"] == "my-divorce.pdf" and seen["code"] == own["code"] and "divorce" not in str(seen)
     for asked in (path, "/dead-letters", f"{path}&person={EVE}"):
         refused(signed_in(EVE).http.get(asked), 403)
+
+
+FOR_EVERY_TOKEN = {"anybody", "whoever is signed in, for what is theirs"}
+
+
+@pytest.mark.parametrize(
+    "roles", [{}, {"plans": ["another"]}, {"operator": True}], ids=["person", "planner", "operator"]
+)
+def test_a_stranger_is_refused_at_every_route_alike_for_what_is_there_and_what_is_not(
+    signed_in: SignedIn, club: dict[str, str], roles: dict[str, Any]
+) -> None:
+    stranger = signed_in(EVE, **roles).http
+    document = stranger.get("/openapi.json").json()
+    ids = {"rooms": club["room_id"], "uploads": club["upload_id"], "projects": CLUB}
+    for each in operations(document):
+        who = document["paths"][each.path][each.method.lower()]["x-who-may"]
+        id = next((id for kind, id in ids.items() if f"/{kind}/" in each.path), "1")
+        if who in FOR_EVERY_TOKEN or who == "a person" or (roles.get("operator") and "an operator" in who):
+            told = stranger.get(each.at(uid=ANA, id=id, model=ANA)) if each.method == "GET" else None
+            secrets = ("liquorice", "divorce", club["room_id"], BEN)
+            assert told is None or not any(secret in told.text for secret in secrets), each.path
+            continue
+        named = {"person": ANA, "project": CLUB}
+        real = {kind: body if kind == "files" else body | named for kind, body in each.body.items()}
+        there = stranger.request(each.method, each.at(uid=ANA, id=id, pid=club["proposal_id"]), **real)
+        assert refused(there, 403) == refused(stranger.request(each.method, each.at(), **each.body), 403), each.path
+
+
+def test_who_opens_too_many_rooms_is_told_when_to_come_back(signed_in: SignedIn) -> None:
+    eager, most = signed_in("eager", plans=[CLUB]).http, Limits().rooms
+    answers = [eager.post("/rooms", json={"project": CLUB}) for _ in range(most + 10)]
+    assert {each.status_code for each in answers[:most]} == {422}
+    assert any(each.status_code == 429 and each.headers["retry-after"] for each in answers)

@@ -1,11 +1,16 @@
 """What is erased is in no answer and in no file of the house; what was beside it is as it was."""
 
+import os
+import subprocess
+import sys
 from collections.abc import Iterator
+from pathlib import Path
 from typing import Any
 
 import pytest
 
-from tests.e2e.house import ONE_PROCESS, House, Visitor, accepted, options, refused, running_house, wait_for
+from parley.settings import REPOSITORY
+from tests.e2e.house import JUNE, ONE_PROCESS, House, Visitor, accepted, options, refused, running_house, wait_for
 from tests.fakes.http_server import Answer, HttpServer
 from tests.raw_files import found_in
 
@@ -40,7 +45,8 @@ def erased(owner: Visitor, home: House, path: str, *words: str) -> dict[str, Any
     """The receipt, after seeing that the words were in the files, are so no longer, and that a repetition is safe."""
     owner.caught_up()
     assert set(found_in(home.state, *words)) == set(words)
-    receipt = owner.http.delete(path).raise_for_status().json()
+    receipt = owner.http.delete(path).json()
+    assert "removed" in receipt, receipt
     owner.caught_up()
     assert found_in(home.state, *words) == {}
     assert receipt["files_rewritten"] and owner.http.delete(path).json() == receipt
@@ -142,3 +148,42 @@ def test_what_a_source_gave_goes_when_that_is_asked_for(owner: Visitor, home: Ho
     wait_for(lambda: owner.wishes("jon"), "the site is read")
     assert owner.http.delete(path).status_code == 204 and owner.wishes("jon")
     erased(owner, home, f"{path}?erase=true", "zymurgy")
+
+
+def test_what_a_twin_forgot_is_erased_after_the_next_message_unless_that_undoes_it(owner: Visitor, home: House) -> None:
+    owner.person("kai")
+    for message in ("I love olives.", "Forget what I said about olives.", "Undo that."):
+        owner.ask("kai", message, session_id="talk")
+    for message in ("I love sauerkraut. I hate opera.", "Forget what I said about sauerkraut."):
+        owner.ask("kai", message, session_id="talk")
+    assert owner.wishes("kai") == ["dislike opera", "like olives"] and found_in(home.state, "sauerkraut")
+    owner.ask("kai", "Thanks.", session_id="talk")
+    wait_for(lambda: not found_in(home.state, "sauerkraut"), "what was forgotten leaves the files")
+    assert owner.wishes("kai") == ["dislike opera", "like olives"]
+    assert "I love olives." in [each["quote"] for each in owner.http.get("/twin/kai/memories").json()]
+
+
+def test_a_backup_of_the_running_house_is_that_house_in_an_empty_folder(
+    owner: Visitor, home: House, tmp_path: Path
+) -> None:
+    lea, max = owner.group("trip", {"lea": {"lea.md": "I love hiking. My boots are in the attic."}, "max": {}})
+    room = owner.decide("trip", "What?", [lea, max], issues=[{"name": "What", "options": options("Hiking", "Golf")}])
+    owner.named(lea)
+    paths = [f"/rooms/{room['room_id']}", f"/proposals/{room['proposal_id']}/status", f"/twin/{lea}/memories"]
+    file, state = str(tmp_path / "parley.tar.gz"), tmp_path / "restored"
+
+    assert serving(home.state, "backup", file).returncode == 0
+    assert "is not empty" in serving(home.state, "restore", file).stderr
+    assert "Restored" in (restored := serving(state, "restore", file)).stdout, restored.stderr
+
+    assert found_in(state / "originals", "attic")
+    with running_house(state, **ONE_PROCESS) as again, (visitor := Visitor.at(again.url)).http:
+        for path in paths:
+            assert visitor.http.get(path).json() == owner.http.get(path).json()
+        assert "attic" in visitor.ask(lea, "Where are your boots?")["answer"]
+
+
+def serving(state: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
+    environment = os.environ | {"PARLEY_STATE": str(state), "PARLEY_NOW": JUNE}
+    command = [sys.executable, "-m", "serving", *arguments]
+    return subprocess.run(command, cwd=REPOSITORY, env=environment, capture_output=True, text=True)

@@ -17,7 +17,7 @@ from serving.access.table import WHO_MAY
 from serving.api.dependencies import the_replica
 from serving.api.gate import Gate
 from serving.api.sse import Event, EventStream, Places
-from serving.front_door import ROUTERS, front_door
+from serving.front_door import EVERY_ROUTER, front_door
 from tests.described import operations
 
 
@@ -75,7 +75,7 @@ def test_every_route_stands_in_the_table_of_who_may(app: FastAPI) -> None:
     rows = {route.replace(":path}", "}") for route in WHO_MAY}
     described = {f"{method.upper()} {path}" for path, each in app.openapi()["paths"].items() for method in each}
     assert described - rows == set(), "add a row to serving/access/table.py"
-    routes = [route for each in ROUTERS for route in each.router.routes if hasattr(route, "dependant")]
+    routes = [route for each in EVERY_ROUTER for route in each.router.routes if hasattr(route, "dependant")]
     served = {f"{method} {route.path}" for route in routes for method in getattr(route, "methods", ["WS"])}
     assert served - set(WHO_MAY) == set(), "also what the document does not tell needs a row"
 

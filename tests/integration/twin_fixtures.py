@@ -99,10 +99,9 @@ class Workshop:
         )
         return await self.adapters.journal.append(chat_drafts(turn), new_transaction())
 
-    async def project_everything(self) -> None:
-        """The projector's work, until nothing waits."""
+    def projector(self) -> Projector:
         adapters = self.adapters
-        projector = Projector(
+        return Projector(
             Sources(
                 outbox=adapters.outbox,
                 journal=adapters.journal,
@@ -113,6 +112,10 @@ class Workshop:
                 observer=lambda uid: self.twins[uid],
             )
         )
+
+    async def project_everything(self) -> None:
+        """The projector's work, until nothing waits."""
+        adapters, projector = self.adapters, self.projector()
         while (await adapters.outbox.lag()).rows:
             assert await projector.step() > 0, (await adapters.outbox.lag()).last_error
 

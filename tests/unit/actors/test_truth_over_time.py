@@ -4,6 +4,7 @@ from datetime import timedelta
 
 import pytest
 
+from actors.chat.forgetting import CAN_BE_UNDONE
 from tests.unit.actors.village import Village
 
 CHAT = """\
@@ -111,7 +112,7 @@ async def test_what_is_to_be_forgotten_is_gone_from_journal_card_and_views(villa
     _, forgot, answer = await village.talk(
         "ana", "I like olives.", "Forget what I said about olives.", "Do you like olives?"
     )
-    assert (forgot, answer) == ('I\'ve forgotten this: "I like olives."', UNKNOWN)
+    assert (forgot, answer) == (f'I\'ve forgotten this: "I like olives." {CAN_BE_UNDONE}', UNKNOWN)
     assert not (await (await village.twin("ana")).current_card()).preferences
     assert not [
         memory.text for memory in village.recall.held.values() if "olives" in memory.text and "?" not in memory.text
@@ -123,7 +124,11 @@ async def test_that_is_what_was_said_last(village: Village) -> None:
     *_, forgot, opera, rome = await village.talk(
         "ana", "I live in Rome.", "I hate opera.", "Forget that.", "Do you like opera?", "Where do you live?"
     )
-    assert (forgot, opera, rome) == ('I\'ve forgotten this: "I hate opera."', UNKNOWN, "I live in Rome.")
+    assert (forgot, opera, rome) == (
+        f'I\'ve forgotten this: "I hate opera." {CAN_BE_UNDONE}',
+        UNKNOWN,
+        "I live in Rome.",
+    )
 
 
 async def test_the_rest_of_a_message_is_kept(village: Village) -> None:
@@ -147,7 +152,7 @@ async def test_it_is_asked_which_where_that_is_unclear(village: Village) -> None
         "ana", "I work at Siemens.", "Forget what I said about my job.", "yes", "Where do you work?"
     )
     assert asked == 'Which do you mean: "I work at Siemens."?'
-    assert (forgot, answer) == ('I\'ve forgotten this: "I work at Siemens."', UNKNOWN)
+    assert (forgot, answer) == (f'I\'ve forgotten this: "I work at Siemens." {CAN_BE_UNDONE}', UNKNOWN)
 
 
 async def test_nothing_is_forgotten_where_nothing_is_named(village: Village) -> None:
@@ -167,3 +172,26 @@ async def test_nobody_else_can_make_a_twin_forget(village: Village) -> None:
     await village.talk("ana", "I like olives.")
     await village.ask("ana", "Forget what I said about olives.", "g1", "ben")
     assert await village.talk("ana", "Do you like olives?") == ["Yes: I like olives."]
+
+
+@pytest.mark.parametrize("undo", ["Undo", "No wait, undo that!", "Oops, bring it back.", "Mach das rückgängig."])
+async def test_forgetting_is_undone_by_the_next_message(village: Village, undo: str) -> None:
+    said = "I like olives. The gate has the code 4411."
+    *_, undone, answer = await village.talk(
+        "ana", said, "Forget what I said about olives.", undo, "Do you like olives?"
+    )
+    assert (undone, answer) == ("Undone: I remember it again.", "Yes: I like olives.")
+    assert [memory.text for memory in village.recall.held.values() if "4411" in memory.text] == [said]
+    assert any("olives" in fact.text for fact in village.graph.held)
+
+
+async def test_after_any_other_message_it_is_too_late(village: Village) -> None:
+    *_, late, answer = await village.talk("ana", "I like olives.", "Forget that.", "Hi.", "Undo", "Do you like olives?")
+    assert late.startswith("There is nothing to undo") and answer == UNKNOWN
+
+
+async def test_what_was_shared_is_forgotten_by_the_others_twins_too_until_it_is_undone(village: Village) -> None:
+    await village.upload("ana", "offer.md", "I can lend everybody my tent.")
+    for number, (said, is_told) in enumerate((("Forget what I said about the tent.", False), ("Undo", True))):
+        await village.talk("ana", said, session=f"s{number}")
+        assert ("my tent" in await village.ask("ben", "Who can lend a tent?", f"q{number}", "ben")) is is_told

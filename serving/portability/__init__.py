@@ -1,0 +1,1 @@
+"""All of a person as one zip: written (`export`, `readable`), taken in by another house (`intake`)."""

@@ -1,0 +1,64 @@
+"""Writing a person's zip. The journal and the files pass through piece by piece."""
+
+import asyncio
+import json
+import re
+from collections.abc import Iterable
+from functools import partial
+from typing import IO, Any
+from zipfile import ZIP_DEFLATED, ZipFile
+
+from memory.erasure.records import Tables, events_elsewhere, rows_of
+from memory.journal.originals import Originals
+from parley.identity import twin_address
+from parley.preferences import PreferenceCard
+from parley.records import Episode
+from serving.composition import Adapters
+from serving.portability import readable
+from serving.portability.manifest import JOURNAL, MANIFEST, ExportedFile, ExportedUpload, Manifest
+
+
+async def write_export(adapters: Adapters, card: PreferenceCard, file: IO[bytes]) -> None:
+    """Of the person whose card it is. Raises SyncError, and OSError when the disk is full."""
+    person = await adapters.registry.person(card.person)
+    tables = await adapters.postgres.run(partial(rows_of, person.uid))  # first: what they call read is in the journal
+    elsewhere = await adapters.postgres.run(partial(events_elsewhere, person.uid))
+    with ZipFile(file, "w", ZIP_DEFLATED, compresslevel=3) as archive:
+        told, after = list[Episode](), 0
+        with archive.open(JOURNAL, "w", force_zip64=True) as journal:
+            while episodes := await adapters.journal.read(twin_address(person.uid), after=after):
+                await asyncio.to_thread(journal.write, _lines(episodes).encode())
+                told += [each for each in episodes if each.kind in readable.TOLD]
+                after = episodes[-1].version
+        uploads = await asyncio.to_thread(_add_uploads, archive, tables, adapters.originals)
+        manifest = Manifest(at=adapters.clock.now(), person=person, uploads=uploads)
+        texts = await asyncio.to_thread(readable.pages, manifest, card, [*told, *elsewhere])
+        texts |= {MANIFEST: manifest.model_dump_json(indent=2), "elsewhere.jsonl": _lines(elsewhere)}
+        for table in filter(tables.get, tables):
+            texts[f"records/{table}.json"] = json.dumps(tables[table], indent=2, ensure_ascii=False)
+        for name, text in texts.items():
+            await asyncio.to_thread(archive.writestr, name, text)
+
+
+def _lines(episodes: Iterable[Episode]) -> str:
+    return "".join(each.model_dump_json() + "\n" for each in episodes)
+
+
+def _add_uploads(archive: ZipFile, tables: Tables, originals: Originals) -> list[ExportedUpload]:
+    """In the order in which they came."""
+    known = {row["id"]: row for row in tables["upload"]}
+    uploads: dict[str, ExportedUpload] = {}
+    for number, row in enumerate(sorted(tables["upload_file"], key=lambda row: row["number"]), 1):
+        if row["upload"] in known and (file := _add_file(archive, number, row, originals)):
+            uploads.setdefault(row["upload"], ExportedUpload(**known[row["upload"]], files=[])).files.append(file)
+    return list(uploads.values())
+
+
+def _add_file(archive: ZipFile, number: int, row: dict[str, Any], originals: Originals) -> ExportedFile | None:
+    """Under a name that is harmless wherever it is unpacked. None: nothing of it was kept."""
+    name = f"{number:04}-" + re.sub(r"[^\w. -]+", "_", row["name"])[-60:]
+    kept = [path for path in (originals.path(row["sha256"]), originals.text_path(row["sha256"])) if path.exists()]
+    members = [f"{folder}/{name}{path.suffix}" for folder, path in zip(("files", "texts"), kept, strict=False)]
+    for path, member in zip(kept, members, strict=True):
+        archive.write(path, member)
+    return ExportedFile(**row, path=members[0], text=members[1] if members[1:] else None) if members else None

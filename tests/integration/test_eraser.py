@@ -1,0 +1,102 @@
+"""The eraser on real stores: every table is known to it, a crash stops nothing, and no graph keeps a word."""
+
+from collections.abc import AsyncIterator
+from dataclasses import replace
+from pathlib import Path
+from unittest.mock import AsyncMock, patch
+
+import psycopg
+import pytest
+
+from graph import local_neo4j
+from memory.erasure.inventory import ERASED_OTHERWISE, NOBODYS, PERSONAL
+from parley.errors import RequestError
+from parley.identity import person_group, twin_address
+from parley.ports import FactGraph
+from parley.settings import Erasure
+from serving.erasure.eraser import Eraser
+from serving.erasure.receipts import Target
+from tests.integration.twin_fixtures import Workshop, open_workshop
+from tests.raw_files import found_in
+
+
+@pytest.fixture(scope="module")
+async def shop(
+    tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
+) -> AsyncIterator[Workshop]:
+    async with open_workshop(tmp_path_factory.mktemp("eraser"), fresh_database, falkordb_socket) as shop:
+        yield shop
+
+
+def eraser(shop: Workshop, **options: object) -> Eraser:
+    settings = shop.adapters.settings.model_copy(update={"erasure": Erasure.model_validate(options)})
+    return Eraser(replace(shop.adapters, settings=settings), shop.recall, shop.graph, shop.projector(), AsyncMock())
+
+
+async def known(shop: Workshop, uid: str, notes: str) -> Target:
+    await shop.upload(await shop.person(uid), "notes.md", notes)
+    await shop.wake(uid)
+    await shop.project_everything()
+    return Target(what="person", of=uid)
+
+
+async def test_every_table_is_classified(shop: Workshop, fresh_database: str) -> None:
+    await shop.recall.everything("ana")  # Mem0's tables are made at their first use
+    with psycopg.connect(fresh_database) as connection:
+        tables = {name for (name,) in connection.execute("SELECT tablename FROM pg_tables WHERE schemaname = 'public'")}
+    assert tables == {*PERSONAL, *ERASED_OTHERWISE, *NOBODYS}, "say whose its rows are in memory/erasure/inventory.py"
+
+
+@pytest.mark.parametrize("step", ["_views", "_state_folder", "_compact_graph"])
+async def test_an_erasure_that_died_is_finished_by_the_next_eraser_unasked(
+    shop: Workshop, postgres_folder: Path, falkordb_folder: Path, fresh_database: str, step: str
+) -> None:
+    target = await known(shop, "yara", "I love persimmons.")
+    with psycopg.connect(fresh_database) as connection:
+        connection.execute("ANALYZE")  # the planner keeps samples
+    folders = (postgres_folder, falkordb_folder, shop.adapters.settings.folder)
+    with patch.object(Eraser, step, side_effect=MemoryError), pytest.raises(MemoryError):
+        await eraser(shop).erase(target)
+    assert found_in(falkordb_folder, "persimmon")
+    await eraser(shop).catch_up()
+    assert [found_in(folder, "persimmon") for folder in folders] == [{}, {}, {}]
+
+
+async def test_what_was_under_way_does_not_bring_it_back(shop: Workshop) -> None:
+    target, journal = await known(shop, "zeno", "I love quinces."), shop.adapters.journal
+    read = await journal.read(twin_address("zeno"))
+    assert not (await eraser(shop, rewrite_after_s=3600).erase(target)).files_rewritten
+    with pytest.raises(RequestError, match="erased"):
+        await shop.say("zeno", "I love quinces.", "s", "1")
+    await shop.person("zeno")
+    with pytest.raises(RequestError, match="erased"):
+        await journal.append(read, read[0].transaction_id)
+
+
+async def test_a_file_that_two_handed_in_stays_the_others(shop: Workshop) -> None:
+    first, second = [await known(shop, uid, "We meet in Zanzibar.") for uid in ("uma", "vic")]
+    later, originals = eraser(shop, rewrite_after_s=3600), shop.adapters.settings.folder / "originals"
+    assert "somebody else" in (await later.erase(first)).remains[0] and found_in(originals, "Zanzibar")
+    assert (await later.erase(second)).remains == [] and not found_in(originals, "Zanzibar")
+
+
+async def test_no_file_of_the_graph_has_the_persons_words_and_the_others_facts_are_there(
+    shop: Workshop, graph: FactGraph, request: pytest.FixtureRequest
+) -> None:
+    database, shop = request.node.callspec.params["graph"], replace(shop, graph=graph)
+    folder = request.getfixturevalue(f"{database}_folder")
+    target = await known(shop, f"goes-{database}", "I love tamarillos.")
+    stays = await known(shop, f"stays-{database}", "I love tea.")
+    assert found_in(folder, "tamarillo")
+
+    receipt = await eraser(shop, empty_graph=local_neo4j.emptying(folder) if database == "neo4j" else None).erase(
+        target
+    )
+
+    for person in await shop.adapters.registry.people():
+        await shop.wake(person.uid)
+    await shop.project_everything()
+    assert receipt.files_rewritten and receipt.removed["graph"] and found_in(folder, "tamarillo") == {}
+    assert any(
+        "tea" in fact.text for fact in await graph.facts_as_of(person_group(stays.of), shop.adapters.clock.now())
+    )
