@@ -7,6 +7,7 @@ name: parley
 services:
   postgres:
     image: pgvector/pgvector:pg17
+    command: ["postgres", "-c", "wal_recycle=off"]  # a segment kept for reuse keeps what was erased
     environment:
       POSTGRES_USER: parley
       POSTGRES_DB: parley

@@ -11,7 +11,7 @@ from typing import TextIO
 
 from parley.client import Unanswered
 from parley.settings import REPOSITORY
-from scenarios.benchmarks import calbench
+from scenarios.benchmarks import calbench, erasure
 from scenarios.benchmarks.answers import scoring as answers
 from scenarios.benchmarks.entities import scoring as ner
 from scenarios.benchmarks.faithfulness import learning, locomo, polis, prefeval
@@ -142,6 +142,7 @@ BENCHMARKS: dict[str, Benchmark] = {
     "random-utilities": Benchmark(random_utilities.run, Path(), random_utilities.add_options, by_solver),
     "talk": Benchmark(turns.run, Path()),
     "social-reasoning": Benchmark(social_reasoning.run, show=by_solver),
+    "erasure": Benchmark(erasure.run, Path(__file__).parent),
     "ingestion": Benchmark(ingestion.run, ingestion.HERE, ingestion_options, by_measurement),
     "learning": Benchmark(learning.run, REPOSITORY.parent / "shared" / "data", plot_option, show),
     "locomo": Benchmark(locomo.run, None, locomo.options, show),
