@@ -122,6 +122,7 @@ ORDER BY e.recorded_at, e.stream;
 -- name: rooms_of_person
 SELECT e.stream FROM event e
 WHERE e.key = 'charter' AND starts_with(e.stream, 'room/') AND e.payload -> 'proposal' -> 'participants' ? %(person)s
+  AND e.payload -> 'proposal' ->> 'project' IN (SELECT project FROM project_member WHERE person = %(person)s)
 ORDER BY e.recorded_at DESC, e.stream LIMIT %(limit)s;
 
 -- name: feedback_events

@@ -12,7 +12,12 @@ from parley.identity import PersonId, ProjectId, Title, readable
 from parley.records import Value
 
 _Name = Annotated[Title, Field(max_length=200)]
-_timezones = cache(available_timezones)  # it walks the whole database on disk at every call
+
+
+@cache
+def _timezones() -> set[str]:
+    """The library walks its whole database on disk at every call."""
+    return available_timezones()
 
 
 class Person(Value):

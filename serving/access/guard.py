@@ -1,8 +1,7 @@
 """The table applied: `guard` stands before every route, and `Access` is what a route may ask about its caller."""
 
-import time
 from collections.abc import AsyncGenerator, Sequence
-from contextlib import AbstractContextManager, nullcontext
+from contextlib import AbstractContextManager, aclosing, nullcontext
 from functools import partial
 from typing import Annotated, Self, cast
 
@@ -47,7 +46,7 @@ class Access:
         """A refusal names no id."""
         if self.caller.owner:
             return
-        if self.caller.expires is not None and self.caller.expires < time.time():  # a socket outlives its token
+        if self.caller.has_expired:  # a socket outlives its token
             raise unauthenticated("The token has expired.")
         rule = WHO_MAY.get(route, LOCAL_OWNER)
         self._limiter.spend(self._counted_as, "requests")
@@ -63,6 +62,14 @@ class Access:
     async def reaches(self, thing: Thing, ids: Sequence[str]) -> bool:
         """Whether some are named, and all of them are among the caller's."""
         return await Membership(self._adapters.postgres).reaches(self.caller.person, self.caller.plans, thing, ids)
+
+    async def while_in_room[T](self, room: str, events: AsyncGenerator[T]) -> AsyncGenerator[T]:
+        """A room may wait for days: its stream ends with the caller's token, and with their membership."""
+        async with aclosing(events):
+            async for event in events:
+                if not self.caller.owner and (self.caller.has_expired or not await self.reaches("room", [room])):
+                    return
+                yield event
 
     async def projects(self) -> list[Project]:
         """Those the caller is a member or planner of, by id."""

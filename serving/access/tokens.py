@@ -45,7 +45,11 @@ class Caller:
     plans: frozenset[str] = frozenset()
     operator: bool = False
     owner: bool = False
-    expires: float | None = None
+    expires: float = float("inf")
+
+    @property
+    def has_expired(self) -> bool:
+        return self.expires < time.time()
 
 
 OWNER = Caller("owner", operator=True, owner=True)

@@ -15,7 +15,9 @@ from parley.records import Draft
 from parley.settings import Settings
 from serving.api.news import News
 from serving.api.sse import Places
+from serving.background.hosts import erase
 from serving.composition import Adapters, build_stores, directory, open_adapters
+from serving.erasure.receipts import Receipt, Target
 
 
 class Replica:
@@ -45,6 +47,9 @@ class Replica:
     async def drafts(self, turn: Turn) -> list[Draft]:
         """What a message leaves in the journal. It is read beside the loop: others' tokens flow on meanwhile."""
         return await asyncio.get_running_loop().run_in_executor(self._reading, chat_drafts, turn)
+
+    async def erase(self, target: Target) -> Receipt:
+        return await erase(self.settings, target)
 
     async def close(self) -> None:
         self._listening.cancel()

@@ -159,7 +159,8 @@ class Rooms:
         assert opening is not None, "the front door writes the charter before it starts a room"
         with bound(room=room, transaction=opening.transaction_id), span("room", "", root=True):
             charter = read_charter(opening.payload)
-            participants = {person: twins.twin(person) for person in charter.proposal.participants}
+            members = (await adapters.registry.project(charter.proposal.project)).members  # who has left is absent
+            participants = {person: twins.twin(person) for person in charter.proposal.participants if person in members}
             minutes = Minutes(room, adapters.journal, adapters.leases, adapters.clock, owner=f"pid-{os.getpid()}")
             await _wake(participants.values(), charter.deadline_s)
             audited = {person: Audited(twin, adapters.journal.by_id) for person, twin in participants.items()}

@@ -6,7 +6,6 @@ from fastapi import APIRouter, Path, Query
 
 from actors.card.memories import evidence_of, voice_id
 from parley.records import Evidence
-from serving.background.hosts import erase
 from serving.erasure.receipts import Receipt, Target
 from serving.routes.people import TheReplica, Uid
 
@@ -18,13 +17,13 @@ MemoryId = Annotated[str, Path(max_length=64, description="of a memory, of a pro
 @router.delete("/people/{uid}")
 async def erase_person(uid: Uid, replica: TheReplica) -> Receipt:
     """Erase a person everywhere, for good. Rooms keep their verdicts, with this person's part made anonymous."""
-    return await erase(replica.settings, Target(what="person", of=uid))
+    return await replica.erase(Target(what="person", of=uid))
 
 
 @router.delete("/uploads/{id}")
 async def erase_upload(id: Uid, replica: TheReplica) -> Receipt:
     """Erase an upload's files, all that was read from them, and every answer and reason that rests on it."""
-    return await erase(replica.settings, Target(what="upload", name=id))
+    return await replica.erase(Target(what="upload", name=id))
 
 
 @router.get("/twin/{uid}/memories")
@@ -48,16 +47,16 @@ async def list_memories(
 @router.delete("/twin/{uid}/memories/{id}")
 async def erase_memory(uid: Uid, id: MemoryId, replica: TheReplica) -> Receipt:
     """Erase one memory's sentences wherever the person said them. Of a file with them, only its other text stays."""
-    return await erase(replica.settings, Target(what="memory", of=uid, name=id))
+    return await replica.erase(Target(what="memory", of=uid, name=id))
 
 
 @router.delete("/projects/{id}/context")
 async def erase_all_context(id: Uid, replica: TheReplica) -> Receipt:
     """Erase all that the project's members were told, also from its rooms' charters and from answers that quote it."""
-    return await erase(replica.settings, Target(what="context", of=id))
+    return await replica.erase(Target(what="context", of=id))
 
 
 @router.delete("/projects/{id}/context/{note}")
 async def erase_context(id: Uid, note: Uid, replica: TheReplica) -> Receipt:
     """Erase one thing that the project's members were told."""
-    return await erase(replica.settings, Target(what="context", of=id, name=note))
+    return await replica.erase(Target(what="context", of=id, name=note))

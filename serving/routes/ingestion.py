@@ -15,7 +15,7 @@ from parley.identity import UID_PATTERN
 from serving.access.guard import TheAccess
 from serving.access.tokens import Caller
 from serving.api.shapes import ConnectionIn, ConnectionOut, DeadLetterOut, IngestionOut, JobsOut, Redriven, SourceCounts
-from serving.background import hosts
+from serving.background.hosts import wake_projector
 from serving.background.nightly_jobs import RECONCILE, SUMMARISE, TRIM
 from serving.erasure.receipts import Receipt, Target
 from serving.ingestion_composition import remotes
@@ -77,7 +77,7 @@ async def redrive(id: str, replica: TheReplica) -> Redriven:
     """Queue a job again that was given up."""
     if not await replica.adapters.documents.redrive(id):
         raise RequestError(f"There is no dead letter {id!r}.", 404, "GET /dead-letters lists them.")
-    await hosts.wake_projector(replica.settings)
+    await wake_projector(replica.settings)
     return Redriven(redriven=1)
 
 
@@ -87,19 +87,21 @@ async def redrive_all(replica: TheReplica, person: Person = None) -> Redriven:
     driven = 0
     for letter in await replica.adapters.documents.dead_letters(person, limit=None):
         driven += await replica.adapters.documents.redrive(letter.id)
-    await hosts.wake_projector(replica.settings)
+    await wake_projector(replica.settings)
     return Redriven(redriven=driven)
 
 
 @router.put("/people/{uid}/sources/{kind}/{name:path}", responses={404: {}, 409: {}})
 async def connect(
-    uid: Uid, kind: str, name: str, body: Annotated[ConnectionIn, Body()], replica: TheReplica
+    uid: Uid, kind: str, name: str, body: Annotated[ConnectionIn, Body()], replica: TheReplica, access: TheAccess
 ) -> ConnectionOut:
     """Read a remote source of this person, now and (unless it is read once) again and again.
 
     `name` is what it is called there: a Twitter handle, a Telegram chat, a calendar's id, a website's address.
     """
     await replica.adapters.registry.person(uid)
+    if kind == "telegram" and not (access.caller.owner or body.wanted.get("session")):
+        raise RequestError("The house's own Telegram account reads only for its owner.", 403, "Give wanted.session.")
     fetchers = await asyncio.to_thread(lambda: remotes(replica.settings))
     asked = checked(fetchers, kind, name, body.wanted, body.every_s)
     connection = ConnectionName(person=uid, kind=kind, name=name)
@@ -127,7 +129,7 @@ async def disconnect(uid: Uid, kind: str, name: str, replica: TheReplica, erase:
     With `?erase=true` that is erased too, also of a source that was disconnected before.
     """
     if erase:
-        return await hosts.erase(replica.settings, Target(what="source", of=uid, name=f"{kind}/{name}"))
+        return await replica.erase(Target(what="source", of=uid, name=f"{kind}/{name}"))
     connection = ConnectionName(person=uid, kind=kind, name=name)
     if not await replica.adapters.connections.drop(connection):
         raise _unknown(connection)

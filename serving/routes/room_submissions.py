@@ -19,7 +19,7 @@ from serving.api.shapes import IssueIn, Shape, Words
 from serving.background.hosts import start_room
 from serving.background.recounts import handed_in
 from serving.learning.votes import vote_drafts
-from serving.routes.people import TheReplica, Uid
+from serving.routes.people import TheReplica, Uid, member
 from serving.routes.rooms import issue_requests, room_episodes
 
 router = APIRouter(prefix="/rooms/{id}", tags=["rooms"], responses={404: {}})
@@ -72,6 +72,8 @@ async def correct_understanding(
     opened_it = caller.person is not None and caller.person == charter.opened_by
     if not (caller.owner or opened_it or charter.proposal.project in caller.plans):
         raise RequestError("This is another's question.", 403, "Ask who opened the room, or open one of your own.")
+    for person in charter.proposal.participants if body.issues else ():  # no new question to who has left
+        await member(replica, person, charter.proposal.project)
     issues = corrected_issues(charter, issue_requests(body.issues)) if body.issues else ()
     await _hand_in(Submission(kind="understanding", issues=issues), history, replica)
     charter = charter.with_issues(issues, "planner") if issues else charter

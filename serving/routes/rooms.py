@@ -1,4 +1,4 @@
-"""Rooms: opened by a planner, watched by anybody, decided by twins."""
+"""Rooms: opened by a planner, watched by their project, decided by twins."""
 
 import asyncio
 import uuid
@@ -135,10 +135,12 @@ async def own_certificate(uid: Uid, id: Uid, replica: TheReplica) -> OwnCertific
 
 
 @router.get("/rooms/{id}/events", status_code=200, response_class=EventStream, responses={404: {}})
-async def room_events(id: Uid, replica: TheReplica, last_event_id: Annotated[int, Header(ge=0)] = 0) -> EventStream:
+async def room_events(
+    id: Uid, replica: TheReplica, access: TheAccess, last_event_id: Annotated[int, Header(ge=0)] = 0
+) -> EventStream:
     """The room's events as server-sent events, from after `Last-Event-ID` until its verdict."""
     await room_episodes(id, replica)
-    return EventStream(_follow(id, last_event_id, replica), replica.listeners)
+    return EventStream(access.while_in_room(id, _follow(id, last_event_id, replica)), replica.listeners)
 
 
 async def _follow(room: str, after: int, replica: Replica) -> AsyncGenerator[Event]:

@@ -6,10 +6,11 @@ from typing import Any
 
 import pytest
 
+from parley.client import Problem
 from parley.settings import Limits
 from serving.access.tokens import local_token
 from tests.described import operations
-from tests.e2e.house import House, Visitor, accepted, options, refused
+from tests.e2e.house import House, Visitor, accepted, options, refused, wait_for
 
 type SignedIn = Callable[..., Visitor]
 
@@ -98,7 +99,7 @@ def test_a_stranger_is_refused_at_every_route_alike_for_what_is_there_and_what_i
         id = next((id for kind, id in ids.items() if f"/{kind}/" in each.path), "1")
         if who in FOR_EVERY_TOKEN or who == "a person" or (roles.get("operator") and "an operator" in who):
             told = stranger.get(each.at(uid=ANA, id=id, model=ANA)) if each.method == "GET" else None
-            secrets = ("liquorice", "divorce", club["room_id"], BEN)
+            secrets = ("liquorice", "divorce", club["room_id"], *([] if roles.get("operator") else [BEN]))
             assert told is None or not any(secret in told.text for secret in secrets), each.path
             continue
         named = {"person": ANA, "project": CLUB}
@@ -112,3 +113,27 @@ def test_who_opens_too_many_rooms_is_told_when_to_come_back(signed_in: SignedIn)
     answers = [eager.post("/rooms", json={"project": CLUB}) for _ in range(most + 10)]
     assert {each.status_code for each in answers[:most]} == {422}
     assert any(each.status_code == 429 and each.headers["retry-after"] for each in answers)
+
+
+def test_nobody_reads_chats_with_the_houses_telegram_account(signed_in: SignedIn, club: dict[str, str]) -> None:
+    refused(signed_in(EVE).http.put(f"/people/{EVE}/sources/telegram/@operators_family", json={}), 403)
+
+
+def test_who_has_left_hears_no_more_and_their_twin_is_asked_no_more(signed_in: SignedIn, club: dict[str, str]) -> None:
+    ana, ben = signed_in(ANA), signed_in(BEN)
+    membership = f"/projects/{ben.project('duo', BEN, ANA)}/members/{ANA}"
+    ana.http.put(membership).raise_for_status()
+    decided = ben.decide("duo", "What for dinner?", [ANA, BEN], issues=DINNER)["room_id"]
+    waiting = ben.open_room("duo", "What for lunch?", [ANA, BEN], issues=DINNER, confirm=True)["room_id"]
+    next(heard := ana.events(waiting))
+    ana.http.delete(membership).raise_for_status()
+
+    probe = {"issues": [{"name": "Sweets", "options": options("Liquorice", "Fudge")}]}
+    refused(ben.http.put(f"/rooms/{decided}/understanding", json=probe), 403)
+    accepted(ben.http.post(f"/rooms/{decided}/recount"))
+    accepted(ben.http.put(f"/rooms/{waiting}/understanding", json={}))
+
+    wait_for(lambda: ben.room(decided)["count"] == 2, "the room is counted again")
+    assert {each["person"] for each in ben.room(decided)["ballots"]} <= {BEN}
+    with pytest.raises(Problem, match="403"):  # the stream ends, and the client asks again
+        list(heard)

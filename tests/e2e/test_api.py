@@ -92,7 +92,7 @@ def test_broken_limits_are_422_with_the_field_that_breaks_them(visitor: Visitor)
     ):
         assert field in refused(visitor.http.request(method, path, json=body), 422)["detail"]
     refused(visitor.http.post("/twin/known/chat", content=b"{not json"), 422)
-    refused(visitor.http.delete("/people/known"), 405)
+    refused(visitor.http.patch("/people/known"), 405)
 
 
 def test_a_message_with_marks_that_no_database_holds_is_kept_and_answered(visitor: Visitor) -> None:
