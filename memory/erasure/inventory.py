@@ -43,6 +43,8 @@ PERSONAL: dict[LiteralString, Personal] = {
     "calendar_feed": Personal(secrets=("sha256",)),
     "webhook_delivery": Personal(f"webhook IN (SELECT id FROM webhook WHERE {_BY_PERSON})"),
     "webhook": Personal(secrets=("secret", "owner")),
+    "evaluation": Personal(),
+    "reconciliation": Personal(),
     "erasure": Personal(secrets=("pending", "target")),
     "person": Personal("uid = %(person)s"),
 }
@@ -54,6 +56,6 @@ ERASED_OTHERWISE = {
 }
 
 NOBODYS = frozenset(
-    {"migration", "queue_migration", "embedding_model", "tombstone"}
+    {"migration", "queue_migration", "embedding_model", "tombstone", "request_count", "routine"}
     | {"procrastinate_events", "procrastinate_periodic_defers", "procrastinate_workers"}
 )

@@ -270,6 +270,16 @@ class Health(Model):
     """of nightly work, polls and reconciliation"""
 
 
+class Imported(Model):
+    person: str
+    files: int
+    """that were new here"""
+    events: int
+    """that were new here"""
+    done: bool
+    """false: the twin is still taking them in; its profile's stats say how far it is"""
+
+
 class IngestionOut(Model):
     """How far a person's files and sources are read. `sources` are by kind; "unread" are those nobody has opened.
 
@@ -479,6 +489,22 @@ class Ratings(Model):
     count: int
     content: float | None
     voice: float | None
+
+
+class Receipt(Model):
+    """What was removed where. It holds no word of what was erased, and is given again when the same is asked
+    again.
+    """
+
+    id: str
+    what: Literal["person", "upload", "memory", "context", "source", "forgotten"]
+    at: datetime
+    removed: dict[str, int]
+    """store or table -> how many things went there"""
+    files_rewritten: bool
+    """the stores' files were written anew, without the deleted bytes"""
+    remains: list[str]
+    """where something of it may still be, and why"""
 
 
 class Recommendation(Model):

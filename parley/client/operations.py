@@ -9,6 +9,7 @@ from datetime import datetime
 from typing import Any, Literal
 
 import parley.outcomes
+import parley.records
 from parley.client import models
 from parley.client.calls import LEFT_OUT, File
 from parley.client.sse import ServerEvent
@@ -135,6 +136,10 @@ class Operations:
     ) -> models.PersonOut:
         """Create a person, or change what they are called."""
 
+    @operation("DELETE", "/people/{uid}")
+    def erase_person(self, uid: str) -> models.Receipt:
+        """Erase a person everywhere, for good. Rooms keep their verdicts, with this person's part made anonymous."""
+
     @operation("GET", "/people/{uid}")
     def get_person(self, uid: str) -> models.Person:
         """What a person is called, and their time zone."""
@@ -162,6 +167,12 @@ class Operations:
     def add_context(self, id: str, *, text: str) -> models.ContextOut:
         """Tell all members of a project something. The same text again changes nothing."""
 
+    @operation("DELETE", "/projects/{id}/context")
+    def erase_all_context(self, id: str) -> models.Receipt:
+        """Erase all that the project's members were told, also from its rooms' charters and from answers that
+        quote it.
+        """
+
     @operation("GET", "/projects/{id}/context", query=["limit", "offset"])
     def list_context(self, id: str, *, limit: int = LEFT_OUT, offset: int = LEFT_OUT) -> list[models.Note]:
         """What a project's members were told, the newest first; without the documents shared with it."""
@@ -179,6 +190,10 @@ class Operations:
     @operation("GET", "/uploads/{id}")
     def upload_status(self, id: str) -> models.UploadStatus:
         """Where each file stands. `ingested`: a question asked from now on sees it."""
+
+    @operation("DELETE", "/uploads/{id}")
+    def erase_upload(self, id: str) -> models.Receipt:
+        """Erase an upload's files, all that was read from them, and every answer and reason that rests on it."""
 
     @operation("GET", "/people/{uid}/ingestion")
     def progress(self, uid: str) -> models.IngestionOut:
@@ -220,9 +235,12 @@ class Operations:
     def poll_now(self, uid: str, kind: str, name: str) -> models.ConnectionOut:
         """Read it now, whenever it would have been next."""
 
-    @operation("DELETE", "/people/{uid}/sources/{kind}/{name}")
-    def disconnect(self, uid: str, kind: str, name: str) -> None:
-        """Read it no more, and forget what was given to sign in. What was read stays."""
+    @operation("DELETE", "/people/{uid}/sources/{kind}/{name}", query=["erase"])
+    def disconnect(self, uid: str, kind: str, name: str, *, erase: bool = LEFT_OUT) -> models.Receipt | None:
+        """Read it no more, and forget what was given to sign in. What was read stays (204).
+
+        With `?erase=true` that is erased too, also of a source that was disconnected before.
+        """
 
     @operation("POST", "/twin/{uid}/chat", query=["stream"], fixed={"stream": False})
     def chat(
@@ -447,6 +465,33 @@ class Operations:
         words: str | None = LEFT_OUT,
     ) -> models.TwinQuestions:
         """Answer one, and get the next. The answer is for the twin alone; answering again replaces it."""
+
+    @operation("GET", "/people/{uid}/export")
+    def export_person(self, uid: str) -> bytes:
+        """Everything about a person as a zip: pages to read, their files, and the journal that another Parley
+        takes in.
+        """
+
+    @operation("POST", "/people/{uid}/import", files=["file"])
+    def import_person(self, uid: str, *, file: File) -> models.Imported:
+        """Take in an export, under any uid; who is not here yet is created. Safe to repeat.
+
+        Nothing of it is shared with a project, and sources have to be connected again.
+        """
+
+    @operation("GET", "/twin/{uid}/memories", query=["about", "limit"])
+    def list_memories(self, uid: str, *, about: str = LEFT_OUT, limit: int = LEFT_OUT) -> list[parley.records.Evidence]:
+        """What a twin remembers, with the ids by which it can be erased."""
+
+    @operation("DELETE", "/twin/{uid}/memories/{id}")
+    def erase_memory(self, uid: str, id: str) -> models.Receipt:
+        """Erase one memory's sentences wherever the person said them. Of a file with them, only its other text
+        stays.
+        """
+
+    @operation("DELETE", "/projects/{id}/context/{note}")
+    def erase_context(self, id: str, note: str) -> models.Receipt:
+        """Erase one thing that the project's members were told."""
 
     @operation("GET", "/metrics")
     def metrics(self) -> str:
