@@ -45,9 +45,8 @@ def run(arguments: argparse.Namespace) -> int:
         table.add_row(*map(Text, (each.fact.question, each.fact.said, *marks, each.answer)))
     recalled, told = sum(each.recalled for each in examined), sum(each.told for each in examined)
     Console().print(table)
-    print(
-        f"Of {len(examined)}: recall {recalled / len(examined):.0%} with the card held out, {told / len(examined):.0%} told."
-    )
+    count = len(examined)
+    print(f"Of {count}: recall {recalled / count:.0%} with the card held out, {told / count:.0%} told.")
     return 0 if recalled >= ENOUGH * len(examined) else 1
 
 

@@ -17,10 +17,10 @@ from actors.twin import Twin
 from graph import embedded_falkordb
 from memory import embedded_postgres
 from memory.encoders.recent import RecentVectors
+from memory.feedback import Feedback
 from memory.journal.connections import Connections
 from memory.journal.documents import Documents
 from memory.journal.events import PostgresJournal
-from memory.journal.feedback import Feedback
 from memory.journal.leases import PostgresLeases
 from memory.journal.name_search import Names
 from memory.journal.originals import Originals

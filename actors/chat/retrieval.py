@@ -6,6 +6,7 @@ from bisect import bisect_right
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import timedelta
+from functools import partial
 from itertools import accumulate
 
 from actors.card.attribution import may_answer_for_owner
@@ -116,7 +117,7 @@ class Retrieval:
 
     async def _memories(self, hearing: Hearing, recalled: Recalled) -> None:
         names = [self._me.name, *self._me.aliases]
-        search = Search(hearing.text, names, self._ports.clock.now(), lambda memory: may_be_told(memory, hearing))
+        search = Search(hearing.text, names, self._ports.clock.now(), partial(may_be_told, hearing=hearing))
         try:
             found = await (await self._indexed()).search(search)
         except RetrievalError:

@@ -17,14 +17,15 @@ from numpy.typing import NDArray
 type Floats = NDArray[np.float64]
 type Integers = NDArray[np.intp]
 
-RANK = 8
+RANK = 14
 ROUNDS = 30
-PASS_WEIGHT = 0.5
+PASS_WEIGHT = 0.75
 """How much a pass tells of a position, beside a side that was taken: many pass what they did not understand."""
-TEXT_RIDGE = 2.0
+TEXT_RIDGE = 1.0
 PRIOR_STATEMENTS = 5
 """The statements' prior starts out as if so many had been seen: a small group has too few to learn it from."""
 _STEP = 0.8  # of a Newton step: whole ones oscillate where votes are unanimous
+_SHARPER = 1.06  # variational means are drawn too far towards the prior: a temperature, set on held-out votes
 _USUAL_PASS = -0.7
 _NODES = ((-(3**0.5), 1 / 6), (0.0, 2 / 3), (3**0.5, 1 / 6))  # Gauss-Hermite
 
@@ -105,7 +106,7 @@ def place(count: int, statements: Positions, votes: Votes) -> Positions:
 def agreement(people: Positions, statements: Positions) -> Floats:
     """(people, statements): the chance of agreeing rather than disagreeing, by MacKay's approximation (1992)."""
     mean, variance = _affinity(people, statements)
-    return sigmoid(mean / np.sqrt(1 + np.pi / 8 * variance))
+    return sigmoid(_SHARPER * mean / np.sqrt(1 + np.pi / 8 * variance))
 
 
 def information(people: Positions, statements: Positions, stakes: Floats) -> Floats:
@@ -153,13 +154,13 @@ def _site(rows: Positions, columns: Positions, votes: Votes) -> _Site:
     slope, curvature, passes = _expected_derivatives(value, mean, variance, pass_odds)
     table = np.zeros((2, len(rows), len(columns)))
     table[:, row, column] = curvature, slope + curvature * mean
-    surprise = np.subtract(np.bincount(row, (value == 0) - passes, len(rows)), rows.passing)
+    surprise = np.bincount(row, np.where(value, 0.0, 1.0) - passes, len(rows)) - rows.passing
     passing = rows.passing + np.clip(surprise / (1 + np.bincount(row, passes * (1 - passes), len(rows))), -1, 1)
     return _Site((table[0] @ columns.moment).reshape(rows.covariance.shape), table[1] @ columns.mean, passing)
 
 
-def _expected_derivatives(value: Integers, mean: Floats, variance: Floats, pass_odds: Floats) -> Floats:
-    """(3, votes): slope and negative curvature of the log likelihood in z, and the chance of a pass."""
+def _expected_derivatives(value: Integers, mean: Floats, variance: Floats, pass_odds: Floats) -> list[Floats]:
+    """Of each vote: slope and negative curvature of the log likelihood in z, and the chance of a pass."""
     expected = np.zeros((3, len(value)))
     sided = (1 - PASS_WEIGHT) * np.abs(value)
     for node, weight in _NODES:
@@ -170,7 +171,7 @@ def _expected_derivatives(value: Integers, mean: Floats, variance: Floats, pass_
         expected[0] += weight / 2 * (PASS_WEIGHT * (value - vote) + sided * (value - leaning))
         expected[1] += weight / 4 * (PASS_WEIGHT * (takes_side - vote**2) + sided * (1 - leaning**2))
         expected[2] += weight * (1 - takes_side)
-    return expected
+    return list(expected)
 
 
 class _StatementPrior:
@@ -183,7 +184,7 @@ class _StatementPrior:
         ridge = TEXT_RIDGE * np.eye(len(weighted))
         self._regression = np.linalg.solve(weighted @ self._features + ridge, weighted)
         self._leverage = np.einsum("ni,in->n", self._features, self._regression)[:, None]
-        self._usual = np.diag([2.0, *(3.0 / np.arange(1, RANK + 1) ** 1.0)])
+        self._usual = np.diag([2.0, *(3.0 / np.arange(1, RANK + 1))])
         self.mean = np.zeros((len(texts), RANK + 1))
         self.precision = np.linalg.inv(self._usual)
 

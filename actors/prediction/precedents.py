@@ -22,6 +22,7 @@ FOCUS = 8.0
 """Of several that bear on a question, one whose cosine is 1/FOCUS lower counts 1/e as much."""
 _NEAREST = 6
 _LATEST = 200  # decisions among which the nearest are sought
+_SENTENCES = 500  # the same of wishes
 _LOGITS_A_POINT = 2.0
 _OUTDATED = 0.25  # of a decision's weight, once its person has said something newer of the same option
 
@@ -98,7 +99,7 @@ def wordings_of(card: PreferenceCard, silenced: frozenset[str]) -> list[Wording]
             sentences.setdefault(known.preference.quote, []).append(known)
     broken = silenced | fingerprints(each.preference for each in card.preferences if each.superseded_at)
     found: list[Wording] = []
-    for text, entries in sentences.items():
+    for text, entries in list(sentences.items())[-_SENTENCES:]:
         said = [each.preference for each in entries]
         told = leanings(text)
         if not any(told) or broken & fingerprints(said):

@@ -20,6 +20,11 @@ TIME_WORD = re.compile(
     rf"months?|years?|days?|{SURE_MONTH}|{WEEKDAY})\b",
     re.I,
 )
+_ADVICE = re.compile(
+    r"\b(?:(?<!did )you (?:\w+ )?(?:recommend|suggest|advise)|recommendations|suggestions|should (?:I|we)|I should|"
+    r"what(?:'s| is| are| would be) (?:some|the best|a good)|how can I)\b",
+    re.I,
+)
 _FILLERS = frozenset(["a", "an", "the", "really", "very", "just", "so", "also", "still", "absolutely", "oh", "btw"])
 LONG_ENOUGH = 12  # content words from which on a text is not held back for being short
 
@@ -70,7 +75,7 @@ def rank(candidates: Sequence[Candidate], question: Question, recipe: Recipe = M
     """Every candidate with its score, best first. Preferences are scored by PREFERENCES whatever the recipe."""
     dense = stretched({found.memory.id: found.dense for found in candidates})
     keyword = stretched({found.memory.id: found.keyword for found in candidates}, floor=0.0)
-    recipes = {found.memory.id: PREFERENCES if is_preference(found.memory) else recipe for found in candidates}
+    recipes = {found.memory.id: PREFERENCES if _as_wish(found.memory, question) else recipe for found in candidates}
     legs = {id: used.dense * dense[id] + used.keyword * keyword[id] for id, used in recipes.items()}
     scored: list[Candidate] = []
     for found in candidates:
@@ -104,6 +109,12 @@ def is_preference(memory: Memory) -> bool:
     return memory.metadata.get("source") == PREFERENCE_SOURCE
 
 
+def _as_wish(memory: Memory, question: Question) -> bool:
+    """Who asks for advice is after their wishes, also those that stand in a chat and were not read as one."""
+    told = memory.metadata.get("source") == "chat" and not memory.text.rstrip().endswith("?")
+    return is_preference(memory) or (told and _ADVICE.search(question.asked) is not None)
+
+
 def expired(memory: Memory, at: datetime) -> bool:
     """Whether the UTC day that `expiration_date` names is over."""
     last_day = memory.metadata.get("expiration_date")
@@ -122,7 +133,7 @@ def _prior(memory: Memory, question: Question, recipe: Recipe) -> float:
 
 
 def distinct(ranked: Iterable[Memory]) -> list[Memory]:
-    """Near duplicates merged: in the place of the best stands the latest, a message rather than the wish read from it."""
+    """Near duplicates merged: the latest takes the best place; a message rather than the wish read from it."""
     merged: dict[tuple[object, ...], Memory] = {}
     for memory in ranked:
         first = merged.setdefault(gist := _gist(memory), memory)
@@ -132,7 +143,7 @@ def distinct(ranked: Iterable[Memory]) -> list[Memory]:
 
 
 def _gist(memory: Memory) -> tuple[object, ...]:
-    """Who says which words, fillers aside. Not by cosine: "I eat pork" is next to "I don't". "Today" differs by the day."""
+    """Who says which words. Not by cosine: "I eat pork" is next to "I don't". "Today" differs by the day."""
     data, said = memory.metadata, (word for word in words(memory.text) if word not in _FILLERS)
     day = data.get("created_at", "")[:10] if TIME_WORD.search(memory.text) else ""
     return (data.get("whose"), data.get("speaker"), day, "?" in memory.text, *said)

@@ -9,7 +9,7 @@ from starlette.requests import HTTPConnection
 from actors.directory import Directory, TwinHandle
 from actors.stores_host import Stores
 from ingestion.events.normalise import Turn, chat_drafts
-from memory.journal.feedback import Feedback
+from memory.feedback import Feedback
 from parley.ports import ChatModel
 from parley.records import Draft
 from parley.settings import Settings

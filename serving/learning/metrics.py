@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping
 from prometheus_client import CollectorRegistry, Gauge, generate_latest
 
 from actors.prediction.faithfulness import Faithfulness, faithfulness
-from memory.journal.feedback import Feedback
+from memory.feedback import Feedback
 from parley.identity import owner_of
 from parley.preferences import Decision, Rating
 from parley.records import EpisodeKind

@@ -1,9 +1,11 @@
 """People teach their twins over HTTP: choices, corrections, ratings, answers."""
 
+from pathlib import Path
 from typing import Any
 
 import pytest
 
+from scenarios.__main__ import main
 from tests.e2e.house import Visitor, accepted, options, refused, wait_for
 
 DINNERS = ("Sushi", "Pizza", "Peanut curry")
@@ -139,3 +141,27 @@ def test_own_votes_teach_a_twin_and_predict_whoever_voted_alike(visitor: Visitor
     accepted(visitor.http.put(f"/rooms/{state['room_id']}/votes/{ana}", json={"option": "7"}))
     watched = visitor.profile(ana)["faithfulness"]
     assert (watched["decisions"], watched["top1"], watched["kendall_tau"]) == (2, 0.75, 1)
+
+
+def test_the_selftest_fails_on_what_is_not_known_and_leaves_nothing(visitor: Visitor, tmp_path: Path) -> None:
+    ana = visitor.person("ana-is-tested")
+    visitor.upload(ana, {"old.md": "Date: 2020-01-01\n\nI love camping.\n", "new.md": "I hate camping.\n"})
+    then = visitor.http.get(f"/twin/{ana}/profile", params={"as_of": "2021-01-01T00:00:00Z"}).json()["entries"]
+    assert [each["kind"] for each in then] == ["like"]
+    command = ["selftest", ana, "--url", str(visitor.http.base_url)]
+    assert main(command) == 2
+    correct(visitor, ana, "camping", "confirm")
+    assert main(command) == 0
+    (tmp_path / "golden.yaml").write_text(f"{ana}:\n  What do you drink?: green tea\n")
+    assert main([*command, "--golden", str(tmp_path / "golden.yaml")]) == 1
+    assert visitor.profile(ana)["stats"]["chat_turns"] == 0
+
+
+def test_a_room_counts_again_when_what_decided_it_is_so_no_more(visitor: Visitor) -> None:
+    (ana,) = visitor.group("again", {"ana": {"me.md": "I love sushi.\nI like pizza.\n"}})
+    state = visitor.decide(
+        "again", "What shall we eat?", [ana], issues=[{"name": "dinner", "options": options("Sushi", "Pizza")}]
+    )
+    loser = "Pizza" if state["winner"] == "Sushi" else "Sushi"
+    correct(visitor, ana, state["winner"].lower(), "not_any_more")
+    wait_for(lambda: visitor.room(state["room_id"])["winner"] == loser, "the other option wins")

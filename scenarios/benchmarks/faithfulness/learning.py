@@ -48,18 +48,18 @@ def _on_polis(talks: Sequence[Conversation], seed: int, progress: Progress) -> F
 
 
 def _corrected(fold: Newcomers, lot: np.random.Generator) -> Integers:
-    """Each person reads their twin's votes in a random order, confirms them up to the first wrong one, corrects that."""
+    """Each person reads their twin's votes in random order, confirms up to the first wrong one, corrects that."""
     people, unread, order = strangers(len(fold.answers)), fold.answers.copy(), lot.random(fold.answers.shape)
-    right = [fold.right(people).sum()]
+    right = [fold.right(people)]
     for _ in range(CORRECTIONS):
         wrong = unread * (agreement(people, fold.statements) - 0.5) < 0
         unread[order <= np.where(wrong, order, 1).min(axis=1, keepdims=True)] = 0
         people = fold.told(people, unread, steps=4)
-        right.append(fold.right(people).sum())
+        right.append(fold.right(people))
     return np.array(right)
 
 
-def _people(cases: Sequence[Case]) -> list[Sequence[Case]]:
+def _people(cases: Sequence[Case]) -> list[list[Case]]:
     topics = [[case for case in cases if case.topic == topic] for topic in sorted({case.topic for case in cases})]
     in_turn, each = [case for row in zip(*topics, strict=False) for case in row], min(TOPICS, len(topics))
     return [in_turn[start : start + each] for start in range(0, len(in_turn) - each + 1, each)][:PEOPLE]

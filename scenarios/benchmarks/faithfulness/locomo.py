@@ -19,8 +19,10 @@ from typing import Any, NamedTuple
 from ingestion.events.drafts import Upload
 from ingestion.events.items import Items
 from ingestion.sources import Item, Reading
+from memory.encoders.reader import ShippedReader
 from memory.recall.keyword_index import KeywordIndex
 from memory.recall.ranking import stretched
+from parley.ports import Reader
 from scenarios.benchmarks.charts import Chart
 from scenarios.benchmarks.faithfulness.report import OURS, Result, Rows, curves, plot, plot_option, result
 from scenarios.benchmarks.faithfulness.volatile_twin import CachedEmbedder, VolatileTwin
@@ -55,14 +57,14 @@ def options(parser: argparse.ArgumentParser) -> None:
 
 def run(bench: Bench, progress: Progress) -> Result:
     """`limit`: conversations. Raises ValueError."""
-    dialogues, embedder = _read(bench.data)[: bench.limit], CachedEmbedder()
+    dialogues, embedder, reader = _read(bench.data)[: bench.limit], CachedEmbedder(), ShippedReader()
     answerable = [each for dialogue in dialogues for each in dialogue.questions if each.category in _KINDS]
     progress.begin(len(answerable))
     found, silent = defaultdict[str, list[list[str]]](list), defaultdict[str, list[bool]](list)
 
     async def play(dialogue: Dialogue) -> None:
         twins = {
-            name: await _twin(name, dialogue.turns, embedder)
+            name: await _twin(name, dialogue.turns, embedder, reader)
             for name in dict.fromkeys(each.author for each in dialogue.turns)
         }
         plain = _Plain(dialogue.turns, embedder)
@@ -87,7 +89,7 @@ def run(bench: Bench, progress: Progress) -> Result:
 
 
 def _sample(questions: Sequence[Asked], names: Sequence[str], bench: Bench) -> list[tuple[str, str, str]]:
-    """(kind, whom it names first, question). The unanswerable are made of single-hop ones, so those stand beside them."""
+    """(kind, whom it names first, question). The unanswerable are made of single-hop ones, shown beside them."""
     drawn = random.Random(bench.seed).sample(questions, len(questions))
     return [
         (kind, min(names, key=f"{text} {' '.join(names)}".index), text)
@@ -129,10 +131,10 @@ class _Plain:
         return {name: sorted(each, key=each.__getitem__, reverse=True)[: _DEPTHS[-1]] for name, each in legs.items()}
 
 
-async def _twin(name: str, turns: Sequence[Item], embedder: CachedEmbedder) -> VolatileTwin:
+async def _twin(name: str, turns: Sequence[Item], embedder: CachedEmbedder, reader: Reader) -> VolatileTwin:
     """It knows the raw messages alone: no wishes are read from them."""
     now = max(each.at for each in turns if each.at)
-    person = await VolatileTwin(embedder, name, now).wake()
+    person = await VolatileTwin(embedder, name, now, reader).wake()
     text = "\n".join(each.text for each in turns)
     reading = Reading(name="chat", media_type="text/plain", text=text, text_is_upload=True, items=tuple(turns))
     about = Upload(person=person.speaker, sha256="0" * 64, name="chat", size=len(text), uploaded_at=now)

@@ -78,9 +78,9 @@ class Newcomers:
         self.answers, self._hidden = (table(talk, votes)[members] for votes in (talk.known, talk.hidden))
         self.stakes = np.bincount(talk.known.statement, ~np.isin(talk.known.person, members), len(statements)) * 1.0
 
-    def right(self, people: Positions) -> Integers:
-        """How many of each one's hidden votes are predicted."""
-        return np.sum(np.where(agreement(people, self.statements) > 0.5, 1, -1) == self._hidden, axis=1)
+    def right(self, people: Positions) -> int:
+        """How many of their hidden votes are predicted."""
+        return int(np.count_nonzero((agreement(people, self.statements) - 0.5) * self._hidden > 0))
 
     def told(self, people: Positions, unasked: Integers, steps: int) -> Positions:
         """After all of `answers` but the `unasked`."""
@@ -101,7 +101,7 @@ def newcomers(talk: Conversation, texts: Floats, seed: int) -> Iterator[Newcomer
 
 
 def _interview(fold: Newcomers, lot: np.random.Generator | None) -> Integers:
-    """Right predictions after each number of KNOWN answers (or all that somebody gave); with a lot, to random questions."""
+    """Right predictions after each number of KNOWN answers, as far as there are any; with a lot, random ones."""
     people, unasked = strangers(len(fold.answers)), fold.answers.copy()
     right, asked = list[int](), 0
     for known in KNOWN:
@@ -110,7 +110,7 @@ def _interview(fold: Newcomers, lot: np.random.Generator | None) -> Integers:
             worth = information(people, fold.statements, fold.stakes) if lot is None else lot.random(unasked.shape)
             np.put_along_axis(unasked, np.argsort(np.where(unasked, -worth, 1))[:, :at_once], 0, axis=1)
             people, asked = fold.told(people, unasked, steps=3), asked + at_once
-        right.append(fold.right(people).sum())
+        right.append(fold.right(people))
     return np.array(right)
 
 
@@ -129,7 +129,7 @@ def _scored(talks: Sequence[Conversation], chances: Sequence[Floats]) -> Figures
     ]
     return {
         "votes": len(chance),
-        "accuracy": float(np.mean((chance > 0.5) == agreed)),
+        "accuracy": float(np.where(chance > 0.5, agreed, 1 - agreed).mean()),
         "log_loss": float(-np.log(np.where(agreed, chance, 1 - chance).clip(1e-9)).mean()),
         "calibration_error": calibration_error(chance, agreed),
         "phi_within_person": _mean(phis),

@@ -1,6 +1,7 @@
 """The product's twin, reader and ranking on stores in this process: exact search in Mem0's place, and no graph."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import UTC, datetime
 from typing import Any, cast
 
@@ -17,7 +18,7 @@ from ingestion.statements.grammar.speakers import Speaker
 from memory.encoders.embedding import ShippedEmbedder
 from parley.clock import SetClock
 from parley.identity import twin_address
-from parley.ports import NewMemory
+from parley.ports import NewMemory, Reader
 from parley.records import Draft, Episode, EpisodeKind, Evidence, Memory
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 
@@ -90,7 +91,9 @@ class _Alone:
 class VolatileTwin:
     """One person and their twin; `wake` it first."""
 
-    def __init__(self, embedder: CachedEmbedder, name: str = "Ana", now: datetime = NOW) -> None:
+    def __init__(
+        self, embedder: CachedEmbedder, name: str = "Ana", now: datetime = NOW, reader: Reader | None = None
+    ) -> None:
         me, leases, clock = Person("me", name, (), "UTC"), VolatileLeases(), SetClock(now)
         alone = cast(Any, _Alone(me))
         self.speaker, self._now, self._requests = Speaker(uid=me.uid, name=name), now, 0
@@ -98,7 +101,7 @@ class VolatileTwin:
         ports = TwinDependencies(
             self._journal, leases, alone, cast(Any, _Recall(embedder)), alone, embedder, alone, clock, alone.publish
         )
-        self.twin, self._retrieval = Twin(me, ports), Retrieval(me, ports)
+        self.twin, self._retrieval = Twin(me, replace(ports, reader=reader)), Retrieval(me, ports)
 
     async def wake(self) -> "VolatileTwin":
         await self.twin.wake("bench")
