@@ -16,7 +16,7 @@ HOUSES = ("house", "july_house", "library")
 """Fixtures of tests/e2e/conftest.py: a whole house each, which many files share."""
 
 
-OWN_HOUSES = frozenset({"test_lifecycle", "test_model", "test_outside_services", "test_page"})
+OWN_HOUSES = frozenset({"test_cluster", "test_lifecycle", "test_model", "test_outside_services", "test_page"})
 GROUPS = ("shared houses", "", "own houses")
 """In the order in which workers take them (`--no-loadscope-reorder`); "": each file is a group."""
 

@@ -102,10 +102,15 @@ class OnServe:
             self._balancer.route_to(sorted(target.port for group in groups for target in group.targets))
 
     def close(self) -> None:
+        import ray
         from ray import serve
+        from ray.util import list_named_actors
 
-        if self._balancer is None:
-            serve.shutdown()  # a Ray of our own takes it along
+        if self._balancer is None:  # a Ray of our own takes all this along
+            serve.shutdown()
+            for name in sorted(list_named_actors()):  # the projector first, which would wake the others
+                with suppress(ValueError):
+                    ray.kill(ray.get_actor(name))
         else:
             self._balancer.stop()
         stop_ray(self._settings)

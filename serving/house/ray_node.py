@@ -58,10 +58,11 @@ def start_ray(settings: Settings) -> Sequence[Identity]:
 
     os.environ.update(_environment(settings))  # noqa: TID251  Ray's processes read it, and are our children
     Config.initialize("")  # this process read it when it imported Ray
-    ray_constants.ENABLE_RAY_CLUSTER = settings.ray.address != "local"  # no cluster: all of it binds 127.0.0.1
+    # Without it all of Ray binds 127.0.0.1; with it Ray takes that address to mean the machine's public one.
+    ray_constants.ENABLE_RAY_CLUSTER = settings.ray.address.partition(":")[0] not in ("local", "127.0.0.1")
     for left in reversed(range(_TRIES)):
         try:
-            with _without_idlers(), patch.object(ray_constants, "SETUP_WORKER_FILENAME", forked_worker.__file__):
+            with without_idlers(), patch.object(ray_constants, "SETUP_WORKER_FILENAME", forked_worker.__file__):
                 ray.init(
                     address=settings.ray.address,
                     namespace="parley",
@@ -124,7 +125,7 @@ def _temporary(settings: Settings) -> Path:
 
 
 @contextmanager
-def _without_idlers() -> Generator[None]:
+def without_idlers() -> Generator[None]:
     """A Ray of our own starts four processes fewer: nothing is scaled, no log sent on, no statistics of use collected.
 
     They took seven seconds of each start, and a tenth of a core for ever.
