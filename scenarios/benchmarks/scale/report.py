@@ -1,6 +1,7 @@
 """`bench scale` and `bench rooms`: each commit is measured over HTTP in a house of its own, one after the other."""
 
 import argparse
+import asyncio
 import os
 from collections.abc import Collection, Mapping
 from pathlib import Path
@@ -13,6 +14,7 @@ from parley.settings import REPOSITORY
 from scenarios.benchmarks.bench_house import bench_house
 from scenarios.benchmarks.charts import Chart, write_chart
 from scenarios.benchmarks.ingestion import slow_sites
+from scenarios.benchmarks.negotiation.turns import turn_overhead
 from scenarios.benchmarks.scale import crowd, reading
 from scenarios.benchmarks.scale.checkout import checked_out
 from scenarios.benchmarks.scale.group import Group, Measured, plain_gets
@@ -47,6 +49,7 @@ ROWS = {
     "gets": Row("GETs a second, 8 at once"),
     "of_uvicorn": Row("the same over plain uvicorn's", at_least=0.4, of_ratio=False),
     "rooms": Row("rooms of five a minute", at_least=5),
+    "turn": Row("a turn of the talk over bare AutoGen, in one process, ms", at_most=3, of_ratio=False),
     "event": Row("an event to its watcher, P95 ms", at_most=50, of_ratio=False),
     "markdown": Row("Markdown through the whole path, MB a minute", at_least=2),
     "pdf": Row("text of a 20 MB PDF, pages a second", at_least=2),
@@ -75,6 +78,8 @@ def run(bench: Bench, progress: Progress) -> Result:
     if "door" in parts:
         with bench_house(_SETTINGS | {"RAY__ADDRESS": "none"}) as house:
             now.figures["of_uvicorn"] = now.figures["gets"] / plain_gets(house)[1].rate
+    if "rooms" in parts:
+        now.figures["turn"] = asyncio.run(turn_overhead())["over_bare_autogen_ms"] or 0
     before: dict[str, Measured] = {}
     if commit != "none":
         with checked_out(commit) as folder:
