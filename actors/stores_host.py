@@ -1,4 +1,4 @@
-"""One process a node holds what is heavy: Mem0, Graphiti, the embedder (6 s and 236 MB of imports). Twins ask it.
+"""One process of the house holds what is heavy: Mem0, Graphiti, the embedder (6 s and 236 MB of imports). Twins ask it.
 
 The host keeps no state of its own. A namespace still has one writer, its twin: the host only carries the calls.
 """
