@@ -13,6 +13,7 @@ from pydantic import Field
 
 from negotiation.framing.given import IssueRequest, OptionRequest, check_issues, given_issue, repeated
 from negotiation.framing.issues import Asked, read_issues
+from negotiation.framing.provisos import hours_named, zone_named
 from negotiation.framing.understanding import ReadBy
 from negotiation.talk.disclosure import DisclosureTier
 from negotiation.terms import WEEK_S, Terms
@@ -128,21 +129,9 @@ class Charter(Terms):
 def make_charter(request: RoomRequest, here: Circumstances, drafted: tuple[Issue, ...] = ()) -> Charter:
     """Freeze a request. `drafted`: a model's reading of its question. Raises RequestError (400)."""
     asked = question_of(request, here)
+    issues = _checked(_given(request.issues, asked, request) or drafted or read_issues(asked), asked, request)
     charter = Charter(
-        proposal=Proposal(
-            id=derived_id("proposal", here.room).hex,
-            room=here.room,
-            project=request.project,
-            question=" ".join(asked.question.split()),
-            issues=_checked(_given(request.issues, asked, request) or drafted or read_issues(asked), asked, request),
-            participants=tuple(asked.participants),
-            asked_at=here.asked_at,
-            timezone=here.timezone,
-            context=here.context,
-            names=dict(asked.participants),
-            hours=dict(request.hours),
-            bargaining=request.mode == "bargain",
-        ),
+        proposal=_proposal(request, here, asked, issues),
         **request.model_dump(include=set(Terms.model_fields)),
         rule=request.rule or ("least_cost" if request.mode == "schedule" else "star"),
         quorum=_quorum(request),
@@ -160,6 +149,24 @@ def make_charter(request: RoomRequest, here: Circumstances, drafted: tuple[Issue
     return charter.model_copy(update={"seed": int(charter.hash[:12], 16)})
 
 
+def _proposal(request: RoomRequest, here: Circumstances, asked: Asked, issues: tuple[Issue, ...]) -> Proposal:
+    has_tasks = any(issue.kind is IssueKind.ASSIGNMENT for issue in issues)
+    return Proposal(
+        id=derived_id("proposal", here.room).hex,
+        room=here.room,
+        project=request.project,
+        question=" ".join(asked.question.split()),
+        issues=issues,
+        participants=tuple(asked.participants),
+        asked_at=here.asked_at,
+        timezone=asked.timezone,
+        context=here.context,
+        names=dict(asked.participants),
+        hours={**(hours_named(asked.question, asked.first_names) if has_tasks else {}), **request.hours},
+        bargaining=request.mode == "bargain",
+    )
+
+
 def question_of(request: RoomRequest, here: Circumstances) -> Asked:
     """The question as it is read, with its lines. Raises RequestError where it cannot be put to these people."""
     _check_people(request, here)
@@ -168,7 +175,7 @@ def question_of(request: RoomRequest, here: Circumstances) -> Asked:
         question=request.question.strip(),
         participants={uid: called(here.names[uid]) for uid in sorted(request.participants)},
         asked_at=here.asked_at,
-        timezone=here.timezone,
+        timezone=zone_named(request.question) or here.timezone,
     )
     _check_question(asked, here.timezone)
     return asked

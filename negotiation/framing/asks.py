@@ -115,7 +115,7 @@ def _what(rest: str, clause: str) -> Ask:
     if name := next((name for verbs, name in _SETS.items() if find(verbs, rest)), None):
         return Ask(name, "some", clause)
     if verb := find("<bring>", rest):
-        return Ask(f"things to {verb[0]}", "some", clause)
+        return Ask(f"things to {verb[0] if verb[0] in ('pack', 'buy', 'plant') else 'bring'}", "some", clause)
     if noun := pattern(r"<modal> (?:be )?(<article> .+?)(?: be\b.*)?$").match(rest):
         return named(noun[1], clause)
     return Ask(without(r"^(?!\w+en wir)<modal> <we>", rest) or "answer", "one", clause)

@@ -82,23 +82,22 @@ def _goes_on(piece: str, before: str, last: str) -> bool:
 
 
 def _is_amount(text: str) -> bool:
-    begins = pattern(_AMOUNT_BEGINS).match(text)
-    return begins is not None and bool(
-        amounts(text[: begins.end()] + re.split(r"(?<=[^\W\d]) ", text[begins.end() :])[0])
-    )
+    """Whether it begins with one."""
+    begins = pattern(rf"{_AMOUNT_BEGINS}[\d.,]*(?: \d{{3}}|[-\u2013]\d+)?[ -]?[^\s\d(]*").match(text)
+    return begins is not None and bool(amounts(begins[0]))
 
 
 def item_of(text: str, *, sentence: bool = False) -> Item:
     """Its name ends where a bracket, a comma, a price or a time begins; that of a `sentence` also at its verb."""
     ends = [find(r" ?[(\[]|,| [-\u2013\u2014] |: (?-i:[^A-Z])", text), find(" <tells>|:", text) if sentence else None]
     cuts = [hit.start() for hit in ends if hit]
-    priced = (hit.start() for hit in pattern(_AMOUNT_BEGINS).finditer(text) if _is_amount(text[hit.start() :][:40]))
+    priced = (hit.start() for hit in pattern(_AMOUNT_BEGINS).finditer(text) if _is_amount(text[hit.start() :]))
     cuts += [at for at in priced if without("<article>|<preposition>", text[:at])][:1] if not _is_amount(text) else []
     cut = min((at for at in cuts if at), default=len(text))
     if is_time(text[:cut]):
         more = re.match(r",[^,(]+", text[cut:])
         cut += more.end() if more and is_time(more[0]) else 0
-    elif (timed := find(TIME_BEGINS, text[:cut])) and timed.start():
+    elif (timed := find(TIME_BEGINS, text[:cut])) and timed.start() and not find("^an? ", timed[0]):
         cut = timed.start()
     elif timed and (place := find(r" (?:<preposition>|<tells>)(?! \d| <month>)", text[:cut])):
         cut = place.start() if is_time(text[: place.start()]) else cut
@@ -110,7 +109,13 @@ def item_of(text: str, *, sentence: bool = False) -> Item:
 
 
 def read_items(items: Sequence[str]) -> list[Item]:
-    """Priced items that each have a verb are sentences about their options: "Miller wants £900"."""
+    """Priced items that each have a verb are sentences about their options: "Miller wants £900".
+
+    Who proposed an option is no part of it.
+    """
+    proposed = [find(r"^\w+ <proposes> ", each) for each in items]
+    if all(proposed) and not any(find(f"<proposes> {_AMOUNT_BEGINS}", each) for each in items):
+        return [item_of(without(r"^\w+ <proposes> ", each)) for each in items]
     told = all(has_price(each) and find(r"\w <tells> ", each) for each in items)
     return [item_of(each, sentence=told) for each in items]
 
@@ -143,13 +148,13 @@ def _time_alone(text: str) -> str:
 
 def _first_begins(first: str, second: str) -> int:
     """Where the first item begins: behind "either", or where it begins to look like the second."""
-    if all(has_price(each) and find(r"\w <tells> ", each) for each in (first, second)):
+    if all(find("<proposes>", each) or (has_price(each) and find(r"\w <tells> ", each)) for each in (first, second)):
         return 0
     if either := find("<either> ", first):
         return either.end()
     if is_time(item_of(second).label) and (time := find(f"{TIME_BEGINS}|{BARE_DAY}$", first)):
         return time.start()
-    if _is_amount(second) and (amount := find(_AMOUNT_BEGINS, first)):
+    if (_is_amount(second) or second.isdecimal()) and (amount := find(_AMOUNT_BEGINS, first)):
         return amount.start()
     subject = find(r"^(?:<filler> )?(?:<modal> <we>|<we> <modal>)(?: rather)? ", first)
     copula = find(r"^[^(,]*?(?:<modal> <we> )?+[^(,]*?<is> ", first) if not find("<is>", second) else None

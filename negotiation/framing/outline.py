@@ -1,11 +1,12 @@
 """Which list of a question answers which of its asks, and what its other sentences say about the items. Pure."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from negotiation.framing.asks import Ask, asks_in, is_asking, named
 from negotiation.framing.lists import OR, Item, has_price, item_of, items_of, read_items, stem_apart, with_units
-from negotiation.framing.times import is_time, with_months
+from negotiation.framing.provisos import hours_named
+from negotiation.framing.times import TIME_BEGINS, is_time, with_months
 from negotiation.framing.wording import find, pattern, sentences, split, without
 from parley.language.amounts import amounts
 from parley.language.locale import around
@@ -31,16 +32,18 @@ class _List(NamedTuple):
 class Outline:
     """A question taken apart: its `asks` with their items, and the `rest` of its words, which hold for all.
 
-    `names`: what the participants are called, in lower case.
+    `names`: what the participants are called, in lower case -> uid.
     """
 
-    def __init__(self, question: str, names: Collection[str]) -> None:
+    def __init__(self, question: str, names: Mapping[str, str]) -> None:
         self._question, self._names = question, names
         self.asks: list[Ask] = []
         self.rest: list[str] = []
         self._lists: list[_List] = []
         self._remarks: list[str] = []
         for sentence in sentences(question):
+            if find(r"^\w+ (?:\w+ )?<tells>", sentence) and not find(OR, sentence) and hours_named(sentence, names):
+                continue  # who has how much time is no option
             for part in _parts(sentence.rstrip("?! ")):
                 self._read(part, asked=sentence.endswith("?"))
         self._hear_remarks()
@@ -79,7 +82,11 @@ class Outline:
             return False
         if _is_figure_of_speech(found, part) and not (found.near and find(_COLON, part) and alike):
             return False
-        if found.near or (alike and not self._names_options(part)):
+        if not found.either and find("^<tells> ", found.items[-1].text):
+            return False  # "the motorway takes 3 hours and has a toll"
+        if found.near or len(pattern("<proposes>").findall(part)) == len(found.items):
+            return True
+        if alike and not self._names_options(part):
             return True
         if found.either:
             return asked or bool(find(f"{_COLON}|<offer>|<either>", part)) or not find("<not>", found.items[0].text)
@@ -141,7 +148,12 @@ class Outline:
         fitting = [ask for ask in [*own, *free] if ask.wanted in kinds]
         called = [ask for ask in free if _shares(listed, ask) and (ask.wanted == "time") == listed.is_of_times]
         tasks = [ask for ask in free if ask.wanted == "task" and listed.either and not listed.is_of_times]
-        ranked = [*(ask for ask in own if ask.wanted in kinds), *own, *called, *fitting, *tasks]
+        sole = [
+            ask
+            for ask in free
+            if ask.wanted == "one" and find("<which>", ask.clause) and len(self.asks) == len(self._lists) == 1
+        ]
+        ranked = [*(ask for ask in own if ask.wanted in kinds), *own, *called, *fitting, *tasks, *sole]
         ask = ranked[0] if ranked else _of_heading(listed)
         self.asks += [] if ranked else [ask]
         ask.items = listed.items
@@ -182,18 +194,26 @@ def _parts(sentence: str) -> list[str]:
     """A sentence is cut behind a list where another ask or another list begins."""
     if begun := pattern(rf"\([^()]*<or>[^()]*\)|{OR}").search(sentence):
         rest = sentence[begun.end() :]
+        times = "" if find(TIME_BEGINS, sentence[: begun.start()]) else f"|, (?=(?:{TIME_BEGINS}).*<or>)"
         if cut := find(
-            f"{_NEXT_ASK}|, <and> (?=.*<or>)|, (?=[^,]*(?:<either>|<is>).*<or>)|(?:{_COLON}) ?(?=<asks>)", rest
+            f"{_NEXT_ASK}{times}|, <and> (?=.*<or>)|, (?=[^,]*(?:<either>|<is>).*<or>)|(?:{_COLON}) ?(?=<asks>)", rest
         ):
             return [*_parts(sentence[: begun.end() + cut.start()].rstrip(", ")), *_parts(rest[cut.end() :])]
-    pieces = split(";", sentence)
-    lists = [find(rf"\w.*(?<!,) (?:{OR})", piece) or is_asking(piece) or _lists_times(piece) for piece in pieces[1:]]
-    return pieces if all(lists) or (pieces and find(OR, pieces[0])) else [sentence]
+    parts: list[str] = []
+    for piece in split(";", sentence):
+        if parts and not (_is_list(piece) or is_asking(piece) or find(OR, parts[-1])):
+            parts[-1] += f"; {piece}"
+        else:
+            parts.append(piece)
+    return parts
 
 
-def _lists_times(text: str) -> bool:
+def _is_list(text: str) -> bool:
+    """By itself, so that a semicolon before it parts lists and not items."""
+    if find(rf"\w.*(?<!,) (?:{OR})|\).*\(", text):
+        return True
     items = with_months(items_of(_head_apart(text)[1])[0])
-    return len(items) > 1 and all(map(is_time, items))
+    return len(items) > 1 and all(find("<weekday>|<month>", each) for each in items[-2:]) and is_time(items[-1])
 
 
 def _head_apart(part: str) -> tuple[str, str]:

@@ -120,7 +120,7 @@ def minutes_of(text: str) -> int | None:
 def hours_of(text: str, length: int | None, *, clocked: bool = False) -> Minutes | None:
     """From and to, perhaps past midnight. A beginning alone lasts `length`, else an hour, two in the evening."""
     plain = read_days(compounds_apart(folded(text)), date(2000, 1, 1))[1]
-    if both := pattern(rf"({_ANY_CLOCK}){_TO}({_CLOCK}|(?<=\.\d\d-){_HOUR}\.\d\d)").search(plain):
+    if both := pattern(rf"({_ANY_CLOCK}){_TO}({_CLOCK}|(?<=[.:]\d\d-){_HOUR}(?:\.\d\d)?\b)").search(plain):
         start, end = (hours_in(f"at {each}")[0][0] for each in both.groups())
         read = hours_in(f"{both[1]}-{both[2]}")
         return read[0] if read and read[0][1] == end else (start, end + DAY_MINUTES * (end <= start))

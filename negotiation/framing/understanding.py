@@ -12,7 +12,7 @@ ReadBy = Literal["planner", "rules", "model"]
 
 
 class Understanding(Value):
-    """`text` has one line an issue."""
+    """`text` has one line an issue, then what holds for all."""
 
     read_by: ReadBy
     text: str
@@ -21,6 +21,9 @@ class Understanding(Value):
 
 def understanding_of(proposal: Proposal, read_by: ReadBy) -> Understanding:
     lines = [f"{issue.name}: {_asked(issue, ZoneInfo(proposal.timezone))}" for issue in proposal.issues]
+    lines += [f"{proposal.called(person)} has at most {hours:g} h" for person, hours in sorted(proposal.hours.items())]
+    if any(each.start for issue in proposal.issues for each in issue.candidates):
+        lines.append(f"times are those of {proposal.timezone}")
     return Understanding(read_by=read_by, text="\n".join(lines), issues=proposal.issues)
 
 

@@ -78,6 +78,7 @@ def sentences(question: str) -> list[str]:
     text = " ".join(re.sub(r"(?<![.?!:,;\s])[ \r]*\n\s*(?=[A-ZÄÖÜ])", ". ", question).split())
     text = pattern(rf"\b({WEEKDAY})s\b").sub(r"\1", text)
     text = pattern(r"\b((?:choose|decide|pick|choice is) between)(?! \d)").sub("Options:", text)
+    text = pattern(r"\b(\d\d?\.?)/(?=\d\d?\.? <month>)").sub(r"\1-", text)  # "9/10 May" is one weekend
     text = re.sub(r" ?(?:\.{3}|…)", "", text.replace("\u2019", "'").replace("There's", "There is"))
     text = pattern(r"(^|[.?!] )[^.?!]*?<whether> (<we>[^.?!]*)[.?!]?").sub(r"\1Should \2?", text)
     text = pattern(r"(?:^|(?<=[.?!] ))(?:(?!<asks>)\w+\?(?: |$)){2,}").sub(_as_alternatives, text)

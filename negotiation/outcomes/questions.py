@@ -23,7 +23,7 @@ def questions(held: Proceedings, verdict: Verdict, answered: Collection[str]) ->
         rivals = _rivals(held, verdict.winner)
         found = chain(
             (question for question, _ in _unknowns(held, verdict.winner)),
-            _opinions_that_matter(held, verdict.without_opinion, verdict.winner, rivals),
+            _opinions_that_matter(held, verdict.winner, rivals),
             _opinions(held, _left_open(held), held.charter.electors),
             _unknowns_that_matter(held, verdict.winner, rivals),
         )
@@ -109,14 +109,19 @@ def _rivals(held: Proceedings, winner: Option) -> list[Option]:
     return [options[id] for _, id in ranked if id != winner.id][:_RIVALS]
 
 
-def _opinions_that_matter(
-    held: Proceedings, silent: Sequence[str], winner: Option, rivals: Sequence[Option]
-) -> Iterator[Question]:
-    """On what tells a rival from the winner: of those without an opinion, if together they could make it win."""
-    for rival in rivals if silent else ():
-        if _flips(held, winner, silent, {rival.id: BEST - NO_OPINION}):
-            differing = {choice.issue for choice in rival.choices if choice not in winner.choices}
-            yield from _opinions(held, [each for each in held.proposal.issues if each.name in differing], silent)
+def _opinions_that_matter(held: Proceedings, winner: Option, rivals: Sequence[Option]) -> Iterator[Question]:
+    """On an issue that tells a rival from the winner: of those without an opinion on it, if they could turn it."""
+    opinions = Opinions(held.proposal, held.positions)
+    voters = sorted(each.person for each in held.ballots if held.charter.elects(each.person))
+    for issue in held.proposal.issues:
+        stances = {who: (opinions.stance(who, issue.name, each.id) for each in issue.candidates) for who in voters}
+        silent = [who for who in voters if not any(each and each.is_opinion for each in stances[who])]
+        differing = [
+            one for one in rivals if any(c.issue == issue.name and c not in winner.choices for c in one.choices)
+        ]
+        gain = (BEST - NO_OPINION) / len(held.proposal.issues)
+        if silent and any(_flips(held, winner, silent, {rival.id: gain}) for rival in differing):
+            yield from _opinions(held, [issue], silent)
 
 
 def _unknowns_that_matter(held: Proceedings, winner: Option, rivals: Sequence[Option]) -> Iterator[Question]:

@@ -16,6 +16,7 @@ LONGEST_LINE = 120
 LONGEST_SPEECH = 600
 _QUOTED = re.compile(r"[\"“”„«»]([^\"“”„«»]*)[\"“”„«»]")
 _GENERIC_VETO = {"dealbreaker": "it meets a dealbreaker", "calendar": "not free then"}
+_GENERIC_UNKNOWN = ("whether it is possible",)  # enough for the room to ask the person
 _GENERIC_MOVE: dict[MoveKind, str] = {
     "open": "I have said where I stand in my ballot.",
     "support": "I can support this.",
@@ -51,7 +52,7 @@ def disclosed_stance(stance: Stance, tier: DisclosureTier, names: Collection[str
     return stance.model_copy(
         update={
             "reasons": lines(stance.reasons) if tier == "reasons" else (),
-            "unknowns": lines(stance.unknowns) if tier == "reasons" else (),
+            "unknowns": lines(stance.unknowns) if tier == "reasons" else _GENERIC_UNKNOWN[: len(stance.unknowns)],
             "veto": None if stance.veto is None else disclosed_veto(stance.veto, names),
             "struck": None if stance.struck is None else disclosed_veto(stance.struck, names),
         }

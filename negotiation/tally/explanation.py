@@ -198,8 +198,12 @@ def _still_open(held: Proceedings) -> list[str]:
 
 
 def _silent(held: Proceedings) -> list[str]:
-    silent = [held.name(ballot.person) for ballot in held.ballots if had_nothing_to_say(ballot)]
-    return [f"{', '.join(sorted(silent))} had nothing to say on this."] if silent else []
+    """A ballot is blank also where the charter gives it no say."""
+    charter, silent = held.charter, defaultdict[str, list[str]](list)
+    for person in sorted(ballot.person for ballot in held.ballots if had_nothing_to_say(ballot)):
+        why = "left no vote in person" if charter.autonomy_of(person) == "advise" else "had nothing to say on this"
+        silent[why if charter.elects(person) else "took part without a vote"].append(held.name(person))
+    return [f"{', '.join(sorted(names))} {why}." for why, names in silent.items()]
 
 
 def had_nothing_to_say(ballot: Ballot) -> bool:

@@ -918,3 +918,507 @@
     options:
     - {label: 'Eagle''s Nest at 2,400 m', price: 30.0}
     - {label: Valley Inn, price: 85.0}
+- kind: options
+  language: en
+  text: Which workshop do we book for March, on which evening, and what may it cost per head? The workshops are
+    pottery (indoors, from €40), climbing (outdoors, from €55), cocktail mixing (indoors, alcohol, from €35) and
+    bookbinding (indoors, from €30); the evenings are Tuesday 3, Thursday 12, Tuesday 17 and Thursday 26 March,
+    18:00–21:00; the budget is €30, €45 or €60 a head.
+  issues:
+  - asks: one
+    options:
+    - {label: pottery, price: 40.0}
+    - {label: climbing, price: 55.0}
+    - {label: cocktail, price: 35.0}
+    - {label: bookbinding, price: 30.0}
+  - asks: one
+    options:
+    - {start: '2026-03-03T18:00', end: '21:00'}
+    - {start: '2026-03-12'}
+    - {start: '2026-03-17'}
+    - {start: '2026-03-26'}
+  - asks: one
+    options:
+    - {label: '30', price: 30.0}
+    - {label: '45', price: 45.0}
+    - {label: '60', price: 60.0}
+- kind: options
+  language: en
+  text: Where do we go in September and for how long? We've narrowed it down to Crete, the Dolomites and Edinburgh.
+    Five, seven or ten days.
+  issues:
+  - asks: one
+    options:
+    - {label: Crete}
+    - {label: Dolomites}
+    - {label: Edinburgh}
+  - asks: one
+    options:
+    - {label: Five}
+    - {label: seven}
+    - {label: ten}
+- kind: options
+  language: en
+  text: 'Which car should the co-op buy: the used Zoe (electric, 250 km range, €11,500), the Dacia Jogger (seven
+    seats, €17,900), or none at all?'
+  issues:
+  - asks: one
+    options:
+    - {label: Zoe, price: 11500.0}
+    - {label: Dacia, price: 17900.0}
+    - {label: none}
+- kind: options
+  language: en
+  text: Ben suggested paintball, Cleo wants a spa day and Ana proposed a wine tasting. What are we doing?
+  issues:
+  - asks: one
+    options:
+    - {label: paintball}
+    - {label: spa day}
+    - {label: wine tasting}
+- kind: options
+  language: en
+  text: What's for dinner on the last night, a barbecue on the beach or the seafood restaurant in the harbour?
+  issues:
+  - asks: one
+    options:
+    - {label: barbecue on the beach}
+    - {label: seafood restaurant}
+- kind: options
+  language: en
+  text: 'Vote on the theme for the party: 80s, pirates, black tie.'
+  issues:
+  - asks: one
+    options:
+    - {label: 80s}
+    - {label: pirates}
+    - {label: black tie}
+- kind: options
+  language: en
+  text: Which room do we rent for rehearsals? The basement at St. Mark's is £10 an hour but damp. Studio 4 is £22
+    an hour and has a piano. We rehearse twice a month.
+  issues:
+  - asks: one
+    options:
+    - {label: basement at St. Mark, price: 10.0, fact: damp}
+    - {label: Studio 4, price: 22.0, fact: piano}
+- kind: options
+  language: en
+  text: Should the shop open at 8, 9 or 10?
+  issues:
+  - asks: one
+    options:
+    - {label: '8'}
+    - {label: '9'}
+    - {label: '10'}
+- kind: options
+  language: de
+  text: 'Welches Sofa kaufen wir: das graue von Ikea für 499 €, das gebrauchte Ledersofa für 150 € (muss abgeholt
+    werden) oder gar keins?'
+  issues:
+  - asks: one
+    options:
+    - {label: graue, price: 499.0}
+    - {label: Ledersofa, price: 150.0, fact: abgeholt}
+    - {label: keins}
+- kind: options
+  language: de
+  text: Pizza bestellen oder selber kochen?
+  issues:
+  - asks: one
+    options:
+    - {label: Pizza}
+    - {label: kochen}
+- kind: options
+  language: de
+  text: Wohin und wann? Rügen (Ferienhaus, 420 € p. P.), Gardasee (Camping, 310 € p. P.); 4.–11. Juli oder 1.–8.
+    August.
+  issues:
+  - asks: one
+    options:
+    - {label: Rügen, price: 420.0}
+    - {label: Gardasee, price: 310.0}
+  - asks: one
+    options:
+    - {start: '2026-07-04'}
+    - {start: '2026-08-01'}
+- kind: times
+  language: en
+  text: Which of these dates works for the inspection? 24 Feb, 26 Feb, 3 March. It's always 8:30–10.
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-02-24T08:30', end: '10:00'}
+    - {start: '2026-02-26'}
+    - {start: '2026-03-03'}
+- kind: times
+  language: en
+  text: Brunch this Sunday at 11 or next Saturday at 10:30?
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-02-15T11:00'}
+    - {start: '2026-02-21T10:30'}
+- kind: times
+  language: en
+  text: When do we want to have the kick-off, sometime in the first week of March?
+  issues:
+  - asks: one
+    window: ['2026-03-01', '2026-03-07']
+- kind: times
+  language: en
+  text: Can everyone make Thursday, March 12, 2026 at 6:00 PM, or is Friday, March 13 at 5:00 PM better?
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-03-12T18:00'}
+    - {start: '2026-03-13T17:00'}
+- kind: times
+  language: en
+  text: 'Which afternoon do we visit Grandma: Saturday the 21st or Sunday the 22nd of February, 2 to 5 pm?'
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-02-21T14:00', end: '17:00'}
+    - {start: '2026-02-22T14:00', end: '17:00'}
+- kind: times
+  language: en
+  text: The ferry leaves on 2 April at 07:40 (£62), on 2 April at 13:10 (£48) or on 3 April at 07:40 (£39). Which
+    crossing do we book?
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-04-02T07:40', price: 62.0}
+    - {start: '2026-04-02T13:10', price: 48.0}
+    - {start: '2026-04-03T07:40', price: 39.0}
+- kind: times
+  language: de
+  text: Wann passt es euch für die Übergabe, morgen um 10 Uhr oder übermorgen um 15 Uhr?
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-02-11T10:00'}
+    - {start: '2026-02-12T15:00'}
+- kind: times
+  language: de
+  text: Welches Wochenende nehmen wir, 9./10. Mai oder 16./17. Mai?
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-05-09'}
+    - {start: '2026-05-16'}
+- kind: times
+  language: de
+  text: Mitgliederversammlung am 12.03.2026 oder 19.03.2026, Beginn 19:30 Uhr?
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-03-12T19:30'}
+    - {start: '2026-03-19T19:30'}
+- kind: open
+  language: en
+  text: What do we need to bring to the cabin?
+  issues:
+  - {asks: some}
+- kind: open
+  language: en
+  text: Which three charities should get this year's donations?
+  issues:
+  - {asks: some}
+- kind: open
+  language: en
+  text: What should go in the welcome box for new colleagues?
+  issues:
+  - {asks: some}
+- kind: open
+  language: en
+  text: Which activities would you like to have at the summer camp?
+  issues:
+  - {asks: some}
+- kind: open
+  language: de
+  text: Welche Regeln sollen in der WG gelten?
+  issues:
+  - {asks: some}
+- kind: open
+  language: de
+  text: Was nehmen wir zum Picknick mit?
+  issues:
+  - {asks: some}
+- kind: tasks
+  language: en
+  text: 'Who does which part of the grant application: the budget, the work plan, the letters of support?'
+  issues:
+  - {asks: task, name: budget}
+  - {asks: task, name: work plan}
+  - {asks: task, name: letters}
+- kind: tasks
+  language: en
+  text: Who can pick up the keys on Friday, and who can return them on Monday?
+  issues:
+  - {asks: task, name: pick up}
+  - {asks: task, name: return}
+- kind: tasks
+  language: de
+  text: Wer kümmert sich um Getränke (2 Std.), Musik (1 Std.) und Aufräumen (3 Std.)?
+  issues:
+  - {asks: task, name: Getränke, hours: 2.0}
+  - {asks: task, name: Musik, hours: 1.0}
+  - {asks: task, name: Aufräumen, hours: 3.0}
+- kind: tasks
+  language: de
+  text: Wer bringt was mit? Salat, Brot, Nachtisch.
+  issues:
+  - {asks: task, name: Salat}
+  - {asks: task, name: Brot}
+  - {asks: task, name: Nachtisch}
+- kind: options
+  language: en
+  text: Where should we go for our reunion and which weekend? Amsterdam (train, about €260 each), a cottage in the
+    Eifel (car needed, €120 each) or Barcelona (flight, €390 each), on 15–17 May, 12–14 June or 3–5 July.
+  issues:
+  - asks: one
+    options:
+    - {label: Amsterdam, price: 260.0}
+    - {label: cottage in the Eifel, price: 120.0}
+    - {label: Barcelona, price: 390.0}
+  - asks: one
+    options:
+    - {start: '2026-05-15'}
+    - {start: '2026-06-12'}
+    - {start: '2026-07-03'}
+- kind: options
+  language: en
+  text: 'Which bike rack do we order for the yard: the covered one for 12 bikes at €1,450, the open one for 20 bikes
+    at €600, or wall hooks at €180?'
+  issues:
+  - asks: one
+    options:
+    - {label: covered one for 12, price: 1450.0}
+    - {label: open one for 20, price: 600.0}
+    - {label: wall hooks, price: 180.0}
+- kind: options
+  language: en
+  text: 'What does the choir sing at the spring concert, Fauré''s Requiem, a Beatles medley or Carmina Burana? And
+    where: in the cathedral (£500 hire) or the school hall (free)?'
+  issues:
+  - asks: one
+    options:
+    - {label: Requiem}
+    - {label: Beatles}
+    - {label: Carmina}
+  - asks: one
+    options:
+    - {label: cathedral, price: 500.0}
+    - {label: school hall}
+- kind: options
+  language: en
+  text: 'Lunch for the training day comes from one of three places: sandwiches from Greggs at £5 a head, sushi from
+    Itsu at £12 a head, or soup and bread from the café at £7 a head. Which?'
+  issues:
+  - asks: one
+    options:
+    - {label: sandwiches, price: 5.0}
+    - {label: sushi, price: 12.0}
+    - {label: soup and bread, price: 7.0}
+- kind: options
+  language: en
+  text: Do we keep the paper diary, move to an online booking system for £39 a month, or hire a Saturday receptionist?
+  issues:
+  - asks: one
+    options:
+    - {label: paper diary}
+    - {label: online booking system, price: 39.0}
+    - {label: Saturday receptionist}
+- kind: options
+  language: en
+  text: Which route do we take? The coast road is longer (5 hours) but scenic. The motorway takes 3 hours and has
+    a €25 toll.
+  issues:
+  - asks: one
+    options:
+    - {label: coast road}
+    - {label: motorway, price: 25.0}
+- kind: options
+  language: en
+  text: Tea or coffee, and cake or biscuits?
+  issues:
+  - asks: one
+    options:
+    - {label: Tea}
+    - {label: coffee}
+  - asks: one
+    options:
+    - {label: cake}
+    - {label: biscuits}
+- kind: options
+  language: en
+  text: Our choices for the mascot are an owl, a fox and a badger. Let me know which you like.
+  issues:
+  - asks: one
+    options:
+    - {label: owl}
+    - {label: fox}
+    - {label: badger}
+- kind: options
+  language: de
+  text: Welchen Zaun nehmen wir? Maschendraht kostet 300 Euro, ein Staketenzaun 750 Euro und eine Buchenhecke 480
+    Euro.
+  issues:
+  - asks: one
+    options:
+    - {label: Maschendraht, price: 300.0}
+    - {label: Staketenzaun, price: 750.0}
+    - {label: Buchenhecke, price: 480.0}
+- kind: options
+  language: de
+  text: Was unternehmen wir am Teamtag – Kanutour (35 €), Kochkurs (70 €) oder Zoo (18 €)?
+  issues:
+  - asks: one
+    options:
+    - {label: Kanutour, price: 35.0}
+    - {label: Kochkurs, price: 70.0}
+    - {label: Zoo, price: 18.0}
+- kind: options
+  language: de
+  text: Soll der Flur weiß, gelb oder hellblau gestrichen werden?
+  issues:
+  - asks: one
+    options:
+    - {label: weiß}
+    - {label: gelb}
+    - {label: hellblau}
+- kind: options
+  language: de
+  text: 'Wo essen wir danach: beim Italiener, im Brauhaus (nur Fleisch) oder bei Ana zu Hause? Und wer reserviert?'
+  issues:
+  - asks: one
+    options:
+    - {label: Italiener}
+    - {label: Brauhaus, fact: Fleisch}
+    - {label: Ana zu Hause}
+  - {asks: task, name: reserviert}
+- kind: times
+  language: en
+  text: When is the deep clean? It needs all four of us for three hours, starting Saturday 7 March at 9 am, Sunday
+    8 March at 2 pm or Saturday 14 March at 1 pm.
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-03-07T09:00', end: '12:00'}
+    - {start: '2026-03-08T14:00', end: '17:00'}
+    - {start: '2026-03-14T13:00', end: '16:00'}
+- kind: times
+  language: en
+  text: 'Which morning in the week of 9 March do we do the stocktake, 7 to 9 am: Monday, Wednesday or Friday?'
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-03-09T07:00', end: '09:00'}
+    - {start: '2026-03-11'}
+    - {start: '2026-03-13'}
+- kind: times
+  language: en
+  text: 'Wedding dress fitting: Apr 10 at noon or Apr 11 at 3pm?'
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-04-10T12:00'}
+    - {start: '2026-04-11T15:00'}
+- kind: times
+  language: en
+  text: Do we go from 27 July to 3 August or from 10 to 17 August?
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-07-27'}
+    - {start: '2026-08-10'}
+- kind: times
+  language: en
+  text: We should get together before 20 March. When is good?
+  issues:
+  - asks: one
+    window: ['2026-02-11', '2026-03-19']
+- kind: times
+  language: en
+  text: 'Which date for the AGM: 14/04/2026, 21/04/2026 or 28/04/2026 (7pm)?'
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-04-14T19:00'}
+    - {start: '2026-04-21T19:00'}
+    - {start: '2026-04-28T19:00'}
+- kind: times
+  language: de
+  text: An welchem Samstag bauen wir das Gewächshaus auf, am 11. April, am 18. April oder am 2. Mai, jeweils ab
+    10 Uhr?
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-04-11T10:00'}
+    - {start: '2026-04-18T10:00'}
+    - {start: '2026-05-02T10:00'}
+- kind: times
+  language: de
+  text: Stammtisch diese Woche Donnerstag oder Freitag, 20 Uhr?
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-02-12T20:00'}
+    - {start: '2026-02-13T20:00'}
+- kind: open
+  language: en
+  text: What should we serve at the opening, and what music should we play?
+  issues:
+  - {asks: some}
+  - {asks: one}
+- kind: open
+  language: en
+  text: Which sections should the newsletter have?
+  issues:
+  - {asks: some}
+- kind: open
+  language: en
+  text: What do we get Dad for his 70th?
+  issues:
+  - {asks: one}
+- kind: open
+  language: en
+  text: What should a member's profile contain? Think of things like photo, pronouns, skills and phone number.
+  issues:
+  - asks: some
+    options:
+    - {label: photo}
+    - {label: pronouns}
+    - {label: skills}
+    - {label: phone number}
+- kind: open
+  language: de
+  text: Welche Getränke besorgen wir für die Party?
+  issues:
+  - {asks: some}
+- kind: open
+  language: de
+  text: Wo wollen wir Silvester feiern?
+  issues:
+  - {asks: one}
+- kind: tasks
+  language: en
+  text: 'Assign the roles for the hackathon: frontend, backend, pitch.'
+  issues:
+  - {asks: task, name: frontend}
+  - {asks: task, name: backend}
+  - {asks: task, name: pitch}
+- kind: tasks
+  language: de
+  text: Wer fährt hin und wer fährt zurück?
+  issues:
+  - {asks: task, name: hin}
+  - {asks: task, name: zurück}
+- kind: tasks
+  language: de
+  text: Wer übernimmt welchen Dienst? Theke (4 Stunden), Kasse (3 Stunden), Abbau (2 Stunden).
+  issues:
+  - {asks: task, name: Theke, hours: 4.0}
+  - {asks: task, name: Kasse, hours: 3.0}
+  - {asks: task, name: Abbau, hours: 2.0}

@@ -33,7 +33,7 @@ def test_the_scores_tier_leaves_out_reasons_and_keeps_scores_and_evidence() -> N
     (told,) = disclosed_ballot(ballot, "reasons").stances
     assert (told.reasons, told.unknowns, told.evidence, told.score) == (("I like it",), ("the price",), ("e1",), 4)
     (told,) = disclosed_ballot(ballot, "scores").stances
-    assert (told.reasons, told.unknowns, told.evidence, told.score) == ((), (), ("e1",), 4)
+    assert (told.reasons, told.unknowns, told.evidence, told.score) == ((), ("whether it is possible",), ("e1",), 4)
 
 
 def test_a_move_says_what_it_is_when_its_words_may_not_pass() -> None:

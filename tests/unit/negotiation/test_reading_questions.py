@@ -9,6 +9,7 @@ from negotiation.framing.issues import read_issues
 from negotiation.framing.model_draft import QuestionDraft, checked, drafted_issues
 from parley.errors import LlmError, RequestError
 from scenarios.benchmarks.questions.scoring import QUESTIONS, Case, faults, read_cases
+from tests.fakes.room_people import charter_for
 
 CASES = [case for name in ("open", "mended") for case in read_cases(QUESTIONS / f"{name}.yaml")]
 WORKSHOP = CASES[0]
@@ -69,3 +70,15 @@ async def test_a_wrong_draft_is_sent_back_once_and_then_left_to_the_rules() -> N
     assert mended.candidates[0].described == "Climbing, outdoors, from €55"
     for model in (Scripted(wrong, wrong, right), Scripted()):
         assert await drafted_issues(WORKSHOP.asked, cast(Any, model)) == ()
+
+
+def test_hours_are_those_of_the_zone_that_the_question_names() -> None:
+    question = "When do we ring, New York time: 6 June at 14:00 or 7 June at 9:00?"
+    (call,) = charter_for(["ana", "ben"], {"question": question}).proposal.issues
+    assert str(call.candidates[0].start) == "2026-06-06 14:00:00-04:00"
+
+
+def test_who_has_how_many_hours_is_read_as_a_limit_and_not_as_options() -> None:
+    question = "Who does what: posters (3 h), till (2 h)? Nobody does over 4 hours. Ana has 2 hours, Ben has one hour."
+    proposal = charter_for(["ana", "ben", "cara"], {"question": question}).proposal
+    assert ([each.hours for each in proposal.issues], proposal.hours) == ([3, 2], {"ana": 2, "ben": 1, "cara": 4})
