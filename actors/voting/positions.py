@@ -36,7 +36,7 @@ FITS = 0.33
 
 _PROPOSING = (PreferenceKind.LIKE, PreferenceKind.INTEREST, PreferenceKind.DEALBREAKER)
 _SYNONYMS = dict(pair.split("=") for pair in vocabulary("synonyms"))
-_ON_A_PROFILE = re.compile(r" (?:on|in|im|auf) (?:\w+ )?profile?s?$| fields?$", re.IGNORECASE)
+_ON_A_PROFILE = re.compile(r"\bmy | (?:on|in|im|auf) (?:\w+ )?profile?s?$| fields?$", re.IGNORECASE)
 
 
 def open_candidates(

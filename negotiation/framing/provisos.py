@@ -7,8 +7,18 @@ from zoneinfo import available_timezones
 from negotiation.framing.times import minutes_of
 from negotiation.framing.wording import find, pattern, sentences, split
 
-_CALLED = {"uk": "london", "bst": "london", "gmt": "utc", "cet": "berlin", "cest": "berlin", "mez": "berlin"}
-_CALLED |= {"german": "berlin", "deutscher": "berlin", "eastern": "new york", "pacific": "los angeles"}
+_CALLED = {
+    "uk": "london",
+    "bst": "london",
+    "gmt": "utc",
+    "cet": "berlin",
+    "cest": "berlin",
+    "mez": "berlin",
+    "german": "berlin",
+    "deutscher": "berlin",
+    "eastern": "new york",
+    "pacific": "los angeles",
+}
 
 
 def zone_named(question: str) -> str | None:

@@ -12,6 +12,8 @@ from negotiation.tally.proceedings import Proceedings
 from parley.ballots import Ballot, Certificate, IssueKind, Verdict, Winners
 from parley.outcomes import Outcome
 
+_FAINT = 0.1  # the confidence of a score that rests on a far likeness: jazz says little of techno
+
 
 def conclude(held: Proceedings, answered: Collection[str] = ()) -> Verdict:
     """The verdict of one count. `answered`: ids of questions that are not asked again."""
@@ -38,7 +40,9 @@ def _has_opinion(ballot: Ballot, held: Proceedings) -> bool:
     """Where costs decide, "it costs me nothing" is one too, from a twin that knows."""
     stances = [*ballot.stances, *(stance for each in ballot.members for stance in each.stances)]
     priced = any(each.cost is not None and not (each.unknowns or each.predicted) for each in stances)
-    return any(each.is_opinion for each in stances) or (priced and held.charter.rule == "least_cost")
+    return any(each.is_opinion and (each.confidence > _FAINT or each.veto) for each in stances) or (
+        priced and held.charter.rule == "least_cost"
+    )
 
 
 def _weighed(held: Proceedings, verdict: Verdict, voices: int) -> Verdict:

@@ -71,15 +71,18 @@ def subgroups(held: Proceedings, verdict: Verdict) -> tuple[Subgroup, ...]:
         splits = (_divided(accepted, each) for each in combinations(options, size))
         if fitting := [groups for groups in splits if groups and min(map(len, groups.values())) >= smallest]:
             best = max(fitting, key=merit) if size > 1 else {}
-            return tuple(Subgroup(people=tuple(people), option=id, label=labels[id]) for id, people in best.items())
+            return tuple(
+                Subgroup(people=tuple(sorted(people)), option=id, label=labels[id]) for id, people in best.items()
+            )
     return ()
 
 
 def _divided(accepted: Mapping[str, Mapping[str, float]], options: Sequence[str]) -> _Groups:
-    """Everybody takes their best of these; empty if somebody can take none."""
+    """Everybody takes their best of these, the indifferent join the smaller group; empty if somebody can take none."""
     groups: _Groups = {}
-    for person, scores in accepted.items():
+    for person, scores in sorted(accepted.items(), key=lambda row: len({row[1].get(each) for each in options}) == 1):
         if not (possible := [option for option in options if option in scores]):
             return {}
+        possible.sort(key=lambda option: len(groups.get(option, ())))
         groups.setdefault(max(possible, key=scores.__getitem__), []).append(person)
     return groups

@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import timedelta
 from itertools import chain, islice
 
+from negotiation.options.candidates import MOST_CANDIDATES
 from negotiation.options.opinions import Opinions
 from negotiation.people.mandate import FINE, implied_ballot
 from negotiation.people.submissions import BEST, NO, YES
@@ -67,13 +68,18 @@ def _opinions(held: Proceedings, issues: Sequence[Issue], people: Sequence[str])
         for place, person in enumerate(people):
             issue = issues[(turn + place) % len(issues)]
             if issue.concerns(person):
-                text = f"What would you choose for “{issue.name}”?"
-                if issue.kind is IssueKind.DAY and not issue.candidates:
-                    example = issue.not_before or held.proposal.asked_at + timedelta(days=1)
-                    text = f"Which days suit you for “{issue.name}”? Write them like {example:%Y-%m-%d}."
-                labels = tuple(each.label for each in issue.candidates)
-                id = _id(person, issue.name)
-                yield Question(id=id, person=person, kind="opinion", text=text, answers=labels, issue=issue.name)
+                yield _which(person, issue, held.proposal.question)
+
+
+def _which(person: str, issue: Issue, question: str) -> Question:
+    answers = tuple(each.label for each in issue.candidates)
+    if not answers and issue.not_before and issue.not_after:
+        first, days = issue.not_before.date(), (issue.not_after.date() - issue.not_before.date()).days
+        answers = tuple(str(first + timedelta(days=n)) for n in range(min(days, MOST_CANDIDATES)))
+    text = f"What would you choose for “{question if issue.name in ('choice', 'answer') else issue.name}”?"
+    return Question(
+        id=_id(person, issue.name), person=person, kind="opinion", text=text, answers=answers, issue=issue.name
+    )
 
 
 def _unknowns(held: Proceedings, option: Option) -> Iterator[tuple[Question, float]]:

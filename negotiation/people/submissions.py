@@ -70,7 +70,8 @@ class BallotPaper:
                 issue=question.issue, candidate=question.candidate, says="fine" if said == YES else "impossible"
             )
             return given.model_copy(update={"marks": (mark,)})
-        if question.answers:
+        listed = (each for issue in self.issues if issue.name == question.issue for each in issue.candidates)
+        if said in {each.label.casefold() for each in listed}:
             return given.model_copy(update={"marks": tuple(self._marks(f"{question.issue}: {said}"))})
         things = [thing for part in answer.split(",") if (thing := part.strip()[:100])]
         named = tuple(Candidate(id=thing.lower(), label=thing) for thing in things)

@@ -684,7 +684,7 @@ class TwinQuestions(Model):
 
 
 class Understanding(Model):
-    """`text` has one line an issue."""
+    """`text` has one line an issue, then what holds for all."""
 
     read_by: Literal["planner", "rules", "model"]
     text: str

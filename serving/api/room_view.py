@@ -8,7 +8,7 @@ from negotiation.framing.understanding import understanding_of
 from negotiation.history import History, Sheet, Waiting, carried
 from parley.ballots import Ballot, Move, Verdict, spoken_label
 from parley.records import Episode, EpisodeKind
-from serving.api.shapes import Counted, RoomState
+from serving.api.room_shapes import Counted, RoomState
 
 _PHASES = {
     EpisodeKind.CHARTER: "positions",

@@ -11,8 +11,8 @@ from negotiation.charter import read_charter
 from parley.ballots import Option
 from parley.identity import derived_id, readable
 from parley.records import Episode, EpisodeKind
+from serving.api.room_shapes import RoomState
 from serving.api.room_view import read_room
-from serving.api.shapes import RoomState
 
 
 @dataclass(frozen=True)

@@ -28,7 +28,8 @@ from parley.identity import PersonId, ProjectId, RoomId, planner_of, room_addres
 from serving.access.guard import Access
 from serving.api.dependencies import Replica, the_replica
 from serving.api.problems import Problem, invalid
-from serving.api.shapes import ChatIn, ChatOut, OpenProposal, RoomIn, RoomOut
+from serving.api.room_shapes import RoomIn, RoomOut
+from serving.api.shapes import ChatIn, ChatOut, OpenProposal
 from serving.doors import actions
 from serving.routes import proposals, room_submissions, rooms, twins
 

@@ -15,7 +15,8 @@ from parley.identity import derived_id, new_transaction
 from parley.outcomes import Question
 from serving.access.guard import TheAccess
 from serving.api.dependencies import Replica
-from serving.api.shapes import IssueIn, Shape, Words
+from serving.api.room_shapes import IssueIn
+from serving.api.shapes import Shape, Words
 from serving.background.hosts import start_room
 from serving.background.recounts import handed_in
 from serving.learning.votes import vote_drafts

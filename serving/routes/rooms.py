@@ -27,8 +27,9 @@ from parley.records import Episode, EpisodeKind
 from serving.access.guard import TheAccess
 from serving.api.dependencies import Replica
 from serving.api.own_certificate import OwnCertificate, for_its_owner
+from serving.api.room_shapes import IssueIn, RoomIn, RoomOut, RoomState
 from serving.api.room_view import public_event, read_room
-from serving.api.shapes import IssueIn, Moment, RoomIn, RoomOut, RoomState
+from serving.api.shapes import Moment
 from serving.api.sse import Event, EventStream
 from serving.background.hosts import start_room
 from serving.background.recounts import whole_stream

@@ -17,7 +17,7 @@ from parley.clock import SetClock
 from parley.errors import RequestError
 from parley.records import Draft, EpisodeKind
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
-from serving.api.shapes import RoomIn
+from serving.api.room_shapes import RoomIn
 from serving.routes.rooms import requested
 from tests.fakes.room_people import Person as RoomPerson
 from tests.fakes.room_people import charter_for, decide

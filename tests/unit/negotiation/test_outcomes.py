@@ -154,3 +154,16 @@ def test_a_correction_or_a_new_veto_touches_a_room_but_not_one_more_wish(now: di
 def test_terms_that_do_not_fit_the_room_are_refused(terms: dict[str, Any]) -> None:
     with pytest.raises(RequestError):
         house_of(silent("ana", "ben", "cara"), **terms)
+
+
+@pytest.mark.parametrize(
+    ("question", "answer", "winner"),
+    [
+        ("What do we cook?", "Falafel, Soup", "Falafel, Soup"),
+        ("When do we meet?", "2026-06-13", "Saturday 13 June 2026"),
+    ],
+)
+async def test_an_answer_fills_an_issue_that_no_twin_could(question: str, answer: str, winner: str) -> None:
+    house, people = House(charter_for(["ana", "ben"], {"question": question, "mode": "poll"})), silent("ana", "ben")
+    await house.hand_in(house.paper.answer((await house.room(*people).run()).questions[0], answer))
+    assert (await house.room(*people).run()).changed.endswith(f"was no decision and is now {winner}.")
