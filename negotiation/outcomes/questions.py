@@ -120,7 +120,7 @@ def _opinions_that_matter(held: Proceedings, winner: Option, rivals: Sequence[Op
     opinions = Opinions(held.proposal, held.positions)
     voters = sorted(each.person for each in held.ballots if held.charter.elects(each.person))
     for issue in held.proposal.issues:
-        stances = {who: (opinions.stance(who, issue.name, each.id) for each in issue.candidates) for who in voters}
+        stances = {who: [opinions.stance(who, issue.name, each.id) for each in issue.candidates] for who in voters}
         silent = [who for who in voters if not any(each and each.is_opinion for each in stances[who])]
         differing = [
             one for one in rivals if any(c.issue == issue.name and c not in winner.choices for c in one.choices)

@@ -39,6 +39,7 @@ def _decided(held: Proceedings, verdict: Verdict) -> list[str]:
     said = [f"Decided: {labels[winner.id]}, {_how(held, winner.id)}.", *_hours(held, winner)]
     if certificate.lot:
         tied = "; ".join(sorted(labels[option] for option in certificate.lot))
+        tied = tied if len(certificate.lot) <= _MOST_NAMED else f"{len(certificate.lot)} equal options"
         said.append(f"It was a tie, and a lot drawn from the charter's hash decided among: {tied}.")
     said += [*_in_favour(held, winner.id), *_dissent(held, winner.id), *_to_be_asked(held, winner.id)]
     said += [*_ruled_out(held, verdict), *_struck(held, verdict), *_predicted(held)]
@@ -52,6 +53,8 @@ def _decided(held: Proceedings, verdict: Verdict) -> list[str]:
 
 
 def _how(held: Proceedings, winner: str) -> str:
+    if all(issue.kind is IssueKind.SUBSET for issue in held.proposal.issues):
+        return "voted on one by one"
     if held.charter.mode != "bargain" or len(held.ballots) != 2:
         return f"by {_RULES[held.charter.rule]} among {_counted(len(held.options), 'option')}"
     offers = _counted(sum(move.kind == "offer" for move in held.moves), "offer")
