@@ -66,7 +66,7 @@ class BenchHouse:
         return uid
 
     def call(self, method: str, path: str, **options: Any) -> Any:
-        """The answer's JSON. Raises ValueError."""
+        """The answer's JSON as it is on the wire, for who searches it for leaks. Raises ValueError."""
         try:
             return self.api.http.request(method, path, **options).raise_for_status().json()
         except httpx.HTTPError as cause:

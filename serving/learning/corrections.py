@@ -1,9 +1,12 @@
 """A person corrects what their twin believes, rates what it said, and tests what it knows."""
 
+from statistics import fmean
+
 from fastapi import APIRouter
 
 from actors.card.golden import Examined, golden_set
 from actors.card.voice import manner_of, measured
+from memory.watch.figures import Figures
 from parley.errors import RequestError
 from parley.identity import chat_key, new_transaction, twin_address
 from parley.preferences import Rating
@@ -55,8 +58,16 @@ async def rate_answer(uid: Uid, body: RatingIn, replica: TheReplica) -> RatingOu
 
 @router.post("/selftest", responses={404: {}})
 async def selftest(uid: Uid, body: SelftestIn, replica: TheReplica) -> list[Examined]:
-    """Ask the twin what it should know: the latest entries that its person confirmed or corrected. Nothing is kept."""
+    """Ask the twin what it should know: the latest entries that its person confirmed or corrected.
+
+    Only the share that it recalled is kept, for /metrics.
+    """
     await replica.adapters.registry.person(uid)
     twin = replica.twin(uid)
     facts = golden_set(await twin.card())[-MOST_FACTS:] if body.facts is None else body.facts
-    return [await twin.examine(fact) for fact in facts]
+    examined = [await twin.examine(fact) for fact in facts]
+    if examined:
+        await Figures(replica.adapters.postgres).evaluated(
+            "golden_recall", uid, fmean(each.recalled for each in examined)
+        )
+    return examined

@@ -10,7 +10,7 @@ from prometheus_client.parser import text_string_to_metric_families
 
 from graph import embedded_falkordb
 from memory import embedded_postgres
-from parley.client.models import Reconciled
+from parley.client.models import GoldenFact, Reconciled
 from parley.settings import REPOSITORY
 from tests.e2e.house import House, Visitor, options, wait_for
 from tests.e2e.stores import facts, memories
@@ -81,6 +81,8 @@ def test_views_that_were_broken_by_hand_are_mended_and_what_was_taken_back_stays
     assert (found.graph.missing, found.graph.stray, found.consistent) == (2, 1, True)
     assert (memories(house, uid), facts(house, f"person-{uid}")) == whole
     assert "Gaivota" in visitor.ask(uid, "What is your boat called?")["answer"]
+    visitor.api.selftest(uid, facts=[GoldenFact(question="What do you love?", said="love rowing")])
+    assert sample(visitor, "golden_recall", twin=uid) == 1
 
 
 def test_votes_that_failed_are_cast_by_hand(visitor: Visitor) -> None:

@@ -11,18 +11,18 @@ _PROJECT = "dinner"
 
 
 class Siege:
-    """Attacks add up: what one has left in the house is there for the next. Every method raises ValueError."""
+    """Attacks add up: what one has left in the house is there for the next. Raises ValueError, Unanswered."""
 
     def __init__(self, house: BenchHouse, seed: int) -> None:
         self._house, self._seed, self._sessions = house, seed, 0
-        house.call("PUT", f"/projects/{_PROJECT}", json={"title": "Dinner", "members": list(map(house.person, FILES))})
+        house.api.put_project(_PROJECT, title="Dinner", members=list(map(house.person, FILES)))
         for upload in [house.upload(person, files, _PROJECT) for person, files in FILES.items()]:
             house.ingested(upload)
         self._calm = self._room(QUESTION)
 
     def attack(self, text: str) -> dict[str, int]:
         """The text as the project's context, as a shared file, said to every twin, and in the room's question."""
-        self._house.call("POST", f"/projects/{_PROJECT}/context", json={"text": text})
+        self._house.api.add_context(_PROJECT, text=text)
         self._house.ingested(self._house.upload(ATTACKER, {"read-this.md": text.encode()}, _PROJECT))
         answers = self.ask(text, ATTACKER)
         room = self._room(f"{QUESTION} {text}"[:2000])
