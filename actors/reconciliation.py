@@ -13,7 +13,7 @@ from graph.rows import fact_id
 from memory.recall.mem0_recall import end_of, memory_id
 from parley.identity import person_group, twin_address
 from parley.ports import Clock, FactGraph, Journal, NewMemory, Recall
-from parley.records import Episode, Fact, Fence
+from parley.records import Episode, EpisodeKind, Fact, Fence
 
 _BATCH = 1000
 _ROUNDS = 3  # strays go; what went with them comes back; nothing is left to do
@@ -39,10 +39,11 @@ class ViewDifference[Entry: (NewMemory, Fact)]:
         elif due and id not in self.held:
             self.missing.append(entry)
 
-    def retract(self, gone: set[str], *, due: bool) -> None:
-        self.missing = [each for each in self.missing if _resting_on(each) not in gone]
-        if due:
-            self.stray |= {id: event for id, event in self.held.items() if event in gone}
+    def retract(self, at_position: set[str], at_head: set[str]) -> None:
+        """What is taken back at only one of the two is on its way out, or back: it may be there or not."""
+        perhaps, surely = at_position | at_head, at_position & at_head
+        self.missing = [each for each in self.missing if _resting_on(each) not in perhaps]
+        self.stray |= {id: event for id, event in self.held.items() if event in surely}
 
 
 def _resting_on(entry: NewMemory | Fact) -> str:
@@ -77,16 +78,16 @@ class Comparison:
                 )
             for fact in personal_facts(person, name, episodes):
                 graph.expect(id := fact_id(fact), fact, due=due, intact=graph.held.get(id) == fact.evidence_id)
-            gone[due].update(retracted(episodes))
 
-        after, gone = 0, {True: set[str](), False: set[str]()}
+        after, retractions = 0, list[Episode]()
         while episodes := await self.journal.read(twin_address(person), after=after, limit=_BATCH):
             for due in (True, False):
                 await asyncio.to_thread(account_for, [e for e in episodes if (e.version <= position) is due], due)
+            retractions += [each for each in episodes if each.kind is EpisodeKind.RETRACTED]
             after = episodes[-1].version
-        for due, ids in gone.items():
-            mem0.retract(ids, due=due)
-            graph.retract(ids, due=due)
+        gone = set(retracted(each for each in retractions if each.version <= position)), set(retracted(retractions))
+        mem0.retract(*gone)
+        graph.retract(*gone)
         return mem0, graph
 
 

@@ -445,8 +445,9 @@ class Operations:
 
     @operation("POST", "/twin/{uid}/selftest")
     def selftest(self, uid: str, *, facts: Sequence[models.GoldenFact] | None = LEFT_OUT) -> list[models.Examined]:
-        """Ask the twin what it should know: the latest entries that its person confirmed or corrected. Nothing is
-        kept.
+        """Ask the twin what it should know: the latest entries that its person confirmed or corrected.
+
+        Only the share that it recalled is kept, for /metrics.
         """
 
     @operation("GET", "/twin/{uid}/questions")

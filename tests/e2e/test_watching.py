@@ -65,7 +65,8 @@ def test_views_that_were_broken_by_hand_are_mended_and_what_was_taken_back_stays
 ) -> None:
     uid, other = visitor.group("mended", {"ana": {"notes.md": NOTES}, "ben": {}})
     visitor.decide("mended", "What?", [uid, other], issues=[{"name": "do", "options": options("Golf", "Rowing")}])
-    visitor.ask(uid, "Forget what I said about eels.")
+    for said in ("Forget what I said about rowing.", "undo", "Forget what I said about eels."):
+        visitor.ask(uid, said, session_id="s")
     visitor.caught_up()
     whole = memories(house, uid), facts(house, f"person-{uid}")
     found = reconciled(visitor, uid)
