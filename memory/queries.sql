@@ -181,6 +181,9 @@ SELECT e.stream FROM stream s JOIN event e ON e.stream = s.address AND e.key = '
 WHERE starts_with(s.address, 'room/') AND e.payload -> 'proposal' ->> 'project' = %(project)s
 ORDER BY e.recorded_at DESC, e.stream LIMIT %(limit)s OFFSET %(offset)s;
 
+-- name: list_invited
+SELECT person FROM invitation WHERE project = %(project)s ORDER BY person;
+
 -- name: list_notes
 SELECT id, payload ->> 'text' FROM event
 WHERE stream = 'project/' || %(project)s AND kind = 'context' AND NOT payload ? 'sha256'

@@ -43,3 +43,8 @@ class Listings:
     async def notes(self, project: str) -> list[Note]:
         rows = await self._postgres.rows("list_notes", project=project, **self._window)
         return [Note(id=str(id), text=text) for id, text in rows]
+
+
+async def invited(postgres: Postgres, project: str) -> list[str]:
+    """The uids that are invited and have not answered. Raises SyncError."""
+    return [person for (person,) in await postgres.rows("list_invited", project=project)]

@@ -330,6 +330,8 @@ class JoinedProject(Model):
     title: str
     members: dict[str, str]
     """uid -> name"""
+    invited: list[str]
+    """yet to answer; a PUT of the project without them withdraws that"""
     confided: bool
     """what the person told in confidence counts in its rooms"""
 

@@ -6,7 +6,7 @@ secret and keeps nothing. The issuer checks `redirect_uri`, the page `state`, an
 
 from collections.abc import AsyncGenerator
 from contextlib import asynccontextmanager
-from typing import Annotated
+from typing import Annotated, Literal
 
 import httpx
 from fastapi import APIRouter
@@ -27,6 +27,7 @@ class Challenge(Shape):
     state: _Text
     code_challenge: _Text
     redirect_uri: _Text
+    prompt: Literal["login"] | None = None
 
 
 class Grant(Shape):
@@ -64,8 +65,8 @@ async def _issuer(auth: Auth) -> AsyncGenerator[tuple[httpx.AsyncClient, _Endpoi
 @router.post("/authorize")
 async def authorize(body: Challenge, replica: TheReplica) -> Destination:
     auth = replica.settings.auth
-    query = {"response_type": "code", "scope": "openid", "code_challenge_method": "S256", **body.model_dump()}
-    query |= {"client_id": auth.client_id, "audience": auth.audience}
+    query = {"response_type": "code", "scope": "openid", "code_challenge_method": "S256"}
+    query |= {"client_id": auth.client_id, "audience": auth.audience, **body.model_dump(exclude_none=True)}
     async with _issuer(auth) as (_, endpoints):
         return Destination(url=str(httpx.URL(str(endpoints.authorization_endpoint)).copy_merge_params(query)))
 

@@ -6,7 +6,7 @@ from typing import Annotated, Literal
 from fastapi import APIRouter, Depends, Query
 from pydantic import Field
 
-from memory.journal.listings import Listings, Note, Session
+from memory.journal.listings import Listings, Note, Session, invited
 from memory.journal.registry import Person
 from negotiation.charter import read_charter
 from parley.errors import RequestError
@@ -32,6 +32,7 @@ class JoinedProject(Shape):
     id: ProjectId
     title: str
     members: dict[PersonId, str] = Field(description="uid -> name")
+    invited: list[PersonId] = Field(description="yet to answer; a PUT of the project without them withdraws that")
     confided: bool = Field(description="what the person told in confidence counts in its rooms")
 
 
@@ -92,6 +93,7 @@ async def list_projects(uid: Uid, replica: TheReplica) -> list[JoinedProject]:
             id=project.id,
             title=project.title,
             members={person.uid: person.name for person in people if person.uid in project.members},
+            invited=await invited(replica.adapters.postgres, project.id),
             confided=project.id in confided,
         )
         for project in projects

@@ -72,7 +72,11 @@ function erase(me) {
     actions(h("button.primary.bad", "Erase for good")));
 }
 
-function receipt({ id, removed }) {
+function receipt({ id, removed, remains }) {
   const row = ([store, things]) => things > 0 && h("li.spread", h("span", capital(store.replaceAll("_", " "))), number(things));
-  return dialog("You are erased", h("p.lead", "What was removed where. Receipt ", h("code", id)), h("ul.rows", Object.entries(removed).map(row)));
+  return dialog("You are erased",
+    h(".stack",
+      h("p", "Your twin is gone, with all it knew. Your receipt: ", h("code", id)),
+      remains.length > 0 && h("div", h("h3", "What may remain"), h("ul", remains.map((where) => h("li", where)))),
+      h("details", h("summary", "What was removed where"), h("ul.rows", Object.entries(removed).map(row)))));
 }

@@ -37,6 +37,7 @@ export function actAs(uid) {
 
 export function signOut() {
   token.drop();
+  localStorage.setItem("prompt", "login"); // the provider still knows them: whoever comes next must prove who they are
   actAs("");
   go("#/");
 }
@@ -50,7 +51,7 @@ export async function signIn() {
   const [state, verifier] = [randomId(16), randomId(32)];
   const digest = await crypto.subtle.digest("SHA-256", new TextEncoder().encode(verifier));
   sessionStorage.setItem("signing-in", JSON.stringify({ state, verifier, hash: location.hash }));
-  const asked = { state, code_challenge: base64url(new Uint8Array(digest)), redirect_uri: ourAddress() };
+  const asked = { state, code_challenge: base64url(new Uint8Array(digest)), redirect_uri: ourAddress(), prompt: localStorage.getItem("prompt") };
   location.assign((await post("auth/authorize", asked)).url);
 }
 
@@ -65,4 +66,5 @@ export async function returnFromSignIn() {
   if (!answer.has("code")) throw new Problem({ detail: answer.get("error_description") ?? "You were not signed in." });
   const asked = { code: answer.get("code"), code_verifier: verifier, redirect_uri: ourAddress() };
   token.set((await post("auth/token", asked)).access_token);
+  localStorage.removeItem("prompt");
 }

@@ -3,7 +3,7 @@
 import { Problem, del, get, path, poll, post, put } from "../lib/api.js";
 import { go, h, redraw } from "../lib/dom.js";
 import { actions, ask, check, confirmErasure, form, input, person, quiet, section, submit, tag, toast } from "../lib/widgets.js";
-import { day } from "../lib/words.js";
+import { day, listed } from "../lib/words.js";
 import { OUTCOMES } from "../room/verdict.js";
 import { newRoom, participants } from "./new-room.js";
 import { editProject } from "./projects.js";
@@ -61,6 +61,7 @@ function members(me, ours) {
   return h(".card.stack",
     h("h2.kicker", "Members"),
     actions(Object.values(ours.members).map(person)),
+    ours.invited.length > 0 && h("small", `Invited: ${listed(ours.invited)}`),
     check("What I told in confidence may count here, without being told", { checked: ours.confided, onclick: confide }),
     h(".actions.corrections", quiet("Invite or rename", () => editProject(me, ours)), quiet("Leave", leave)));
 }

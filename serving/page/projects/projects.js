@@ -2,8 +2,8 @@
 
 import { del, get, path, put } from "../lib/api.js";
 import { go, h, randomId } from "../lib/dom.js";
-import { actions, ask, button, check, field, input, person, quiet, submit, toast } from "../lib/widgets.js";
-import { listed, parted, slug } from "../lib/words.js";
+import { actions, ask, button, check, field, input, person, quiet, submit } from "../lib/widgets.js";
+import { parted, slug } from "../lib/words.js";
 
 export async function projects({ me }) {
   const mine = await get(path`people/${me.uid}/projects`);
@@ -28,13 +28,12 @@ function invitation(me, { id, title }) {
 }
 
 /** Found a project, or change one. The local owner picks its members; anybody else invites them. */
-export function editProject(me, { id, title = "", members = {} } = {}) {
+export function editProject(me, { id, title = "", members = {}, invited = [] } = {}) {
   const save = async (data) => {
-    const invited = parted((data.get("invited") ?? "").toLowerCase(), /[\s,]+/);
-    const others = me.owner ? data.getAll("member") : [...Object.keys(members), ...invited];
+    const asked = parted((data.get("invited") ?? "").toLowerCase(), /[\s,]+/);
+    const others = me.owner ? data.getAll("member") : [...Object.keys(members), ...asked];
     id ??= `${slug(data.get("title")) || "project"}-${randomId(4)}`;
     await put(path`projects/${id}`, { title: data.get("title"), members: [...new Set([me.uid, ...others])] });
-    if (invited.length) toast(`Invited: ${listed(invited)}. They are members once they join.`);
     go(path`#/projects/${id}`);
   };
   const candidate = ({ uid, name }) => uid !== me.uid && check(name, { name: "member", value: uid, checked: Object.hasOwn(members, uid) });
@@ -42,6 +41,6 @@ export function editProject(me, { id, title = "", members = {} } = {}) {
     field("Title", input("title", { required: true, maxlength: 200, value: title, placeholder: "Summer barbecue" })),
     me.owner
       ? h("fieldset", h("legend", "With whom"), me.people.map(candidate), h("p", h("small", "Somebody new gets a twin by “Switch person”, under your name.")))
-      : field("Invite", input("invited", { autocapitalize: "none" }), "Their ids, with commas between. Everybody finds theirs under their name."),
+      : field("Invite", input("invited", { value: invited.join(", "), autocapitalize: "none" }), "Their ids, with commas between. Everybody finds theirs under their name."),
     submit("Save"));
 }

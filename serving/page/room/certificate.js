@@ -1,7 +1,7 @@
 // What a verdict says about itself, and what would change it.
 
-import { download, path } from "../lib/api.js";
-import { h } from "../lib/dom.js";
+import { download, get, path } from "../lib/api.js";
+import { fill, h } from "../lib/dom.js";
 import { quiet, section } from "../lib/widgets.js";
 import { count, dotted, listed, percent, time } from "../lib/words.js";
 import { quotations } from "../twin/evidence.js";
@@ -12,17 +12,18 @@ const MARGINS = { star: ["vote in the runoff", "votes in the runoff"], schulze: 
 const finding = (tone, title, ...lines) => h("li.finding", { class: tone }, h("b", title), lines.map((line) => line && h("p", line)));
 
 export function certificate(state) {
-  const { certificate, remedy, winner, outcome, explanation } = state.verdict;
+  const { certificate, remedy, winner, explanation } = state.verdict;
   const changes = [remedy, ...certificate.flips].filter(Boolean);
   const save = () => download(path`rooms/${state.room_id}`, `room-${state.room_id}.json`);
   return [
     changes.length > 0 && section("What would change it", "", h("ul.rows", changes.map(({ text }) => h("li", text)))),
-    section("The certificate", outcome === "decided" && explanation,
+    section("The certificate", "What anybody can check against the ballots.",
       h("ul.rows",
         turnout(state, certificate),
         winner && strength(state, certificate),
         vetoes(state, certificate),
         state.history.length > 1 && finding("", `Counted ${state.history.length} times`, ...state.history.map(({ at, winner }) => `${time(at)}: ${winner ?? "no decision"}`)),
+        h("li", h("details", { id: "explanation" }, h("summary", "The whole reasoning"), h("p", explanation))),
         h("li.spread", h("small", dotted(`Charter ${certificate.charter_hash.slice(0, 12)}`, RULES[certificate.rule])), quiet("Download the record", save)))),
   ];
 }
@@ -53,14 +54,18 @@ function strength({ labels, name }, { rule, margin, lot, contested, winners, par
   ];
 }
 
-function vetoes({ me, own, name, labels }, { vetoes, struck }) {
+function vetoes({ me, room_id, name, labels }, { vetoes, struck }) {
   const lines = (records) =>
     [...Map.groupBy(records, ({ person, veto }) => `${name(person)}: ${veto.reason}`)].map(
-      ([why, some]) => `${why} (${some.length > 2 ? count(some.length, "option") : listed(some.map(({ label, option }) => label || labels[option]))})`);
-  const evidence = own.map((veto) => veto.evidence).filter(Boolean);
+      ([why, some]) => `${why} (${some.length > 2 ? count(some.length, "option") : listed(some.map(({ label, option }) => labels[option] ?? label))})`);
+  const own = h("li.stack.belief", h(".corrections", quiet("What my vetoes rest on", async () => {
+    const { own_vetoes } = await get(path`people/${me.uid}/rooms/${room_id}/certificate`);
+    fill(own, h("small", "Only you see this."), quotations(me, own_vetoes.map(({ evidence }) => evidence).filter(Boolean)));
+    own.querySelector("button")?.focus();
+  })));
   return [
     vetoes.length > 0 && finding("", "Ruled out", ...lines(vetoes)),
     struck.length > 0 && finding("fair", "Vetoes without evidence, not counted", ...lines(struck)),
-    evidence.length > 0 && h("li.stack.belief", h("small", "What your vetoes rest on. Only you see this."), quotations(me, evidence, 2)),
+    vetoes.some(({ person }) => person === me.uid) && own,
   ];
 }

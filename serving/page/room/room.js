@@ -8,6 +8,7 @@ import { capital, listed, time } from "../lib/words.js";
 import { question } from "../twin/questions.js";
 import { certificate } from "./certificate.js";
 import { correctButton, isAsker } from "./issues.js";
+import { shortLabels } from "./labels.js";
 import { standings } from "./standings.js";
 import { sets, verdict } from "./verdict.js";
 import { voteButton } from "./vote.js";
@@ -47,16 +48,16 @@ export async function room({ me, id, signal }) {
   ];
 }
 
-/** The room's state; with `me`, `name(uid)`, and for whoever is `seated` in it what they are `asked` and their `own` vetoes. */
+/** The room's state; with `me`, `name(uid)`, the last `action`, and for whoever is `seated` in it what they are `asked`. */
 async function read(me, id, before) {
   const state = await get(path`rooms/${id}`);
   if (JSON.stringify(state.times) === JSON.stringify(before?.times)) return before;
   const seated = state.participants.includes(me.uid);
-  const [asked, own] = await Promise.all([
+  const [asked, done] = await Promise.all([
     seated && (state.waiting || state.verdict) ? get(path`rooms/${id}/questions/${me.uid}`) : [],
-    seated && state.verdict ? get(path`people/${me.uid}/rooms/${id}/certificate`).then((told) => told.own_vetoes) : [],
+    state.verdict ? get(path`rooms/${id}/actions`) : [],
   ]);
-  return { ...state, me, seated, asked, own, name: (uid) => state.charter.names[uid] ?? uid };
+  return { ...state, labels: shortLabels(state), me, seated, asked, action: done.at(-1), name: (uid) => state.charter.names[uid] ?? uid };
 }
 
 /** Look again whenever the stream has news, at most four times a second; where no stream is open, now and then. */
@@ -79,7 +80,7 @@ async function follow(state, look, signal) {
 function draw(parts, state) {
   const { phase, options, ballots, absences } = state;
   redraw(parts.phases, phase, () => phases(phase));
-  redraw(parts.verdict, state.verdict, () => state.verdict && verdict(state));
+  redraw(parts.verdict, [state.verdict, state.action], () => state.verdict && verdict(state));
   redraw(parts.waiting, [phase, state.waiting, state.understanding], () => phase !== "done" && underWay(state));
   redraw(parts.asked, state.asked, () => state.asked.length > 0 && asked(state));
   redraw(parts.standings, [options, ballots, absences, state.winner, ballots.length || state.times], () => options.length > 0 && standings(state));

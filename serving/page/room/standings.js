@@ -2,7 +2,7 @@
 
 import { h } from "../lib/dom.js";
 import { bar, hue, person, quiet, section, tag } from "../lib/widgets.js";
-import { dotted, listed, number } from "../lib/words.js";
+import { dotted, listed, number, percent } from "../lib/words.js";
 
 const FIRST = 5;
 
@@ -30,7 +30,7 @@ export function standings(state) {
   });
   const heads = state.participants.map((uid, place) => h("th", { scope: "col" }, person(state.name(uid), place)));
   const lead = state.ballots.length
-    ? "Scores from 0 to 5. A thin bar is the sealed ballot, where the talk changed it."
+    ? "Scores from 0 to 5, and 2.5 is no opinion. A thin bar is the ballot before the talk. Open an option to see why."
     : "Ballots stay sealed until the last one is in. Then they open together.";
   return section("Who stands where", lead,
     h(".card.standings", h("table", h("thead", h("tr", h("th", { scope: "col" }, "Option"), heads)), body), rows.length > FIRST && more));
@@ -39,10 +39,9 @@ export function standings(state) {
 function row(state, option) {
   const won = option === state.verdict?.winner?.id;
   const reasons = state.participants.map((uid) => why(state.name(uid), stanceOn(lastBallot(state, uid), option))).filter(Boolean);
+  const label = [h("span.option", state.labels[option]), " ", won && tag("chosen", "chosen")];
   return h("tr", { class: won && "won" },
-    h("th", { scope: "row" },
-      h("span.option", state.labels[option]), " ", won && tag("chosen", "chosen"),
-      reasons.length > 0 && h("details", { id: `why-${option}` }, h("summary", "Why"), h("ul", reasons))),
+    h("th", { scope: "row" }, reasons.length ? h("details", { id: `why-${option}` }, h("summary", label), h("ul", reasons)) : label),
     state.participants.map((uid, place) => h("td", { class: hue(place), "data-name": state.name(uid) }, cell(state, uid, option))));
 }
 
@@ -59,7 +58,7 @@ function cell(state, uid, option) {
   const sealed = stanceOn(state.ballots.find(({ person }) => person === uid), option) ?? stance;
   return [
     h(".score", h("div", bar(stance.score / 5), sealed.score !== stance.score && bar(sealed.score / 5, "pale")), h("b", number(stance.score))),
-    h("small", dotted(ballot.own && "own vote", stance.predicted && "predicted", sealed.score !== stance.score && `was ${number(sealed.score)}`)),
+    h("small", dotted(ballot.own && "own vote", stance.predicted && `predicted, ${percent(stance.confidence)} sure`, sealed.score !== stance.score && `was ${number(sealed.score)}`)),
   ];
 }
 

@@ -3,7 +3,7 @@
 import { download, path } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { actions, button, section, tag } from "../lib/widgets.js";
-import { dotted, listed } from "../lib/words.js";
+import { capital, dotted, listed } from "../lib/words.js";
 import { correctButton } from "./issues.js";
 import { voteButton } from "./vote.js";
 
@@ -19,18 +19,21 @@ export const OUTCOMES = {
   no_quorum: ["Too few answered", "bad"],
   set_aside: ["The room could not go on", "bad"],
 };
+const STATUSES = { in: ["in", "good"], optional: ["optional", "fair"], out: ["out", "bad"] };
 const NO_OPINION = 2.5;
 
 export function verdict(state) {
   const { outcome, winner, explanation, subgroups, changed } = state.verdict;
+  const { action } = state;
   const [title, tone] = OUTCOMES[outcome];
   const settled = winner
-    ? winner.choices.map(({ issue, candidates }) => [issue, candidates.map(({ label }) => label).join(", ")])
-    : subgroups.map(({ people, label }) => [listed(people.map(state.name)), label]);
+    ? winner.choices.map(({ issue, candidates }) => [issue, candidates.map(({ label }) => label)])
+    : subgroups.map(({ people, label }) => [listed(people.map(state.name)), [label]]);
   const hasTime = winner?.choices.some(({ candidates }) => candidates.some(({ start }) => start));
   return [
-    settled.length > 0 && h("dl.decision", settled.map(([what, how]) => h("div", h("dt.kicker", what), h("dd", how)))),
+    settled.length > 0 && h("dl.decision", settled.map(([what, how]) => h("div", h("dt.kicker", what), how.map((label) => h("dd", label))))),
     outcome !== "decided" && h(".card.notice", { class: tone }, h("h2", title), h("p", explanation)),
+    action && h("p", tag(capital(action.status), action.status === "cancelled" ? "bad" : "good"), " ", action.note),
     changed && h("p", tag("Counted again"), " ", changed),
     actions(
       hasTime && button("Add to my calendar", () => download(path`rooms/${state.room_id}.ics`, "decision.ics"), { class: "primary" }),
@@ -41,14 +44,13 @@ export function verdict(state) {
 
 /** Where a set was asked for: each thing that might have been in it, and who was for and against. */
 export function sets({ verdict, name }) {
-  const member = ({ label, contested, scores, vetoed_by }) => {
+  const member = ({ label, status, contested, scores, vetoed_by }) => {
     const side = (word, people) => people.length > 0 && `${word} ${listed(people.map(name))}`;
     const who = (sign) => Object.keys(scores).filter((uid) => Math.sign(scores[uid] - NO_OPINION) === sign && !vetoed_by.includes(uid));
-    return h("li", h("p", label, " ", contested && tag("contested", "fair")), h("small", dotted(side("for:", who(1)), side("against:", who(-1)), side("ruled out by", vetoed_by))));
+    return h("li.card", { class: status },
+      h("p", h("b", label), " ", tag(...STATUSES[status]), " ", contested && tag("contested")),
+      h("small", dotted(side("for:", who(1)), side("against:", who(-1)), side("ruled out by", vetoed_by))));
   };
-  const column = ([status, title]) => {
-    const members = verdict.members.filter((each) => each.status === status);
-    return members.length > 0 && h(".card.stack", h("h3.kicker", title), h("ul.stack", members.map(member)));
-  };
-  return section("Item by item", "", h(".grid", Object.entries({ in: "In", optional: "For who wants it", out: "Out" }).map(column)));
+  const members = Object.keys(STATUSES).flatMap((status) => verdict.members.filter((each) => each.status === status));
+  return section("Item by item", "", h("ul.grid.members", members.map(member)));
 }

@@ -228,6 +228,7 @@ def test_a_story_that_goes_well_is_told_in_full_and_leaves_its_report(
     assert code == 0
     for said in ("I am allergic to peanuts.", "Cy objects: The bones scare me.", "grilled corn, halloumi skewers"):
         assert said in told
+    assert told.index("/#/rooms/r1") < told.index("Cy objects")
     assert "Nothing to add." not in told  # a pass is no speech
     assert RunRecord.model_validate_json((tmp_path / "out/run.json").read_text(encoding="utf-8")).room == door.run.room
     assert "halloumi skewers" in (tmp_path / "out/report.html").read_text(encoding="utf-8")
