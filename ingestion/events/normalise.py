@@ -126,7 +126,8 @@ def chat_drafts(turn: Turn) -> list[Draft]:
 def _said(reading: Reading, about: Upload) -> Said:
     """The date a text's header states, else the upload."""
     if reading.dated is not None:
-        return Said(at=at_midnight(reading.dated, about.timezone), by="header", timezone=about.timezone)
+        at = at_midnight(reading.dated, about.timezone)
+        return Said(at=at, by="header", timezone=about.timezone, uploaded=about.uploaded_at.date())
     return Said(at=about.uploaded_at, by="upload", timezone=about.timezone)
 
 

@@ -14,7 +14,7 @@ import re
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from functools import cached_property
 
 from pydantic import AwareDatetime
@@ -54,6 +54,13 @@ class Said(Value):
     timezone: str = "UTC"
     turn: bool = False
     before: str = ""
+    uploaded: date | None = None
+
+    @property
+    def latest_entry(self) -> date:
+        """The last day that an entry without a year can mean: a diary goes on after the date at its head."""
+        head = self.at.date()
+        return head + min(max((self.uploaded or head) - head, timedelta()), timedelta(days=183))
 
 
 class Statement(Value):
@@ -295,7 +302,7 @@ class _Reader:
 
     def _dates(self, block: Block, line: str) -> bool:
         """Take a date that heads an entry. True when the block is nothing but that date."""
-        near = self.said.at.date()
+        near = self.said.latest_entry
         line = self.text[block.line : block.start].strip() + " " + line if block.line < block.start else line
         if self.said.by == "message" or not any(map(str.isdigit, line)):
             return False

@@ -22,6 +22,7 @@ CORE = re.compile(
     r"\d{1,2}(?:am|pm)|\d{1,2}[./]\d{1,2}(?:[./]\d{2,4})?)$"
 )
 NUMBER = re.compile(r"(?:\d{1,2}(?:-\d{1,2})?|(?:19|20)\d\d|\d{1,2}(?:st|nd|rd|th)?-\d{1,2}(?:st|nd|rd|th)?)$")
+_LAST_DAY = rf"\d{{1,2}}(?:st|nd|rd|th)? (?:of )?(?:{MONTH}|may)\b"  # of "11 to 14 September"
 AROUND = frozenset(
     "the this next last every all whole entire first second third fourth any most each other early late mid of in from "
     "to until till through between before after by - at on around onwards onward end beginning start middle half week "
@@ -116,6 +117,8 @@ def _names_time(words: Sequence[Word], at: int) -> bool:
     after = words[at + 1].norm if at + 1 < len(words) else ""
     if COUNTED.match(after):
         return False
+    if after in ("to", "until", "till", "through") and re.match(_LAST_DAY, phrase_of(words, (at + 2, at + 5))):
+        return True
     later = before == "than" and at > 1 and words[at - 2].norm in ("later", "earlier")
     beside = later or before in CLOCK or re.match(rf"(?:{MONTH}|may)$", before) is not None
     return beside or after in ("am", "pm", "o'clock", "-") or re.match(rf"(?:{MONTH}|may|of)$", after) is not None

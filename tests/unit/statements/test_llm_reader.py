@@ -249,6 +249,7 @@ def test_one_thread_at_a_time_is_in_the_tagger_of_wishes(monkeypatch: pytest.Mon
     [
         ("refuse", "candeggina", "La candeggina mai.", "bleach", "bleach (candeggina)"),
         ("unavailable", "mercoledì", "Il mercoledì gioco.", "Wednesday evenings", "wednesday evenings"),
+        ("unavailable", "settembre", "Via a settembre, 11-14.", "11 to 14 September", "11 to 14 september"),
         ("refuse", "Erdnüsse", "Ich bin allergisch gegen Erdnüsse.", "strawberries", "erdnüsse"),
     ],
 )
@@ -265,6 +266,12 @@ async def test_a_wish_holds_from_and_until_the_days_that_are_told(until: str, en
     told = tells("refuse", "sugar", text).model_copy(update={"since": "2026-01-01", "until": until})
     [found] = (await read(text, told)).found
     assert (found.valid_from, found.valid_until) == (datetime(2026, 1, 1, tzinfo=UTC), ends)
+
+
+async def test_a_diary_without_years_goes_on_after_its_first_entry() -> None:
+    begun = Said(at=datetime(2026, 3, 2, tzinfo=UTC), by="header", uploaded=SAID.at.date())
+    reading = await read("2 March\n\nRain.\n\n7 April\n\nI love jazz.", tells("like", "jazz", "I love jazz."), said=begun)
+    assert [each.valid_from for each in reading.found] == [datetime(2026, 4, 7, tzinfo=UTC)]
 
 
 async def test_indifference_ends_a_dislike_and_is_no_liking() -> None:
