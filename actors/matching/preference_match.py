@@ -1,12 +1,13 @@
 """One preference against one thing on offer: how much it speaks for or against it, and why (pure)."""
 
+import re
 from collections.abc import Callable
 from typing import NamedTuple
 
 from actors.matching.concepts import Match, among, excluded_by, is_food_object, match
 from actors.matching.domains import Domain
 from actors.matching.offers import chosen, offered
-from actors.matching.phrases import phrase, words_of
+from actors.matching.phrases import SEPARATORS, phrase, words_of
 from actors.matching.taxonomy import Kinds
 from actors.matching.words import overlap, vocabulary
 from parley.ballots import Veto
@@ -29,6 +30,8 @@ _OPPOSITES = (
     (vocabulary("needs a roof"), vocabulary("has no roof")),
     (vocabulary("needs no steps"), vocabulary("has steps")),
 )
+_ADMITTED = re.compile(r"(?<=\w)[ -](?:are )?(?:allowed|welcome|permitted|friendly)$", re.IGNORECASE)
+_BARRED = re.compile(r"\b(\w+) (?:are |is )?(?:not (?:allowed|welcome|permitted)|forbidden|banned)\b", re.IGNORECASE)
 _SOFT = 0.6
 _DREAD = vocabulary("dread")
 
@@ -231,12 +234,12 @@ def _of_near_dealbreaker(known: KnownPreference, offer: Offer, similarity: Simil
 
 def _of_requirement(known: KnownPreference, thing: str, offer: Offer, similarity: Similarity) -> Impression | None:
     """A condition that has to be met: stated, contradicted, or (where it could apply) not known."""
-    found = match(offer.text, thing, offer.domain)
-    if found is not None and found.certain:
+    needed, text = _ADMITTED.sub("", thing.split(" (")[0]), _BARRED.sub(r", no \1,", offer.text)
+    if any((found := match(text, each, offer.domain)) is not None and found.certain for each in (thing, needed)):
         return Impression(
             0.5, 0.8, known.evidence_id, f"sees a condition met: {named(known.preference) or 'a private one'}"
         )
-    if _contradicted(offer.text, thing):
+    if _contradicted(text, needed):
         return _ruled_out(known, offer)
     if not _applies(thing, offer, similarity):
         return None
@@ -250,6 +253,10 @@ def _contradicted(text: str, thing: str) -> bool:
     for need, opposite in _OPPOSITES:
         if needed & need and there & opposite and not there & {*need, "lift", "elevator", "ramp", "aufzug"}:
             return True
+    head = re.escape("".join(words(thing)[-1:]))  # "fast wifi" is no more there than any
+    plain = not SEPARATORS & set(words(thing)) and not is_food_object(thing)
+    if head and plain and re.search(rf"\b(?:no|without) {head} *(?:[,;.)]|$)", text, re.IGNORECASE):
+        return True
     return any(kinds.is_a(kinds.familiar(thing), lacking) for lacking in phrase(text).lacks)
 
 

@@ -107,6 +107,7 @@ def _titled(block: Block, found: list[Block], number: int, text: str) -> Block:
     return block.model_copy(update={"kind": BlockKind.HEADING, "level": 6}) if asks and answers else block
 
 
+_LOGGED = re.compile(r"(?:(?:\w{2,3} )?\d{1,2} [^\W\d]{3}|\d{4}-\d\d-\d\d)(?: {2}|\t)")  # a log book's column of dates
 _BREAK = Block(kind=BlockKind.PARAGRAPH, start=-1, end=-1, line=-1)
 
 
@@ -151,7 +152,7 @@ def _continues(found: list[Block], text: str, line: str) -> bool:
     if ITEM.match(line) and not line.lstrip().startswith(("–", "—", "-")):
         return False
     before = text[found[-1].line : found[-1].end].rsplit("\n", 1)[-1]
-    if ITEM.match(line):
+    if ITEM.match(line) or _LOGGED.match(line):
         return False
     stripped = line.strip()
     if CONNECTOR.search(before):

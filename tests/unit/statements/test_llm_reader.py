@@ -270,7 +270,9 @@ async def test_a_wish_holds_from_and_until_the_days_that_are_told(until: str, en
 
 async def test_a_diary_without_years_goes_on_after_its_first_entry() -> None:
     begun = Said(at=datetime(2026, 3, 2, tzinfo=UTC), by="header", uploaded=SAID.at.date())
-    reading = await read("2 March\n\nRain.\n\n7 April\n\nI love jazz.", tells("like", "jazz", "I love jazz."), said=begun)
+    reading = await read(
+        "2 March\n\nRain.\n\n7 April\n\nI love jazz.", tells("like", "jazz", "I love jazz."), said=begun
+    )
     assert [each.valid_from for each in reading.found] == [datetime(2026, 4, 7, tzinfo=UTC)]
 
 
