@@ -11,7 +11,18 @@ from actors.matching.availability import zone_of
 from actors.voting.moves.grounds import grounds, sources
 from actors.voting.moves.objections import Objection
 from actors.voting.yes_no import answers
-from parley.ballots import NO_OPINION, Ballot, IssueKind, Move, Option, Proposal, Stance, spoken_label
+from parley.ballots import (
+    NO_OPINION,
+    Ballot,
+    Choice,
+    IssueKind,
+    Move,
+    Option,
+    Proposal,
+    Stance,
+    make_option,
+    spoken_label,
+)
 from parley.identity import derived_id
 from parley.language.quotation import named, quoted
 from parley.preferences import PreferenceCard
@@ -78,6 +89,7 @@ _CONTRA = {
     "a limit": "that's beyond my limit",
 }
 _LONGEST = 530  # characters, so that the sources fit behind
+_LONG_SET = 4
 _ONE_DAY = timedelta(hours=36)
 _LEANING = 2.6
 """Score from which an option is more than fine."""
@@ -187,8 +199,19 @@ class Speech:
         return f"that {days[0].start.astimezone(self._zone):%A}"
 
     def _name(self, option: str) -> str:
-        label = spoken_label(self._options[option], self._proposal.issues) if option in self._options else "that one"
+        label = (
+            " · ".join(map(self._in_short, self._options[option].choices)) if option in self._options else "that one"
+        )
         return "that one" if len(label) > 200 and self._talking.search(label) else label[:200]
+
+    def _in_short(self, choice: Choice) -> str:
+        """A long set is named by what it has beyond the members that all options share."""
+        sets = (each.candidates for one in self._options.values() for each in one.choices if each.issue == choice.issue)
+        shared = {each.id for each in choice.candidates}.intersection(*({each.id for each in one} for one in sets))
+        if len(shared) < _LONG_SET:
+            return spoken_label(make_option([choice]), self._proposal.issues)
+        more = ", ".join(each.label for each in choice.candidates if each.id not in shared)
+        return f"our list plus {more}" if more else "our list as it stands"
 
     def _one_of(self, lines: Sequence[str], key: str) -> str:
         return lines[derived_id("line", self._room, self._person, key).int % len(lines)]

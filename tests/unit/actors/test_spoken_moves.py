@@ -9,10 +9,11 @@ import pytest
 from actors.voting.moves.grounds import grounds
 from actors.voting.moves.prompt import phrased
 from actors.voting.revision import next_move
+from actors.voting.stance import take_stances
 from actors.voting.tasks import hours_for_tasks
-from parley.ballots import Move, Stance
+from parley.ballots import Ballot, Choice, Move, Stance, make_option
 from parley.ports import ChatMessage
-from tests.unit.actors.cards import card, said
+from tests.unit.actors.cards import card, issue, nothing_is_near, proposal, said
 from tests.unit.actors.test_talk import ASKED, BEN, OPTIONS, ballot, objection
 
 LINE = Move(speaker="ana", kind="open", option="o", text="My pick is Halloumi: I like cheese. (From my notes.)")
@@ -48,6 +49,14 @@ async def test_a_model_hears_the_voice_and_where_others_stand_but_none_of_their_
 )
 async def test_a_line_that_says_something_else_is_not_spoken(spoken: str) -> None:
     assert await phrased(cast(Any, Saying(spoken)), LINE, ASKED, [], "") == LINE
+
+
+def test_of_a_long_set_only_what_differs_is_named() -> None:
+    menu = issue("menu", "Rice", "Bread", "Salad", "Fruit", "Satay", kind="subset")
+    asked = proposal("What should be on the menu?", menu)
+    options = [make_option([Choice(issue="menu", candidates=menu.candidates[:size])]) for size in (4, 5)]
+    sealed = Ballot(person="ben", round="sealed", stances=take_stances(BEN, options, asked, nothing_is_near))
+    assert "our list plus satay" in next_move(BEN, asked, options, sealed, []).text.lower()
 
 
 def test_people_are_called_by_their_names() -> None:
