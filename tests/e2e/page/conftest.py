@@ -1,0 +1,35 @@
+"""The system's Chromium. Without it these tests are left out and `make test` says so; in CI they fail."""
+
+import os
+import shutil
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Browser, expect, sync_playwright
+
+from tests.e2e.page.tab import PATIENCE_MS, Tab
+
+CHROMIUM = shutil.which("chromium")
+collect_ignore_glob = [] if CHROMIUM or os.environ.get("CI") else ["test_*.py"]
+
+
+@pytest.fixture(scope="module")
+def browser() -> Iterator[Browser]:
+    """Not for the session: while Playwright runs, its event loop keeps this thread from async tests."""
+    assert CHROMIUM, "CI needs Chromium: apt-get install chromium"
+    expect.set_options(timeout=PATIENCE_MS)
+    flags = ["--disable-gpu", "--no-proxy-server", "--font-render-hinting=none"]
+    with sync_playwright() as playwright, playwright.chromium.launch(executable_path=CHROMIUM, args=flags) as browser:
+        yield browser
+
+
+@pytest.fixture
+def tab(browser: Browser, tmp_path: Path) -> Iterator[Tab]:
+    """A browser that has never been here. Whatever it writes to its console fails the test."""
+    with browser.new_context(timezone_id="Europe/Lisbon", locale="en-GB", reduced_motion="reduce") as context:
+        pictures = os.environ.get("PARLEY_TEST_PICTURES")
+        tab = Tab(context.new_page(), Path(pictures) if pictures else None)
+        yield tab
+        (tmp_path / "last-seen.txt").write_text(tab.page.inner_text("body"))
+        assert not tab.complaints, "\n".join(tab.complaints)
