@@ -5,7 +5,7 @@ What is not in the card or the evidence is not known, and is said so. The answer
 
 from actors.chat.answers.decisions import decided
 from actors.chat.answers.opinions import opinion, yes_or_no
-from actors.chat.answers.passages import as_read, nearest, passage, unread
+from actors.chat.answers.passages import Found, as_read, nearest, passage, unread
 from actors.chat.answers.plain_facts import asked_for, best_sentence
 from actors.chat.answers.portrait import portrait
 from actors.chat.answers.preferences import budget, dealbreakers, meal, past, relations, skills, tastes
@@ -29,7 +29,7 @@ async def read_and_compose(asked: Asked, meaning: Meaning, reader: Reader | None
     if by_card is not None and by_card.known:
         return by_card
     listed = await meaning.judge(lambda similarity: shortlist(QuestionContext(asked, similarity)))
-    found = []
+    found: list[Found] = []
     if any(each.signs.near >= UNRELATED for each in listed):
         question = first_person(asked.question, [asked.card.name])
         found = as_read(listed, await reader.read(question, [each.place.sentence for each in listed]))

@@ -98,7 +98,7 @@ class ShippedEmbedder:
             with self._loading:
                 self._multilingual = self._multilingual or Multilingual()
             meant = self._multilingual.as_english([texts[place] for place in foreign])
-            vectors[foreign] = unit(meant + np.float32(AS_WRITTEN) * vectors[foreign])
+            vectors[foreign] = unit((meant + AS_WRITTEN * vectors[foreign]).astype(np.float32))
         return vectors
 
     def english(self, texts: list[str]) -> Floats:

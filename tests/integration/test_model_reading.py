@@ -26,7 +26,11 @@ TEXT = (
 
 
 def told(kind: str, thing: str, quote: str, **more: Any) -> dict[str, Any]:
-    return {"kind": kind, "object": thing, "strength": 0.8, "quote": quote, "over": None, "private": False} | more
+    return (
+        {"kind": kind, "object": thing, "strength": 0.8, "quote": quote, "private": False}
+        | dict.fromkeys(("over", "english", "since", "until"))
+        | more
+    )
 
 
 async def read(text: str, replies: Sequence[Reply]) -> tuple[ModelReading, list[str]]:

@@ -53,7 +53,7 @@ def as_read(listed: Sequence[Listed], read: Sequence[Answering]) -> list[Found]:
     """The likeliest first, by a softmax over the places and "none answers". `read`: the reader's word on each."""
     odds = np.exp(np.array([each.score for each in read]) + sign_features(listed) @ _weights())
     likely = {each.place.sentence: float(own / (1 + odds.sum())) for each, own in zip(listed, odds, strict=True)}
-    best, margin = listed[odds.argmax()], read[odds.argmax()].margin
+    best, margin = listed[int(odds.argmax())], read[int(odds.argmax())].margin
     if _is_plain(best) if margin is None else margin >= BEYOND_DOUBT:
         likely[best.place.sentence] = max(SURE, *likely.values())
     elif best.signs.near_text < NEAR and (margin is None or margin < 0):

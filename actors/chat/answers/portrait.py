@@ -19,8 +19,7 @@ _ASKING = {
         ),
     ),
 }
-"""By language: mean nearness to the two closest from which a portrait is asked for. To the embedder, all that is German
-is alike: it takes more there. Of 550 other questions 2 are taken for one of these."""
+"""By language: mean nearness to the two closest from which a portrait is asked for."""
 
 NAMED = 0.55
 """Mean nearness to `_NAMING` from which only the name is asked for."""
