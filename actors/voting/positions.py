@@ -35,6 +35,7 @@ FITS = 0.33
 """Cosine of an object to an issue from which it may be an answer, where no kind decides."""
 
 _PROPOSING = (PreferenceKind.LIKE, PreferenceKind.INTEREST, PreferenceKind.DEALBREAKER)
+_MEALS = frozenset(("breakfast", "brunch", "lunch", "dinner", "supper", "meal"))  # a slow lunch is no dish
 _SYNONYMS = dict(pair.split("=") for pair in vocabulary("synonyms"))
 _ON_A_PROFILE = re.compile(r"\bmy | (?:on|in|im|auf) (?:\w+ )?profile?s?$| fields?$", re.IGNORECASE)
 
@@ -138,7 +139,7 @@ def _fits_by_kind(known: KnownPreference, issue: Issue, domain: Domain) -> bool 
         case Domain.FOOD if kinds.term(issue.name) == "drink":
             return match(thing, "beverage", domain) is not None
         case Domain.FOOD:
-            return food
+            return food and not _MEALS & set(words(thing)[-1:])
         case Domain.PLACE:
             return is_place_object(thing) and not food
         case Domain.VENUE:

@@ -260,7 +260,7 @@ def _is_about(remark: str, item: Item) -> bool:
 
 def _of_heading(listed: _List) -> Ask:
     """A list that nothing asked for is called by the words before it."""
-    heading = without(r"^(?:<filler> )?(?:<modal>|<we>|<is>|rather| )+|<either>| <tells>.*", listed.heading)
+    heading = without(r"^(?:<filler> )?(?:<modal>|<we>|<is>|rather| )+|<either>| (?:<tells>|<is>).*", listed.heading)
     if find("<work>", heading) and not listed.either:
         return Ask("tasks", "tasks", listed.heading)
     name = named(heading).name

@@ -4,8 +4,9 @@ from collections.abc import Mapping, Sequence
 from itertools import combinations
 
 from negotiation.options.assignment import Splits
+from negotiation.options.opinions import Opinions
 from negotiation.tally.proceedings import Proceedings
-from parley.ballots import NO_OPINION, Option, Stance, Verdict, make_option, spoken_label
+from parley.ballots import NO_OPINION, Option, Verdict, Veto, make_option, spoken_label
 from parley.outcomes import Remedy, Subgroup
 
 MOST_SUBGROUPS = 3
@@ -16,30 +17,37 @@ type _Groups = dict[str, list[str]]
 
 
 def remedy(held: Proceedings) -> Remedy | None:
-    """The option that the fewest people rule out; sooner by an appointment, which can be moved; then the best liked."""
+    """The option with the fewest vetoes; sooner of appointments, which can be moved; then the best liked."""
 
-    def stances(option: Option) -> dict[str, Stance]:
-        return {ballot.person: stance for ballot in held.ballots if (stance := ballot.stance(option.id)) is not None}
+    opinions, named = Opinions(held.proposal, held.positions), held.charter.named
 
     def distance(option: Option) -> tuple[int, int, float, str]:
-        cast = stances(option).values()
-        kinds = [each.veto.kind for each in cast if each.veto is not None]
-        return len(kinds), kinds.count("dealbreaker"), -round(sum(each.score for each in cast), 9), option.id
+        kinds = [veto.kind for vetoes in _obstacles(held, opinions, option).values() for veto in vetoes]
+        liking = sum(stance.score for ballot in held.ballots if (stance := ballot.stance(option.id)) is not None)
+        return len(kinds), kinds.count("dealbreaker"), -round(liking, 9), option.id
 
-    if held.overrun:
-        return _more_hours(held, held.overrun)
     nearest = min(held.options, key=distance)
-    vetoes = {person: each.veto for person, each in sorted(stances(nearest).items()) if each.veto is not None}
-    if not vetoes:
+    if not (vetoes := _obstacles(held, opinions, nearest)):
         return None
-    label, named = spoken_label(nearest, held.proposal.issues), held.charter.named
+    label = spoken_label(nearest, held.proposal.issues)
     changes = " and ".join(
         f"{named([person])} could " + ("free that time" if veto.kind == "calendar" else f"waive a veto ({veto.reason})")
-        for person, veto in vetoes.items()
+        for person, own in vetoes.items()
+        for veto in own
     )
     without = f", or without {named(vetoes)}" if len(held.ballots) - len(vetoes) > 1 else ""
     text = f"The smallest change: {label} would be possible if {changes}{without}."
     return Remedy(label=label, people=tuple(vetoes), text=text)
+
+
+def _obstacles(held: Proceedings, opinions: Opinions, option: Option) -> dict[str, list[Veto]]:
+    """By person, the veto against each part of an option: a ballot shows only the first of them."""
+    found: dict[str, list[Veto]] = {}
+    for ballot in sorted(held.ballots, key=lambda each: each.person):
+        if (cast := ballot.stance(option.id)) is not None and cast.veto is not None:
+            parts = [opinions.stance(ballot.person, c.issue, each.id) for c in option.choices for each in c.candidates]
+            found[ballot.person] = [part.veto for part in parts if part and part.veto] or [cast.veto]
+    return found
 
 
 def _more_hours(held: Proceedings, splits: Splits) -> Remedy:

@@ -10,7 +10,7 @@ from negotiation.people.mandate import FINE, implied_ballot
 from negotiation.people.submissions import BEST, NO, YES
 from negotiation.tally.proceedings import Proceedings
 from negotiation.tally.voting_rules import Lot, count, decide
-from parley.ballots import NO_OPINION, Candidate, Issue, IssueKind, Option, Verdict, spoken_label
+from parley.ballots import NO_OPINION, Candidate, Issue, IssueKind, Option, Proposal, Verdict, spoken_label
 from parley.identity import derived_id
 from parley.outcomes import Question
 
@@ -68,15 +68,15 @@ def _opinions(held: Proceedings, issues: Sequence[Issue], people: Sequence[str])
         for place, person in enumerate(people):
             issue = issues[(turn + place) % len(issues)]
             if issue.concerns(person):
-                yield _which(person, issue, held.proposal.question)
+                yield _which(person, issue, held.charter.proposal)
 
 
-def _which(person: str, issue: Issue, question: str) -> Question:
+def _which(person: str, issue: Issue, asked: Proposal) -> Question:
     answers = tuple(each.label for each in issue.candidates)
     if not answers and issue.not_before and issue.not_after:
         first, days = issue.not_before.date(), (issue.not_after.date() - issue.not_before.date()).days
         answers = tuple(str(first + timedelta(days=n)) for n in range(min(days, MOST_CANDIDATES)))
-    text = f"What would you choose for “{question if issue.name in ('choice', 'answer') else issue.name}”?"
+    text = f"What would you choose: “{asked.question if len(asked.issues) == 1 else f'{issue.name}?'}”"
     return Question(
         id=_id(person, issue.name), person=person, kind="opinion", text=text, answers=answers, issue=issue.name
     )

@@ -64,6 +64,8 @@ def labels(issue: Issue) -> list[str]:
         ("Which day next week is best for lunch?", [("day", "day")]),
         ("What should we do this weekend?", [("activity", "choice")]),
         ("Who brings the cake, and who drives?", [("brings the cake", "assignment"), ("drives", "assignment")]),
+        ("Find an hour for a call next week", [("hour", "day")]),
+        ("Should the logo be blue or green?", [("logo", "choice")]),
         ("Tell me something", [("answer", "choice")]),
     ],
 )

@@ -167,3 +167,10 @@ async def test_an_answer_fills_an_issue_that_no_twin_could(question: str, answer
     house, people = House(charter_for(["ana", "ben"], {"question": question, "mode": "poll"})), silent("ana", "ben")
     await house.hand_in(house.paper.answer((await house.room(*people).run()).questions[0], answer))
     assert (await house.room(*people).run()).changed.endswith(f"was no decision and is now {winner}.")
+
+
+@pytest.mark.parametrize(("busy", "free"), [("x", "y"), ("y", "x")])
+async def test_the_smallest_change_does_not_hide_a_second_veto_of_the_same_person(busy: str, free: str) -> None:
+    people = [Person("ana", rules_out=frozenset({"a", busy})), Person("ben", {busy: 5})]
+    verdict = await ended(people, issues=[issue("film", "a").model_dump(), issue("day", "x", "y").model_dump()])
+    assert verdict.remedy.label == f"a · {free}"
