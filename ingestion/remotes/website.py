@@ -7,11 +7,11 @@ from typing import Any
 
 from pydantic import Field
 
-from ingestion.remotes.addresses import AddressGuard, Resolver, WebAddress, resolve
-from ingestion.remotes.crawl import Crawl, CrawlPolicy
 from ingestion.remotes.fetching import Fetched, Wanted, wanted_as, within
-from ingestion.remotes.pages import Door, Pages
-from ingestion.remotes.robots import Robots
+from ingestion.remotes.web.addresses import AddressGuard, Resolver, WebAddress, resolve
+from ingestion.remotes.web.crawl import Crawl, CrawlPolicy
+from ingestion.remotes.web.pages import Door, Pages
+from ingestion.remotes.web.robots import Robots
 from ingestion.sources.reading import Refused
 from parley.settings import Website
 

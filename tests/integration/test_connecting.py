@@ -62,7 +62,7 @@ def test_another_pause_between_polls_may_be_asked_for() -> None:
 
 def test_an_unknown_kind_an_unknown_field_and_a_wrong_name_are_refused_with_what_to_do() -> None:
     for kind, name, given, told in (
-        ("myspace", "ana", {}, "google_calendar, telegram, twitter, website"),
+        ("myspace", "ana", {}, "google_calendar, linkedin, telegram, twitter, website"),
         ("website", "ana.example", {"pages": 7}, "address"),
         ("twitter", "no handle at all", {}, "handle"),
     ):

@@ -2,9 +2,9 @@
 
 import pytest
 
-from ingestion.remotes.addresses import AddressGuard, WebAddress
-from ingestion.remotes.links import read_links
-from ingestion.remotes.robots import locations
+from ingestion.remotes.web.addresses import AddressGuard, WebAddress
+from ingestion.remotes.web.links import read_links
+from ingestion.remotes.web.robots import locations
 
 HERE = WebAddress.read("http://ana.example/dir/page")
 INSIDE = [

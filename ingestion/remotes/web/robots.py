@@ -8,9 +8,9 @@ from defusedxml import DefusedXmlException
 from defusedxml.ElementTree import ParseError, XMLParser
 from protego import Protego
 
-from ingestion.remotes.addresses import WebAddress
 from ingestion.remotes.fetching import later
-from ingestion.remotes.pages import NoPage, Page, Pages
+from ingestion.remotes.web.addresses import WebAddress
+from ingestion.remotes.web.pages import NoPage, Page, Pages
 from ingestion.sources.reading import Refused
 from parley.errors import IngestionError
 
