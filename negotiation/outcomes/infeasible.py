@@ -18,7 +18,8 @@ type _Groups = dict[str, list[str]]
 
 def remedy(held: Proceedings) -> Remedy | None:
     """The option with the fewest vetoes; sooner of appointments, which can be moved; then the best liked."""
-
+    if held.overrun:
+        return _more_hours(held, held.overrun)
     opinions, named = Opinions(held.proposal, held.positions), held.charter.named
 
     def distance(option: Option) -> tuple[int, int, float, str]:

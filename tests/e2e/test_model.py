@@ -42,8 +42,11 @@ class Model:
         if self.down:
             return Refuses(500)
         if request.shape == "QuestionDraft":
-            drafted = [{"label": "sushi"}, {"label": "the curry", "facts": ["peanuts"]}]
-            return Says({"issues": [{"name": "dinner", "asks": "one", "options": drafted}]})
+            drafted = [
+                {"label": label, "facts": facts, "start": None, "end": None}
+                for label, facts in (("sushi", []), ("the curry", ["peanuts"]))
+            ]
+            return Says({"issues": [{"name": "dinner", "asks": "one", "words": "", "seats": None, "options": drafted}]})
         if request.shape == "StatementsTold":
             found = [told for sentence, told in WISHES.items() if sentence in request.prompt]
             dear = {**WISHES["I like pizza."], "quote": "a " * 400}
