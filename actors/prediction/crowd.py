@@ -13,6 +13,7 @@ from parley.preferences import Decision, vote_of
 
 SEVERAL = 2
 """Other people who must have voted on a statement before it is predicted: one would only be echoed."""
+_TOSS_UP = 0.08  # around an even chance: in a runoff, such a guess would count as a whole vote
 
 
 class Statement(NamedTuple):
@@ -93,7 +94,7 @@ def is_open(stance: Stance) -> bool:
 
 def predicted(stance: Stance, chance: float | None) -> Stance:
     """Its confidence is the chance that the score is on the right side of "no opinion". An opinion stays."""
-    if chance is None or not is_open(stance):
+    if chance is None or abs(chance - 0.5) < _TOSS_UP or not is_open(stance):
         return stance
     changed = {
         "score": round(5 * chance, 3),

@@ -14,16 +14,20 @@ from actors.prediction.contrast import by_example, by_wording
 from actors.prediction.polarity import Leanings, leanings
 from parley.ballots import NO_OPINION, Stance
 from parley.language.words import words
-from parley.preferences import Decision, KnownPreference, PreferenceCard, PreferenceKind
+from parley.preferences import PASSED_OVER, Decision, KnownPreference, PreferenceCard, PreferenceKind
 
 RELATED, SAME_MATTER = 0.2, 0.5
 """From the one cosine to the other, a decision or a wish grows from having no bearing on a question to all of it."""
+ALIKE = 0.55
+"""Cosine from which two names are of like things: any two pastimes, or places, reach .3 to .5."""
 FOCUS = 8.0
 """Of several that bear on a question, one whose cosine is 1/FOCUS lower counts 1/e as much."""
 _NEAREST = 6
 _LATEST = 200  # decisions among which the nearest are sought
 _SENTENCES = 500  # the same of wishes
 _LOGITS_A_POINT = 2.0
+_CLEAR = 0.4  # points
+_LIKENESS = ("chose something like it before", "chose otherwise before")
 _OUTDATED = 0.25  # of a decision's weight, once its person has said something newer of the same option
 
 
@@ -37,10 +41,11 @@ class Wording(NamedTuple):
 
 
 class Asking(NamedTuple):
-    """A question, and the labels of its options in the order of their stances."""
+    """A question, and the labels of its options in the order of their stances. `guess`: faint signs count too."""
 
     question: str
     labels: Sequence[str]
+    guess: bool = False
 
 
 class _Pull(NamedTuple):
@@ -56,16 +61,8 @@ def after_decisions(
     held = [(id, each) for id, each in card.decisions.items() if each.valid_until is None]
     if not held or not stances:
         return list(stances)
-    examples = [(id, each) for id, each in held[-_LATEST:] if _names_a_thing(each.best.label)]
     if all(map(_names_a_thing, asking.labels)):
-        nearness = [
-            _bearing([each.question, *(one.label for one in each.options)], asking, similarity) for _, each in examples
-        ]
-        pulls = [
-            _Pull(id, weight * each.strength, _taught(each, asking, similarity))
-            for (id, each), weight in _nearest(examples, nearness)
-        ]
-        stances = _pulled(stances, pulls, ("is like what was chosen before", "is less like what was chosen before"))
+        stances = _by_likeness(stances, held[-_LATEST:], asking, similarity)
     return [
         _as_decided(
             stance,
@@ -77,6 +74,30 @@ def after_decisions(
     ]
 
 
+def _by_likeness(
+    stances: Sequence[Stance], held: Sequence[tuple[str, Decision]], asking: Asking, similarity: Similarity
+) -> list[Stance]:
+    """Unless a best guess is wanted, only a close likeness counts, and only where the person has no opinion."""
+    examples = [
+        (id, each)
+        for id, each in held
+        if _names_a_thing(each.best.label)
+        and (asking.guess or any(similarity(each.best.label, label) >= ALIKE for label in asking.labels))
+    ]
+    nearness = [
+        _bearing([each.question, *(one.label for one in each.options)], asking, similarity) for _, each in examples
+    ]
+    pulls = [
+        _Pull(id, weight * each.strength, _taught(each, asking, similarity))
+        for (id, each), weight in _nearest(examples, nearness)
+    ]
+    pulled = _pulled(stances, pulls, _LIKENESS)
+    return [
+        new if asking.guess or (new.predicted and abs(new.score - old.score) >= _CLEAR) else old
+        for old, new in zip(stances, pulled, strict=True)
+    ]
+
+
 def after_wordings(
     stances: Sequence[Stance], said: Sequence[Wording], asking: Asking, similarity: Similarity
 ) -> list[Stance]:
@@ -85,7 +106,11 @@ def after_wordings(
         _bearing([each.text, *each.leanings.wanted, *each.leanings.unwanted], asking, similarity) for each in said
     ]
     pulls = [
-        _Pull(each.evidence, weight * 2 * each.strength, by_wording(each.leanings, *asking, similarity))
+        _Pull(
+            each.evidence,
+            weight * 2 * each.strength,
+            by_wording(each.leanings, asking.question, asking.labels, similarity),
+        )
         for each, weight in _nearest(said, nearness)
     ]
     return _pulled(stances, pulls, ("suits a wish better than the others", "suits a wish less than the others"))
@@ -133,7 +158,7 @@ _ANSWERS = frozenset(["yes", "no", "maybe", "agree", "disagree", "pass", "abstai
 def _taught(decision: Decision, asking: Asking, similarity: Similarity) -> list[float]:
     shown, told = (
         by_example(decision, asking.labels, similarity),
-        by_wording(leanings(decision.why), *asking, similarity),
+        by_wording(leanings(decision.why), asking.question, asking.labels, similarity),
     )
     return [deed + word / 2 for deed, word in zip(shown, told, strict=True)]
 
@@ -183,12 +208,13 @@ def _as_decided(
     score, reasons = stance.score, stance.reasons
     for _, decision, own in same:
         outdated = any(each.valid_from > decision.at and each.polarity * (own - NO_OPINION) < 0 for each in said)
-        share = _OUTDATED if outdated else 1.0 if words(question) == words(decision.question) else 0.8
+        elsewhere = 0.3 if own == PASSED_OVER else 0.8  # what lost to one thing may well beat another
+        share = _OUTDATED if outdated else 1.0 if words(question) == words(decision.question) else elsewhere
         score += share * decision.strength * (own - score)
         reason = "chose it before" if own > NO_OPINION else "passed it over before"
         reasons = (
             "has a personal reason" if decision.private else reason,
-            *(each for each in stance.reasons if not each.endswith("chosen before")),
+            *(each for each in stance.reasons if each not in _LIKENESS),
         )
     changed = {
         "score": round(score, 3),

@@ -25,7 +25,7 @@ class Adviser:
         if request.project is not None:
             card = await self._predictor.informed(card, request.project)
         described = any(len(label.split()) >= _DESCRIBED for label in request.options or ())
-        said = await self._predictor.wordings(request.context, self._fold) if described else []
+        said = await self._predictor.wordings(request.context, self._fold) if described else None
         advice = await self._meaning.judge(lambda similarity: advise(card, request, similarity, said))
         return Shown(request=request, advice=tuple(advice))
 

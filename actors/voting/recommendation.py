@@ -71,7 +71,7 @@ def proposal_of(request: Recommending, person: str, timezone: str) -> Proposal:
 
 
 def advise(
-    card: PreferenceCard, request: Recommending, similarity: Similarity, said: Sequence[Wording] = ()
+    card: PreferenceCard, request: Recommending, similarity: Similarity, said: Sequence[Wording] | None = None
 ) -> list[Advice]:
     """Best first. Empty when there is nothing to choose from."""
     proposal = proposal_of(request, card.person, card.timezone)

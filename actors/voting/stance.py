@@ -121,13 +121,18 @@ def _with_load(card: PreferenceCard, option: Option, stance: Stance, proposal: P
 
 
 def issue_stance(
-    card: PreferenceCard, frame: Frame, similarity: Similarity, said: Sequence[Wording] = ()
+    card: PreferenceCard, frame: Frame, similarity: Similarity, said: Sequence[Wording] | None = None
 ) -> IssueStance:
-    """Stances on all candidates of one issue: by the card's entries, the sentences `said`, decisions, the crowd."""
+    """Stances on all candidates of one issue: by the card's entries, the sentences `said`, decisions, the crowd.
+
+    `said` is given for advice among described options, where a best guess is wanted; never in a room.
+    """
     stances = tuple(judge(card, candidate, frame, similarity) for candidate in frame.issue.candidates)
     if frame.issue.concerns(card.person) and frame.issue.kind is not IssueKind.ASSIGNMENT:
-        asking = Asking(frame.matter, [candidate.label for candidate in frame.issue.candidates])
-        stances = tuple(after_decisions(after_wordings(stances, said, asking, similarity), card, asking, similarity))
+        asking = Asking(frame.matter, [candidate.label for candidate in frame.issue.candidates], said is not None)
+        stances = tuple(
+            after_decisions(after_wordings(stances, said or (), asking, similarity), card, asking, similarity)
+        )
         stances = tuple(map(predicted, stances, (card.chances.get((frame.matter, label)) for label in asking.labels)))
     return IssueStance(issue=frame.issue.name, stances=stances)
 

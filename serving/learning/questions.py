@@ -6,7 +6,7 @@ from actors.prediction.crowd import Statement
 from actors.prediction.questions import AT_A_TIME, Question
 from actors.voting.recommendation import Shown, proposal_of
 from negotiation.history import History
-from parley.ballots import Proposal
+from parley.ballots import Proposal, Verdict
 from parley.errors import RequestError
 from parley.identity import chat_key, new_transaction, twin_address
 from parley.preferences import Decision, Rated
@@ -93,5 +93,17 @@ async def _rooms(uid: str, decided: set[str], replica: Replica) -> list[Proposal
         proposal, verdict = history.proposal(history.current), history.current.verdict
         settled = verdict is not None and verdict.outcome == "decided" and uid not in verdict.without_opinion
         if not settled and room not in decided and proposal.project in projects:
-            found.append(proposal)
+            found.append(_without_vetoed(proposal, verdict))
     return found
+
+
+def _without_vetoed(proposal: Proposal, verdict: Verdict | None) -> Proposal:
+    """No answer brings back what somebody has ruled out."""
+    out = {name for each in (verdict.certificate.vetoes if verdict else ()) for name in (each.option, each.label)}
+    left = (
+        (issue, tuple(each for each in issue.candidates if not out & {each.id, each.label}))
+        for issue in proposal.issues
+    )
+    return proposal.model_copy(
+        update={"issues": tuple(issue.model_copy(update={"candidates": rest}) for issue, rest in left)}
+    )

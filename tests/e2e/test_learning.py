@@ -76,7 +76,7 @@ def test_a_correction_reaches_every_twin_that_could_tell_it(visitor: Visitor, ch
         answers = [
             visitor.ask(ana, "What do you like?"),
             visitor.ask(ana, "What do you like?", asker=ben),
-            visitor.ask(ben, "Who loves hiking?"),
+            visitor.ask(ben, "Who loves sushi and hiking?"),
         ]
         assert all("hiking" in each["answer"] for each in answers[:2])
         return ["sushi" in str(each) for each in answers]
@@ -158,9 +158,9 @@ def test_the_selftest_fails_on_what_is_not_known_and_leaves_nothing(visitor: Vis
 
 
 def test_a_room_counts_again_when_what_decided_it_is_so_no_more(visitor: Visitor) -> None:
-    (ana,) = visitor.group("again", {"ana": {"me.md": "I love sushi.\nI like pizza.\n"}})
+    ana, ben = visitor.group("again", {"ana": {"me.md": "I love sushi.\nI like pizza.\n"}, "ben": {}})
     state = visitor.decide(
-        "again", "What shall we eat?", [ana], issues=[{"name": "dinner", "options": options("Sushi", "Pizza")}]
+        "again", "What shall we eat?", [ana, ben], issues=[{"name": "dinner", "options": options("Sushi", "Pizza")}]
     )
     loser = "Pizza" if state["winner"] == "Sushi" else "Sushi"
     correct(visitor, ana, state["winner"].lower(), "not_any_more")

@@ -14,6 +14,7 @@ from actors.voting.recommendation import option_meant
 from parley.preferences import Decision, PreferenceCard, Rated, Rating
 from parley.records import Episode, EpisodeKind, Evidence
 from parley.style import StyleTally
+from scenarios.benchmarks.faithfulness.volatile_twin import CachedEmbedder, VolatileTwin
 from tests.unit.actors.village import Village
 
 AT = datetime(2026, 1, 1, tzinfo=UTC)
@@ -118,3 +119,14 @@ async def test_what_is_made_private_leaves_lists_wrapped_lines_and_clauses() -> 
         assert thing in await shared()
         await ana.correct(entries[thing], "private", thing)
         assert thing not in await shared()
+
+
+async def test_a_choice_carries_over_to_like_things_only_and_what_lost_is_still_liked() -> None:
+    tom = await VolatileTwin(CachedEmbedder()).wake()
+    await tom.tell("I enjoy bowling.")
+    await tom.choose(await tom.recommend("What to do on Sunday?", ["Museum", "Bowling", "Swimming"]), "Museum")
+    unrelated = (await tom.recommend("Where to?", ["Lisbon", "Turkey", "Stay home"])).advice
+    assert {each.stance.score for each in unrelated} == {2.5}
+    assert (await tom.recommend("Team night?", ["Karaoke", "Bowling"])).advice[0].label == "Bowling"
+    first = (await tom.recommend("Which outing?", ["Karaoke", "Science museum"])).advice[0]
+    assert (first.label, first.stance.predicted) == ("Science museum", True)
