@@ -12,6 +12,7 @@ from actors.matching.words import STOP_WORDS, vocabulary
 _VENUES = vocabulary("venues")
 _FOODS = vocabulary("food issues")
 _PLACES = vocabulary("place issues")
+_EATING_OUT = vocabulary("eating out")
 _COOKED = vocabulary("cooked")
 _PROFILES = vocabulary("profile issues")
 _GENERIC = vocabulary("generic issues")
@@ -29,17 +30,21 @@ class Domain(StrEnum):
 
 def domain_of(issue: str, question: str = "", labels: Sequence[str] = ()) -> Domain:
     """What an issue's candidates are: by its name, else by what most of them look like, else by the question."""
-    if (named := _named_domain(words_of(issue))) is not None:
+    named = _named_domain(words_of(issue))
+    if named is not None and named is not Domain.PLACE:
         return named
-    kinds = Kinds.shipped()
+    asked = words_of(question).difference(*map(words_of, labels))  # "a ropes course" among them is none of a menu
     places = sum(looks_like_place(label) for label in labels)
+    if named is Domain.PLACE:
+        return Domain.VENUE if asked & _EATING_OUT and 2 * places < len(labels) else named
+    kinds = Kinds.shipped()
     foods = sum(not looks_like_place(label) and looks_like_food(label, kinds) for label in labels)
     if labels and 2 * places >= len(labels):
         return Domain.PLACE
     if labels and 2 * foods >= len(labels):
         return Domain.FOOD
     generic = not words_of(issue) - _GENERIC - STOP_WORDS
-    return (_named_domain(words_of(question)) if generic else None) or Domain.OTHER
+    return (_named_domain(asked) if generic else None) or Domain.OTHER
 
 
 def _named_domain(named: frozenset[str]) -> Domain | None:

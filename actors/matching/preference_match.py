@@ -119,7 +119,10 @@ def _of_taste(known: KnownPreference, offer: Offer, similarity: Similarity) -> I
     if preference.over and (instead := match(offer.text, preference.over, offer.domain)) and instead.certain:
         return _told(known, -0.4 * strength, 0.5)
     near = _nearness(_object(preference, offer), offer, similarity, sign)
-    return _told(known, sign * strength * near, 0.5 * near) if near > 0.05 else None
+    if near <= 0.05:
+        return None
+    told = _told(known, sign * strength * near, 0.5 * near)
+    return told._replace(reason=f"{told.reason} (loosely related)") if near < _SOFT and named(preference) else told
 
 
 def _told(known: KnownPreference, weight: float, sure: float) -> Impression:
@@ -281,7 +284,7 @@ def _of_limit(known: KnownPreference, offer: Offer, wanted: bool) -> Impression 
     if not stated:
         at_stake = offer.domain in (Domain.PLACE, Domain.VENUE) or any(amount.is_money for amount in offered)
         if limit.amount.is_money and at_stake:
-            return Impression(0.0, 0.1, known.evidence_id, "", f"what '{offer.text}' costs in the own terms")
+            return Impression(0.0, 0.1, known.evidence_id, "", f"what '{offer.text}' costs")
         return None
     if all(limit.allows(amount) for amount in stated):
         return Impression(0.15, 0.5, known.evidence_id, "finds it within the limit")

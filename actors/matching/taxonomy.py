@@ -109,6 +109,8 @@ class Kinds:
         `edible`: both are meant as food, so only food, plant and animal senses count, however rare.
         """
         above, below = self._closure(thing, up=True), self._closure(kind, up=False)
+        if edible and (above - {thing}) & vocabulary("not food") and not self.is_food(thing):
+            return False  # bowling is a game, but not the game that is meat
         if above & below:
             return True
         return bool(self._reached(thing, above, edible) & self._targets(kind, below, edible))

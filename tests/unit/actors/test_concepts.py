@@ -197,3 +197,14 @@ def test_a_damaged_knowledge_file_is_refused(monkeypatch: pytest.MonkeyPatch) ->
 class _Digest:
     def hexdigest(self) -> str:
         return "another"
+
+
+def test_a_game_is_no_meat_and_a_word_of_one_option_does_not_say_what_all_are() -> None:
+    assert excluded_by("Pub quiz", "vegetarian", FOOD) is None
+    assert excluded_by("Venison", "vegetarian", FOOD) is not None
+    assert domain_of("choice", "Bowling or a ropes course?", ["Bowling", "ropes course"]) is OTHER
+
+
+def test_a_place_to_eat_at_serves_food_unless_it_is_a_country() -> None:
+    assert domain_of("place", "Where do we eat?", ["steakhouse", "Thai place", "oyster bar"]) is VENUE
+    assert domain_of("place", "Where can we eat best?", ["Turkey", "Greece"]) is PLACE
