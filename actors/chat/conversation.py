@@ -163,6 +163,11 @@ class Conversation:
 
 
 _RECALLED = 5  # passages and messages, among which a self-test looks
+_TELLING = re.compile(r"(?:i|we|ich|wir)\b|(?:my|our|meine?|unsere?)\b.*(?:[.!]$| (?:is|are|ist|sind) )", re.IGNORECASE)
+_ASKING = re.compile(
+    r"\?|\b(?:wh(?:at|en|ere|ich|o|y|ether)s?|how|wonder|know|forg[eo]t|tell|remind|need|wann|wo|wie|ob|wissen)\b",
+    re.IGNORECASE,
+)
 _SENTENCE_END = re.compile(r"[.!?\n]\s*$")
 
 
@@ -173,7 +178,14 @@ def _unkept(text: str, person: str, at: datetime) -> Episode:
     return Episode(**dict(draft), version=0, recorded_at=at, transaction_id=key)
 
 
+def _only_tells(message: str) -> bool:
+    """ "I live in Leipzig." wants no answer; "my locker number" and "I wonder where I parked." do."""
+    return _TELLING.match(message.strip()) is not None and _ASKING.search(message) is None
+
+
 def _voiced(reply: Reply, asked: Asked, fold: CardFold) -> Reply:
+    if not reply.known and asked.asker == asked.card.person and _only_tells(asked.question):
+        return reply.model_copy(update={"answer": "Noted.", "evidence": ()})
     told = in_voice(reply.answer, reply.evidence, asked.card, fold.style, opening=not asked.turns)
     return reply.model_copy(update={"answer": told}) if reply.known else reply
 

@@ -142,7 +142,7 @@ class Forgetting:
 
     async def _is_request(self, text: str) -> bool:
         said = [word for word in words(text) if word not in vocabulary("polite words")]
-        if said[:2] in (["forget", "that"], ["vergiss", "dass"]):  # the rest of it may be anything
+        if _PLAINLY.match(" ".join(said)):
             return True
         if not vocabulary("forgetting verbs") & set(said):
             return False
@@ -169,6 +169,10 @@ class Forgetting:
         return list({(source.id, source.text): source for source in said}.values())
 
 
+_PLAINLY = re.compile(
+    r"(forget that|vergiss dass|forget (what|everything|all) i.{0,5} (said|told|wrote)|vergiss (alles )?was ich)\b"
+)
+"""Begins a request whatever follows: an unusual topic must not talk the classifier out of it."""
 _TOO_LATE = "There is nothing to undo: what I forget can be brought back only with your very next message."
 _UNDO = re.compile(
     r"((no|wait|oh|oops|sorry|actually|please|can you|could you|nein|halt|doch|bitte) )*"

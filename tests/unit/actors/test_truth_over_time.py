@@ -120,6 +120,13 @@ async def test_what_is_to_be_forgotten_is_gone_from_journal_card_and_views(villa
     assert not [fact.text for fact in village.graph.held if "olives" in fact.text]
 
 
+async def test_what_its_person_only_tells_is_noted_and_can_be_forgotten_whatever_it_is_about(village: Village) -> None:
+    said = "My parrot is called Kiko."
+    answers = await village.talk("ana", "I wonder where I parked.", said, "Forget what I said about my parrot")
+    assert answers == [UNKNOWN, "Noted.", f'I\'ve forgotten this: "{said}" {CAN_BE_UNDONE}']
+    assert UNKNOWN in await village.ask("ana", "I live in Leipzig.", "g1", "ben")
+
+
 async def test_that_is_what_was_said_last(village: Village) -> None:
     *_, forgot, opera, rome = await village.talk(
         "ana", "I live in Rome.", "I hate opera.", "Forget that.", "Do you like opera?", "Where do you live?"
