@@ -42,7 +42,7 @@ async def create_calendar_feed(uid: Uid, request: Request, replica: TheReplica) 
     return CalendarFeed(url=str(request.url_for("calendar_feed", secret=secret)))
 
 
-@router.delete("/people/{uid}/calendar-feed", status_code=204, responses={404: {}})
+@router.delete("/people/{uid}/calendar-feed", status_code=204, response_class=Response, responses={404: {}})
 async def revoke_calendar_feed(uid: Uid, replica: TheReplica) -> None:
     """The feed's address answers no more."""
     await replica.adapters.registry.person(uid)

@@ -4,7 +4,7 @@ import asyncio
 from contextlib import suppress
 from urllib.parse import urljoin
 
-from fastapi import APIRouter
+from fastapi import APIRouter, Response
 from pydantic import ConfigDict, Field
 
 from ingestion.remotes.web.addresses import LONGEST, AddressGuard, NoAddress, WebAddress, resolve
@@ -76,7 +76,7 @@ async def redrive_webhook(id: Uid, webhook: Uid, replica: TheReplica) -> Redrive
     return Redriven(redriven=await (await _holding(id, webhook, replica)).redrive(webhook))
 
 
-@router.delete("/projects/{id}/webhooks/{webhook}", status_code=204)
+@router.delete("/projects/{id}/webhooks/{webhook}", status_code=204, response_class=Response)
 async def remove_webhook(id: Uid, webhook: Uid, replica: TheReplica) -> None:
     """Nothing more is sent there, not even what waits."""
     await (await _holding(id, webhook, replica)).drop(webhook)

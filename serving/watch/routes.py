@@ -2,7 +2,7 @@
 
 from typing import Annotated
 
-from fastapi import APIRouter, Request
+from fastapi import APIRouter, Request, Response
 from fastapi.responses import PlainTextResponse
 from pydantic import ConfigDict, Field
 
@@ -33,7 +33,7 @@ async def metrics(request: Request, replica: TheReplica) -> PlainTextResponse:
     return PlainTextResponse(text, media_type="text/plain; version=0.0.4")
 
 
-@router.put("/metrics/evaluations", status_code=204, responses={404: {}})
+@router.put("/metrics/evaluations", status_code=204, response_class=Response, responses={404: {}})
 async def publish_evaluation(body: EvaluationIn, replica: TheReplica) -> None:
     """Figures that were measured on labelled data, for /metrics to show until the next ones."""
     for subject, value in body.values.items():
