@@ -23,6 +23,7 @@ from memory.journal.name_search import Names
 from memory.journal.originals import Originals
 from memory.journal.outbox import Outbox
 from memory.journal.registry import Person, Registry
+from memory.model_ledger import ModelLedger
 from memory.postgres import Connection, Postgres
 from memory.streams import Streams
 from parley.clock import SetClock
@@ -55,6 +56,7 @@ async def adapters(postgres: Postgres, clock: SetClock, tmp_path: Path) -> Adapt
         documents=Documents(postgres, originals, clock),
         connections=Connections(postgres, clock),
         names=Names(postgres),
+        ledger=ModelLedger(postgres, clock),
         outbox=Outbox(postgres),
         streams=Streams("redis://127.0.0.1:1"),
     )
