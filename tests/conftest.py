@@ -16,15 +16,14 @@ HOUSES = ("house", "july_house", "library")
 """Fixtures of tests/e2e/conftest.py: a whole house each, which many files share."""
 
 
-OWN_HOUSES = frozenset({"test_cluster", "test_lifecycle", "test_model", "test_outside_services", "test_page"})
-GROUPS = ("shared houses", "", "own houses")
+GROUPS = ("shared houses", "graphs", "")
 """In the order in which workers take them (`--no-loadscope-reorder`); "": each file is a group."""
 
 
 def turn_of(item: pytest.Item) -> int:
-    if "e2e" not in item.path.parts:
-        return 1
-    return 2 if item.path.stem in OWN_HOUSES else 0
+    if houses_of(item):
+        return 0
+    return 1 if item.path.stem in ("test_fact_graph", "test_eraser") else 2
 
 
 def houses_of(item: pytest.Item | None) -> list[str]:
@@ -35,8 +34,7 @@ def houses_of(item: pytest.Item | None) -> list[str]:
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """A file's tests run on one worker; those that share whole houses all on the first, house after house.
 
-    Two houses at once are slower than one after the other: it is the others' tests that run beside them. Only the files
-    that bring houses of their own come last, for the worker that has nothing else left.
+    Those that need Neo4j share the second, so that one is started. The unit tests come last and fill the gaps.
     """
     for item in items:
         item.add_marker(pytest.mark.xdist_group(GROUPS[turn_of(item)] or str(item.path)))
