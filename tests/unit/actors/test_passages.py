@@ -113,8 +113,8 @@ async def test_the_answer_to_a_question_in_ones_notes_is_told_with_it() -> None:
 @pytest.mark.parametrize(("model", "found"), [(None, 12), (object(), 14)])
 async def test_more_is_gathered_for_a_model(model: object, found: int) -> None:
     village = Village({"nora": "Nora"}, cast(Any, model))
-    for number in range(14):
-        await village.upload("nora", f"{number}.txt", f"The tent number {number} is green.", shared=False)
+    for number in range(14):  # the village tells files apart by their length
+        await village.upload("nora", f"{number}.txt", f"The tent number {10**number} is green.", shared=False)
     me = Person("nora", "Nora", (), "UTC")
     await village.twin("nora")
     recalled = await Retrieval(me, village.ports).gather(Hearing("Which colour is the tent?", "s", "asked", "nora"))
