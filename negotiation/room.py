@@ -24,7 +24,7 @@ from negotiation.tally.certificate import set_aside
 from negotiation.waiting import Overtaken, Waits
 from parley.ballots import Absence, Verdict
 from parley.errors import Fenced, RequestError, TwinError
-from parley.identity import is_pseudonym, twin_address
+from parley.identity import twin_address
 from parley.language.quotation import quoted
 from parley.ports import Participant
 from parley.records import Draft, EpisodeKind
@@ -113,7 +113,7 @@ class Room:
             update={"count": history.current.number, "changed": what_changed(history, verdict)}
         )
         about = {"proposal": proposal.id, "project": proposal.project, "question": proposal.question}
-        people = [person for person in proposal.participants if not is_pseudonym(person)]
+        people = [person for person in proposal.participants if person in self._participants]  # not who has left
         memories = [draft for person in people for draft in self._memory(person, verdict)]
         await self._minutes.write(EpisodeKind.VERDICT, "verdict", verdict.model_dump(mode="json") | about, *memories)
 

@@ -119,7 +119,7 @@ class Limits(_Group):
     requests: int = Field(1200, ge=1, description="Requests a minute")
     rooms: int = Field(60, ge=1, description="Rooms opened an hour")
     uploads: int = Field(600, ge=1, description="Uploads, polls, imports and exports an hour")
-    erasures: int = Field(120, ge=1, description="Erasures an hour; that of a whole person is never refused")
+    erasures: int = Field(120, ge=1, description="Erasures an hour")
     streams: int = Field(16, ge=1, description="Answers under way, event streams and WebSockets at a time")
 
 

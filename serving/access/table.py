@@ -57,7 +57,7 @@ WHO_MAY: dict[str, Rule] = {
     # Out and away
     "GET /people/{uid}/export": oneself("uid").counted("uploads"),
     "POST /people/{uid}/import": oneself("uid").counted("uploads"),
-    "DELETE /people/{uid}": oneself("uid"),
+    "DELETE /people/{uid}": oneself("uid").counted("erasures"),
     "DELETE /uploads/{id}": own_upload("id").counted("erasures"),
     "GET /twin/{uid}/memories": oneself("uid"),
     "DELETE /twin/{uid}/memories/{id}": oneself("uid").counted("erasures"),
@@ -71,7 +71,7 @@ WHO_MAY: dict[str, Rule] = {
     "POST /recommendations/{id}/choice": own_recommendation("id"),
     "PATCH /twin/{uid}/profile/{entry}": oneself("uid"),
     "DELETE /twin/{uid}/profile/{entry}": oneself("uid"),
-    "POST /twin/{uid}/selftest": oneself("uid"),
+    "POST /twin/{uid}/selftest": oneself("uid").counted("streams"),
     "POST /twin/{uid}/ratings": oneself("uid"),
     "GET /twin/{uid}/questions": oneself("uid"),
     "POST /twin/{uid}/questions/{question}/answer": oneself("uid"),

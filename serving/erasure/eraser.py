@@ -18,7 +18,7 @@ from actors.card.memories import memories_of, voice_id
 from graph.projection import personal_facts
 from memory.erasure.compaction import compact
 from memory.erasure.rewrite import Rewrite
-from parley.errors import RequestError, SyncError, translate
+from parley.errors import RequestError, SyncError, TwinError, translate
 from parley.identity import owner_of, person_group, twin_address
 from parley.language.quotation import called
 from parley.ports import FactGraph, Recall
@@ -54,8 +54,10 @@ class Eraser:
         """Raises RequestError 404 for what never was."""
         async with self._one_at_a_time:
             await self._committed(partial(self._begin, target))
-            await self._finish()
+            failures = await self._finish()
         for (receipt,) in await self._committed(lambda rewrite: rewrite.rows("last_receipt", target=target.key)):
+            if receipt["id"] in failures:
+                raise failures[receipt["id"]]
             return Receipt.model_validate(receipt)
         raise RequestError(f"There is no such {target.what}.", 404, "Nothing was erased: check the id.")
 
@@ -66,7 +68,8 @@ class Eraser:
             for each in await self._committed(lambda rewrite: rewrite.events("past_undoing", now=now)):
                 target = Target(what="forgotten", of=owner_of(each.stream), name=str(each.id))
                 await self._committed(partial(self._begin, target))
-            await self._finish()
+            for failure in (await self._finish()).values():
+                raise failure
 
     async def run(self) -> None:
         """For ever. It rests longer than it worked: who has a twin forget all day does not keep the tables locked."""
@@ -95,20 +98,25 @@ class Eraser:
             written = {"receipt": receipt.model_dump_json(), "pending": pending.model_dump_json()}
             await rewrite.run("begin_erasure", target=target.key, person=pending.person, **written)
 
-    async def _finish(self) -> None:
-        """The views of each, then the files for all of them at once."""
-        receipts, oldest_s = dict[int, Receipt](), -1.0
+    async def _finish(self) -> dict[str, TwinError]:
+        """The views of each, then the files for all at once. One that fails holds up no other: why, by its receipt."""
+        receipts, failures, oldest_s = dict[int, Receipt](), dict[str, TwinError](), -1.0
         for number, told, left, age_s in await self._committed(lambda rewrite: rewrite.rows("pending_erasures")):
-            receipts[number], oldest_s = Receipt.model_validate(told), max(oldest_s, age_s, 0.0)
-            if (pending := Pending.model_validate(left)) != _ONLY_FILES:
-                receipts[number].removed |= await self._views(pending)
-                await self._state_folder(pending, receipts[number])
-                await self._note(number, receipts[number], _ONLY_FILES.model_dump_json())
+            receipt, pending = Receipt.model_validate(told), Pending.model_validate(left)
+            try:
+                if pending != _ONLY_FILES:
+                    receipt.removed |= await self._views(pending)
+                    await self._state_folder(pending, receipt)
+                    await self._note(number, receipt, _ONLY_FILES.model_dump_json())
+                receipts[number], oldest_s = receipt, max(oldest_s, age_s, 0.0)
+            except TwinError as error:
+                failures[receipt.id] = error
         if oldest_s >= self.adapters.settings.erasure.rewrite_after_s:
             remains = [*await self._compact_graph(), *await compact(await conninfo(self.adapters.settings))]
             for number, receipt in receipts.items():
                 receipt.files_rewritten, receipt.remains = not remains, receipt.remains + remains
                 await self._note(number, receipt, None)
+        return failures
 
     async def _note(self, number: int, receipt: Receipt, pending: str | None) -> None:
         written = {"number": number, "receipt": receipt.model_dump_json(), "pending": pending}

@@ -150,7 +150,7 @@ class JournalErasure:
 
     async def _blank_in(self, episode: Episode, sentences: Sentences, *, near: bool) -> None:
         rewrite, payload = self._rewrite, sentences.blanked(episode.payload, near=near)
-        if payload == episode.payload:
+        if payload == episode.payload or episode.kind is K.CORRECTION:  # which follows the entries that it cites
             return
         if payload.get("role") == "twin":
             await rewrite.replace(episode, payload | ERASED_ANSWER)
@@ -178,7 +178,7 @@ class JournalErasure:
         for request in await self._own([id]):
             payload = {name: value for name, value in request.payload.items() if name != "undoable"}
             for undo in await self._rewrite.events("undoing", stream=request.stream, id=id):
-                ids = [each for each in payload["ids"] if each not in undo.payload["restores"]]
+                ids = [each for each in payload["ids"] if each not in undo.payload.get("restores", ())]
                 payload |= {"ids": ids, "left": [], "silenced": []}
                 await self._rewrite.replace(undo, undo.payload | {"restores": []})
             await self._rewrite.replace(request, payload)

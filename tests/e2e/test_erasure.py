@@ -94,6 +94,22 @@ def test_a_person_is_in_no_file_and_their_rooms_keep_their_verdicts(owner: Visit
     assert owner.wishes(her) == ["like tea"]
 
 
+def test_a_room_that_was_open_ends_without_who_was_erased(owner: Visitor, home: House) -> None:
+    people = owner.group(
+        "open", {name: {"notes.md": f"I love golf. I am {name}."} for name in ("ola", "pia", "wendelin")}
+    )
+    issues = [{"name": "Sport", "options": options("Golf", "Polo")}]
+    room = owner.open_room("open", "Which sport?", people, issues=issues, confirm=True)["room_id"]
+    vote = {"option": "Polo", "why": "Because of Bucephalus."}
+    accepted(owner.http.put(f"/rooms/{room}/votes/{people[2]}", json=vote))
+
+    erased(owner, home, f"/people/{people[2]}", "wendelin", "Bucephalus")
+
+    accepted(owner.http.put(f"/rooms/{room}/understanding", json={}))
+    assert owner.decided(room)["winner"] == "Golf" and found_in(home.state, "wendelin") == {}
+    refused(owner.http.post(f"/rooms/{room}/recount"), 409)
+
+
 def test_an_upload_goes_with_all_that_rests_on_it_and_can_be_given_again(owner: Visitor, home: House) -> None:
     cleo, dan = owner.group("lunch", {"cleo": {"stays.md": "I love tea."}, "dan": {"dan.md": "I love pasta."}})
     files = {"goes.md": "I love kohlrabi. I'm allergic to shellfish."}
