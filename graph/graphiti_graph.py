@@ -18,7 +18,7 @@ from graphiti_core.utils.bulk_utils import add_nodes_and_edges_bulk
 
 from graph import changes, ontology, queries, rows
 from graph.changes import Stored
-from graph.ontology import Relation
+from graph.ontology import Relation, checked_group
 from graph.recipes import FOR_AN_ANSWER, Recipe
 from graph.timeline import Slot, ends
 from parley.errors import RequestError, RetrievalError, translate
@@ -26,8 +26,6 @@ from parley.liveness import Pulse, Shared, Silent
 from parley.ports import Clock, Embedder
 from parley.processes import ServerFailed
 from parley.records import Entity, Fact
-
-GROUP = re.compile(r"^(person|project)-[a-z0-9_-]{1,64}$")
 
 
 class GraphitiGraph:
@@ -66,7 +64,7 @@ class GraphitiGraph:
         groups: dict[str, list[Fact]] = {}
         for fact in facts:
             ontology.check(fact.source, fact.relation, fact.target)
-            groups.setdefault(_checked(fact.group), []).append(fact)
+            groups.setdefault(checked_group(fact.group), []).append(fact)
         for group, members in groups.items():
             await self._attempt(lambda group=group, members=members: self._put(group, members))
 
@@ -75,13 +73,13 @@ class GraphitiGraph:
         for entity in entities:
             ontology.check_label(entity)
         if entities:
-            await self._attempt(lambda: self._put(_checked(group), [], entities))
+            await self._attempt(lambda: self._put(checked_group(group), [], entities))
 
     async def retract(self, group: str, evidence_ids: Sequence[str]) -> int:
         """Delete the facts that rest on these events; what they had superseded holds again. Returns how many facts."""
         if not evidence_ids:
             return 0
-        return await self._attempt(lambda: self._retract(_checked(group), list(evidence_ids)))
+        return await self._attempt(lambda: self._retract(checked_group(group), list(evidence_ids)))
 
     async def facts_as_of(
         self, group: str, at: datetime, *, source: Entity | None = None, relation: str | None = None
@@ -91,7 +89,7 @@ class GraphitiGraph:
         params: dict[str, Any] = {"at": at.astimezone(UTC), "relation": relation}
         if source is not None:
             params["source"] = rows.entity_id(group, source)
-        found = await self._attempt(lambda: self._read(_checked(group), query, params))
+        found = await self._attempt(lambda: self._read(checked_group(group), query, params))
         facts = [(rows.fact_from(group, row), row["id"]) for row in found]
         return [fact for fact, _ in sorted(facts, key=lambda pair: (pair[0].valid_at, pair[1]))]
 
@@ -118,7 +116,7 @@ class GraphitiGraph:
         params: dict[str, Any] = {"vector": vector, "limit": limit, **held, **recipe.terms(query)}
         if anchor is not None:
             params["anchor"] = rows.entity_id(group, anchor)
-        provider = self._database.driver(_checked(group)).provider
+        provider = self._database.driver(checked_group(group)).provider
         cosine = get_vector_cosine_func_query("e.fact_embedding", "$vector", provider)
         cypher = queries.search(anchored=anchor is not None, cosine=cosine)
         found = await self._attempt(lambda: self._read(group, cypher, params))
@@ -131,7 +129,7 @@ class GraphitiGraph:
         """
         if "$group" not in query:
             raise RequestError("A graph query has to name its group", what_to_do="match on {group_id: $group}")
-        found = await self._attempt(lambda: self._database.read(_checked(group), query, params))
+        found = await self._attempt(lambda: self._database.read(checked_group(group), query, params))
         return [{name: rows.portable(value) for name, value in row.items()} for row in found]
 
     async def clear(self, group: str) -> int:
@@ -150,7 +148,7 @@ class GraphitiGraph:
     def graphiti(self, group: str) -> Graphiti:
         """Graphiti itself over one group, without a model: for its own search and tools."""
         return Graphiti(
-            graph_driver=self._database.driver(_checked(group)),
+            graph_driver=self._database.driver(checked_group(group)),
             llm_client=NoModel(),
             embedder=self._vendor_embedder,
             cross_encoder=NoReranker(),
@@ -347,9 +345,3 @@ def open_graph(
     if url.startswith("/") or re.match(r"^(falkors?|unix)://", url):
         return GraphitiGraph.falkordb(url, embedder, clock, revive)
     raise ValueError(f"cannot open a graph at {url!r}: use neo4j://, bolt://, falkor:// or the path of a unix socket")
-
-
-def _checked(group: str) -> str:
-    if not GROUP.match(group):
-        raise ValueError(f"{group!r} is no graph group: use person-<id> or project-<id>")
-    return group

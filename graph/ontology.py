@@ -1,5 +1,6 @@
 """What there is in the fact graph and how it may be joined: labels, relations, and constructors for entities."""
 
+import re
 from collections.abc import Mapping, Sequence
 from enum import StrEnum
 
@@ -126,3 +127,9 @@ def named_entity(name: str, type: str) -> Entity:
 
 def document(sha256: str, name: str) -> Entity:
     return Entity(label=Label.DOCUMENT, key=sha256, name=name)
+
+
+def checked_group(group: str) -> str:
+    if not re.fullmatch("(person|project)-[a-z0-9_-]{1,64}", group):
+        raise ValueError(f"{group!r} is no graph group: use person-<id> or project-<id>")
+    return group
