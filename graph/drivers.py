@@ -247,7 +247,8 @@ class Neo4jGroups:
     """All groups in one database, told apart by `group_id`."""
 
     def __init__(self, url: str, user: str, password: str) -> None:
-        self._driver = TamedNeo4jDriver(url, user, password)
+        self._login = (url, user, password)
+        self._driver = TamedNeo4jDriver(*self._login)
         self._indexing = asyncio.Lock()
         self._indexed = False
 
@@ -273,8 +274,13 @@ class Neo4jGroups:
             pass
 
     async def compact(self) -> bool:
-        """It has no way to. Whoever runs it may have emptied it instead, and its indices with it."""
-        self._indexed = False
+        """It has no way to. Where it was emptied instead, our driver would wait for transactions that are gone."""
+        spare = TamedNeo4jDriver(*self._login)
+        try:
+            if not (await spare.execute_query("SHOW CONSTRAINTS")).records:
+                self._driver, spare, self._indexed = spare, self._driver, False
+        finally:
+            await spare.close()
         return False
 
     async def ping(self) -> object:
