@@ -1,5 +1,6 @@
 """Finding one's way: who there is, a person's projects, uploads and talks, a project's rooms, a quote in its file."""
 
+from contextlib import suppress
 from datetime import datetime
 from typing import Annotated, Literal
 
@@ -104,7 +105,11 @@ async def list_projects(uid: Uid, replica: TheReplica) -> list[JoinedProject]:
 async def list_uploads(uid: Uid, replica: TheReplica, listings: TheListings) -> list[UploadStatus]:
     """A person's uploads and where each file stands, the newest first."""
     await replica.adapters.registry.person(uid)
-    return [await upload_status(id, replica) for id in await listings.uploads(uid)]
+    uploads: list[UploadStatus] = []
+    for id in await listings.uploads(uid):
+        with suppress(RequestError):  # erased since it was listed
+            uploads.append(await upload_status(id, replica))
+    return uploads
 
 
 @router.get("/people/{uid}/documents/{sha256}")

@@ -1,6 +1,6 @@
 // What every view is made of. All of it is native HTML, so keyboards and screen readers know it already.
 
-import { Problem } from "./api.js";
+import { Problem, del } from "./api.js";
 import { fill, h, randomId } from "./dom.js";
 
 export function toast(text, tone = "") {
@@ -85,5 +85,11 @@ export function ask(title, act, ...children) {
   }, children));
 }
 
-export const confirmErasure = (what, consequence, erase) =>
-  ask(`Erase ${what}?`, () => erase().then(() => toast("Erased.")), h("p", consequence), actions(h("button.primary.bad", "Erase for good")));
+/** What an erasure's receipt says; nothing where nothing was erased. */
+export function tellErased(receipt) {
+  if (receipt?.remains.length) dialog("Erased, but something may remain", h("ul.stack", receipt.remains.map((where) => h("li", where))));
+  else if (receipt) toast("Erased.");
+}
+
+export const confirmErasure = (what, consequence, address, reload) =>
+  ask(`Erase ${what}?`, () => del(address).then(tellErased).then(reload), h("p", consequence), actions(h("button.primary.bad", "Erase for good")));

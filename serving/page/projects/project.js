@@ -69,7 +69,7 @@ function members(me, ours) {
 async function notes(project) {
   const address = path`projects/${project}/context`;
   const list = h("ul.stack");
-  const erase = (id) => confirmErasure("this note", "It goes for all members.", () => del(address + path`/${id}`).then(load));
+  const erase = (id) => confirmErasure("this note", "It goes for all members.", address + path`/${id}`, load);
   const load = async () => {
     const found = await get(address);
     redraw(list, found, () => found.map(({ id, text }) => h("li.spread", h("p", text), quiet("Erase", () => erase(id)))));

@@ -30,7 +30,7 @@ export function standings(state) {
   });
   const heads = state.participants.map((uid, place) => h("th", { scope: "col" }, person(state.name(uid), place)));
   const lead = state.ballots.length
-    ? "Scores from 0 to 5, and 2.5 is no opinion. A thin bar is the ballot before the talk. Open an option to see why."
+    ? "From 0 to 5; 2.5 is no opinion. Thin bars are from before the talk. Open an option to see why."
     : "Ballots stay sealed until the last one is in. Then they open together.";
   return section("Who stands where", lead,
     h(".card.standings", h("table", h("thead", h("tr", h("th", { scope: "col" }, "Option"), heads)), body), rows.length > FIRST && more));

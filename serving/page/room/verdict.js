@@ -24,7 +24,8 @@ const NO_OPINION = 2.5;
 
 export function verdict(state) {
   const { outcome, winner, explanation, subgroups, changed } = state.verdict;
-  const { action } = state;
+  const { action, history } = state;
+  const [before, now] = history.slice(-2).map((count) => count.winner ?? count.outcome);
   const [title, tone] = OUTCOMES[outcome];
   const settled = winner
     ? winner.choices.map(({ issue, candidates }) => [issue, candidates.map(({ label }) => label)])
@@ -34,7 +35,7 @@ export function verdict(state) {
     settled.length > 0 && h("dl.decision", settled.map(([what, how]) => h("div", h("dt.kicker", what), how.map((label) => h("dd", label))))),
     outcome !== "decided" && h(".card.notice", { class: tone }, h("h2", title), h("p", explanation)),
     action && h("p", tag(capital(action.status), action.status === "cancelled" ? "bad" : "good"), " ", action.note),
-    changed && h("p", tag("Counted again"), " ", changed),
+    changed && h("details", h("summary", `Counted again: the result ${before === now ? "stands" : "has changed"}`), h("p", changed)),
     actions(
       hasTime && button("Add to my calendar", () => download(path`rooms/${state.room_id}.ics`, "decision.ics"), { class: "primary" }),
       voteButton(state),

@@ -1,6 +1,6 @@
 // What a twin believes of its person: since when, how sure, from which words; corrected in one click.
 
-import { del, get, patch, path } from "../lib/api.js";
+import { get, patch, path } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
 import { bar, confirmErasure, input, quiet, section, tag, toast } from "../lib/widgets.js";
 import { capital, count, day, dotted, number, percent } from "../lib/words.js";
@@ -77,7 +77,7 @@ function belief(me, entry, reload) {
       toast(`“${capital(entry.object)}” ${CHANGES[change][1]}.`);
     });
   const erase = () =>
-    confirmErasure(`“${entry.object}”`, "The belief and the words it comes from go for good.", () => del(path`twin/${me.uid}/memories/${entry.evidence.id}`).then(reload));
+    confirmErasure(`“${entry.object}”`, "The belief and the words it comes from go for good.", path`twin/${me.uid}/memories/${entry.evidence.id}`, reload);
   const changes = [!entry.confirmed && "confirm", "not_me", "not_any_more", "stronger", "weaker", entry.private ? "not_private" : "private"];
   const standing = entry.superseded
     ? h("small", `until ${day(entry.superseded_at)}`)

@@ -2,7 +2,7 @@
 
 import { del, get, path, poll, post, put, upload } from "../lib/api.js";
 import { h, redraw } from "../lib/dom.js";
-import { actions, ask, button, check, confirmErasure, field, input, quiet, select, submit, tag, toast } from "../lib/widgets.js";
+import { actions, ask, button, check, confirmErasure, field, input, quiet, select, submit, tag, tellErased, toast } from "../lib/widgets.js";
 import { capital, count, dotted, listed, number, time } from "../lib/words.js";
 
 /** The kinds of ingestion/remotes/kinds.py. `secret`: its field and label. */
@@ -81,7 +81,7 @@ function dropZone(me, projects, reload) {
 
 function uploaded({ upload_id, files, left_out }, reload) {
   const what = files.length > 3 ? count(files.length, "file") : listed(files.map(({ name }) => name));
-  const erase = () => confirmErasure(what, "All that your twin learned from it goes too.", () => del(path`uploads/${upload_id}`).then(reload));
+  const erase = () => confirmErasure(what, "All that your twin learned from it goes too.", path`uploads/${upload_id}`, reload);
   return h("li.spread", { "aria-label": what }, h(".stack", files.map(file), left_out.map((why) => h("small", why))), quiet("Erase", erase));
 }
 
@@ -109,7 +109,7 @@ function connect(me, kind, reload) {
 function connection(me, { kind, name, polled_at, reason }, reload) {
   const address = path`people/${me.uid}/sources/${kind}/${name}`;
   const disconnect = () =>
-    ask(`Disconnect ${name}?`, (data) => del(`${address}?erase=${data.has("erase")}`).then(reload),
+    ask(`Disconnect ${name}?`, (data) => del(`${address}?erase=${data.has("erase")}`).then(tellErased).then(reload),
       check("Also erase what was read from it", { name: "erase" }),
       submit("Disconnect"));
   return h("li", { "aria-label": name },
