@@ -41,7 +41,7 @@ function row(state, option) {
   const reasons = state.participants.map((uid) => why(state.name(uid), stanceOn(lastBallot(state, uid), option))).filter(Boolean);
   const label = [h("span.option", state.labels[option]), " ", won && tag("chosen", "chosen")];
   return h("tr", { class: won && "won" },
-    h("th", { scope: "row" }, reasons.length ? h("details", { id: `why-${option}` }, h("summary", label), h("ul", reasons)) : label),
+    h("th", { scope: "row", "aria-label": state.labels[option] }, reasons.length ? h("details", { id: `why-${option}` }, h("summary", label), h("ul", reasons)) : label),
     state.participants.map((uid, place) => h("td", { class: hue(place), "data-name": state.name(uid) }, cell(state, uid, option))));
 }
 
