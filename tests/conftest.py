@@ -23,7 +23,7 @@ GROUPS = ("shared houses", "graphs", "")
 def turn_of(item: pytest.Item) -> int:
     if houses_of(item):
         return 0
-    return 1 if item.path.stem in ("test_fact_graph", "test_eraser") else 2
+    return 1 if "graph" in getattr(item, "fixturenames", ()) else 2
 
 
 def houses_of(item: pytest.Item | None) -> list[str]:
