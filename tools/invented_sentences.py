@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 
 from ingestion.tagging.gazetteer import FILE, GIVEN, PLACE, SURNAME
-from tools.encoder_training import Example
+from tools.encoders.training import Example
 
 FOLDER = Path(__file__).parent / "entity_sentences"
 KNOWN = FOLDER / "known_names.tsv"

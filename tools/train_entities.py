@@ -4,7 +4,7 @@
 
 Reads the train parts of Broad Twitter (CC BY 4.0), WNUT-17 (CC BY 4.0) and CrossNER (MIT). The dev parts only choose
 between recipes and say how far it got; UNER-EWT (CC BY-SA 4.0) is never trained on.
-The environment it needs is told at the top of tools/encoder_training.py.
+The environment it needs is told at the top of tools/encoders/training.py.
 """
 
 import argparse
@@ -19,8 +19,8 @@ import numpy as np
 
 from ingestion.tagging.sequence_tagger import Cutting, Tagger
 from scenarios.benchmarks.entities.data_sets import SETS, Sentence, read_set
-from tools.encoder_files import Provenance, export
-from tools.encoder_training import Example, Recipe, Trained, bio, resume, train, with_layers
+from tools.encoders.files import Provenance, export
+from tools.encoders.training import Example, Recipe, Trained, bio, resume, train, with_layers
 from tools.invented_sentences import Names, invented, lines_of
 
 NAMES = {

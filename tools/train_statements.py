@@ -11,7 +11,7 @@ About a tenth of them, by whole styles, is kept back with `--held-out` and tells
 seen; what is shipped was trained so (eight epochs of two minutes on a core that others used too). Each epoch
 reads the sentences as other people might have written them: other objects of the same kind in the same frames, other
 names, without capitals, apostrophes or the final mark. The owner of a text is written as `@me` where a text speaks
-of them by name (ingestion/statements/tagger.py does the same). The environment: the head of tools/encoder_training.py.
+of them by name (ingestion/statements/tagger.py does the same). The environment: the head of tools/encoders/training.py.
 """
 
 import argparse
@@ -24,8 +24,8 @@ from pathlib import Path
 from ingestion.statements.tagger import BEFORE, NEEDY, OWNER, SEPARATOR
 from ingestion.tagging.sequence_tagger import Tagger
 from scenarios.benchmarks.preferences.marked_sentences import TYPES, Line, read_lines
-from tools.encoder_files import Provenance, export, shipped
-from tools.encoder_training import Example, Recipe, Trained, bio, train
+from tools.encoders.files import Provenance, export, shipped
+from tools.encoders.training import Example, Recipe, Trained, bio, train
 
 FOLDER = Path(__file__).parent / "preference_sentences"
 HELD_OUT = frozenset(

@@ -23,7 +23,7 @@ from actors.matching.judgements import Judgements, Vector
 from actors.matching.similarity import Meaning
 from memory.recall.query import first_person
 from parley.errors import RetrievalError
-from parley.language.told_days import told_later
+from parley.language.temporal.told_days import told_later
 from parley.language.words import words
 from parley.preferences import KnownPreference, PreferenceCard, PreferenceKind
 from parley.records import Evidence, Fact

@@ -11,7 +11,7 @@ from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
 from actors.matching.times import Stretch, TimePattern, at_minute, local_date, only_time, patterns
 from parley.ballots import Candidate
-from parley.language.hours import DAY_MINUTES
+from parley.language.temporal.hours import DAY_MINUTES
 from parley.preferences import Busy, KnownPreference, PreferenceCard, PreferenceKind
 
 WAKING = (9 * 60, 22 * 60)

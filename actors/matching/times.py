@@ -12,9 +12,9 @@ from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
 from actors.matching.words import vocabulary
-from parley.language.dates import Days, read_days
-from parley.language.hours import DAY_MINUTES, compounds_apart, hours_in, without_hours
-from parley.language.weekdays import weekdays_in, without_weekdays
+from parley.language.temporal.dates import Days, read_days
+from parley.language.temporal.hours import DAY_MINUTES, compounds_apart, hours_in, without_hours
+from parley.language.temporal.weekdays import weekdays_in, without_weekdays
 from parley.language.words import folded
 
 type Stretch = tuple[datetime, datetime]

@@ -8,7 +8,7 @@ from ingestion.events.drafts import Upload
 from ingestion.events.items import Items
 from ingestion.sources import Reading
 from memory.journal.contents import Contents
-from parley.language.written_dates import at_midnight
+from parley.language.temporal.written_dates import at_midnight
 from parley.records import Draft, EpisodeKind
 
 

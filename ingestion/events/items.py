@@ -20,7 +20,7 @@ from ingestion.sources import CalendarEvent, Item, Reading, Refused
 from ingestion.sources.chats.conversations import names_of as called_in
 from ingestion.statements.privacy import opens_with_asking, private_spans
 from ingestion.statements.reader import Said, Statement
-from parley.language.written_dates import at_midnight
+from parley.language.temporal.written_dates import at_midnight
 from parley.preferences import Preference
 from parley.records import Draft, EpisodeKind, Span
 

@@ -22,7 +22,7 @@ from ingestion.statements.privacy import opens_with_asking, private_spans
 from ingestion.statements.reader import Said, Statement
 from parley.identity import chat_key, place_key
 from parley.language.sentences import ByteOffsets
-from parley.language.written_dates import at_midnight
+from parley.language.temporal.written_dates import at_midnight
 from parley.preferences import Preference
 from parley.records import Draft, EpisodeKind, Evidence, Span, Value
 

@@ -26,7 +26,7 @@ from ingestion.statements.privacy import confided_spans, private_spans
 from ingestion.statements.reader import Own, Said, Statement, own_words, statements
 from parley.errors import LlmError
 from parley.language.sentences import ByteOffsets, blocks, sentences
-from parley.language.written_dates import at_midnight, since_date
+from parley.language.temporal.written_dates import at_midnight, since_date
 from parley.ports import ChatMessage, ChatModel
 from parley.preferences import PreferenceKind
 from parley.records import Value

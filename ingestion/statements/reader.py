@@ -37,7 +37,7 @@ from ingestion.statements.structure.speaker_turns import is_about_owner, is_call
 from ingestion.statements.structure.tables import cells_of, read_row
 from ingestion.statements.tagger import Asked, wishes, worth_asking
 from parley.language.sentences import UNDER, Block, BlockKind, ByteOffsets, blocks
-from parley.language.written_dates import BRANDED, at_midnight, entry_head, leading_date, since_date
+from parley.language.temporal.written_dates import BRANDED, at_midnight, entry_head, leading_date, since_date
 from parley.preferences import DatedBy, PreferenceKind
 from parley.records import Value
 

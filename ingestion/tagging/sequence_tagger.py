@@ -1,12 +1,12 @@
 """Words of a text, tagged by a fine-tuned sentence encoder: any labels, no spaCy.
 
-    tagger = Tagger(Path(__file__).parent / "entity_model")             # a folder that tools/encoder_training.py wrote
+    tagger = Tagger(Path(__file__).parent / "entity_model")             # a folder that tools/encoders/training.py wrote
     for tag in tagger.tag(["Ana Brandt moved to Porto."])[0]:    # Tag(label, start, end, score), characters of the text
         ...
 
 A folder holds graph.onnx, weights.bin and manifest.json: labels (BIO), transitions and every tensor's place. The word
 vectors are not in it: they are those of the shipped embedder (memory/encoders/model), not trained any further.
-How to train one: the head of tools/encoder_training.py.
+How to train one: the head of tools/encoders/training.py.
 
 How fast it reads: docs/decisions/entities.md. Loading takes 0.3 s and
 about 100 MB, so one process holds one.
@@ -59,7 +59,7 @@ class Cutting(BaseModel):
 
 
 class TaggerManifest(BaseModel):
-    """What tools/encoder_training.py says of the files beside it.
+    """What tools/encoders/training.py says of the files beside it.
 
     `base`: sha256 of the embedder's weights.bin whose word vectors are used. `transitions[i][j]`: the score of label
     j after label i; `starts[j]`: of label j at the beginning. `arithmetic`: "bytes" multiplies 8-bit numbers, each

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from memory.recall.query import Question, speaks_of
 from memory.recall.ranking import TIME_WORD
-from parley.language.dates import read_days
+from parley.language.temporal.dates import read_days
 from parley.records import Memory
 
 type Session = tuple[str, date]

@@ -20,9 +20,9 @@ from negotiation.framing.wording import find, pattern, without
 from negotiation.options.candidates import MOST_CANDIDATES, local_midnight
 from parley.ballots import Candidate, Issue, IssueKind
 from parley.errors import RequestError
-from parley.language import date_forms
-from parley.language.hours import Minutes
 from parley.language.locale import WEEKDAYS, day_word, unit
+from parley.language.temporal import date_forms
+from parley.language.temporal.hours import Minutes
 from parley.language.words import folded, words
 from parley.records import Value
 

@@ -18,8 +18,8 @@ from negotiation.framing.times import Span, with_months
 from negotiation.framing.wording import find, without
 from parley.ballots import Issue, IssueKind
 from parley.errors import LlmError, RequestError
-from parley.language.dates import read_days
 from parley.language.locale import WEEKDAYS
+from parley.language.temporal.dates import read_days
 from parley.language.words import folded, words
 from parley.llm.shapes import asked_again
 from parley.ports import ChatMessage, ChatModel

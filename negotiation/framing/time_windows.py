@@ -6,7 +6,7 @@ Everything is read as whole local days, [first, after). A time without a year is
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from parley.language.dates import coming_weekday, read_days
+from parley.language.temporal.dates import coming_weekday, read_days
 
 _DAY = timedelta(days=1)
 _OPEN = timedelta(days=28)

@@ -13,10 +13,10 @@ from negotiation.framing.time_windows import read_window
 from negotiation.framing.wording import find, pattern, without
 from negotiation.options.candidates import local_midnight
 from parley.language.amounts import amounts
-from parley.language.date_forms import Days
-from parley.language.dates import read_days
-from parley.language.hours import DAY_MINUTES, Minutes, compounds_apart, hours_in, without_hours
 from parley.language.locale import WEEKDAYS, locales
+from parley.language.temporal.date_forms import Days
+from parley.language.temporal.dates import read_days
+from parley.language.temporal.hours import DAY_MINUTES, Minutes, compounds_apart, hours_in, without_hours
 from parley.language.words import folded
 
 _NTH = r"\d\d?(?:st|nd|rd|th|[.·])?"

@@ -10,7 +10,7 @@ from enum import StrEnum
 
 from pydantic import BaseModel, ConfigDict
 
-from parley.language.written_dates import BRANDED, is_log
+from parley.language.temporal.written_dates import BRANDED, is_log
 
 
 class BlockKind(StrEnum):

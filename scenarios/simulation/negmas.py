@@ -34,7 +34,7 @@ def negmas_in(environment: Path | None) -> Generator[subprocess.Popen[str] | Non
         yield None
         return
     python = install_negmas(environment)
-    command = [python, "-I", REPOSITORY / "tools" / "negmas_offers.py"]
+    command = [python, "-I", REPOSITORY / "tools" / "peers" / "negmas_offers.py"]
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
         yield process
 

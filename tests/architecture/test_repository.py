@@ -4,6 +4,7 @@ import ast
 import re
 import subprocess
 import sys
+from collections import Counter
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -104,3 +105,9 @@ def named_in_calls(file: Path) -> set[str]:
             case _:
                 pass
     return named
+
+
+def test_no_folder_of_code_holds_more_than_a_dozen_modules() -> None:
+    modules = [file.relative_to(REPOSITORY) for file in tracked() if file.match("[!_]*.py")]
+    folders = Counter(str(module.parent) for module in modules if module.parts[0] != "tests")
+    assert {folder: count for folder, count in folders.items() if count > 12} == {}

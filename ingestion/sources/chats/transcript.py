@@ -26,7 +26,7 @@ from ingestion.sources.documents.text import MARKDOWN, PLAIN, UTF16, decode
 from ingestion.sources.reading import Intake, Item, Reading
 from ingestion.statements.grammar.transcript_keys import KEY, is_wordy
 from ingestion.statements.structure.sections import section_of
-from parley.language.written_dates import Moment, header_date, leading_date
+from parley.language.temporal.written_dates import Moment, header_date, leading_date
 
 _SPACE = "[ \t\u00a0\u202f]"
 _CLOCK = (

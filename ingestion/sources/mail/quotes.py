@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from typing import NamedTuple
 
-from parley.language.written_dates import dates_in
+from parley.language.temporal.written_dates import dates_in
 
 MARK = ">"
 """Begins a quoted line; alone on one, it stands for a quotation that was taken out."""

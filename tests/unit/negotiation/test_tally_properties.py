@@ -1,4 +1,4 @@
-"""What social choice asks of a rule, and agreement with pref_voting (recorded by tools/pref_voting_winners.py)."""
+"""What social choice asks of a rule, and agreement with pref_voting (tools/peers/pref_voting_winners.py)."""
 
 import json
 from collections.abc import Sequence

@@ -9,10 +9,10 @@ from hypothesis import strategies as st
 
 from parley.language import locale
 from parley.language.amounts import Amount, Limit, limit_of, shared
-from parley.language.dates import Days, MissingYear, read_days
-from parley.language.hours import compounds_apart, hours_in
 from parley.language.locale import month_called
-from parley.language.weekdays import weekdays_in
+from parley.language.temporal.dates import Days, MissingYear, read_days
+from parley.language.temporal.hours import compounds_apart, hours_in
+from parley.language.temporal.weekdays import weekdays_in
 from parley.language.words import folded
 
 MONDAY = date(2026, 6, 1)

@@ -4,7 +4,7 @@ from datetime import date
 
 import pytest
 
-from parley.language.told_days import told_later
+from parley.language.temporal.told_days import told_later
 
 THURSDAY = date(2026, 4, 30)
 

@@ -19,7 +19,7 @@ from ingestion.tagging.sequence_tagger import TaggerManifest, read_tensors
 from memory.encoders.embedding import FOLDER as BASE
 from memory.encoders.embedding import read_manifest
 from tools.build_embedder import GROUP, HEAD_WIDTH, HEADS, WIDTH, Graph, Weights, external
-from tools.encoder_training import Params, Trained, grammar, layers_of, start_params
+from tools.encoders.training import Params, Trained, grammar, layers_of, start_params
 
 
 @dataclass(frozen=True)
@@ -79,7 +79,7 @@ def build_graph(layout: Sequence[dict[str, Any]], labels: int) -> bytes:
         graph.constants + [made for each in layout if each["name"] in names for made in outside(each)],
     )
     model = helper.make_model(
-        proto, opset_imports=[helper.make_opsetid("", 20)], ir_version=9, producer_name="tools/encoder_files.py"
+        proto, opset_imports=[helper.make_opsetid("", 20)], ir_version=9, producer_name="tools/encoders/files.py"
     )
     return model.SerializeToString(deterministic=True)
 

@@ -8,8 +8,8 @@ from collections.abc import Mapping
 from datetime import date, timedelta
 from functools import cache
 
-from parley.language.dates import month_end, read_days
 from parley.language.locale import Locale, full_names, language, locales, one_of
+from parley.language.temporal.dates import month_end, read_days
 
 type Parts = Mapping[str, str | None]
 

@@ -2,7 +2,7 @@
 
 pref_voting brings numba and OR-Tools, so it stays out of the lock. In an environment with pref_voting==1.18.2:
 
-    python tools/pref_voting_winners.py [SEED [PROFILES]] > tests/unit/negotiation/pref_voting_winners.jsonl
+    python tools/peers/pref_voting_winners.py [SEED [PROFILES]] > tests/unit/negotiation/pref_voting_winners.jsonl
 
 A ballot is a digit an option; "-" is an option left out, which ranks below all others and scores 0.
 """

@@ -9,7 +9,19 @@ from collections.abc import Callable
 from datetime import date, timedelta
 from functools import cache
 
-from parley.language.date_forms import (
+from parley.language.locale import (
+    MONTH,
+    MONTHS,
+    SURE_MONTH,
+    WEEKDAYS,
+    around,
+    day_word,
+    locales,
+    one_of,
+    unit,
+    value_of,
+)
+from parley.language.temporal.date_forms import (
     ISO,
     NUMBER,
     YEAR,
@@ -26,18 +38,6 @@ from parley.language.date_forms import (
     placed,
     suffixed,
     years,
-)
-from parley.language.locale import (
-    MONTH,
-    MONTHS,
-    SURE_MONTH,
-    WEEKDAYS,
-    around,
-    day_word,
-    locales,
-    one_of,
-    unit,
-    value_of,
 )
 
 _DAY = timedelta(days=1)

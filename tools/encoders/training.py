@@ -11,7 +11,7 @@ What a trainer writes (tools/train_entities.py is one):
     labels = bio(["LIKE", "DISLIKE"])                   # O, B-LIKE, I-LIKE ...
     example = Example("I love figs.", ((7, 11, "LIKE"),))     # characters of the text
     trained = train(lambda epoch: examples, labels, Recipe(epochs=6), report=lambda trained, epoch: None)
-    export(trained, folder, Provenance("likes", trained_on=("...",), figures={}))    # tools/encoder_files.py
+    export(trained, folder, Provenance("likes", trained_on=("...",), figures={}))    # tools/encoders/files.py
     Tagger(folder).tag(["I love figs."])
 
 `Example.open`: types that the example's annotators did not look for. Where such an example says nothing, the word may
@@ -119,7 +119,7 @@ def encode(example: Example, labels: Sequence[str], cutter: Cutter) -> Row | Non
     return Row(window, allowed, named)
 
 
-# --- the network, the same as tools/encoder_files.py writes it ---
+# --- the network, the same as tools/encoders/files.py writes it ---
 
 
 def start_params(labels: Sequence[str], seed: int) -> tuple[Params, np.ndarray]:

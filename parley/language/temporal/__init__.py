@@ -1,0 +1,1 @@
+"""Temporal expressions: dates, weekdays and hours, as people write them."""
