@@ -1,44 +1,19 @@
-"""One tree of typed settings, from the environment and an optional `.env`.
+"""The groups of settings: `Stores.postgres_url` is PARLEY_STORES__POSTGRES_URL."""
 
-Only composition roots call `load_settings()`: serve_app, `python -m scenarios`, the launcher, an actor's constructor.
-`.env.example` is generated from here: `python -m parley.settings > .env.example`.
-"""
-
-import os
-from datetime import datetime
 from pathlib import Path
-from typing import TYPE_CHECKING, Literal
+from typing import Literal
 
-from pydantic import AliasChoices, AwareDatetime, BaseModel, ConfigDict, Field, SecretStr, ValidationError
-from pydantic_settings import BaseSettings, SettingsConfigDict
-
-from parley.clock import SetClock, SystemClock
-from parley.ports import Clock
-
-REPOSITORY = Path(__file__).resolve().parent.parent
-
-# Vendors read these when they are imported, so they are set by importing this module, before any vendor.
-QUIET = {
-    "MEM0_TELEMETRY": "False",
-    "GRAPHITI_TELEMETRY_ENABLED": "false",
-    "RAY_USAGE_STATS_ENABLED": "0",
-    "RAY_ENABLE_UV_RUN_RUNTIME_ENV": "0",
-    "POSTHOG_DISABLED": "1",
-    "DO_NOT_TRACK": "1",
-    "ANONYMIZED_TELEMETRY": "False",
-    "HF_HUB_OFFLINE": "1",
-    "TOKENIZERS_PARALLELISM": "false",
-}
+from pydantic import BaseModel, ConfigDict, Field, SecretStr
 
 _NETWORKS = r"^([0-9a-fA-F.:]+/\d{1,3}(,|$))*$"
 _HTTP = r"^https?://[^\s/]+"
 
 
-class _Group(BaseModel):
+class Group(BaseModel):
     model_config = ConfigDict(extra="forbid", frozen=True)
 
 
-class Stores(_Group):
+class Stores(Group):
     """Where things are kept. Without a URL the embedded server in the state folder is started or joined."""
 
     postgres_url: str | None = Field(None, description="Any Postgres 15+ with pgvector: postgresql://user:pw@host/db")
@@ -50,7 +25,7 @@ class Stores(_Group):
     connections: int = Field(6, ge=2, le=100, description="Most connections a process opens to Postgres")
 
 
-class Model(_Group):
+class Model(Group):
     """The language model. No key and no base URL: twins reason by code and compose their answers."""
 
     name: str = Field("gpt-4o-mini", description="Model that answers and argues")
@@ -68,7 +43,7 @@ class Model(_Group):
     )
 
 
-class Embedding(_Group):
+class Embedding(Group):
     """Another embedder than the shipped one. A change is refused while the stores hold the old one's vectors."""
 
     base_url: str | None = Field(None, description="OpenAI-compatible embeddings endpoint; empty: the shipped model")
@@ -76,7 +51,7 @@ class Embedding(_Group):
     dimension: int = Field(384, ge=8, le=8192, description="Length of its vectors")
 
 
-class Serve(_Group):
+class Serve(Group):
     host: str = Field("127.0.0.1", description="Address Ray Serve binds: this machine only, unless you say so")
     port: int = Field(8000, ge=0, le=65535, description="Port of the front door; 0: a free one")
     hosts: str = Field(
@@ -98,7 +73,7 @@ class Serve(_Group):
     max_archive_mb: int = Field(10_000, ge=1, description="Largest upload, in MB, with the pictures in its zips")
 
 
-class Auth(_Group):
+class Auth(Group):
     """Sign-in by bearer tokens. No issuer: whoever sits at this machine owns the house, and nobody else reaches it."""
 
     issuer: str | None = Field(
@@ -113,7 +88,7 @@ class Auth(_Group):
     client_id: str | None = Field(None, description="The page's client id at the issuer")
 
 
-class Limits(_Group):
+class Limits(Group):
     """What one person or program with a token may ask of one replica."""
 
     requests: int = Field(1200, ge=1, description="Requests a minute")
@@ -123,7 +98,7 @@ class Limits(_Group):
     streams: int = Field(16, ge=1, description="Answers under way, event streams and WebSockets at a time")
 
 
-class Erasure(_Group):
+class Erasure(Group):
     """What is erased is gone from every store at once. Its bytes go when the stores' files are written anew."""
 
     rewrite_after_s: float = Field(
@@ -134,7 +109,7 @@ class Erasure(_Group):
     )
 
 
-class Ray(_Group):
+class Ray(Group):
     address: str = Field(
         "local", description="local: one of our own; auto or ray://...: join a cluster; none: all in one process"
     )
@@ -149,7 +124,7 @@ class Ray(_Group):
     object_store_mb: int = Field(200, ge=80, description="Object store of a local Ray, in MB")
 
 
-class Ingestion(_Group):
+class Ingestion(Group):
     """How what people leave behind is read: workers, retries, the watched folder, the nights."""
 
     workers: int = Field(0, ge=0, le=64, description="Files read and sources polled at a time; 0: as many as CPUs")
@@ -160,7 +135,7 @@ class Ingestion(_Group):
     entities: bool = Field(True, description="Whether texts are searched for the names of people, places and things")
 
 
-class Gemini(_Group):
+class Gemini(Group):
     """Google's model as the finder of names. Neither GEMINI_API_KEY nor a base URL: the shipped extractors do it."""
 
     base_url: str | None = Field(None, description="Any endpoint that speaks Gemini's protocol; empty: Google's own")
@@ -169,7 +144,7 @@ class Gemini(_Group):
     retries: int = Field(2, ge=0, le=10, description="Tries after the first, with backoff")
 
 
-class Twitter(_Group):
+class Twitter(Group):
     """X's API, version 2: one-shot pulls of a handle's own timeline. No bearer token: such connections are refused."""
 
     base_url: str = Field(
@@ -180,7 +155,7 @@ class Twitter(_Group):
     fetch_s: float = Field(300.0, gt=0, description="Seconds one pull may take, all its pages together")
 
 
-class Telegram(_Group):
+class Telegram(Group):
     """Telegram's API: polls of group chats. `api_id` and `api_hash` come from my.telegram.org."""
 
     api_id: int | None = Field(None, gt=0, description="Id of your Telegram application")
@@ -196,7 +171,7 @@ class Telegram(_Group):
     fetch_s: float = Field(120.0, gt=0, description="Seconds one poll may take")
 
 
-class Google(_Group):
+class Google(Group):
     """Google Calendar's API. Client id and secret are those of your OAuth client; people bring refresh tokens."""
 
     calendar_url: str = Field(
@@ -212,7 +187,7 @@ class Google(_Group):
     fetch_s: float = Field(120.0, gt=0, description="Seconds one poll may take, all its pages together")
 
 
-class Website(_Group):
+class Website(Group):
     """Personal websites, read politely and never inside a private network."""
 
     user_agent: str = Field(
@@ -235,7 +210,7 @@ class Website(_Group):
     fetch_s: float = Field(300.0, gt=0, description="Seconds after which a crawl pauses; the next round goes on")
 
 
-class Webhooks(_Group):
+class Webhooks(Group):
     """Verdicts posted to planners, never inside a private network."""
 
     networks: str = Field("", pattern=_NETWORKS, description="Private networks that may be posted to all the same")
@@ -244,13 +219,13 @@ class Webhooks(_Group):
     timeout_s: float = Field(15.0, gt=0, description="Seconds a receiver has to answer")
 
 
-class LinkedIn(_Group):
+class LinkedIn(Group):
     """Public profiles by their address, asked for as websites are, where LinkedIn's robots.txt allows it."""
 
     base_url: str = Field("https://www.linkedin.com", pattern=_HTTP, description="Where profiles are")
 
 
-class Mem0(_Group):
+class Mem0(Group):
     """With MEM0_API_KEY people's memories live on Mem0's platform. After a change: make rebuild."""
 
     base_url: str = Field("https://api.mem0.ai", pattern=_HTTP, description="Where the platform is")
@@ -258,156 +233,6 @@ class Mem0(_Group):
     timeout_s: float = Field(10.0, gt=0, description="Seconds one request may take")
 
 
-class Room(_Group):
+class Room(Group):
     answer_s: float = Field(30.0, gt=0, description="Seconds a twin has for one answer in a room")
     speeches: int = Field(2, ge=0, le=10, description="How often each twin may speak in the talk")
-
-
-class Settings(BaseSettings):
-    """Everything that can be set. Nested names join with two underscores: PARLEY_STORES__POSTGRES_URL."""
-
-    model_config = SettingsConfigDict(
-        env_prefix="PARLEY_",
-        env_nested_delimiter="__",
-        env_ignore_empty=True,
-        extra="ignore",
-        frozen=True,
-        populate_by_name=True,
-    )
-
-    state: Path = Field(Path(".parley"), description="The one folder where everything is kept")
-    now: AwareDatetime | None = Field(None, description="Sets the clock, with its time zone: 2026-06-01T09:00:00+00:00")
-    log_level: Literal["DEBUG", "INFO", "WARNING", "ERROR"] = Field("INFO", description="What is logged")
-    token: SecretStr | None = Field(None, description="What commands such as `python -m ingestion` sign in with")
-    openai_api_key: SecretStr | None = Field(
-        None, validation_alias=AliasChoices("OPENAI_API_KEY"), description="Key of the model endpoint"
-    )
-    openai_base_url: str | None = Field(
-        None, validation_alias=AliasChoices("OPENAI_BASE_URL"), description="Any OpenAI-compatible endpoint"
-    )
-    gemini_api_key: SecretStr | None = Field(
-        None,
-        validation_alias=AliasChoices("GEMINI_API_KEY", "GOOGLE_API_KEY"),
-        description="Key of Gemini; GOOGLE_API_KEY is read too",
-    )
-    mem0_api_key: SecretStr | None = Field(
-        None, validation_alias=AliasChoices("MEM0_API_KEY"), description="Key of Mem0 Cloud; empty: Mem0 in Postgres"
-    )
-    otel_exporter_otlp_endpoint: str | None = Field(
-        None, validation_alias="OTEL_EXPORTER_OTLP_ENDPOINT", description="Where traces go: http://collector:4318"
-    )
-    tiktoken_cache_dir: Path | None = Field(
-        None,
-        validation_alias=AliasChoices("TIKTOKEN_CACHE_DIR"),
-        description="Folder with tiktoken's table o200k_base, which counts tokens; without it they are estimated",
-    )
-    stores: Stores = Stores.model_validate({})
-    model: Model = Model.model_validate({})
-    embedding: Embedding = Embedding.model_validate({})
-    serve: Serve = Serve.model_validate({})
-    auth: Auth = Auth.model_validate({})
-    limits: Limits = Limits.model_validate({})
-    erasure: Erasure = Erasure.model_validate({})
-    ray: Ray = Ray.model_validate({})
-    ingestion: Ingestion = Ingestion.model_validate({})
-    gemini: Gemini = Gemini.model_validate({})
-    twitter: Twitter = Twitter.model_validate({})
-    telegram: Telegram = Telegram.model_validate({})
-    google: Google = Google.model_validate({})
-    website: Website = Website.model_validate({})
-    webhooks: Webhooks = Webhooks.model_validate({})
-    linkedin: LinkedIn = LinkedIn.model_validate({})
-    mem0: Mem0 = Mem0.model_validate({})
-    room: Room = Room.model_validate({})
-
-    if TYPE_CHECKING:  # frozen, so it hashes; pydantic says so only when it runs
-
-        def __hash__(self) -> int: ...
-
-    @property
-    def folder(self) -> Path:
-        """The state folder, absolute: relative ones are inside the repository, wherever the process stands."""
-        return self.state if self.state.is_absolute() else REPOSITORY / self.state
-
-    @property
-    def on_ray(self) -> bool:
-        return self.ray.address != "none"
-
-    @property
-    def has_model(self) -> bool:
-        return self.openai_api_key is not None or self.openai_base_url is not None
-
-    @property
-    def has_gemini(self) -> bool:
-        return self.gemini_api_key is not None or self.gemini.base_url is not None
-
-    @property
-    def clock(self) -> Clock:
-        return SetClock(self.now) if isinstance(self.now, datetime) else SystemClock()
-
-
-def quieten() -> None:
-    """Telemetry off, our gate at Serve's proxies: vendors read these at import."""
-    for name, value in QUIET.items():
-        os.environ[name] = value
-    os.environ.setdefault("RAY_SERVE_HTTP_PROXY_CALLBACK_IMPORT_PATH", "serving.api.gate.around_the_proxy")
-    # Mem0 makes this folder when it is imported; load_settings() says where it really is.
-    os.environ.setdefault("MEM0_DIR", str(REPOSITORY / ".parley" / "mem0"))
-
-
-quieten()
-
-
-def load_settings(**overrides: object) -> Settings:
-    """Read the settings: the environment, then `.env` (PARLEY_ENV_FILE names another; empty: none).
-
-    Raises ValueError that names the variable and what it should be.
-    """
-    try:
-        file = os.environ.get("PARLEY_ENV_FILE", str(REPOSITORY / ".env"))
-        settings = Settings(_env_file=file or None, **overrides)  # pyright: ignore[reportArgumentType, reportCallIssue]
-    except ValidationError as cause:
-        lines = [_explain(error["loc"], error["msg"]) for error in cause.errors()]
-        raise ValueError("Settings are wrong:\n" + "\n".join(lines)) from cause
-    _refuse_an_open_door(settings)
-    os.environ["MEM0_DIR"] = str(settings.folder / "mem0")
-    return settings
-
-
-def _refuse_an_open_door(settings: Settings) -> None:
-    serve = settings.serve
-    if not (settings.auth.issuer or serve.published_locally or serve.host in ("127.0.0.1", "::1", "localhost")):
-        raise ValueError(
-            f"PARLEY_SERVE__HOST={serve.host} without sign-in would let anybody read everybody's memories.\n"
-            "  Set PARLEY_AUTH__ISSUER to your issuer's address, or to `local` (then: python -m serving token ana).\n"
-            "  In a container whose port is published on 127.0.0.1 only: PARLEY_SERVE__PUBLISHED_LOCALLY=true."
-        )
-
-
-def _explain(path: tuple[int | str, ...], message: str) -> str:
-    name = "__".join(str(part) for part in path).upper()
-    return f"  {name if name.startswith(('OPENAI', 'GEMINI_API', 'GOOGLE_API')) else 'PARLEY_' + name}: {message}"
-
-
-def example() -> str:
-    """The text of `.env.example`."""
-    lines = ["# Every setting, with its default. Copy to .env and change what you need.", ""]
-    for name, field in Settings.model_fields.items():
-        group = field.annotation
-        if isinstance(group, type) and issubclass(group, _Group):
-            lines += ["", f"# {name}: {(group.__doc__ or name).strip().splitlines()[0]}"]
-            for inner, leaf in group.model_fields.items():
-                lines += _entry(f"PARLEY_{name}__{inner}".upper(), leaf.description, leaf.default)
-        else:
-            prefix = "" if name.startswith(("openai", "gemini_api", "mem0_api", "otel", "tiktoken")) else "PARLEY_"
-            lines += _entry(f"{prefix}{name}".upper(), field.description, field.default)
-    return "\n".join(lines) + "\n"
-
-
-def _entry(name: str, description: str | None, default: object) -> list[str]:
-    value = default.get_secret_value() if isinstance(default, SecretStr) else default
-    return [f"# {description}", f"# {name}={'' if value is None else value}"]
-
-
-if __name__ == "__main__":
-    print(example(), end="")

@@ -1,0 +1,5 @@
+"""Prints `.env.example`."""
+
+from parley.settings import example
+
+print(example(), end="")
