@@ -119,7 +119,7 @@ def founds_a_project(town: Town, tab: Tab) -> None:
 
 def decides_the_barbecue(town: Town, tab: Tab) -> None:
     tab.type("What shall we decide?", STORY.room.question)
-    tab.sees(STORY.people[-1].name)
+    expect(tab.page.get_by_text("Invited:")).to_have_count(0)
     tab.press("Open the room")
     tab.sees("The certificate")
     room = town.caller("ben").room(tab.page.url.rpartition("/")[2])
