@@ -13,7 +13,7 @@ RULES = {
     "least_cost": "Least cost (what it takes from everybody's calendar)",
 }
 
-OUTCOMES: dict[str] = {
+OUTCOMES: dict[str, str] = {
     "decided": "Decided",
     "decided_by_few": "Decided on the word of a few",
     "tied": "Tied: a lot was drawn",
