@@ -59,7 +59,7 @@ class Stores:
         self._host = host
         self.recall: Recall = RemoteRecall(host)
         self.graph = RemoteGraph(host)
-        self.embedder: Embedder = RemoteEmbedder(host)
+        self.embedder = RemoteEmbedder(host)
         self.reader: Reader = RemoteReader(host)
 
     def begin(self) -> None:
@@ -152,3 +152,7 @@ class RemoteEmbedder(_Remote):
 
     async def embed(self, texts: Sequence[str]) -> list[list[float]]:
         return await self._call("embed", list(texts))
+
+    async def clear(self) -> None:
+        """Drop the vectors of recent texts."""
+        await self._call("clear")

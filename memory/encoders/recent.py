@@ -29,7 +29,8 @@ class RecentVectors:
     def dimension(self) -> int:
         return self._embedder.dimension
 
-    def clear(self) -> None:
+    async def clear(self) -> None:
+        """After an erasure: a vector says much of its text."""
         self._recent.clear()
 
     async def embed(self, texts: Sequence[str]) -> list[list[float]]:

@@ -70,8 +70,9 @@ class ProjectorHost:
 
     async def _assembled(self) -> Eraser:
         adapters, stores = await self._opened(), Stores(self._settings, build_stores)
+        projector = Projector(projector_sources(adapters))
         return Eraser(
-            adapters, stores.recall, stores.graph, Projector(projector_sources(adapters)), directory(adapters).sleep
+            adapters, stores.recall, stores.graph, projector, directory(adapters).sleep, stores.embedder.clear
         )
 
     async def _run(self) -> None:

@@ -48,6 +48,7 @@ class Eraser:
     graph: FactGraph
     projector: Projector
     sleep: Callable[[str], Awaitable[None]]
+    clear_vectors: Callable[[], Awaitable[None]]
     _one_at_a_time: asyncio.Lock = field(default_factory=asyncio.Lock)
 
     async def erase(self, target: Target) -> Receipt:
@@ -139,6 +140,7 @@ class Eraser:
             for project in pending.rooms:
                 await self.projector.share_anew(owner_of(project))
             await self._put_to_sleep(pending.twins)  # one that woke meanwhile has read the views as they were
+        await self.clear_vectors()
         await self._committed(lambda rewrite: rewrite.run("nudge", stream=twin_address(pending.person or "")))
         return removed
 

@@ -30,7 +30,9 @@ async def shop(
 
 def eraser(shop: Workshop, **options: object) -> Eraser:
     settings = shop.adapters.settings.model_copy(update={"erasure": Erasure.model_validate(options)})
-    return Eraser(replace(shop.adapters, settings=settings), shop.recall, shop.graph, shop.projector(), AsyncMock())
+    return Eraser(
+        replace(shop.adapters, settings=settings), shop.recall, shop.graph, shop.projector(), AsyncMock(), AsyncMock()
+    )
 
 
 async def known(shop: Workshop, uid: str, notes: str) -> Target:

@@ -29,6 +29,9 @@ async def test_who_ask_at_once_share_the_work_and_the_oldest_is_let_go() -> None
     assert told == [[[1], [2], [1]], [[3], [2]]]
     await recent.embed(["ccc", "a"])
     assert inner.asked == ["a", "bb", "ccc", "a"]
+    await recent.clear()
+    await recent.embed(["ccc"])
+    assert inner.asked[4:] == ["ccc"]
 
 
 async def test_what_failed_is_asked_again() -> None:
