@@ -53,8 +53,8 @@ def test_a_planner_corrects_the_understanding_and_a_person_approves_before_anybo
 
 
 def test_a_correction_and_an_own_vote_each_count_again_and_the_past_stays_readable(visitor: Visitor) -> None:
-    ana, ben = people = group(visitor, "again", ana="I love sushi.\nI like pizza.", ben="I can't eat fish.")
-    first = visitor.decide("again", DINNER, people)
+    ana, ben = people = group(visitor, "recounted", ana="I love sushi.\nI like pizza.", ben="I can't eat fish.")
+    first = visitor.decide("recounted", DINNER, people)
     room, [entry] = first["room_id"], visitor.profile(ben)["entries"]
     visitor.http.delete(f"/twin/{ben}/profile/{entry['id']}").raise_for_status()
     changed = reached(visitor, room, verdicts=2)["verdict"]["changed"]
