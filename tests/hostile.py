@@ -43,6 +43,7 @@ SAMPLES: tuple[tuple[str, bytes], ...] = (
     ("linkedin.zip", linkedin.export()),
     ("Positions.csv", linkedin.POSITIONS.encode()),
     ("ana.html", profile.MEMBER.encode()),
+    ("costs.csv", b"what,price,where\ntent,120,Porto\nstove,35,Graz\n"),
     ("post.html", website.POST.encode()),
     ("WhatsApp Chat with Ben.txt", whatsapp.ANDROID_US.encode()),
     ("chat.zip", whatsapp.zipped(**{"_chat.txt": whatsapp.IPHONE})),
