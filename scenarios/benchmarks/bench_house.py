@@ -21,7 +21,15 @@ from parley.settings import REPOSITORY
 
 NOW = "2026-06-01T09:00:00+00:00"
 _LONGEST_S = 1_800.0
-_OURS = ("PARLEY_STORES__", "PARLEY_EMBEDDING__", "PARLEY_RAY__ADDRESS", "GEMINI_", "MEM0_API", "GOOGLE_API_KEY")
+_OURS = (
+    "PARLEY_STORES__",
+    "PARLEY_EMBEDDING__",
+    "PARLEY_RAY__ADDRESS",
+    "RAY_SERVE_",
+    "GEMINI_",
+    "MEM0_API",
+    "GOOGLE_API_KEY",
+)
 
 
 @dataclass
