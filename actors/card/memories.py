@@ -75,24 +75,7 @@ def _of(person: str, episode: Episode) -> Iterator[NewMemory]:
         case EpisodeKind.ITEM if not episode.payload.get("overtaken"):
             yield from _item(person, episode)
         case EpisodeKind.PREFERENCE:
-            payload = episode.payload
-            span: dict[str, Any] = payload.get("span") or {}
-            yield _memory(
-                episode,
-                payload["quote"],
-                "own",
-                "preference",
-                payload["kind"],
-                sender=person,
-                object=payload["object"],
-                source_file=payload.get("source_file"),
-                sha256=span.get("document"),
-                start=span.get("start"),
-                end=span.get("end"),
-                page=span.get("page"),
-                project=payload.get("project"),
-                private=payload.get("private") or None,
-            )
+            yield _preference(person, episode)
         case EpisodeKind.CHOICE:
             yield _memory(episode, Decision.model_validate(episode.payload).told, "own", "preference", "choice")
         case EpisodeKind.MEMORY:
@@ -110,6 +93,27 @@ def _of(person: str, episode: Episode) -> Iterator[NewMemory]:
                 yield told.model_copy(update={"created_at": datetime.fromisoformat(left["said_at"])})
         case _:
             pass
+
+
+def _preference(person: str, episode: Episode) -> NewMemory:
+    payload = episode.payload
+    span: dict[str, Any] = payload.get("span") or {}
+    return _memory(
+        episode,
+        payload["quote"],
+        "own",
+        "preference",
+        payload["kind"],
+        sender=person,
+        object=payload["object"],
+        source_file=payload.get("source_file"),
+        sha256=span.get("document"),
+        start=span.get("start"),
+        end=span.get("end"),
+        page=span.get("page"),
+        project=payload.get("project"),
+        private=payload.get("private") or None,
+    )
 
 
 def _chat(episode: Episode) -> Iterator[NewMemory]:
