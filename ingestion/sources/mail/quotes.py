@@ -19,6 +19,7 @@ _MOST_LINES = 6_000  # of a mail that are read
 _LONGEST_HEAD = 400  # chars of a line that are looked at, and of the lines above a quotation together
 _MOST_HEAD_LINES = 5
 _MOST_FIELDS = 12
+_WHOLE_HEADER = 4  # fields: from, date, to, subject
 _LONGEST_MOMENT = 36  # chars of "Saturday, 13.06.2026 08:01:12 PM"
 _ADDRESS = re.compile(r"(?<![^\s<>()\[\]@:,;\"'])[^\s<>()\[\]@:,;\"']{1,64}+@[\w-]{1,63}+(?:\.[\w-]{1,63}+){1,8}")
 _BRACKETED = re.compile(rf"<\s?(?:mailto:)?{_ADDRESS.pattern}")
@@ -155,10 +156,16 @@ class _Page(NamedTuple):
         return min(days) <= self.known.sent if days else sure
 
     def _is_attribution_without_colon(self, at: int) -> bool:
-        """A line by itself that names a day and somebody's address in brackets, and is no sentence."""
+        """A line by itself that is no sentence: a day and an address in brackets, or in an answer a past moment."""
         line = self.lines[at][:_LONGEST_HEAD]
         alone = (at == 0 or not self.lines[at - 1]) and (at + 1 == len(self.lines) or not self.lines[at + 1])
-        return alone and not _ENDED.search(line) and {"day", "bracket"} <= self._signs(line)
+        if not alone or _ENDED.search(line):
+            return False
+        return {"day", "bracket"} <= self._signs(line) or (at > 0 and self._dates_what_is_answered(at, sure=False))
+
+    def _dates_what_is_answered(self, at: int, *, sure: bool = True) -> bool:
+        timed = bool(self.known.answers) and {"day", "clock"} <= self._signs(self.lines[at][:_LONGEST_HEAD])
+        return timed and self._is_past(at, sure=sure)
 
     def _names_somebody(self, told: str) -> bool:
         words, plain = _words(told), told.casefold()
@@ -174,6 +181,8 @@ class _Page(NamedTuple):
         fields = list(self._values(at))
         if len(fields) < 2:
             return False
+        if len(fields) >= _WHOLE_HEADER and any(map(self._dates_what_is_answered, range(at, at + len(fields)))):
+            return True
         dated = any(_DATE.search(field) and _TIME.search(field) for field in fields)
         people = [field for field in fields if _ADDRESS.search(field) is not None or self._is_somebody(field)]
         named = any(map(self._is_the_subject, fields))

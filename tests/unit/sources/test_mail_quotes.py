@@ -166,3 +166,17 @@ def test_a_mail_knows_by_its_header_whom_it_quotes() -> None:
 )
 def test_a_head_is_known_without_line_breaks_and_by_a_strangers_address(head: str) -> None:
     assert new_part(f"I love hiking.{head}{QUOTED}", KNOWN) == "I love hiking."
+
+
+@pytest.mark.parametrize(
+    "head",
+    [
+        "2026-06-13 20:01 GMT+01:00 Rui Costa",
+        "On Sat, 13 Jun 2026 at 20:01 Rui Costa",
+        "Von: rui77\nDatum: 13. Juni 2026 20:01\nAn: Verein\nBetreff: Boote",
+    ],
+)
+def test_in_an_answer_a_past_moment_heads_a_strangers_words_and_a_coming_one_is_a_plan(head: str) -> None:
+    text = f"I love hiking.\n\n{head}\n\n{QUOTED}"
+    assert new_part(text, KNOWN._replace(sent=date(2026, 6, 14))) == "I love hiking."
+    assert new_part(text, KNOWN._replace(sent=date(2026, 6, 1))) == text
