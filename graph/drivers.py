@@ -188,6 +188,7 @@ class FalkorGroups:
 
     async def build_indices(self, group: str) -> None:
         await self.driver(group).build_indices_and_constraints()
+        await self.write(group, queries.DECLARE_TYPES, {})
 
     async def drop(self, group: str) -> None:
         try:

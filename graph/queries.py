@@ -16,7 +16,10 @@ ONE_NODE_AN_ID = (
     "DROP INDEX entity_uuid IF EXISTS",
     "CREATE CONSTRAINT one_node_an_id IF NOT EXISTS FOR (n:Entity) REQUIRE n.uuid IS UNIQUE",
 )
-"""Neo4j only: FalkorDB writes one query at a time, so its MERGE cannot race."""
+"""Neo4j only: FalkorDB writes one query at a time, so its MERGE cannot race once it knows the type."""
+
+DECLARE_TYPES = f"CREATE (a:GraphRecord){''.join(f'-[:{relation}]->(a)' for relation in Relation)} DETACH DELETE a"
+"""FalkorDB only: MERGEs at once of a type that is new each make an edge (findings/falkordb-merge-doubles-new-type)."""
 
 ENTITIES = """
 MATCH (n:Entity {group_id: $group}) WHERE n.uuid IN $ids
