@@ -26,11 +26,12 @@ from ingestion.sources import Intake, Item, Reading, Refused, read
 from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.llm_reader import ModelReading, read_with_model
 from ingestion.statements.reader import Said, Statement
+from memory.files.originals import Originals
 from memory.journal.contents import Contents
-from memory.journal.documents import Documents, FileJob, FilePlace
+from memory.journal.documents import Documents
 from memory.journal.events import About, PostgresJournal
-from memory.journal.originals import Originals
 from memory.journal.registry import Person, Registry
+from memory.journal.uploads import FileJob, FilePlace
 from parley.clock import Clock
 from parley.errors import IngestionError, RequestError, SyncError
 from parley.identity import twin_address

@@ -7,7 +7,8 @@ from ingestion.pipeline import DONE, Outcome
 from ingestion.remotes.fetching import Fetched, Remote
 from ingestion.sources import Refused
 from memory.journal.connections import ConnectionName, Connections, SourceConnection
-from memory.journal.documents import Documents, NewFile, NewUpload
+from memory.journal.documents import Documents
+from memory.journal.uploads import NewFile, NewUpload
 from memory.postgres import Connection
 from parley.errors import IngestionError
 from parley.identity import new_transaction

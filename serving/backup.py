@@ -12,12 +12,16 @@ import tempfile
 import zlib
 from collections.abc import Generator
 from contextlib import contextmanager, suppress
+from io import BytesIO
 from pathlib import Path
 
 from memory import embedded_postgres
+from memory.files.originals import originals_in
+from parley.errors import SyncError
 from parley.processes import ServerFailed, keep_private
 from parley.settings import Settings
 from serving.access.tokens import KEY_FILE
+from serving.composition import move_originals, object_store
 from serving.house import lifecycle
 from serving.house.embedded_servers import postgres_folder
 from serving.rebuild import fill_views
@@ -36,14 +40,20 @@ def back_up(settings: Settings, file: Path) -> None:
         draft.touch(mode=0o600)
         with draft.open("wb") as written:
             with tarfile.open(fileobj=written, mode="w:gz", compresslevel=1) as archive:
-                # After the dump: an original is on the disk before its row is.
-                for path in (settings.folder / KEY_FILE, *settings.folder.glob("originals/*/[0-9a-f]*")):
-                    with suppress(FileNotFoundError):
-                        archive.add(path, path.relative_to(settings.folder))
+                with suppress(FileNotFoundError):
+                    archive.add(settings.folder / KEY_FILE, KEY_FILE)
+                _add_originals(archive, settings)  # after the dump: an original is stored before its row is
                 archive.add(dump, _DUMP)
             written.flush()
             os.fsync(written.fileno())
         draft.replace(file)
+
+
+def _add_originals(archive: tarfile.TarFile, settings: Settings) -> None:
+    for key, data in originals_in(object_store(settings)):
+        member = tarfile.TarInfo(f"originals/{key}")
+        member.size, member.mode = len(data), 0o600
+        archive.addfile(member, BytesIO(data))
 
 
 def restore(settings: Settings, file: Path) -> int:
@@ -61,6 +71,8 @@ def restore(settings: Settings, file: Path) -> int:
         )
         (folder / _DUMP).unlink()
         events = asyncio.run(fill_views(settings))
+        with _files(file):
+            move_originals(settings)
     except BaseException:
         lifecycle.down(settings)
         shutil.rmtree(folder, ignore_errors=True)
@@ -87,5 +99,7 @@ def _refuse_other_stores(settings: Settings) -> None:
 def _files(file: Path) -> Generator[None]:
     try:
         yield
+    except SyncError as cause:
+        raise ServerFailed(str(cause)) from cause
     except (OSError, EOFError, tarfile.TarError, zlib.error) as cause:
         raise ServerFailed(f"{file} cannot be used as a backup: {cause}") from cause

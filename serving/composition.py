@@ -18,12 +18,14 @@ from graph import embedded_falkordb
 from memory import embedded_postgres
 from memory.encoders.recent import RecentVectors
 from memory.feedback import Feedback
+from memory.files.bucket import Bucket
+from memory.files.folder import Folder
+from memory.files.originals import ObjectStore, Originals, originals_in
 from memory.journal.connections import Connections
 from memory.journal.documents import Documents
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.journal.name_search import Names
-from memory.journal.originals import Originals
 from memory.journal.outbox import Outbox
 from memory.journal.registry import Registry
 from memory.journal.snapshots import PostgresSnapshots
@@ -90,6 +92,20 @@ async def conninfo(settings: Settings) -> str:
     return source if isinstance(source, str) else await asyncio.to_thread(source)
 
 
+def object_store(settings: Settings) -> ObjectStore:
+    """Where the originals are."""
+    return Bucket(settings.s3) if settings.s3.bucket else Folder(settings.folder / "originals")
+
+
+def move_originals(settings: Settings) -> None:
+    """Into the bucket, if there is one: no erasure would look in the folder. Safe to repeat. Raises SyncError."""
+    if settings.s3.bucket:
+        folder, bucket = Folder(settings.folder / "originals"), Bucket(settings.s3)
+        for key, data in originals_in(folder):
+            bucket.put(key, data)
+            folder.delete(key)
+
+
 async def open_adapters(settings: Settings, connections: int | None = None) -> Adapters:
     """Connect this process. Starts, or joins, embedded servers where no URL is set. Raises SyncError, ServerFailed.
 
@@ -107,7 +123,7 @@ async def open_adapters(settings: Settings, connections: int | None = None) -> A
         journal=PostgresJournal(postgres, clock),
         leases=PostgresLeases(postgres),
         registry=Registry(postgres),
-        originals=(originals := Originals(settings.folder / "originals")),
+        originals=(originals := Originals(object_store(settings))),
         documents=Documents(postgres, originals, clock),
         connections=Connections(postgres, clock),
         names=Names(postgres),

@@ -3,7 +3,7 @@
 from collections.abc import AsyncGenerator
 from contextlib import asynccontextmanager
 
-from memory.journal.originals import Originals
+from memory.files.originals import Originals
 from memory.postgres import Postgres
 from parley.errors import RequestError
 

@@ -11,7 +11,7 @@ from pydantic_core import to_json
 
 from memory.erasure.inventory import PERSONAL
 from memory.jobs import enqueue
-from memory.journal.documents import FilePlace
+from memory.journal.uploads import FilePlace
 from memory.postgres import Connection, named_statements
 from parley.identity import new_transaction
 from parley.records import Episode, EpisodeKind

@@ -15,6 +15,7 @@ from pydantic_settings import BaseSettings, SettingsConfigDict
 from parley.clock import SetClock, SystemClock
 from parley.ports import Clock
 from parley.settings.groups import (
+    S3,
     Auth,
     Embedding,
     Erasure,
@@ -91,6 +92,7 @@ class Settings(BaseSettings):
         description="Folder with tiktoken's table o200k_base, which counts tokens; without it they are estimated",
     )
     stores: Stores = Stores.model_validate({})
+    s3: S3 = S3.model_validate({})
     model: Model = Model.model_validate({})
     embedding: Embedding = Embedding.model_validate({})
     serve: Serve = Serve.model_validate({})
@@ -121,6 +123,11 @@ class Settings(BaseSettings):
     @property
     def on_ray(self) -> bool:
         return self.ray.address != "none"
+
+    @property
+    def shares_folder(self) -> bool:
+        """Whether every process sees the same state folder. The nodes of a cluster that has a bucket need not."""
+        return self.s3.bucket is None or self.ray.address in ("local", "none")
 
     @property
     def has_model(self) -> bool:

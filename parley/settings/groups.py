@@ -25,6 +25,18 @@ class Stores(Group):
     connections: int = Field(6, ge=2, le=100, description="Most connections a process opens to Postgres")
 
 
+class S3(Group):
+    """Uploaded files in any S3-compatible storage, so that machines share no folder. No bucket: in the state folder."""
+
+    bucket: str | None = Field(None, pattern=r"^[\w.-]+$", description="A bucket that exists")
+    prefix: str = Field("originals/", pattern=r"^([^/]+/)+$", description="This house there: each needs its own")
+    endpoint_url: str | None = Field(None, pattern=_HTTP, description="Where the storage is; empty: AWS")
+    region: str | None = Field(None, description="The bucket's region")
+    access_key: str | None = Field(None, description="Empty: as AWS's tools find it (AWS_ACCESS_KEY_ID, a role)")
+    secret_key: SecretStr | None = Field(None, description="Its secret")
+    timeout_s: float = Field(10.0, gt=0, description="Seconds the storage may be silent")
+
+
 class Model(Group):
     """The language model. No key and no base URL: twins reason by code and compose their answers."""
 

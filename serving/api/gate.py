@@ -37,25 +37,29 @@ ARRIVING = "arriving"
 
 def around_the_proxy() -> list[Middleware]:
     """What each of Serve's proxies asks for when it starts: RAY_SERVE_HTTP_PROXY_CALLBACK_IMPORT_PATH names it."""
-    return before_the_door(load_settings())[::-1]  # Serve puts each around those before it
+    settings = load_settings()
+    return before_the_door(settings, on_disk=settings.shares_folder)[::-1]  # Serve puts each around those before it
 
 
-def before_the_door(settings: Settings) -> list[Middleware]:
+def before_the_door(settings: Settings, *, on_disk: bool = True) -> list[Middleware]:
     """All that a request passes before it is routed, the outermost first."""
-    gate = Middleware(Gate, settings.serve, settings.folder / ARRIVING)
+    gate = Middleware(Gate, settings.serve, settings.folder / ARRIVING if on_disk else None)
     return [Middleware(SecurityHeaders), *cors(settings.serve), Middleware(SignIn, settings), gate]
 
 
 class Gate:
     """ASGI middleware. Uploads lie in `folder` until they are dealt with, however large: memory holds none of them.
 
+    Without a folder, where the replica may be on another machine, they pass through memory and have to be smaller.
     `silence_s` is how long the next piece of a body may take.
     """
 
-    def __init__(self, app: ASGIApp, settings: Serve, folder: Path, silence_s: float = 30.0) -> None:
+    def __init__(self, app: ASGIApp, settings: Serve, folder: Path | None, silence_s: float = 30.0) -> None:
         self._app, self._folder = app, folder
         self._callers = Callers(settings)
         self._file_mb, self._archive_mb = settings.max_upload_mb, settings.max_archive_mb
+        if folder is None:
+            self._archive_mb = min(self._archive_mb, _FULL_BODIES * _BODY_MB // _FULL_UPLOADS)
         self._silence_s = silence_s
         # bytes that may still come
         self._room: dict[type[Body], int] = {
@@ -83,7 +87,7 @@ class Gate:
             self._callers.check(scope.get("method", "WS"), headers)
             if scope["type"] == "http" and ("content-length" in headers or "transfer-encoding" in headers):
                 is_upload = _WITH_FILES.fullmatch(scope["path"])
-                bodies.append(body := OnDisk(self._folder) if is_upload else InMemory())
+                bodies.append(body := OnDisk(self._folder) if is_upload and self._folder else InMemory())
                 most_mb = self._archive_mb if is_upload else _BODY_MB
                 if await self._arrived(body, receive, int(headers.get("content-length", 0)), most_mb):
                     receive = await body.again(scope, receive)

@@ -6,7 +6,8 @@ from mimetypes import guess_type
 
 from ingestion.sources import Refused
 from ingestion.unpacking import Part, Unpacked
-from memory.journal.documents import Documents, NewFile
+from memory.journal.documents import Documents
+from memory.journal.uploads import NewFile
 
 
 async def parts_of(unpacked: Unpacked) -> AsyncGenerator[Part]:

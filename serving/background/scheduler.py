@@ -8,8 +8,8 @@ from typing import Any
 from ingestion.pipeline import Outcome
 from memory.jobs import Handler, Job, JobRunner, RetryJob
 from memory.journal.connections import POLL, ConnectionName
-from memory.journal.documents import READ_FILE
 from memory.journal.name_search import FIND_NAMES
+from memory.journal.uploads import READ_FILE
 from memory.subscriptions.webhooks import Webhooks
 from memory.watch.figures import Figures
 from parley.errors import SyncError

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from ingestion.folders import called, files_in
 from ingestion.unpacking import Unpacked
-from memory.journal.documents import NewFile, NewUpload
+from memory.journal.uploads import NewFile, NewUpload
 from parley.errors import SyncError
 from parley.identity import TransactionId, derived_id
 from parley.settings import REPOSITORY

@@ -20,9 +20,9 @@ from ingestion.polling import Polling
 from ingestion.sources import Refused
 from memory.journal.connections import POLL, ConnectionName
 from memory.journal.contents import Contents
-from memory.journal.documents import READ_FILE, FilePlace
 from memory.journal.name_search import FIND_NAMES
 from memory.journal.registry import Person
+from memory.journal.uploads import READ_FILE, FilePlace
 from parley.errors import TwinError
 from parley.identity import new_transaction
 from parley.settings import Settings

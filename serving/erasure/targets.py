@@ -7,7 +7,7 @@ from contextlib import suppress
 
 from actors.card.memories import memories_of
 from memory.erasure.rewrite import Rewrite
-from memory.journal.originals import Originals
+from memory.files.originals import Originals
 from parley.errors import RequestError
 from parley.identity import project_address, twin_address
 from parley.records import Episode, EpisodeKind
@@ -113,7 +113,7 @@ class JournalErasure:
         files = await rewrite.ids("files_of", uploads=uploads)
         overlapping = await rewrite.ids("overlapping", person=person, uploads=uploads, files=files)
         await rewrite.blank(await self._of_files(files, transactions=await self._drop_files(uploads)))
-        await rewrite.read_again(person, [each for each in overlapping if self._originals.path(each).exists()])
+        await rewrite.read_again(person, [each for each in overlapping if await self._originals.has(each)])
 
     async def _drop_files(self, uploads: list[str]) -> list[str]:
         """Returns the transactions of the uploads that are gone: nothing is written under them any more."""

@@ -120,9 +120,12 @@ def reset(settings: Settings) -> None:
 
     Raises ServerFailed when memory is kept elsewhere: what is not ours to start is not ours to empty.
     """
-    elsewhere = [name for name in ("postgres_url", "graph_url") if getattr(settings.stores, name)]
-    if elsewhere:
-        names = ", ".join(f"PARLEY_STORES__{name.upper()}" for name in elsewhere)
+    own = {
+        "PARLEY_STORES__POSTGRES_URL": settings.stores.postgres_url,
+        "PARLEY_STORES__GRAPH_URL": settings.stores.graph_url,
+        "PARLEY_S3__BUCKET": settings.s3.bucket,
+    }
+    if names := ", ".join(filter(own.get, own)):
         raise ServerFailed(f"People's memory is in servers of your own ({names}): empty them there.")
     down(settings)
     for name in OURS:

@@ -95,8 +95,9 @@ def _starting_servers(settings: Settings) -> Generator[None]:
 
 async def _migrate(settings: Settings) -> None:
     from memory.postgres import Postgres
-    from serving.composition import conninfo
+    from serving.composition import conninfo, move_originals
 
+    move_originals(settings)
     async with Postgres(await conninfo(settings)):
         pass
 

@@ -9,7 +9,7 @@ from typing import IO, Any
 from zipfile import ZIP_DEFLATED, ZipFile
 
 from memory.erasure.records import Tables, events_elsewhere, rows_of
-from memory.journal.originals import Originals
+from memory.files.originals import Originals
 from parley.identity import twin_address
 from parley.preferences import PreferenceCard
 from parley.records import Episode
@@ -30,7 +30,7 @@ async def write_export(adapters: Adapters, card: PreferenceCard, file: IO[bytes]
                 await asyncio.to_thread(journal.write, _lines(episodes).encode())
                 told += [each for each in episodes if each.kind in readable.TOLD]
                 after = episodes[-1].version
-        uploads = await asyncio.to_thread(_add_uploads, archive, tables, adapters.originals)
+        uploads = await _add_uploads(archive, tables, adapters.originals)
         manifest = Manifest(at=adapters.clock.now(), person=person, uploads=uploads)
         texts = await asyncio.to_thread(readable.pages, manifest, card, [*told, *elsewhere])
         texts |= {MANIFEST: manifest.model_dump_json(indent=2), "elsewhere.jsonl": _lines(elsewhere)}
@@ -44,21 +44,21 @@ def _lines(episodes: Iterable[Episode]) -> str:
     return "".join(each.model_dump_json() + "\n" for each in episodes)
 
 
-def _add_uploads(archive: ZipFile, tables: Tables, originals: Originals) -> list[ExportedUpload]:
+async def _add_uploads(archive: ZipFile, tables: Tables, originals: Originals) -> list[ExportedUpload]:
     """In the order in which they came."""
     known = {row["id"]: row for row in tables["upload"]}
     uploads: dict[str, ExportedUpload] = {}
     for number, row in enumerate(sorted(tables["upload_file"], key=lambda row: row["number"]), 1):
-        if row["upload"] in known and (file := _add_file(archive, number, row, originals)):
+        if row["upload"] in known and (file := await _add_file(archive, number, row, originals)):
             uploads.setdefault(row["upload"], ExportedUpload(**known[row["upload"]], files=[])).files.append(file)
     return list(uploads.values())
 
 
-def _add_file(archive: ZipFile, number: int, row: dict[str, Any], originals: Originals) -> ExportedFile | None:
+async def _add_file(archive: ZipFile, number: int, row: dict[str, Any], originals: Originals) -> ExportedFile | None:
     """Under a name that is harmless wherever it is unpacked. None: nothing of it was kept."""
     name = f"{number:04}-" + re.sub(r"[^\w. -]+", "_", row["name"])[-60:]
-    kept = [path for path in (originals.path(row["sha256"]), originals.text_path(row["sha256"])) if path.exists()]
-    members = [f"{folder}/{name}{path.suffix}" for folder, path in zip(("files", "texts"), kept, strict=False)]
-    for path, member in zip(kept, members, strict=True):
-        archive.write(path, member)
+    kept = await originals.forms(row["sha256"])
+    members = [f"{folder}/{name}{suffix}" for folder, suffix in zip(("files", "texts"), kept, strict=False)]
+    for data, member in zip(kept.values(), members, strict=True):
+        await asyncio.to_thread(archive.writestr, member, data)
     return ExportedFile(**row, path=members[0], text=members[1] if members[1:] else None) if members else None

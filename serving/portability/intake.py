@@ -23,8 +23,8 @@ from actors.chat.conversation import Answer
 from actors.voting.recommendation import Shown
 from graph.projection import personal_facts
 from memory.erasure.rewrite import Rewrite
-from memory.journal.documents import NewFile, NewUpload
 from memory.journal.events import PROJECTED
+from memory.journal.uploads import NewFile, NewUpload
 from parley.errors import RequestError
 from parley.identity import derived_id, new_transaction, twin_address
 from parley.records import Episode, EpisodeKind

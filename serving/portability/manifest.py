@@ -5,8 +5,8 @@ from typing import Literal
 
 from pydantic import BaseModel, Field
 
-from memory.journal.documents import FileState
 from memory.journal.registry import Person
+from memory.journal.uploads import FileState
 
 MANIFEST, JOURNAL = "parley.json", "journal.jsonl"
 

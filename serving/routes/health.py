@@ -16,6 +16,7 @@ router = APIRouter(tags=["health"])
 
 _BEHIND_S = 30.0  # a twin that is being woken on a busy machine takes some of it
 _ANSWERED_S = 3.0
+_NO_FILE = "0" * 64
 _NOBODY = "healthz?"  # no person or project can be called so
 
 
@@ -26,12 +27,13 @@ async def health(replica: TheReplica) -> Health:
     All are asked at once and have a moment to answer: what hangs is named like what is away.
     """
     adapters, stores = replica.adapters, replica.stores
-    lag, succeeded, redis, graph, memories = await asyncio.gather(
+    lag, succeeded, redis, graph, memories, originals = await asyncio.gather(
         _soon(adapters.outbox.lag()),
         _soon(Figures(adapters.postgres).last_successes()),
         _soon(adapters.streams.alive()),
         _soon(stores.graph.facts_as_of("project-healthz", adapters.clock.now())),
         _soon(stores.recall.everything(_NOBODY)),
+        _soon(adapters.originals.forms(_NO_FILE)),
     )
     answers = {
         "postgres": lag is not None,
@@ -39,6 +41,8 @@ async def health(replica: TheReplica) -> Health:
         "graph": graph is not None,
         "memories": memories is not None,
     }
+    if replica.settings.s3.bucket:
+        answers["originals"] = originals is not None
     if lag is None:  # without Postgres nothing can be kept
         silent = ", ".join(name for name, answered in answers.items() if not answered)
         raise SyncError(f"No answer from: {silent}", retryable=True)

@@ -8,8 +8,8 @@ from fastapi import APIRouter, Body, Query, Response
 from ingestion.remotes.kinds import KINDS, checked
 from memory.jobs import NewJob, count_jobs, enqueue
 from memory.journal.connections import ConnectionName, SourceConnection
-from memory.journal.documents import DeadLetter
 from memory.journal.name_search import FIND_NAMES
+from memory.journal.uploads import DeadLetter
 from parley.errors import RequestError
 from parley.identity import UID_PATTERN
 from serving.access.guard import TheAccess

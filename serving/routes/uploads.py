@@ -7,8 +7,8 @@ from fastapi import APIRouter, File, Form, Query, Response, UploadFile
 
 from ingestion.sources import Refused
 from ingestion.unpacking import Part, Unpacked
-from memory.journal.documents import NewUpload
 from memory.journal.registry import Person
+from memory.journal.uploads import NewUpload
 from parley.errors import RequestError
 from parley.identity import UID_PATTERN, new_transaction
 from serving.api.dependencies import Replica

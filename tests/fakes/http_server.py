@@ -114,6 +114,12 @@ class _Handler(BaseHTTPRequestHandler):
         if answer.status != 304:
             self.send_header("content-length", str(len(answer.body) if answer.announced is None else answer.announced))
         self.end_headers()
-        self.wfile.write(answer.body)
+        if self.command != "HEAD":
+            self.wfile.write(answer.body)
 
-    do_POST = do_DELETE = do_GET
+    def handle_expect_100(self) -> bool:
+        super().handle_expect_100()
+        self.wfile.flush()
+        return True
+
+    do_HEAD = do_PUT = do_POST = do_DELETE = do_GET

@@ -13,10 +13,11 @@ from ingestion.polling import Polling
 from ingestion.remotes.fetching import Fetched, FetchedFile
 from ingestion.remotes.kinds import KINDS, checked
 from ingestion.sources import Refused
+from memory.files.folder import Folder
+from memory.files.originals import Originals
 from memory.jobs import count_jobs, enqueue
 from memory.journal.connections import ConnectionName, Connections
 from memory.journal.documents import Documents
-from memory.journal.originals import Originals
 from memory.journal.registry import Person, Registry
 from memory.postgres import Postgres
 from parley.clock import SetClock
@@ -108,7 +109,7 @@ async def test_a_poll_under_way_keeps_how_far_it_read_only_while_the_same_is_wan
 ) -> None:
     await Registry(postgres).put_person(Person(uid="mira", name="Mira"), "t")
     connections = Connections(postgres, clock)
-    documents = Documents(postgres, Originals(tmp_path), clock)
+    documents = Documents(postgres, Originals(Folder(tmp_path)), clock)
     await connections.drop(NAME)
     await connections.put(NAME, {"address": "old.example"}, {}, 3600)
     pages = Pages(files, lambda: connections.put(NAME, {"address": wanted}, {}, 3600))

@@ -9,10 +9,12 @@ from pathlib import Path
 import psycopg
 import pytest
 
+from memory.files.folder import Folder
+from memory.files.originals import Originals
 from memory.journal.contents import Contents
-from memory.journal.documents import Documents, FileJob, FilePlace, NewFile, NewUpload
-from memory.journal.originals import Originals
+from memory.journal.documents import Documents
 from memory.journal.registry import Person, Project, Registry
+from memory.journal.uploads import FileJob, FilePlace, NewFile, NewUpload
 from memory.postgres import Connection, Postgres
 from parley.clock import SetClock
 from parley.errors import RequestError
@@ -23,7 +25,7 @@ _numbers = count()
 
 @pytest.fixture
 def originals(tmp_path: Path) -> Originals:
-    return Originals(tmp_path / "originals")
+    return Originals(Folder(tmp_path / "originals"))
 
 
 @pytest.fixture

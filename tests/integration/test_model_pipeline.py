@@ -9,7 +9,8 @@ from pydantic import BaseModel
 
 from ingestion.pipeline import Pipeline
 from ingestion.statements.llm_prompt import StatementsTold, ToldStatement
-from memory.journal.documents import Documents, FilePlace, NewFile, NewUpload
+from memory.journal.documents import Documents
+from memory.journal.uploads import FilePlace, NewFile, NewUpload
 from parley.errors import SyncError
 from parley.identity import new_transaction, twin_address
 from parley.ports import ChatMessage

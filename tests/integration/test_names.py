@@ -8,8 +8,8 @@ import pytest
 import pytest_asyncio
 
 from ingestion.events.mentions import AT_ONCE, Naming
-from memory.journal.documents import FilePlace, NewFile, NewUpload
 from memory.journal.name_search import FIND_NAMES, Names
+from memory.journal.uploads import FilePlace, NewFile, NewUpload
 from memory.postgres import Connection
 from parley.errors import SyncError
 from parley.identity import new_transaction, twin_address

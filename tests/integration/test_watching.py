@@ -14,15 +14,17 @@ import pytest
 
 from ingestion.pipeline import DONE, Outcome
 from ingestion.unpacking import Unpacked
+from memory.files.folder import Folder
+from memory.files.originals import Originals
 from memory.jobs import NewJob, enqueue
 from memory.journal.connections import POLL, Connections
-from memory.journal.documents import Documents, NewUpload
+from memory.journal.documents import Documents
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.journal.name_search import Names
-from memory.journal.originals import Originals
 from memory.journal.outbox import Outbox
 from memory.journal.registry import Person, Registry
+from memory.journal.uploads import NewUpload
 from memory.model_ledger import ModelLedger
 from memory.postgres import Connection, Postgres
 from memory.streams import Streams
@@ -44,7 +46,7 @@ async def adapters(postgres: Postgres, clock: SetClock, tmp_path: Path) -> Adapt
     stores = {"postgres_url": await conninfo_of(postgres), "redis_url": "redis://127.0.0.1:1"}
     ingestion = {"watch": str(tmp_path / "watched")}
     settings = load_settings(state=tmp_path, stores=stores, ingestion=ingestion)  # pyright: ignore[reportArgumentType]
-    originals = Originals(tmp_path / "originals")
+    originals = Originals(Folder(tmp_path / "originals"))
     return Adapters(
         settings=settings,
         clock=clock,

@@ -12,10 +12,10 @@ from graph.graphiti_graph import GraphitiGraph
 from ingestion.events.normalise import Turn, chat_drafts
 from ingestion.pipeline import Pipeline
 from ingestion.statements.grammar.speakers import Speaker
-from memory.journal.documents import FilePlace, FileStatus, NewFile, NewUpload
 from memory.journal.registry import Person as Registered
 from memory.journal.registry import Project
 from memory.journal.snapshots import PostgresSnapshots
+from memory.journal.uploads import FilePlace, FileStatus, NewFile, NewUpload
 from memory.recall.mem0_recall import Mem0Recall
 from parley.identity import new_transaction
 from parley.ports import Embedder, FactGraph, Recall
