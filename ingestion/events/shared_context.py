@@ -43,7 +43,7 @@ def _contexts(project: str, person: str, draft: Draft) -> Iterator[Draft]:
 def _parts(payload: dict[str, Any]) -> Iterator[tuple[str, int, int, bool]]:
     """(text, start, end, own): the text without its private sentences, cut where its person's own words end."""
     data, begin = payload["text"].encode(), payload["start"]
-    others = [(each["start"], each["end"]) for each in payload["passages"] if not each["own"]]
+    others = [(each["start"], each["end"]) for each in payload["passages"] if not each.get("own")]
     position = begin
     for start, end in [*payload.get("private", ()), [payload["end"], payload["end"]]]:
         yield from own_and_others(data[position - begin : start - begin].decode(), position, others)
