@@ -275,6 +275,12 @@ WHERE address = %(address)s AND epoch = %(epoch)s AND position IN (%(before)s, %
 -- name: beat_lease
 UPDATE lease SET beat_at = clock_timestamp() WHERE address = %(address)s AND epoch = %(epoch)s;
 
+-- name: set_alarm
+UPDATE lease SET alarm = %(alarm)s,
+    alarm_at = CASE WHEN alarm = %(alarm)s THEN alarm_at ELSE clock_timestamp() + make_interval(secs => %(in_s)s) END
+WHERE address = %(address)s AND epoch = %(epoch)s
+RETURNING extract(epoch FROM alarm_at - clock_timestamp())::float;
+
 -- name: release_lease
 UPDATE lease SET released = true WHERE address = %(address)s AND epoch = %(epoch)s;
 
@@ -307,6 +313,8 @@ WHERE starts_with(s.address, %(prefix)s) AND s.head > 0
   AND (l.address IS NULL
        OR l.released AND s.head > l.position
           AND EXISTS (SELECT FROM event e WHERE e.stream = s.address AND e.version > l.position AND e.kind = 'submission')
+       OR l.released AND l.alarm_at <= clock_timestamp()
+          AND NOT EXISTS (SELECT FROM event e WHERE e.stream = s.address AND e.key = 'verdict')
        OR NOT l.released AND l.beat_at <= clock_timestamp() - make_interval(secs => %(within_s)s * 2 ^ (
           SELECT least(count(*), 5) FROM event e WHERE e.stream = s.address AND e.kind = 'failure')))
 ORDER BY s.address;

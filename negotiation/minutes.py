@@ -55,6 +55,11 @@ class Minutes:
             except SyncError as cause:
                 log.warning("the room could not be released: %s", cause, extra={"room": self._address})
 
+    async def alarm(self, name: str, in_s: float) -> float:
+        """See `Leases.alarm`."""
+        assert self._fence is not None
+        return await self._leases.alarm(self._fence, name, in_s)
+
     def __getitem__(self, key: str) -> dict[str, Any]:
         return self.history.current.events[key].payload
 

@@ -21,7 +21,7 @@ from negotiation.minutes import Minutes
 from negotiation.outcomes.changes import what_changed
 from negotiation.talk.autogen_chat import converse
 from negotiation.tally.certificate import set_aside
-from negotiation.waiting import Overtaken, Waits
+from negotiation.waiting import Adjourned, Overtaken, Waits
 from parley.ballots import Absence, Verdict
 from parley.errors import Fenced, RequestError, TwinError
 from parley.identity import twin_address
@@ -49,7 +49,7 @@ class Room:
 
         Raises Fenced when another process has taken the room, SyncError when the journal stays away, and
         RequestError (409) when the room was opened under another charter. A fault of ours is raised twice; the third
-        time the verdict says so.
+        time the verdict says so. Raises Adjourned where it has to wait for people.
         """
         await self._minutes.open()
         beating = asyncio.create_task(self._minutes.beat_forever())
@@ -69,7 +69,7 @@ class Room:
         """What may pass is left to who wakes rooms; what fails the same way for the third time ends the room."""
         try:
             await self._decide()
-        except Overtaken:
+        except (Overtaken, Adjourned):
             raise
         except Exception as fault:
             if isinstance(fault, TwinError) and (fault.retryable or isinstance(fault, Fenced)):

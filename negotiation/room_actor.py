@@ -6,6 +6,7 @@ from collections.abc import Awaitable, Callable
 from contextlib import AbstractAsyncContextManager
 
 from negotiation.room import Room
+from negotiation.waiting import Adjourned
 from parley.errors import Fenced, TwinError
 from parley.processes import ServerFailed
 
@@ -43,12 +44,14 @@ class RoomHost:
             del self._woken[room]
 
     async def _insist(self, room: str) -> None:
-        """Run until there is a verdict, another owner or a fault of ours; a store that is away is waited for."""
+        """Run until a verdict, a wait, another owner or a fault of ours; a store that is away is waited for."""
         pause = _FIRST_PAUSE_S
         while True:
             try:
                 async with self._compose(room) as composed:
                     await composed.run()
+                return
+            except Adjourned:
                 return
             except Fenced as cause:
                 log.info("another process has taken the room: %s", cause, extra={"room": room})

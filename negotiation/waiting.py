@@ -9,11 +9,15 @@ from negotiation.minutes import Minutes
 from parley.outcomes import Question
 from parley.records import EpisodeKind
 
-_LOOK_S = 0.25
+_BRIEF_S = 1.0  # so short a wait is not worth leaving for
 
 
 class Overtaken(Exception):
     """Something was handed in that this count has not heard: the next one takes its place."""
+
+
+class Adjourned(Exception):
+    """The room waits in the journal alone. A submission or its alarm brings it back, as after a crash."""
 
 
 class Waits:
@@ -21,11 +25,10 @@ class Waits:
 
     def __init__(self, minutes: Minutes, wait_s: float) -> None:
         self._minutes, self._wait_s = minutes, wait_s
-        self._ends: dict[Awaited, float] = {}  # by the loop's clock: the house's may stand still
 
     async def wait(self, what: Awaited, questions: Sequence[Question] = ()) -> None:
-        """Returns when the time has run out. Raises Overtaken as soon as something is handed in."""
-        minutes, loop = self._minutes, asyncio.get_running_loop()
+        """Returns when the time has run out. Raises Overtaken where something was handed in, else Adjourned."""
+        minutes = self._minutes
         events = {key: event for sheet in minutes.history.sheets for key, event in sheet.events.items()}
         if "verdict" in events or f"waited:{what}" in events:
             return
@@ -34,10 +37,14 @@ class Waits:
         waiting = Waiting(what=what, people=tuple(sorted({each.person for each in questions})), until=until)
         payload = waiting.model_dump(mode="json") | {"questions": [each.model_dump(mode="json") for each in questions]}
         await minutes.write(EpisodeKind.WAITING, f"waiting:{what}", payload)
-        end = self._ends.setdefault(what, loop.time() + (until - now).total_seconds())
-        while not minutes.history.has_news and loop.time() < end:
-            await asyncio.sleep(min(_LOOK_S, end - loop.time()))
-            await minutes.catch_up()
+        left = (until - now).total_seconds()
+        left = min(left, await minutes.alarm(what, left))  # the house's clock may stand still
+        if left <= _BRIEF_S:
+            await asyncio.sleep(left)
+        await minutes.catch_up()
         if minutes.history.has_news:
             raise Overtaken
+        if left > _BRIEF_S:
+            await minutes.close()
+            raise Adjourned
         await minutes.write(EpisodeKind.WAITED, f"waited:{what}", {"what": what})

@@ -3,6 +3,7 @@
 The same promises as the journal on Postgres: gapless versions, one event a key, a stale epoch refused, all or nothing.
 """
 
+import time
 from collections.abc import Sequence
 
 from parley.errors import Fenced
@@ -13,6 +14,7 @@ from parley.records import Draft, Episode, Fence
 class VolatileLeases:
     def __init__(self) -> None:
         self._held: dict[str, tuple[int, str, int]] = {}  # address -> epoch, owner, position
+        self._alarms: dict[tuple[str, str], float] = {}
 
     async def claim(self, address: str, owner: str) -> tuple[int, int]:
         epoch, _, position = self._held.get(address, (0, "", 0))
@@ -28,6 +30,10 @@ class VolatileLeases:
 
     async def beat(self, fence: Fence) -> None:
         self.check(fence)
+
+    async def alarm(self, fence: Fence, name: str, in_s: float) -> float:
+        self.check(fence)
+        return self._alarms.setdefault((fence.address, name), time.monotonic() + in_s) - time.monotonic()
 
     async def release(self, fence: Fence) -> None:
         self.check(fence)
@@ -59,7 +65,7 @@ class VolatileJournal:
             return known
         stream = self._streams.setdefault(draft.stream, [])
         episode = Episode(
-            **draft.model_dump(), version=len(stream) + 1, recorded_at=self._clock.now(), transaction_id=transaction_id
+            **dict(draft), version=len(stream) + 1, recorded_at=self._clock.now(), transaction_id=transaction_id
         )
         stream.append(episode)
         self._by_key[draft.stream, draft.key] = episode

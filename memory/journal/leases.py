@@ -46,6 +46,11 @@ class PostgresLeases:
     async def beat(self, fence: Fence) -> None:
         self._refuse_unless(await self._postgres.execute("beat_lease", address=fence.address, epoch=fence.epoch), fence)
 
+    async def alarm(self, fence: Fence, name: str, in_s: float) -> float:
+        rows = await self._postgres.rows("set_alarm", address=fence.address, epoch=fence.epoch, alarm=name, in_s=in_s)
+        self._refuse_unless(len(rows), fence)
+        return rows[0][0]
+
     async def release(self, fence: Fence) -> None:
         """The address is finished with: nobody has to be woken for it. Its epoch stays. Raises Fenced."""
         self._refuse_unless(
@@ -65,7 +70,7 @@ class PostgresLeases:
     async def abandoned(self, prefix: str, within_s: float) -> list[str]:
         """Addresses that have events, are not released, and whose owner was not heard of for `within_s` seconds.
 
-        Each failure in its stream doubles that pause.
+        Each failure in its stream doubles that pause. Released ones too, where a submission or an alarm calls.
         """
         return [address for (address,) in await self._postgres.rows("abandoned", prefix=prefix, within_s=within_s)]
 

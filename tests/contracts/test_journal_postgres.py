@@ -194,6 +194,21 @@ async def test_a_released_address_is_left_in_peace_until_it_is_claimed(
     assert await leases.live(room, 60) == "other"
 
 
+async def test_a_waiting_room_is_woken_by_its_alarm_or_by_a_submission_that_nobody_announced(
+    journal: PostgresJournal, leases: PostgresLeases
+) -> None:
+    _, due, answered, decided = rooms = [new_stream("room") for _ in range(4)]
+    for room, seconds in zip(rooms, (3600, 0, 3600, 0), strict=True):
+        await journal.append([event(room, "charter", EpisodeKind.CHARTER)], "t")
+        fence = Fence(address=room, epoch=(await leases.claim(room, "host"))[0])
+        await leases.alarm(fence, "votes", seconds)
+        assert await leases.alarm(fence, "votes", 9999) <= seconds
+        await leases.release(fence)
+    await journal.append([event(answered, "submission:1", EpisodeKind.SUBMISSION)], "t")
+    await journal.append([event(decided, "verdict", EpisodeKind.VERDICT)], "t")
+    assert set(await leases.abandoned("room/", 0)) & set(rooms) == {due, answered}
+
+
 async def test_rewinding_ends_present_owners_and_starts_positions_over(leases: PostgresLeases) -> None:
     address = new_stream()
     epoch, _ = await leases.claim(address, "owner")

@@ -80,3 +80,9 @@ def test_an_open_question_is_answered_by_a_set_from_everybodys_cards(visitor: Vi
     members = {each["label"]: (each["status"], each["contested"]) for each in state["verdict"]["members"]}
     assert members == {"Halloumi": ("in", False), "Potato salad": ("in", False), "Prawns": ("out", True)}
     assert {len(ballot["members"][0]["stances"]) for ballot in state["ballots"]} == {3}
+
+
+def test_a_room_that_waits_in_vain_is_woken_at_its_deadline(visitor: Visitor) -> None:
+    people = group(visitor, "patient", ana="I love sushi.", ben="I like sushi.")
+    room = visitor.open_room("patient", DINNER, people, mode="poll", confirm=True, wait_s=1.5)["room_id"]
+    assert reached(visitor, room)["winner"] == "sushi"

@@ -1,12 +1,12 @@
 """Every way a room ends, and what people's own words do to it."""
 
-import asyncio
 from typing import Any
 
 import pytest
 
 from negotiation.outcomes.changes import is_touched
 from negotiation.people.submissions import Submission
+from negotiation.waiting import Adjourned
 from parley.ballots import IssueStance, Position, Stance
 from parley.errors import RequestError
 from tests.fakes.room_people import House, Person, charter_for, issue, veto
@@ -105,12 +105,12 @@ async def test_after_the_deadline_a_twin_counts_as_far_as_it_may(autonomy: str, 
 async def test_a_room_waits_for_an_answer_that_could_flip_it() -> None:
     people = [Person("ana", {"a": 5, "b": 4}), Person("ben", {"c": 1}, unsure_of=frozenset("a"))]
     house = house_of(people, on_unknown="wait")
-    running = asyncio.create_task(house.room(*people).run())
-    while not (asked := (await house.history()).open_questions("ben")):
-        assert not running.done()
-        await asyncio.sleep(0)
+    for _ in range(2):  # woken for nothing, it goes on waiting
+        with pytest.raises(Adjourned):
+            await house.room(*people).run()
+    asked = (await house.history()).open_questions("ben")
     await house.hand_in(house.paper.answer(asked[0], "No"))
-    verdict: Any = await running
+    verdict: Any = await house.room(*people).run()
     assert (verdict.winner.label, len((await house.history()).ratified)) == ("b", 1)
 
 
