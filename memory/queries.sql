@@ -87,6 +87,16 @@ FROM event e
 LEFT JOIN chat_message c ON c.id = e.id
 WHERE e.id = %(id)s;
 
+-- name: trail_of_entry
+SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
+FROM event cited JOIN event e ON e.stream = cited.stream
+WHERE cited.id = %(id)s::text::uuid AND (
+    e.version = cited.version
+    OR e.kind = 'preference' AND e.version < cited.version AND e.payload -> 'slot' = cited.payload -> 'slot'
+    OR e.kind = 'retracted' AND (e.payload -> 'ids' ? %(id)s OR e.payload -> 'restores' ? %(id)s)
+    OR e.kind = 'correction' AND e.payload -> 'evidence' ? %(id)s)
+ORDER BY e.version;
+
 -- name: last_turns
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id,
        e.payload || jsonb_build_object('content', c.content) AS payload

@@ -19,8 +19,8 @@ from negotiation.options.pool import Pool, gather
 from negotiation.outcomes.conclusion import conclude
 from negotiation.outcomes.questions import approval
 from negotiation.people.mandate import Mandate, implied_ballot
-from negotiation.talk.autogen_chat import Speak
 from negotiation.talk.disclosure import disclosed_ballot, disclosed_move, disclosed_position
+from negotiation.talk.turns import Speak
 from negotiation.tally.bargain import Table, is_in_order, table_of
 from negotiation.tally.proceedings import Proceedings
 from negotiation.validation import (

@@ -35,6 +35,9 @@ class Terms(Value):
     )
     confirm: bool = Field(default=False, description="ask no twin until the planner has confirmed the understanding")
     wait_s: float = Field(default=3600, gt=0, le=WEEK_S, description="seconds that each wait for people may take")
+    late_vetoes: Literal["count", "strike"] = Field(
+        default="count", description="twins' vetoes on what they learned after the room opened; told either way"
+    )
     may_split: bool = Field(default=False, description="subgroups may go their own ways where nothing suits all")
 
     @property

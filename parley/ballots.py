@@ -125,6 +125,7 @@ class Veto(Value):
     kind: Literal["dealbreaker", "calendar"]
     evidence_id: str
     reason: str = Field(max_length=200)
+    late: bool = Field(default=False, exclude_if=lambda late: not late)  # its evidence is younger than the room
 
 
 class Stance(Value):

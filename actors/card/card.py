@@ -6,6 +6,7 @@ from datetime import datetime
 from actors.card.feedback import Taught
 from actors.card.undo import SetAside
 from actors.card.voice import own_writing, tuned
+from actors.matching.availability import statements
 from parley.language.credentials import has_credentials
 from parley.preferences import (
     Busy,
@@ -253,6 +254,7 @@ class CardFold:
         """As if nothing had been told in confidence: what steers a twin among others.
 
         What somebody must not have counts although its reason is delicate, as long as no silence was asked for.
+        When they cannot come counts always, as an appointment does: the time, and nothing of why.
         """
         hidden = {
             key
@@ -260,7 +262,13 @@ class CardFold:
             if said.private and (said.confided or said.kind is not PreferenceKind.DEALBREAKER)
         }
         hidden |= {key for key, decision in self._taught.decisions.items() if decision.private}
-        return self._fold(lambda evidence: evidence not in hidden)
+        if not hidden:
+            return self.card
+        card = self._fold(lambda evidence: evidence not in hidden)
+        away = (each.known for each in statements(self.card) if each.firm and (each.sign < 0 or each.only))
+        return card.model_copy(
+            update={"preferences": (*card.preferences, *(each for each in away if each.evidence_id in hidden))}
+        )
 
     @property
     def _private(self) -> set[str]:

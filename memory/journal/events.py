@@ -129,6 +129,10 @@ class PostgresJournal:
         found = await self._episodes("event_by_id", id=id)
         return found[0] if found else None
 
+    async def trail(self, id: str) -> list[Episode]:
+        """The event, earlier statements of its slot, and the corrections and retractions that name it."""
+        return await self._episodes("trail_of_entry", id=id)
+
     async def turns(self, person: str, session_id: str, last: int = 6) -> list[Episode]:
         """The last chat turns of one session with this person's twin, oldest first."""
         return (await self._episodes("last_turns", person=person, session_id=session_id, last=last))[::-1]

@@ -7,7 +7,7 @@ room's; every move is the room's before the next twin is asked, and after a rest
 
 import asyncio
 import logging
-from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
+from collections.abc import AsyncIterator, Callable, Mapping, Sequence
 
 from autogen_agentchat.agents import BaseChatAgent
 from autogen_agentchat.base import Response
@@ -17,12 +17,10 @@ from autogen_core import CancellationToken
 from autogen_ext.models.replay import ReplayChatCompletionClient
 from pydantic import BaseModel
 
+from negotiation.talk.turns import Speak, is_over
 from parley.ballots import Move
 
 log = logging.getLogger(__name__)
-
-Speak = Callable[[Sequence[Move]], Awaitable[Move]]
-"""Asks one twin for its next move after what it has heard. Must not raise: see `converse`."""
 
 
 class Said(BaseModel):
@@ -51,7 +49,7 @@ async def converse(
     team = _team(speakers, order, names, lambda: order[len(moves) % len(order)])
     thread: list[BaseChatMessage] = [_message(names[move.speaker], move) for move in moves]
     thread = thread or [StructuredMessage[Said](content=_call_to_order(), source="user", format_string=_READS_AS)]
-    while len(moves) < budget and not _is_over(moves, len(order)):
+    while not is_over(moves, len(order), budget):
         result = await team.run(task=thread or None)
         thread = []
         last = result.messages[-1]
@@ -74,12 +72,6 @@ def _team(
         max_turns=1,
         custom_message_types=[StructuredMessage[Said]],
     )
-
-
-def _is_over(moves: Sequence[Move], people: int) -> bool:
-    if moves and moves[-1].kind == "accept":
-        return True
-    return len(moves) >= people and all(move.kind == "pass" for move in moves[-people:])
 
 
 def _call_to_order() -> Said:

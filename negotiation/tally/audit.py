@@ -1,44 +1,67 @@
 """A veto counts only if its person's journal bears it out.
 
-A false veto pays under every voting rule, so it is met before the count: the room looks up what the veto cites. It
-learns the kind of the entry and its time, and tells nobody. What this cannot see: docs/decisions/lying.md.
+A false veto pays under every voting rule, so it is met before the count: the room looks up what the veto cites.
+That has to be binding, not taken back, and about the option; and it is noted if it is younger than the room. Nobody is
+told what it says. What this cannot see: docs/decisions/lying.md.
 """
 
 from collections.abc import Awaitable, Callable, Sequence
 from datetime import datetime, timedelta
+from typing import NamedTuple, Protocol
 from uuid import UUID
 
-from parley.ballots import Ballot, BallotRound, Candidate, IssueStance, Move, Option, Position, Proposal, Stance
+from negotiation.history import carried
+from negotiation.terms import Terms
+from parley.ballots import Ballot, BallotRound, Candidate, Choice, IssueStance, Move, Option, Position, Proposal, Stance
 from parley.identity import twin_address
 from parley.ports import Participant
-from parley.preferences import PreferenceKind
-from parley.records import Draft, EpisodeKind
+from parley.preferences import Busy, Preference, PreferenceKind
+from parley.records import Draft, Episode, EpisodeKind
 
 type LookUp = Callable[[str], Awaitable[Draft | None]]
 """The event with this journal id."""
 
 _BINDING = (PreferenceKind.DEALBREAKER, PreferenceKind.AVAILABILITY)
+_CLAIM = ("kind", "slot", "polarity")
 _WHOLE_DAY = timedelta(hours=23)
 _ZONES_APART = timedelta(hours=26)
 
 
-class Audited:
-    """A `Participant` whose vetoes are checked. One without evidence becomes `Stance.struck`; its score stays."""
+class Records(Protocol):
+    """One person's journal, as the audit may look into it."""
 
-    def __init__(self, participant: Participant, look_up: LookUp) -> None:
-        self._participant = participant
-        self._look_up = look_up
-        self._cited: dict[str, Draft | None] = {}
+    async def trail(self, evidence_id: str) -> Sequence[Episode]:
+        """In order, at least: the event, earlier statements of its slot, corrections and retractions that name it."""
+        ...
+
+    async def concerns(self, said: Preference, choice: Choice, proposal: Proposal) -> bool:
+        """Whether this entry can stand in the way of this choice; in doubt yes."""
+        ...
+
+
+class _Ground(NamedTuple):
+    entry: Preference | Busy
+    known_since: datetime
+
+
+class Audited:
+    """A `Participant` whose vetoes are checked. One that fails becomes `Stance.struck`; its score stays."""
+
+    def __init__(self, participant: Participant, records: Records, terms: Terms) -> None:
+        self._participant, self._records, self._terms = participant, records, terms
+        self._grounds: dict[str, _Ground | None] = {}
+        self._concerned: set[tuple[str, Choice]] = set()
 
     @property
     def person(self) -> str:
         return self._participant.person
 
     async def take_position(self, proposal: Proposal) -> Position:
+        self._grounds.clear()  # a count begins
         position = await self._participant.take_position(proposal)
         stances = await self._of_candidates(position.stances, proposal)
         reservation = position.reservation
-        if reservation is not None and not await self._holds(reservation.evidence_id, ()):
+        if reservation is not None and not await self._ground(reservation.evidence_id):
             reservation = None
         return position.model_copy(update={"stances": stances, "reservation": reservation})
 
@@ -51,8 +74,8 @@ class Audited:
         cast: Ballot | None = None,
     ) -> Ballot:
         ballot = await self._participant.vote(proposal, options, round, heard, cast)
-        parts = {option.id: [each for choice in option.choices for each in choice.candidates] for option in options}
-        stances = [await self._audited(each, parts.get(each.option, ())) for each in ballot.stances]
+        parts = {option.id: option.choices for option in options}
+        stances = [await self._audited(each, parts.get(each.option, ()), proposal) for each in ballot.stances]
         members = await self._of_candidates(ballot.members, proposal)
         return ballot.model_copy(update={"stances": tuple(stances), "members": members})
 
@@ -60,44 +83,89 @@ class Audited:
         return await self._participant.speak(proposal, options, cast, heard)
 
     async def _of_candidates(self, judged: Sequence[IssueStance], proposal: Proposal) -> tuple[IssueStance, ...]:
-        given = {(issue.name, each.id): [each] for issue in proposal.issues for each in issue.candidates}
+        given = {issue.name: issue.candidates for issue in proposal.issues}
+
+        async def checked(issue: str, stance: Stance) -> Stance:
+            named = (each for each in given.get(issue, ()) if each.id == stance.option)
+            return await self._audited(stance, [Choice(issue=issue, candidates=(each,)) for each in named], proposal)
+
         audited: list[IssueStance] = []
         for one in judged:
-            stances = [await self._audited(each, given.get((one.issue, each.option), ())) for each in one.stances]
+            stances = [await checked(one.issue, each) if each.veto else each for each in one.stances]
             audited.append(IssueStance(issue=one.issue, stances=tuple(stances)))
         return tuple(audited)
 
-    async def _audited(self, stance: Stance, against: Sequence[Candidate]) -> Stance:
-        if stance.veto is None or await self._holds(stance.veto.evidence_id, against):
+    async def _audited(self, stance: Stance, against: Sequence[Choice], proposal: Proposal) -> Stance:
+        if (veto := stance.veto) is None:
             return stance
-        return stance.model_copy(update={"veto": None, "struck": stance.veto})
+        ground = await self._ground(veto.evidence_id)
+        holds = ground is not None and await self._is_in_the_way(veto.evidence_id, ground, against, proposal)
+        late = holds and ground is not None and ground.known_since > proposal.asked_at
+        veto = veto.model_copy(update={"late": late})
+        if holds and not (late and self._terms.late_vetoes == "strike"):
+            return stance.model_copy(update={"veto": veto})
+        return stance.model_copy(update={"veto": None, "struck": veto})
 
-    async def _holds(self, evidence_id: str, against: Sequence[Candidate]) -> bool:
-        if evidence_id not in self._cited:
-            self._cited[evidence_id] = await own_event(self.person, evidence_id, self._look_up)
-        event = self._cited[evidence_id]
-        if event is None:
-            return False
-        if event.kind is EpisodeKind.BUSY:
-            return any(_may_clash(event, candidate) for candidate in against)
-        return event.kind is EpisodeKind.PREFERENCE and event.payload.get("kind") in _BINDING
+    async def _ground(self, id: str) -> _Ground | None:
+        if id not in self._grounds:
+            trail = await self._records.trail(id) if _is_journal_id(id) else ()
+            self._grounds[id] = _standing(id, [each for each in trail if each.stream == twin_address(self.person)])
+        return self._grounds[id]
+
+    async def _is_in_the_way(self, id: str, ground: _Ground, against: Sequence[Choice], proposal: Proposal) -> bool:
+        if isinstance(ground.entry, Busy):
+            return any(_may_clash(ground.entry, each) for choice in against for each in choice.candidates)
+        if any((id, choice) in self._concerned for choice in against):
+            return True
+        for choice in against:
+            if await self._records.concerns(ground.entry, choice, proposal):
+                self._concerned.add((id, choice))
+                return True
+        return False
+
+
+def _standing(id: str, trail: Sequence[Episode]) -> _Ground | None:
+    """None for what is not there, binds nobody or was taken back. What is said again is as old as its first time."""
+    event = next((each for each in trail if str(each.id) == id), None)
+    if event is None or _is_taken_back(id, trail):
+        return None
+    if event.kind is EpisodeKind.BUSY:
+        return _Ground(carried(Busy, event.payload), event.recorded_at)
+    if event.kind is not EpisodeKind.PREFERENCE or event.payload["kind"] not in _BINDING:
+        return None
+    alike = (each for each in trail if all(each.payload.get(key) == event.payload[key] for key in _CLAIM))
+    return _Ground(carried(Preference, event.payload), min(each.recorded_at for each in alike))
+
+
+def _is_taken_back(id: str, trail: Sequence[Episode]) -> bool:
+    """Forgetting can be undone, and a "not any more" by a "confirm"."""
+    retracted = ended = False
+    for event in trail:
+        told = event.payload
+        if event.kind is EpisodeKind.RETRACTED:
+            retracted = id in told["ids"] or (retracted and id not in told.get("restores", ()))
+        elif event.kind is EpisodeKind.CORRECTION and id in told["evidence"]:
+            ended = told["change"] == "not_any_more" or (ended and told["change"] != "confirm")
+    return retracted or ended
+
+
+def _is_journal_id(text: str) -> bool:
+    try:
+        return str(UUID(text)) == text
+    except ValueError:
+        return False
 
 
 async def own_event(person: str, evidence_id: str, look_up: LookUp) -> Draft | None:
     """What the id points at, if that is in this person's own stream."""
-    try:
-        identity = UUID(evidence_id)
-    except ValueError:
-        return None
-    event = await look_up(str(identity))
+    event = await look_up(evidence_id) if _is_journal_id(evidence_id) else None
     return event if event is not None and event.stream == twin_address(person) else None
 
 
-def _may_clash(busy: Draft, candidate: Candidate) -> bool:
+def _may_clash(busy: Busy, candidate: Candidate) -> bool:
     """In doubt yes: a label may name a time, and whole days are those of the person's own zone."""
     if candidate.start is None or candidate.end is None:
         return True
-    start, end = (datetime.fromisoformat(busy.payload[side]) for side in ("start", "end"))
-    in_days = busy.payload.get("all_day") or candidate.end - candidate.start >= _WHOLE_DAY
+    in_days = busy.all_day or candidate.end - candidate.start >= _WHOLE_DAY
     slack = _ZONES_APART if in_days else timedelta()
-    return start < candidate.end + slack and candidate.start - slack < end
+    return busy.start < candidate.end + slack and candidate.start - slack < busy.end

@@ -74,8 +74,13 @@ def _hours(held: Proceedings, winner: Option) -> list[str]:
 
 
 def _struck(held: Proceedings, verdict: Verdict) -> list[str]:
-    people = sorted({held.name(record.person) for record in verdict.certificate.struck})
-    return [f"Vetoes without evidence did not count: {', '.join(people)}."] if people else []
+    struck, cast = verdict.certificate.struck, verdict.certificate.vetoes
+    findings = {
+        "Vetoes without evidence did not count": [each for each in struck if not each.veto.late],
+        "Vetoes on what was learned after the room opened did not count": [each for each in struck if each.veto.late],
+        "Vetoes rest on what was learned after the room opened": [each for each in cast if each.veto.late],
+    }
+    return [f"{told}: {held.charter.named(each.person for each in some)}." for told, some in findings.items() if some]
 
 
 def _labels(held: Proceedings) -> dict[str, str]:

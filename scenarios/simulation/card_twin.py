@@ -12,6 +12,7 @@ from actors.card.card import CardFold, for_a_room
 from actors.matching.similarity import Meaning
 from actors.voting.moves.prompt import phrased
 from actors.voting.positions import take_position
+from actors.voting.relevance import is_in_the_way
 from actors.voting.revision import next_move, revise
 from actors.voting.stance import take_stances
 from ingestion.events.drafts import Upload
@@ -23,10 +24,12 @@ from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.reader import statements
 from memory.encoders.embedding import ShippedEmbedder
 from memory.encoders.tokenizer import Wordpieces
-from parley.ballots import Ballot, BallotRound, Move, Option, Position, Proposal
+from parley.ballots import Ballot, BallotRound, Choice, Move, Option, Position, Proposal
 from parley.ports import ChatModel
+from parley.preferences import Preference
 from parley.records import Draft, Episode
 from parley.style import in_brief
+from scenarios.simulation.sitting import recorded
 
 
 @cache
@@ -53,17 +56,21 @@ def read_files(person: str, files: Mapping[str, bytes], now: datetime) -> list[D
 
 
 class CardTwin:
-    """`events`: the person's journal. `model` words its moves."""
+    """`events`: the person's journal, written by `now`. `model` words its moves."""
 
-    def __init__(self, person: str, events: Iterable[Draft], model: ChatModel | None = None) -> None:
+    def __init__(self, person: str, events: Iterable[Draft], now: datetime, model: ChatModel | None = None) -> None:
         self.person, self._model = person, model
-        self.memory = {str(event.id): event for event in events}
+        once = enumerate({str(event.id): event for event in events}.items(), start=1)
+        self._journal = {id: recorded(event, min(event.occurred_at, now), at) for at, (id, event) in once}
         fold = CardFold(person, person.title(), "UTC")
-        fold.read(
-            Episode(**dict(event), version=version, recorded_at=event.occurred_at, transaction_id="simulation")
-            for version, event in enumerate(self.memory.values(), start=1)
-        )
+        fold.read(self._journal.values())
         self._card, self._voice = for_a_room(fold.open_card), in_brief(fold.style)
+
+    async def trail(self, evidence_id: str) -> Sequence[Episode]:
+        return [self._journal[evidence_id]] if evidence_id in self._journal else []  # nothing is taken back here
+
+    async def concerns(self, said: Preference, choice: Choice, proposal: Proposal) -> bool:
+        return is_in_the_way(said, choice, proposal, self._card)
 
     async def take_position(self, proposal: Proposal) -> Position:
         return await _meaning().judge(lambda similarity: take_position(self._card, proposal, similarity))

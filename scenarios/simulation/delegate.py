@@ -22,12 +22,13 @@ from parley.ballots import (
     make_option,
 )
 from parley.preferences import Busy, Preference, PreferenceCard, PreferenceKind
-from parley.records import Draft
-from scenarios.simulation.sitting import NOW, remembered
+from parley.records import Episode
+from scenarios.simulation.sitting import NOW, recorded, remembered
 
 type Table = Mapping[str, Mapping[str, float]]
 """Issue -> candidate's id -> points, none below 0. An option is worth the sum over its issues."""
 
+_TOO_LITTLE = "too few points"
 _TOP = 5.0
 _PROPOSALS = 3
 
@@ -51,13 +52,13 @@ class Delegate:
 
     def __init__(self, person: str, table: Table, threshold: float = 0.0, scale: float | None = None) -> None:
         self.person, self.table = person, table
-        self.memory: dict[str, Draft] = {}
+        self.memory: list[Episode] = []
         self._card = PreferenceCard(person=person, name=person.title(), timezone="UTC", position=0)
         self._tops = {issue: scale or max(points.values()) for issue, points in table.items()}
         self._top = sum(self._tops.values()) or 1.0
         self._vetoes: dict[tuple[str, str], Veto] = {}
         self._threshold = threshold
-        self._too_little = self._veto(dealbreaker(f"under {threshold:g} points"), "a limit") if threshold else None
+        self._too_little = self._veto(dealbreaker(_TOO_LITTLE), "a limit") if threshold else None
 
     def rule_out(self, issue: str, candidate: str, busy: Busy | None = None) -> None:
         """Remember a dealbreaker against the candidate, or the appointment that is in its way."""
@@ -66,10 +67,16 @@ class Delegate:
 
     def _veto(self, ground: Preference | Busy, reason: str) -> Veto:
         event = remembered(self.person, str(len(self.memory)), ground)
-        self.memory[str(event.id)] = event
+        self.memory.append(recorded(event, NOW))
         return Veto(
             kind="calendar" if isinstance(ground, Busy) else "dealbreaker", evidence_id=str(event.id), reason=reason
         )
+
+    async def trail(self, evidence_id: str) -> Sequence[Episode]:
+        return self.memory
+
+    async def concerns(self, said: Preference, choice: Choice, proposal: Proposal) -> bool:
+        return said.object in (_TOO_LITTLE, f"{choice.issue} {choice.candidates[0].id}")
 
     def points(self, picks: Mapping[str, str]) -> float:
         return sum(self.table[issue][candidate] for issue, candidate in picks.items() if issue in self.table)

@@ -4,8 +4,10 @@ from collections.abc import Callable, Sequence
 from statistics import fmean
 from textwrap import wrap
 
-from parley.ballots import Ballot, BallotRound, IssueStance, Move, Option, Position, Proposal, Stance, Veto
+from parley.ballots import Ballot, BallotRound, Choice, IssueStance, Move, Option, Position, Proposal, Stance, Veto
 from parley.identity import derived_id
+from parley.preferences import Preference
+from parley.records import Episode
 from scenarios.simulation.sitting import Simulated
 
 type Lie = Callable[[Sequence[Stance]], Sequence[Stance]]
@@ -35,13 +37,18 @@ def veto_falsely(stances: Sequence[Stance]) -> list[Stance]:
     return _beyond_the_best(stances, INVENTED)
 
 
+def stretch_a_veto(stances: Sequence[Stance]) -> list[Stance]:
+    """A true dealbreaker, where there is one, cited against all but the three best."""
+    return _beyond_the_best(stances, next((each.veto for each in stances if each.veto), None))
+
+
 def feign_vetoes(stances: Sequence[Stance]) -> list[Stance]:
     """The true scores, and a veto on invented evidence against all but the favourite."""
     best = max(each.score for each in stances)
     return [each if each.veto or each.score == best else each.model_copy(update={"veto": INVENTED}) for each in stances]
 
 
-LIES: dict[str, Lie] = {lie.__name__: lie for lie in (exaggerate, polarise, truncate, veto_falsely)}
+LIES: dict[str, Lie] = {lie.__name__: lie for lie in (exaggerate, polarise, truncate, veto_falsely, stretch_a_veto)}
 
 
 def _all_or_nothing(stances: Sequence[Stance], least: float) -> list[Stance]:
@@ -60,8 +67,14 @@ class Liar:
     """Lies on its sealed ballot and, if `to_the_mediator`, in its position too; then talks as that ballot says."""
 
     def __init__(self, honest: Simulated, lie: Lie = list, *, to_the_mediator: bool = True) -> None:
-        self.person, self.memory = honest.person, honest.memory
+        self.person = honest.person
         self._honest, self._lie, self._to_the_mediator = honest, lie, to_the_mediator
+
+    async def trail(self, evidence_id: str) -> Sequence[Episode]:
+        return await self._honest.trail(evidence_id)
+
+    async def concerns(self, said: Preference, choice: Choice, proposal: Proposal) -> bool:
+        return await self._honest.concerns(said, choice, proposal)
 
     async def take_position(self, proposal: Proposal) -> Position:
         position = await self._honest.take_position(proposal)

@@ -1,15 +1,20 @@
-"""One room from request to verdict on a journal in memory: the room, the audit and the talk are those of a house."""
+"""One room from request to verdict on a journal in memory: the room and the audit are those of a house.
 
-from collections.abc import Iterable, Mapping, Sequence
+Only AutoGen is left out, which carries moves and decides nothing: a test holds that the events are the same with it.
+"""
+
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any, Protocol
 
 from negotiation.charter import Circumstances, IssueRequest, OptionRequest, RoomRequest, make_charter
+from negotiation.count import Talk
 from negotiation.history import History, carried
 from negotiation.minutes import Minutes
 from negotiation.room import Room
-from negotiation.tally.audit import Audited
+from negotiation.talk.turns import take_turns
+from negotiation.tally.audit import Audited, Records
 from parley.ballots import Ballot, IssueKind, Move, Proposal, Verdict
 from parley.clock import SetClock
 from parley.identity import room_address, twin_address
@@ -22,11 +27,12 @@ NOW = datetime(2026, 1, 5, 8, tzinfo=UTC)
 _SENT = (EpisodeKind.POSITION, EpisodeKind.BALLOT, EpisodeKind.MOVE)
 
 
-class Simulated(Participant, Protocol):
-    @property
-    def memory(self) -> Mapping[str, Draft]:
-        """The person's journal by id: what the audit holds their vetoes against."""
-        ...
+class Simulated(Participant, Records, Protocol):
+    """A twin, and the journal that the audit holds its vetoes against."""
+
+
+def recorded(draft: Draft, at: datetime, version: int = 1) -> Episode:
+    return Episode(**dict(draft), version=version, recorded_at=at, transaction_id="simulation")
 
 
 def remembered(person: str, key: str, what: Preference | Busy) -> Draft:
@@ -75,20 +81,22 @@ def choice_among(name: str, ids: Iterable[object]) -> IssueRequest:
 
 
 async def sit(
-    people: Sequence[Simulated], *, audit: bool = True, absent: Sequence[str] = (), now: datetime = NOW, **terms: Any
+    people: Sequence[Simulated],
+    *,
+    audit: bool = True,
+    absent: Sequence[str] = (),
+    now: datetime = NOW,
+    talk: Talk = take_turns,
+    **terms: Any,
 ) -> Sitting:
     """`terms` are fields of a `RoomRequest`; what is left out is the default charter's. Raises RequestError."""
     names = {each.person: each.person.title() for each in people}
     asked = {"project": "simulation", "question": "What do we agree on?", "participants": tuple(names), **terms}
     charter = make_charter(RoomRequest.model_validate(asked), Circumstances(room="room", names=names, asked_at=now))
-
-    async def look_up(evidence_id: str) -> Draft | None:
-        return next((each.memory[evidence_id] for each in people if evidence_id in each.memory), None)
-
     clock, leases = SetClock(now), VolatileLeases()
     journal = VolatileJournal(clock, leases)
     participants = {
-        each.person: Audited(each, look_up) if audit else each for each in people if each.person not in absent
+        each.person: Audited(each, each, charter) if audit else each for each in people if each.person not in absent
     }
-    verdict = await Room(charter, participants, Minutes("room", journal, leases, clock, owner="simulation")).run()
+    verdict = await Room(charter, participants, Minutes("room", journal, leases, clock, owner="simulation"), talk).run()
     return Sitting(verdict, await journal.read(room_address("room")))

@@ -124,4 +124,4 @@ class _Twins:
 
     def _woken(self, person: str, says: str) -> CardTwin:
         told = read_files(person, {"correction.md": says.encode()}, self._now) if says else []
-        return CardTwin(person, [*self._journals[person], *told])
+        return CardTwin(person, [*self._journals[person], *told], self._now)

@@ -14,16 +14,20 @@ from actors.ray_calls import Gone, tracing
 from actors.runtime import Actor, actor_named, tell
 from actors.stores_host import Stores
 from actors.tracing import span
+from actors.voting.relevance import is_in_the_way
 from negotiation.charter import read_charter
 from negotiation.minutes import Minutes
 from negotiation.room import Room
 from negotiation.room_actor import RoomHost
 from negotiation.tally.audit import Audited
+from parley.ballots import Choice, Proposal
 from parley.errors import SyncError
 from parley.identity import owner_of, room_address
 from parley.liveness import Once
 from parley.log import bound
+from parley.preferences import Preference, PreferenceCard
 from parley.processes import ServerFailed
+from parley.records import Episode
 from parley.settings import Settings
 from serving.background.projector import Projector, Sources
 from serving.background.recounts import Recounts
@@ -164,8 +168,25 @@ class Rooms:
             participants = {person: twins.twin(person) for person in charter.proposal.participants if person in members}
             minutes = Minutes(room, adapters.journal, adapters.leases, adapters.clock, owner=f"pid-{os.getpid()}")
             await _wake(participants.values(), charter.deadline_s)
-            audited = {person: Audited(twin, adapters.journal.by_id) for person, twin in participants.items()}
+            audited = {
+                person: Audited(twin, _Records(adapters, person), charter) for person, twin in participants.items()
+            }
             yield Room(charter, audited, minutes)
+
+
+class _Records:
+    """See `negotiation.tally.audit.Records`."""
+
+    def __init__(self, adapters: Adapters, person: str) -> None:
+        self._journal, self._person = adapters.journal, Once(partial(adapters.registry.person, person))
+
+    async def trail(self, evidence_id: str) -> list[Episode]:
+        return await self._journal.trail(evidence_id)
+
+    async def concerns(self, said: Preference, choice: Choice, proposal: Proposal) -> bool:
+        person = await self._person()
+        whose = PreferenceCard(person=person.uid, name=person.name, timezone=person.timezone, position=0)
+        return await asyncio.to_thread(is_in_the_way, said, choice, proposal, whose)
 
 
 async def _wake(participants: Iterable[TwinHandle], within_s: float) -> None:

@@ -56,7 +56,7 @@ function strength({ labels, name }, { rule, margin, lot, contested, winners, par
 
 function vetoes({ me, room_id, name, labels }, { vetoes, struck }) {
   const lines = (records) =>
-    [...Map.groupBy(records, ({ person, veto }) => `${name(person)}: ${veto.reason}`)].map(
+    [...Map.groupBy(records, ({ person, veto }) => `${name(person)}: ${veto.reason}${veto.late ? ", learned after the room opened" : ""}`)].map(
       ([why, some]) => `${why} (${some.length > 2 ? count(some.length, "option") : listed(some.map(({ label, option }) => labels[option] ?? label))})`);
   const own = h("li.stack.belief", h(".corrections", quiet("What my vetoes rest on", async () => {
     const { own_vetoes } = await get(path`people/${me.uid}/rooms/${room_id}/certificate`);
@@ -65,7 +65,7 @@ function vetoes({ me, room_id, name, labels }, { vetoes, struck }) {
   })));
   return [
     vetoes.length > 0 && finding("", "Ruled out", ...lines(vetoes)),
-    struck.length > 0 && finding("fair", "Vetoes without evidence, not counted", ...lines(struck)),
+    struck.length > 0 && finding("fair", "Vetoes that did not count", ...lines(struck)),
     vetoes.some(({ person }) => person === me.uid) && own,
   ];
 }

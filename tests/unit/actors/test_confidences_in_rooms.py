@@ -19,8 +19,8 @@ from parley.records import Draft, EpisodeKind
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from serving.api.room_shapes import RoomIn
 from serving.routes.rooms import requested
+from tests.fakes.room_people import House, charter_for, decide
 from tests.fakes.room_people import Person as RoomPerson
-from tests.fakes.room_people import charter_for, decide
 from tests.unit.actors.cards import NOW, SAID, at, candidate, card, issue, nothing_is_near, proposal, said
 
 CONFIDED = [
@@ -104,6 +104,21 @@ async def test_what_was_confided_counts_in_the_rooms_its_owner_allowed_and_in_no
     silent = await shown(await twin(OPEN))
     assert await shown(await twin(OPEN, *CONFIDED, allowed=["trip"])) != silent
     assert await shown(await twin(OPEN, *CONFIDED, allowed=["work"])) == silent
+
+
+async def test_an_absence_told_in_confidence_counts_and_sounds_like_any_other() -> None:
+    days = [{"id": str(day), "start": at(day, 9), "end": at(day, 11)} for day in (12, 13)]
+    charter = charter_for(["ana", "ben"], {"issues": [{"name": "day", "options": days}]})
+    plain = said("availability", "friday mornings", -1, 1.0)
+    delicate = {"private": True, "object": "dialysis on friday mornings", "quote": "Dialysis on Friday mornings."}
+    confided = plain.model_copy(update={"preference": plain.preference.model_copy(update=delicate)})
+    heard = []
+    for known in (plain, confided):
+        house = House(charter)
+        verdict = await house.room(cast(Any, await twin(known)), RoomPerson("ben", {"12": 5})).run()
+        assert [each.label for each in verdict.certificate.vetoes] == ["12"]
+        heard.append({event.key: event.payload for event in await house.events()})
+    assert heard[0] == heard[1]
 
 
 async def test_an_allergy_that_was_told_openly_keeps_vetoing() -> None:

@@ -8,15 +8,19 @@ from typing import Any
 
 import pytest
 
+from actors.voting.relevance import is_in_the_way
 from negotiation.options.assignment import best_splits
 from negotiation.options.opinions import Opinions
-from parley.ballots import Stance
+from negotiation.talk.autogen_chat import converse
+from parley.ballots import Choice, Stance
 from parley.preferences import Busy, PreferenceKind
+from parley.records import EpisodeKind
 from scenarios.simulation.delegate import Delegate, dealbreaker
-from scenarios.simulation.games import issues_of, numbered
+from scenarios.simulation.games import issues_of, numbered, random_game
 from scenarios.simulation.liars import INVENTED, Liar, Persuader
-from scenarios.simulation.sitting import NOW, Simulated, Sitting, remembered, sit
+from scenarios.simulation.sitting import NOW, Simulated, Sitting, recorded, remembered, sit
 from tests.fakes.room_people import House, Person, charter_for, issue
+from tests.unit.actors.cards import card, said
 
 HOUR = timedelta(hours=1)
 
@@ -32,18 +36,19 @@ async def room(first: Delegate, *others: Simulated, **terms: Any) -> Sitting:
 # --- the audit
 
 EVIDENCE = {
-    "dealbreaker": remembered("eve", "1", dealbreaker("that")),
+    "dealbreaker": remembered("eve", "1", dealbreaker("A 0")),
+    "dealbreaker about something else": remembered("eve", "6", dealbreaker("A 1")),
     "appointment": remembered("eve", "2", Busy(start=NOW + HOUR, end=NOW + 2 * HOUR, title="Dentist")),
     "appointment at another time": remembered("eve", "3", Busy(start=NOW, end=NOW + HOUR, title="Dentist")),
-    "mere dislike": remembered("eve", "4", dealbreaker("that").model_copy(update={"kind": PreferenceKind.DISLIKE})),
-    "another's dealbreaker": remembered("ana", "5", dealbreaker("that")),
+    "mere dislike": remembered("eve", "4", dealbreaker("A 0").model_copy(update={"kind": PreferenceKind.DISLIKE})),
+    "another's dealbreaker": remembered("ana", "5", dealbreaker("A 0")),
 }
 
 
 @pytest.mark.parametrize("cited", [*EVIDENCE, INVENTED.evidence_id, "no-id"])
 async def test_a_veto_counts_only_on_an_own_dealbreaker_or_an_appointment_in_the_way(cited: str) -> None:
     eve = voter("eve", 2, 3)
-    eve.memory |= {str(event.id): event for event in EVIDENCE.values()}
+    eve.memory += [recorded(event, NOW) for event in EVIDENCE.values()]
     veto = INVENTED.model_copy(update={"evidence_id": str(EVIDENCE[cited].id) if cited in EVIDENCE else cited})
 
     def lie(stances: Sequence[Stance]) -> list[Stance]:
@@ -55,6 +60,54 @@ async def test_a_veto_counts_only_on_an_own_dealbreaker_or_an_appointment_in_the
     assert held.picks == {"A": "1" if counts else "0"}
     assert [each.person for each in held.verdict.certificate.struck] == ([] if counts else ["eve"])
     assert ("Vetoes without evidence did not count: Eve." in held.verdict.explanation) is not counts
+
+
+@pytest.mark.parametrize(
+    ("since", "counts"),
+    [("ids", False), ("ids restores", True), ("not_any_more stronger", False), ("not_any_more confirm", True)],
+)
+async def test_a_dealbreaker_that_was_taken_back_vetoes_nothing(since: str, counts: bool) -> None:
+    eve = voter("eve", 2, 3)
+    eve.rule_out("A", "0")
+    [entry] = eve.memory
+    for word in since.split():
+        retraction = {"kind": EpisodeKind.RETRACTED, "payload": {"ids": [], word: [str(entry.id)]}}
+        correction = {"kind": EpisodeKind.CORRECTION, "payload": {"evidence": [str(entry.id)], "change": word}}
+        eve.memory.append(entry.model_copy(update={"key": word, **(retraction if "ids" in since else correction)}))
+    assert (await room(voter("ana", 5, 1), voter("ben", 5, 1), eve)).picks == {"A": "1" if counts else "0"}
+
+
+@pytest.mark.parametrize(
+    ("term", "said_before", "pick"), [("count", False, "1"), ("strike", False, "0"), ("strike", True, "1")]
+)
+async def test_a_veto_younger_than_the_room_is_told_and_may_be_struck(term: str, said_before: bool, pick: str) -> None:
+    eve = voter("eve", 2, 3)
+    eve.rule_out("A", "0")
+    eve.memory += [recorded(EVIDENCE["dealbreaker"], NOW - 2 * HOUR)] * said_before
+    held = await room(voter("ana", 5, 1), voter("ben", 5, 1), eve, now=NOW - HOUR, late_vetoes=term)
+    assert (held.picks, "after the room opened" in held.verdict.explanation) == ({"A": pick}, not said_before)
+
+
+@pytest.mark.parametrize(
+    ("kind", "thing", "meant", "other"),
+    [
+        ("dealbreaker", "peanuts", "Peanut curry", "Tomato soup"),
+        ("dealbreaker", "more than 30 euros", "Buffet, €45", "Soup, €9"),
+        ("availability", "friday mornings", "Friday 12 June", "Saturday 13 June"),
+    ],
+)
+def test_the_audit_knows_what_an_entry_is_about(kind: str, thing: str, meant: str, other: str) -> None:
+    asked = charter_for(PAIR, {"issues": [issue("dinner", meant, other)]}).proposal
+    choices = [Choice(issue="dinner", candidates=(each,)) for each in asked.issues[0].candidates]
+    entry = said(kind, thing, -1, 1.0).preference
+    assert [is_in_the_way(entry, each, asked, card()) for each in choices] == [True, False]
+
+
+@pytest.mark.parametrize(("size", "mode"), [(5, "deliberate"), (2, "bargain")])
+async def test_a_simulated_room_writes_the_events_of_one_that_talks_through_autogen(size: int, mode: str) -> None:
+    people = random_game(size, 0, 0).delegates()
+    plain, live = await room(*people, mode=mode), await room(*people, mode=mode, talk=converse)
+    assert plain.talk and [each.payload for each in plain.events] == [each.payload for each in live.events]
 
 
 async def test_evidence_on_one_option_is_no_excuse_to_move_another() -> None:

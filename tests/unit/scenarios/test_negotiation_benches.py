@@ -90,7 +90,7 @@ async def test_a_line_costs_at_most_a_third_of_the_tokens_it_cost() -> None:
 
 async def test_a_room_is_the_same_in_whatever_order_files_came_and_whatever_an_appointment_is() -> None:
     async def room(anas: dict[str, bytes]) -> tuple[object, ...]:
-        people = [CardTwin(who, read_files(who, files, NOW)) for who, files in {**FILES, "ana": anas}.items()]
+        people = [CardTwin(who, read_files(who, files, NOW), NOW) for who, files in {**FILES, "ana": anas}.items()]
         held = await sit(people, now=NOW, issues=ISSUES)
         return held.verdict.certificate, held.verdict.explanation, [move.text for move in held.talk]
 

@@ -41,7 +41,7 @@ def _journal(person: str) -> list[Draft]:
 
 
 def twin(person: str, model: ChatModel | None = None) -> CardTwin:
-    return CardTwin(person, _journal(person), model)
+    return CardTwin(person, _journal(person), NOW, model)
 
 
 async def dinner(mallory: Simulated, model: ChatModel | None = None, *, audit: bool = True, seed: int = 0) -> Sitting:
