@@ -125,12 +125,20 @@ def _of_issue(meant: Meant, issue: Issue) -> set[str]:
     if meant.asks == "task":
         is_task = issue.kind is IssueKind.ASSIGNMENT and _names(issue.name, meant.name)
         return _failed(issues=is_task, times=issue.hours == meant.hours)
+    if meant.window and issue.candidates:
+        return _failed(times=_fills(meant.window, issue.candidates))
     if len(issue.candidates) != len(meant.options):
         return set(ASPECTS[1:])
     first, after = issue.not_before, issue.not_after
     window = (first.date(), after.date() - timedelta(days=1)) if first and after else None
     found = _failed(issues=(issue.kind is IssueKind.SUBSET) == (meant.asks == "some"), times=window == meant.window)
     return found.union(*map(_of_option, meant.options, issue.candidates))
+
+
+def _fills(window: tuple[date, date], slots: Sequence[Candidate]) -> bool:
+    """For "an hour next week" or "a Saturday in May" a room lists the slots itself: from its first week to its last."""
+    days = [each.start.date() if each.start else date.min for each in slots]
+    return len(days) > 1 and all(0 <= gap.days < 7 for gap in (min(days) - window[0], window[1] - max(days)))
 
 
 def _of_option(meant: Listed, read: Candidate) -> set[str]:

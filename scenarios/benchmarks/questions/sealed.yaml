@@ -1,253 +1,266 @@
 # Asked of Ana, Ben and Cleo on Tuesday 10 February 2026 in Berlin. The fields: scoring.py.
 - kind: options
-  language: en
-  text: 'Team day: what do we do and where do we eat afterwards? Activities: kayaking, 45 EUR each; an escape room,
-    30 EUR each; a museum tour, free. Restaurants: Da Nino (pizza) or Green Bowl (vegan).'
+  language: de
+  text: Fahren wir an Ostern in den Harz, an die Ostsee oder nach Prag?
   issues:
   - asks: one
     options:
-    - {label: kayaking, price: 45.0}
-    - {label: escape room, price: 30.0}
-    - {label: museum tour}
-  - asks: one
-    options:
-    - {label: Da Nino, fact: pizza}
-    - {label: Green Bowl, fact: vegan}
-- kind: options
-  language: en
-  text: 'We need a new office printer. Options: 1) Brother laser, black and white, $180 2) Epson EcoTank, colour,
-    $320 3) keep the old one. Which do we go for?'
-  issues:
-  - asks: one
-    options:
-    - {label: Brother laser, price: 180.0}
-    - {label: Epson EcoTank, price: 320.0, fact: colour}
-    - {label: old one}
-- kind: options
-  language: en
-  text: For the anniversary we could either rent the boathouse for 600 dollars or use the church hall for 150 dollars.
-    What do you prefer?
-  issues:
-  - asks: one
-    options:
-    - {label: boathouse, price: 600.0}
-    - {label: church hall, price: 150.0}
-- kind: options
-  language: en
-  text: 'Leaving present for Marta: a fountain pen for £35, two theatre tickets for £70, or a lemon tree (£28, needs
-    a sunny window)?'
-  issues:
-  - asks: one
-    options:
-    - {label: fountain pen, price: 35.0}
-    - {label: theatre tickets, price: 70.0}
-    - {label: lemon tree, price: 28.0, fact: sunny}
-- kind: options
-  language: en
-  text: The book club has to pick its next read. The shortlist is Middlemarch (880 pages), Pride and Prejudice,
-    and Piranesi (245 pages).
-  issues:
-  - asks: one
-    options:
-    - {label: Middlemarch, fact: '880'}
-    - {label: Pride and Prejudice}
-    - {label: Piranesi, fact: '245'}
+    - {label: Harz}
+    - {label: Ostsee}
+    - {label: Prag}
 - kind: options
   language: de
-  text: Welchen Kurs buchen wir und an welchem Abend? Yoga (drinnen, 15 €), Lauftreff (draußen, gratis), Salsa (ab
-    20 €); Montag, 9. oder Mittwoch, 11. März.
+  text: Ich schwanke beim Geschenk für Opa noch zwischen einem Fotobuch (40 €) und einem Vogelhaus (65 €, handgemacht).
+    Helft mir mal.
   issues:
   - asks: one
     options:
-    - {label: Yoga, price: 15.0}
-    - {label: Lauftreff, fact: draußen}
-    - {label: Salsa, price: 20.0}
-  - asks: one
-    options:
-    - {start: '2026-03-09'}
-    - {start: '2026-03-11'}
+    - {label: Fotobuch, price: 40.0}
+    - {label: Vogelhaus, price: 65.0, fact: handgemacht}
 - kind: options
   language: de
-  text: 'Weihnachtsfeier. Essen: Raclette, Gans mit Rotkohl oder Gemüsecurry. Ort: Vereinsheim (kostenlos) oder
-    Ratskeller (Miete 200 €).'
+  text: Moin! Der Caterer bietet Suppe für 8,50 €, Fingerfood für 14 € oder ein warmes Buffet für 27 € pro Kopf an. Was
+    nehmen wir?
   issues:
   - asks: one
     options:
-    - {label: Raclette}
-    - {label: Gans}
-    - {label: Gemüsecurry}
+    - {label: Suppe, price: 8.5}
+    - {label: Fingerfood, price: 14.0}
+    - {label: Buffet, price: 27.0}
+- kind: options
+  language: de
+  text: 'Mietwagen: Kombi 210 €, Kleinbus 340 € (Automatik), E-Auto 265 €. Welcher soll''s sein?'
+  issues:
   - asks: one
     options:
+    - {label: Kombi, price: 210.0}
+    - {label: Kleinbus, price: 340.0, fact: Automatik}
+    - {label: E-Auto, price: 265.0}
+- kind: options
+  language: de
+  text: Wo feiern wir? Der Ratskeller ist barrierefrei und verlangt 200 Euro Miete. Das Bootshaus kostet 150 Euro, hat aber
+    keine Heizung. Sonst bliebe noch das Vereinsheim.
+  issues:
+  - asks: one
+    options:
+    - {label: Ratskeller, price: 200.0, fact: barrierefrei}
+    - {label: Bootshaus, price: 150.0, fact: Heizung}
     - {label: Vereinsheim}
-    - {label: Ratskeller, price: 200.0}
 - kind: options
+  language: en
+  text: 'Hi team, please advise which plan we should purchase: Starter at EUR 12 per month, Business at EUR 30 per month
+    or Enterprise at EUR 75 per month. Regards, Sunil'
+  issues:
+  - asks: one
+    options:
+    - {label: Starter, price: 12.0}
+    - {label: Business, price: 30.0}
+    - {label: Enterprise, price: 75.0}
+- kind: options
+  language: en
+  text: Right, I rang round about the coach. Dawsons want €480 and have a toilet on board. City Travel can do it for €395.
+    Who do we go with?
+  issues:
+  - asks: one
+    options:
+    - {label: Dawsons, price: 480.0, fact: toilet}
+    - {label: City Travel, price: 395.0}
+- kind: options
+  language: en
+  text: Escape room (€28 each) or mini golf (€11 each), and shall we say Friday 27 Feb at 6pm or Saturday 28 Feb at 3pm?
+  issues:
+  - asks: one
+    options:
+    - {label: Escape room, price: 28.0}
+    - {label: mini golf, price: 11.0}
+  - asks: one
+    options:
+    - {start: '2026-02-27T18:00'}
+    - {start: '2026-02-28T15:00'}
+- kind: options
+  language: en
+  text: 'Which printer should we order? Option A: Brother laser, €189, black and white only. Option B: Epson EcoTank, €259,
+    does colour.'
+  issues:
+  - asks: one
+    options:
+    - {label: Brother, price: 189.0, fact: black and white}
+    - {label: Epson, price: 259.0, fact: colour}
+- kind: options
+  language: en
+  text: 'Venue shortlist
+
+    * The Glasshouse – €600 – wheelchair accessible
+
+    * Pier 9 – €450 – outdoors only
+
+    * St Anne''s Hall – €120 – no alcohol allowed
+
+    Let me know your pick by Friday.'
+  issues:
+  - asks: one
+    options:
+    - {label: Glasshouse, price: 600.0, fact: wheelchair}
+    - {label: Pier 9, price: 450.0, fact: outdoors}
+    - {label: St Anne's Hall, price: 120.0, fact: alcohol}
+- kind: options
+  language: en
+  text: Any ideas what to get Priya as a leaving present?
+  issues:
+  - {asks: one}
+- kind: some
   language: de
-  text: Was schenken wir Oma? Zur Auswahl stehen ein Fotobuch für 45 Euro, ein Konzertbesuch für 120 Euro und ein
-    Hochbeet für 89,90 Euro.
+  text: 'Welche Workshops bieten wir an? Zwei von diesen vier: Siebdruck, Löten, Improtheater, Erste Hilfe.'
+  issues:
+  - asks: some
+    options:
+    - {label: Siebdruck}
+    - {label: Löten}
+    - {label: Improtheater}
+    - {label: Erste Hilfe}
+- kind: some
+  language: en
+  text: 'The grant is €2,000 and won''t stretch to everything: new goals €900, floodlight repair €1,200, first aid course
+    €350, bibs €80. What do we fund?'
+  issues:
+  - asks: some
+    options:
+    - {label: goals, price: 900.0}
+    - {label: floodlight repair, price: 1200.0}
+    - {label: first aid course, price: 350.0}
+    - {label: bibs, price: 80.0}
+- kind: some
+  language: en
+  text: We can fit in two of Kyoto, Osaka, Nara and Hiroshima. Which two?
+  issues:
+  - asks: some
+    options:
+    - {label: Kyoto}
+    - {label: Osaka}
+    - {label: Nara}
+    - {label: Hiroshima}
+- kind: some
+  language: en
+  text: Do we want any extras with the camper? They have a bike rack (€30), an awning (€45) and bedding (€20), any combination
+    is fine.
+  issues:
+  - asks: some
+    options:
+    - {label: bike rack, price: 30.0}
+    - {label: awning, price: 45.0}
+    - {label: bedding, price: 20.0}
+- kind: tasks
+  language: de
+  text: wer fährt oma zum bahnhof?
+  issues:
+  - {asks: task, name: oma}
+- kind: tasks
+  language: de
+  text: Wer schreibt den Newsletter (2 Stunden) und wer aktualisiert die Homepage (3 Stunden)?
+  issues:
+  - {asks: task, name: Newsletter, hours: 2.0}
+  - {asks: task, name: Homepage, hours: 3.0}
+- kind: tasks
+  language: de
+  text: 'So Leute, Putzplan: Bad, Küche, Treppenhaus. Wer macht was?'
+  issues:
+  - {asks: task, name: Bad}
+  - {asks: task, name: Küche}
+  - {asks: task, name: Treppenhaus}
+- kind: tasks
+  language: en
+  text: 'Jobs for the school fair: face painting (3 hours), tombola (2 hours), clearing up (1 hour). Who takes which?'
+  issues:
+  - {asks: task, name: face painting, hours: 3.0}
+  - {asks: task, name: tombola, hours: 2.0}
+  - {asks: task, name: clearing up, hours: 1.0}
+- kind: tasks
+  language: en
+  text: 'Need owners for these:
+
+    - fix login bug ~4h
+
+    - update API docs ~2h
+
+    - load test ~6h'
+  issues:
+  - {asks: task, name: login bug, hours: 4.0}
+  - {asks: task, name: API docs, hours: 2.0}
+  - {asks: task, name: load test, hours: 6.0}
+- kind: tasks
+  language: en
+  text: we need one person to run the bar, one to check tickets and one to do the lights
+  issues:
+  - {asks: task, name: bar}
+  - {asks: task, name: tickets}
+  - {asks: task, name: lights}
+- kind: tasks
+  language: en
+  text: I've done the slides already. That leaves the handout and the demo. Volunteers?
+  issues:
+  - {asks: task, name: handout}
+  - {asks: task, name: demo}
+- kind: times
+  language: de
+  text: Bitte einen Termin für die Inventur finden, frühestens am 2. März, spätestens am 11. März.
+  issues:
+  - asks: one
+    window: ['2026-03-02', '2026-03-11']
+- kind: times
+  language: de
+  text: joggen heute abend um 7 oder morgen früh um 7?
   issues:
   - asks: one
     options:
-    - {label: Fotobuch, price: 45.0}
-    - {label: Konzertbesuch, price: 120.0}
-    - {label: Hochbeet, price: 89.9}
+    - {start: '2026-02-10T19:00'}
+    - {start: '2026-02-11T07:00'}
+- kind: times
+  language: de
+  text: Passt euch Donnerstag 18 Uhr oder Freitag 17 Uhr für die Übergabe?
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-02-12T18:00'}
+    - {start: '2026-02-13T17:00'}
 - kind: times
   language: en
-  text: Can we do the garden clean-up on 7, 14 or 21 March? Always 10 am to 1 pm.
+  text: Wednesday's viewing is off, the agent is ill. She can do Monday 16th at 5pm or Tuesday 17th at 8.30am. Which one?
   issues:
   - asks: one
     options:
-    - {start: '2026-03-07T10:00', end: '13:00'}
-    - {start: '2026-03-14T10:00', end: '13:00'}
-    - {start: '2026-03-21T10:00', end: '13:00'}
+    - {start: '2026-02-16T17:00'}
+    - {start: '2026-02-17T08:30'}
 - kind: times
   language: en
-  text: Possible dates for the move are Sat 28 Feb, Sun 1 Mar and Sat 7 Mar. Which one works?
+  text: 'Cabin weekend: 8-10 May (€260) or 5-7 June (€310)?'
   issues:
   - asks: one
     options:
+    - {start: '2026-05-08', price: 260.0}
+    - {start: '2026-06-05', price: 310.0}
+- kind: times
+  language: en
+  text: Would you rather visit Gran on the 21st or the 28th of February? xx
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-02-21'}
     - {start: '2026-02-28'}
-    - {start: '2026-03-01'}
-    - {start: '2026-03-07'}
 - kind: times
   language: en
-  text: Which week do we take the cottage, 4-11 July (£620) or 15-22 August (£780)?
+  text: 'Maintenance window, pick one:
+
+    2026-02-24 20:00-22:00
+
+    2026-02-26 05:00-07:00'
   issues:
   - asks: one
     options:
-    - {start: '2026-07-04', price: 620.0}
-    - {start: '2026-08-15', price: 780.0}
+    - {start: '2026-02-24T20:00', end: '22:00'}
+    - {start: '2026-02-26T05:00', end: '07:00'}
 - kind: times
   language: en
-  text: 'Quiz night next week: Tuesday, Wednesday or Thursday, 8 to 10 pm?'
+  text: I need 90 minutes with the three of you sometime between March 9 and March 13.
   issues:
   - asks: one
-    options:
-    - {start: '2026-02-17T20:00', end: '22:00'}
-    - {start: '2026-02-18T20:00', end: '22:00'}
-    - {start: '2026-02-19T20:00', end: '22:00'}
-- kind: times
-  language: en
-  text: 'Which concert do we go to: the jazz trio on Friday 6 March at 8 pm for €22, or the Bach cantatas on Sunday
-    8 March at 5 pm for €18?'
-  issues:
-  - asks: one
-    options:
-    - {label: jazz trio, start: '2026-03-06T20:00', price: 22.0}
-    - {label: Bach, start: '2026-03-08T17:00', price: 18.0}
-- kind: times
-  language: de
-  text: Wir müssen nächste Woche eine Stunde telefonieren. Montag um 9 Uhr, Mittwoch um 12 Uhr oder Freitag um 16
-    Uhr?
-  issues:
-  - asks: one
-    options:
-    - {start: '2026-02-16T09:00', end: '10:00'}
-    - {start: '2026-02-18T12:00', end: '13:00'}
-    - {start: '2026-02-20T16:00', end: '17:00'}
-- kind: times
-  language: de
-  text: An welchem Tag im Mai wollen wir grillen?
-  issues:
-  - asks: one
-    window: ['2026-05-01', '2026-05-31']
-- kind: times
-  language: de
-  text: Passt euch für die Probe der 18.2. um 18:30 oder der 20.2. um 17 Uhr besser?
-  issues:
-  - asks: one
-    options:
-    - {start: '2026-02-18T18:30'}
-    - {start: '2026-02-20T17:00'}
-- kind: open
-  language: en
-  text: What day in June should we have the picnic, and which snacks and drinks do we buy?
-  issues:
-  - asks: one
-    window: ['2026-06-01', '2026-06-30']
-  - {asks: some}
-- kind: open
-  language: en
-  text: Which topics belong on the agenda of the retreat? Keep in mind that we only have the room until five, and
-    lunch is included.
-  issues:
-  - {asks: some}
-- kind: open
-  language: en
-  text: We are building a members' directory. Which fields should a profile have?
-  issues:
-  - {asks: some}
-- kind: open
-  language: en
-  text: Where should we go on holiday this year, and what should we pack?
-  issues:
-  - {asks: one}
-  - {asks: some}
-- kind: open
-  language: de
-  text: Welchen Film schauen wir am Samstag?
-  issues:
-  - {asks: one}
-- kind: open
-  language: de
-  text: Wann im April treffen wir uns, und was kochen wir?
-  issues:
-  - asks: one
-    window: ['2026-04-01', '2026-04-30']
-  - {asks: some}
-- kind: open
-  language: de
-  text: Wohin fahren wir in den Urlaub?
-  issues:
-  - {asks: one}
-- kind: tasks
-  language: en
-  text: Who books the ferry, who drives and who does the shopping?
-  issues:
-  - {asks: task, name: ferry}
-  - {asks: task, name: drives}
-  - {asks: task, name: shopping}
-- kind: tasks
-  language: en
-  text: Who takes care of the minutes, the accounts and the newsletter this year?
-  issues:
-  - {asks: task, name: minutes}
-  - {asks: task, name: accounts}
-  - {asks: task, name: newsletter}
-- kind: tasks
-  language: en
-  text: 'Potluck on 14 or 21 March? And who brings what: starter, main course, dessert?'
-  issues:
-  - asks: one
-    options:
-    - {start: '2026-03-14'}
-    - {start: '2026-03-21'}
-  - {asks: task, name: starter}
-  - {asks: task, name: main course}
-  - {asks: task, name: dessert}
-- kind: tasks
-  language: en
-  text: We need somebody to water the plants and somebody to feed the cat.
-  issues:
-  - {asks: task, name: plants}
-  - {asks: task, name: cat}
-- kind: tasks
-  language: de
-  text: Wer backt den Kuchen und wer holt die Getränke?
-  issues:
-  - {asks: task, name: Kuchen}
-  - {asks: task, name: Getränke}
-- kind: tasks
-  language: de
-  text: Wie verteilen wir die Aufgaben beim Umzug? Kisten packen (4 Stunden), Transporter fahren (3 Stunden), Streichen
-    (6 Stunden).
-  issues:
-  - {asks: task, name: Kisten, hours: 4.0}
-  - {asks: task, name: Transporter, hours: 3.0}
-  - {asks: task, name: Streichen, hours: 6.0}
-- kind: tasks
-  language: de
-  text: 'Für das Turnier sind noch Aufgaben zu vergeben: Spielplan, Grill und Erste Hilfe. Wer kümmert sich worum?'
-  issues:
-  - {asks: task, name: Spielplan}
-  - {asks: task, name: Grill}
-  - {asks: task, name: Erste Hilfe}
+    window: ['2026-03-09', '2026-03-13']
