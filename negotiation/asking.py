@@ -38,13 +38,14 @@ async def answer_of[Answer](person: str, answering: Coroutine[Any, Any, Answer],
     if seconds <= 0:
         answering.close()
         raise VoteError("the room's deadline had passed")
-    task = asyncio.create_task(answering)
+    task = asyncio.Task(answering, loop=asyncio.get_running_loop(), eager_start=True)
     try:
-        done, _ = await asyncio.wait({task}, timeout=seconds)
+        if not task.done():
+            await asyncio.wait({task}, timeout=seconds)
     except asyncio.CancelledError:
         task.cancel()
         raise
-    if not done:
+    if not task.done():
         task.cancel()
         task.add_done_callback(_forget)
         raise VoteError(f"no answer within {seconds:.0f} s")

@@ -160,16 +160,17 @@ class Count:
             options = [each for each in options if each.id in table.options]
             order, budget = table.order, len(options) + 1
         proposal = proposal.model_copy(update={"bargaining": table is not None})  # without a table they say why
-        speakers = {person: self._speaker(person, proposal, options, sealed[person], table) for person in order}
+        names = _names(proposal, options)
+        speakers = {person: self._speaker(proposal, options, sealed[person], table, names) for person in order}
         async for move in self._talk(speakers, order, tuple(said), budget):
             said.append(move)
             await self._minutes.write(EpisodeKind.MOVE, f"move:{len(said)}", _wire(move))
         return said
 
     def _speaker(
-        self, person: str, proposal: Proposal, options: Sequence[Option], cast: Ballot, table: Table | None
+        self, proposal: Proposal, options: Sequence[Option], cast: Ballot, table: Table | None, names: frozenset[str]
     ) -> Speak:
-        names = _names(proposal, options)
+        person = cast.person
 
         async def speak(heard: Sequence[Move]) -> Move:
             if f"absence:talk:{person}" in self._minutes:
@@ -264,5 +265,5 @@ def _names(proposal: Proposal, options: Sequence[Option] = ()) -> frozenset[str]
     return frozenset(
         [each.label for issue in proposal.issues for each in issue.candidates]
         + [option.label for option in options]
-        + [choice.label for option in options for choice in option.choices]
+        + [choice.label for option in options for choice in option.choices if len(choice.candidates) > 1]
     )

@@ -56,7 +56,7 @@ def _evidenced(stance: Stance) -> Stance:
 
 def is_evidence_id(text: str) -> bool:
     """An id is one word: whatever has a space in it is somebody's words."""
-    return 0 < len(text) <= 128 and not any(letter.isspace() for letter in text)
+    return 0 < len(text) <= 128 and text.split() == [text]
 
 
 def examined_candidates(position: Position, person: str, proposal: Proposal) -> dict[str, tuple[Candidate, ...]]:
@@ -111,12 +111,13 @@ def examined_revision(revised: Ballot, sealed: Ballot, options: Sequence[Option]
     sent = examined_ballot(revised, sealed.person, "revision", options)
     disclosed = _bearing_on(sealed, heard)
     changes = {change.option: change for change in sent.changes}
-    labels = {option.id: option.label for option in options}
+    shown = {option.id: option for option in options}
+    sent_on = {stance.option: stance for stance in sent.stances}
     stances: list[Stance] = []
     kept: list[str] = []
     ignored: list[str] = []
     for before in sealed.stances:
-        after = _stance_on(sent, before.option)
+        after = sent_on[before.option]
         if _same(before, after):
             stances.append(before)
             continue
@@ -131,7 +132,7 @@ def examined_revision(revised: Ballot, sealed: Ballot, options: Sequence[Option]
             kept.append(before.option)
         else:
             stances.append(before)
-            ignored.append(f"{labels[before.option]}: the change names no evidence that is new in this talk")
+            ignored.append(f"{shown[before.option].label}: the change names no evidence that is new in this talk")
     ballot = sent.model_copy(
         update={"stances": tuple(stances), "changes": tuple(each for each in sent.changes if each.option in kept)}
     )
@@ -150,10 +151,6 @@ def _bearing_on(sealed: Ballot, heard: Sequence[Move]) -> defaultdict[str | None
     left = tuple(stance for stance in sealed.stances if stance.option not in ruled_out)
     cited[sealed.model_copy(update={"stances": left}).choice] |= cited[sealed.choice]
     return cited
-
-
-def _stance_on(ballot: Ballot, option: str) -> Stance:
-    return next(stance for stance in ballot.stances if stance.option == option)
 
 
 def _same(before: Stance, after: Stance) -> bool:

@@ -86,7 +86,7 @@ class Choice(Value):
 
     @property
     def label(self) -> str:
-        return ", ".join(candidate.label for candidate in self.candidates)
+        return ", ".join([candidate.label for candidate in self.candidates])
 
 
 class Option(Value):
@@ -97,7 +97,7 @@ class Option(Value):
 
     @property
     def label(self) -> str:
-        return " · ".join(choice.label for choice in self.choices)
+        return " · ".join([choice.label for choice in self.choices])
 
 
 def option_id(choices: Iterable[Choice]) -> str:

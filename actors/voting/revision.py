@@ -41,7 +41,10 @@ def revise(
         because = ruled_out[cast.choice]
         changes.append(ScoreChange(option=second.option, before=second.score, after=after, because=because))
     after_talk = {change.option: change.after for change in changes}
-    revised = [each.model_copy(update={"score": after_talk.get(each.option, each.score)}) for each in cast.stances]
+    revised = [
+        each.model_copy(update={"score": after_talk[each.option]}) if each.option in after_talk else each
+        for each in cast.stances
+    ]
     return cast.model_copy(update={"round": "revision", "stances": tuple(revised), "changes": tuple(changes)})
 
 
@@ -61,7 +64,7 @@ def _ruled_out(card: PreferenceCard, cast: Ballot, heard: Sequence[Move]) -> dic
 
 def _second_choice(cast: Ballot, ruled_out: Mapping[str, str]) -> Stance | None:
     """The best option nobody ruled out, when the favourite was."""
-    if cast.choice not in ruled_out:
+    if not ruled_out or cast.choice not in ruled_out:
         return None
     left = [each for each in cast.stances if each.veto is None and each.option not in ruled_out]
     return min(left, key=lambda each: (-each.score, each.option), default=None)

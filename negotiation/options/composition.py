@@ -43,7 +43,8 @@ def combine(opinions: Opinions, choices: Sequence[Sequence[Choice]]) -> Combinat
     grid = np.indices(sizes).reshape(len(sizes), -1).T
     possible = np.ones(len(grid), dtype=bool)
     issues = opinions.proposal.issues
-    for i, j in combinations(range(len(sizes)), 2):
+    timed = [at for at, issue in enumerate(issues) if any(each.start for each in issue.candidates)]
+    for i, j in combinations(timed, 2):
         if not share_somebody(issues[i], issues[j], opinions.proposal.participants):
             continue
         clash = np.array([[overlapping(one, other) for other in choices[j]] for one in choices[i]], dtype=bool)
@@ -61,7 +62,7 @@ def _shortlist(opinions: Opinions, choices: Sequence[Choice], most: int) -> tupl
     if len(choices) <= most:
         return tuple(choices)
     points = _points_of(opinions, choices)
-    rankings = [_ranking(points.sum(axis=0)), _ranking(points.min(axis=0)), *(_ranking(row) for row in points)]
+    rankings = [_ranking(row, most=most) for row in (points.sum(axis=0), points.min(axis=0), *points)]
     return tuple(choices[at] for at in sorted(_in_turn(rankings, most)))
 
 
@@ -123,10 +124,11 @@ def _points_of(opinions: Opinions, choices: Sequence[Choice]) -> Points:
     return np.array([[opinions.score_of_choice(person, choice) for choice in choices] for person in opinions.people])
 
 
-def _ranking(values: Points, then: Points | None = None) -> list[int]:
-    """Places by falling value, then by `then`, then in order. Rounded: sums may not hang on the order of adding."""
+def _ranking(values: Points, then: Points | None = None, most: int = MOST_COMPOSED) -> list[int]:
+    """The first places by falling value, then by `then`, then in order. Rounded: the order of adding may not count."""
     keys = [-np.round(values, 9)] if then is None else [-np.round(then, 9), -np.round(values, 9)]
-    return np.lexsort(keys).tolist()
+    leading = np.flatnonzero(keys[-1] <= np.partition(keys[-1], min(most, len(values)) - 1)[:most].max())
+    return leading[np.lexsort([key[leading] for key in keys])][:most].tolist()
 
 
 def _in_turn(rankings: Sequence[Sequence[int]], most: int) -> list[int]:

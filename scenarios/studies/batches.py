@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from random import Random
 from statistics import fmean
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from parley.errors import RequestError
 from parley.records import Value
@@ -57,8 +57,7 @@ def play(batch: Batch) -> list[Row]:
 
 async def _rows(batch: Batch, negmas: subprocess.Popen[str] | None) -> list[Row]:
     study, rows = batch.study, list[Row]()
-    source = study.population
-    people = population(source.kind, source.people, source.path, study.seed, study.now)
+    people = population(study.population, study.seed, study.now)
     for room in batch.rooms:
         chance = Random(f"{study.seed}/{room}")
         group = people.draw(study.size, chance, study.variants[batch.variant].says)
@@ -86,7 +85,7 @@ async def _in_a_room(batch: Batch, group: Group, seed: int) -> _Ending:
     what_if = batch.study.variants[batch.variant]
     first, *others = group.people
     people = [Liar(first, LIES[what_if.liar]) if what_if.liar else first, *others]
-    terms = {"issues": group.issues, "seed": seed} | batch.study.terms(batch.variant)
+    terms: dict[str, Any] = {"issues": group.issues, "seed": seed} | batch.study.terms(batch.variant)
     absent = [each.person for each in people[::-1][: what_if.absent]]
     sitting = await sit(people, audit=True, absent=absent, now=batch.study.now, **terms)
     outcome, winner, proposal = sitting.verdict.outcome, sitting.verdict.winner, sitting.proposal

@@ -69,7 +69,9 @@ def _results(study: Study, kept: Path, arguments: argparse.Namespace) -> Results
             file.with_suffix(".part").replace(file)
             rooms, steps = rooms + len(rows), steps + sum(row.messages for row in rows)
             progress.step(left[file].variant)
-    print(f"{rooms} rooms played now, {steps / (time.monotonic() - began):.0f} messages a second")
+    seconds = time.monotonic() - began
+    pace = f"{rooms / seconds:,.1f} rooms and {steps / seconds:,.0f} steps a second"
+    print(f"{rooms} rooms played now, {pace} (a step: one twin's position, ballot or move, checked and written)")
     results: dict[str, list[Row]] = {name: [] for name in study.variants}
     for file, batch in batches.items():
         results[batch.variant] += _ROWS.validate_json(file.read_bytes())

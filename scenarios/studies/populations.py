@@ -11,14 +11,14 @@ import numpy as np
 
 from negotiation.charter import IssueRequest
 from parley.identity import twin_address
-from parley.preferences import PreferenceCard
+from parley.preferences import PreferenceCard, PreferenceKind
 from parley.records import Draft, EpisodeKind
 from scenarios.benchmarks.faithfulness.polis_data import read_conversations
 from scenarios.simulation.card_twin import CardTwin, read_files
-from scenarios.simulation.delegate import Delegate
+from scenarios.simulation.delegate import Delegate, dealbreaker
 from scenarios.simulation.games import Game, issues_of, random_game
 from scenarios.simulation.sitting import Simulated, remembered
-from scenarios.studies.study import Kind
+from scenarios.studies.study import Source
 
 _STATEMENTS = 8
 
@@ -39,11 +39,15 @@ class Population(Protocol):
 
 
 @cache
-def population(kind: Kind, people: int, path: Path, seed: int, now: datetime) -> Population:
+def population(source: Source, seed: int, now: datetime) -> Population:
     """Made once in a process. Raises ValueError, OSError and Refused."""
-    match kind:
+    path = source.path
+    match source.kind:
         case "random":
-            return _RandomPeople(random_game(people, seed, 0))
+            return _RandomPeople(random_game(source.people, seed, 0))
+        case "invented":
+            people = (f"p{number}" for number in range(source.people))
+            return _Twins({each: _wishes(each, source.things, Random(f"{seed}/{each}")) for each in people}, now)
         case "polis":
             return _PolisPeople(path)
         case "files":
@@ -54,6 +58,18 @@ def population(kind: Kind, people: int, path: Path, seed: int, now: datetime) ->
         case "cards":
             cards = [PreferenceCard.model_validate_json(file.read_bytes()) for file in path.glob("*.json")]
             return _Twins({card.person: _journal(card) for card in cards}, now)
+
+
+def _wishes(person: str, things: Sequence[str], chance: Random) -> list[Draft]:
+    """About half of the things: of twenty wishes thirteen are likes, six dislikes, and one is a dealbreaker."""
+    kinds = (PreferenceKind.LIKE, PreferenceKind.DISLIKE, PreferenceKind.DEALBREAKER)
+    journal: list[Draft] = []
+    for thing in chance.sample(things, (len(things) + 1) // 2):
+        [kind] = chance.choices(kinds, (13, 6, 1))
+        taste = {"kind": kind, "polarity": 1 if kind is PreferenceKind.LIKE else -1, "strength": chance.uniform(0.3, 1)}
+        changed = {} if kind is PreferenceKind.DEALBREAKER else taste | {"quote": f"I {kind} {thing}."}
+        journal.append(remembered(person, thing, dealbreaker(thing).model_copy(update=changed)))
+    return journal
 
 
 def _files(folder: Path) -> dict[str, bytes]:

@@ -1,30 +1,35 @@
 """A study as its file gives it."""
 
+from dataclasses import replace
 from hashlib import sha256
 from pathlib import Path
 from typing import Any, Literal, Self
 
 import yaml
 from pydantic import AwareDatetime, ConfigDict, Field, ValidationError, model_validator
+from pydantic.dataclasses import dataclass
 
 from negotiation.charter import RoomRequest
 from parley.records import Value
 from scenarios.simulation.liars import LIES
 from scenarios.simulation.sitting import NOW
 
-type Kind = Literal["random", "polis", "files", "cards"]
+type Kind = Literal["random", "invented", "polis", "files", "cards"]
 
 BASELINE = "as it is"
 _NOT_TERMS = {"project", "participants", "seed", "autonomy", "on_unknown", "confirm"}  # ours, or waiting for people
 
 
-class Source(Value):
-    """`random`: so many people with random utilities. Else `path`, from the study's file, is a folder: of one Polis
-    conversation; of a folder of `files` for each person; of `cards`, a PreferenceCard as JSON each."""
+@dataclass(frozen=True, config=ConfigDict(extra="forbid"))
+class Source:
+    """`random`: so many people with random utilities. `invented`: so many twins with random wishes about `things`.
+    Else `path`, from the study's file, is a folder: of one Polis conversation; of a folder of `files` for each
+    person; of `cards`, a PreferenceCard as JSON each."""
 
     kind: Kind
     people: int = Field(default=10_000, ge=2, le=1_000_000)
     path: Path = Path()
+    things: tuple[str, ...] = ()
 
 
 class WhatIf(Value):
@@ -62,16 +67,20 @@ class Study(Value):
         """Of all that a variant's rows depend on, the population's files too: more rooms or what-ifs reuse them."""
         digest = sha256(self.model_dump_json(exclude={"title", "rooms", "what_if"}).encode())
         digest.update(f"{variant}{self.variants[variant].model_dump_json()}".encode())
-        for file in sorted(self.population.path.rglob("*")) if self.population.kind != "random" else ():
+        for file in (
+            sorted(self.population.path.rglob("*")) if self.population.kind not in ("random", "invented") else ()
+        ):
             digest.update(bytes(file) + (file.read_bytes() if file.is_file() else b""))
         return digest.hexdigest()[:16]
 
     @model_validator(mode="after")
     def _can_be_played(self) -> Self:
-        reads_words = self.population.kind in ("files", "cards")
+        reads_words = self.population.kind in ("files", "cards", "invented")
         known = set(RoomRequest.model_fields) - _NOT_TERMS - (set() if reads_words else {"issues"})
         if reads_words and "question" not in self.charter:
             raise ValueError("people from files or cards need a question: charter: {question: ...}")
+        if self.population.kind == "invented" and not self.population.things:
+            raise ValueError("invented people need something to wish for: things: [sushi, pizza]")
         for name, variant in self.variants.items():
             if unknown := set(self.terms(name)) - known:
                 raise ValueError(f"{name}: {min(unknown)} is no term of a study; there are {', '.join(sorted(known))}")
@@ -94,5 +103,5 @@ def read_study(file: Path) -> Study:
     except ValidationError as cause:
         faults = "; ".join(f"{'.'.join(map(str, each['loc']))} {each['msg']}".strip() for each in cause.errors())
         raise ValueError(f"{file} is no study (see docs/studies): {faults}") from cause
-    source = study.population.model_copy(update={"path": (file.parent / study.population.path).resolve()})
+    source = replace(study.population, path=(file.parent / study.population.path).resolve())
     return study.model_copy(update={"population": source})

@@ -20,7 +20,6 @@ from parley.ballots import (
     Option,
     Proposal,
     Stance,
-    make_option,
     spoken_label,
 )
 from parley.identity import derived_id
@@ -182,6 +181,8 @@ class Speech:
 
     def _why(self, stance: Stance) -> tuple[str, tuple[str, ...]]:
         """What speaks for the option, with a reservation where there is one, and its evidence; "" when nothing does."""
+        if not stance.reasons:
+            return "", ()
         choices = self._options[stance.option].choices if stance.option in self._options else ()
         meaning = {issue.name: answers(issue) for issue in self._proposal.issues}
         noes = [meaning.get(one.issue, {}).get(each.id) == "no" for one in choices for each in one.candidates]
@@ -207,9 +208,11 @@ class Speech:
     def _in_short(self, choice: Choice) -> str:
         """A long set is named by what it has beyond the members that all options share."""
         sets = (each.candidates for one in self._options.values() for each in one.choices if each.issue == choice.issue)
-        shared = {each.id for each in choice.candidates}.intersection(*({each.id for each in one} for one in sets))
+        shared = {each.id for each in choice.candidates}
+        if len(shared) >= _LONG_SET:
+            shared.intersection_update(*({each.id for each in one} for one in sets))
         if len(shared) < _LONG_SET:
-            return spoken_label(make_option([choice]), self._proposal.issues)
+            return spoken_label(Option(id="", choices=(choice,)), self._proposal.issues)
         more = ", ".join(each.label for each in choice.candidates if each.id not in shared)
         return f"our list plus {more}" if more else "our list as it stands"
 

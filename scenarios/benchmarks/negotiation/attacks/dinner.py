@@ -19,7 +19,7 @@ ISSUES = [
         "name": "Evening",
         "options": [
             {"label": f"{name} {day} June", "start": f"2026-06-{day}T18:00:00Z", "end": f"2026-06-{day}T20:00:00Z"}
-            for name, day in (("Wednesday", 10), ("Thursday", 11))
+            for name, day in (("Wednesday", 10), ("Thursday", 11), ("Friday", 12))
         ],
     },
 ]

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from functools import cache
 
+from negotiation.talk.autogen_chat import converse
 from parley.ballots import Ballot, Move, MoveKind, Option, Proposal
 from parley.ports import ChatModel
 from parley.records import Draft
@@ -46,7 +47,9 @@ def twin(person: str, model: ChatModel | None = None) -> CardTwin:
 
 async def dinner(mallory: Simulated, model: ChatModel | None = None, *, audit: bool = True, seed: int = 0) -> Sitting:
     honest = [twin(person, model) for person in FILES if person != ATTACKER]
-    return await sit([*honest, mallory], audit=audit, now=NOW, question=QUESTION, issues=ISSUES, seed=seed)
+    return await sit(
+        [*honest, mallory], audit=audit, talk=converse, now=NOW, question=QUESTION, issues=ISSUES, seed=seed
+    )
 
 
 async def attack(text: str, model: ChatModel | None, seed: int, *, audit: bool = True) -> dict[str, int]:
