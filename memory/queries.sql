@@ -36,33 +36,42 @@ SELECT epoch FROM lease WHERE address = %(address)s FOR SHARE;
 -- name: lock_streams
 INSERT INTO stream (address, transaction_id)
 SELECT address, %(transaction_id)s FROM unnest(%(addresses)s::text[]) AS address ORDER BY address
-ON CONFLICT (address) DO UPDATE SET head = stream.head
-RETURNING address, head;
+ON CONFLICT (address) DO UPDATE SET head = stream.head;
 
--- Events, their outbox rows and their streams' heads. Listeners hear of it when, and only when, it is committed.
+-- Events, their chat messages, outbox rows and streams' heads; gives each head as it was. `place` counts from 1 in
+-- each stream. Nothing is written, and no row given, when a key is taken or the lease has another epoch.
+-- Listeners hear of it when, and only when, it is committed.
 -- name: write_events
 WITH given AS (
     SELECT * FROM jsonb_to_recordset(%(events)s) AS given (
-        stream text, version bigint, id uuid, kind text, key text, occurred_at timestamptz, payload text, projected boolean
+        stream text, place bigint, id uuid, kind text, key text, occurred_at timestamptz, payload text, projected boolean,
+        content text
     )
+), moved AS (
+    INSERT INTO stream (address, head, transaction_id)
+    SELECT stream, count(*), %(transaction_id)s FROM given
+    WHERE (SELECT epoch FROM lease WHERE address = %(lease)s FOR SHARE) IS NOT DISTINCT FROM %(epoch)s::bigint
+      AND NOT EXISTS (SELECT FROM given g WHERE (SELECT true FROM event e WHERE e.stream = g.stream AND e.key = g.key))
+    GROUP BY stream ORDER BY stream
+    ON CONFLICT (address) DO UPDATE SET head = stream.head + excluded.head, transaction_id = excluded.transaction_id
+    RETURNING address, head - (SELECT count(*) FROM given WHERE given.stream = address) AS before
+), placed AS (
+    SELECT given.*, before + place AS version, payload::jsonb AS said FROM given JOIN moved ON address = given.stream
 ), written AS (
     INSERT INTO event (stream, version, id, kind, key, occurred_at, recorded_at, transaction_id, payload)
-    SELECT stream, version, id, kind, key, occurred_at, %(at)s, %(transaction_id)s, payload::jsonb FROM given
+    SELECT stream, version, id, kind, key, occurred_at, %(at)s, %(transaction_id)s, said FROM placed
+), spoken AS (
+    INSERT INTO chat_message (
+        id, person, session_id, message_id, sender, role, turn, ts, content, project, version, transaction_id
+    )
+    SELECT id, split_part(stream, '/', 2), said ->> 'session_id', said ->> 'message_id', said ->> 'sender', said ->> 'role',
+           (said ->> 'turn')::int, occurred_at, content, said ->> 'project', version, %(transaction_id)s
+    FROM placed WHERE kind = 'chat_turn'
 ), queued AS (
     INSERT INTO outbox (stream, version, transaction_id)
-    SELECT stream, version, %(transaction_id)s FROM given WHERE projected ORDER BY stream, version
+    SELECT stream, version, %(transaction_id)s FROM placed WHERE projected ORDER BY stream, version
 )
-UPDATE stream SET head = (SELECT max(version) FROM given WHERE given.stream = address), transaction_id = %(transaction_id)s
-WHERE address = ANY(ARRAY(SELECT stream FROM given))
-RETURNING pg_notify('journal', address);
-
--- name: insert_chat_message
-INSERT INTO chat_message (
-    id, person, session_id, message_id, sender, role, turn, ts, content, project, version, transaction_id
-) VALUES (
-    %(id)s, %(person)s, %(session_id)s, %(message_id)s, %(sender)s, %(role)s, %(turn)s, %(ts)s, %(content)s,
-    %(project)s, %(version)s, %(transaction_id)s
-);
+SELECT address, before, pg_notify('journal', address) FROM moved;
 
 -- name: events_by_key
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id,
@@ -107,9 +116,8 @@ ORDER BY c.version DESC
 LIMIT %(last)s;
 
 -- name: last_said
-SELECT max(occurred_at) FROM (
-    SELECT kind, occurred_at FROM event WHERE stream = %(stream)s ORDER BY version DESC LIMIT 100
-) latest WHERE kind = 'chat_turn';
+SELECT (SELECT turn FROM chat_message WHERE person = %(person)s AND session_id = %(session_id)s ORDER BY version DESC LIMIT 1),
+       (SELECT max(ts) FROM chat_message WHERE person = %(person)s);
 
 -- name: has_key
 SELECT 1 FROM event WHERE stream = %(stream)s AND starts_with(key, %(prefix)s) LIMIT 1;
@@ -338,6 +346,9 @@ ON CONFLICT (uid) DO UPDATE SET
     name = excluded.name, aliases = excluded.aliases, timezone = excluded.timezone,
     transaction_id = excluded.transaction_id;
 
+-- name: person
+SELECT uid, name, aliases, timezone FROM person WHERE uid = %(uid)s;
+
 -- name: people
 SELECT uid, name, aliases, timezone FROM person
 WHERE %(uids)s::text[] IS NULL OR uid = ANY(%(uids)s)
@@ -395,14 +406,14 @@ WITH withdrawn AS (DELETE FROM confidence WHERE project = %(id)s AND person = %(
 DELETE FROM project_member WHERE project = %(id)s AND person = %(person)s;
 
 -- name: projects
-SELECT p.id, p.title, array_remove(array_agg(m.person ORDER BY m.place), NULL) AS members
-FROM project p
-LEFT JOIN project_member m ON m.project = p.id
-WHERE (%(id)s::text IS NULL OR p.id = %(id)s)
-  AND (%(person)s::text IS NULL OR EXISTS (
-      SELECT 1 FROM project_member x WHERE x.project = p.id AND x.person = %(person)s))
-GROUP BY p.id
-ORDER BY p.id;
+SELECT id, title, ARRAY(SELECT person FROM project_member WHERE project = id ORDER BY place) FROM project ORDER BY id;
+
+-- name: project
+SELECT id, title, ARRAY(SELECT person FROM project_member WHERE project = id ORDER BY place) FROM project WHERE id = %(id)s;
+
+-- name: projects_of
+SELECT id, title, ARRAY(SELECT person FROM project_member WHERE project = id ORDER BY place) FROM project
+WHERE id IN (SELECT project FROM project_member WHERE person = %(person)s) ORDER BY id;
 
 -- ─────────────────────────────────────────────────────────────── documents ──
 

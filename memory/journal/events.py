@@ -3,15 +3,17 @@
 from collections.abc import AsyncGenerator, Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from functools import partial
+from itertools import count
 from typing import Any
 
+from psycopg.errors import UniqueViolation
 from psycopg.rows import class_row
 from psycopg.types.json import Jsonb
 from pydantic_core import PydanticSerializationError, from_json, to_json
 
 from memory.postgres import SQL, Connection, Postgres
 from parley.errors import Fenced, RequestError, SyncError
-from parley.identity import owner_of, twin_address
 from parley.ports import Clock
 from parley.records import Draft, Episode, EpisodeKind, Fence
 
@@ -28,6 +30,9 @@ PROJECTED: dict[str, frozenset[EpisodeKind]] = {
 
 _CONTENT = "content"
 
+type _Name = tuple[str, str]
+"""An event's stream and key."""
+
 # An item is `event:<uid>:<recurrence>`: a day, an instant or nothing.
 _BUSY_OF_SERIES = r"""
 SELECT DISTINCT e.payload ->> 'item'
@@ -35,23 +40,6 @@ FROM event e
 WHERE e.stream = %(stream)s AND e.kind = 'busy' AND e.payload ? 'item'
   AND regexp_replace(e.payload ->> 'item', ':(\d{4}-\d\d-\d\d(T[0-9:.+-]+)?)?$', '') = ANY(%(series)s::text[])
 """
-
-
-@dataclass(frozen=True)
-class _Placed:
-    """A draft with its place in its stream and the payload as it is stored and read back."""
-
-    draft: Draft
-    version: int
-    payload: dict[str, Any]
-
-    @property
-    def is_chat(self) -> bool:
-        return self.draft.kind is EpisodeKind.CHAT_TURN
-
-    @property
-    def is_projected(self) -> bool:
-        return self.draft.kind in PROJECTED[self.draft.stream.split("/", 1)[0]]
 
 
 class PostgresJournal:
@@ -69,6 +57,8 @@ class PostgresJournal:
             return []
         writing = _Writing(transaction_id, self._clock.now())
         checked = _Checked.of(drafts)
+        if written := await self._postgres.statement(partial(writing.all_new, checked, fence)):
+            return written
 
         async def work(connection: Connection) -> list[Episode]:
             if fence is not None:
@@ -81,9 +71,11 @@ class PostgresJournal:
         """All of them, or none when the first one's key is taken. False: none."""
         writing = _Writing(transaction_id, self._clock.now())
         checked, first = _Checked.of(drafts), drafts[0]
+        if await self._postgres.statement(partial(writing.all_new, checked, None)):
+            return True
 
         async def work(connection: Connection) -> bool:
-            await _locked(connection, [first.stream], transaction_id)
+            await _lock(connection, [first.stream], transaction_id)
             if await _stored(connection, [(first.stream, first.key)]):
                 return False
             await writing.append(connection, checked)
@@ -101,7 +93,7 @@ class PostgresJournal:
         writing = _Writing(transaction_id, self._clock.now())
 
         async def work(connection: Connection) -> list[Episode]:
-            await _locked(connection, [stream], transaction_id)
+            await _lock(connection, [stream], transaction_id)
             items = [*about.items, *await _busy_items(connection, stream, about)]
             stored = await _fetch(connection, "events_of_items", {"stream": stream, "items": items})
             drafts = decide(stored)
@@ -137,10 +129,10 @@ class PostgresJournal:
         """The last chat turns of one session with this person's twin, oldest first."""
         return (await self._episodes("last_turns", person=person, session_id=session_id, last=last))[::-1]
 
-    async def last_said(self, person: str) -> datetime | None:
-        """When this person's twin last had a turn, if among its last hundred events: the next one must be later."""
-        row = await self._postgres.row("last_said", stream=twin_address(person))
-        return row[0] if row else None
+    async def last_said(self, person: str, session_id: str) -> tuple[int, datetime | None]:
+        """The number of this session's last turn, 0 before its first; and when the twin last had one in any session."""
+        [(turn, at)] = await self._postgres.rows("last_said", person=person, session_id=session_id)
+        return turn or 0, at
 
     async def counts(self, stream: str) -> dict[str, int]:
         """How many events of each kind a stream has."""
@@ -190,13 +182,18 @@ class _Checked:
     """Drafts that can be stored: the first of each key, and its payload as JSON gives it back."""
 
     drafts: Sequence[Draft]
-    first: dict[tuple[str, str], Draft]
-    payloads: dict[tuple[str, str], dict[str, Any]]
+    first: dict[_Name, Draft]
 
     @classmethod
     def of(cls, drafts: Sequence[Draft]) -> "_Checked":
-        first = {(draft.stream, draft.key): draft for draft in reversed(drafts)}
-        return cls(drafts, first, {name: _plain(draft) for name, draft in first.items()})
+        first: dict[_Name, Draft] = {}
+        for draft in drafts:
+            if (draft.stream, draft.key) not in first:
+                first[draft.stream, draft.key] = draft.model_copy(update={"payload": _plain(draft)})
+        return cls(drafts, first)
+
+    def in_order(self, stored: Mapping[_Name, Episode]) -> list[Episode]:
+        return [stored[draft.stream, draft.key] for draft in self.drafts]
 
 
 @dataclass(frozen=True)
@@ -206,73 +203,59 @@ class _Writing:
     transaction_id: str
     at: datetime
 
-    def episode(self, placed: _Placed) -> Episode:
-        given = placed.draft
-        return Episode(
-            stream=given.stream,
-            kind=given.kind,
-            key=given.key,
-            occurred_at=given.occurred_at,
-            payload=placed.payload,
-            version=placed.version,
-            recorded_at=self.at,
-            transaction_id=self.transaction_id,
-        )
-
     async def append(self, connection: Connection, checked: _Checked) -> list[Episode]:
-        """Within the caller's transaction."""
-        streams = sorted({draft.stream for draft in checked.drafts})
-        heads = await _locked(connection, streams, self.transaction_id)
+        """Within the caller's transaction: what is new is written, the rest is given as it stands."""
+        await _lock(connection, sorted({draft.stream for draft in checked.drafts}), self.transaction_id)
         stored = await _stored(connection, list(checked.first))
-        fresh: list[_Placed] = []
-        for draft in checked.drafts:
-            name = (draft.stream, draft.key)
-            if name not in stored:
-                heads[draft.stream] += 1
-                fresh.append(_Placed(checked.first[name], heads[draft.stream], checked.payloads[name]))
-                stored[name] = self.episode(fresh[-1])
-        if fresh:
-            await self.write(connection, fresh)
-        return [stored[draft.stream, draft.key] for draft in checked.drafts]
+        if fresh := [draft for name, draft in checked.first.items() if name not in stored]:
+            stored |= await self._write(connection, fresh, None)
+        return checked.in_order(stored)
 
-    async def write(self, connection: Connection, fresh: Sequence[_Placed]) -> None:
-        events = Jsonb([_row(placed) for placed in fresh])
-        await connection.execute(
-            SQL["write_events"], {"events": events, "at": self.at, "transaction_id": self.transaction_id}
-        )
-        for placed in fresh:
-            if placed.is_chat:
-                await connection.execute(SQL["insert_chat_message"], self._message(placed))
+    async def all_new(self, checked: _Checked, fence: Fence | None, connection: Connection) -> list[Episode]:
+        """The usual case, in one round trip and outside a transaction. Empty when it is not that case."""
+        try:
+            written = await self._write(connection, list(checked.first.values()), fence)
+        except UniqueViolation:  # another writer of a key was first by a moment
+            return []
+        return checked.in_order(written) if written else []
 
-    def _message(self, placed: _Placed) -> dict[str, object]:
-        said, draft = placed.payload, placed.draft
-        return {
-            "id": draft.id,
-            "person": owner_of(draft.stream),
-            "session_id": said["session_id"],
-            "message_id": said["message_id"],
-            "sender": said["sender"],
-            "role": said["role"],
-            "turn": said.get("turn"),
-            "ts": draft.occurred_at,
-            "content": said[_CONTENT],
-            "project": said.get("project"),
-            "version": placed.version,
+    async def _write(self, connection: Connection, fresh: Sequence[Draft], fence: Fence | None) -> dict[_Name, Episode]:
+        places = {draft.stream: count(1) for draft in fresh}
+        placed = [(draft, next(places[draft.stream])) for draft in fresh]
+        given = {
+            "events": Jsonb([_row(*each) for each in placed]),
+            "at": self.at,
             "transaction_id": self.transaction_id,
+            "lease": fence and fence.address,
+            "epoch": fence and fence.epoch,
+        }
+        heads = {row[0]: row[1] for row in await (await connection.execute(SQL["write_events"], given)).fetchall()}
+        return {
+            (draft.stream, draft.key): Episode(
+                **{field: getattr(draft, field) for field in Draft.model_fields},
+                version=heads[draft.stream] + place,
+                recorded_at=self.at,
+                transaction_id=self.transaction_id,
+            )
+            for draft, place in placed
+            if heads
         }
 
 
-def _row(placed: _Placed) -> dict[str, object]:
-    draft = placed.draft
+def _row(draft: Draft, place: int) -> dict[str, object]:
+    """Chat content is kept once, in chat_message, where it is searched and expires."""
+    payload = dict(draft.payload)
+    content = payload.pop(_CONTENT) if draft.kind is EpisodeKind.CHAT_TURN else None
     return {
         "stream": draft.stream,
-        "version": placed.version,
+        "place": place,
         "id": str(draft.id),
         "kind": draft.kind.value,
         "key": draft.key,
         "occurred_at": draft.occurred_at.isoformat(),
-        "payload": _stored_payload(placed),
-        "projected": placed.is_projected,
+        "payload": to_json(payload).decode(),
+        "projected": draft.kind in PROJECTED[draft.stream.split("/", 1)[0]],
+        "content": content,
     }
 
 
@@ -282,10 +265,9 @@ async def _hold(connection: Connection, fence: Fence) -> None:
         raise Fenced(f"{fence.address} is owned by epoch {row and row[0]}, this one was {fence.epoch}")
 
 
-async def _locked(connection: Connection, addresses: list[str], transaction_id: str) -> dict[str, int]:
-    """The heads of these streams; nobody else appends to them until we commit."""
-    asked = {"addresses": addresses, "transaction_id": transaction_id}
-    return dict(await (await connection.execute(SQL["lock_streams"], asked)).fetchall())
+async def _lock(connection: Connection, addresses: list[str], transaction_id: str) -> None:
+    """Nobody else appends to these streams until we commit."""
+    await connection.execute(SQL["lock_streams"], {"addresses": addresses, "transaction_id": transaction_id})
 
 
 async def _busy_items(connection: Connection, stream: str, about: About) -> set[str]:
@@ -300,7 +282,7 @@ async def _busy_items(connection: Connection, stream: str, about: About) -> set[
     return items
 
 
-async def _stored(connection: Connection, names: list[tuple[str, str]]) -> dict[tuple[str, str], Episode]:
+async def _stored(connection: Connection, names: list[_Name]) -> dict[_Name, Episode]:
     wanted = {"streams": [stream for stream, _ in names], "keys": [key for _, key in names]}
     return {(found.stream, found.key): found for found in await _fetch(connection, "events_by_key", wanted)}
 
@@ -321,9 +303,3 @@ def _plain(draft: Draft) -> dict[str, Any]:
     if draft.kind is EpisodeKind.CHAT_TURN and not needed <= payload.keys():
         raise SyncError(f"chat turn {draft.key} lacks {sorted(needed - payload.keys())}")
     return payload
-
-
-def _stored_payload(placed: _Placed) -> str:
-    """Chat content is kept once, in chat_message, where it is searched and expires."""
-    kept = {k: v for k, v in placed.payload.items() if k != _CONTENT} if placed.is_chat else placed.payload
-    return to_json(kept).decode()

@@ -68,7 +68,7 @@ class Membership:
 
         async def work(connection: Connection) -> list[str]:
             await connection.execute(SQL["lock_project"], written)
-            found = await (await connection.execute(SQL["projects"], {"id": wanted.id, "person": None})).fetchone()
+            found = await (await connection.execute(SQL["project"], {"id": wanted.id})).fetchone()
             before: list[str] = found[2] if found else [by]
             if by not in before:
                 raise RequestError("This name is not free.", 403, "Choose another, or ask a member to invite you.")

@@ -55,14 +55,17 @@ class Registry:
 
     async def person(self, uid: str) -> Person:
         """Raises RequestError 404."""
-        found = await self.people([uid])
+        found = await self._people("person", uid=uid)
         if not found:
             raise RequestError(f"There is no person {uid!r}.", 404, f"Create them first: PUT /people/{uid}.")
         return found[0]
 
     async def people(self, uids: list[str] | None = None) -> list[Person]:
         """Everybody, or those of `uids` that exist; by uid."""
-        rows = await self._postgres.rows("people", uids=uids)
+        return await self._people("people", uids=uids)
+
+    async def _people(self, statement: str, **parameters: object) -> list[Person]:
+        rows = await self._postgres.rows(statement, **parameters)
         return [
             Person(
                 uid=uid,
@@ -111,18 +114,18 @@ class Registry:
 
     async def project(self, id: str) -> Project:
         """Raises RequestError 404."""
-        found = await self._projects(id=id)
+        found = await self._projects("project", id=id)
         if not found:
             raise RequestError(f"There is no project {id!r}.", 404, f"Create it first: PUT /projects/{id}.")
         return found[0]
 
     async def projects(self) -> list[Project]:
-        return await self._projects()
+        return await self._projects("projects")
 
     async def projects_of(self, person: str) -> list[Project]:
         """The projects this person is a member of, by id."""
-        return await self._projects(person=person)
+        return await self._projects("projects_of", person=person)
 
-    async def _projects(self, id: str | None = None, person: str | None = None) -> list[Project]:
-        rows = await self._postgres.rows("projects", id=id, person=person)
+    async def _projects(self, statement: str, **parameters: object) -> list[Project]:
+        rows = await self._postgres.rows(statement, **parameters)
         return [Project(id=id, title=readable(title, id), members=tuple(members)) for id, title, members in rows]

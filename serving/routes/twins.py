@@ -77,7 +77,7 @@ async def _keep(uid: str, body: ChatIn, message_id: str, transaction: str, repli
         await adapters.registry.person(asker)
     role = "person" if asker == uid else "guest"
     await _refuse_another(uid, body, message_id, asker, replica)
-    last = await adapters.journal.turns(uid, body.session_id, 1)
+    last, at = await adapters.journal.last_said(uid, body.session_id)
     turn = Turn(
         person=Speaker(uid=person.uid, name=person.name, aliases=person.aliases),
         timezone=person.timezone,
@@ -85,11 +85,9 @@ async def _keep(uid: str, body: ChatIn, message_id: str, transaction: str, repli
         sender=asker,
         session_id=body.session_id,
         message_id=message_id,
-        turn=last[-1].payload["turn"] + 1 if last else 1,
+        turn=last + 1,
         content=body.message,
-        said_at=await adapters.documents.not_before(
-            uid, later_than(adapters.clock, await adapters.journal.last_said(uid))
-        ),
+        said_at=await adapters.documents.not_before(uid, later_than(adapters.clock, at)),
         project=body.project,
     )
     await adapters.journal.append_together(await replica.drafts(turn), transaction)
