@@ -20,7 +20,7 @@ from graph import changes, ontology, queries, rows
 from graph.changes import Stored
 from graph.ontology import Relation, checked_group
 from graph.recipes import FOR_AN_ANSWER, Recipe
-from graph.timeline import Slot, ends
+from graph.timeline import Moment, ends
 from parley.errors import RequestError, RetrievalError, translate
 from parley.liveness import Pulse, Shared, Silent
 from parley.ports import Clock, Embedder
@@ -113,7 +113,7 @@ class GraphitiGraph:
             return []
         [vector] = await self._embedder.embed([query])
         held = {"at": at.astimezone(UTC), "since": at.astimezone(UTC) - timedelta(days=grace_days)}
-        params: dict[str, Any] = {"vector": vector, "limit": limit, **held, **recipe.terms(query)}
+        params: dict[str, Any] = {"vector": rows.rounded(vector), "limit": limit, **held, **recipe.terms(query)}
         if anchor is not None:
             params["anchor"] = rows.entity_id(group, anchor)
         provider = self._database.driver(checked_group(group)).provider
@@ -199,7 +199,7 @@ class GraphitiGraph:
         """Nodes, then typed relations, then facts: a fact that is there has all that belongs to it."""
         async with self._writing[group]:
             await self._open(group)
-            stored = await self._stored(group, facts)
+            stored = await self._stored(group, moments := [rows.moment_of(fact) for fact in facts])
             fresh = changes.fresh(facts, stored)
             told = [*entities, *(end for fact in facts for end in (fact.source, fact.target))]
             nodes = await self._changed_nodes(group, told)
@@ -211,7 +211,7 @@ class GraphitiGraph:
                 await self._database.write(group, queries.DELETE_FACTS, ids)
             await self._project(group, fresh.values(), edges)
             await self._save(group, [], edges)
-            await self._settle_places(group, {rows.moment_of(fact).place for fact in facts})
+            await self._settle_places(group, moments)
 
     async def _retract(self, group: str, evidence_ids: list[str]) -> int:
         async with self._writing[group]:
@@ -222,7 +222,7 @@ class GraphitiGraph:
             ids = {"sources": sorted({each.source for each in moments}), "ids": [each.id for each in moments]}
             await self._database.write(group, queries.DELETE_FACTS, ids)
             await self._database.write(group, queries.DELETE_ORPHANS, {})
-            await self._settle_places(group, {moment.place for moment in moments})
+            await self._settle_places(group, moments)
             return len(moments)
 
     async def _open(self, group: str) -> None:
@@ -231,14 +231,12 @@ class GraphitiGraph:
             record = {"embedder": self._embedder.model, "dimension": self._embedder.dimension}
             await self._database.write(group, queries.WRITE_RECORD, record)
 
-    async def _stored(self, group: str, facts: Sequence[Fact]) -> dict[str, Stored]:
-        """What the slots of these facts hold: by id."""
-        return await self._stored_at(group, {rows.moment_of(fact).place for fact in facts})
-
-    async def _stored_at(self, group: str, places: set[Slot]) -> dict[str, Stored]:
-        if not places:
+    async def _stored(self, group: str, moments: Sequence[Moment]) -> dict[str, Stored]:
+        """What the slots of these hold: by id."""
+        if not (places := {moment.place for moment in moments}):
             return {}
         params = {
+            "since": min((each.valid_at for each in moments if each.relation == Relation.CHATTED), default=None),
             "sources": sorted({source for source, _, _ in places}),
             "relations": sorted({str(relation) for _, family, _ in places for relation in family}),
             "slots": sorted({slot for _, _, slot in places}),
@@ -296,7 +294,7 @@ class GraphitiGraph:
         texts = list(dict.fromkeys([*(node.name for node in nodes), *(edge.fact for edge in edges)]))
         if not texts:
             return
-        vectors = dict(zip(texts, await self._embedder.embed(texts), strict=True))
+        vectors = dict(zip(texts, map(rows.rounded, await self._embedder.embed(texts)), strict=True))
         for node in nodes:
             node.name_embedding = vectors[node.name]
         for edge in edges:
@@ -316,12 +314,12 @@ class GraphitiGraph:
         for relation, batch in relations.items():
             await self._database.write(group, queries.project(relation), {"facts": batch})
 
-    async def _settle_places(self, group: str, places: set[Slot]) -> None:
+    async def _settle_places(self, group: str, moments: Sequence[Moment]) -> None:
         """End what is superseded, and look again until nothing is left to end.
 
         Of writers at once each sees only what was saved before it looked; the last to write looks after all of them.
         """
-        while changed := changes.resettled((await self._stored_at(group, places)).values()):
+        while changed := changes.resettled((await self._stored(group, moments)).values()):
             by_relation: dict[Relation, list[dict[str, Any]]] = {}
             for moment in changed:
                 row = {"id": moment.id, "source": moment.source, "invalid_at": moment.invalid_at}

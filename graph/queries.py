@@ -29,10 +29,12 @@ RETURN n.uuid AS id, labels(n) AS labels, n.key AS key, n.name AS name, n.attrib
 MOMENTS = """
 MATCH (s:Entity {group_id: $group})-[e:RELATES_TO]->(t:Entity)
 WHERE s.uuid IN $sources AND e.name IN $relations AND e.slot IN $slots
+  AND (e.name <> 'CHATTED' OR e.invalid_at IS NULL OR e.invalid_at >= $since)
 RETURN e.uuid AS id, s.uuid AS source, e.name AS relation, e.slot AS slot, e.valid_at AS valid_at,
        e.precedence AS precedence, e.episodes AS episodes, e.stated_end AS stated_end, e.invalid_at AS invalid_at,
        e.fact AS text, e.attributes AS attributes, t.uuid AS target
 """
+"""A session's slot grows with every turn. Turns that were over before `since` are not moved by what begins then."""
 
 RESTING_ON = """
 MATCH (s:Entity {group_id: $group})-[e:RELATES_TO]->(:Entity)

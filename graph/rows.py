@@ -5,6 +5,8 @@ from collections.abc import Mapping
 from datetime import UTC, datetime
 from typing import Any
 
+import numpy as np
+
 from graph.ontology import LABELS
 from graph.timeline import Moment
 from parley.identity import derived_id
@@ -84,6 +86,11 @@ def portable(value: object) -> object:
         time = moment_in_time(value)
         return time.isoformat() if time else None
     return value
+
+
+def rounded(vector: list[float]) -> list[float]:
+    """FalkorDB is sent numbers as text: six places are a third of it, and move a cosine by less than 1e-5."""
+    return np.round(vector, 6).tolist()
 
 
 def node_properties(entity: Entity) -> dict[str, Any]:
