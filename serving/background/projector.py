@@ -2,7 +2,8 @@
 
 import asyncio
 import logging
-from collections.abc import AsyncGenerator, Callable, Collection
+import time
+from collections.abc import AsyncGenerator, Callable, Collection, Iterable
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
 
@@ -20,6 +21,9 @@ from parley.records import Episode, EpisodeKind
 from serving.background.recounts import Recounts, whole_stream
 
 log = logging.getLogger(__name__)
+
+_ROWS = 500
+_TALK_S = 0.5
 
 
 @dataclass(frozen=True)
@@ -45,13 +49,33 @@ class Projector:
         self._apart: Collection[str] | None = ()
 
     async def step(self) -> int:
-        """Project what may be projected now; returns how many rows left the outbox. Streams do not wait for another."""
-        batches = await self._sources.outbox.pending()
-        free = (batch for batch in batches if not self._is_apart(batch.stream))
-        self._under_way = {batch.stream: asyncio.create_task(self._project(batch)) for batch in free}
-        done = await asyncio.gather(*self._under_way.values())
+        """Project what may be projected now; returns how many rows left the outbox.
+
+        Streams do not wait for one another, but for those with nothing but chat turns while the outbox is short.
+        """
+        batches = await self._sources.outbox.pending(_ROWS)
+        keeping_up = sum(len(batch.rows) for batch in batches) < _ROWS
+        talk = {batch.stream: batch for batch in batches if keeping_up and _is_talk(batch)}
+        self._under_way = {}
+        rest = (self._begun(batch) for batch in batches if batch.stream not in talk)
+        done = await asyncio.gather(self._in_turn(talk.values()), *rest)
         await self._finish_files()
         return sum(done)
+
+    async def _in_turn(self, batches: Iterable[Batch]) -> int:
+        """One after the other, for a while: who waits for an answer comes first, and those left over grow meanwhile."""
+        done, until = 0, time.monotonic() + _TALK_S
+        for batch in batches:
+            done += await self._begun(batch)
+            if time.monotonic() > until:
+                break
+        return done
+
+    async def _begun(self, batch: Batch) -> int:
+        if self._is_apart(batch.stream):
+            return 0
+        self._under_way[batch.stream] = asyncio.create_task(self._project(batch))
+        return await self._under_way[batch.stream]
 
     @asynccontextmanager
     async def apart(self, streams: Collection[str] | None) -> AsyncGenerator[None]:
@@ -118,3 +142,7 @@ class Projector:
             stream = twin_address(file.person)
             if await self._sources.leases.position(stream) >= file.version:
                 await self._sources.documents.mark_ingested(file)
+
+
+def _is_talk(batch: Batch) -> bool:
+    return all(episode.kind is EpisodeKind.CHAT_TURN for episode in batch.episodes)
