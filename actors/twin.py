@@ -129,10 +129,18 @@ class Twin:
             self.me.name, self.me.aliases, self.me.timezone = name, known.aliases, known.timezone
             self._fold.rename(name, known.timezone)
         async with self._reading:
-            while episodes := await self._ports.journal.read(self._stream, after=self._fold.position, limit=_BATCH):
-                self._fold.read(episodes)
-                self._mailbox.read(episodes)
-                self._unseen += [episode for episode in episodes if episode.version > self._position]
+            while True:
+                self._read(
+                    episodes := await self._ports.journal.read(self._stream, after=self._fold.position, limit=_BATCH)
+                )
+                if len(episodes) < _BATCH:
+                    return
+
+    def _read(self, episodes: Sequence[Episode]) -> None:
+        if episodes:
+            self._fold.read(episodes)
+            self._mailbox.read(episodes)
+            self._unseen += [episode for episode in episodes if episode.version > self._position]
 
     async def observe(self, batch: Sequence[Episode]) -> int:
         """See `parley.ports.Observer`. The batch says what is new; the journal says what there is."""
@@ -238,27 +246,13 @@ class Twin:
             )
         with billed_to(bill := list[Cost]()):
             answer = await self._conversation.answer(question, self._fold)
-        payload = question.payload
-        draft = Draft(
-            stream=self._stream,
-            kind=EpisodeKind.CHAT_TURN,
-            key=chat_key(payload["session_id"], payload["message_id"], "twin"),
-            occurred_at=max(self._ports.clock.now(), question.occurred_at),
-            payload={
-                "session_id": payload["session_id"],
-                "message_id": payload["message_id"],
-                "sender": self._stream,
-                "role": "twin",
-                "turn": payload["turn"] + 1,
-                "project": payload.get("project"),
-                "content": answer.text,
-                "evidence": [evidence.model_dump(mode="json") for evidence in answer.evidence],
-                "missing_sources": list(answer.missing_sources),
-                "cost": sum(bill, Cost()).model_dump(exclude_defaults=True),
-            },
-        )
+        draft = answer.model_copy(update={"cost": sum(bill, Cost())}).as_turn(question, self._ports.clock.now())
         drafts = [draft] if answer.forgotten is None else [draft, *taken_back(question, draft, answer.forgotten)]
-        await self._ports.journal.append(drafts, question.transaction_id, fence=self.fence)
+        written = await self._ports.journal.append(drafts, question.transaction_id, fence=self.fence)
+        async with self._reading:
+            if [each.version for each in written] == [self._fold.position + 1]:  # nobody wrote in between
+                self._read(written)
+                return
         await self._catch_up()
 
     # --- recommending, asking, being corrected

@@ -20,7 +20,7 @@ from actors.chat.validity import as_of_now
 from actors.dependencies import Person, TwinDependencies
 from actors.matching.similarity import Meaning
 from parley.errors import LlmError, RetrievalError
-from parley.identity import new_transaction, place_key, planned_by, twin_address
+from parley.identity import chat_key, new_transaction, place_key, planned_by, twin_address
 from parley.llm.cost import Cost
 from parley.ports import ChatMessage, ChatModel
 from parley.preferences import PreferenceCard
@@ -46,6 +46,27 @@ class Answer(Value):
             evidence=tuple(_cited(each) for each in payload["evidence"]),
             missing_sources=tuple(payload["missing_sources"]),
             cost=Cost(**payload.get("cost", {})),
+        )
+
+    def as_turn(self, question: Episode, now: datetime) -> Draft:
+        asked = question.payload
+        return Draft(
+            stream=question.stream,
+            kind=EpisodeKind.CHAT_TURN,
+            key=chat_key(asked["session_id"], asked["message_id"], "twin"),
+            occurred_at=max(now, question.occurred_at),
+            payload={
+                "session_id": asked["session_id"],
+                "message_id": asked["message_id"],
+                "sender": question.stream,
+                "role": "twin",
+                "turn": asked["turn"] + 1,
+                "project": asked.get("project"),
+                "content": self.text,
+                "evidence": [evidence.model_dump(mode="json") for evidence in self.evidence],
+                "missing_sources": list(self.missing_sources),
+                "cost": self.cost.model_dump(exclude_defaults=True),
+            },
         )
 
 

@@ -1,5 +1,6 @@
 """The retrieval plan: the session's last turns, the best memories, the facts that hold, what the projects share."""
 
+import asyncio
 import logging
 import time
 from bisect import bisect_right
@@ -91,17 +92,14 @@ class Retrieval:
         """Never raises: a source that cannot be asked is named in `missing`."""
         question = read_question(hearing.text, [self._me.name, *self._me.aliases])
         recalled, began = Recalled(), time.perf_counter()
-        await self._turns(hearing, recalled)
-        await self._memories(hearing, recalled)
+        own, shared = Recalled(), Recalled()  # each leg fills its own, so that the order is always the same
+        legs = [self._turns(hearing, recalled), self._memories(hearing, recalled)]
         if hearing.projects is None:
-            await self._facts(person_group(self._me.uid), question, recalled)
-        mine = await self._projects(hearing, recalled)
-        for project in sorted(mine):
-            await self._facts(project_group(project), question, recalled, anchored=hearing.projects is None)
-            try:
-                recalled.add(await self._shared.nearest(project, question.keywords, SHARED))
-            except RetrievalError:
-                recalled.missing.append(f"project {project}")
+            legs.append(self._facts(person_group(self._me.uid), question, own))
+        await asyncio.gather(*legs, self._of_projects(hearing, question, shared))
+        recalled.add(shared.evidence)
+        recalled.facts = own.facts + shared.facts
+        recalled.missing += own.missing + shared.missing
         log.info("evidence was gathered", extra={"retrieval_ms": round(1000 * (time.perf_counter() - began), 1)})
         return recalled
 
@@ -141,7 +139,15 @@ class Retrieval:
         except RetrievalError:
             recalled.missing.append("facts" if group.startswith("person-") else f"facts of {group}")
 
-    async def _projects(self, hearing: Hearing, recalled: Recalled) -> frozenset[str]:
+    async def _of_projects(self, hearing: Hearing, question: Question, recalled: Recalled) -> None:
+        for project in sorted(await self._projects(hearing)):
+            await self._facts(project_group(project), question, recalled, anchored=hearing.projects is None)
+            try:
+                recalled.add(await self._shared.nearest(project, question.keywords, SHARED))
+            except RetrievalError:
+                recalled.missing.append(f"project {project}")
+
+    async def _projects(self, hearing: Hearing) -> frozenset[str]:
         if hearing.projects is not None:
             return hearing.projects
         return frozenset(project.id for project in await self._ports.people.projects_of(self._me.uid))

@@ -24,6 +24,7 @@ from typing import Any
 
 import psycopg
 from psycopg_pool import ConnectionPool
+from pydantic_core import to_json
 
 from memory.postgres import Source, ping
 from memory.recall.vector_collection import Collection, Vectors
@@ -39,7 +40,7 @@ NEVER = datetime.max.replace(tzinfo=UTC)
 EVERYTHING = 1_000_000_000
 CORE = ("created_at", "expiration_date")  # Mem0 keeps these beside the metadata, not in it
 
-_query: ContextVar[list[float]] = ContextVar("_query")
+_query: ContextVar[str] = ContextVar("_query")
 
 
 class QueryVector:
@@ -48,7 +49,7 @@ class QueryVector:
     def __init__(self, config: object) -> None:
         self.config = config
 
-    def embed(self, text: str, memory_action: str | None = None) -> list[float]:
+    def embed(self, text: str, memory_action: str | None = None) -> str:
         return _query.get()
 
 
@@ -114,7 +115,7 @@ class Mem0Recall:
     async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
         if not query.strip() or limit < 1:
             return []
-        _query.set((await self._embedder.embed([query]))[0])
+        _query.set(_literal((await self._embedder.embed([query]))[0]))
         filters = {"user_id": person, "expires_epoch": {"gt": self._clock.now().timestamp()}}
 
         # Mem0 adds a keyword score of its own only to entries that have `text_lemmatized`, and ours have none: the
@@ -210,10 +211,15 @@ def as_memory(person: str, row: dict[str, Any]) -> Memory:
     return Memory(id=row["id"], person=person, text=row["memory"], metadata=metadata, score=row.get("score") or 0.0)
 
 
+def _literal(vector: list[float]) -> str:
+    """As pgvector writes one. Of a list psycopg would make an array, in Python and number by number."""
+    return to_json(vector).decode()
+
+
 def insert(store: Any, ids: list[str], vectors: list[list[float]], payloads: list[dict[str, Any]]) -> None:
     """Insert what is not there. A violated key means that another writer was first: the rest goes one by one."""
     try:
-        store.insert(vectors=vectors, payloads=payloads, ids=ids)
+        store.insert(vectors=[*map(_literal, vectors)], payloads=payloads, ids=ids)
     except psycopg.errors.UniqueViolation:
         if len(ids) > 1:
             for id, vector, row in zip(ids, vectors, payloads, strict=True):
@@ -243,7 +249,7 @@ def make_mem0(pool: ConnectionPool, vectors: Vectors) -> Any:
         "embedding_model_dims": vectors.dimension,
         "hnsw": False,
     }
-    return Mem0(
+    mem0 = Mem0(
         MemoryConfig(
             vector_store={"provider": "pgvector", "config": store},  # pyright: ignore[reportArgumentType]
             embedder={"provider": "huggingface", "config": {"model": vectors.model}},  # pyright: ignore[reportArgumentType]
@@ -251,3 +257,5 @@ def make_mem0(pool: ConnectionPool, vectors: Vectors) -> Any:
             history_db_path=":memory:",
         )
     )
+    mem0.vector_store.keyword_search = lambda **_: None  # a second query for `text_lemmatized`, which no entry has
+    return mem0

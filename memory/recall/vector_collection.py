@@ -6,7 +6,9 @@ from collections.abc import Callable, Sequence
 
 import psycopg
 from psycopg import sql
+from psycopg.types.json import set_json_loads
 from psycopg_pool import ConnectionPool, PoolTimeout
+from pydantic_core import from_json
 
 from memory.postgres import Source
 from parley.errors import RetrievalError
@@ -115,7 +117,12 @@ class Collection:
                 with psycopg.connect(conninfo, connect_timeout=5) as connection:
                     self._create(connection)
                 self._pool = ConnectionPool(
-                    conninfo, min_size=1, max_size=self._connections, open=True, timeout=self._deadline_s
+                    conninfo,
+                    min_size=1,
+                    max_size=self._connections,
+                    open=True,
+                    timeout=self._deadline_s,
+                    configure=_configure,
                 )
             return self._pool
 
@@ -163,6 +170,11 @@ class Collection:
 
 
 _MODEL_TABLE = "embedding_model (collection text PRIMARY KEY, model text NOT NULL, dimension int NOT NULL)"
+
+
+def _configure(connection: psycopg.Connection) -> None:
+    connection.set_autocommit(True)  # each piece of work is one statement, or may be repeated row by row
+    set_json_loads(from_json, connection)
 
 
 def _conninfo(source: Source) -> str:
