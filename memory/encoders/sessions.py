@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
-import onnxruntime
+from parley.settings import quieten
 
 ROUND = 512
 """Wordpieces, padding included, that are computed at once: what they touch stays in the processor's cache. Measured on
@@ -24,6 +24,9 @@ def rounds(lengths: Sequence[int]) -> Iterator[list[int]]:
 
 def open_session(graph: Path, weights: dict[str, Any], threads: int = 1) -> Any:
     """A session whose single run is computed by `threads`; runs side by side use two cores better than one on both."""
+    quieten()  # before its import: findings/onnxruntime-linux-keeps-telemetry.sh
+    import onnxruntime
+
     runtime: Any = onnxruntime  # its types are missing
     options = runtime.SessionOptions()
     options.intra_op_num_threads = threads

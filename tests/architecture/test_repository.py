@@ -111,3 +111,9 @@ def test_no_folder_of_code_holds_more_than_a_dozen_modules() -> None:
     modules = [file.relative_to(REPOSITORY) for file in tracked() if file.match("[!_]*.py")]
     folders = Counter(str(module.parent) for module in modules if module.parts[0] != "tests")
     assert {folder: count for folder, count in folders.items() if count > 12} == {}
+
+
+def test_an_encoder_leaves_no_device_id_in_the_home_of_who_is_not_a_pipeline(tmp_path: Path) -> None:
+    script = "from memory.encoders.embedding import ShippedEmbedder; ShippedEmbedder()"
+    subprocess.run([sys.executable, "-c", script], cwd=REPOSITORY, env={"HOME": str(tmp_path)}, check=True)
+    assert list(tmp_path.iterdir()) == []
