@@ -290,13 +290,14 @@ class Operations:
         been.
         """
 
-    @operation("POST", "/rooms")
+    @operation("POST", "/rooms", headers=["idempotency_key"])
     def open_room(
         self,
         *,
         project: str,
         question: str,
         participants: Sequence[str],
+        idempotency_key: str | None = LEFT_OUT,
         mode: Literal["poll", "deliberate", "schedule", "assign", "bargain"] = LEFT_OUT,
         electorate: Sequence[str] = LEFT_OUT,
         autonomy: Literal["advise", "ask_first", "decide"]
@@ -314,7 +315,11 @@ class Operations:
         seed: int | None = LEFT_OUT,
         deadline_s: float | None = LEFT_OUT,
     ) -> models.RoomOut:
-        """Put a question to the twins of some members of a project. Their answer is on its way when this returns."""
+        """Put a question to the twins of some members of a project. Their answer is on its way when this returns.
+
+        The same request with the same `Idempotency-Key` again gives the same room: for who never heard the
+        first answer.
+        """
 
     @operation("POST", "/rooms/preview")
     def preview_room(

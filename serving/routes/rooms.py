@@ -21,7 +21,7 @@ from negotiation.framing.model_draft import drafted_issues
 from negotiation.framing.understanding import Understanding, understanding_of
 from negotiation.history import History
 from parley.errors import RequestError
-from parley.identity import new_transaction, project_address, room_address
+from parley.identity import derived_id, new_transaction, project_address, room_address
 from parley.log import bound
 from parley.records import Episode, EpisodeKind
 from serving.access.guard import TheAccess
@@ -41,12 +41,21 @@ _CONTEXTS = 50
 
 
 @router.post("/rooms", status_code=202, responses={400: {}, 404: {}})
-async def open_room(body: RoomIn, replica: TheReplica, access: TheAccess) -> RoomOut:
-    """Put a question to the twins of some members of a project. Their answer is on its way when this returns."""
-    room = uuid.uuid4().hex[:16]
+async def open_room(
+    body: RoomIn,
+    replica: TheReplica,
+    access: TheAccess,
+    idempotency_key: Annotated[str | None, Header(max_length=200)] = None,
+) -> RoomOut:
+    """Put a question to the twins of some members of a project. Their answer is on its way when this returns.
+
+    The same request with the same `Idempotency-Key` again gives the same room: for who never heard the first answer.
+    """
+    room = derived_id("room", idempotency_key or uuid.uuid4(), access.caller.person, body.model_dump_json()).hex[:16]
     with bound(transaction=(transaction := new_transaction()), room=room):
         charter = (await _charter(room, body, replica)).model_copy(update={"opened_by": access.caller.person})
-        await replica.adapters.journal.append([charter.opening()], transaction)
+        [opening] = await replica.adapters.journal.append([charter.opening()], transaction)
+        charter = read_charter(opening.payload)
         await asyncio.to_thread(start_room, replica.settings, room)
     understanding = understanding_of(charter.proposal, charter.read_by)
     return RoomOut(room_id=room, proposal_id=charter.proposal.id, understanding=understanding)

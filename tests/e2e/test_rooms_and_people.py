@@ -86,3 +86,12 @@ def test_a_room_that_waits_in_vain_is_woken_at_its_deadline(visitor: Visitor) ->
     people = group(visitor, "patient", ana="I love sushi.", ben="I like sushi.")
     room = visitor.open_room("patient", DINNER, people, mode="poll", confirm=True, wait_s=1.5)["room_id"]
     assert reached(visitor, room)["winner"] == "sushi"
+
+
+def test_a_room_that_is_asked_for_again_under_its_key_is_the_same_room(visitor: Visitor) -> None:
+    asked = {"project": "retried", "participants": visitor.group("retried", {"ana": {}, "ben": {}})}
+    first, again, other = (
+        visitor.api.open_room(question="Sushi or pizza?", idempotency_key=key, **asked) for key in ("k", "k", "l")
+    )
+    assert first == again != other
+    assert len(visitor.api.list_rooms("retried")) == 2
