@@ -13,7 +13,7 @@ from actors.tracing import traceparent
 from actors.twin import Advice, Answer
 from actors.twin_actor import OpenFactory, TwinActor
 from parley.ballots import Ballot, BallotRound, Move, Option, Position, Proposal
-from parley.errors import Fenced, LlmError, RetrievalError, SyncError, TwinError, VoteError
+from parley.errors import Fenced, RetrievalError, SyncError, TwinError, VoteError
 from parley.preferences import Change, PreferenceCard
 from parley.records import Episode
 from parley.settings import Settings
@@ -139,7 +139,7 @@ class TwinHandle:
         return await self._ask(VoteError, "speak", proposal, list(options), cast, list(heard))
 
     async def reply(self, session_id: str, message_id: str) -> Answer:
-        return await self._ask(LlmError, "reply", session_id, message_id)
+        return await self._ask(RetrievalError, "reply", session_id, message_id)
 
     async def card(self) -> PreferenceCard:
         return await self._ask(RetrievalError, "current_card")

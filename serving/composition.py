@@ -4,7 +4,6 @@ It imports no reader: the hosts of twins and rooms start without the formats of 
 """
 
 import asyncio
-from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
 from typing import TYPE_CHECKING
@@ -15,7 +14,6 @@ from actors.stores_host import Stores
 from actors.tracing import TracedModel, start_tracing
 from actors.twin import Twin
 from graph import embedded_falkordb
-from memory import embedded_postgres
 from memory.encoders.recent import RecentVectors
 from memory.feedback import Feedback
 from memory.files.bucket import Bucket
@@ -30,7 +28,7 @@ from memory.journal.outbox import Outbox
 from memory.journal.registry import Registry
 from memory.journal.snapshots import PostgresSnapshots
 from memory.model_ledger import ModelLedger
-from memory.postgres import Postgres, kept_alive
+from memory.postgres import Postgres
 from memory.streams import Streams
 from parley.errors import Fenced
 from parley.llm.metered import MeteredModel
@@ -38,7 +36,7 @@ from parley.llm.openai_model import OpenAIModel
 from parley.log import configure
 from parley.ports import ChatModel, Clock, Embedder, Reader
 from parley.settings import Settings
-from serving.house.embedded_servers import graph_folder, postgres_folder
+from serving.house.embedded_servers import graph_folder, postgres_source
 
 if TYPE_CHECKING:  # 5 s of vendors, which only the stores' host pays for
     from graph.graphiti_graph import GraphitiGraph
@@ -79,16 +77,9 @@ class Adapters:
         await self.postgres.close()
 
 
-def _postgres(settings: Settings) -> str | Callable[[], str]:
-    """Where Postgres is, or what starts or joins the embedded one and says where it is."""
-    if settings.stores.postgres_url:
-        return kept_alive(settings.stores.postgres_url)
-    return partial(embedded_postgres.start_or_join, postgres_folder(settings))
-
-
 async def conninfo(settings: Settings) -> str:
     """Where Postgres is; the embedded one is started or joined. Raises ServerFailed."""
-    source = _postgres(settings)
+    source = postgres_source(settings)
     return source if isinstance(source, str) else await asyncio.to_thread(source)
 
 
@@ -114,7 +105,7 @@ async def open_adapters(settings: Settings, connections: int | None = None) -> A
     configure(settings)
     start_tracing(settings)
     stores, clock = settings.stores, settings.clock
-    postgres = await Postgres(_postgres(settings), connections=connections or stores.connections).open()
+    postgres = await Postgres(postgres_source(settings), connections=connections or stores.connections).open()
     redis = stores.redis_url or partial(embedded_falkordb.start_or_join, graph_folder(settings))
     return Adapters(
         settings=settings,
@@ -139,7 +130,7 @@ def _recall(settings: Settings, embedder: Embedder) -> "Mem0Recall | Mem0Cloud":
 
     if settings.mem0_api_key is not None:
         return Mem0Cloud(settings.mem0_api_key.get_secret_value(), settings.mem0, settings.clock)
-    return Mem0Recall(_postgres(settings), embedder, settings.clock)
+    return Mem0Recall(postgres_source(settings), embedder, settings.clock)
 
 
 async def build_stores(settings: Settings) -> "tuple[Mem0Recall | Mem0Cloud, GraphitiGraph, Embedder, Reader]":

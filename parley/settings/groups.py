@@ -79,7 +79,7 @@ class Serve(Group):
         pattern=r"^(https?://[\w.-]+(:\d+)?(,|$))*$",
         description="Pages of other sites that may ask: https://app.example,http://localhost:3000",
     )
-    replicas: int = Field(1, ge=1, le=64, description="Processes that serve the routes; limits count in each")
+    replicas: int = Field(2, ge=1, le=64, description="Processes that serve the routes; limits count in each")
     requests: int = Field(1000, ge=2, description="Requests a replica works at a time; as many again may wait")
     max_upload_mb: int = Field(20, ge=1, le=200, description="Largest file that is read, in MB")
     max_archive_mb: int = Field(10_000, ge=1, description="Largest upload, in MB, with the pictures in its zips")

@@ -98,14 +98,14 @@ class BenchHouse:
         until(lambda: self.api.health().lag.rows == 0, "the views catch up", 0.5)
 
 
-def until[T](look: Callable[[], T | None], what: str, pause_s: float) -> T:
+def until[T](look: Callable[[], T | None], what: str, pause_s: float, within_s: float = _LONGEST_S) -> T:
     """What `look` found, once it found something. Raises ValueError when it never does."""
     began = time.monotonic()
-    while time.monotonic() - began < _LONGEST_S:
+    while time.monotonic() - began < within_s:
         if found := look():
             return found
         time.sleep(pause_s)
-    raise ValueError(f"waited {_LONGEST_S:.0f} s in vain: {what}")
+    raise ValueError(f"waited {within_s:.0f} s in vain: {what}")
 
 
 @contextmanager

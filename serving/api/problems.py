@@ -17,6 +17,7 @@ from starlette.websockets import WebSocketClose
 
 from parley.errors import ErrorCode, RequestError, TwinError
 from serving.access.described import describe_access
+from serving.api.unavailable import PROBLEM_JSON, UNAVAILABLE
 
 log = logging.getLogger(__name__)
 
@@ -31,7 +32,6 @@ STATUS: dict[ErrorCode, int] = {
 """The one table from the house's codes to HTTP."""
 
 
-PROBLEM_JSON = "application/problem+json"
 ERROR_CODE = "parley.error"
 """Where in the ASGI scope the code stands that a request was answered with."""
 
@@ -93,8 +93,7 @@ def invalid(
 
 def unavailable() -> JSONResponse:
     """What is said while no replica can answer."""
-    told = "The house is starting, or has just lost a part of itself."
-    return problem(503, told, "UNAVAILABLE", "Ask again in a moment.")
+    return _ProblemResponse(Problem(**UNAVAILABLE))
 
 
 def problem(status: int, detail: str, code: str, what_to_do: str = "") -> JSONResponse:

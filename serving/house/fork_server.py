@@ -24,8 +24,7 @@ from unittest.mock import patch
 from parley.processes import bound_to_us
 
 PRELOADED = (
-    ("serving.composition",),
-    ("ray.serve._private.controller", "ray.serve._private.replica", "serving.api.gate"),
+    ("serving.composition", "ray.serve._private.controller", "ray.serve._private.replica"),
     ("serving.front_door", "serving.background.hosts"),
 )
 """In stages, as the house needs them: whoever waits is forked after each."""
@@ -107,6 +106,7 @@ def _become_worker(asker: socket.socket) -> None:
     context, sys.argv = _runtime_context(arguments)
     if context.get("command_prefix") or context.get("py_executable", sys.executable) != sys.executable:
         return  # an environment of its own
+    del os.environ["RAY_JOB_ID"], os.environ["RAY_RAYLET_PID"]  # noqa: TID251  a driver has neither
     os.environ.update(environment | context.get("env_vars", {}))  # noqa: TID251  what the raylet tells a worker
     Config.initialize("")
     asker.sendall(b"\n")

@@ -1,26 +1,32 @@
 # pyright: basic
-"""How requests reach the routes: through Ray Serve, or on plain uvicorn in a house of one process."""
+"""How requests reach the routes: through Serve on a Ray of our own or on a cluster, or on uvicorn in one process.
 
+Each way is made with a `door` that listens already, opened once the stores are up, watched, and closed.
+"""
+
+import logging
+import os
+import signal
 import socket
 import threading
-from collections.abc import Callable, Sequence
+import time
 from contextlib import suppress
-from typing import Any
-from unittest.mock import patch
 
-from parley.processes import Identity, ServerFailed, free_port
+from parley.processes import Identity, ServerFailed, tree
 from parley.settings import Settings
+from serving.house import fork_server
+from serving.house.driver import Build, Driver, deploy
+from serving.house.load_balancer import LoadBalancer
 from serving.house.packages import check_packages
-from serving.house.ray_node import start_ray, stop_ray
+from serving.house.ray_node import clear_ray, prepare_ray, start_ray, stop_ray
 
-type Build = Callable[[Settings], Any]
-"""Makes the Serve application: `serve_app.build`, handed in because nobody imports the front door."""
+_RESTARTS = 3  # in a row, without the door having opened
+
+log = logging.getLogger(__name__)
 
 
 class OnUvicorn:
-    """In a thread of this process. `door` listens already. `vital`: processes without which the house is dead."""
-
-    vital: Sequence[Identity] = ()
+    """In a thread of this process."""
 
     def __init__(self, settings: Settings, door: socket.socket) -> None:
         import uvicorn
@@ -50,73 +56,85 @@ class OnUvicorn:
         self._serving.join(5)
 
 
-class OnServe:
-    """The same on Ray. On our own the door is the load balancer's; on a cluster that was joined, Serve's proxy's."""
+class OnOwnRay:
+    """The door is the load balancer's. It, the fork server and Ray with its driver are started again when they die."""
+
+    def __init__(self, settings: Settings, door: socket.socket, build: Build) -> None:
+        self._settings, self._build = settings, build
+        self._forks_at = prepare_ray(settings)
+        self._forks = fork_server.start(self._forks_at)
+        self._driver = Driver(settings, build)
+        self._balancer = LoadBalancer(settings, door)
+        self._restarts_left = 0
+
+    def open(self) -> None:
+        while not self._restarts_left:
+            time.sleep(0.02)
+            self.watch()
+
+    def watch(self) -> None:
+        self._balancer.keep_up()
+        if (self._forks.poll() or 0) < 0:  # one that ended by itself would again: Ray then starts its workers
+            log.warning("the fork server was killed, and is started again")
+            self._forks = fork_server.start(self._forks_at)
+        running, report = self._driver.running, self._driver.report()
+        if not running:
+            if not self._restarts_left:
+                raise ServerFailed((report and report.failure) or "Ray's driver ended while it started.")
+            log.warning("Ray has died, and is started again")
+            self._balancer.route_to((), None)
+            self._end_ray()
+            self._driver = Driver(self._settings, self._build)
+            self._restarts_left -= 1
+        elif report and not report.failure:
+            self._balancer.route_to(report.replicas, report.proxy)
+            self._restarts_left = _RESTARTS
+
+    def close(self) -> None:
+        self._balancer.stop()
+        self._end_ray()
+        clear_ray(self._settings)
+
+    def _end_ray(self) -> None:
+        """They would end by themselves in a moment, in which a worker could start a store again."""
+        below = [*tree(self._forks.pid)[1:], *self._driver.pids()]
+        ending = [process for process in map(Identity.of, below) if process]
+        self._driver.stop()
+        for process in ending:
+            with suppress(ProcessLookupError):
+                os.kill(process.pid, signal.SIGKILL)
+        while any(process.running for process in ending):
+            time.sleep(0.01)
+
+
+class OnCluster:
+    """This process is the driver, the door is Serve's proxy's, and the cluster keeps it up."""
 
     def __init__(self, settings: Settings, door: socket.socket, build: Build) -> None:
         self._settings, self._door, self._build = settings, door, build
-        self.vital = start_ray(settings)
-        self._balancer = None
+        start_ray(settings)
 
     def open(self) -> None:
         import ray
-        from ray import serve
 
-        from actors.stores_host import Stores
-        from serving.composition import build_stores
-
-        Stores(self._settings, build_stores).begin()  # it takes as long as all the rest
-        serve.start(proxy_location="HeadOnly", http_options=self._proxy(), logging_config={"enable_access_log": False})
-        if self._balancer is None:  # our own workers find what we find
-            ray.get(ray.remote(num_cpus=0)(check_packages).remote("Ray worker"))
-        try:
-            with patch("ray.serve._private.client.CLIENT_POLLING_INTERVAL_S", 0.05):  # a second, and no option
-                serve.run(self._build(self._settings), name="parley", route_prefix="/", blocking=False)
-        except RuntimeError as error:  # it names the deployment that failed; why is told elsewhere
-            said = [each.message for each in serve.status().applications["parley"].deployments.values()]
-            raise ServerFailed(f"The front door did not open: {_last_line(said)}") from error
-        self.watch()
-
-    def _proxy(self) -> dict[str, Any]:
-        """Where Serve's proxy is to listen."""
-        from serving.house.load_balancer import LoadBalancer
-
-        if self._settings.ray.address != "local":
-            with self._door:
-                return {"host": self._settings.serve.host, "port": self._door.getsockname()[1]}
-        self._balancer = LoadBalancer(self._settings, self._door, port := free_port())
-        return {"host": "127.0.0.1", "port": port}
+        ray.get(ray.remote(num_cpus=0)(check_packages).remote("Ray worker"))
+        with self._door:
+            port = self._door.getsockname()[1]
+        deploy(self._settings, self._build, self._settings.serve.host, port)
 
     def watch(self) -> None:
-        """The load balancer follows the replicas, as Serve's controller tells them."""
-        import ray
-        from ray.exceptions import RayError
-        from ray.serve.context import _get_global_client
-
-        if self._balancer is None:
-            return
-        self._balancer.keep_up()
-        client: Any = _get_global_client()
-        with suppress(RayError):  # the controller is away: the replicas stay where they are
-            groups: Any = ray.get(client._controller.get_target_groups.remote(), timeout=2)
-            self._balancer.route_to(sorted(target.port for group in groups for target in group.targets))
+        """There is nothing of ours to start again."""
 
     def close(self) -> None:
         import ray
         from ray import serve
         from ray.util import list_named_actors
 
-        if self._balancer is None:  # a Ray of our own takes all this along
-            serve.shutdown()
-            for name in sorted(list_named_actors()):  # the projector first, which would wake the others
-                with suppress(ValueError):
-                    ray.kill(ray.get_actor(name))
-        else:
-            self._balancer.stop()
+        serve.shutdown()
+        for name in sorted(list_named_actors()):  # the projector first, which would wake the others
+            with suppress(ValueError):
+                ray.kill(ray.get_actor(name))
         stop_ray(self._settings)
 
 
-def _last_line(messages: list[str]) -> str:
-    """Of what Serve tells, a trace of its own machinery mostly, the line that the cause wrote."""
-    lines = [line.strip() for message in messages for line in message.splitlines() if line.strip()]
-    return lines[-1] if lines else "Serve does not say why"
+type Ingress = OnUvicorn | OnOwnRay | OnCluster

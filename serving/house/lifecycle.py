@@ -7,10 +7,15 @@ import subprocess
 import sys
 import time
 from contextlib import suppress
+from typing import TYPE_CHECKING
 
 from parley.processes import Identity, ServerFailed, keep_private
 from parley.settings import REPOSITORY, Settings
+from serving.api.unavailable import UNAVAILABLE
 from serving.house.record import Running, claim, claimed, deciding, failure, log_file, record, running
+
+if TYPE_CHECKING:
+    import httpx
 
 _COMPILED_ONCE = {"PYTHONDONTWRITEBYTECODE": ""}  # or every process of the house compiles all that it imports
 _UP_WITHIN_S = 180.0
@@ -19,7 +24,7 @@ _SILENT_S = 60.0  # a busy machine may keep a house that is well from answering 
 
 
 def up(settings: Settings) -> Running:
-    """Start the house in the background, or find the one that runs. One that is silent or half dead is replaced.
+    """Start the house in the background, or find the one that runs. One that is silent is replaced.
 
     Raises ServerFailed with the reason, or the log's last words.
     """
@@ -35,11 +40,8 @@ def up(settings: Settings) -> Running:
 def _join_or_begin(settings: Settings) -> Identity:
     """The process that is the house or becomes it. However many ask at once, one is started."""
     with deciding(settings):
-        process = claimed(settings)
-        if process and (not record(settings).exists() or running(settings)):
+        if process := claimed(settings):
             return process  # it is still coming, or up
-        if process:
-            _end(process, within_s=10)  # its Ray died
         with log_file(settings).open("ab") as log:
             child = subprocess.Popen(
                 [sys.executable, "-m", "serve_app"],
@@ -57,7 +59,7 @@ def _wait_until_up(settings: Settings, process: Identity) -> Running:
     deadline = time.monotonic() + _UP_WITHIN_S
     while time.monotonic() < deadline:
         found = running(settings)
-        if found and _status(found) == 200:
+        if found and (health := _health(found)) is not None and health.is_success:
             return found
         if not process.running:
             if failure(settings).exists():
@@ -69,20 +71,20 @@ def _wait_until_up(settings: Settings, process: Identity) -> Running:
 
 
 def _speaks(house: Running) -> bool:
-    """Whether a house that was up says anything in time: also that a store is away."""
+    """Whether a house that was up tells its health in time: also that a store is away."""
     deadline = time.monotonic() + _SILENT_S
     while house.identity.running and time.monotonic() < deadline:
-        if _status(house):
+        if (health := _health(house)) is not None and UNAVAILABLE["code"] not in health.text:
             return True
         time.sleep(0.2)
     return False
 
 
-def _status(house: Running) -> int | None:
+def _health(house: Running) -> "httpx.Response | None":
     import httpx  # after the house was started, which does not wait for it
 
     try:
-        return httpx.get(f"{house.url}/healthz", timeout=5, trust_env=False).status_code
+        return httpx.get(f"{house.url}/healthz", timeout=5, trust_env=False)
     except httpx.HTTPError:
         return None
 

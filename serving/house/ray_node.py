@@ -15,7 +15,7 @@ from unittest.mock import patch
 
 from parley.processes import Identity, ServerFailed, keep_private, short_folder
 from parley.settings import Settings
-from serving.house import fork_server, forked_worker
+from serving.house import forked_worker
 
 _TRIES = 3
 _BELOW = 70  # "/ray/session_<time>_<pid>/sockets/plasma_store"
@@ -23,13 +23,12 @@ _BELOW = 70  # "/ray/session_<time>_<pid>/sockets/plasma_store"
 log = logging.getLogger(__name__)
 
 
-def prepare_ray(settings: Settings) -> None:
-    """For a house on a Ray of its own, before Ray is imported: replicas listen themselves, and workers are forked."""
-    if settings.ray.address == "local":
-        address = short_folder(settings.folder) / "fork.sock"
-        ours = _environment(settings) | _direct_ingress() | {forked_worker.SOCKET: str(address)}
-        os.environ.update(ours)  # noqa: TID251  Ray's processes read it, and are our children
-        fork_server.start(address)
+def prepare_ray(settings: Settings) -> Path:
+    """For a Ray of our own, before Ray is imported: replicas listen themselves. Returns the fork server's address."""
+    address = short_folder(settings.folder) / "fork.sock"
+    ours = _environment(settings) | _direct_ingress() | {forked_worker.SOCKET: str(address)}
+    os.environ.update(ours)  # noqa: TID251  Ray's processes read it, and are our children
+    return address
 
 
 def _direct_ingress() -> dict[str, str]:
@@ -85,7 +84,12 @@ def stop_ray(settings: Settings) -> None:
 
     ray.shutdown()
     if settings.ray.address == "local":
-        shutil.rmtree(_temporary(settings).parent, ignore_errors=True)
+        clear_ray(settings)
+
+
+def clear_ray(settings: Settings) -> None:
+    """Remove the sockets and logs of a Ray of our own that has ended."""
+    shutil.rmtree(_temporary(settings).parent, ignore_errors=True)
 
 
 def _environment(settings: Settings) -> dict[str, str]:

@@ -25,14 +25,13 @@ def record(settings: Settings) -> Path:
 
 
 def running(settings: Settings) -> Running | None:
-    """The house of this state folder, if it is up: its process lives, and its Ray."""
+    """The house of this state folder, if it is up."""
     try:
         told = json.loads(record(settings).read_text())
     except (FileNotFoundError, ValueError):
         return None
     identity = Identity(told["pid"], told["started"])
-    needed = [identity, *(Identity(*each) for each in told.get("ray", ()))]
-    return Running(identity, told["url"]) if all(each.running for each in needed) else None
+    return Running(identity, told["url"]) if identity.running else None
 
 
 @contextmanager

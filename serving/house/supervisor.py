@@ -17,23 +17,26 @@ from contextlib import contextmanager
 from parley.log import configure
 from parley.processes import Identity, ServerFailed
 from parley.settings import Settings
-from serving.house.ingress import Build, OnServe, OnUvicorn
+from serving.house import driver
+from serving.house.driver import Build
+from serving.house.ingress import Ingress, OnCluster, OnOwnRay, OnUvicorn
 from serving.house.packages import check_packages
-from serving.house.ray_node import prepare_ray
 from serving.house.record import claim, claimed, deciding, failure, log_file, record
 
-_WATCH_S = 0.5
+_WATCH_S = 0.1
 _PORT_FREE_WITHIN_S = 15.0  # the door of a house that was killed closes with its last worker
 
 log = logging.getLogger(__name__)
 
 
 def run(settings: Settings, build: Build) -> None:
-    """Start everything in this process and stay until SIGTERM or SIGINT, or until Ray dies.
+    """Start everything and keep it up until SIGTERM or SIGINT.
 
     Why it did not start is in the log, and in `house.failed` for who asked. Raises ServerFailed when a house runs.
     """
     configure(settings)
+    if driver.OPTION in sys.argv:
+        driver.drive(settings, build)
     with deciding(settings):
         other = claimed(settings)
         if other and other.pid != os.getpid():
@@ -48,31 +51,30 @@ def run(settings: Settings, build: Build) -> None:
     leave = threading.Event()
     for number in (signal.SIGTERM, signal.SIGINT):
         signal.signal(number, lambda _number, _frame: leave.set())
-    while all(process.running for process in ingress.vital):
-        ingress.watch()
-        if leave.wait(_WATCH_S):
-            record(settings).unlink(missing_ok=True)
-            ingress.close()  # the servers stay for `down`
-            os._exit(0)  # a job that is under way is in the queue, and is taken up at the next start
-    log.error("Ray has died, and the house ends with it: `make serve` starts both again")
-    os._exit(1)  # whatever would end in order asks Ray, and waits for its answer
+    try:
+        while not leave.wait(_WATCH_S):
+            ingress.watch()
+    except ServerFailed as error:
+        log.error("the house cannot go on: `make serve` starts it again", exc_info=error)
+    record(settings).unlink(missing_ok=True)
+    ingress.close()  # the servers stay for `down`
+    os._exit(0 if leave.is_set() else 1)  # a job that is under way is in the queue, and is taken up at the next start
 
 
-def _start(settings: Settings, build: Build, me: Identity) -> OnServe | OnUvicorn:
+def _start(settings: Settings, build: Build, me: Identity) -> Ingress:
     """The servers with their tables beside Ray, then the front door."""
     check_packages("driver")
     gc.disable()  # imports make no garbage, and looking for it takes a fifth of their time
     door = _listening(settings.serve.host, settings.serve.port)
     url = f"http://{settings.serve.host}:{door.getsockname()[1]}"
-    prepare_ray(settings)
+    ingress = OnOwnRay(settings, door, build) if settings.ray.address == "local" else None  # it starts meanwhile
     with _starting_servers(settings):
-        ingress = OnServe(settings, door, build) if settings.on_ray else OnUvicorn(settings, door)
+        ingress = ingress or (OnCluster(settings, door, build) if settings.on_ray else OnUvicorn(settings, door))
     ingress.open()
     gc.freeze()
     gc.enable()
-    vital = [(process.pid, process.started) for process in ingress.vital]
     fresh = record(settings).with_suffix(".new")
-    fresh.write_text(json.dumps({"pid": me.pid, "started": me.started, "url": url, "ray": vital}))
+    fresh.write_text(json.dumps({"pid": me.pid, "started": me.started, "url": url}))
     fresh.replace(record(settings))
     return ingress
 
@@ -95,10 +97,13 @@ def _starting_servers(settings: Settings) -> Generator[None]:
 
 async def _migrate(settings: Settings) -> None:
     from memory.postgres import Postgres
-    from serving.composition import conninfo, move_originals
+    from serving.house.embedded_servers import postgres_source
 
-    move_originals(settings)
-    async with Postgres(await conninfo(settings)):
+    if settings.s3.bucket:  # its imports take a second of the start
+        from serving.composition import move_originals
+
+        move_originals(settings)
+    async with Postgres(postgres_source(settings)):
         pass
 
 

@@ -6,7 +6,7 @@ import signal
 import subprocess
 import sys
 import time
-from collections.abc import Callable, Collection, Generator, Iterator, Mapping, Sequence
+from collections.abc import Callable, Generator, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 from itertools import count
@@ -17,7 +17,7 @@ import httpx
 
 from parley.client import Client, Patience
 from parley.client.sse import ServerEvent, events
-from parley.processes import Identity
+from parley.processes import Identity, command_line, tree
 from parley.settings import REPOSITORY
 
 JUNE = "2026-06-01T09:00:00+01:00"
@@ -56,13 +56,12 @@ class House:
 
     def descendants(self, mark: str) -> list[int]:
         """Processes of this house whose command line begins with `mark`."""
-        parents = dict(_parents())
-        return [pid for pid in _below({self.pid}, parents) if _command(pid).startswith(mark)]
+        return [pid for pid in tree(self.pid) if command_line(pid).startswith(mark)]
 
     def kill_everything(self) -> None:
         """`kill -9` of the house, its Ray, its servers and whatever they started, all at once. Gone when it returns."""
         roots = {self.pid, self.server("postgres").pid, self.server("graph").pid}
-        found = [Identity.of(pid) for pid in _below(roots, dict(_parents()))]
+        found = [Identity.of(pid) for root in roots for pid in tree(root)]
         alive = [process for process in found if process is not None]
         for process in alive:
             with suppress(ProcessLookupError):
@@ -75,35 +74,6 @@ class House:
         found = Identity.parse(pid_file.read_text().partition("\n")[0])
         assert found is not None, f"{pid_file} names no process"
         return found[0]
-
-
-def _below(roots: Collection[int], parents: Mapping[int, int]) -> list[int]:
-    """These processes and all that descend from them."""
-    return [pid for pid in parents if any(each in roots for each in _line(pid, parents))]
-
-
-def _line(pid: int, parents: Mapping[int, int]) -> Iterator[int]:
-    """A process, its parent, and so on."""
-    while pid in parents:
-        yield pid
-        pid = parents[pid]
-
-
-def _parents() -> Iterator[tuple[int, int]]:
-    for folder in Path("/proc").iterdir():
-        if folder.name.isdigit():
-            try:
-                fields = (folder / "stat").read_text().rpartition(")")[2].split()
-            except OSError:
-                continue
-            yield int(folder.name), int(fields[1])
-
-
-def _command(pid: int) -> str:
-    try:
-        return Path(f"/proc/{pid}/cmdline").read_bytes().replace(b"\0", b" ").decode(errors="replace")
-    except OSError:
-        return ""
 
 
 @contextmanager

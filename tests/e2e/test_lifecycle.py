@@ -57,7 +57,7 @@ def start(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Start]:
 
 def ray_of(house: House) -> list[int]:
     """GCS and raylet."""
-    return [pid for pid, _ in json.loads((house.state / "house.json").read_text())["ray"]]
+    return [each["pid"] for each in json.loads((house.state / "house.driver").read_text())["processes"][1:]]
 
 
 def told(pid: int, option: str) -> str:
@@ -132,7 +132,7 @@ def test_a_house_whose_ray_was_killed_is_brought_back_with_what_it_was_told(star
         os.kill(pid, signal.SIGKILL)
     wait_for(lambda: "Ray has died" in (house.state / "parley.log").read_text(), "the house notices")
     again = started_house(house.state, **SLEEPY, **NAMELESS)
-    assert again.pid != house.pid
+    assert again == house, "it has come back by itself, at the same door"
     assert [house.server(name) for name in ("postgres", "graph")] == servers
     visitor = Visitor.at(again.url)
     assert visitor.ask("otto", "I love sushi.", **message) == before

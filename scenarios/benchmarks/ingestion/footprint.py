@@ -2,11 +2,12 @@
 
 import os
 import threading
-from collections.abc import Iterator
 from contextlib import suppress
 from pathlib import Path
 from types import TracebackType
 from typing import Self
+
+from parley.processes import command_line, tree
 
 _PAGE = os.sysconf("SC_PAGE_SIZE")
 _PAUSE_S = 0.05
@@ -51,19 +52,6 @@ class Footprint:
             self._over.wait(_PAUSE_S)
 
 
-def tree(root: int) -> list[int]:
-    """A process and all that descend from it."""
-    children: dict[int, list[int]] = {}
-    for pid, parent in _parents():
-        children.setdefault(parent, []).append(pid)
-    found, open_ = [root], [root]
-    while open_:
-        below = children.get(open_.pop(), [])
-        found += below
-        open_ += below
-    return found
-
-
 def proportional(root: int) -> int:
     """Bytes that the tree of `root` holds now, pages that processes share counted once (PSS)."""
     kilobytes = 0
@@ -85,10 +73,7 @@ def computed(state: Path, house: int) -> dict[str, float]:
 
 
 def _kind(pid: int) -> str:
-    try:
-        name = Path(f"/proc/{pid}/cmdline").read_bytes().decode(errors="replace")
-    except OSError:
-        return "the rest"
+    name = command_line(pid)
     return next((kind for begins, kind in _KINDS.items() if name.startswith(begins)), "the rest")
 
 
@@ -99,15 +84,6 @@ def _seconds(pid: int) -> float:
     except OSError:
         return 0.0
     return sum(map(int, fields[11:15])) / _TICKS
-
-
-def _parents() -> Iterator[tuple[int, int]]:
-    for folder in Path("/proc").iterdir():
-        if folder.name.isdigit():
-            try:
-                yield int(folder.name), int((folder / "stat").read_text().rpartition(")")[2].split()[1])
-            except OSError:
-                continue
 
 
 def _resident(pid: int) -> int:
