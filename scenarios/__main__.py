@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from scenarios import selftest
 from scenarios.benchmarks import bench
+from scenarios.chaos import command as chaos
 from scenarios.demo import command as demo
 from scenarios.studies import command as simulate
 
@@ -21,6 +22,7 @@ COMMANDS: dict[str, Command] = {
     "demo": Command("play a story, end to end, over HTTP", demo.add_arguments, demo.run),
     "selftest": Command("ask a twin what it should know", selftest.add_arguments, selftest.run),
     "bench": Command("score the house on a task nobody here wrote", bench.add_arguments, bench.run),
+    "chaos": Command("kill a house's processes under load, then audit it", chaos.add_arguments, chaos.run),
     "simulate": Command("hold the rooms of a study, and its what-ifs", simulate.add_arguments, simulate.run),
 }
 
