@@ -77,7 +77,11 @@ class Streams:
 
     async def release(self, name: str, token: str) -> bool:
         """False: it had ended already, or belongs to somebody else now."""
-        return bool(await self._do("EVAL", _RELEASE, 1, f"lock:{name}", token))
+        return bool(await self.evaluate(_RELEASE, f"lock:{name}", token))
+
+    async def evaluate(self, script: str, key: str, *arguments: str | float) -> int | None:
+        """What a Lua script over one key returns; None when there is no Redis."""
+        return await self._do("EVAL", script, 1, key, *arguments)
 
     async def alive(self) -> bool:
         return bool(await self._do("PING"))

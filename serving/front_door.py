@@ -11,7 +11,6 @@ from memory.watch.figures import Figures
 from parley.settings import Settings
 from serving.access import routes as sign_in
 from serving.access.guard import guard
-from serving.access.limits import Limiter
 from serving.api import problems
 from serving.api.bodies import FromDisk
 from serving.api.dependencies import Replica
@@ -73,7 +72,6 @@ def front_door(settings: Settings) -> FastAPI:
         redoc_url=None,
     )
     app.state.requests = requests
-    app.state.limiter = Limiter(settings.limits)
     for routes in EVERY_ROUTER:
         app.include_router(routes.router)
     problems.install(app)

@@ -20,7 +20,7 @@ class Stores(Group):
     graph_url: str | None = Field(None, description="neo4j://host:7687 or bolt:// (Neo4j 5.26+), or falkor://host:6379")
     graph_user: str = Field("neo4j", description="User of the graph database")
     graph_password: SecretStr = Field(SecretStr(""), description="Password of the graph database")
-    redis_url: str | None = Field(None, description="Any Redis: redis://host:6379/0. Only wake-ups and token streams")
+    redis_url: str | None = Field(None, description="Any Redis: redis://host:6379/0. Token streams, locks, limits")
     reconcile: str = Field("17 * * * *", description="Cron line (UTC) of comparing the views with the journal")
     connections: int = Field(6, ge=2, le=100, description="Most connections a process opens to Postgres")
 
@@ -79,7 +79,7 @@ class Serve(Group):
         pattern=r"^(https?://[\w.-]+(:\d+)?(,|$))*$",
         description="Pages of other sites that may ask: https://app.example,http://localhost:3000",
     )
-    replicas: int = Field(2, ge=1, le=64, description="Processes that serve the routes; limits count in each")
+    replicas: int = Field(2, ge=1, le=64, description="Processes that serve the routes")
     requests: int = Field(1000, ge=2, description="Requests a replica works at a time; as many again may wait")
     max_upload_mb: int = Field(20, ge=1, le=200, description="Largest file that is read, in MB")
     max_archive_mb: int = Field(10_000, ge=1, description="Largest upload, in MB, with the pictures in its zips")
@@ -101,7 +101,7 @@ class Auth(Group):
 
 
 class Limits(Group):
-    """What one person or program with a token may ask of one replica."""
+    """What one person or program with a token may ask of the house, all replicas together."""
 
     requests: int = Field(1200, ge=1, description="Requests a minute")
     rooms: int = Field(60, ge=1, description="Rooms opened an hour")

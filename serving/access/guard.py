@@ -1,7 +1,7 @@
 """The table applied: `guard` stands before every route, and `Access` is what a route may ask about its caller."""
 
 from collections.abc import AsyncGenerator, Sequence
-from contextlib import AbstractContextManager, aclosing, nullcontext
+from contextlib import AbstractAsyncContextManager, aclosing, nullcontext
 from functools import partial
 from typing import Annotated, Self, cast
 
@@ -12,7 +12,6 @@ from memory.journal.membership import Membership, Thing
 from memory.journal.registry import Person, Project
 from parley.errors import RequestError
 from parley.identity import derived_id, planner_of
-from serving.access.limits import Limiter
 from serving.access.rules import ANYBODY, LOCAL_OWNER, Named
 from serving.access.sign_in import CALLER
 from serving.access.table import WHO_MAY
@@ -27,7 +26,7 @@ class Access:
     def __init__(self, connection: HTTPConnection, replica: Replica) -> None:
         self.caller: Caller = connection.scope[CALLER]
         self._adapters = replica.adapters
-        self._limiter: Limiter = connection.app.state.limiter
+        self._limiter = replica.limiter
         self._counted_as = self.caller.person or f"program {self.caller.subject}"
 
     @classmethod
@@ -49,13 +48,13 @@ class Access:
         if self.caller.has_expired:  # a socket outlives its token
             raise unauthenticated("The token has expired.")
         rule = WHO_MAY.get(route, LOCAL_OWNER)
-        self._limiter.spend(self._counted_as, "requests")
+        await self._limiter.spend(self._counted_as, "requests")
         if not await rule.allows(self, named):
             raise RequestError(f"{route} is only for: {rule.who}.", 403, "GET /me says who you are and what is yours.")
         if rule.limit is not None and rule.limit != "streams":
-            self._limiter.spend(self._counted_as, rule.limit)
+            await self._limiter.spend(self._counted_as, rule.limit)
 
-    def stream(self) -> AbstractContextManager[None]:
+    def stream(self) -> AbstractAsyncContextManager[None]:
         """One of the caller's places for open streams."""
         return self._limiter.stream(self._counted_as)
 
@@ -120,7 +119,7 @@ async def guard(connection: HTTPConnection) -> AsyncGenerator[None]:
         return
     access = Access.of(connection)
     await access.check(route, partial(_named, connection))
-    with access.stream() if rule.limit == "streams" else nullcontext():
+    async with access.stream() if rule.limit == "streams" else nullcontext():
         yield
 
 

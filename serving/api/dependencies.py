@@ -10,9 +10,11 @@ from actors.directory import Directory, TwinHandle
 from actors.stores_host import Stores
 from ingestion.events.normalise import Turn, chat_drafts
 from memory.feedback import Feedback
+from memory.quotas import Quotas
 from parley.ports import ChatModel
 from parley.records import Draft
 from parley.settings import Settings
+from serving.access.limits import Limiter
 from serving.api.news import News
 from serving.api.sse import Places
 from serving.background.hosts import erase
@@ -29,6 +31,7 @@ class Replica:
         self.feedback = Feedback(adapters.postgres)
         self.stores = Stores(settings, build_stores)
         self.listeners = Places(settings.serve.requests // 2)  # the rest stays for whoever asks something
+        self.limiter = Limiter(settings.limits, Quotas(adapters.streams))
         self.news = News()
         self._listening = asyncio.create_task(self.news.spread(adapters.journal.listen()))
         self._reading = ThreadPoolExecutor(1, "reading")  # more threads would only take the loop's turns

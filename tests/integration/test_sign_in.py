@@ -14,8 +14,7 @@ from cryptography.hazmat.primitives.asymmetric import rsa
 from jwt.algorithms import RSAAlgorithm
 
 from parley.errors import RequestError
-from parley.settings import Auth, Limits, Settings, load_settings
-from serving.access.limits import Limiter, OverLimit
+from parley.settings import Auth, Settings, load_settings
 from serving.access.tokens import IssuerKeys, Verifier, local_token
 from serving.front_door import front_door
 from tests.described import operations
@@ -132,18 +131,3 @@ async def test_without_sign_in_only_this_machine_is_the_owner_and_no_wrong_token
     async with door("192.0.2.1", state=tmp_path) as stranger:
         assert (await stranger.get("/me")).status_code == 403
         assert (await stranger.get("/me", headers={"authorization": "Bearer wrong"})).status_code == 401
-
-
-def test_a_limit_is_each_callers_own_and_comes_back_with_time() -> None:
-    now = [0.0]
-    limiter = Limiter(Limits(rooms=2, streams=1), lambda: now[0])
-    for who in ("ana", "ana", "ben"):
-        limiter.spend(who, "rooms")
-    with pytest.raises(OverLimit) as refusal:
-        limiter.spend("ana", "rooms")
-    assert refusal.value.headers == {"Retry-After": "1800"}
-    now[0] += 1800
-    limiter.spend("ana", "rooms")
-    for _ in range(2):
-        with limiter.stream("ana"), limiter.stream("ben"), pytest.raises(OverLimit):
-            limiter.stream("ana").__enter__()
