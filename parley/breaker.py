@@ -2,6 +2,8 @@
 
 from collections.abc import Callable
 
+from parley.errors import TwinError
+
 
 class CircuitBreaker:
     """Open after `failures` in a row; after `rest_s` one call may try, and its end decides.
@@ -40,3 +42,10 @@ class CircuitBreaker:
         self._failures += 1
         if self._failures >= self._limit:
             self._opened_at = self._monotonic()
+
+    def learn(self, error: TwinError) -> None:
+        """Only what speaks of the endpoint's health counts: a request it refuses says nothing about the next."""
+        if error.retryable:
+            self.failed()
+        else:
+            self.succeeded()

@@ -5,7 +5,7 @@ It imports no reader: the hosts of twins and rooms start without the formats of 
 
 import asyncio
 from dataclasses import dataclass
-from functools import partial
+from functools import cached_property, partial
 from typing import TYPE_CHECKING
 
 from actors.dependencies import Person, TwinDependencies
@@ -62,8 +62,12 @@ class Adapters:
     streams: Streams
     ledger: ModelLedger
 
+    @cached_property
     def model(self) -> ChatModel | None:
-        """The settings' language model, on the ledger and within its budget; None where they name none."""
+        """The settings' language model, on the ledger and within its budget; None where they name none.
+
+        One for all jobs of a process: its breaker remembers from file to file.
+        """
         if not self.settings.has_model:
             return None
         return MeteredModel(
@@ -182,7 +186,7 @@ async def open_twins(settings: Settings, host: str) -> Twins:
         clock=adapters.clock,
         publish=adapters.streams.publish,
         shared_votes=Feedback(adapters.postgres).shared_votes,
-        model=adapters.model(),
+        model=adapters.model,
         reader=stores.reader if settings.model.reader else None,
     )
     return Twins(host, adapters, dependencies)

@@ -9,6 +9,7 @@ import asyncio
 import json
 import logging
 import threading
+import time
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
@@ -19,6 +20,7 @@ from typing import Any, Self
 import httpx
 
 from memory.recall.mem0_recall import memory_id, payload
+from parley.breaker import CircuitBreaker
 from parley.errors import RetrievalError
 from parley.ports import Clock, NewMemory
 from parley.records import Memory
@@ -28,6 +30,7 @@ from parley.settings import Mem0
 _PAGE, _MOST_FOUND, _MOST_DELETED = 200, 1000, 1000
 _IN_A_FILTER = 50
 _WRITERS = 6
+FAILURES = 3
 _MEM0S_OWN = ("user_id", "data", "hash", "updated_at")
 
 type Row = dict[str, Any]
@@ -39,6 +42,7 @@ class Mem0Cloud:
     def __init__(self, api_key: str, settings: Mem0, clock: Clock) -> None:
         self._api_key, self._settings, self._clock = api_key, settings, clock
         self._http = httpx.Client(timeout=settings.timeout_s)
+        self._breaker = CircuitBreaker(FAILURES, settings.breaker_rest_s, time.monotonic)
         self._client: Any = None
         self._connecting = threading.Lock()
         self._threads = ThreadPoolExecutor(2 * _WRITERS, "mem0")  # a question does not wait behind an import
@@ -112,7 +116,16 @@ class Mem0Cloud:
         return {"AND": [{"app_id": self._settings.app_id}, {"user_id": person}, {"run_id": "*"}, *conditions]}
 
     async def _ask(self, method: str, **arguments: Any) -> Row:
-        return await asyncio.get_running_loop().run_in_executor(self._threads, self._asked, method, arguments)
+        """A platform that keeps failing is left alone a while: else every answer would wait for its timeout."""
+        if not self._breaker.admit():
+            raise RetrievalError("Mem0 Cloud failed too often and rests.", retryable=True)
+        try:
+            answer = await asyncio.get_running_loop().run_in_executor(self._threads, self._asked, method, arguments)
+        except RetrievalError as failure:
+            self._breaker.learn(failure)
+            raise
+        self._breaker.succeeded()
+        return answer
 
     def _asked(self, method: str, arguments: Row) -> Row:
         """Raises RetrievalError, without the platform's own text: that may repeat somebody's words."""

@@ -39,13 +39,6 @@ class GuardedEndpoint:
             model, rest = self.endpoint.model, self.breaker.rests_for
             raise LlmError(f"{model} failed too often and rests for {rest:.0f} s", retryable=True, model=model)
 
-    def learn(self, error: LlmError) -> None:
-        """Only what speaks of the endpoint's health counts: a request it refuses says nothing about the next."""
-        if error.retryable:
-            self.breaker.failed()
-        else:
-            self.breaker.succeeded()
-
 
 @dataclass
 class Attempts:
@@ -77,7 +70,7 @@ class Attempts:
     def failed(self, failure: LlmError) -> None:
         """Note how the present endpoint failed; where it is not worth another try, the next one's turn comes."""
         endpoint = self.endpoints[self._resort]
-        endpoint.learn(failure)
+        endpoint.breaker.learn(failure)
         self.failures.append(failure)
         self._tries += 1
         status = failure.context.get("status")

@@ -243,6 +243,7 @@ class Mem0(Group):
     base_url: str = Field("https://api.mem0.ai", pattern=_HTTP, description="Where the platform is")
     app_id: str = Field("parley", pattern=r"^[\w-]+$", description="This house there: each needs a name of its own")
     timeout_s: float = Field(10.0, gt=0, description="Seconds one request may take")
+    breaker_rest_s: float = Field(15.0, gt=0, description="Seconds it is left alone after three failures in a row")
 
 
 class Room(Group):

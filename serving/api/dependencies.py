@@ -2,7 +2,6 @@
 
 import asyncio
 from concurrent.futures import ThreadPoolExecutor
-from functools import cached_property
 
 from starlette.requests import HTTPConnection
 
@@ -40,9 +39,9 @@ class Replica:
     async def open(cls, settings: Settings) -> "Replica":
         return cls(settings, await open_adapters(settings))
 
-    @cached_property
+    @property
     def model(self) -> ChatModel | None:
-        return self.adapters.model()
+        return self.adapters.model
 
     def twin(self, person: str) -> TwinHandle:
         return self.directory.twin(person)

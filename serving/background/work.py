@@ -105,7 +105,7 @@ class _Workplace:
 
 
 async def _read_file(adapters: Adapters, args: dict[str, Any]) -> Outcome:
-    return await Pipeline(ingestion_stores(adapters, adapters.model())).read_file(FilePlace.model_validate(args))
+    return await Pipeline(ingestion_stores(adapters, adapters.model)).read_file(FilePlace.model_validate(args))
 
 
 async def _find_names(adapters: Adapters, args: dict[str, Any]) -> Outcome:
@@ -131,7 +131,7 @@ async def _trim(adapters: Adapters, args: dict[str, Any]) -> Outcome:
 
 
 async def _summarise(adapters: Adapters, args: dict[str, Any]) -> Outcome:
-    written = await Night(adapters.journal, adapters.registry, adapters.clock, adapters.model(), summarise).summarise(
+    written = await Night(adapters.journal, adapters.registry, adapters.clock, adapters.model, summarise).summarise(
         new_transaction()
     )
     log.info("sessions were summarised", extra={"sessions": written})

@@ -45,10 +45,10 @@ async def _reconciled(person: Person, comparison: Comparison, adapters: Adapters
 
 
 async def _mended(person: str, adapters: Adapters) -> bool:
-    """The lock saves double work; it is the twin's lease in Postgres that fences."""
+    """The lock saves double work; it is the twin's lease in Postgres that fences. So no Redis is no hindrance."""
     log.warning("views differ from the journal, mending them", extra={"twin": person})
     lock = f"reconcile:{derived_id('person', person).hex}"
-    if (token := await adapters.streams.acquire(lock, _LOCKED_S)) is None:
+    if (token := await adapters.streams.acquire(lock, _LOCKED_S)) is None and await adapters.streams.alive():
         return False
     try:
         twin = directory(adapters).twin(person)
@@ -56,7 +56,8 @@ async def _mended(person: str, adapters: Adapters) -> bool:
         await twin.sleep()  # its keyword index was made of the view as it was
         return consistent
     finally:
-        await adapters.streams.release(lock, token)
+        if token is not None:
+            await adapters.streams.release(lock, token)
 
 
 def _counts(view: ViewDifference[Any]) -> ViewCounts:

@@ -4,7 +4,7 @@ from collections.abc import AsyncIterator, Iterator
 
 import pytest
 
-from memory.recall.mem0_cloud import Mem0Cloud
+from memory.recall.mem0_cloud import FAILURES, Mem0Cloud
 from parley.clock import SetClock
 from parley.errors import RetrievalError
 from parley.settings import Mem0
@@ -50,3 +50,13 @@ async def test_a_failure_at_the_start_or_later_says_whether_it_passes_and_repeat
         platform.failing = None
         await cloud.write("ana", [said("j1", "I fish.")])
         assert texts(await cloud.search("ana", "fish")) == ["I fish."]
+
+
+async def test_a_platform_that_keeps_failing_is_left_alone(platform: Mem0Platform) -> None:
+    async with Mem0Cloud(KEY, Mem0(base_url=platform.server.base_url, breaker_rest_s=3600), SetClock(NOW)) as cloud:
+        await cloud.search("ana", "fish")
+        platform.failing, before = 503, len(platform.server.requests)
+        for why in ["503"] * FAILURES + ["rests"]:
+            with pytest.raises(RetrievalError, match=why):
+                await cloud.search("ana", "fish")
+        assert len(platform.server.requests) - before == FAILURES
