@@ -2,12 +2,14 @@
 
 Every line carries the transaction id, the twin and the room it was written for. What people wrote stays out of it:
 messages are fixed texts, values go into `extra`, and an exception, logged or in `extra`, is told by its type and its
-places: of its own message only what is known to quote nobody.
+places: of its own message only what is known to quote nobody. Libraries quote prompts, pages and frames at any
+level: they are heard from warnings up, and only by the line that spoke.
 """
 
 import json
 import logging
 import os
+import re
 import sys
 import traceback
 from collections.abc import Generator
@@ -26,24 +28,10 @@ from parley.settings import Settings
 
 FILE = "parley.log"
 
-# These print prompts, memories or addresses at INFO.
-TALKATIVE = (
-    "mcp",
-    "procrastinate",
-    "autogen_core",
-    "autogen_agentchat",
-    "graphiti_core",
-    "httpcore",
-    "httpx",
-    "httpx2",
-    "mem0",
-    "neo4j",
-    "openai",
-    "pypdf",
-)
+_OURS = ("__main__", "actors", "graph", "ingestion", "memory", "negotiation", "parley", "scenarios", "serving")
 
 _SCOPES = {name: ContextVar[str | None](name, default=None) for name in ("transaction", "twin", "room")}
-_KNOWN = frozenset([*vars(logging.makeLogRecord({})), "message", "asctime", "taskName"])
+_KNOWN = frozenset([*vars(logging.makeLogRecord({})), "message", "asctime", "taskName", "at", "level", "logger", *_SCOPES])
 _LONGEST = 300  # characters of an exception's message
 
 
@@ -83,9 +71,10 @@ def configure(settings: Settings) -> None:
         handler.setFormatter(JsonLines())
         handler.addFilter(_in_scope)
         root.addHandler(handler)
-    root.setLevel(settings.log_level)
-    for name in TALKATIVE:
-        logging.getLogger(name).setLevel(max(logging.WARNING, root.level))
+    root.setLevel("ERROR" if settings.log_level == "ERROR" else "WARNING")
+    for name in _OURS:
+        logging.getLogger(name).setLevel(settings.log_level)
+    logging.raiseExceptions = False  # else a full disk has each record printed as it is, with the exception at hand
 
 
 def _in_scope(record: logging.LogRecord) -> bool:
@@ -96,10 +85,19 @@ def _in_scope(record: logging.LogRecord) -> bool:
     return True
 
 
-def _said(record: logging.LogRecord) -> str:
-    """The message; of asyncio's only the first line, since the rest prints values that belong to people."""
-    message = record.getMessage()
-    return message.split("\n", 1)[0] if record.name == "asyncio" else message
+def _said(record: logging.LogRecord) -> dict[str, object]:
+    """The message and the extras. Of asyncio's the first line, up to where it prints values."""
+    if record.name == "asyncio":
+        return {"message": re.split(r"[\n(<]", str(record.msg))[0]}
+    if record.name.partition(".")[0] not in _OURS:
+        return {"message": f"{record.filename}:{record.lineno} {record.funcName}"}
+    values = tuple(map(_in_a_message, record.args)) if isinstance(record.args, tuple) else record.args
+    extras = {key: value for key, value in vars(record).items() if key not in _KNOWN}
+    return {"message": str(record.msg) % values if values else str(record.msg), **extras}
+
+
+def _in_a_message(value: object) -> object:
+    return _message(value) or type(value).__name__ if isinstance(value, BaseException) else value
 
 
 class JsonLines(logging.Formatter):
@@ -110,10 +108,9 @@ class JsonLines(logging.Formatter):
             "at": datetime.fromtimestamp(record.created, UTC).isoformat(timespec="milliseconds"),
             "level": record.levelname,
             "logger": record.name,
-            "message": _said(record),
+            **_said(record),
             **{name: getattr(record, name, scope.get()) for name, scope in _SCOPES.items()},
         }
-        line.update({key: value for key, value in vars(record).items() if key not in _KNOWN and key not in line})
         if record.exc_info and record.exc_info[1] is not None:
             line["error"] = _told(record.exc_info[1], record.exc_info[2])
         return json.dumps(line, ensure_ascii=False, default=_plain)

@@ -142,8 +142,7 @@ def _methods(request: Request) -> Iterator[str]:
             yield method
 
 
-async def _unexpected(_: Request, error: Exception) -> JSONResponse:
-    log.error("unexpected", exc_info=error)
+async def _unexpected(_: Request, _error: Exception) -> JSONResponse:
     return problem(500, "Something of ours is broken; it is in the log.", "INTERNAL", "Try again; tell us if it stays.")
 
 
@@ -162,6 +161,16 @@ _WITH_A_BODY = (400, 408, 413, 422)
 
 class DescribedApp(FastAPI):
     """Tells errors as they leave: those any request may meet, and those a route names in its `responses`."""
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        """Starlette raises an unexpected error on, and the server would log its message, which may quote somebody."""
+        try:
+            await super().__call__(scope, receive, send)
+        except Exception as error:
+            if scope["type"] == "lifespan":
+                raise
+            log.error("unexpected", exc_info=error)
+            raise RuntimeError(f"{type(error).__name__}: see parley.log") from None
 
     def openapi(self) -> dict[str, Any]:
         document = super().openapi()  # made anew when routes were added, as Serve does

@@ -65,7 +65,7 @@ class Watch:
         """Of what cannot be looked at. What is not there, or no longer, is no news."""
         if path not in self._told and not isinstance(error, FileNotFoundError):
             self._told.add(path)
-            log.warning("something watched cannot be looked at", extra={"error": str(error)})
+            log.warning("something watched cannot be looked at", extra={"error": error})
 
     async def _tried(self, uid: str, path: Path) -> bool:
         try:

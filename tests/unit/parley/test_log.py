@@ -1,16 +1,19 @@
 import errno
 import json
 import logging
+import traceback
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Annotated, Any
 
+import httpx
 import pytest
 from pydantic import AfterValidator, TypeAdapter
 
 from parley import log
 from parley.errors import LlmError, RetrievalError
 from parley.settings import Settings
+from serving.api.problems import DescribedApp
 
 lines = logging.getLogger("parley.test")
 
@@ -113,3 +116,21 @@ def test_vendors_that_print_prompts_at_info_are_not_heard(written: Path) -> None
     logging.getLogger("autogen_core.events").info("the whole prompt")
     logging.getLogger("mem0.memory.main").info("the whole memory")
     assert "the whole" not in written.read_text(encoding="utf-8")
+
+
+def test_neither_a_librarys_warning_nor_an_error_inside_a_message_quotes_anybody(written: Path) -> None:
+    logging.getLogger("any_parser").warning("cannot read: my gout", extra={"text": "my gout"})
+    assert str(last(written)["message"]).startswith("test_log.py:")
+    lines.warning("try %d: %s", 2, ValueError("my gout"))
+    assert last(written)["message"] == "try 2: ValueError"
+    assert "gout" not in written.read_text(encoding="utf-8")
+
+
+async def test_the_server_is_not_told_what_an_unexpected_error_quotes(written: Path) -> None:
+    app, words = DescribedApp(), "my gout"
+    app.get("/")(lambda: int(words))
+    async with httpx.AsyncClient(transport=httpx.ASGITransport(app)) as client:
+        with pytest.raises(RuntimeError, match="ValueError") as raised:
+            await client.get("http://house/")
+    assert last(written)["message"] == "unexpected"
+    assert words not in "".join(traceback.format_exception(raised.value)) + written.read_text(encoding="utf-8")
