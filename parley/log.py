@@ -31,7 +31,9 @@ FILE = "parley.log"
 _OURS = ("__main__", "actors", "graph", "ingestion", "memory", "negotiation", "parley", "scenarios", "serving")
 
 _SCOPES = {name: ContextVar[str | None](name, default=None) for name in ("transaction", "twin", "room")}
-_KNOWN = frozenset([*vars(logging.makeLogRecord({})), "message", "asctime", "taskName", "at", "level", "logger", *_SCOPES])
+_KNOWN = frozenset(
+    [*vars(logging.makeLogRecord({})), "message", "asctime", "taskName", "at", "level", "logger", *_SCOPES]
+)
 _LONGEST = 300  # characters of an exception's message
 
 

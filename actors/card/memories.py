@@ -1,5 +1,6 @@
 """What a twin writes into its Mem0 namespace: a view of its journal, event by event (pure)."""
 
+import re
 from collections.abc import Iterable, Iterator
 from datetime import datetime, timedelta
 from typing import Any
@@ -27,6 +28,10 @@ _IMPORTANCE: dict[EvidenceSource, float] = {
 LOW = 0.4
 SUMMARY = 0.6
 """A night's summary of a session outlives its turns."""
+
+_OUTCOME = re.compile(
+    r'We were asked: "[^"]*" (?:Decided: (?:"[^"]*"|[^"])*?, (?:by|voted on|accepted by|as the) )?.*?\.(?= |$)'
+)
 
 
 def memories_of(person: str, episodes: Iterable[Episode]) -> list[NewMemory]:
@@ -80,7 +85,7 @@ def _of(person: str, episode: Episode) -> Iterator[NewMemory]:
             yield _memory(episode, Decision.model_validate(episode.payload).told, "own", "preference", "choice")
         case EpisodeKind.MEMORY:
             project = episode.payload.get("project")
-            told = _memory(episode, episode.payload["text"], "other", "verdict", "decision", project=project)
+            told = _memory(episode, _outcome(episode.payload["text"]), "other", "verdict", "decision", project=project)
             yield told.model_copy(update={"speaker": ROOM})
         case EpisodeKind.SUMMARY:
             told = _memory(episode, episode.payload["text"], "own", "chat", "summary", sender=person)
@@ -93,6 +98,11 @@ def _of(person: str, episode: Episode) -> Iterator[NewMemory]:
                 yield told.model_copy(update={"created_at": datetime.fromisoformat(left["said_at"])})
         case _:
             pass
+
+
+def _outcome(verdict: str) -> str:
+    """Question and result. People's reasons stay in the room: no twin is to quote what they have since taken back."""
+    return found[0] if (found := _OUTCOME.match(verdict)) else verdict
 
 
 def _preference(person: str, episode: Episode) -> NewMemory:

@@ -54,10 +54,13 @@ def _is_lost(evidence: Payload, rewrite: Rewrite) -> bool:
     return id in rewrite.blanked or (now is not None and not any(evidence["quote"] in t for t in texts(now.payload)))
 
 
-async def redact_room(rewrite: Rewrite, stream: str, person: str, *, gone: bool) -> None:
-    """Take out of a room, and of what it left with twins, the person's erased words; `gone`: the person."""
+async def redact_room(rewrite: Rewrite, stream: str, person: str, forgotten: Collection[str], *, gone: bool) -> None:
+    """Take out of a room, and of what it left with twins, the person's erased words; `gone`: the person.
+
+    `forgotten`: ids of events that stay, since a file says them, and are to be given as reasons no more.
+    """
     room = await rewrite.events("of_stream", stream=stream)
-    changed = rewrite.touched.get(twin_address(person), {})
+    changed = {*rewrite.touched.get(twin_address(person), ()), *forgotten}
     if not any(person in texts(each.payload) for each in room):
         return
     redaction = Redaction(room, person, changed.__contains__, new_pseudonym() if gone else None)

@@ -30,6 +30,7 @@ class JournalErasure:
         self._person = ""
         self._projects: list[str] = []  # addresses
         self._notes: set[str] = set()  # of projects, erased
+        self._forgotten_ids: list[str] = []
 
     async def erase(self, target: Target) -> Pending | None:
         """None: there is no such thing, or no longer."""
@@ -65,7 +66,7 @@ class JournalErasure:
         rewrite, pending = self._rewrite, self._pending
         await redact_charters(rewrite, charters, self._notes)
         for charter in charters if self._person else ():
-            await redact_room(rewrite, charter.stream, self._person, gone=pending.gone)
+            await redact_room(rewrite, charter.stream, self._person, self._forgotten_ids, gone=pending.gone)
         rooms = [each for each in charters if each.stream in rewrite.touched]
         projects = {each for each in self._projects if each in rewrite.touched}
         projects |= {project_address(each.payload["proposal"]["project"]) for each in rooms}
@@ -174,7 +175,7 @@ class JournalErasure:
             await rewrite.replace(episode, episode.payload | {"mentions": kept})
 
     async def _forgotten(self, id: str) -> None:
-        """What can be undone no longer. A file keeps what it says: a twin only tells it no more."""
+        """What can be undone no longer. A file keeps what it says: twins and rooms only tell it no more."""
         for request in await self._own([id]):
             payload = {name: value for name, value in request.payload.items() if name != "undoable"}
             for undo in await self._rewrite.events("undoing", stream=request.stream, id=id):
@@ -182,6 +183,7 @@ class JournalErasure:
                 payload |= {"ids": ids, "left": [], "silenced": []}
                 await self._rewrite.replace(undo, undo.payload | {"restores": []})
             await self._rewrite.replace(request, payload)
+            self._forgotten_ids += payload["ids"]
             said = [each for each in await self._own(payload["ids"]) if _file_of(each) is None]
             await self._rewrite.blank([str(each.id) for each in said])
 

@@ -179,6 +179,20 @@ def test_what_a_twin_forgot_is_erased_after_the_next_message_unless_that_undoes_
     assert "I love olives." in [each["quote"] for each in owner.http.get("/twin/kai/memories").json()]
 
 
+def test_a_forgotten_wish_is_quoted_from_no_verdict_although_its_file_keeps_it(owner: Visitor) -> None:
+    people = owner.group("snack", {"nia": {"nia.md": "I am allergic to peanuts."}, "oz": {"oz.md": "I love soup."}})
+    issues = [{"name": "food", "options": options("Satay", "Soup")}]
+    room = owner.decide("snack", "What do we eat?", people, issues=issues)
+    assert "peanut" in room["verdict"]["explanation"]
+    owner.caught_up()
+    owner.ask(people[0], "Forget what I said about peanuts.")
+    for uid in reversed(people):
+        answer = owner.chat(uid, "What did we decide to eat?").text
+        assert "Soup" in answer and "peanut" not in answer
+    stream = f"/rooms/{room['room_id']}/events"
+    wait_for(lambda: "peanut" not in owner.http.get(stream).text, "it leaves every count of the room")
+
+
 def test_a_backup_of_the_running_house_is_that_house_in_an_empty_folder(
     owner: Visitor, home: House, tmp_path: Path
 ) -> None:
