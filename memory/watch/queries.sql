@@ -46,3 +46,23 @@ SELECT (SELECT count(*) FROM person),
        (SELECT greatest(0, extract(epoch FROM %(now)s - min(heard_at)))::float FROM open_room),
        coalesce(sum(calls), 0), coalesce(sum(tokens_read), 0), coalesce(sum(tokens_written), 0)
 FROM model_usage WHERE day = (%(now)s AT TIME ZONE 'UTC')::date;
+
+-- name: database_time
+SELECT clock_timestamp();
+
+-- name: end_waits_of_the_future
+WITH views AS (
+    UPDATE outbox SET available_at = now(), waiting_since = least(waiting_since, now())
+    WHERE available_at > clock_timestamp()
+), heartbeats AS (
+    UPDATE lease SET beat_at = now() WHERE beat_at > clock_timestamp()
+), polls AS (
+    UPDATE source_connection SET next_at = now()
+    WHERE next_at > clock_timestamp() + make_interval(secs => coalesce(every_s, 0))
+), webhooks AS (
+    UPDATE webhook_delivery SET next_at = now()
+    WHERE next_at IS NOT NULL AND coalesce(tried_at, next_at) > clock_timestamp()
+)
+UPDATE procrastinate_jobs SET scheduled_at = now()
+WHERE status = 'todo'
+  AND id IN (SELECT job_id FROM procrastinate_events WHERE type <> 'scheduled' AND at > clock_timestamp());

@@ -11,6 +11,7 @@ from memory.journal.connections import POLL, ConnectionName
 from memory.journal.name_search import FIND_NAMES
 from memory.journal.uploads import READ_FILE
 from memory.subscriptions.webhooks import Webhooks
+from memory.watch.clock_steps import ClockSteps
 from memory.watch.figures import Figures
 from parley.errors import SyncError
 from serving.background.nightly_jobs import RECONCILE, ROUTINES, SUMMARISE, TRIM
@@ -39,6 +40,7 @@ class Scheduler:
         self._adapters, self._dispatch = adapters, dispatch
         options = adapters.settings.ingestion
         self._workers = options.workers or adapters.settings.ray.cpus
+        self._clock_steps = ClockSteps(adapters.postgres)
         self._watch = Watch(adapters, options.watch)
         self._webhooks = WebhookSender(Webhooks(adapters.postgres), adapters.journal, adapters.settings.webhooks)
 
@@ -75,7 +77,8 @@ class Scheduler:
 
     async def _tick(self) -> None:
         """What fails in one tick is logged and tried in the next. Raises SyncError when the database may be lost."""
-        for step in (self._adapters.connections.enqueue_due, self._webhooks.send_due, self._watch.look):
+        polls = self._adapters.connections
+        for step in (self._clock_steps.follow, polls.enqueue_due, self._webhooks.send_due, self._watch.look):
             try:
                 await step()
             except Exception as error:
