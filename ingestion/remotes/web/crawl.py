@@ -29,10 +29,10 @@ _NO_CHARSETS = {"idna", "punycode", "unicode_escape", "raw-unicode-escape", "uni
 
 
 class _Busy(Exception):
-    """The site asks us to come back later."""
+    """The site asks us to come back later, or is gone."""
 
-    def __init__(self, wait: float | None) -> None:
-        self.wait = wait
+    def __init__(self, wait: float | None, why: str = "asks to be left alone for a while") -> None:
+        self.wait, self.why = wait, why
 
 
 @dataclass(frozen=True)
@@ -123,7 +123,7 @@ class Crawl:
                 await self._visit(queued)
             except _Busy as busy:
                 if state.asked == before:
-                    raise later(f"{self._start.host} asks to be left alone for a while", busy.wait) from busy
+                    raise later(f"{self._start.host} {busy.why}", busy.wait) from busy
                 state.queue.insert(0, queued)
                 return Fetched(files=tuple(self._files), cursor=state.cursor, more=True)
             state.asked += 1
@@ -180,7 +180,8 @@ class Crawl:
             try:
                 page = await self._pages.get(address, HTML, self._policy.page_bytes, self._validators(address))
             except NoPage as cause:
-                return self._passed_over(queued, later(f"{address.host} did not answer: {cause}"))
+                self._passed_over(queued, later(f"{address.host} did not answer: {cause}"))
+                return await self._check_site()
             except Refused as forbidden:  # an address that no site may lead us to
                 return self._passed_over(queued, forbidden)
             if page.status not in REDIRECTS:
@@ -199,6 +200,14 @@ class Crawl:
             queued, _refused("not_found", f"{queued.address} redirects without end.", "Open it once.")
         )
 
+    async def _check_site(self) -> None:
+        """One page may be broken. Raises _Busy where the first is silent too: else the rest would be passed over."""
+        try:
+            if await self._may_look(self._start):
+                await self._pages.get(self._start, HTML, self._policy.page_bytes, self._validators(self._start))
+        except NoPage as cause:
+            raise _Busy(None, "has stopped answering") from cause
+
     async def _may_look(self, sitemap: WebAddress) -> bool:
         return await self._may_ask(sitemap, QueuedPage(sitemap, 1))
 
@@ -207,6 +216,8 @@ class Crawl:
         try:
             rules = await self._robots.rules(address)
         except (IngestionError, Refused) as unknown:
+            if isinstance(unknown, IngestionError) and address.origin == self._start.origin:
+                raise  # the site is away, for every page
             self._passed_over(queued, unknown)
             return False
         if not rules.allow(address):
