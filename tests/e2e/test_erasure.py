@@ -180,17 +180,17 @@ def test_what_a_twin_forgot_is_erased_after_the_next_message_unless_that_undoes_
 
 
 def test_a_forgotten_wish_is_quoted_from_no_verdict_although_its_file_keeps_it(owner: Visitor) -> None:
-    people = owner.group("snack", {"nia": {"nia.md": "I am allergic to peanuts."}, "oz": {"oz.md": "I love soup."}})
-    issues = [{"name": "food", "options": options("Satay", "Soup")}]
+    people = owner.group("snack", {"nia": {"nia.md": "I love minestrone."}, "oz": {"oz.md": "I hate steak."}})
+    issues = [{"name": "food", "options": options("Steak", "Minestrone")}]
     room = owner.decide("snack", "What do we eat?", people, issues=issues)
-    assert "peanut" in room["verdict"]["explanation"]
+    assert "likes minestrone" in room["verdict"]["explanation"]
     owner.caught_up()
-    owner.ask(people[0], "Forget what I said about peanuts.")
+    owner.ask(people[0], "Forget what I said about minestrone.")
     for uid in reversed(people):
         answer = owner.chat(uid, "What did we decide to eat?").text
-        assert "Soup" in answer and "peanut" not in answer
+        assert "Minestrone" in answer and "likes minestrone" not in answer
     stream = f"/rooms/{room['room_id']}/events"
-    wait_for(lambda: "peanut" not in owner.http.get(stream).text, "it leaves every count of the room")
+    wait_for(lambda: "likes minestrone" not in owner.http.get(stream).text, "it leaves every count of the room")
 
 
 def test_a_backup_of_the_running_house_is_that_house_in_an_empty_folder(

@@ -12,7 +12,7 @@ import json
 import re
 import threading
 import time
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from types import TracebackType
@@ -72,7 +72,7 @@ class Request:
 
 @dataclass
 class GeminiEndpoint:
-    script: Sequence[Reply]
+    script: Iterable[Reply]
     requests: list[Request] = field(default_factory=list[Request])
     failures: list[str] = field(default_factory=list[str])
 

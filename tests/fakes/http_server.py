@@ -105,7 +105,9 @@ class _Handler(BaseHTTPRequestHandler):
         pass  # a test prints what it asserts
 
     def do_GET(self) -> None:
-        body = self.rfile.read(int(self.headers.get("content-length", 0)))
+        length = int(self.headers.get("content-length", 0))
+        if len(body := self.rfile.read(length)) < length:  # the line was cut
+            return
         headers = {name.lower(): value for name, value in self.headers.items()}
         answer = self.owner.answered(Request(self.command, self.path, headers, body))
         self.send_response(answer.status)
