@@ -325,5 +325,6 @@ def _translated(cause: psycopg.Error) -> SyncError | RequestError:
             f"Unknown: {cause.diag.message_detail}", 404, "Create it first: PUT /people/{uid} or PUT /projects/{id}."
         )
     return SyncError(
-        f"Postgres refused: {str(cause).strip()}", retryable=_passes(cause) or isinstance(cause, PoolTimeout)
+        f"Postgres refused: {str(cause).strip()}",
+        retryable=_passes(cause) or isinstance(cause, PoolTimeout | psycopg.errors.DiskFull),
     )

@@ -9,7 +9,7 @@ import pytest
 
 import parley.settings  # noqa: F401  telemetry off before any vendor is imported
 
-pytest_plugins = ["tests.stores_fixtures", "tests.graph_fixtures"]
+pytest_plugins = ["tests.prerequisites", "tests.stores_fixtures", "tests.graph_fixtures"]
 
 
 HOUSES = ("house", "july_house", "library")
@@ -23,7 +23,7 @@ GROUPS = ("shared houses", "graphs", "")
 def turn_of(item: pytest.Item) -> int:
     if houses_of(item):
         return 0
-    return 1 if "graph" in getattr(item, "fixturenames", ()) else 2
+    return 1 if {"graph", "neo4j_login"} & {*getattr(item, "fixturenames", ())} else 2
 
 
 def houses_of(item: pytest.Item | None) -> list[str]:

@@ -6,7 +6,6 @@ A conftest takes them in with `pytest_plugins = ["tests.stores_fixtures", "tests
 import hashlib
 import math
 import os
-import warnings
 from collections.abc import AsyncIterator, Iterator, Sequence
 from datetime import UTC, datetime
 from pathlib import Path
@@ -24,7 +23,8 @@ if TYPE_CHECKING:
 
 NOW = datetime(2026, 6, 1, 9, tzinfo=UTC)
 GROUPS = ("person-ana", "person-ben", "project-trip")
-LEFT_OUT = pytest.StashKey[str]()
+NEEDS_NEO4J = pytest.mark.lacking("" if os.environ.get("CI") else local_neo4j.missing_tools())
+"""Without Java or Maven such a test is left out, loudly; in CI it stays in and fails."""
 
 
 class WordsEmbedder:
@@ -47,29 +47,6 @@ class WordsEmbedder:
         return [number / length for number in numbers]
 
 
-def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """Without Java or Maven the Neo4j half is left out, loudly; in CI it stays in and fails."""
-    missing = local_neo4j.missing_tools()
-    if not missing or os.environ.get("CI"):
-        return
-    on_neo4j = [item for item in items if _database_of(item) == "neo4j"]
-    if on_neo4j:
-        config.hook.pytest_deselected(items=on_neo4j)
-        items[:] = [item for item in items if _database_of(item) != "neo4j"]
-        config.stash[LEFT_OUT] = f"NOT RUN: Neo4j contract suite, {len(on_neo4j)} tests. {missing}"
-        warnings.warn(pytest.PytestWarning(config.stash[LEFT_OUT]), stacklevel=2)
-
-
-def _database_of(item: pytest.Item) -> object:
-    parameters = getattr(item, "callspec", None)
-    return parameters.params.get("graph") if parameters else None
-
-
-def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, config: pytest.Config) -> None:
-    if LEFT_OUT in config.stash:
-        terminalreporter.write_line(config.stash[LEFT_OUT], red=True, bold=True)
-
-
 @pytest.fixture(scope="session")
 def neo4j_folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """For a Neo4j of the session's own; its jars are those of `make neo4j`, fetched if they are not there yet."""
@@ -87,7 +64,7 @@ def neo4j_login(neo4j_folder: Path) -> Iterator[Login]:
         local_neo4j.end(home)
 
 
-@pytest.fixture(params=["falkordb", "neo4j"])
+@pytest.fixture(params=["falkordb", pytest.param("neo4j", marks=NEEDS_NEO4J)])
 async def graph(request: pytest.FixtureRequest) -> "AsyncIterator[GraphitiGraph]":
     """A fact graph whose GROUPS are empty."""
     from graph.graphiti_graph import GraphitiGraph

@@ -92,7 +92,9 @@ class Gate:
                 if await self._arrived(body, receive, int(headers.get("content-length", 0)), most_mb):
                     receive = await body.again(scope, receive)
         except RequestError as refusal:
-            await refuse(refusal, scope)(scope, receive, send)
+            # The server would go on reading, and dropping, a body that may never end.
+            endless = "transfer-encoding" in headers or refusal.status == 408
+            await refuse(refusal, scope, {"Connection": "close"} if endless else None)(scope, receive, send)
             return
         if scope["type"] == "websocket":
             await self._app(scope, receive, send)

@@ -82,17 +82,17 @@ def running_house(state: Path, now: str = JUNE, **settings: str) -> Generator[Ho
     try:
         yield started_house(state, now, **settings)
     finally:
-        _serving("down", _environment(state, now, settings))
+        _serving("down", house_environment(state, now, settings))
 
 
 def started_house(state: Path, now: str = JUNE, **settings: str) -> House:
     """`python -m serving up`: also after a house of that state was killed. Whoever starts it ends it."""
-    _serving("up", _environment(state, now, settings))
+    _serving("up", house_environment(state, now, settings))
     told = json.loads((state / "house.json").read_text())
     return House(state, told["url"], told["pid"], now)
 
 
-def _environment(state: Path, now: str, settings: Mapping[str, str]) -> dict[str, str]:
+def house_environment(state: Path, now: str, settings: Mapping[str, str]) -> dict[str, str]:
     inherited = {name: value for name, value in os.environ.items() if not name.startswith(_OURS)}
     inherited["PARLEY_STORES__RECONCILE"] = "17 0 1 * *"  # at its start, and not in the middle of a test
     if os.environ.get("PARLEY_TEST_RAY") == "0":  # while one works on a route

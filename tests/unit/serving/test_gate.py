@@ -268,3 +268,10 @@ async def test_a_full_disk_is_told_to_whoever_sends(monkeypatch: pytest.MonkeyPa
     answer = await asked(gate(), "POST", "/upload", content=b"x")
     assert "Check free disk space" in refused(answer, 507)
     assert "No space left on device" in answer.json()["detail"]
+
+
+async def test_a_proxy_that_shares_no_folder_with_the_replicas_hands_on_uploads_of_bounded_size() -> None:
+    door = Gate(echo, Serve.model_validate({}), None)
+    assert (await asked(door, "POST", "/upload", content=b"x" * 3_000_000)).text == "3000000"
+    too_large = await asked(door, "POST", "/upload", headers={"content-length": str(201 << 20)})
+    assert refused(too_large, 413) and "200 MB" in too_large.text
