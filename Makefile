@@ -5,7 +5,7 @@ unexport PYTHONDONTWRITEBYTECODE
 export PYTHONUNBUFFERED := 1
 PY := .venv/bin/python
 
-.PHONY: help demo test serve stop lint check neo4j rebuild client doctor pictures clean reset
+.PHONY: help demo test serve stop lint check neo4j rebuild client doctor pictures load clean reset
 
 help: ## what there is
 	@grep -hE '^[a-z0-9]+:.*## ' Makefile | sed -E 's/^([a-z0-9]+):[^#]*## /  make \1\t/' | expand -t 18
@@ -59,6 +59,9 @@ doctor: .venv/.ready ## what is installed, up, reachable
 pictures: .venv/.ready ## the README's pictures of the page, by its browser test
 	@PARLEY_TEST_PICTURES=out/page $(PY) -m pytest -q tests/e2e/page/test_page.py
 	@for picture in docs/page/*.png; do cp out/page/$${picture##*/} $$picture; done
+
+load: .venv/.ready ## Locust on a house of its own: LOAD="--users 50 --run-time 5m"; writes out/load.html
+	@tools/load_test.sh $(LOAD)
 
 clean: ## remove what can be made again; never people's memory
 	@rm -rf .venv build out *.egg-info .pytest_cache .ruff_cache .hypothesis .import_linter_cache .neo4j/lib
