@@ -1,9 +1,9 @@
 # The house as an image: the lock file's packages, byte-compiled (a Ray worker that has to compile takes seconds more).
 FROM python:3.12-slim-bookworm
 
-# libgomp1: the embedder; rsync: `ray up` sends files into the container with it.
+# libgomp1: the embedder; rsync: `ray up` sends files into the container with it; wget: KubeRay's probes.
 RUN apt-get update \
- && apt-get install --yes --no-install-recommends libgomp1 rsync \
+ && apt-get install --yes --no-install-recommends libgomp1 rsync wget \
  && rm -rf /var/lib/apt/lists/*
 
 WORKDIR /opt/parley

@@ -1,21 +1,35 @@
-# The house beside stores of its own: `docker compose up --build`, then http://127.0.0.1:8000/docs
+# The house beside stores of its own: `docker compose up`, then http://127.0.0.1:8000
 #
-# Passwords come from the environment or from .env: POSTGRES_PASSWORD and NEO4J_PASSWORD (letters and digits: the first
-# becomes part of a URL; Neo4j wants at least 8). Without OPENAI_API_KEY or OPENAI_BASE_URL twins reason by code.
+# Nothing has to be set. The stores' passwords are drawn at the first start and kept in a volume. Any setting of
+# .env.example goes into .env; without OPENAI_API_KEY or OPENAI_BASE_URL twins reason by code.
 name: parley
 
 services:
+  passwords:
+    image: redis:7.2-alpine  # any with a shell; this one is fetched anyway
+    entrypoint: ["sh", "/scripts/passwords.sh", "/shared"]
+    environment:  # for stores that have theirs already; letters and digits
+      POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:-}
+      NEO4J_PASSWORD: ${NEO4J_PASSWORD:-}
+    volumes:
+      - ./deploy/compose:/scripts:ro,z
+      - shared:/shared
+
   postgres:
     image: pgvector/pgvector:pg17
     command: ["postgres", "-c", "wal_recycle=off"]  # a segment kept for reuse keeps what was erased
     environment:
       POSTGRES_USER: parley
       POSTGRES_DB: parley
-      POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?set POSTGRES_PASSWORD in the environment or in .env}
+      POSTGRES_PASSWORD_FILE: /shared/postgres
     volumes:
       - postgres:/var/lib/postgresql/data
+      - shared:/shared:ro
+    depends_on:
+      passwords:
+        condition: service_completed_successfully
     healthcheck:
-      test: ["CMD-SHELL", "pg_isready --username parley --dbname parley"]
+      test: ["CMD-SHELL", "pg_isready --host 127.0.0.1 --username parley --dbname parley"]
       interval: 5s
       timeout: 3s
       retries: 20
@@ -23,13 +37,20 @@ services:
 
   neo4j:
     image: neo4j:5.26-community
+    init: true
+    entrypoint: ["bash", "/scripts/neo4j.sh", "/shared", "/data", "/startup/docker-entrypoint.sh", "neo4j"]
     environment:
-      NEO4J_AUTH: neo4j/${NEO4J_PASSWORD:?set NEO4J_PASSWORD in the environment or in .env}
+      IS_READY: &neo4j-is-ready wget --quiet --spider http://127.0.0.1:7474
       NEO4J_dbms_usage__report_enabled: "false"
     volumes:
       - neo4j:/data
+      - ./deploy/compose:/scripts:ro,z
+      - shared:/shared
+    depends_on:
+      passwords:
+        condition: service_completed_successfully
     healthcheck:
-      test: ["CMD-SHELL", "wget --quiet --spider http://127.0.0.1:7474"]
+      test: ["CMD-SHELL", *neo4j-is-ready]
       interval: 5s
       timeout: 3s
       retries: 40
@@ -37,7 +58,7 @@ services:
 
   redis:
     image: redis:7.2-alpine  # the last line under a BSD licence
-    command: ["redis-server", "--save", "", "--appendonly", "no"]  # wake-ups and streams only: losing it loses nothing
+    command: ["redis-server", "--save", "", "--appendonly", "no"]  # streams, locks, limits: losing it loses nothing
     healthcheck:
       test: ["CMD", "redis-cli", "ping"]
       interval: 5s
@@ -48,15 +69,16 @@ services:
   app:
     build: .
     image: parley:0.1.0
+    pull_policy: build
     init: true
     shm_size: 1gb
     ulimits:
       nofile: 65536
     environment:
-      PARLEY_STORES__POSTGRES_URL: postgresql://parley:${POSTGRES_PASSWORD:?set POSTGRES_PASSWORD}@postgres:5432/parley
+      PARLEY_ENV_FILE: /shared/parley.env  # the address of Postgres, and both passwords
       PARLEY_STORES__GRAPH_URL: bolt://neo4j:7687
       PARLEY_STORES__GRAPH_USER: neo4j
-      PARLEY_STORES__GRAPH_PASSWORD: ${NEO4J_PASSWORD:?set NEO4J_PASSWORD}
+      PARLEY_ERASURE__EMPTY_GRAPH: sh /scripts/empty-graph.sh /shared
       PARLEY_STORES__REDIS_URL: redis://redis:6379/0
       PARLEY_SERVE__HOST: 0.0.0.0  # inside the container; the port below is published on this machine only
       PARLEY_SERVE__PUBLISHED_LOCALLY: "true"  # to publish it further, remove this and set PARLEY_AUTH__ISSUER
@@ -76,6 +98,8 @@ services:
     volumes:
       - state:/var/lib/parley
       - ./data:/data:ro
+      - ./deploy/compose:/scripts:ro,z
+      - shared:/shared
     depends_on:
       postgres:
         condition: service_healthy
@@ -99,3 +123,4 @@ volumes:
   postgres:
   neo4j:
   state:
+  shared:

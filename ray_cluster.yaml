@@ -4,8 +4,8 @@
 # Before: put the machines' names below, build the image (Dockerfile) where every machine can pull it, make a token
 # (`ray get-auth-token --generate`), and export the PARLEY_* variables named under run_options: they are handed to the
 # containers by name, nothing secret stands in this file. The stores are not part of the cluster: any Postgres with
-# pgvector, Neo4j 5.26+ or FalkorDB, and Redis, by URL. Uploads are kept in the state folder: /srv/parley has to be
-# one folder that all machines share, and belong to the image's user (uid 1000), who alone may read it.
+# pgvector, Neo4j 5.26+ or FalkorDB, and Redis, by URL. Uploads are kept in a bucket; without one /srv/parley has
+# to be one folder that all machines share. It belongs to the image's user (uid 1000), who alone may read it.
 cluster_name: parley
 max_workers: 2
 
@@ -39,6 +39,15 @@ docker:
     - --env PARLEY_STORES__GRAPH_USER
     - --env PARLEY_STORES__GRAPH_PASSWORD
     - --env PARLEY_STORES__REDIS_URL
+    - --env PARLEY_S3__BUCKET
+    - --env PARLEY_S3__ENDPOINT_URL
+    - --env PARLEY_S3__REGION
+    - --env PARLEY_S3__ACCESS_KEY
+    - --env PARLEY_S3__SECRET_KEY
+    - --env PARLEY_AUTH__ISSUER
+    - --env PARLEY_AUTH__AUDIENCE
+    - --env PARLEY_SERVE__HOST
+    - --env PARLEY_SERVE__HOSTS
     - --env OPENAI_API_KEY
     - --env OPENAI_BASE_URL
 

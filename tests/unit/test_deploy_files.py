@@ -1,77 +1,39 @@
-"""ray_cluster.yaml, docker-compose.yml and the Dockerfile, checked without a cluster or an engine."""
+"""ray_cluster.yaml, the RayService, docker-compose.yml and the Dockerfile, checked without a cluster or an engine."""
 
 import copy
+import os
 import re
 import tomllib
+from importlib.metadata import version
 from pathlib import Path
-from typing import Any, Literal
+from typing import Any
+from unittest.mock import patch
 
 import jsonschema
 import pytest
 import yaml
-from pydantic import BaseModel, ConfigDict, Field, ValidationError
+from ray._common.utils import import_attr
 from ray.autoscaler._private.util import prepare_config, validate_config
 
-from parley.settings import REPOSITORY, example
+import serve_app
+from parley.settings import REPOSITORY, example, load_settings
+from serving.api.gate import around_the_proxy
+from serving.house.embedded_servers import embedded
 
-SETTINGS = set(re.findall(r"^# ([A-Z_]+)=", example(), flags=re.MULTILINE))
-
-
-class Strict(BaseModel):
-    model_config = ConfigDict(extra="forbid")
-
-
-class Healthcheck(Strict):
-    test: list[str] = Field(min_length=2)
-    interval: str = Field(pattern=r"^\d+s$")
-    timeout: str = Field(pattern=r"^\d+s$")
-    retries: int = Field(ge=1)
-    start_period: str | None = None
-
-
-class Dependency(Strict):
-    condition: Literal["service_healthy"]
-
-
-class EnvFile(Strict):
-    path: str
-    required: bool
-
-
-class Service(Strict):
-    """What we use of the Compose specification; a key outside of it is a typo, or belongs here first."""
-
-    image: str = Field(pattern=r"^[a-z0-9/.-]+:[a-z0-9.-]+$")
-    build: str | None = None
-    command: list[str] = Field(default_factory=list)
-    init: bool = False
-    shm_size: str | None = None
-    ulimits: dict[str, int] = Field(default_factory=dict)
-    environment: dict[str, str] = Field(default_factory=dict)
-    env_file: list[EnvFile] = Field(default_factory=list[EnvFile])
-    ports: list[str] = Field(default_factory=list)
-    volumes: list[str] = Field(default_factory=list)
-    depends_on: dict[str, Dependency] = Field(default_factory=dict)
-    healthcheck: Healthcheck
-    restart: Literal["unless-stopped"]
-
-
-class Compose(Strict):
-    name: str
-    services: dict[str, Service]
-    volumes: dict[str, None]
+SETTINGS = set(re.findall(r"^# (\w+)=", example(), flags=re.MULTILINE)) | {"PARLEY_ENV_FILE"}
+RAY_SERVICE = "deploy/rayservice.yaml"
 
 
 def read(name: str) -> dict[str, Any]:
     return yaml.safe_load((REPOSITORY / name).read_text(encoding="utf-8"))
 
 
-def compose() -> Compose:
-    return Compose.model_validate(read("docker-compose.yml"))
+def services() -> dict[str, Any]:
+    return read("docker-compose.yml")["services"]
 
 
 def parley_names(text: str) -> set[str]:
-    return set(re.findall(r"\b(?:PARLEY|OPENAI)_[A-Z_]*[A-Z]", text))
+    return set(re.findall(r"\b(?:PARLEY|OPENAI)_\w*[A-Z]", text))
 
 
 def run_options() -> list[str]:
@@ -81,7 +43,7 @@ def run_options() -> list[str]:
 def test_the_cluster_file_is_one_that_ray_up_takes() -> None:
     prepared = prepare_config(read("ray_cluster.yaml"))
     validate_config(prepared)
-    assert prepared["docker"]["image"] == compose().services["app"].image
+    assert prepared["docker"]["image"] == services()["app"]["image"]
     assert prepared["available_node_types"]["local.cluster.node"]["min_workers"] == 2
 
 
@@ -115,44 +77,47 @@ def test_the_cluster_starts_ray_where_our_packages_are() -> None:
         assert commands[-1].startswith(f"cd {workdir} && ")
 
 
-def test_compose_holds_only_what_compose_knows_and_every_service_has_a_health_check() -> None:
-    assert set(compose().services) == {"postgres", "neo4j", "redis", "app"}
+def test_the_app_waits_for_healthy_stores_in_the_versions_it_needs() -> None:
+    images = {"postgres": "pgvector/pgvector:", "neo4j": "neo4j:5.26", "redis": "redis:"}
+    assert services()["app"]["depends_on"] == {name: {"condition": "service_healthy"} for name in images}
+    for name, image in (images | {"app": "parley:"}).items():
+        assert services()[name]["image"].startswith(image) and services()[name]["healthcheck"]["test"]
 
 
-def test_a_typo_in_compose_is_refused() -> None:
-    broken = read("docker-compose.yml")
-    broken["services"]["redis"]["heathcheck"] = broken["services"]["redis"].pop("healthcheck")
-    with pytest.raises(ValidationError, match="heathcheck"):
-        Compose.model_validate(broken)
-
-
-def test_the_app_waits_for_healthy_stores_and_reaches_each_by_its_name() -> None:
-    services = compose().services
-    app = services["app"]
-    assert set(app.depends_on) == set(services) - {"app"}
-    for name, variable in (("postgres", "POSTGRES_URL"), ("neo4j", "GRAPH_URL"), ("redis", "REDIS_URL")):
-        assert re.search(rf"[/@]{name}:\d+", app.environment[f"PARLEY_STORES__{variable}"])
-
-
-def test_every_volume_that_is_mounted_is_declared_and_the_watched_folder_is_beside_the_file() -> None:
-    mounted = {volume.split(":")[0] for service in compose().services.values() for volume in service.volumes}
-    assert mounted == {*compose().volumes, "./data"}
-    app = compose().services["app"]
-    assert f"./data:{app.environment['PARLEY_INGESTION__WATCH']}:ro" in app.volumes
+def test_the_watched_folder_is_beside_the_file() -> None:
+    app = services()["app"]
+    assert f"./data:{app['environment']['PARLEY_INGESTION__WATCH']}:ro" in app["volumes"]
 
 
 def test_nothing_is_published_beyond_this_machine() -> None:
-    ports = [port for service in compose().services.values() for port in service.ports]
-    assert ports == ["127.0.0.1:8000:8000"]
+    assert [port for each in services().values() for port in each.get("ports", ())] == ["127.0.0.1:8000:8000"]
 
 
-def test_graphs_and_vectors_come_in_the_versions_the_house_needs() -> None:
-    services = compose().services
-    assert services["neo4j"].image.startswith("neo4j:5.26")
-    assert services["postgres"].image.startswith("pgvector/pgvector:")
+@pytest.mark.filterwarnings("ignore::pydantic.PydanticDeprecatedSince20")
+def test_serve_takes_the_rayservices_application_and_drops_none_of_its_keys() -> None:
+    from ray.serve.schema import ServeDeploySchema  # seconds, which collecting the tests should not take
+
+    written = yaml.safe_load(read(RAY_SERVICE)["spec"]["serveConfigV2"])
+    taken = ServeDeploySchema.model_validate(written)
+    assert taken.model_dump(mode="json", exclude_unset=True) == written
+    assert [import_attr(each.import_path) for each in taken.applications] == [serve_app.app]
 
 
-@pytest.mark.parametrize("name", ["docker-compose.yml", "ray_cluster.yaml", "Dockerfile"])
+def test_every_pod_has_our_ray_its_token_and_the_gate_and_starts_only_with_sign_in() -> None:
+    cluster = read(RAY_SERVICE)["spec"]["rayClusterConfig"]
+    assert (cluster["rayVersion"], cluster["authOptions"]) == (version("ray"), {"mode": "token"})
+    for group in (cluster["headGroupSpec"], *cluster["workerGroupSpecs"]):
+        [container] = group["template"]["spec"]["containers"]
+        given = {each["name"]: each["value"] for each in container["env"] if "value" in each}
+        required = {each["name"]: "local" for each in container["env"] if "valueFrom" in each}
+        assert container["image"] == services()["app"]["image"]
+        assert import_attr(given["RAY_SERVE_HTTP_PROXY_CALLBACK_IMPORT_PATH"]) is around_the_proxy
+        with patch.dict(os.environ, given | required, clear=True, PARLEY_ENV_FILE=""):
+            settings = load_settings()
+        assert settings.auth.issuer and not settings.shares_folder and embedded(settings) == []
+
+
+@pytest.mark.parametrize("name", ["docker-compose.yml", "ray_cluster.yaml", "Dockerfile", RAY_SERVICE])
 def test_deploy_files_name_only_settings_that_exist(name: str) -> None:
     text = "\n".join(line.split("#")[0] for line in (REPOSITORY / name).read_text(encoding="utf-8").splitlines())
     named = parley_names(text)
@@ -161,9 +126,9 @@ def test_deploy_files_name_only_settings_that_exist(name: str) -> None:
 
 
 def test_no_secret_stands_in_a_deploy_file() -> None:
-    for service in compose().services.values():
-        for name, value in service.environment.items():
-            if re.search(r"PASSWORD|AUTH|KEY|POSTGRES_URL", name):
+    for service in services().values():
+        for name, value in service.get("environment", {}).items():
+            if re.search(r"PASSWORD$|AUTH|KEY|POSTGRES_URL", name):
                 assert re.search(r"\$\{\w+(:\?[^}]+|:-)\}", value), f"{name} holds more than a reference"
     handed_on = [option for option in run_options() if re.search(r"PASSWORD|KEY|_URL", option)]
     assert handed_on

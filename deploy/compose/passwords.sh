@@ -1,0 +1,18 @@
+#!/bin/sh
+# passwords.sh SHARED: draws the stores' passwords once, and writes them where each container looks.
+set -eu
+cd "$1"
+
+keep() {  # file, the password if one is given
+  [ -z "$2" ] && [ -s "$1" ] && return
+  printf %s "${2:-$(od -An -N24 -tx1 /dev/urandom | tr -d ' \n')}" >"$1.new"
+  mv "$1.new" "$1"
+}
+
+keep postgres "${POSTGRES_PASSWORD:-}"
+keep neo4j "${NEO4J_PASSWORD:-}"
+keep parley.env "PARLEY_STORES__POSTGRES_URL=postgresql://parley:$(cat postgres)@postgres:5432/parley
+PARLEY_STORES__GRAPH_PASSWORD=$(cat neo4j)
+"
+mkdir -p requests
+chmod 777 requests  # the app and Neo4j are different users

@@ -1,0 +1,74 @@
+# The house on Kubernetes, by a KubeRay that knows `authOptions`. The stores and the bucket are your own.
+#
+#   kubectl create secret generic parley --from-env-file=parley.env    # any settings; at least the six named below
+#   kubectl apply -f deploy/rayservice.yaml                            # then: http://parley-serve-svc:8000
+#
+# Before: build the image (Dockerfile) where the nodes can pull it. Upgrades: docs/operating.md.
+apiVersion: ray.io/v1
+kind: RayService
+metadata:
+  name: parley
+spec:
+  upgradeStrategy:
+    type: None  # two clusters on one journal would take the twins from each other
+  serveConfigV2: |
+    proxy_location: EveryNode
+    http_options: {host: 0.0.0.0, port: 8000}
+    logging_config: {enable_access_log: false}  # a path may hold a name or a secret
+    applications:
+      - name: parley
+        import_path: serve_app:app
+        route_prefix: /
+        deployments:
+          - {name: front-door, num_replicas: 2, max_replicas_per_node: 1}
+  rayClusterConfig:
+    rayVersion: "2.60.0"
+    authOptions:
+      mode: token
+    headGroupSpec:
+      rayStartParams:
+        object-store-memory: "200000000"
+      template: &pod
+        spec:
+          securityContext: {runAsNonRoot: true, runAsUser: 1000}
+          enableServiceLinks: false  # their variables would begin as our settings do
+          containers:
+            - name: ray
+              image: parley:0.1.0
+              ports:
+                - {name: gcs-server, containerPort: 6379}
+                - {name: dashboard, containerPort: 8265}
+                - {name: serve, containerPort: 8000}
+              resources:
+                requests: {cpu: "2", memory: 6Gi}
+                limits: {cpu: "2", memory: 6Gi}
+              envFrom:
+                - secretRef: {name: parley}
+              env:
+                - {name: RAY_USAGE_STATS_ENABLED, value: "0"}
+                - {name: RAY_SERVE_HTTP_PROXY_CALLBACK_IMPORT_PATH, value: serving.api.gate.around_the_proxy}
+                - {name: PARLEY_RAY__ADDRESS, value: auto}
+                - {name: PARLEY_RAY__TWIN_HOSTS, value: "3"}
+                - {name: PARLEY_RAY__ROOM_HOSTS, value: "2"}
+                - {name: PARLEY_SERVE__HOST, value: 0.0.0.0}
+                # No pod starts without these: each would keep a store of its own, and lose it.
+                - name: PARLEY_STORES__POSTGRES_URL
+                  valueFrom: {secretKeyRef: {name: parley, key: PARLEY_STORES__POSTGRES_URL}}
+                - name: PARLEY_STORES__GRAPH_URL
+                  valueFrom: {secretKeyRef: {name: parley, key: PARLEY_STORES__GRAPH_URL}}
+                - name: PARLEY_STORES__REDIS_URL
+                  valueFrom: {secretKeyRef: {name: parley, key: PARLEY_STORES__REDIS_URL}}
+                - name: PARLEY_S3__BUCKET
+                  valueFrom: {secretKeyRef: {name: parley, key: PARLEY_S3__BUCKET}}
+                - name: PARLEY_AUTH__ISSUER  # an address: the key of `local` would be another in each pod
+                  valueFrom: {secretKeyRef: {name: parley, key: PARLEY_AUTH__ISSUER}}
+                - name: PARLEY_SERVE__HOSTS  # parley-serve-svc,parley.example
+                  valueFrom: {secretKeyRef: {name: parley, key: PARLEY_SERVE__HOSTS}}
+    workerGroupSpecs:
+      - groupName: workers
+        replicas: 2
+        minReplicas: 2
+        maxReplicas: 2
+        rayStartParams:
+          object-store-memory: "200000000"
+        template: *pod
