@@ -98,7 +98,11 @@ def issue_of(ask: Ask, asked: Asked, spans: Sequence[Span | None] = ()) -> Issue
     if ask.wanted == "time" and not ask.items:
         return _open_time(name, f"{ask.clause}; {asked.question}", asked)
     candidates = _candidates(ask.items, spans)
-    if ask.items and all(is_time(item.label) for item in ask.items):
+    if (
+        ask.items
+        and ask.wanted != "some"
+        and (all(is_time(item.label) for item in ask.items) or (ask.wanted == "time" and all(spans)))
+    ):
         return Issue(name=name, kind=IssueKind.DAY, candidates=candidates)
     if ask.wanted != "some":
         return Issue(name=name, candidates=candidates)

@@ -6,7 +6,7 @@ A draft that fails is sent back once with what is wrong. After that, or without 
 import json
 import logging
 import re
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from typing import Literal
 from zoneinfo import ZoneInfo
 
@@ -16,7 +16,7 @@ from negotiation.framing.issues import Asked, issue_of, named_apart
 from negotiation.framing.lists import Item
 from negotiation.framing.times import Span, with_months
 from negotiation.framing.wording import find, without
-from parley.ballots import Issue, IssueKind
+from parley.ballots import Issue
 from parley.errors import LlmError, RequestError
 from parley.language.locale import WEEKDAYS
 from parley.language.temporal.dates import read_days
@@ -36,18 +36,21 @@ An issue is one thing to be settled, with a short `name` ("workshop", "menu", "p
 - a "time"; "whether" to do what its name says (no options);
 - who takes a "task": one issue a task, named by the task. Options only if the question names who could, each \
 beginning with that person's name.
-`words` are copied from the question: for a task how long it takes, for a time without options the days and hours \
-to look in ("an evening in March"); else "".
+Several out of a list of dates are "some" too. Name a task in two to four of the question's own words; `hours`: how \
+long it takes, if that is said. For a time without options, `first_day` and `last_day` ("2026-03-02") bound the days \
+that the question speaks of (a week is Monday to Sunday), and `words` copies what it says of hours, length or weekday \
+("an evening", "two hours"). Where they do not apply: null, and "".
 
 `options` are those that the question names; none if it leaves that to the group. Never invent one.
-- `label`: its name, copied word for word, without the remarks about it.
+- `label`: its short name, copied word for word, without the remarks on it. Keep the order of the question.
 - `facts`: all that is said about this option, anywhere in the question, each copied word for word: its price with \
 currency and "per person", "outdoors", "no lift", ingredients. People's limits are held against these.
 - `start`, `end`: where the option is or has a time, in the planner's local time: "2026-03-03T19:00", or for whole \
 days the first and the last, "2026-03-03". Give each option the month and hours that are said once for all. An evening \
 is 18:00 to 22:00; a beginning alone lasts two hours unless the question says otherwise. Else null.
 
-A price or a date that comes with an option is no issue of its own, and neither is background. At most 8 issues."""
+A price or a date that comes with an option is no issue of its own, and neither is background, what is already \
+settled or ruled out, a deadline for replies, or a closing "what do you think?". At most 8 issues."""
 
 
 class DraftOption(Value):
@@ -62,6 +65,9 @@ class DraftIssue(Value):
     asks: Literal["one", "some", "time", "task", "whether"]
     words: str = ""
     seats: int | None = None
+    hours: float | None = None
+    first_day: str | None = None
+    last_day: str | None = None
     options: tuple[DraftOption, ...] = ()
 
 
@@ -110,8 +116,21 @@ def _issue(draft: DraftIssue, asked: Asked) -> Issue:
         _check_words(draft.words, asked, in_a_row=False)
     labels = with_months([" ".join(option.label.split()) for option in draft.options])
     items = [Item(", ".join((label, *o.facts)), label, o.facts) for label, o in zip(labels, draft.options, strict=True)]
-    issue = issue_of(Ask(draft.name, draft.asks, draft.words, draft.seats, items), asked, spans)
-    return issue.model_copy(update={"kind": IssueKind.DAY}) if draft.asks == "time" and all(spans) else issue
+    return issue_of(Ask(draft.name, draft.asks, _clause(draft), draft.seats, items), asked, spans)
+
+
+def _clause(draft: DraftIssue) -> str:
+    """What the model has worked out, first and in a form that code reads."""
+    if draft.asks == "task" and draft.hours:
+        if not 0 < draft.hours < 10_000:
+            raise ValueError(f"{draft.name!r} cannot take {draft.hours} hours")
+        return f"{round(60 * draft.hours)} min"
+    if draft.first_day and draft.last_day:
+        first, last = map(date.fromisoformat, (draft.first_day, draft.last_day))
+        if not timedelta() <= last - first <= LONGEST_TIME:
+            raise ValueError(f"the last day of {draft.name!r} must follow its first, within a year")
+        return f"between {first} and {last}; {draft.words}"
+    return draft.words
 
 
 def _check_words(copied: str, asked: Asked, *, in_a_row: bool = True) -> None:

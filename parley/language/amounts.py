@@ -64,7 +64,7 @@ class Limit(NamedTuple):
 @lru_cache(maxsize=20_000)
 def amounts(text: str) -> tuple[Amount, ...]:
     """Every amount with a unit in the text."""
-    plain = folded(text)
+    plain = re.sub(r"(?<=\d)[,.]--?", "", folded(text))  # "890,- €"
     found: list[Amount] = []
     for name, unit in _units().items():
         after = rf"{_NUMBER}[ -]?{unit}(?![a-z])"

@@ -46,7 +46,8 @@ class Model:
                 {"label": label, "facts": facts, "start": None, "end": None}
                 for label, facts in (("sushi", []), ("the curry", ["peanuts"]))
             ]
-            return Says({"issues": [{"name": "dinner", "asks": "one", "words": "", "seats": None, "options": drafted}]})
+            unsaid = dict.fromkeys(("seats", "hours", "first_day", "last_day"))
+            return Says({"issues": [{"name": "dinner", "asks": "one", "words": "", **unsaid, "options": drafted}]})
         if request.shape == "StatementsTold":
             found = [told for sentence, told in WISHES.items() if sentence in request.prompt]
             dear = {**WISHES["I like pizza."], "quote": "a " * 400}
