@@ -5,7 +5,8 @@
 Ray that is already there.
 """
 
-from typing import TYPE_CHECKING
+import math
+from typing import TYPE_CHECKING, Any
 
 from parley.settings import Settings, load_settings
 
@@ -31,6 +32,7 @@ def build(settings: Settings) -> "Application":
         graceful_shutdown_timeout_s=5,
         health_check_period_s=1,
         num_replicas=settings.serve.replicas,
+        **_spread(settings.serve.replicas),
         logging_config={"enable_access_log": False},
     )
     @serve.ingress(front_door)
@@ -38,6 +40,14 @@ def build(settings: Settings) -> "Application":
         """A replica. All its state is in the app's lifespan."""
 
     return FrontDoor.bind()
+
+
+def _spread(replicas: int) -> dict[str, Any]:
+    """Ray spreads them only as far as it happens to: a node that had all would take the door along."""
+    import ray
+
+    nodes = sum(node["Alive"] for node in ray.nodes()) if ray.is_initialized() else 1
+    return {"max_replicas_per_node": math.ceil(replicas / nodes)} if nodes > 1 else {}
 
 
 def app(_: dict[str, str]) -> "Application":

@@ -80,9 +80,10 @@ class Directory:
         for attempt in range(_TRIES):
             try:
                 return await (await self._host(person)).call("ask", person, method, args, traceparent())
-            except Hangs as error:  # asked again it would hang again
-                raise broken(f"{person}'s twin hangs: {error}", retryable=True, person=person) from error
             except (Gone, Fenced) as error:
+                # A lost node is silent until Ray gives it up. A vote can wait for that: its room has a deadline.
+                if isinstance(error, Hangs) and broken is not VoteError:
+                    raise broken(f"{person}'s twin hangs: {error}", retryable=True, person=person) from error
                 last = error
                 self._places.pop(person, None)
                 if isinstance(error, Fenced) and not attempt:
