@@ -151,7 +151,7 @@ def _continues(found: list[Block], text: str, line: str) -> bool:
         return False
     if ITEM.match(line) and not line.lstrip().startswith(("–", "—", "-")):
         return False
-    before = text[found[-1].line : found[-1].end].rsplit("\n", 1)[-1]
+    before = text[max(found[-1].line, text.rfind("\n", found[-1].line, found[-1].end) + 1) : found[-1].end]
     if ITEM.match(line) or _LOGGED.match(line):
         return False
     stripped = line.strip()
@@ -187,7 +187,7 @@ ABBREVIATION = re.compile(
 )
 DATED = re.compile(r"(?:Jan|Feb|Mär|Apr|Mai|Jun|Jul|Aug|Sep|Okt|Nov|Dez|Jän)")
 END = re.compile(
-    r"[.!?…]+[\"'”’)\]*_]*(?=\s)|\n(?=\s*[-•])|(?<=\S)\s*[\U0001F300-\U0001FAFF\u2600-\u27BF\uFE0F]+(?=\s+[A-Z])"
+    r"(?<![.!?…])[.!?…]++[\"'”’)\]*_]*+(?=\s)|\n(?=\s*[-•])|(?<=\S)\s*[\U0001F300-\U0001FAFF\u2600-\u27BF\uFE0F]{1,32}+(?=\s+[A-Z])"
 )
 
 
