@@ -16,6 +16,7 @@ from pydantic import Field, ValidationError
 from actors.card.extractive_summary import Said, extract
 from parley.errors import LlmError
 from parley.language.quotation import quoted
+from parley.language.words import words
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Episode, Value
 from parley.style import sentence_spans
@@ -32,7 +33,6 @@ LONGEST = 12_000
 Private = Callable[[str], list[tuple[int, int]]]
 """The chars [start, end) of a text that are private: ingestion.statements.privacy.private_spans."""
 
-_WORD = re.compile(r"[^\W_]+")
 _LAID_OUT = re.compile(r"\A[\s#>|`~*=•-]+|[\r\n]")
 _CHECKED = re.compile(r"\d+|[a-z]+://\S+|www\.\S+")
 
@@ -99,7 +99,7 @@ def _substance(turns: Sequence[Episode], said: Sequence[Said]) -> int:
     """Turns with enough words to say something; of the person's own, only what they said openly counts."""
     others = [str(turn.payload["content"]) for turn in turns if turn.payload["role"] != "person"]
     own = [" ".join(each.text for each in group) for _, group in groupby(said, key=lambda each: each.id)]
-    return sum(len(_WORD.findall(text)) >= SUBSTANCE for text in (*others, *own))
+    return sum(len(words(text)) >= SUBSTANCE for text in (*others, *own))
 
 
 # --- by code

@@ -2,13 +2,14 @@
 
 import math
 import re
-import unicodedata
 from collections import Counter
 from collections.abc import Mapping
 from functools import lru_cache
 from typing import Any
 
 import snowballstemmer
+
+from parley.language import words as language
 
 K1, B = 0.9, 0.3
 """How fast repeated words stop counting, and how much long texts are held back. As measured on talk: short texts."""
@@ -24,14 +25,12 @@ _FUNCTION_WORDS = """
 """
 STOP_WORDS = frozenset(_FUNCTION_WORDS.split())
 
-# A run of letters and digits, apostrophes inside it allowed; Han and kana have no spaces, so each sign is a word.
-WORD = re.compile(r"[\u3040-\u30ff\u3400-\u9fff]|[^\W_\u3040-\u30ff\u3400-\u9fff]+(?:['\u2019][^\W_]+)*")
+_SIGN = re.compile(r"([\u3040-\u30ff\u3400-\u9fff])")
 
 
 def words(text: str) -> list[str]:
-    """The text's words in lower case and order; a possessive loses its `'s`."""
-    folded = unicodedata.normalize("NFKC", text).casefold().replace("\u2019", "'")
-    return [word.removesuffix("'s") for word in WORD.findall(folded)]
+    """As everywhere; but Han and kana have no spaces, so each sign is a word."""
+    return language.words(" ".join(_SIGN.split(text)))
 
 
 def terms(text: str) -> list[str]:

@@ -13,6 +13,8 @@ _PLAIN = str.maketrans({"\u2019": "'", "\u2018": "'", "\u2013": "-", "\u2014": "
 @lru_cache(maxsize=20_000)
 def folded(text: str) -> str:
     """Lower case, without accents, with plain quotes and hyphens."""
+    if text.isascii():
+        return text.lower()
     letters = unicodedata.normalize("NFKD", text.translate(_PLAIN).casefold())
     return "".join(letter for letter in letters if not unicodedata.combining(letter))
 

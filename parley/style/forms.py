@@ -6,8 +6,6 @@ What a tally names is in these lists, so that its size is bounded and it holds n
 
 import re
 
-from parley.language import locale
-
 ENGLISH = frozenset(
     "i you she it we they him her us them my your his our their the this that these those and but because if when while "
     "of at by for with about into through after before from up down out off over again then is are been being have has had "
@@ -64,12 +62,6 @@ DU = frozenset("du dich dir dein deine deinen deinem deiner".split())
 SIE = frozenset("Sie Ihnen Ihr Ihre Ihren Ihrem Ihrer Ihres".split())
 """The polite address, where the capital letter is not that of a sentence's beginning."""
 
-ABBREVIATIONS = frozenset(
-    "e.g i.e etc mr mrs ms dr prof st vs approx no nr ca bzw usw z.b d.h u.a evtl ggf inkl str tel min max jan feb apr jun jul aug sept oct nov dec".split()
-)
-"""Before a full stop that ends no sentence."""
-MONTH = re.compile(rf"\s+{locale.MONTH}\b", re.I)
-"""Behind a day's number with its German full stop."""
 
 _NAMED = r"(?=\s*(?:[!,.:]|$)|\s+(?:all|everyone|everybody|team|folks|guys|zusammen|allerseits)\b|\s+[^\W\d_]+(?:\s[^\W\d_]+)?\s*(?:[!,.:]|$))"
 GREETINGS: tuple[tuple[str, re.Pattern[str]], ...] = tuple(
@@ -138,5 +130,5 @@ EMOJI = re.compile(
     r"(?<![^\s(.,!?])(?P<typed>[:;=]['’]?-?[)(DPp/]+|[xX]D+|<3+|\^\^)(?![^\s).,!?])"
 )
 """One picture (skin tone and sex left aside, of a joined one the first part), a flag, or a typed smiley."""
-PICTURES = rf"(?:[ \t]{{0,3}}{_BASE}{_SKIN})*"
+PICTURES = re.compile(rf"(?:[ \t]{{0,3}}{_BASE}{_SKIN})+")
 """Pictures behind the mark that ends a sentence."""

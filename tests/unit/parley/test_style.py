@@ -47,7 +47,8 @@ CUT = [
     ("# A heading\n- first item\n- second", ["first item", "second"]),
     ("> he said no\nI said yes.\n```\ncode.\n```", ["I said yes."]),
     ("| a | b |\nNot a row.", ["Not a row."]),
-    ("Wait... what?!", ["Wait...", "what?!"]),
+    ("Wait... what?! Oh... Fine.", ["Wait... what?!", "Oh...", "Fine."]),
+    ("SO GOOD", ["SO GOOD"]),
     ("", []),
 ]
 
