@@ -90,8 +90,8 @@ class RemoteRecall(_Remote):
     async def write(self, person: str, memories: Sequence[NewMemory]) -> list[str]:
         return await self._call("write", person, memories)
 
-    async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
-        return await self._call("search", person, query, limit=limit)
+    async def search(self, person: str, query: str, *, limit: int = 60, advice: bool = False) -> list[Memory]:
+        return await self._call("search", person, query, limit=limit, advice=advice)
 
     async def everything(self, person: str) -> list[Memory]:
         return await self._call("everything", person)

@@ -130,8 +130,11 @@ class Recall(Protocol):
         """Idempotent; returns the memories' ids, in order."""
         ...
 
-    async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
-        """Dense candidates, best first; what has expired by the clock is left out."""
+    async def search(self, person: str, query: str, *, limit: int = 60, advice: bool = False) -> list[Memory]:
+        """Dense candidates, best first; what has expired by the clock is left out.
+
+        `advice`: what bears on the query rather than what resembles it, where the store can tell the two apart.
+        """
         ...
 
     async def everything(self, person: str) -> list[Memory]:

@@ -59,7 +59,7 @@ class Predictor:
         found = wordings_of(fold.card, fold.silenced)
         known = fold.silenced | fingerprints(each.preference for each in fold.card.preferences)
         with suppress(RetrievalError):  # the card's are still told
-            recalled = await self._ports.recall.search(self._person, question, limit=_RECALLED)
+            recalled = await self._ports.recall.search(self._person, question, limit=_RECALLED, advice=True)
             own = [
                 each
                 for each in map(evidence_of, recalled)

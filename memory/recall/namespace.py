@@ -56,7 +56,7 @@ class Namespace:
         context: so the two scores, which have different scales, never meet.
         """
         question = read_question(search.text, search.names)
-        dense = await self._recall.search(self._person, question.dense, limit=_POOL)
+        dense = await self._recall.search(self._person, question.dense, limit=_POOL, advice=question.asks_advice)
         found = merge(dense, self._index.search(question.keywords, limit=_POOL), self.known, at=search.at)
         ranked = rank([each for each in found if search.allowed(each.memory)], question)
         places = [session_of(each.memory) is not None for each in ranked]

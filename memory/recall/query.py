@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterable, Sequence
 from functools import lru_cache
 
+from memory.recall.advice import asks_advice
 from memory.recall.keyword_index import STOP_WORDS
 from parley.records import Value
 
@@ -56,6 +57,7 @@ class Question(Value):
     keywords: str
     about_self: bool
     asks_when: bool
+    asks_advice: bool = False
     about: tuple[str, ...] = ()
     named: tuple[str, ...] = ()
 
@@ -72,6 +74,7 @@ def read_question(asked: str, own: Sequence[str], others: Sequence[str] = ()) ->
         keywords=without_names(asked, [*own, *others]) or asked,
         about_self=SELF.search(dense) is not None,
         asks_when=WHEN.search(asked) is not None,
+        asks_advice=asks_advice(asked),
     )
 
 

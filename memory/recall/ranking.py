@@ -20,11 +20,6 @@ TIME_WORD = re.compile(
     rf"months?|years?|days?|{SURE_MONTH}|{WEEKDAY})\b",
     re.I,
 )
-_ADVICE = re.compile(
-    r"\b(?:(?<!did )you (?:\w+ )?(?:recommend|suggest|advise)|recommendations|suggestions|should (?:I|we)|I should|"
-    r"what(?:'s| is| are| would be) (?:some|the best|a good)|how can I)\b",
-    re.I,
-)
 _FILLERS = frozenset(["a", "an", "the", "really", "very", "just", "so", "also", "still", "absolutely", "oh", "btw"])
 LONG_ENOUGH = 12  # content words from which on a text is not held back for being short
 
@@ -112,7 +107,7 @@ def is_preference(memory: Memory) -> bool:
 def _as_wish(memory: Memory, question: Question) -> bool:
     """Who asks for advice is after their wishes, also those that stand in a chat and were not read as one."""
     told = memory.metadata.get("source") == "chat" and not memory.text.rstrip().endswith("?")
-    return is_preference(memory) or (told and _ADVICE.search(question.asked) is not None)
+    return is_preference(memory) or (told and question.asks_advice)
 
 
 def expired(memory: Memory, at: datetime) -> bool:

@@ -16,6 +16,7 @@ from actors.voting.recommendation import Recommending, Shown, decided
 from ingestion.events.normalise import Turn, chat_drafts
 from ingestion.statements.grammar.speakers import Speaker
 from memory.encoders.embedding import ShippedEmbedder
+from memory.recall.advice import expansion_for
 from parley.clock import SetClock
 from parley.identity import twin_address
 from parley.ports import NewMemory, Reader
@@ -51,10 +52,14 @@ class _Recall:
     async def write(self, person: str, memories: Sequence[NewMemory]) -> None:
         self._held += [(as_stored(person, new), new.embedded_text or new.text) for new in memories]
 
-    async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
+    async def search(self, person: str, query: str, *, limit: int = 60, advice: bool = False) -> list[Memory]:
         vectors = await self._embedder.matrix([query, *(text for _, text in self._held)])
-        cosines = vectors[1:] @ vectors[0]
+        expansion = expansion_for(self._embedder.model) if advice else None
+        cosines = vectors[1:] @ (np.array(expansion.expanded(vectors[0])) if expansion else vectors[0])
         best: list[int] = np.argsort(-cosines, kind="stable")[:limit].tolist()
+        if expansion:
+            cosines = cosines.clip(0) - np.array(expansion.hubness(vectors[1:]))  # Mem0 cuts its scores at 0
+            best.sort(key=lambda at: -cosines[at])
         return [self._held[at][0].model_copy(update={"score": float(cosines[at])}) for at in best]
 
     async def everything(self, person: str) -> list[Memory]:

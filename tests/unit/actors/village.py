@@ -61,7 +61,7 @@ class Memories:
             self.held.setdefault(id, Memory(id=id, person=person, text=new.text, metadata=metadata, score=0.5))
         return [memory_id(person, new) for new in memories]
 
-    async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
+    async def search(self, person: str, query: str, *, limit: int = 60, advice: bool = False) -> list[Memory]:
         return (await self.everything(person))[:limit]
 
     async def everything(self, person: str) -> list[Memory]:
