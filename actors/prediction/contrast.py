@@ -9,7 +9,7 @@ from statistics import fmean
 
 from actors.matching.preference_match import Similarity
 from actors.matching.words import content_words, stem, stems
-from actors.prediction.polarity import Leanings, members, offered
+from actors.prediction.polarity import Leanings, members, offered, restriction
 from parley.ballots import NO_OPINION
 from parley.preferences import Decision
 
@@ -40,21 +40,26 @@ def by_example(decision: Decision, labels: Sequence[str], similarity: Similarity
 
 
 def _named(phrases: Sequence[str], question: str, label: str, similarity: Similarity) -> float:
-    """How far the label is what the phrases name. What the question names too holds of every option."""
+    """How far the label is what the phrases name: by what marks those things, not by being of their kind."""
     if not phrases:
         return 0.0
     has, lacks = offered(label)
-    things = [member for phrase in phrases for member in members(phrase)]
-    whole = " ".join(phrases)
-    telling = " ".join(word for word in content_words(whole) if stem(word) not in stems(question)) or whole
+    marks = [restriction(phrase) for phrase in phrases]
+    kinds = [phrase.removesuffix(mark).strip() or question for phrase, mark in zip(phrases, marks, strict=True)]
+    lacked = (similarity(thing, lacking) for mark in marks for thing in members(mark) for lacking in lacks)
     return (
-        6.0 * similarity(telling, has)
-        + 3.0 * max(similarity(thing, has) for thing in things)
-        + 3.0 * _word_by_word(telling, has, similarity)
-        + len(stems(telling) & stems(has)) ** 0.5
-        - 6.0 * max(similarity(phrase, question) for phrase in phrases) * similarity(question, has)
-        - 6.0 * max((similarity(thing, lacking) for thing in things for lacking in lacks), default=0.0)
+        5.0 * similarity(_telling(phrases, question), has)
+        + 6.0 * max(similarity(thing, has) for phrase in phrases for thing in members(phrase))
+        + 7.5 * _word_by_word(_telling(marks, question), has, similarity)
+        - 5.3 * fmean(similarity(kind, has) for kind in kinds)
+        - 5.4 * max(lacked, default=0.0)
     )
+
+
+def _telling(phrases: Sequence[str], question: str) -> str:
+    """What the question names too holds of every option."""
+    whole = " ".join(phrases)
+    return " ".join(word for word in content_words(whole) if stem(word) not in stems(question)) or whole
 
 
 def _resembles(examples: Sequence[str], others: Sequence[str], label: str, similarity: Similarity) -> float:

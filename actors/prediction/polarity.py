@@ -23,25 +23,35 @@ _FOR = (
 )
 _CUE = re.compile(
     rf"\b(?:(?P<against>{_AGAINST})|(?<!that )(?<!which )(?P<wanted>{_FOR})|"
-    r"(?P<contrast>over|rather than|instead of|as opposed to|unless|"
-    r"except|other than)|(?P<negation>\w+n't|cannot|not|never|no|without|free (?:of|from))|"
+    r"(?P<lacking>(?:that|which) (?:\w+n't|(?:do|does|is|are) not|lacks?)|without)|"
+    r"(?P<contrast>(?<!\bare )(?<!\bis )over(?![- ](?:\d|the-))|rather than|instead of|as opposed to|unless|"
+    r"except|other than)|(?P<negation>\w+n't|cannot|not|never|no|free (?:of|from))|"
     r"(?P<reason>because|due to|(?:as|since)(?= (?:i|they|it)\b))|"
     r"(?P<clause>but|so|(?<=and )i|(?<=, )i))\b|(?P<end>[.;!?](?= |$))"
 )
 _TURNED_DOWN = re.compile(r"(?:n't|not) (?:\w+ ){0,2}(?:appeal|work|suit|interest me|align|fit|seem|for me|my )")
 _DIET = re.compile(r"\bi(?:'m| am) (?:an? |strict\w* )*(vegan|vegetarian|pescatarian)\b")
 _NAMED_FIRST = re.compile(
-    rf"\b(\w+) (?:allerg(?:y|ies)|intoleran\w+)\b(?! to)|\bfind (?!it )([^,.;]{{1,80}}?) (?:{_UNPLEASANT})\b"
+    rf"\b(\w+) (?:allerg(?:y|ies)|intoleran\w+)\b(?! to)|\bfind (?!it |them )([^,.;]{{1,80}}?) (?:{_UNPLEASANT})\b"
 )
 _ENUMERATION = re.compile(r",|\b(?:and|or|like|such as|including|especially)\b")
 _LACKS = re.compile(
     r"\b(\w+)[- ]free\b|\b(?:non-|low-|no-|faux[- ]|(?<=vegan ))(\w+)|"
     r"\b(?:without|no|not|free (?:of|from)|avoid\w*|away from|instead of|"
-    r"rather than|minimal|zero|alternatives? to|\w+n't) ([^,.;:]+)"
+    r"rather than|minimal|zero|alternatives? to|\w+n't) (?!miss|forget|only|go wrong)([^,.;:]+)"
 )
 _FILLER = re.compile(
-    r"\b(?:i(?:'m| am| have)?(?: an?)?|strong(?:ly)?|strict(?:ly)?|absolutely|really|severe|any|"
+    r"\b(?:i(?:'m| am| have)?(?: an?)?|strong(?:ly)?|strict(?:ly)?|absolutely|really|severe|"
+    r"of any kind|any(?: (?:kind|type|form|sort)s? of)?|"
     r"(?:the )?other (?:options?|choices)|options?)\b"
+)
+_LIGHT_VERB = re.compile(
+    r"^(?:(?:engag|participat)\w+ in|comfortable with|(?:watch|wear|eat|play|attend|visit|buy|consider|do)(?:ing)?|"
+    r"(?:consum|purchas|us|tolerat|hav)(?:e|ing)|stand) (?=\w)(?!(?:and|or|out)\b)"
+)
+_RESTRICTION = re.compile(
+    r" (?:(?:that|which) (?:are|is|have|has|(?:involve|contain|require|feature|include|use)s?)|that|which|with|"
+    r"involving|containing|featuring|made (?:of|from|with)|based on) "
 )
 
 
@@ -64,7 +74,8 @@ def leanings(text: str) -> Leanings:
     for cue in _CUE.finditer(f"{plain}."):
         scope = _trimmed(plain[start : cue.start()])
         subject_of_no = not sign and _TURNED_DOWN.match(plain, cue.end() - 3)
-        scopes[-1 if subject_of_no else sign].append(scope)
+        if not (sign < 0 and cue.lastgroup == "lacking"):  # who hates rooms without a view does not hate rooms
+            scopes[-1 if subject_of_no else sign].append(scope)
         sign, start = 0 if subject_of_no else _after(cue.lastgroup, sign, bool(scope)), cue.end()
     scopes[1] += _DIET.findall(plain)
     scopes[-1] += [thing for hit in _NAMED_FIRST.finditer(plain) if (thing := _trimmed(hit[1] or hit[2]))]
@@ -80,6 +91,8 @@ def _after(cue: str | None, sign: int, named: bool) -> int:
             return -1 if sign < 0 and not named else 1
         case "contrast":
             return -sign
+        case "lacking":
+            return 1 if sign < 0 else -1
         case "negation":
             return 0 if sign < 0 and named else -1
         case _:
@@ -88,7 +101,13 @@ def _after(cue: str | None, sign: int, named: bool) -> int:
 
 def _trimmed(scope: str) -> str:
     bare = " ".join(_FILLER.sub(" ", scope).split()).strip(" ,.")
-    return re.sub(r"^(?:to|of|for|in) | (?:and|that)$", "", bare) if content_words(bare) else ""
+    bare = re.sub(r"^(?:to|of|for|in) | (?:and|that)$", "", bare)
+    return _LIGHT_VERB.sub("", bare) if content_words(bare) else ""
+
+
+def restriction(phrase: str) -> str:
+    """What tells these things from others of their kind: of "films that feature clowns", "clowns"."""
+    return _RESTRICTION.split(phrase, maxsplit=1)[-1]
 
 
 def members(phrase: str) -> list[str]:

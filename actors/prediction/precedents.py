@@ -120,7 +120,8 @@ def wordings_of(card: PreferenceCard, silenced: frozenset[str]) -> list[Wording]
     """The sentence of each wish. By its objects alone where it has no cue, or no longer holds whole."""
     sentences: dict[str, list[KnownPreference]] = {}
     for known in card.current:
-        if known.preference.kind not in (PreferenceKind.AVAILABILITY, PreferenceKind.SKILL, PreferenceKind.RELATION):
+        can = known.preference.kind is PreferenceKind.SKILL and known.preference.polarity > 0  # which is no wish
+        if not can and known.preference.kind not in (PreferenceKind.AVAILABILITY, PreferenceKind.RELATION):
             sentences.setdefault(known.preference.quote, []).append(known)
     broken = silenced | fingerprints(each.preference for each in card.preferences if each.superseded_at)
     found: list[Wording] = []
