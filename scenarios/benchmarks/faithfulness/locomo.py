@@ -10,7 +10,7 @@ import json
 import random
 import re
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from statistics import fmean
@@ -20,9 +20,10 @@ from ingestion.events.drafts import Upload
 from ingestion.events.items import Items
 from ingestion.sources import Item, Reading
 from memory.encoders.reader import ShippedReader
-from memory.recall.keyword_index import KeywordIndex
+from memory.recall.keyword_index import KeywordIndex, terms
 from memory.recall.ranking import stretched
 from parley.ports import Reader
+from parley.settings import quieten
 from scenarios.benchmarks.charts import Chart
 from scenarios.benchmarks.faithfulness.report import OURS, Result, Rows, curves, plot, plot_option, result
 from scenarios.benchmarks.faithfulness.volatile_twin import CachedEmbedder, VolatileTwin
@@ -121,14 +122,28 @@ class _Plain:
 
     async def ranked(self, question: str) -> dict[str, list[str]]:
         vectors = await self._embedder.matrix([question, *self._texts.values()])
-        dense = stretched(dict(zip(self._texts, (vectors[1:] @ vectors[0]).tolist(), strict=True)))
-        keyword = stretched(self._index.search(question), floor=0.0)
+        cosines = dict(zip(self._texts, (vectors[1:] @ vectors[0]).tolist(), strict=True))
+        bm25 = self._index.search(question)
+        dense, keyword = stretched(cosines), stretched(bm25, floor=0.0)
         legs = {
             "cosine": dense,
             "BM25": keyword,
             "cosine + BM25": {key: dense[key] + keyword.get(key, 0) for key in dense},
+            "Mem0's formula": _by_mem0(question, cosines, bm25),
         }
         return {name: sorted(each, key=each.__getitem__, reverse=True)[: _DEPTHS[-1]] for name, each in legs.items()}
+
+
+def _by_mem0(question: str, cosines: Mapping[str, float], bm25: Mapping[str, float]) -> dict[str, float]:
+    """By Mem0's own code, pool and threshold. Its BM25 and its boost of entities need downloads: ours, and none."""
+    quieten()
+    from mem0.utils import scoring  # it reads the environment when imported
+
+    mem0: Any = scoring
+    shape = mem0.get_bm25_params(question, lemmatized=" ".join(terms(question)))
+    pool = [{"id": key, "score": cosines[key]} for key in sorted(cosines, key=cosines.__getitem__)[-60:]]
+    keyword = {key: mem0.normalize_bm25(score, *shape) for key, score in bm25.items()}
+    return {each["id"]: each["score"] for each in mem0.score_and_rank(pool, keyword, {}, 0.1, _DEPTHS[-1])}
 
 
 async def _twin(name: str, turns: Sequence[Item], embedder: CachedEmbedder, reader: Reader) -> VolatileTwin:
