@@ -42,7 +42,8 @@ def run(arguments: argparse.Namespace) -> int:
     table = Table("asked", "should know", "recalled", "told", "answer")
     for each in examined:
         marks = ("yes" if right else "NO" for right in (each.recalled, each.told))
-        table.add_row(*map(Text, (each.fact.question, each.fact.said, *marks, each.answer)))
+        known = f"no longer: {each.fact.said}" if each.fact.ended else each.fact.said
+        table.add_row(*map(Text, (each.fact.question, known, *marks, each.answer)))
     recalled, told = sum(each.recalled for each in examined), sum(each.told for each in examined)
     Console().print(table)
     count = len(examined)

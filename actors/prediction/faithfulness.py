@@ -21,6 +21,7 @@ WINDOW = 10  # decisions that are "lately"
 TOO_ALIKE = 0.65
 SIGNIFICANT = 0.02
 """Of the test for drift; below the usual .05, since it is repeated after every decision."""
+_LOGITS_A_POINT = 2.0  # set on PrefEval
 _FEW = 3  # decisions or rooms, below which no habit is told
 
 type Scores = Mapping[str, Mapping[str, float]]
@@ -46,7 +47,9 @@ class Faithfulness(Value):
     decisions: int
     top1: float | None = Field(description="how often its first option was theirs; a tie counts by its share")
     kendall_tau: float | None = Field(description="tau-b of its scores and theirs, -1 to 1, the mean over decisions")
-    calibration_error: float | None = Field(description="gap between its confidence in its first option and top1")
+    calibration_error: float | None = Field(
+        description="gap between the chance that its scores gave its first option, and top1"
+    )
     likeness: float | None = Field(description="correlation of its scores with other twins' in the same rooms")
     drift: float | None = Field(description="top1 earlier less top1 lately")
     alerts: tuple[str, ...]
@@ -63,7 +66,7 @@ def faithfulness(
     """`decisions` oldest first."""
     judged = [each for each in decisions if sum(one.expected is not None for one in each.options) > 1]
     hits = [top1(each) for each in judged]
-    sure = [max(each.options, key=lambda one: one.expected or 0).confidence for each in judged]
+    sure = [chance_of_first([one.expected for one in each.options if one.expected is not None]) for each in judged]
     split = len(hits) - min(WINDOW, len(hits) // 2)
     earlier, lately = hits[:split], hits[split:]
     alike = [each for room in rooms if (each := likeness(person, room)) is not None]
@@ -96,6 +99,11 @@ def top1(decision: Decision) -> float:
     """The share of the twin's first options that the person put first too."""
     first = max((each.expected for each in decision.options if each.expected is not None), default=-1)
     return _mean(each.score == decision.best.score for each in decision.options if each.expected == first) or 0.0
+
+
+def chance_of_first(scores: Sequence[float]) -> float:
+    """That the option with the best score is chosen, by Luce's rule: of four that tie, a quarter."""
+    return 1 / sum(math.exp(_LOGITS_A_POINT * (each - max(scores))) for each in scores)
 
 
 def kendall_tau(decision: Decision) -> float | None:

@@ -214,7 +214,7 @@ class Faithfulness(Model):
     kendall_tau: float | None
     """tau-b of its scores and theirs, -1 to 1, the mean over decisions"""
     calibration_error: float | None
-    """gap between its confidence in its first option and top1"""
+    """gap between the chance that its scores gave its first option, and top1"""
     likeness: float | None
     """correlation of its scores with other twins' in the same rooms"""
     drift: float | None
@@ -257,6 +257,8 @@ class GoldenFact(Model):
 
     question: str
     said: str
+    ended: bool = False
+    """it is so no more: the twin is right when it does not tell it"""
 
 
 class Health(Model):

@@ -65,7 +65,7 @@ async def selftest(uid: Uid, body: SelftestIn, replica: TheReplica) -> list[Exam
     await replica.adapters.registry.person(uid)
     twin = replica.twin(uid)
     facts = golden_set(await twin.card())[-MOST_FACTS:] if body.facts is None else body.facts
-    examined = [await twin.examine(fact) for fact in facts]
+    examined = [(await twin.examine(fact)).marked for fact in facts]
     if examined:
         await Figures(replica.adapters.postgres).evaluated(
             "golden_recall", uid, fmean(each.recalled for each in examined)

@@ -14,6 +14,7 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
+from actors.prediction.faithfulness import calibration_error, chance_of_first
 from actors.voting.recommendation import Shown
 from memory.recall.keyword_index import KeywordIndex
 from scenarios.benchmarks.charts import Chart
@@ -86,7 +87,7 @@ def run_choice(bench: Bench, progress: Progress) -> Result:
     ours, nearest = defaultdict[str, list[tuple[float, float]]](list), defaultdict[str, list[bool]](list)
     for case in cases:
         for form, (shown, told) in asyncio.run(_recommended(case, embedder)).items():
-            ours[form].append((shown.advice[0].stance.score - shown.advice[1].stance.score, case.asked.credit(shown)))
+            ours[form].append((chance_of_first([each.stance.score for each in shown.advice]), case.asked.credit(shown)))
             nearest[form].append(asyncio.run(by_cosine(told, case.asked.options, embedder))[0] == case.asked.right)
         progress.step(case.topic)
     family = f"accuracy of {len(cases)} choices"
@@ -95,7 +96,8 @@ def run_choice(bench: Bench, progress: Progress) -> Result:
         "nearest option": {family: {form: fmean(each) for form, each in nearest.items()}},
         "chance": {family: dict.fromkeys(ours, fmean(1 / len(case.asked.options) for case in cases))},
     }
-    lines = {form: _by_margin(each) for form, each in ours.items()}
+    rows[OURS]["calibration error"] = {form: calibration_error(*np.array(each).T) for form, each in ours.items()}
+    lines = {form: _surest_first(each) for form, each in ours.items()}
     plot(bench, "prefeval-choice", Chart("PrefEval: clearest choices first", "share of choices", "accuracy", lines))
     return result(rows)
 
@@ -112,7 +114,7 @@ async def _recommended(case: Case, embedder: CachedEmbedder) -> dict[str, tuple[
     return found
 
 
-def _by_margin(choices: Sequence[tuple[float, float]]) -> list[tuple[float, float]]:
+def _surest_first(choices: Sequence[tuple[float, float]]) -> list[tuple[float, float]]:
     credits = [credit for _, credit in sorted(choices, key=lambda each: -each[0])]
     return [(tenths / 10, fmean(credits[: max(1, len(credits) * tenths // 10)])) for tenths in range(1, 11)]
 

@@ -78,7 +78,8 @@ function belief(me, entry, reload) {
     });
   const erase = () =>
     confirmErasure(`“${entry.object}”`, "The belief and the words it comes from go for good.", path`twin/${me.uid}/memories/${entry.evidence.id}`, reload);
-  const changes = [!entry.confirmed && "confirm", "not_me", "not_any_more", "stronger", "weaker", entry.private ? "not_private" : "private"];
+  const weights = entry.kind === "dealbreaker" ? [] : ["stronger", "weaker"]; // a veto has no degrees
+  const changes = [!entry.confirmed && "confirm", "not_me", "not_any_more", ...weights, entry.private ? "not_private" : "private"];
   const standing = entry.superseded
     ? h("small", `until ${day(entry.superseded_at)}`)
     : h("small", dotted(entry.polarity && `weight ${number(entry.strength * 10)} of 10`, `${percent(entry.confidence)} sure`));
@@ -90,7 +91,7 @@ function belief(me, entry, reload) {
 
 const note = (title, lines) => lines.some(Boolean) && h(".card", h("h2.kicker", title), lines.map((line) => h("p", line)));
 
-function faithfulness({ decisions, top1, kendall_tau, calibration_error, likeness, alerts, history, ratings }) {
+function faithfulness({ decisions, top1, kendall_tau, calibration_error, likeness, drift, alerts, history, ratings }) {
   const row = (label, value, told) => value != null && h("li.spread", h("small", label), told(value));
   const outOfFive = (value) => `${number(value)} of 5`;
   return h(".card.stack",
@@ -102,6 +103,7 @@ function faithfulness({ decisions, top1, kendall_tau, calibration_error, likenes
     h("ul",
       row("Ranks as you do, −1 to 1", kendall_tau, number),
       row("Its confidence is off by", calibration_error, percent),
+      row("Right lately, beside earlier", drift, (fall) => `${fall > 0 ? "−" : "+"}${percent(Math.abs(fall))}`),
       row("Likeness to other twins", likeness, percent),
       row("You rate what it says", ratings.content, outOfFive),
       row("You rate how it sounds", ratings.voice, outOfFive)),

@@ -46,7 +46,7 @@ def test_a_dislike_and_a_choice_are_followed_where_nearness_goes_wrong(tmp_path:
         (tmp_path / folder).mkdir(parents=True)
         (tmp_path / folder / "travel.json").write_text(json.dumps([case]))
     told = bench("prefeval-choice", tmp_path)
-    (ours,), (nearest,) = told["figures"].values(), told["baselines"]["nearest option"].values()
+    (ours, _), (nearest,) = told["figures"].values(), told["baselines"]["nearest option"].values()
     assert (set(ours.values()), nearest["explicit"]) == ({1}, 0)
     assert list(bench("learning", tmp_path)["figures"].values()) == [{"0": 0.5, "1": 0}]
 
@@ -73,6 +73,7 @@ def test_among_three_speakers_a_message_is_found_by_who_wrote_it_when_and_in_ans
     (tmp_path / "locomo.json").write_text(json.dumps([{"conversation": talk, "qa": questions}]))
     told = bench("locomo", tmp_path, "--answers", "0")
     assert told["figures"]["evidence R@k"]["1"] == 1 > told["baselines"]["cosine + BM25"]["evidence R@k"]["1"]
+    assert 0 < told["baselines"]["Mem0's formula"]["evidence R@k"]["1"] < 1
 
 
 @pytest.mark.parametrize("name", ["polis", "prefeval", "learning", "locomo"])
