@@ -7,7 +7,8 @@ from typing import NamedTuple
 import numpy as np
 
 from actors.matching.judgements import Vector
-from actors.prediction.factorisation import Positions, Votes, agreement, fit, information, place
+from actors.prediction.factorisation import Positions, Votes, place
+from actors.prediction.neighbourhood import VoteModel
 from parley.ballots import Issue, Proposal, Stance
 from parley.preferences import Decision, vote_of
 
@@ -49,8 +50,8 @@ class Crowd:
         self._people = people
         self._columns = {statement: column for column, statement in enumerate(sorted(vectors))}
         votes = self._votes([people[person] for person in sorted(people)])
-        texts = np.array([vectors[statement] for statement in self._columns], dtype=np.float32)
-        self._statements = _fitted(np.array(votes).tobytes(), texts.tobytes(), len(texts))
+        matrix = np.array([vectors[statement] for statement in self._columns], dtype=np.float32)
+        self._model = _fitted(np.array(votes).tobytes(), tuple(each.text for each in self._columns), matrix.tobytes())
 
     def chances(self, person: str, own: Opinions) -> dict[Statement, float]:
         """That the person agrees, for what several others voted on. Nothing for somebody who never voted with them."""
@@ -58,17 +59,17 @@ class Crowd:
         shared = {each for each in self._columns if sum(each in opinions for opinions in others) >= SEVERAL}
         if not shared & own.keys():
             return {}
-        chance = agreement(self._placed(own), self._statements)[0]
+        chance = self._model.agreement(self._placed(own), self._votes([own]))[0]
         return {each: float(chance[self._columns[each]]) for each in shared}
 
     def worth(self, own: Opinions, stakes: Mapping[Statement, float]) -> dict[Statement, float]:
         """What the answer to each statement would tell about those at stake; 1 for the best."""
         weights = np.array([stakes.get(each, 0.0) for each in self._columns])
-        gain = information(self._placed(own), self._statements, weights)[0]
+        gain = self._model.information(self._placed(own), weights)[0]
         return dict(zip(self._columns, (gain / max(gain.max(), 1e-9)).tolist(), strict=True))
 
     def _placed(self, own: Opinions) -> Positions:
-        return place(1, self._statements, self._votes([own]))
+        return place(1, self._model.statements, self._votes([own]))
 
     def _votes(self, people: Sequence[Opinions]) -> Votes:
         cast = [
@@ -80,11 +81,11 @@ class Crowd:
         return Votes(*np.array(cast, dtype=np.intp).reshape(-1, 3).T)
 
 
-@lru_cache(maxsize=8)
-def _fitted(votes: bytes, texts: bytes, statements: int) -> Positions:
+@lru_cache(maxsize=4)
+def _fitted(votes: bytes, texts: tuple[str, ...], vectors: bytes) -> VoteModel:
     """Every twin of a room asks for the same fit."""
-    vectors = np.frombuffer(texts, dtype=np.float32).reshape(statements, -1).astype(np.float64)
-    return fit(Votes(*np.frombuffer(votes, dtype=np.intp).reshape(3, -1)), vectors)
+    matrix = np.frombuffer(vectors, dtype=np.float32).reshape(len(texts), -1)
+    return VoteModel(Votes(*np.frombuffer(votes, dtype=np.intp).reshape(3, -1)), texts, matrix)
 
 
 def is_open(stance: Stance) -> bool:

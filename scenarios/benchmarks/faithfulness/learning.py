@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 import numpy as np
 
-from actors.prediction.factorisation import Floats, Integers, agreement, strangers
+from actors.prediction.factorisation import Floats, Integers, strangers
 from scenarios.benchmarks.charts import Chart
 from scenarios.benchmarks.faithfulness.polis import Newcomers, embedded, newcomers
 from scenarios.benchmarks.faithfulness.polis_data import Conversation, read_conversations
@@ -50,12 +50,12 @@ def _on_polis(talks: Sequence[Conversation], seed: int, progress: Progress) -> F
 def _corrected(fold: Newcomers, lot: np.random.Generator) -> Integers:
     """Each person reads their twin's votes in random order, confirms up to the first wrong one, corrects that."""
     people, unread, order = strangers(len(fold.answers)), fold.answers.copy(), lot.random(fold.answers.shape)
-    right = [fold.right(people)]
+    right = [fold.right(people, unread)]
     for _ in range(CORRECTIONS):
-        wrong = unread * (agreement(people, fold.statements) - 0.5) < 0
+        wrong = unread * fold.sides(people, unread) < 0
         unread[order <= np.where(wrong, order, 1).min(axis=1, keepdims=True)] = 0
         people = fold.told(people, unread, steps=4)
-        right.append(fold.right(people))
+        right.append(fold.right(people, unread))
     return np.array(right)
 
 

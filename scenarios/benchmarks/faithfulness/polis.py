@@ -13,14 +13,13 @@ from actors.prediction.factorisation import (
     Integers,
     Positions,
     Votes,
-    agreement,
-    fit,
-    information,
     place,
+    sigmoid,
     strangers,
     update,
 )
 from actors.prediction.faithfulness import calibration_error, correlation
+from actors.prediction.neighbourhood import WEIGHTS, VoteModel
 from memory.encoders.embedding import ShippedEmbedder
 from scenarios.benchmarks.charts import Chart
 from scenarios.benchmarks.faithfulness.polis_data import BASELINES, Conversation, read_conversations
@@ -38,19 +37,26 @@ def run(bench: Bench, progress: Progress) -> Result:
     progress.begin(len(talks))
     chances, lot = defaultdict[str, list[Floats]](list), np.random.default_rng(bench.seed)
     right = {OURS: np.zeros(len(KNOWN)), "random questions": np.zeros(len(KNOWN))}
-    twins: list[Figures] = []
+    twins, terms = list[Figures](), list[Floats]()
     for talk, texts in embedded(talks):
-        statements = fit(talk.known, texts, bench.seed)
-        everybody = agreement(place(talk.people, statements, talk.known), statements)
+        model = VoteModel(talk.known, talk.texts, texts, bench.seed)
+        people = place(talk.people, model.statements, talk.known)
+        everybody = model.agreement(people, talk.known)
+        terms.append(model.terms(people, talk.known)[:, talk.hidden.person, talk.hidden.statement].T)
         chances[OURS].append(everybody[talk.hidden.person, talk.hidden.statement])
         for name, baseline in BASELINES.items():
             chances[name].append(baseline(talk))
-        twins.append(_likeness(talk, everybody, lot) | {"CPU ms a vote": _update_ms(talk, statements)})
+        twins.append(_likeness(talk, everybody, lot) | {"CPU ms a vote": _update_ms(talk, model.statements)})
         for fold in newcomers(talk, texts, bench.seed):
             right[OURS] += _interview(fold, None)
             right["random questions"] += _interview(fold, lot)
         progress.step(talk.name)
-    rows: Rows = {name: {"hidden votes": _scored(talks, each)} for name, each in chances.items()}
+    rows: Rows = {
+        name: {"hidden votes": _scored(talks, each)} for name, each in (chances | _ablated(talks, terms)).items()
+    }
+    rows[OURS]["weights that these votes would give"] = dict(
+        zip(WEIGHTS, _regression(talks, terms).tolist(), strict=True)
+    )
     for name, counts in right.items():
         shares = counts / sum(len(talk.hidden.value) for talk in talks)
         rows.setdefault(name, {})[_NEW] = dict(zip(map(str, KNOWN), shares.tolist(), strict=True))
@@ -65,6 +71,27 @@ def run(bench: Bench, progress: Progress) -> Result:
     return result(rows)
 
 
+def _ablated(talks: list[Conversation], terms: list[Floats]) -> dict[str, list[Floats]]:
+    """Ours with no neighbours; and on each conversation with weights that were fitted on the others alone."""
+    found = {"ours, factors alone": [sigmoid(each[:, 0]) for each in terms]}
+    if len(talks) > 1:
+        found["ours, weights from other conversations"] = [
+            sigmoid(each @ _regression(talks[:at] + talks[at + 1 :], terms[:at] + terms[at + 1 :]))
+            for at, each in enumerate(terms)
+        ]
+    return found
+
+
+def _regression(talks: Sequence[Conversation], terms: Sequence[Floats]) -> Floats:
+    """Logistic, of the hidden votes on their terms, with a standard normal prior."""
+    inputs, agreed, weights = np.concatenate(terms), _agreed(talks), np.zeros(len(WEIGHTS))
+    for _ in range(10):
+        chance = sigmoid(inputs @ weights)
+        hessian = (inputs.T * chance * (1 - chance)) @ inputs + np.eye(len(weights))
+        weights += np.linalg.solve(hessian, (agreed - chance) @ inputs - weights)
+    return weights
+
+
 def embedded(talks: Sequence[Conversation]) -> Iterator[tuple[Conversation, Floats]]:
     embedder = ShippedEmbedder()
     return ((talk, np.array(asyncio.run(embedder.embed(talk.texts)))) for talk in talks)
@@ -73,19 +100,26 @@ def embedded(talks: Sequence[Conversation]) -> Iterator[tuple[Conversation, Floa
 class Newcomers:
     """People of whom the fit saw no vote. `answers` (people, statements): their known ±1, 0 where they took no side."""
 
-    def __init__(self, talk: Conversation, members: Integers, statements: Positions) -> None:
-        self.statements = statements
+    def __init__(self, talk: Conversation, members: Integers, model: VoteModel) -> None:
+        self.model = model
         self.answers, self._hidden = (table(talk, votes)[members] for votes in (talk.known, talk.hidden))
-        self.stakes = np.bincount(talk.known.statement, ~np.isin(talk.known.person, members), len(statements)) * 1.0
-
-    def right(self, people: Positions) -> int:
-        """How many of their hidden votes are predicted."""
-        return int(np.count_nonzero((agreement(people, self.statements) - 0.5) * self._hidden > 0))
+        self.stakes = np.bincount(talk.known.statement, ~np.isin(talk.known.person, members), len(talk.texts)) * 1.0
 
     def told(self, people: Positions, unasked: Integers, steps: int) -> Positions:
         """After all of `answers` but the `unasked`."""
+        return update(people, self.model.statements, self._votes(unasked), steps)
+
+    def sides(self, people: Positions, unasked: Integers) -> Floats:
+        """(people, statements): their twins' votes, ±1."""
+        return np.sign(self.model.agreement(people, self._votes(unasked)) - 0.5)
+
+    def right(self, people: Positions, unasked: Integers) -> int:
+        """How many of their hidden votes are predicted."""
+        return int(np.count_nonzero(self.sides(people, unasked) * self._hidden > 0))
+
+    def _votes(self, unasked: Integers) -> Votes:
         who, what = np.nonzero(self.answers - unasked)
-        return update(people, self.statements, Votes(who, what, self.answers[who, what]), steps)
+        return Votes(who, what, self.answers[who, what])
 
 
 def table(talk: Conversation, votes: Votes) -> Integers:
@@ -97,7 +131,8 @@ def table(talk: Conversation, votes: Votes) -> Integers:
 def newcomers(talk: Conversation, texts: Floats, seed: int) -> Iterator[Newcomers]:
     tested = np.unique(talk.hidden.person)
     for members in (tested[fold::FOLDS] for fold in range(min(FOLDS, len(tested)))):
-        yield Newcomers(talk, members, fit(talk.known.where(~np.isin(talk.known.person, members)), texts, seed))
+        others = talk.known.where(~np.isin(talk.known.person, members))
+        yield Newcomers(talk, members, VoteModel(others, talk.texts, texts, seed))
 
 
 def _interview(fold: Newcomers, lot: np.random.Generator | None) -> Integers:
@@ -107,10 +142,10 @@ def _interview(fold: Newcomers, lot: np.random.Generator | None) -> Integers:
     for known in KNOWN:
         while asked < known:
             at_once = 1 if known <= 10 else known - asked
-            worth = information(people, fold.statements, fold.stakes) if lot is None else lot.random(unasked.shape)
+            worth = fold.model.information(people, fold.stakes) if lot is None else lot.random(unasked.shape)
             np.put_along_axis(unasked, np.argsort(np.where(unasked, -worth, 1))[:, :at_once], 0, axis=1)
             people, asked = fold.told(people, unasked, steps=3), asked + at_once
-        right.append(fold.right(people))
+        right.append(fold.right(people, unasked))
     return np.array(right)
 
 

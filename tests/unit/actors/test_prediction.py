@@ -7,11 +7,12 @@ import pytest
 
 from actors.card.voice import in_voice, measured, own_writing, tuned, voice_of
 from actors.chat.project_context import SharedContext
-from actors.prediction.factorisation import Votes, agreement, fit, information, place, strangers
+from actors.prediction.factorisation import Votes, log_odds, place, sigmoid, strangers
 from actors.prediction.faithfulness import calibration_error, faithfulness, kendall_tau, tendencies, top1
+from actors.prediction.neighbourhood import VoteModel
 from actors.prediction.polarity import leanings
 from actors.voting.recommendation import option_meant
-from parley.preferences import Decision, PreferenceCard, Rated, Rating
+from parley.preferences import Decision, KnownPreference, Preference, PreferenceCard, PreferenceKind, Rated, Rating
 from parley.records import Episode, EpisodeKind, Evidence
 from parley.style import StyleTally
 from scenarios.benchmarks.faithfulness.volatile_twin import CachedEmbedder, VolatileTwin
@@ -24,11 +25,21 @@ CARD = PreferenceCard(person="ana", name="Ana", timezone="UTC", position=0)
 def test_a_divisive_question_is_asked_first_and_its_answer_predicts_the_rest_even_by_text_alone() -> None:
     sides = np.array([1, -1, 0] * 5)  # for one camp, for the other, for all; nobody votes on the last three
     cast = [(person, at, side * (-1) ** person or 1) for person in range(20) for at, side in enumerate(sides[:12])]
-    statements = fit(Votes(*np.array(cast).T), np.eye(3)[sides])
-    asked = information(strangers(1), statements, np.ones(15))[0].argmax()
+    model = VoteModel(Votes(*np.array(cast).T), [""] * 15, np.eye(3)[sides])
+    asked = model.information(strangers(1), np.ones(15))[0].argmax()
     assert sides[asked] != 0
-    chances = agreement(place(1, statements, Votes(*np.array([[0], [asked], [sides[asked]]]))), statements)[0]
+    answer = Votes(*np.array([[0], [asked], [sides[asked]]]))
+    chances = model.agreement(place(1, model.statements, answer), answer)[0]
     assert (chances > 0.5).tolist() == (sides >= 0).tolist()
+
+
+def test_a_vote_tells_more_of_a_statement_in_like_words_than_factors_do_also_where_it_says_the_opposite() -> None:
+    sides = np.random.default_rng(0).choice([-1, 1], (30, 26))  # more matters than there are factors
+    cast = [(who, 2 * at + no, side * (-1) ** no) for (who, at), side in np.ndenumerate(sides) for no in (0, 1)]
+    texts = [f"{verb} {letter * 5}" for letter in "abcdefghijklmnopqrstuvwxyz" for verb in ("Fund", "Ban")]
+    model, own = VoteModel(Votes(*np.array(cast).T), texts, np.eye(52)), Votes(*np.array([[0], [0], [1]]))
+    placed = place(1, model.statements, own)
+    assert model.agreement(placed, own)[0, 1] < sigmoid(log_odds(placed, model.statements))[0, 1] / 2
 
 
 @pytest.mark.parametrize(
@@ -39,6 +50,9 @@ def test_a_divisive_question_is_asked_first_and_its_answer_predicts_the_rest_eve
         ("I love hills but avoid cliffs.", ("hills",), ("cliffs",)),
         ("Loud bars don't appeal to me.", (), ("loud bars",)),
         ("I have a sesame allergy.", (), ("sesame",)),
+        ("I hate hotels that don't have a sauna.", ("a sauna",), ()),
+        ("I avoid flights that are over six hours.", (), ("flights that are over six hours",)),
+        ("I never wear any kind of hat.", (), ("hat",)),
         ("The bus was late.", (), ()),
     ],
 )
@@ -65,6 +79,7 @@ def test_agreement_is_measured_with_ties() -> None:
     assert (top1(tied), kendall_tau(tied)) == (0.5, pytest.approx(2 / 6**0.5))
     assert kendall_tau(decision([5, 1], [2.5, 2.5])) is None
     assert calibration_error(np.array([0.9, 0.9, 0.2]), np.array([1, 0, 0])) == pytest.approx(1 / 3)
+    assert faithfulness("ana", [decision([5, 1, 1, 1], [2.5] * 4)], [], []).calibration_error == 0
     assert "Took the cheapest in 1 of 2 decisions." in tendencies([tied, decision([1, 5], [1, 1])])
 
 
@@ -130,3 +145,15 @@ async def test_a_choice_carries_over_to_like_things_only_and_what_lost_is_still_
     assert (await tom.recommend("Team night?", ["Karaoke", "Bowling"])).advice[0].label == "Bowling"
     first = (await tom.recommend("Which outing?", ["Karaoke", "Science museum"])).advice[0]
     assert (first.label, first.stance.predicted) == ("Science museum", True)
+
+
+def test_a_terse_persons_list_of_tastes_is_cut_and_their_allergies_are_not() -> None:
+    def told(kind: PreferenceKind, writing: str) -> str:
+        known = KnownPreference.model_construct(evidence_id="1", preference=Preference.model_construct(kind=kind))
+        evidence = [Evidence(id="1", source="preference", whose="own", quote="figs")]
+        card = CARD.model_copy(update={"preferences": (known,)})
+        return in_voice("Figs. Nuts. Eggs. Milk.", evidence, card, StyleTally.of(writing * 12), False)
+
+    assert told(PreferenceKind.LIKE, "Good plan. ") == "Figs. Nuts. Eggs."
+    assert told(PreferenceKind.DEALBREAKER, "Good plan. ") == "Figs. Nuts. Eggs. Milk."
+    assert told(PreferenceKind.LIKE, f"It went {'on and ' * 12}on. ").startswith("Figs. Nuts. Eggs. Milk. That")
