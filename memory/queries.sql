@@ -167,6 +167,8 @@ WHERE e.kind = 'choice' AND e.payload ->> 'shared_in' = %(project)s
     WHERE later.stream = e.stream AND later.version > e.version AND later.kind IN ('choice', 'correction')
       AND (later.payload ->> 'subject' = e.payload ->> 'subject'
            OR later.payload -> 'evidence' ? e.id::text AND later.payload ->> 'change' IN ('not_me', 'not_any_more', 'private')))
+  AND NOT EXISTS (
+    SELECT FROM event gone WHERE gone.stream = e.stream AND gone.key = 'retracted:withdrawn:' || e.id)
 ORDER BY e.recorded_at DESC, e.version DESC, e.stream
 LIMIT %(most)s;
 

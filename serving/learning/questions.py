@@ -5,8 +5,8 @@ from fastapi import APIRouter
 from actors.prediction.crowd import Statement
 from actors.prediction.questions import AT_A_TIME, Question
 from actors.voting.recommendation import Shown, proposal_of
-from negotiation.history import History
-from parley.ballots import Proposal, Verdict
+from negotiation.history import History, Sheet
+from parley.ballots import Proposal
 from parley.errors import RequestError
 from parley.identity import chat_key, new_transaction, twin_address
 from parley.preferences import Decision, Rated
@@ -93,15 +93,19 @@ async def _rooms(uid: str, decided: set[str], replica: Replica) -> list[Proposal
         proposal, verdict = history.proposal(history.current), history.current.verdict
         settled = verdict is not None and verdict.outcome == "decided" and uid not in verdict.without_opinion
         if not settled and room not in decided and proposal.project in projects:
-            found.append(_without_vetoed(proposal, verdict))
+            found.append(_without_vetoed(proposal, history.current))
     return found
 
 
-def _without_vetoed(proposal: Proposal, verdict: Verdict | None) -> Proposal:
-    """No answer brings back what somebody has ruled out."""
-    out = {name for each in (verdict.certificate.vetoes if verdict else ()) for name in (each.option, each.label)}
+def _without_vetoed(proposal: Proposal, sheet: Sheet) -> Proposal:
+    """No answer brings back what somebody has ruled out: by itself, or with every option that has it."""
+    vetoed = {each.option for each in verdict.certificate.vetoes} if (verdict := sheet.verdict) else set[str]()
+    holders: dict[tuple[str, str], set[str]] = {}
+    for option in sheet.options:
+        for part in ((choice.issue, each.id) for choice in option.choices for each in choice.candidates):
+            holders.setdefault(part, set()).add(option.id)
     left = (
-        (issue, tuple(each for each in issue.candidates if not out & {each.id, each.label}))
+        (issue, tuple(each for each in issue.candidates if holders.get((issue.name, each.id), {each.id}) - vetoed))
         for issue in proposal.issues
     )
     return proposal.model_copy(

@@ -51,6 +51,32 @@ async def vote_drafts(
     return drafts
 
 
+async def withdrawal_drafts(
+    replica: Replica, before: Submission, said: Submission, proposal: Proposal, options: Sequence[Option]
+) -> list[Draft]:
+    """A vote replaces the one before it whole, as in the room: what it no longer speaks of is taken back."""
+    left_out = {
+        f"{room_address(proposal.room)}#{issue.name}"
+        for issue in proposal.issues
+        if _scores(before, issue, options) and not _scores(said, issue, options)
+    }
+    return [
+        Draft(
+            stream=choice.stream,
+            kind=EpisodeKind.RETRACTED,
+            key=_withdrawal_key(choice),
+            occurred_at=replica.adapters.clock.now(),
+            payload={"item": choice.key, "ids": [str(choice.id)]},
+        )
+        for choice in await replica.feedback.events(EpisodeKind.CHOICE, said.person or "")
+        if choice.payload["subject"] in left_out
+    ]
+
+
+def _withdrawal_key(choice: Draft) -> str:
+    return f"retracted:withdrawn:{choice.id}"
+
+
 def _scores(said: Submission, issue: Issue, options: Sequence[Option]) -> dict[Candidate, float]:
     """By its own mark; else by the best whole option that has it; else as passed over, where a rival was chosen."""
     marks = [each for each in said.marks if each.issue == issue.name and each.says in ("chosen", "scored")]
@@ -104,6 +130,8 @@ async def decision_drafts(replica: Replica, uid: str, decision: Decision) -> lis
 
 
 async def _holds(replica: Replica, uid: str, choice: Draft) -> bool:
+    if await replica.adapters.journal.find(choice.stream, _withdrawal_key(choice)):
+        return False
     corrections = await replica.feedback.events(EpisodeKind.CORRECTION, uid)
     ended = (each.payload for each in corrections if each.payload["change"] in ("not_me", "not_any_more"))
     return not any(str(choice.id) in each["evidence"] for each in ended)

@@ -19,7 +19,7 @@ from serving.api.room_shapes import IssueIn
 from serving.api.shapes import Shape, Words
 from serving.background.hosts import start_room
 from serving.background.recounts import handed_in
-from serving.learning.votes import vote_drafts
+from serving.learning.votes import vote_drafts, withdrawal_drafts
 from serving.routes.people import TheReplica, Uid, member
 from serving.routes.rooms import issue_requests, room_episodes
 
@@ -145,6 +145,8 @@ async def _hand_in(submission: Submission, history: History, replica: Replica, w
     paper = _paper(history)
     proposal = history.charter().proposal.model_copy(update={"issues": tuple(paper.issues)})
     learned = await vote_drafts(replica, submission, proposal, paper.options, why)
+    if earlier and submission.kind == "vote":
+        learned += await withdrawal_drafts(replica, earlier[-1][1], submission, proposal, paper.options)
     await replica.adapters.journal.append([draft, *learned], new_transaction())
     await asyncio.to_thread(start_room, replica.settings, history.charter().proposal.room)
     return SubmissionOut(id=str(draft.id))

@@ -5,6 +5,7 @@ from typing import Any
 
 import pytest
 
+from parley.client import Client
 from scenarios.__main__ import main
 from tests.e2e.house import Visitor, accepted, options, refused, wait_for
 
@@ -154,6 +155,11 @@ def test_the_selftest_fails_on_what_is_not_known_and_leaves_nothing(visitor: Vis
     assert main(command) == 0
     (tmp_path / "golden.yaml").write_text(f"{ana}:\n  What do you drink?: green tea\n")
     assert main([*command, "--golden", str(tmp_path / "golden.yaml")]) == 1
+    wrongly = {"question": "What do you think of camping?", "said": "I hate camping.", "ended": True}
+    assert not visitor.http.post(f"/twin/{ana}/selftest", json={"facts": [wrongly]}).json()[0]["recalled"]
+    correct(visitor, ana, "camping", "not_any_more")
+    (examined,) = visitor.http.post(f"/twin/{ana}/selftest", json={}).json()
+    assert (examined["fact"], examined["recalled"]) == (wrongly, True)
     assert visitor.profile(ana)["stats"]["chat_turns"] == 0
 
 
@@ -165,3 +171,29 @@ def test_a_room_counts_again_when_what_decided_it_is_so_no_more(visitor: Visitor
     loser = "Pizza" if state["winner"] == "Sushi" else "Sushi"
     correct(visitor, ana, state["winner"].lower(), "not_any_more")
     wait_for(lambda: visitor.room(state["room_id"])["winner"] == loser, "the other option wins")
+
+
+def test_nobody_is_asked_about_what_is_vetoed_and_a_second_vote_replaces_the_first_whole(visitor: Visitor) -> None:
+    ana, ben = visitor.group("revote", {"ana": {}, "ben": {"me.md": "I am allergic to peanuts.\n"}})
+    issues = [
+        {"name": "dinner", "options": options("Peanut curry", "Pizza")},
+        {"name": "game", "options": options("Chess", "Darts")},
+    ]
+    room = visitor.decide("revote", "What shall we do?", [ana, ben], issues=issues, mode="poll")["room_id"]
+    asked = visitor.http.get(f"/twin/{ana}/questions").text
+    assert "Pizza" in asked and "Peanut" not in asked
+    for option in ("Chess", "Pizza", "Chess"):
+        accepted(visitor.http.put(f"/rooms/{room}/votes/{ana}", json={"option": option}))
+        assert visitor.wishes(ana) == [f"choice {option}"]
+
+
+def test_the_client_teaches_as_the_routes_do(visitor: Visitor) -> None:
+    ana = visitor.person("ana-by-client")
+    visitor.ask(ana, "I like pizza.", session_id="s", message_id="m")
+    with Client(str(visitor.http.base_url)) as client:
+        choice = client.choose(client.recommend(person=ana, context="Dinner", options=[*DINNERS]).id, option="Sushi")
+        assert client.correct_entry(ana, choice.id, change="private").entry.private
+        client.delete_entry(ana, choice.id)
+        assert client.rate_answer(ana, session_id="s", message_id="m", voice=1, wish="shorter").manner.length == -1
+        client.answer_twin(ana, client.twin_questions(ana).questions[0].id, words="I am allergic to sesame.")
+        assert {each.object for each in client.profile(ana).entries} == {"pizza", "sesame"}

@@ -226,3 +226,24 @@ def test_when_the_model_fails_the_twin_composes_its_answer(visitor: Visitor, mod
     assert done.json["answer"] == "I can't eat peanuts, I am allergic to them."
     assert done.json["evidence"][0]["quote"] == "I can't eat peanuts, I am allergic to them."
     assert winner(state) == "Sushi"
+
+
+def test_choices_ratings_and_corrections_reach_the_prompt(visitor: Visitor, endpoint: ModelEndpoint) -> None:
+    ana = visitor.person("ana-teaches-a-model")
+    visitor.upload(ana, {"me.md": LIKES_SUSHI})
+
+    def prompted(session: str) -> list[bool]:
+        visitor.caught_up()
+        visitor.ask(ana, "What should I have for supper?", session_id=session, message_id="m")
+        prompt = [each.prompt for each in endpoint.requests if "for supper?" in each.prompt and not each.shape][-1]
+        return [words in prompt for words in ("sushi", "Ramen", "few words")]
+
+    assert prompted("before") == [True, False, False]
+    asked = {"person": ana, "context": "Dinner", "options": ["Ramen", "Tacos"]}
+    shown = visitor.http.post("/recommendations/generate", json=asked).json()
+    visitor.http.post(f"/recommendations/{shown['id']}/choice", json={"option": "Ramen"}).raise_for_status()
+    rating = {"session_id": "before", "message_id": "m", "voice": 1, "wish": "shorter"}
+    visitor.http.post(f"/twin/{ana}/ratings", json=rating).raise_for_status()
+    (entry,) = (each["id"] for each in visitor.profile(ana)["entries"] if each["object"] == "sushi")
+    visitor.http.delete(f"/twin/{ana}/profile/{entry}").raise_for_status()
+    assert prompted("after") == [False, True, True]
