@@ -4,6 +4,7 @@
 
 Each folder holds what `memory.encoders.transformer.Transformer` reads:
     graph.onnx          the layers, without weights
+    lower.onnx          of the multilingual one: the first six of them
     layers.npz          their matrices in 7 bits with a scale a column, and the head as it is
     pieces.npz          a vector for each piece of a word, in 4 bits
     tokenizer.json.gz   the publisher's; of a multilingual one, the pieces in `SCRIPTS`
@@ -23,7 +24,7 @@ import safetensors.numpy
 from huggingface_hub import snapshot_download
 from onnx import TensorProto, helper
 
-from memory.encoders.transformer import GROUP, PRETRAINED, Floats, Provenance
+from memory.encoders.transformer import GROUP, LOWER_LAYERS, PRETRAINED, Floats, Provenance, is_lower
 from tools.build_embedder import Graph, digest, external
 
 MODELS = {
@@ -124,6 +125,10 @@ def build(model: str, revision: str, into: Path) -> None:
     np.savez(into / "layers.npz", **tensors, **head)
     np.savez(into / "pieces.npz", **piece_table(source["embeddings.word_embeddings.weight"][kept]))
     names = ("graph.onnx", "layers.npz", "pieces.npz", "tokenizer.json.gz")
+    if into.name == "multilingual":
+        lower = {name: tensor for name, tensor in tensors.items() if is_lower(name)}
+        (into / "lower.onnx").write_bytes(Layers(config | {"num_hidden_layers": LOWER_LAYERS}).written(lower))
+        names += ("lower.onnx",)
     made = Provenance(model=model, revision=revision, files={n: digest((into / n).read_bytes()) for n in names})
     (into / "manifest.json").write_text(made.model_dump_json(indent=1) + "\n")
     print(f"{into.name}: {len(kept):,} pieces, {sum((into / name).stat().st_size for name in names) / 1e6:.0f} MB")

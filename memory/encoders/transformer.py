@@ -18,6 +18,8 @@ PRETRAINED = Path(__file__).parent / "pretrained"
 GROUP = 32
 """Numbers of a piece's vector that share a scale."""
 
+LOWER_LAYERS = 6
+
 _REBUILD = "restore the folder from the repository, or build it again: python -m tools.build_pretrained"
 
 Floats = NDArray[np.float32]
@@ -37,17 +39,18 @@ class Transformer:
     Loading takes about a second. Raises RetrievalError, not retryable, when a file is not the one that was shipped.
     """
 
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, *, lower: bool = False) -> None:
+        """`lower`: only its lower layers, which know more of grammar than the last."""
         _check(folder)
         pieces = gzip.decompress((folder / "tokenizer.json.gz").read_bytes())
         self.tokenizer: Any = Tokenizer.from_str(pieces.decode())
         with np.load(folder / "pieces.npz") as table, np.load(folder / "layers.npz") as layers:
             self._nibbles, self._scales, self._mean = table["nibbles"], table["scales"], table["mean"]
-            tensors = dict(layers)
+            tensors = {name: layers[name] for name in layers if not lower or is_lower(name)}
         self.head: dict[str, Floats] = {
             name.removeprefix("head."): tensors.pop(name) for name in list(tensors) if name.startswith("head.")
         }
-        self._session = open_session(folder / "graph.onnx", tensors)
+        self._session = open_session(folder / ("lower.onnx" if lower else "graph.onnx"), tensors)
 
     def states(self, rows: Sequence[Sequence[int]]) -> list[Floats]:
         """The last layer, (pieces, width), of each row of at most 512 pieces."""
@@ -67,6 +70,10 @@ class Transformer:
         packed = self._nibbles[ids]
         levels = np.stack([packed >> 4, packed & 15], axis=-1).astype(np.float32) - 7.5
         return (levels.reshape(len(ids), -1, GROUP) * self._scales[ids]).reshape(len(ids), -1) + self._mean
+
+
+def is_lower(tensor: str) -> bool:
+    return not tensor.startswith("encoder.layer.") or int(tensor.split(".")[2]) < LOWER_LAYERS
 
 
 def _check(folder: Path) -> None:

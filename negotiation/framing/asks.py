@@ -1,11 +1,9 @@
 """What a clause asks for, by its question word and its noun: "which evening" a time, "which fields" a set. Pure."""
 
 from dataclasses import dataclass, field
-from typing import Literal
+from typing import Literal, NamedTuple
 
-from negotiation.framing.lists import Item, item_of, items_of
-from negotiation.framing.wording import find, pattern, split, without
-from parley.language.locale import locales
+from negotiation.framing.wording import count_of, find, pattern, split, without
 
 Wanted = Literal["one", "some", "time", "task", "tasks", "cost", "whether"]
 """`tasks`: its items are tasks, each an issue. `whether`: yes or no."""
@@ -19,6 +17,15 @@ _SHARES_WORK = (
 _SETS = {"<eat>": "menu", "<drink>": "drinks"}
 
 
+class Item(NamedTuple):
+    label: str
+    facts: tuple[str, ...] = ()
+
+    @property
+    def text(self) -> str:
+        return ", ".join((self.label, *self.facts))
+
+
 @dataclass
 class Ask:
     """One thing that a question wants settled, and the items that were found for it."""
@@ -30,15 +37,12 @@ class Ask:
     items: list[Item] = field(default_factory=list[Item])
 
 
-def is_asking(text: str) -> bool:
+def _is_asking(text: str) -> bool:
     return find(f"{_OPENING}(?:<asks>|<wants>)|{_SHARES_WORK}", text) is not None
 
 
 def asks_in(text: str) -> list[Ask]:
     """In the order they are asked; none in a remark."""
-    if find("<somebody>", text):
-        tasks = split(r"^.*?<somebody>|(?:<and> )?<somebody>", text)
-        return [Ask(each, "task", each) for each in tasks]
     return [
         ask
         for clause in split(r"(?:[,:;]|<and>)(?: <and>)? (?=(?:<preposition> )?<asks>)", text)
@@ -50,8 +54,7 @@ def named(noun: str, clause: str = "") -> Ask:
     """What is asked for by naming it: a heading, an issue's name, the noun behind "which"."""
     plain = without(r"^(?:(?:<article>|<praise>) )+", noun.lower())
     count = find(r"^(?:<number>|[1-9]\d?)(?= )", plain)
-    numbers = {name: number for locale in locales() for name, number in locale.numbers.items()}
-    seats = None if count is None else int(count[0]) if count[0].isdecimal() else numbers.get(count[0])
+    seats = count and count_of(count[0])
     name = without(_NOUN_ENDS, without(r"^ (?:(?:<article>|<praise>) )*", plain[count.end() :]) if count else plain)
     if find("(?:<time>|<weekday>|<when>)$", name):
         return Ask("day" if name in ("date", "dates", "days") else name, "time", clause)
@@ -71,7 +74,7 @@ def _asks(clause: str) -> list[Ask]:
         return []
     word, rest = next(filter(None, asking.groups())), without(r"^'s", clause[asking.end() :])
     if find("<who>", word):
-        return _tasks(without("^<modal>(?! <article>)", rest), clause)
+        return [Ask(without(r"^<modal>(?! <article>)|[,(].*", rest) or "who", "task", clause)]
     if find("<when>", word):
         return [Ask("day", "time", clause)]
     if find("<where>", word):
@@ -80,7 +83,7 @@ def _asks(clause: str) -> list[Ask]:
         amount = find(r"^(?:many|much|long|often|far|big|viele?|lange|oft)\b", rest)
         name = f"{word} {without(_NOUN_ENDS, rest)}".lower() if amount else "way"
         return [Ask("cost", "cost", clause) if amount and find("<cost>", rest) else Ask(name, "one", clause)]
-    if find("<wants>", word) and is_asking(rest):
+    if find("<wants>", word) and _is_asking(rest):
         return _asks(rest)
     return [_what(rest, clause)] if find("^(?:<modal>|<verb>|<to>|<we>)", rest) else _nouns(rest, clause)
 
@@ -90,14 +93,6 @@ def _nouns(rest: str, clause: str) -> list[Ask]:
     asks = [named(noun, clause) for noun in split("<and>", without(_NOUN_ENDS, rest))]
     apart = len(asks) > 1 and {ask.wanted for ask in asks} not in ({"some"}, {"time"})
     return asks if apart else [named(rest, clause)]
-
-
-def _tasks(rest: str, clause: str) -> list[Ask]:
-    """ "does a, b and c" asks for three things."""
-    takes = find("^<takes> ", rest)
-    if takes and len(items := items_of(rest[takes.end() :])[0]) > 1:
-        return [Ask("tasks", "tasks", clause, items=[item_of(each) for each in items])]
-    return [Ask(item_of(rest).label or "who", "task", clause)]
 
 
 def _what(rest: str, clause: str) -> Ask:

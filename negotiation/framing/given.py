@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 
-from negotiation.framing.issues import Asked, open_issue
+from negotiation.framing.issues import Asked, open_issue, with_their_facts
 from parley.ballots import Candidate, Issue, IssueKind
 from parley.errors import RequestError
 from parley.records import Value
@@ -45,7 +45,7 @@ def given_issue(wanted: IssueRequest, asked: Asked) -> Issue:
     kind = wanted.kind or (IssueKind.SUBSET if wanted.seats else None)
     if not wanted.options:
         return open_issue(name, asked, kind).model_copy(update=terms)
-    candidates = tuple(_candidate(name, option) for option in wanted.options)
+    candidates = with_their_facts([_candidate(name, option) for option in wanted.options], asked)
     return Issue(name=name, kind=kind or _kind_of(candidates, asked), candidates=candidates, **terms)
 
 

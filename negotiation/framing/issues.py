@@ -1,4 +1,4 @@
-"""A question in words becomes issues with options, facts and times, by rule. Pure; English and German.
+"""A question in words becomes issues with options, facts and times, without a language model; English and German.
 
 "What day should we meet in June, and what should be on the menu?" asks for a DAY and a SUBSET. Nothing here knows
 a story; what cannot be read is an open CHOICE that the twins fill.
@@ -11,9 +11,10 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from negotiation.framing.asks import Ask, Wanted, named
-from negotiation.framing.lists import Item
-from negotiation.framing.outline import Outline
+from negotiation.framing.asks import Ask, Item, Wanted, named
+from negotiation.framing.reader.names import stems
+from negotiation.framing.reader.outline import Outline
+from negotiation.framing.reader.tagger import marks_in
 from negotiation.framing.time_windows import Days, read_window
 from negotiation.framing.times import TIME_BEGINS, Setting, Span, hours_of, is_time, minutes_of, span, spans_of
 from negotiation.framing.wording import find, pattern, without
@@ -27,7 +28,7 @@ from parley.language.words import folded, words
 from parley.records import Value
 
 DEFAULT_DAYS = 28
-_MOST_PARTS = 100  # each is compared with the others: beyond this, reading takes seconds
+_MOST_PARTS = 100  # each is compared with the others
 _WORKING_DAY = (9 * 60, 17 * 60)
 
 
@@ -57,22 +58,38 @@ def read_issues(asked: Asked) -> tuple[Issue, ...]:
     """
     if max(len(pattern(each).findall(asked.question)) for each in ("[,;?]|: |<or>", r"\d[\d:.-]*")) > _MOST_PARTS:
         raise RequestError("the question lists too much to be read", what_to_do="give its options in `issues`")
-    outline = Outline(asked.question, asked.first_names)
-    setting = Setting("; ".join(outline.rest), asked.today, asked.timezone)
+    outline = Outline(asked.question, marks_in(asked.question))
+    setting = Setting(outline.rest, asked.today, asked.timezone)
+    around = asked.model_copy(update={"question": outline.rest})
     issues: list[Issue] = []
     for ask in outline.asks:
         if ask.wanted == "tasks":
-            issues += [issue_of(Ask(item.label, "task", item.text), asked) for item in ask.items]
+            work = [each for each in ask.items if each.label.casefold() not in asked.first_names]  # "Ana has 2 hours"
+            issues += [issue_of(task, asked) for task in _tasks(work)]
         else:
-            timed = [item.text for item in ask.items if is_time(item.label) or any(map(_is_dated, item.facts))]
-            spans = dict(zip(timed, spans_of(timed, setting), strict=True)) if timed else {}
-            issues.append(issue_of(ask, asked, [spans.get(item.text) for item in ask.items]))
+            times = [each if ask.wanted == "time" else _time_of(each) for each in ask.items]
+            issues.append(issue_of(ask, around, spans_of(times, setting) if times else ()))
     if any(ask.wanted == "tasks" for ask in outline.asks) and all(i.kind is not IssueKind.ASSIGNMENT for i in issues):
         raise RequestError(
             "the question asks who does what, but not what there is to do",
             what_to_do="list the tasks after a colon, as in: Who does what: website, budget, catering?",
         )
     return named_apart(issues) or (Issue(name="answer"),)
+
+
+def with_their_facts(given: Sequence[Candidate], asked: Asked) -> tuple[Candidate, ...]:
+    """Options that the planner gave by name alone, each with what the question says about it."""
+    question, said = asked.question, stems(asked.question)
+    bare = {each.id: name for each in given if not (each.facts or each.start) and (name := stems(each.label)) <= said}
+    asks = Outline(question, marks_in(question)).asks if sum(map(bool, bare.values())) > 1 else ()
+    read = [(stems(item.label), item) for ask in asks for item in ask.items]
+
+    def facts(name: set[str]) -> tuple[str, ...]:
+        alike = [item for called, item in read if called & name and name <= stems(item.text)]
+        meant = [item for called, item in read if called == name] or alike
+        return tuple(each for each in meant[0].facts if stems(each) - name) if len(meant) == 1 else ()
+
+    return tuple(each.model_copy(update={"facts": facts(bare[each.id])}) if each.id in bare else each for each in given)
 
 
 def open_issue(name: str, asked: Asked, kind: IssueKind | None = None) -> Issue:
@@ -126,6 +143,20 @@ _WANTED: Mapping[IssueKind, Wanted] = {
     IssueKind.DAY: "time",
     IssueKind.ASSIGNMENT: "task",
 }
+
+
+def _tasks(items: Sequence[Item]) -> list[Ask]:
+    """An effort may be said once for "each", and its unit once: "four hours, the figures about ten"."""
+    efforts = [item.text for item in items if minutes_of(item.text)]
+    shared = next((each for each in efforts if find("<each>", each)), "")
+    unit = " hours" if efforts else ""
+    told = (x.text if x.text in efforts else shared or ", ".join(x.facts) + unit for x in items)
+    return [Ask(item.label, "task", effort) for item, effort in zip(items, told, strict=True)]
+
+
+def _time_of(thing: Item) -> Item:
+    """Those of its words that may tell when it takes place."""
+    return thing if is_time(thing.label) else Item("", thing.facts if any(map(_is_dated, thing.facts)) else ())
 
 
 def _is_dated(fact: str) -> bool:

@@ -1,6 +1,6 @@
 """A question as a language model reads it. The model drafts; code checks that it only points at what stands there.
 
-A draft that fails is sent back once with what is wrong. After that, or without an answer, the rules read.
+A draft that fails is sent back once with what is wrong. After that, or without an answer, the tagger reads.
 """
 
 import json
@@ -10,10 +10,9 @@ from datetime import date, datetime, timedelta
 from typing import Literal
 from zoneinfo import ZoneInfo
 
-from negotiation.framing.asks import Ask
+from negotiation.framing.asks import Ask, Item
 from negotiation.framing.given import LONGEST_TIME, YEARS, check_issues
 from negotiation.framing.issues import Asked, issue_of, named_apart
-from negotiation.framing.lists import Item
 from negotiation.framing.times import Span, with_months
 from negotiation.framing.wording import find, without
 from parley.ballots import Issue
@@ -95,7 +94,7 @@ async def drafted_issues(asked: Asked, model: ChatModel) -> tuple[Issue, ...]:
             return checked(QuestionDraft.model_validate_json(answer), asked)
         except (ValueError, RequestError) as wrong:
             messages = asked_again(messages, answer, str(wrong))
-    log.warning("the model gave no draft that holds: the question is read by rule")
+    log.warning("the model gave no draft that holds: the question is read without it")
     return ()
 
 
@@ -115,7 +114,7 @@ def _issue(draft: DraftIssue, asked: Asked) -> Issue:
     if draft.words:
         _check_words(draft.words, asked, in_a_row=False)
     labels = with_months([" ".join(option.label.split()) for option in draft.options])
-    items = [Item(", ".join((label, *o.facts)), label, o.facts) for label, o in zip(labels, draft.options, strict=True)]
+    items = [Item(label, o.facts) for label, o in zip(labels, draft.options, strict=True)]
     return issue_of(Ask(draft.name, draft.asks, _clause(draft), draft.seats, items), asked, spans)
 
 

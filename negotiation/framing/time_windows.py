@@ -6,6 +6,7 @@ Everything is read as whole local days, [first, after). A time without a year is
 from dataclasses import dataclass
 from datetime import date, timedelta
 
+from negotiation.framing.shorthand import written_out
 from parley.language.temporal.dates import coming_weekday, read_days
 
 _DAY = timedelta(days=1)
@@ -30,8 +31,10 @@ def read_window(text: str, today: date) -> Days | None:
 
     None when it names none, or only days that are gone.
     """
-    lowered = " ".join(text.casefold().split())
+    lowered = " ".join(written_out(text, today).split())
     named = read_days(lowered, today, missing_year="next")[0] or [coming_weekday(lowered, today)]
+    if len(spans := sorted(filter(None, named))) > 1 and spans[1].first - spans[0].last == _DAY:  # "in May or June"
+        named = [spans[0]._replace(last=spans[1].last)]
     for days in filter(None, named):
         last = days.first + _OPEN - _DAY if days.last == date.max else days.last
         if (window := _to_come(days.first, last, today)) is not None:

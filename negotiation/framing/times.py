@@ -9,11 +9,13 @@ from collections.abc import Sequence
 from datetime import date, datetime, timedelta
 from typing import NamedTuple
 
+from negotiation.framing.asks import Item
+from negotiation.framing.shorthand import in_digits, time_written_out, written_out
 from negotiation.framing.time_windows import read_window
 from negotiation.framing.wording import find, pattern, without
 from negotiation.options.candidates import local_midnight
 from parley.language.amounts import amounts
-from parley.language.locale import WEEKDAYS, locales
+from parley.language.locale import WEEKDAYS, around, unit
 from parley.language.temporal.date_forms import Days
 from parley.language.temporal.dates import read_days
 from parley.language.temporal.hours import DAY_MINUTES, Minutes, compounds_apart, hours_in, without_hours
@@ -30,10 +32,10 @@ TIME_BEGINS = (
     rf"|<short_weekday>\W+\d|\b{_NTH}(?:{_TO}{_NTH})? ?(?:of )?<month>|<month> \d|\d{{4}}-\d\d-|\b\d\d?[.·]\d\d?[.·]"
     rf"|{_CLOCK}|\btomorrow|\btonight)"
 )
-CLOSING_HOURS = rf", (?:<preposition> |ab )?(?:{_HOUR}(?:[:·]\d\d)?(?: ?[ap]m)?{_TO})?{_CLOCK}(?: <all>| each)?$"
 BARE_DAY = rf"(?:<weekday>\W+)?(?:<article> )?(?<![\w:.·])(?:{_NTH}{_TO})?{_NTH}"
 """A day, or days, that leave their month to a neighbour."""
 
+_A_WEEK = rf"\b(?:{around('next')}|{around('coming')}) {unit('week')}\b"
 _MEALS = ("breakfast", "lunch")  # alone they are things to choose
 _WAKING = (9 * 60, 22 * 60)
 _EVENING = (18 * 60, 22 * 60)
@@ -63,6 +65,12 @@ def is_time(text: str) -> bool:
     return bool(named) and not without(small, without_hours(without(r"(?<=\d)(?:st|nd|rd|th)\b", rest)))
 
 
+def is_clock(text: str, *, alone: bool = True) -> bool:
+    """Whether it names a clock time, and if `alone` no day."""
+    dated = read_days(folded(text), date(2000, 1, 1))[0] or find("<weekday>|<short_weekday>", text)
+    return find(rf"{_CLOCK}|\b(?:at|um) \w", text) is not None and not (alone and dated)
+
+
 def with_months(items: Sequence[str], elsewhere: str = "") -> list[str]:
     """ "7", "14", "21 March" -> each with the month of its next neighbour that has one."""
     months = [
@@ -72,6 +80,10 @@ def with_months(items: Sequence[str], elsewhere: str = "") -> list[str]:
     completed: list[str] = []
     for at, item in enumerate(items):
         day = find(rf"^(?:<preposition> )?{BARE_DAY}(?=$|,| \(| <preposition>| \d)", item)
+        if day and day.end() == len(item) and (numbered := re.search(r"\d\.(\d\d?\.\d*)", items[-1])):
+            item = f"{item.rstrip('.')}.{numbered[1]}" if item.endswith(".") else item  # "7. oder 14.3."
+        if any(find(_CLOCK, each) for each in items[:at]) and item.isdecimal():
+            day = None  # "5 March at 9:30 or 11"
         sure = named if find(r"<weekday>|\d(?:st|nd|rd|th|[.·])", item) else None
         month = next(filter(None, [*months[at:], *reversed(months[:at]), sure]), None)
         if (
@@ -85,14 +97,23 @@ def with_months(items: Sequence[str], elsewhere: str = "") -> list[str]:
     return completed
 
 
-def spans_of(items: Sequence[str], setting: Setting) -> list[Span | None]:
+def spans_of(items: Sequence[Item], setting: Setting) -> list[Span | None]:
     """The time of each item; None where it names none. A clock time alone is on the day named before it."""
-    length = minutes_of(setting.text)
-    days = [_days(item, setting) for item in items]
-    hours = [hours_of(item, length) for item in items]
+    length, today = minutes_of(setting.text), setting.today
+    texts = [", ".join([time_written_out(x.label, today), *(written_out(f, today) for f in x.facts)]) for x in items]
+    weeks = [hit[0] for each in texts if (hit := find(_A_WEEK, each))]
+    setting = setting._replace(text="; ".join([written_out(setting.text, today), *weeks[:1]]))
+    days = [_days(each, setting) for each in texts]
+    late = pattern("<late>").search(setting.text) or find(r"\b(?:[6-9]|1[01])(?::\d\d)? ?pm$", texts[-1])
+    hours = [
+        hours_of(text, minutes_of(", ".join(item.facts)) or length, late=bool(late))
+        for text, item in zip(texts, items, strict=True)
+    ]
     usual = hours_of(setting.text, length, clocked=True)
     if not any(hours[:-1]) and hours[-1]:
         usual = hours[-1]
+    if pattern("<same_time>").search(" ".join([*texts, setting.text])):
+        usual = usual or hours[0]
     usual = usual or hours_of(setting.text, length)
     day = _days(setting.text, setting)
     day = day if day and day.first == day.last else next(filter(None, days), None)
@@ -111,24 +132,33 @@ def span(days: Days, hours: Minutes | None, timezone: str) -> Span:
 
 def minutes_of(text: str) -> int | None:
     """How long something is said to take."""
-    numbers = {name: str(number) for locale in locales() for name, number in locale.numbers.items()}
-    plain = pattern("<an_hour>").sub("60 min", pattern("<half_an_hour>").sub("30 min", text))
-    plain = pattern("<number>").sub(lambda hit: numbers.get(hit[0].lower(), hit[0]), plain)
+    plain = text.replace("einhalb St", " einhalb St").replace("ein einhalb", "anderthalb").replace("couple of", "2")
+    for said, minutes in (("<hour_and_a_half>", 90), ("<half_an_hour>", 30), ("<an_hour>", 60)):
+        plain = pattern(said).sub(f"{minutes} min", plain)
+    plain = pattern(r"(?<=\d) ?(?:<and_a_half>|½)").sub(".5", in_digits(plain))
+    if both := re.search(r"\b(\d) ?h(?:ours?|rs?)? ?([1-5]\d)(?!\d)", plain):
+        return 60 * int(both[1]) + int(both[2])
     return next((round(each.value * 60) for each in amounts(plain) if each.unit == "hours"), None) or None
 
 
-def hours_of(text: str, length: int | None, *, clocked: bool = False) -> Minutes | None:
-    """From and to, perhaps past midnight. A beginning alone lasts `length`, else an hour, two in the evening."""
+def hours_of(text: str, length: int | None, *, clocked: bool = False, late: bool = False) -> Minutes | None:
+    """From and to, perhaps past midnight. A beginning alone lasts `length`, else an hour, two in the evening.
+
+    "At 7" is in the evening; "at 9" too where the text says so, or is known to be about something `late`.
+    """
     plain = read_days(compounds_apart(folded(text)), date(2000, 1, 1))[1]
+    earliest = 0 if find("<early>", plain) else 12 if late or find("<late>", plain) else 8
     if both := pattern(rf"({_ANY_CLOCK}){_TO}({_CLOCK}|(?<=[.:]\d\d-){_HOUR}(?:\.\d\d)?\b)").search(plain):
         start, end = (hours_in(f"at {each}")[0][0] for each in both.groups())
+        if _is_vague(both[2]) and _is_vague(both[1]) and (start < earliest * 60 or end < start <= 12 * 60):
+            return start + 12 * 60 * (start < end < 12 * 60), end + 12 * 60 * (end < 12 * 60)
         read = hours_in(f"{both[1]}-{both[2]}")
         return read[0] if read and read[0][1] == end else (start, end + DAY_MINUTES * (end <= start))
     if one := pattern(rf"{_CLOCK}|(?:(?<=\bat )|(?<=\bum )){_ANY_CLOCK}(?= *(?:$|[,;?()]|<preposition>))").search(
         plain
     ):
         start = hours_in(f"at {one[0]}")[0][0]
-        start += 12 * 60 * (start < 8 * 60 and re.fullmatch(r"[1-7](?:[:.]\d\d)?", one[0]) is not None)  # "at 7"
+        start += 12 * 60 * (start < earliest * 60 and _is_vague(one[0]))
         return start, start + (length if length and length <= DAY_MINUTES else 120 if start >= 17 * 60 else 60)
     parts = [] if clocked else hours_in(without(r"\d|(?:\ba|per|pro|\d) (?:nights?|nacht)|breakfast", plain))
     if not parts:
@@ -137,10 +167,17 @@ def hours_of(text: str, length: int | None, *, clocked: bool = False) -> Minutes
     return _EVENING if start >= 17 * 60 else (max(start, _WAKING[0]) if end > _WAKING[0] else start, end)
 
 
+def _is_vague(clock: str) -> bool:
+    return re.fullmatch(r"(?:[1-9]|1[0-2])(?:[:.]\d\d)?(?: o'clock)?", clock) is not None
+
+
 def _days(text: str, setting: Setting) -> Days | None:
     """A weekday alone is the first such day of the days that the question speaks of, else the next."""
     plain = compounds_apart(folded(text))
-    dated = without(r"(?:<weekday>|<short_weekday>)\.?,?(?= (?:<article> )?(?:\d|<month>))", plain)
+    dated = without(
+        r"(?:<weekday>|<short_weekday>)\.?,?(?= (?:<article> )?(?:\d\S*(?: of)? <month>|\d+[./-]\d+[./-]|<month>))",
+        plain,
+    )
     found = [days for days in read_days(dated, setting.today, "next")[0] if days.first > date.min]
     found = [Days(days.first, days.first) if days.last == date.max else days for days in found]
     weekday = pattern("<weekday>").search(plain)

@@ -8,7 +8,7 @@ from parley.ballots import Candidate, Issue, IssueKind, Proposal
 from parley.records import Value
 
 ReadBy = Literal["planner", "rules", "model"]
-"""Who made issues of the question."""
+"""Who made issues of the question. `rules`: the house itself, without a language model."""
 
 
 class Understanding(Value):

@@ -8,7 +8,7 @@ import tomllib
 from functools import cache, lru_cache
 from pathlib import Path
 
-from parley.language.locale import MONTH, WEEKDAY, WEEKDAYS, around, locales, one_of
+from parley.language.locale import MONTH, WEEKDAYS, around, locales, one_of
 
 _WHOLE = r"\((?:[^()]|\([^()]*\))*\)|\[[^\]]*\]|[\"“„][^\"“”„]*[\"“”]"  # brackets and quotations
 _JOINING = (
@@ -66,25 +66,11 @@ def without(written: str, text: str) -> str:
 
 
 def sentences(question: str) -> list[str]:
-    """With their question marks. Bullets and numbers become one list with semicolons, other lines sentences."""
-    marker = (
-        r"(?:^|\s)\(?(?:\d|[a-h])\)\s|\n\s*(?:[-*•]|\d\.(?! <month>))\s|\s•\s"
-        r"|\boption (?:\d|[a-h])(?::| <is>)\s|(?<=[.?;:,])\s(?-i:[A-H]):\s"
-    )
-    head, *items = pattern(marker).split(question)
-    if len(items) > 1 and head.count("(") == head.count(")"):
-        listed = "; ".join(re.sub(r"\n+", ". ", each.strip().rstrip(",;.")) for each in items)
-        question = re.sub(r"([:?]);", ":", f"{head.rstrip(' :?.\n')}: {listed}")
-    text = " ".join(re.sub(r"(?<![.?!:,;\s])[ \r]*\n\s*(?=[A-ZÄÖÜ])", ". ", question).split())
-    text = pattern(rf"\b({WEEKDAY})s\b").sub(r"\1", text)
-    text = pattern(r"\b((?:choose|decide|pick|choice is) between)(?! \d)").sub("Options:", text)
-    text = pattern(r"\b(\d\d?\.?)/(?=\d\d?\.? <month>)").sub(r"\1-", text)  # "9/10 May" is one weekend
-    text = re.sub(r" ?(?:\.{3}|…)", "", text.replace("\u2019", "'").replace("There's", "There is"))
-    text = pattern(r"(^|[.?!] )[^.?!]*?<whether> (<we>[^.?!]*)[.?!]?").sub(r"\1Should \2?", text)
-    text = pattern(r"(?:^|(?<=[.?!] ))(?:(?!<asks>)\w+\?(?: |$)){2,}").sub(_as_alternatives, text)
-    return split(r"(?<=\?)\s+|[.!](?:\s+|$)", pattern(r"(?:\?|\.(?= (?-i:[A-Z]))) (?=<or>)").sub(", ", text))
+    """A line is one too."""
+    return split(r"[.?!]+(?:\s+|$)|\n", question.replace("\u2019", "'"))
 
 
-def _as_alternatives(hit: re.Match[str]) -> str:
-    """ "Sushi? Tacos?" -> "Sushi or Tacos?"."""
-    return " or ".join(hit[0].replace("?", "").split()) + "? "
+def count_of(word: str) -> int | None:
+    """ "three", "3"; None for zero and for what is no number."""
+    numbers = {name: number for locale in locales() for name, number in locale.numbers.items()}
+    return (int(word) if word.isdecimal() else numbers.get(word.lower())) or None

@@ -108,6 +108,11 @@ def test_a_stranger_is_refused_at_every_route_alike_for_what_is_there_and_what_i
         assert refused(there, 403) == refused(stranger.request(each.method, each.at(), **each.body), 403), each.path
 
 
+def test_a_member_cannot_correct_anothers_question(signed_in: SignedIn, club: dict[str, str]) -> None:
+    answer = signed_in(BEN).http.put(f"/rooms/{club['room_id']}/understanding", json={"issues": DINNER})
+    assert (answer.status_code, "another's question" in answer.text) == (403, True)
+
+
 def test_who_opens_too_many_rooms_is_told_when_to_come_back(signed_in: SignedIn) -> None:
     eager, most = signed_in("eager", plans=[CLUB]).http, Limits().rooms
     answers = [eager.post("/rooms", json={"project": CLUB}) for _ in range(most + 10)]

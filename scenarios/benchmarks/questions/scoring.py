@@ -1,6 +1,7 @@
 """`python -m scenarios bench questions`: is a question read whole: its issues, options, times, prices and facts?
 
-The questions were written before the reader, but by its author. docs/decisions/reading-questions.md has the figures.
+The tagger was trained on the open half. The sealed half and `--data .../unseen` are strangers', and were never read.
+docs/decisions/reading-questions.md has the figures.
 """
 
 import asyncio
@@ -63,7 +64,7 @@ class Case(Value):
 def read_cases(file: Path) -> list[Case]:
     """Raises ValueError for a file that is missing or malformed."""
     try:
-        return [Case.model_validate(each) for each in yaml.safe_load(file.read_text("utf-8"))]
+        return [Case.model_validate(each) for each in yaml.load(file.read_text("utf-8"), yaml.CSafeLoader)]
     except (OSError, yaml.YAMLError) as cause:
         raise ValueError(f"{file} cannot be read: {cause}") from cause
 

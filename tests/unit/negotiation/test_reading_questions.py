@@ -1,12 +1,14 @@
-"""A question alone becomes issues: by rule, and as a model's draft that code has checked."""
+"""A question alone becomes issues: by the tagger, and as a model's draft that code has checked."""
 
 import json
 from typing import Any, cast
 
 import pytest
 
+from negotiation.framing.asks import Item
 from negotiation.framing.issues import read_issues
 from negotiation.framing.model_draft import QuestionDraft, checked, drafted_issues
+from negotiation.framing.times import Setting, spans_of
 from parley.errors import LlmError, RequestError
 from scenarios.benchmarks.questions.scoring import QUESTIONS, Case, faults, read_cases
 from tests.fakes.room_people import charter_for
@@ -82,3 +84,29 @@ def test_who_has_how_many_hours_is_read_as_a_limit_and_not_as_options() -> None:
     question = "Who does what: posters (3 h), till (2 h)? Nobody does over 4 hours. Ana has 2 hours, Ben has one hour."
     proposal = charter_for(["ana", "ben", "cara"], {"question": question}).proposal
     assert ([each.hours for each in proposal.issues], proposal.hours) == ([3, 2], {"ana": 2, "ben": 1, "cara": 4})
+
+
+def test_options_that_are_given_by_name_get_what_the_question_says_about_them() -> None:
+    question = "Where do we eat? The Anchor has no lift and costs €24. Green Room is vegan, €52."
+    issues = [{"name": "place", "options": [{"label": each} for each in ("Green Room", "The Anchor", "At home")]}]
+    (place,) = charter_for(["ana", "ben"], {"question": question, "issues": issues}).proposal.issues
+    assert [each.facts for each in place.candidates] == [("vegan", "€52"), ("has no lift and costs €24",), ()]
+
+
+@pytest.mark.parametrize(
+    ("jotted", "meant"),
+    [
+        ("Mo 14-16", "02-16 14:00 16:00"),
+        ("morgen früh um halb sieben", "02-11 06:30 07:30"),
+        ("heute Abend um acht", "02-10 20:00 22:00"),
+        ("tmrw 10am to noon", "02-11 10:00 12:00"),
+        ("19/02 19h", "02-19 19:00 21:00"),
+        ("the 5th at half past four", "03-05 16:30 17:30"),
+        ("Friday 2-4", "02-13 14:00 16:00"),
+        ("Sat 10 to 2", "02-14 10:00 14:00"),
+        ("March 7-8", "03-07 00:00 00:00"),
+    ],
+)
+def test_a_time_is_read_as_people_jot_it(jotted: str, meant: str) -> None:
+    [when] = spans_of([Item(jotted)], Setting("", WORKSHOP.asked.today, "UTC"))
+    assert when is not None and f"{when.start:%m-%d %H:%M} {when.end:%H:%M}" == meant

@@ -1,0 +1,153 @@
+"""The marked words of a question become its asks: lists with their items and facts, each under a name. Pure."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+
+import numpy as np
+
+from negotiation.framing.asks import Ask, Item, Wanted, asks_in
+from negotiation.framing.reader.names import name_lists, name_of_open, stems
+from negotiation.framing.reader.punctuation import straightened
+from negotiation.framing.reader.tagger import KINDS, Mark
+from negotiation.framing.times import with_months
+from negotiation.framing.wording import count_of, find, pattern, sentences, split, without
+from parley.language.amounts import amounts
+from parley.language.locale import around
+
+
+@dataclass
+class _Listed:
+    mark: Mark
+    facts: list[Mark] = field(default_factory=list[Mark])
+
+
+class Outline:
+    """A question taken apart: its `asks` in order, and the `rest` of its words, which hold for all."""
+
+    def __init__(self, question: str, marks: Sequence[Mark]) -> None:
+        self._question = question
+        self._marks = straightened(question, marks)
+        found = self._lists()
+        listed = {item.mark.start for each in found for item in each}
+        self._marks = [each for each in self._marks if not each.is_item or each.start in listed]
+        self.rest = " ".join(self._without(("ask", "seats", "of all")).split())
+        lists = {each[0].mark.start: self._ask(each) for each in found}
+        name_lists(lists, self._without(("seats",)))
+        self._count_seats(list(lists.values()))
+        opened = {each.start: name_of_open(self._words(each), each.kind) for each in self._marks if each.tag == "ask"}
+        self.asks = [ask for _, ask in sorted((lists | opened).items())]
+        if not lists:
+            plain = [ask for sentence in sentences(question) for ask in asks_in(sentence)]
+            self.asks = [ask for ask in plain if ask.wanted == "tasks"] or self.asks or plain
+
+    def _words(self, mark: Mark) -> str:
+        return mark.words(self._question)
+
+    def _without(self, kept: Sequence[str]) -> str:
+        """As long as the question, with a semicolon in the place of whatever is marked otherwise."""
+        text = self._question
+        for mark in (each for each in self._marks if each.tag not in kept):
+            text = text[: mark.start] + ";".ljust(mark.end - mark.start) + text[mark.end :]
+        return text
+
+    def _lists(self) -> list[list[_Listed]]:
+        """One option alone is no choice: it joins its like beside it, or is left out."""
+        runs: list[list[_Listed]] = []
+        for item in self._items():
+            if runs and item.mark.tag == "next":
+                runs[-1].append(item)
+            else:
+                runs.append([item])
+        lists: list[list[_Listed]] = []
+        for run in runs:
+            kinds = {_kind(each).replace("some", "one") for each in (run, *lists[-1:])}
+            if (
+                lists
+                and len(kinds) == 1
+                and (len(run) == 1 or (len(lists[-1]) == 1 and self._are_alike(lists[-1][0], run[0])))
+            ):
+                lists[-1] += run
+            else:
+                lists.append(run)
+        return [each for each in lists if _kind(each) == "task" or (len(each) > 1 and not self._is_a_window(each))]
+
+    def _are_alike(self, one: _Listed, other: _Listed) -> bool:
+        return bool(one.facts and other.facts) or bool(find("<or>", self._question[one.mark.end : other.mark.start]))
+
+    def _is_a_window(self, listed: Sequence[_Listed]) -> bool:
+        """ "between 2 and 20 May"."""
+        opening = find(rf"{around('between')} (?:<article> )?\d+\S*$", self._question[: listed[0].mark.end])
+        return len(listed) == 2 and _kind(listed) == "time" and opening is not None
+
+    def _items(self) -> list[_Listed]:
+        items: list[_Listed] = []
+        about: list[_Listed] = []
+        ahead: list[Mark] = []
+        for mark in self._marks:
+            if mark.is_item:
+                about, ahead = [_Listed(mark, ahead)], []
+                items += about
+            elif mark.tag == "again":
+                about = self._meant(self._words(mark), items)
+            elif mark.tag == "ahead":
+                ahead.append(mark)
+            for item in about if mark.tag == "fact" else _last_list(items) if mark.tag == "of all" else ():
+                item.facts.append(mark)
+        return items
+
+    def _meant(self, name: str, items: Sequence[_Listed]) -> list[_Listed]:
+        """By its words; else by its place: "the latter", or the first of which nothing was said yet."""
+        shared = [len(stems(name) & stems(self._words(each.mark))) for each in items]
+        if any(shared):
+            return [items[shared.index(max(shared))]]
+        last = _last_list(items)
+        return last[-1:] if find("<latter>", name) else [each for each in last if not each.facts][:1]
+
+    def _ask(self, listed: Sequence[_Listed]) -> Ask:
+        kind, labels = _kind(listed), [self._words(each.mark).strip('"“”„,;:') for each in listed]
+        labels = with_months(labels, self.rest) if kind == "time" else _with_units(labels)
+        items: list[Item] = []
+        for label, each in zip(labels, listed, strict=True):
+            facts = [fact for mark in each.facts for fact in _facts(self._words(mark))]
+            items.append(Item(label, tuple(facts)))
+        return Ask("", "tasks" if kind == "task" else kind, items=items)
+
+    def _count_seats(self, lists: Sequence[Ask]) -> None:
+        """Where the question says in so many words how many of its only list are wanted, that holds."""
+        seats = next((count_of(self._words(each)) for each in self._marks if each.tag == "seats"), None)
+        things = [ask for ask in lists if ask.wanted in ("one", "some")]
+        for ask in things if len(things) == 1 else ():
+            if pattern("<several>").search(self.rest):
+                ask.wanted = "some"
+            elif pattern("<only_one>").search(self.rest):
+                ask.wanted = "one"
+            elif find("<which_several>", ask.clause):
+                ask.wanted = "one" if ask.wanted == "one" and find("<or>", self.rest) else "some"
+            elif not seats and (find("<which_one>", ask.clause) or len(ask.items) == 2):
+                ask.wanted = "one"
+        for ask in lists:
+            if ask.wanted == "some" or (
+                len(lists) == 1 and ask.wanted != "tasks" and 1 < (seats or 0) < len(ask.items)
+            ):
+                ask.wanted, ask.seats = "some", seats
+
+
+def _kind(listed: Sequence[_Listed]) -> Wanted:
+    """A list is never a yes or no."""
+    return KINDS[int(np.sum([each.mark.kinds[:-1] / each.mark.kinds.sum() for each in listed], axis=0).argmax())]
+
+
+def _last_list(items: Sequence[_Listed]) -> list[_Listed]:
+    return list(items[max((at for at, each in enumerate(items) if each.mark.tag == "first"), default=0) :])
+
+
+def _facts(said: str) -> list[str]:
+    parts = split(r",(?![-\u2013])|[;|]| [-\u2013\u2014] ", re.sub(r"[()\[\]]", ", ", said))
+    return [without(r"^(?::|(?:for|für|is|ist|are)\b)", each) for each in parts]
+
+
+def _with_units(labels: Sequence[str]) -> list[str]:
+    """ "35", "45", "60 euros" -> each with the unit of the last."""
+    unit = re.fullmatch(r"[\d.,]+(\D+)", labels[-1]) if amounts(labels[-1]) else None
+    return [label + unit[1] if unit and re.fullmatch(r"[\d.,]+", label) else label for label in labels]

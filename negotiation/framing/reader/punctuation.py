@@ -1,0 +1,97 @@
+"""What punctuation settles whatever the tagger thought: brackets, quotation marks, lines, a price left over. Pure."""
+
+import re
+from collections.abc import Sequence
+
+from negotiation.framing.reader.names import stems
+from negotiation.framing.reader.tagger import Mark
+from negotiation.framing.times import is_clock, is_time, minutes_of
+from negotiation.framing.wording import find
+from parley.language.amounts import amounts
+
+_ONE_MORE = r"^,? <or> (?:<article> )?(?!<not>|<asks>|<modal>|<we>|<all>|so\b|some)(\w+(?: \w+)?) ?(?:[^\w ]|$)"
+_BULLET = re.compile(r"\n\W*(?:\w[.):] )?\W*$")
+
+
+def straightened(question: str, marks: Sequence[Mark]) -> list[Mark]:
+    kept: list[Mark] = []
+    for mark in (each for each in marks if re.search(r"[\w€£$]", each.words(question))):
+        items = [each for each in kept if each.is_item]
+        if kept and _is_stray(question, kept[-1], mark, items):
+            continue
+        if mark.tag == "first" and items and _is_second(question, items[-1], mark):
+            mark = mark._replace(tag="next")
+        if mark.tag == "next" and items:
+            if kept[-1].is_item and _goes_on(question, kept[-1], mark):
+                kept[-1] = kept[-1]._replace(end=mark.end)
+                continue
+            mark = mark._replace(tag=_tag_of_next(question, items, mark))
+        kept.append(_from_its_beginning(question, mark) if mark.is_item else mark)
+    ends = [*(each.start for each in kept[1:]), len(question)]
+    return [each for mark, end in zip(kept, ends, strict=False) for each in _with_leftover(question, mark, end)]
+
+
+def _is_second(question: str, before: Mark, mark: Mark) -> bool:
+    """ "a) one b) another", or the line below."""
+    return before.tag == "first" and find(r"\n|\b[b2][.)] ", question[before.end : mark.start]) is not None
+
+
+def _is_stray(question: str, before: Mark, mark: Mark, items: Sequence[Mark]) -> bool:
+    """An item that only a preposition parts from a list's last; a fact from the middle of another sentence."""
+    between = question[before.end : mark.start]
+    if mark.tag == "fact":
+        return bool(items) and items[-1].kind != "task" and find(r"[.?!] \w+ \w", between) is not None
+    closed = before.tag == "next" or (before.is_item and before.kind == "task")
+    adjunct = find("^ <preposition> (?:<article> )?$", between) is not None
+    return closed and adjunct and (mark.tag == "next" or (mark.is_item and mark.kind == "task"))
+
+
+def _goes_on(question: str, before: Mark, mark: Mark) -> bool:
+    """Inside one pair of quotation marks; or the hours of the day before the comma."""
+    said = before.words(question)
+    if said[0] in '"“„' and not re.search('["“”]', question[before.start + 1 : mark.start]):
+        return True
+    between = question[before.end : mark.start].strip(" ")
+    return between in (",", "") and is_clock(mark.words(question)) and is_time(said) and not is_clock(said, alone=False)
+
+
+def _tag_of_next(question: str, items: Sequence[Mark], mark: Mark) -> str:
+    before, between = items[-1], question[items[-1].end : mark.start]
+    bulleted = _BULLET.search(question[: before.start]) and len(re.findall(r"\n(?:[-*•]|\w[.)]) ", question)) > 1
+    line = question[before.start :].partition("\n")[0]
+    if between.count("(") > between.count(")") or (bulleted and "\n" not in between and not find("<or>| / ", line)):
+        return "fact"
+    if (before.kind == "time") != (mark.kind == "time") and re.search("[;.?:,]", between):
+        return "first"
+    closed = len(items) > 1 and find("<or>", question[items[-2].end : before.start]) and find(r"[?.]\s", between)
+    if closed and not find("<or>", between) and find("^[^.?]*<or>", question[mark.end :]):
+        return "first"  # each sentence has its own "or"
+    name = stems(mark.words(question))
+    earlier = [each for each in items if re.search(r"[.?!] ", question[each.end : mark.start])]
+    repeats = name and len(earlier) > 1 and any(name <= stems(each.words(question)) for each in earlier)
+    return "again" if repeats and mark.kind != "time" and not find("<or>", between) else "next"
+
+
+def _from_its_beginning(question: str, mark: Mark) -> Mark:
+    """ "The Anchor" is a name, and "no radio" is not "radio"."""
+    leads = "no|kein\\w*|ohne|without" + ("|The" if question[mark.start].isupper() else "")
+    lead = re.search(rf"\b(?:{leads}) $", question[: mark.start])
+    return mark._replace(start=lead.start()) if lead else mark
+
+
+def _with_leftover(question: str, mark: Mark, end: int) -> list[Mark]:
+    """A price, an effort or a "with nuts" in the same clause is a fact; one that is in brackets ends with them."""
+    rest = question[mark.end : end]
+    if mark.tag == "fact":
+        closing = re.match(r"[^()]*(?=\))", rest) if re.search(r"\([^)]*$", question[: mark.end]) else None
+        unfinished = closing or re.match(r" ?[€£](?!\d)|(?:[.,]\d+)*", rest)
+        return [mark._replace(end=mark.end + (unfinished.end() if unfinished else 0))]
+    clause = re.split(r"[.?!;,](?:\s|$)|\n| (?:or|oder|and(?! then)|und) ", rest)[0]
+    tells = minutes_of(clause) if mark.kind == "task" else any(each.is_money for each in amounts(clause))
+    tells = tells or (mark.kind != "time" and find(r"^ <with> \w", clause))
+    if mark.is_item and tells and not find("<cost>.*<is>|budget", clause):
+        return [mark, mark._replace(tag="fact", start=mark.end, end=mark.end + len(clause))]
+    last = find(_ONE_MORE, rest)
+    if mark.is_item and last and end == len(question):  # "or" promises one more
+        return [mark, mark._replace(tag="next", start=mark.end + last.start(1), end=mark.end + last.end(1))]
+    return [mark]
