@@ -5,12 +5,18 @@ from collections.abc import Callable, Sequence
 from datetime import date, timedelta
 
 from negotiation.framing.wording import count_of, pattern
+from parley.language.locale import MONTHS
+from parley.language.temporal.dates import month_end
 from parley.language.temporal.hours import compounds_apart
 from parley.language.words import folded
 
 _SHORT_DAYS = {"mo": "mon", "di": "tue", "mi": "wed", "do": "thu", "fr": "fri", "sa": "sat", "so": "sun"}
 _HOUR = r"(?<![\w.:/-])(?:[01]?\d|2[0-3])"
 _NO_DATE = r"(?![\w.:/]| ?-? ?\d|(?: of)? <month>)"
+_TO_MONTHS_END = (
+    r"\b(?:(second half of|zweiten? halfte \w+)|(?:by|before|until|bis|vor) (?:the |zum )?(?:end of|ende)) "
+    r"(?:(<month>)|the month|des monats)"
+)
 _ANYWHERE = (
     (r"\b(?:tmrw?|tomoz|tmw)\b", "tomorrow"),
     (r"\btonight\b", "today evening"),
@@ -35,6 +41,7 @@ _ANYWHERE = (
     (r"(?<=\d)(?= ?(?:in the (?:evening|afternoon)|abends|nachmittags))", " pm"),
 )
 _IN_A_TIME: Sequence[tuple[str, str | Callable[[re.Match[str]], str]]] = (  # where a number can be nothing else
+    (r"(?<![\d.])(\d\d?\.(?:[1-9]|0[1-46-9]))(?![\d.])", r"\1."),  # "14.3"
     (rf"({_HOUR})h(\d\d)\b", r"\1:\2"),
     (r"(?<=\d) ?h\b", " uhr"),
     (rf"({_HOUR})\.([03]0|[14]5)\b(?!\.)", r"\1:\2"),
@@ -53,6 +60,8 @@ def written_out(text: str, today: date) -> str:
     plain = compounds_apart(folded(in_digits(text)))
     for written, meant in _ANYWHERE:
         plain = pattern(written).sub(meant, plain)
+    plain = pattern(_TO_MONTHS_END).sub(lambda hit: _to_months_end(hit, today), plain)
+    plain = re.sub(r"week after next|ubernachsten? woche", f"week of {today + timedelta(weeks=2)}", plain)
     plain = re.sub(r"\b(?:(halb)|quarter to|viertel vor|dreiviertel) (\d\d?)\b", _before_the_hour, plain)
     return re.sub(
         r"\b(?:kw|cw|woche im kalender|calendar week) ?([1-4]?\d|5[0-2])\b", lambda hit: _week(hit, today), plain
@@ -71,6 +80,12 @@ def time_written_out(label: str, today: date) -> str:
 
 def _before_the_hour(hit: re.Match[str]) -> str:
     return f"{int(hit[2]) - 1 or 12}:{30 if hit[1] else 45}"
+
+
+def _to_months_end(hit: re.Match[str], today: date) -> str:
+    month = MONTHS[hit[2]] if hit[2] else today.month
+    middle = date(today.year + (month < today.month), month, 16)
+    return f"{middle if hit[1] else today} to {month_end(middle)}"
 
 
 def _week(hit: re.Match[str], today: date) -> str:

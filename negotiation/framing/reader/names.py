@@ -30,13 +30,19 @@ def name_lists(lists: Mapping[int, Ask], around: str) -> None:
 
 
 def name_of_open(clause: str, wanted: Wanted) -> Ask:
-    if wanted == "whether":
-        return Ask(without("^(?:<filler> )?<modal> (?:<we> )?", clause), wanted, clause)
+    if wanted == "whether" or (wanted == "one" and is_yes_or_no(clause)):
+        return Ask(without("^(?:<filler> )?<modal> (?:<we> )?", clause), "whether", clause)
     asked = asks_in(clause) or ([named(clause)] if find("^<article>", clause) else [])
+    if len(asked) == 1 and find("^(?:<when>|<where>|(?:<which>|<what>) <time>)", clause):
+        return asked[0]
     ask = next((each for each in asked if (each.wanted == "time") == (wanted == "time")), None)
-    if ask and (ask.wanted == "tasks" or (ask.wanted == "one" and find("^<how>|<which_one>", clause))):
+    if ask and (ask.wanted in ("tasks", "cost") or (ask.wanted == "one" and find("^<how>|<which_one>", clause))):
         return ask
     return Ask(ask.name, wanted, clause, ask.seats) if ask else Ask(_UNNAMED.get(wanted, "answer"), wanted, clause)
+
+
+def is_yes_or_no(clause: str) -> bool:
+    return bool(find("^(?:<filler> )?<modal> (?!you|ihr)<we>", clause)) and not find("<asks>|<wants>", clause)
 
 
 def stems(text: str) -> set[str]:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 import numpy as np
 
 from negotiation.framing.asks import Ask, Item, Wanted, asks_in
-from negotiation.framing.reader.names import name_lists, name_of_open, stems
+from negotiation.framing.reader.names import is_yes_or_no, name_lists, name_of_open, stems
 from negotiation.framing.reader.punctuation import straightened
 from negotiation.framing.reader.tagger import KINDS, Mark
 from negotiation.framing.times import with_months
@@ -37,8 +37,18 @@ class Outline:
         self._count_seats(list(lists.values()))
         opened = {each.start: name_of_open(self._words(each), each.kind) for each in self._marks if each.tag == "ask"}
         self.asks = [ask for _, ask in sorted((lists | opened).items())]
+        self._heed_plain_words(list(lists.values()))
+
+    def _heed_plain_words(self, lists: Sequence[Ask]) -> None:
+        """ "Who does what" and "when" mean what they say; where nothing is marked, question words are all there is."""
+        said = sentences(self._question)
+        plain = [ask for sentence in said for ask in asks_in(sentence)]
+        if len(lists) == 1 and any(ask.wanted == "tasks" for ask in plain) and not find("<or>", self.rest):
+            lists[0].wanted = "tasks"
         if not lists:
-            plain = [ask for sentence in sentences(question) for ask in asks_in(sentence)]
+            if self.asks and all(ask.wanted != "time" for ask in self.asks):
+                self.asks += [ask for ask in plain if find("^<when>$", ask.clause)]
+            plain = plain or [name_of_open(each, "whether") for each in said if is_yes_or_no(each)]
             self.asks = [ask for ask in plain if ask.wanted == "tasks"] or self.asks or plain
 
     def _words(self, mark: Mark) -> str:
@@ -106,11 +116,20 @@ class Outline:
 
     def _ask(self, listed: Sequence[_Listed]) -> Ask:
         kind, labels = _kind(listed), [self._words(each.mark).strip('"“”„,;:') for each in listed]
+        if kind != "task" and find("<article> $", self._question[: listed[-1].mark.start]):
+            labels[0] = without(r"^(?-i:[a-z])\w+ <article> ", labels[0])  # "rent a boat or a car"
         labels = with_months(labels, self.rest) if kind == "time" else _with_units(labels)
         items: list[Item] = []
         for label, each in zip(labels, listed, strict=True):
             facts = [fact for mark in each.facts for fact in _facts(self._words(mark))]
             items.append(Item(label, tuple(facts)))
+        joints = self._question[listed[0].mark.end : listed[-1].mark.start]
+        if (
+            len(items) > 2
+            and set(joints) & set(",;\n") == {","}
+            and not (find("<or>|<and>", joints) or items[-1].facts)
+        ):
+            items[-1:] = map(Item, split("<and>", items[-1].label))  # "a, b, c and d" are four
         return Ask("", "tasks" if kind == "task" else kind, items=items)
 
     def _count_seats(self, lists: Sequence[Ask]) -> None:

@@ -6,16 +6,17 @@ from collections.abc import Sequence
 from negotiation.framing.reader.names import stems
 from negotiation.framing.reader.tagger import Mark
 from negotiation.framing.times import is_clock, is_time, minutes_of
-from negotiation.framing.wording import find
+from negotiation.framing.wording import find, pattern
 from parley.language.amounts import amounts
 
 _ONE_MORE = r"^,? <or> (?:<article> )?(?!<not>|<asks>|<modal>|<we>|<all>|so\b|some)(\w+(?: \w+)?) ?(?:[^\w ]|$)"
+_NUMBERED = r"^ \d+(?= (?:for|at|für|zu) [€£$\d])"  # "XPS 13 for €999"
 _BULLET = re.compile(r"\n\W*(?:\w[.):] )?\W*$")
 
 
 def straightened(question: str, marks: Sequence[Mark]) -> list[Mark]:
     kept: list[Mark] = []
-    for mark in (each for each in marks if re.search(r"[\w€£$]", each.words(question))):
+    for mark in (each for each in _with_the_skipped(question, marks) if re.search(r"[\w€£$]", each.words(question))):
         items = [each for each in kept if each.is_item]
         if kept and _is_stray(question, kept[-1], mark, items):
             continue
@@ -26,9 +27,43 @@ def straightened(question: str, marks: Sequence[Mark]) -> list[Mark]:
                 kept[-1] = kept[-1]._replace(end=mark.end)
                 continue
             mark = mark._replace(tag=_tag_of_next(question, items, mark))
+        if mark.tag == "first" and kept and _begins_prices(question, kept[-1], mark):
+            kept[-1], mark = kept[-1]._replace(tag="first", kinds=mark.kinds), mark._replace(tag="next")
+        if (
+            mark.tag == "fact"
+            and kept
+            and kept[-1].is_item
+            and (number := find(_NUMBERED, question[kept[-1].end : mark.end]))
+        ):
+            end = kept[-1].end + number.end()
+            kept[-1], mark = kept[-1]._replace(end=end), mark._replace(start=end)
         kept.append(_from_its_beginning(question, mark) if mark.is_item else mark)
     ends = [*(each.start for each in kept[1:]), len(question)]
     return [each for mark, end in zip(kept, ends, strict=False) for each in _with_leftover(question, mark, end)]
+
+
+def _with_the_skipped(question: str, marks: Sequence[Mark]) -> list[Mark]:
+    """In "a (…), b (…)" b is an item like a, and its brackets hold its facts."""
+    found = list(marks)
+    for hit in pattern(r"(?<=\))(?:,|,? <and>|,? <or>) (?:<article> )?(\w+(?: \w+)?) \(([^()]+)\)").finditer(question):
+        before = [each for each in found if each.is_item and each.start < hit.end()]
+        if (
+            before
+            and re.fullmatch(r" ?\([^()]*\)", question[before[-1].end : hit.start()])
+            and not find("<asks>", hit[1])
+        ):
+            found = [each._replace(end=min(each.end, hit.start())) for each in found if each.start < hit.start()] + [
+                Mark("next", *hit.span(1), before[-1].kinds),
+                Mark("fact", *hit.span(2), before[-1].kinds),
+                *(each for each in found if each.start >= hit.end()),
+            ]
+    return found
+
+
+def _begins_prices(question: str, before: Mark, mark: Mark) -> bool:
+    """The "€30" of "; €30, €50 or €70"."""
+    alike = re.sub(r"\d+", "0", before.words(question)) == re.sub(r"\d+", "0", mark.words(question))
+    return before.tag == "fact" and alike and question[before.end : mark.start] == ", "
 
 
 def _is_second(question: str, before: Mark, mark: Mark) -> bool:

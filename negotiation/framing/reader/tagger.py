@@ -1,7 +1,7 @@
 """Which words of a question are an option, a fact about one, a task, an open ask.
 
 A BiLSTM-CRF (Lample et al., 2016) over the lower layers of the shipped multilingual encoder, trained by
-tools/train_questions.py. It only points at words: dates and amounts are read by `parley.language`.
+tools/questions/train.py. It only points at words: dates and amounts are read by `parley.language`.
 """
 
 import re
@@ -100,7 +100,8 @@ class Tagger:
         x = self._both_ways(0, self._linear("narrow", features(text, self._encoder)) + known)
         x = x + self._both_ways(1, x + self._linear("gist", x.max(axis=0)))
         odds = np.exp(self._linear("kinds", x))
-        return self._best_path(self._linear("tags", x)), odds / odds.sum(axis=1, keepdims=True)
+        odds /= odds.sum(axis=1, keepdims=True)
+        return self._best_path(self._linear("tags", x)), odds
 
     def _linear(self, name: str, x: Floats) -> Floats:
         return x @ self._weights[f"{name}.weight"].T + self._weights[f"{name}.bias"]

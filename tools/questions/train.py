@@ -1,6 +1,6 @@
 """Trains the tagger of questions on invented ones (grammar.py) and on marked.txt. Needs torch; minutes on one core.
 
-python -m tools.train_questions --cache /tmp/questions
+python -m tools.questions.train --cache /tmp/questions
 """
 
 import argparse
