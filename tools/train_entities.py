@@ -20,7 +20,8 @@ import numpy as np
 from ingestion.tagging.sequence_tagger import Cutting, Tagger
 from scenarios.benchmarks.entities.data_sets import SETS, Sentence, read_set
 from tools.encoders.files import Provenance, export
-from tools.encoders.training import Example, Recipe, Trained, bio, resume, train, with_layers
+from tools.encoders.network import with_layers
+from tools.encoders.training import Example, Recipe, Trained, bio, resume, train
 from tools.invented_sentences import Names, invented, lines_of
 
 NAMES = {

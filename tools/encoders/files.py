@@ -19,7 +19,8 @@ from ingestion.tagging.sequence_tagger import TaggerManifest, read_tensors
 from memory.encoders.embedding import FOLDER as BASE
 from memory.encoders.embedding import read_manifest
 from tools.build_embedder import GROUP, HEAD_WIDTH, HEADS, WIDTH, Graph, Weights, external
-from tools.encoders.training import Params, Trained, grammar, layers_of, start_params
+from tools.encoders.network import Params, grammar, layers_of, start_params
+from tools.encoders.training import Trained
 
 
 @dataclass(frozen=True)
