@@ -2,10 +2,12 @@
 
 spelling.npy    which words are not English (`memory.encoders.foreign`)
 bridge.npy      from the multilingual encoder's vectors to the English one's (`memory.encoders.multilingual`)
+accent.npy      what the vectors of all foreign texts share (`memory.encoders.foreign`)
 
 Afterwards: tools.train_judgements and tools.train_reader, whose examples are partly German.
 """
 
+import asyncio
 import random
 import re
 from collections import Counter
@@ -15,7 +17,7 @@ import numpy as np
 
 from ingestion.tagging.gazetteer import FILE as NAMES
 from memory.encoders.embedding import ShippedEmbedder
-from memory.encoders.foreign import BUCKETS, SPELLING, buckets, spelled
+from memory.encoders.foreign import ACCENT, BUCKETS, SPELLING, buckets, is_foreign, spelled
 from memory.encoders.multilingual import BRIDGE, Multilingual
 from memory.encoders.tokenizer import VOCABULARY
 from memory.encoders.transformer import PRETRAINED, Floats, Transformer
@@ -79,6 +81,14 @@ def bridge(source: Floats, target: Floats, ridge: float = 0.3) -> Floats:
     return np.linalg.solve(source.T @ source + ridge * np.eye(source.shape[1]), source.T @ target).astype(np.float32)
 
 
+def accent() -> Floats:
+    """The two main axes, (2, 384), of the vectors of German things."""
+    things = sorted({thing for line in written("german") for thing in _MARK.findall(line) if is_foreign(thing)})
+    vectors = np.array(asyncio.run(ShippedEmbedder().embed(random.Random(0).sample(things, 400))), np.float32)
+    return np.linalg.svd(vectors, full_matrices=False)[2][:2]
+
+
 if __name__ == "__main__":
     np.save(SPELLING, spelling().astype(np.float16))
     np.save(BRIDGE, bridge(*both_vectors()))
+    np.save(ACCENT, accent())

@@ -289,6 +289,7 @@ def _lean(
     """How welcome the time is by what was said of such times, -1..1, and the statements' ids."""
     weights: list[float] = []
     ids: list[str] = []
+    taken = False  # "any evening" does not make up for "choir on Tuesdays"
     for each in heard:
         if start is not None and end is not None and zone is not None:
             inside = _length([s for p in each.times for s in p.within(start, end, zone)])
@@ -297,7 +298,8 @@ def _lean(
                 continue
         weights.append(each.sign * each.known.preference.strength)
         ids.append(each.known.evidence_id)
-    return (max(-1.0, min(1.0, sum(weights))) if weights else 0.0, tuple(ids))
+        taken = taken or (each.sign < 0 and each.known.preference.kind is PreferenceKind.AVAILABILITY)
+    return (min(weights) if taken else max(-1.0, min(1.0, sum(weights))), tuple(ids))
 
 
 def _covers_any(windows: Iterable[Stretch], start: datetime, end: datetime) -> bool:

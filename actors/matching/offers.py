@@ -7,6 +7,8 @@ looked for in more of the label than what they like: "Cake (nuts are in it)" is 
 import re
 from functools import lru_cache
 
+from memory.encoders.foreign import is_foreign
+
 _ENDS = r"$|[;:()|·]|\.\s|\s[-\u2013\u2014]\s"
 _INSTEAD = re.compile(
     r"\b(?:(?P<kept>anything|everything|alles) (?:but|except|other than|außer|ausser|andere als)"
@@ -35,6 +37,9 @@ _BECAUSE = re.compile(
     re.IGNORECASE,
 )
 _PARTS = re.compile(r",\s|[;:()|·]|\.\s|\s[-\u2013\u2014]\s")
+_PRICED = re.compile(r"[€$£]|^\W*\d")
+_GERMAN_NOUN = re.compile(r"\b[A-ZÄÖÜ]\w{3,}")
+_ASPECTS = 6
 _STATES = re.compile(r"\b(?:is|are|was|were|had|isn't|aren't|ist|sind|war|waren|hatten|gab)\b", re.IGNORECASE)
 _INCLUDED = re.compile(
     r"\b(?:included|available|provided|served|there|inklusive|inbegriffen|dabei|vorhanden|möglich)\b", re.IGNORECASE
@@ -66,6 +71,15 @@ def offered(label: str) -> str:
     if not any(telling):
         return " ".join(rest.split())
     return ", ".join(part for part, explains in zip(parts, telling, strict=True) if part and not explains)
+
+
+@lru_cache(maxsize=20_000)
+def aspects(label: str) -> tuple[str, ...]:
+    """What is offered, whole and part by part, without figures: in a long label one word hardly moves the vector."""
+    whole = offered(label)
+    parts = (part.strip(" ,") for part in _PARTS.split(whole) if not _PRICED.search(part))
+    nouns = _GERMAN_NOUN.findall(whole) if is_foreign(whole) else ()  # of which our tables of kinds know few
+    return tuple(dict.fromkeys(filter(None, (whole, *parts, *nouns))))[:_ASPECTS]
 
 
 def _explains(part: str, *, first: bool) -> bool:

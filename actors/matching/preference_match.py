@@ -6,10 +6,11 @@ from typing import NamedTuple
 
 from actors.matching.concepts import Match, among, excluded_by, is_food_object, match
 from actors.matching.domains import Domain
-from actors.matching.offers import chosen, offered
+from actors.matching.offers import aspects, chosen, offered
 from actors.matching.phrases import SEPARATORS, phrase, words_of
 from actors.matching.taxonomy import Kinds
-from actors.matching.words import overlap, vocabulary
+from actors.matching.words import overlap, shares_a_root, vocabulary
+from memory.encoders.foreign import is_foreign
 from parley.ballots import Veto
 from parley.language.amounts import amounts, limit_of, shared
 from parley.language.foods import food_named
@@ -33,6 +34,9 @@ _OPPOSITES = (
 _ADMITTED = re.compile(r"(?<=\w)[ -](?:are )?(?:allowed|welcome|permitted|friendly)$", re.IGNORECASE)
 _BARRED = re.compile(r"\b(\w+) (?:are |is )?(?:not (?:allowed|welcome|permitted)|forbidden|banned)\b", re.IGNORECASE)
 _SOFT = 0.6
+_AKIN = 0.58
+_WARY = 0.45  # cosine from which something is near a dealbreaker
+_MEANS = re.compile(r"\b(?:by|near|close to|next to|with) (?:an? |the )?(?P<what>.+)")  # "reachable by train"
 _DREAD = vocabulary("dread")
 
 
@@ -105,6 +109,8 @@ def _of_taste(known: KnownPreference, offer: Offer, similarity: Similarity) -> I
     preference = known.preference
     sign = sign_of(preference)
     strength = max(0.2, preference.strength)
+    if preference.slot.startswith("diet:") and not preference.polarity:
+        return None  # it is over
     if offer.domain is Domain.PROFILE and (not speaks_of_showing(preference) or is_food_object(preference.object)):
         return None
     if limit_of(preference.object, sign > 0) is not None:
@@ -142,10 +148,16 @@ def _nearness(thing: str, offer: Offer, similarity: Similarity, sign: int) -> fl
     if both_food and words(thing)[-1] in vocabulary("empty heads"):
         return 0.0  # "spicy food" is near every food
     start = FOODS_NEAR if both_food else NEAR
-    near = (similarity(thing, offer.text) - start) / (SAME - NEAR)
+    near = (closest(thing, offer.text, similarity) - start) / (SAME - NEAR)
     if both_food and sign < 0:
         return 0.0
     return _SOFT * max(0.0, min(1.0, near)) * (0.5 if both_food else 1.0)
+
+
+def closest(thing: str, label: str, similarity: Similarity) -> float:
+    """The cosine of a thing and what is nearest to it in a label; outside English a common root counts as near."""
+    akin = (is_foreign(thing) or is_foreign(label)) and shares_a_root(thing, offered(label))
+    return max([_AKIN * akin, *(similarity(thing, aspect) for aspect in aspects(label))])
 
 
 def _of_fact(known: KnownPreference, offer: Offer, similarity: Similarity) -> Impression | None:
@@ -226,13 +238,15 @@ def _doubt(found: Match, preference: Preference, thing: str) -> str:
 
 def _of_near_dealbreaker(known: KnownPreference, offer: Offer, similarity: Similarity) -> Impression | None:
     """Near in meaning to a dealbreaker is worth asking about and never a veto."""
-    if is_food_object(known.preference.object) or offer.domain is Domain.FOOD:
+    if offer.domain is Domain.FOOD or is_food_object(known.preference.object):
         return None
-    near = similarity(known.preference.object, offer.text)
-    if near < 0.5:
+    near = closest(known.preference.object, offer.text, similarity)
+    if near < _WARY:
         return None
     unknown = f"whether '{offer.text}' goes with a dealbreaker"
-    return Impression(-0.4, 0.4, known.evidence_id, f"is wary of '{offer.text}'", unknown)
+    return Impression(
+        -min(0.8, (near - NEAR) / (SAME - NEAR)), 0.4, known.evidence_id, f"is wary of '{offer.text}'", unknown
+    )
 
 
 def _of_requirement(known: KnownPreference, thing: str, offer: Offer, similarity: Similarity) -> Impression | None:
@@ -244,10 +258,23 @@ def _of_requirement(known: KnownPreference, thing: str, offer: Offer, similarity
         )
     if _contradicted(text, needed):
         return _ruled_out(known, offer)
+    if _seems_met(needed, offer._replace(text=text), similarity):
+        unknown = f"whether '{offer.text}' meets this: {named(known.preference) or 'a condition'}"
+        return Impression(0.3, 0.4, known.evidence_id, "thinks that a condition is met", unknown)
     if not _applies(thing, offer, similarity):
         return None
     condition = named(known.preference) or "a condition"
     return Impression(-0.1, 0.3, known.evidence_id, "", f"whether '{offer.text}' meets this: {condition}")
+
+
+def _seems_met(thing: str, offer: Offer, similarity: Similarity) -> bool:
+    """By its means, or in other words. With a word in common, nearness says nothing: "ground floor", "third floor"."""
+    if (means := _MEANS.search(thing)) is not None:
+        thing = means["what"]
+        if (found := match(offered(offer.text), thing, offer.domain)) is not None and found.certain:
+            return True
+    others = (aspect for aspect in aspects(offer.text) if not overlap(thing, aspect))
+    return not is_food_object(thing) and any(similarity(thing, aspect) >= SAME for aspect in others)
 
 
 def _contradicted(text: str, thing: str) -> bool:

@@ -9,6 +9,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from actors.matching.judgements import PROBE, Judgements
+from memory.encoders.foreign import is_foreign, without_accent
 from parley.ports import Embedder
 
 _KEPT = 8_000  # vectors, about 12 MB at 384 numbers of 4 bytes
@@ -30,6 +31,7 @@ class Meaning:
     def __init__(self, embedder: Embedder) -> None:
         self._embedder = embedder
         self._vectors: OrderedDict[str, NDArray[np.float32]] = OrderedDict()
+        self._foreign: dict[str, NDArray[np.float32]] = {}  # of those, without what only tells their language
 
     async def judge[T](self, judgement: Callable[[Similarity], T]) -> T:
         """The judgement's result. Raises RetrievalError when the embedder is away.
@@ -57,19 +59,23 @@ class Meaning:
         return Judgements.for_embedder((await self.vectors([PROBE]))[PROBE])
 
     def _similarity(self, missing: dict[str, None]) -> Similarity:
-        vectors = self._vectors
+        vectors, foreign = self._vectors, self._foreign
 
         def similarity(a: str, b: str, /) -> float:
             left, right = vectors.get(a), vectors.get(b)
             if left is None or right is None:
                 missing.update({text: None for text, vector in ((a, left), (b, right)) if vector is None})
                 return 0.0
-            return float(left @ right)
+            return float(foreign.get(a, left) @ foreign.get(b, right))
 
         return similarity
 
     async def _embed(self, texts: list[str]) -> None:
+        foreign = set(filter(is_foreign, texts))
+        shipped = bool(foreign) and await self.judgements() is not None
         for text, vector in zip(texts, await self._embedder.embed(texts), strict=True):
+            if shipped and text in foreign:
+                self._foreign[text] = without_accent(np.asarray(vector, dtype=np.float32))
             self._vectors[text] = np.asarray(vector, dtype=np.float32)
         while len(self._vectors) > _KEPT:
-            self._vectors.popitem(last=False)
+            self._foreign.pop(self._vectors.popitem(last=False)[0], None)

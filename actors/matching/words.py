@@ -1,5 +1,6 @@
 """Words that carry meaning: stems, shared words, and the lists of actors/knowledge/vocabulary.txt (pure)."""
 
+import re
 from functools import lru_cache
 from importlib.resources import files
 
@@ -22,6 +23,9 @@ def vocabulary(name: str) -> frozenset[str]:
 
 
 STOP_WORDS = vocabulary("stop words")
+_SMALL = re.compile(
+    r"(?:[mdsk]?ein|unser|ihr|dies|jed|all|ander|mach|geh|gut|klein|gross)(?:e[mnrs]?|t)?|nicht|unter|gegen|durch"
+)
 
 
 def content_words(text: str) -> list[str]:
@@ -37,6 +41,19 @@ def overlap(question: str, text: str) -> float:
     """Share of the question's content stems that the text has, 0..1; 0 for a question without any."""
     asked = stems(question)
     return len(asked & stems(text)) / len(asked) if asked else 0.0
+
+
+def shares_a_root(one: str, other: str) -> bool:
+    """For German, which bends and joins its words: "Torten" and "Torte", "Klettern" and "Kletterpark"."""
+    return any(
+        a.startswith(b) or b.startswith(a) or a.endswith(b) or b.endswith(a) for a in _roots(one) for b in _roots(other)
+    )
+
+
+@lru_cache(maxsize=20_000)
+def _roots(text: str) -> frozenset[str]:
+    long = (word for word in content_words(text) if len(word) > 4 and word.isalpha() and not _SMALL.fullmatch(word))
+    return frozenset(re.sub(r"(?<=\w{4})(?:en|e|n|t|s)$", "", word) for word in long)
 
 
 @lru_cache(maxsize=50_000)

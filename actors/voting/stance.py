@@ -15,7 +15,7 @@ from actors.matching.times import patterns
 from actors.prediction.crowd import predicted, question_of
 from actors.prediction.precedents import Asking, Wording, after_decisions, after_wordings
 from actors.voting.needs import is_about
-from actors.voting.tasks import asked_first, burdened, others_share, task_impressions
+from actors.voting.tasks import asked_first, burdened, others_share, task_impressions, task_named
 from actors.voting.yes_no import Answer, answers, declined, thing_asked
 from parley.ballots import (
     Candidate,
@@ -53,6 +53,7 @@ class Frame(NamedTuple):
     answers: Mapping[str, Answer] = {}
     timed: frozenset[str] = frozenset()
     matter: str = ""  # the question, with the issue where there are several
+    task: str = ""  # what every candidate says that somebody does
 
 
 def frame_of(card: PreferenceCard, proposal: Proposal, issue: Issue) -> Frame:
@@ -69,6 +70,7 @@ def frame_of(card: PreferenceCard, proposal: Proposal, issue: Issue) -> Frame:
         told,
         timed,
         question_of(proposal, issue),
+        task_named(labels, proposal.participants),
     )
 
 
@@ -151,7 +153,7 @@ def judge(card: PreferenceCard, candidate: Candidate, frame: Frame, similarity: 
     """What the person thinks of one candidate of one issue."""
     if not frame.issue.concerns(card.person):
         return Stance(option=candidate.id, score=NEUTRAL, confidence=UNSURE)
-    if frame.issue.kind is IssueKind.ASSIGNMENT:
+    if frame.issue.kind is IssueKind.ASSIGNMENT or frame.task:
         return _of_assignment(card, candidate, frame, similarity)
     answer = frame.answers.get(candidate.id)
     if answer is None:
@@ -232,13 +234,14 @@ def _is_calendar_like(statement: Statement) -> bool:
 
 def _of_assignment(card: PreferenceCard, candidate: Candidate, frame: Frame, similarity: Similarity) -> Stance:
     """Who does it: one's own skills, tastes and time; of others, that one would or would not rather do it oneself."""
-    offer = Offer(frame.issue.name, Domain.OTHER, frame.question)
+    offer = Offer(f"{frame.issue.name}: {frame.task}" if frame.task else frame.issue.name, Domain.OTHER, frame.question)
     own = [asked_first(each) for each in _told(card, offer, similarity)] + task_impressions(card, offer, similarity)
     task = Candidate(id="task", label=frame.issue.name)
     if _names_a_time(task.label, frame.said):
         at = availability(card, task, frame.said)
         own += [each for each in time_impressions(card, at, task) if each.evidence and each.weight < 0]
-    oneself = candidate.id == card.person or candidate.label.casefold() == card.name.casefold()
+    who = candidate.label.split()[0].casefold() if frame.task else candidate.id
+    oneself = who == card.person or candidate.label.casefold() == card.name.casefold()
     stance = _stance(candidate.id, own)
     return stance if oneself else others_share(stance, candidate.id, frame.issue.name)
 

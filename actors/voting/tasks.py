@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from actors.matching.concepts import match, same_field
-from actors.matching.preference_match import Impression, Offer, Similarity, named
+from actors.matching.preference_match import Impression, Offer, Similarity, closest, named
 from actors.matching.words import overlap, vocabulary
 from parley.ballots import Stance, Veto
 from parley.language.words import words
@@ -58,9 +58,16 @@ def _of_work_done(known: KnownPreference, task: Offer, similarity: Similarity) -
 
 def _nearness(skill: str, task: str, similarity: Similarity) -> float:
     hit = match(task, skill) or match(skill, task)
-    near = max(0.0, min(1.0, (similarity(skill, task) - 0.3) / 0.35))
+    near = max(0.0, min(1.0, (closest(skill, task, similarity) - 0.3) / 0.35))
     shared = 0.7 * max(overlap(task, skill), overlap(skill, task))
     return max(hit.weight if hit is not None else 0.0, near, shared, 0.7 if same_field(skill, task) else 0.0)
+
+
+def task_named(labels: Sequence[str], people: Sequence[str]) -> str:
+    """ "does the dishes" where the labels are "Ana does the dishes" and "Ben does the dishes"; else ""."""
+    parted = [label.partition(" ") for label in labels]
+    alike = len(parted) > 1 and len({task for _, _, task in parted}) == 1
+    return parted[0][2] if alike and all(who.casefold() in people for who, _, _ in parted) else ""
 
 
 def asked_first(told: Impression) -> Impression:
