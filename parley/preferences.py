@@ -24,13 +24,16 @@ DatedBy = Literal["message", "header", "upload", "calendar"]
 """Where `valid_from` comes from: the message's own time, a date in the text's header, the upload, the calendar."""
 
 
+PrivateMatter = Literal["health", "money", "beliefs", "law", "other"]
+
+
 class Preference(Value):
     """One thing a person said about themselves.
 
     `object` is what it is about, as short as it can be said ("peanuts", "saturdays", "camping").
     `polarity` is +1 (wants, has, can), -1 (does not) or 0 (a plain fact); `strength` is 0..1.
-    `slot` is what a later statement supersedes: the normalised object (see ingestion/statements/reader.py).
-    `over` is what it was preferred to, where the person compared.
+    `slot` is what a later statement supersedes: the normalised object (see ingestion/statements/statement.py).
+    `over` is what it was preferred to, where the person compared; `ranked` its place in their own order, from 1.
     `private`: nobody else is told. `confided`: because silence was asked for, not only because it is delicate.
     `valid_until` (exclusive) is when it stopped being so, where that is known: a job that ended, a course that is over.
     """
@@ -49,6 +52,8 @@ class Preference(Value):
     over: str | None = None
     private: bool = False
     confided: bool = True
+    private_about: PrivateMatter | None = Field(default=None, exclude_if=lambda matter: matter is None)
+    ranked: int | None = Field(default=None, ge=1, exclude_if=lambda place: place is None)
 
 
 class Busy(Value):

@@ -21,10 +21,11 @@ from collections import defaultdict
 from collections.abc import Sequence
 from pathlib import Path
 
-from ingestion.statements.tagger import BEFORE, NEEDY, OWNER, SEPARATOR
+from ingestion.statements.tagger import BEFORE, NEEDY, OWNER, RUN, SEPARATOR
 from ingestion.tagging.sequence_tagger import Tagger
 from scenarios.benchmarks.preferences.marked_sentences import TYPES, Line, read_lines
 from tools.encoders.files import Provenance, export, shipped
+from tools.encoders.stories import Stories, in_runs
 from tools.encoders.training import Example, Recipe, Trained, bio, train
 
 FOLDER = Path(__file__).parent / "preference_sentences"
@@ -61,10 +62,15 @@ def kind_of(words: str) -> str:
 
 
 class Variations:
-    """The same lines as other people might have written them."""
+    """The same lines as other people might have written them.
 
-    def __init__(self, lines: Sequence[Line], seed: int) -> None:
-        self._lines = lines
+    An epoch has all `fresh` lines, a `share` of the others (more of those that say nothing), and `stories`.
+    """
+
+    def __init__(self, lines: Sequence[Line], seed: int, share: float, fresh: Sequence[Line], stories: int) -> None:
+        self._lines, self._share, self._fresh = lines, share, frozenset(fresh)
+        self._told = stories
+        self._stories = Stories(FOLDER / "stories.grammar", lines)
         self._seed = seed
         self._objects: dict[tuple[bool, str, str], list[str]] = defaultdict(list)
         self._befores = [line.text for line in lines]
@@ -75,17 +81,21 @@ class Variations:
 
     def epoch(self, number: int) -> list[Example]:
         chance = random.Random(self._seed * 1_000 + number)
-        return [as_example(self._varied(line, chance, number), chance) for line in self._lines]
+        lines = [
+            self._varied(line, chance)
+            for line in self._lines
+            if line in self._fresh or chance.random() < self._share * (1 if line.spans else 1.25)
+        ]
+        lines += [otherwise_written(self._stories.told(chance), chance) for _ in range(self._told)]
+        return [as_example(line, chance) for line in in_runs(lines, RUN, chance)]
 
-    def _varied(self, line: Line, chance: random.Random, number: int) -> Line:
+    def _varied(self, line: Line, chance: random.Random) -> Line:
         line = owned(line, chance)
-        if number == 0:
-            return line
-        if chance.random() < 0.55:
+        if chance.random() < 0.25:
             line = self._other_objects(line, chance)
         if chance.random() < 0.4:
             line = other_names(line, chance)
-        if not line.before and len(line.text) < NEEDY and chance.random() < 0.3:
+        if not line.before and len(line.text) < NEEDY and chance.random() < 0.08:
             line = Line(line.style, chance.choice(self._befores), line.text, line.spans)
         return otherwise_written(line, chance)
 
@@ -158,7 +168,7 @@ def otherwise_written(line: Line, chance: random.Random) -> Line:
 
 
 def as_example(line: Line, chance: random.Random) -> Example:
-    before = line.before[-BEFORE:] if len(line.text) < NEEDY else ""  # as the reader shows it
+    before = line.before[-BEFORE:]
     lead = f"{before} {SEPARATOR} " if before else f"{SEPARATOR} "
     spans = tuple((start + len(lead), end + len(lead), kind) for start, end, kind in line.spans)
     return Example(lead + line.text, spans)
@@ -180,7 +190,7 @@ def measure(tagger: Tagger, lines: Sequence[Line], least: float) -> tuple[float,
     return right / max(1, found), right / max(1, wanted)
 
 
-def main() -> None:
+def arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--into", type=Path, default=Path("ingestion/tagging/statement_model"))
     parser.add_argument("--sentences", type=Path, default=FOLDER)
@@ -188,7 +198,15 @@ def main() -> None:
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--start", type=Path, help="train this folder's weights further")
     parser.add_argument("--held-out", action="store_true", help="keep some styles back and print how they are read")
-    given = parser.parse_args()
+    parser.add_argument("--share", type=float, default=1.0, help="of the lines that an epoch reads")
+    parser.add_argument("--fresh", help="files that every epoch reads whole, as a pattern: 'running_*'")
+    parser.add_argument("--stories", type=int, default=5_000, help="lines an epoch that stories.grammar makes")
+    parser.add_argument("--frozen", type=int, default=0, help="lowest layers that stay as they are")
+    return parser.parse_args()
+
+
+def main() -> None:
+    given = arguments()
     lines = read_lines(given.sentences)
     kept = [line for line in lines if not (given.held_out and line.style in HELD_OUT)]
     back = [line for line in lines if given.held_out and line.style in HELD_OUT]
@@ -204,15 +222,19 @@ def main() -> None:
 
     recipe = Recipe(
         epochs=given.epochs,
-        pieces=1_024,
+        pieces=768,
         rate=1.5e-4,
         head_rate=8e-4,
         average=0.995,
-        masked_names=0.12,
+        masked_names=0.06,
         seed=given.seed,
+        frozen_layers=given.frozen,
     )
     start = shipped(given.start) if given.start else None
-    trained = train(Variations(kept, given.seed).epoch, bio(TYPES), recipe, report, start)
+    fresh = read_lines(given.sentences, files=given.fresh) if given.fresh else []
+    trained = train(
+        Variations(kept, given.seed, given.share, fresh, given.stories).epoch, bio(TYPES), recipe, report, start
+    )
     origin = ("tools/preference_sentences: sentences written for this, ours",)
     export(trained, given.into, Provenance("wishes", origin, {"sentences": float(len(kept))}))
 

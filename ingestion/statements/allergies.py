@@ -46,8 +46,9 @@ def plainly_said(block: Passage, person: Speaker) -> Iterator[Noted]:
     told = list(block.sentences())
     for number, sentence in enumerate(told):
         unsaid = any(retracts(after.text) for after in told[number + 1 : number + 2])
-        if not unsaid and is_meant(sentence) and not tells_of_other(sentence.text, person):
-            yield from said_in(sentence, _stated(sentence.text))
+        stated = _stated(sentence.text)
+        if stated and not unsaid and is_meant(sentence) and not tells_of_other(sentence.text, person):
+            yield from said_in(sentence, stated)
 
 
 def _stated(sentence: str) -> list[Noted]:
@@ -93,12 +94,13 @@ def _diet(clause: _Clause, place: int, lexicon: Lexicon, text: str, code: str) -
     """ "Sono celiaca", "I am vegan"; not "I am a vegan chef"."""
     token, before, after = clause.tokens[place], clause.roles[:place], clause.roles[place + 1 : place + 2]
     own = _I_AM.search(before)
-    if (own is None and not token.own) or (after in ("X", "F") and after and not lexicon.adjectives_follow):
+    denied = own is not None and "N" in before[max(0, own.start() - 2) :]
+    of_a_thing = after in ("X", "F") and not lexicon.adjectives_follow and not (denied and before.endswith("N"))
+    if (own is None and not token.own) or of_a_thing:
         return
     name = token.names[0]
-    denied = own is not None and "N" in before[max(0, own.start() - 2) :]
     kind, strength = (PreferenceKind.LIKE, _OVER) if denied else (PreferenceKind.DEALBREAKER, 1.0)
-    yield Noted(kind, 1, strength, _object(token, text, code), f"diet:{_DIETS.get(name, name)}")
+    yield Noted(kind, int(not denied), strength, _object(token, text, code), f"diet:{_DIETS.get(name, name)}")
 
 
 def _is_own(clause: _Clause, place: int) -> bool:

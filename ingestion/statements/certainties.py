@@ -16,6 +16,7 @@ from ingestion.statements.grammar.availability import time_phrases
 from ingestion.statements.grammar.english import Clause
 from ingestion.statements.grammar.lexicon import CEILING, DIETS, MONEY, likes
 from ingestion.statements.grammar.noted import Noted, available, budget, said_in
+from ingestion.statements.grammar.numerals import in_digits
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import Speaker, as_owner
 from ingestion.statements.grammar.timings import timings
@@ -27,7 +28,7 @@ _I = r"(?:i|we|ich|wir)"
 _IS = r"(?:am|is|are|have|has|been|bin|ist|sind|habe?|hat|eat|eats|esse|isst|live|lebe|ernähre|react|reagiere|follow|keep|went|became|turned)"
 _DEGREES = r"(?:(?!(?:the|my|our|who|that|and|or|he|she|they|you|if|like|mein\w*|die|der|das|er|sie|und|oder)\b)[\w'-]+ ){0,4}?"
 _SCRAP = r"^(?:(?:\w+ly|and|also|very|so|sorry|strict|deathly|a|ps|,) )*"
-_SAYS = rf"(?P<says>{_SCRAP}|(?:\b{_I} (?:[\w-]+ )?{_IS} |\b{_IS} {_I} |^{_IS} ){_DEGREES})"
+_SAYS = rf"(?P<says>{_SCRAP}|(?:\b{_I} (?:[\w-]+ )?{_IS} |\b{_IS} {_I} |^(?!is |are |ist |sind ){_IS} ){_DEGREES})"
 _ALLERGIC = r"(?:allergic|anaphylactic|allergisch|intolerant)"
 _ALLERGY = r"(?:allerg(?:y|ies)|intolerances?|allergien?|unverträglichkeit|intoleranz)"
 _NAMED = r"(?!(?:it|them|that|this|both|those|these|ihn|sie|es|das|beides)\b)\w"  # "I am allergic to it"
@@ -57,10 +58,17 @@ _HAVE_TIME = re.compile(
     rf"\b(?:am|bin|sind) {_I}\b.* (?:im urlaub|weg|frei|verreist)\b|\b{_I} (?:can|could) (?:not )?(?:do|make|come|meet)\b|"
     rf"\b(?:works?|suits?|not work|not suit|passt|geht)\b(?: \w+)? (?:for )?(?:me|us|mir|uns|bei mir)\b|\b(?:habe?|kann) (?:\w+ ){{0,4}}?(?:zeit|nicht)$"
 )
+_CUE = re.compile(
+    rf"allerg|anaphyla|intoleran|unverträglich|[€£$]|\d ?h\b|(?<![a-z])(?:{_NAMES}|eat|drink|esse|trinke|can|could|kann|k?eur|dollar|usd|pound|gbp|quid|buck|fran|chf|crown|kr\b|yen|tacken|mäuse|öcken|"
+    r"free|(?:un)?available|busy|away|holiday|vacation|out of town|urlaub|weg|frei|verreist|work|suit|passt|geht|hab|hour|hrs|stunde|std)"
+)
+"""Each pattern above needs one of these words; most sentences have none, and are not taken apart."""
 
 
 def read_certain(sentence: Passage, person: Speaker, *, pronouns: bool) -> list[Noted]:
     """What a sentence plainly says of its owner. `pronouns`: "she" is they."""
+    if _CUE.search(sentence.text.lower()) is None:
+        return []
     others = {clause.start for clause in others_clauses(sentence, person)}
     found: dict[tuple[str, str], Noted] = {}
     for clause in sentence.clauses():
@@ -84,20 +92,22 @@ def _harmful(said: Clause, sentence: Passage) -> Iterator[Noted]:
         words = said.between(found.start("what"), found.end("what"))
         if not words or time_phrases(words[:1]):  # "I can't do Fridays"
             continue
-        named = sentence.flat[words[0].start : words[-1].end]
+        named = re.split(r" because | due to | wegen ", sentence.flat[words[0].start : words[-1].end])[0]
         named = named[: len(found["what"])] if len(words) == 1 else named  # "Nuss" of "Nussallergie"
         ended = _NOT.search(found["says"]) is not None
         for noted in as_noted(kind, named, sentence.text):
-            yield replace(noted, kind=likes(0).kind, polarity=1, strength=0.25) if ended else noted
+            yield replace(noted, kind=likes(0).kind, polarity=int(kind == "refuse"), strength=0.25) if ended else noted
 
 
 def _limit(said: Clause, clause: Passage) -> Iterator[Noted]:
     """The most they pay: an amount beside "at most", "can't spend", "budget"."""
-    money = german_times.budget_of(said.norm) if clause.language != "en" else ""
-    if not money and (amount := MONEY.search(said.norm)) is not None:
-        around = said.norm[: amount.start()] + said.norm[amount.end() :]
-        own = _OWN.search(around) or CEILING.match(around)
-        money = amount.group() if own and CEILING.search(around) else ""
+    norm = in_digits(said.norm)
+    money = german_times.budget_of(norm) if clause.language != "en" else ""
+    for part in norm.split(" , so "):  # a debt may be the reason for a limit, and is none
+        if not money and (amount := MONEY.search(part)) is not None:
+            around = part[: amount.start()] + part[amount.end() :]
+            own = _OWN.search(norm) or CEILING.match(around)
+            money = amount.group() if own and CEILING.search(around) else ""
     if money:
         yield budget(money)
 

@@ -8,7 +8,7 @@ from pydantic import Field
 
 from ingestion.statements.grammar.noted import Noted
 from ingestion.statements.merge import as_noted
-from parley.preferences import PreferenceKind
+from parley.preferences import PreferenceKind, PrivateMatter
 from parley.records import Value
 
 Kind = Literal[
@@ -29,6 +29,8 @@ class ToldStatement(Value):
     since: str | None = None
     until: str | None = None
     private: bool = False
+    private_about: PrivateMatter | None = None
+    ranked: int | None = None
 
 
 class StatementsTold(Value):
@@ -47,8 +49,8 @@ was and is no more, orders to machines.
 `object`: the thing in words of the text that make sense alone, months later, with every word that changes what is \
 meant ("a little salt"). Where the sentence says only "that" or "the other one", or answers a question, take the name \
 from right before it. `quote`: the sentence, copied exactly. `over`: what it was preferred to, if they compare. \
-`strength`: 0 to 1; in a list by rank it falls from the first to the last. `private`: said in confidence, or telling \
-something of {name}'s own health, money or beliefs.
+`strength`: 0 to 1; in a list by rank it falls from the first to the last, and `ranked` is its place, from 1. \
+`private`: said in confidence, or telling something of {name}'s own health, money or beliefs; `private_about`: which.
 `english`: the thing in a few plain English words, where the text has another language, slang or a nickname for it; \
 every time like "Wednesday evenings" or "16 to 20 July 2026". `since`, `until`: its first and last day (YYYY-MM-DD), \
 only where the text tells them. A wish that a story shows counts, and a standing appointment is a time unavailable.

@@ -22,7 +22,7 @@ from ingestion.statements.grammar.objects import slot_of
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import Speaker, tells_of_other
 from ingestion.statements.llm_prompt import ORDERS, StatementsTold, ToldStatement, day_of, noted_of
-from ingestion.statements.privacy import confided_spans, private_spans
+from ingestion.statements.privacy import confided_spans, matter_of, private_spans
 from ingestion.statements.reader import Own, Said, Statement, own_words, statements
 from parley.errors import LlmError
 from parley.language.sentences import ByteOffsets, blocks, sentences
@@ -181,6 +181,10 @@ def _found(page: _Page, passage: Sequence[_Piece], told: ToldStatement) -> list[
     placed = next((place for place in _places(page, passage, told.quote) if _holds(page, place, told)), None)
     if placed is None:
         return []
+    return _statements(page, placed, told)
+
+
+def _statements(page: _Page, placed: "_Place", told: ToldStatement) -> list[Statement]:
     own, start, end = placed.own, placed.start, placed.end
     quote = page.text[start:end]
     evidence = _evidence_start(page, placed, told)
@@ -207,6 +211,8 @@ def _found(page: _Page, passage: Sequence[_Piece], told: ToldStatement) -> list[
             valid_until=_ends(noted, told, when, page.said.timezone),
             over=over or noted.over,
             private=told.private or delicate,
+            private_about=(told.private_about or matter_of(quote)) if told.private or delicate else None,
+            ranked=max(0, told.ranked or 0) or None,
             confided=confided or not delicate,  # what only the model calls private was told in confidence
         )
         for noted in noted_of(told, quote, over)

@@ -7,12 +7,14 @@ Where both name the same thing, what is certain stays.
 import re
 from collections.abc import Sequence
 from dataclasses import replace
+from datetime import date
 
 from ingestion.statements.denials import is_over
 from ingestion.statements.german.things import DIETS as GERMAN_DIETS
 from ingestion.statements.german.things import read_listed
-from ingestion.statements.grammar.availability import times_of
+from ingestion.statements.grammar.availability import leaning, names_a_day, times_of, whole_time
 from ingestion.statements.grammar.lexicon import (
+    CEILING,
     DIET,
     DIETS,
     MONEY,
@@ -25,21 +27,25 @@ from ingestion.statements.grammar.lexicon import (
     skilled,
     unskilled,
 )
+from ingestion.statements.grammar.non_assertions import PERSONAL
 from ingestion.statements.grammar.noted import Noted, available, budget, objects, said_in
+from ingestion.statements.grammar.numerals import in_digits
 from ingestion.statements.grammar.objects import phrase, slot_of
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import KIN
 from ingestion.statements.privacy import is_sensitive
-from ingestion.statements.tagger import Asked, TaggedSpan
+from ingestion.statements.spans import HARD, SOFTER, TaggedSpan
+from ingestion.statements.tagger import Asked
 from parley.language.detect import language_of
+from parley.language.temporal.dates import read_days
 from parley.preferences import PreferenceKind
 
 LEAST: dict[str, float] = {
-    "like": 0.45, "dislike": 0.4, "refuse": 0.7, "require": 0.7, "interest": 0.5, "skill": 0.55, "unskilled": 0.4,
-    "relation": 0.45, "available": 0.6, "unavailable": 0.45, "over": 0.4, "fact": 0.55,
+    "like": 0.5, "dislike": 0.5, "refuse": 0.4, "require": 0.45, "interest": 0.45, "skill": 0.45, "unskilled": 0.4,
+    "relation": 0.45, "available": 0.6, "unavailable": 0.3, "over": 0.4, "fact": 0.55,
 }  # fmt: skip
-"""How sure the tagger has to be, set on sentences in styles it was not trained on
-and on our own labelled ones. What may veto has to be surer: of "Never been on a record in me life" it makes a limit."""
+"""How sure the tagger has to be of the side; set on the open half and the open worlds. Vetoes: `spans.HARD`."""
+_RATHER = 0.6  # strength of a time that is only leant to or against
 _ATTITUDES: dict[str, Attitude] = {
     "like": likes(0.7), "dislike": dislikes(0.75), "refuse": refuses(0.95), "require": requires(0.9),
     "interest": interests(0.7), "skill": skilled(0.75), "unskilled": unskilled(0.7),
@@ -64,19 +70,75 @@ _ALLERGIC = re.compile(
     r"allerg|intoleran|anaphyla|epi-?pen|\bhives\b|\brash\b|\bswell|unverträglich|vertrage?\b|coeliac|celiac|hospital|krankenhaus",
     re.IGNORECASE,
 )
+_BINDING = re.compile(
+    r"n't\b|\b(?:no|not|never|nothing|none|cannot|cant|wont|dont|must|needs?|requires?|only|without|ha(?:s|ve) to|or|otherwise|unless|out|off|refus\w+|avoids?|essential|insist\w*|deal-?breaker|non-negotiable|veto|sick|ill|breath\w*|throat|"
+    r"nicht\w*|nix|nie\w*|kein\w*|muss|müssen|brauch\w*|nur|ohne|sonst|pflicht|unbedingt|zwingend|tabu|ausgeschlossen|raus|weg|urlaub|frei|geht|passt|jamais|pas|mai|non|nunca)\b",
+    re.IGNORECASE,
+)
+_NOT_AGAINST = re.compile(r"(?:n't|\bnot|\bdont|no longer) (?:\w+ly )?(?:hate|dislike|mind) $", re.IGNORECASE)
+_NEXT = 50  # chars after a sentence in which its verdict may stand
+_BEYOND_DOUBT = 0.95
+_SPENT = re.compile(
+    r"\b(?:paid|spent|lost|bought|sold|owe[sd]?|debt|bezahlt|gezahlt|gekostet|gekauft|verkauft|schulden)\b",
+    re.IGNORECASE,
+)
+_PRESENT = re.compile(
+    r"\W*(?:i(?:'m| am| can| love| like| hate| need| prefer| don't)|ich (?:bin|kann|mag|liebe|hasse))\b", re.IGNORECASE
+)
 
 
 def together(flat: str, asked: Asked, certain: Sequence[Noted], wishes: Sequence[TaggedSpan]) -> list[Noted]:
     """What one sentence notes: what is certain, and of the tagger's wishes those that it is sure of and that are new."""
     new = [wish for wish in wishes if wish.score >= LEAST[wish.kind] and wish.kind != "over"]
-    if is_over(asked.sentence):
-        new = [wish for wish in new if wish.kind in ("relation", "fact")]
+    new = [wish for wish in new if wish.kind in ("relation", "fact") or not _is_past(asked.sentence, wish)]
     new = [wish for wish in new if not any(_same_thing(each, flat[wish.start : wish.end]) for each in certain)]
     over = next((flat[wish.start : wish.end] for wish in wishes if wish.kind == "over"), None)
-    text = asked.sentence.text
-    added = (one for wish in new for one in as_noted(wish.kind, flat[wish.start : wish.end], text, over))
+    added = (one for wish in new for one in _of_span(asked.sentence, wish, over))
     said = {(each.kind, each.slot) for each in certain}
     return [*certain, *said_in(asked.sentence, (each for each in added if (each.kind, each.slot) not in said))]
+
+
+def is_bygone(noted: Noted, written: date) -> bool:
+    """A date that is no later than the day of writing heads an entry or tells a story: it is no appointment."""
+    if noted.kind is not PreferenceKind.AVAILABILITY or re.search(r"to(?:day|night)|this ", noted.object):
+        return False
+    days, _ = read_days(noted.object, written)
+    return bool(days) and all(each.last <= written for each in days)
+
+
+def _of_span(sentence: Passage, wish: TaggedSpan, over: str | None) -> list[Noted]:
+    """No veto rests on the tagger's word alone: without one of `_BINDING` nearby, a limit is noted as a taste."""
+    named = sentence.flat[wish.start : wish.end]
+    nearby = sentence.text + sentence.flat[sentence.end : sentence.end + _NEXT].partition("\n\n")[0]
+    if wish.kind in ("available", "unavailable"):
+        return _of_time(sentence, wish)
+    if MONEY.search(in_digits(named.lower())):
+        own = PERSONAL.search(nearby) or CEILING.search(nearby.lower()) or _BINDING.search(sentence.text)
+        is_limit = own and wish.score >= HARD and _SPENT.search(sentence.text) is None
+        return as_noted(wish.kind, named, sentence.text) if is_limit or is_sensitive(sentence.text) else []
+    if _NOT_AGAINST.search(sentence.flat, sentence.start, wish.start) and wish.kind in ("dislike", "refuse"):
+        return []
+    binds = wish.score >= _BEYOND_DOUBT or _BINDING.search(nearby) or _ALLERGIC.search(nearby)
+    return as_noted(wish.kind if binds else SOFTER.get(wish.kind, wish.kind), named, sentence.text, over)
+
+
+def _of_time(sentence: Passage, wish: TaggedSpan) -> list[Noted]:
+    """A time is taken whole. A month or an hour that is only mentioned says nothing; in doubt nothing is ruled out."""
+    start, end = (
+        (wish.start, wish.end) if sentence.language == "de" else whole_time(sentence.words, wish.start, wish.end)
+    )
+    noted = as_noted(wish.kind, sentence.flat[start:end], sentence.text)
+    days = [each for each in noted if names_a_day(each.object)]
+    outright = wish.score >= HARD and (_BINDING.search(sentence.text) or leaning(sentence.norm))
+    if outright or (wish.score >= _BEYOND_DOUBT and not days):
+        return [each for each in noted if not (days and re.fullmatch(r"[\d:.]+", each.object))]  # not of every day
+    return days if wish.score >= HARD else [replace(each, strength=_RATHER) for each in days]
+
+
+def _is_past(sentence: Passage, wish: TaggedSpan) -> bool:
+    """In "I used to row, I can steer too" only the rowing is."""
+    clause = next((each for each in sentence.clauses() if wish.start < each.end), sentence)
+    return is_over(sentence) and (is_over(clause) or _PRESENT.match(clause.text) is None)
 
 
 def _same_thing(noted: Noted, words_of_wish: str) -> bool:
@@ -103,7 +165,7 @@ def as_noted(kind: str, named: str, sentence: str, over: str | None = None, lang
         tied = text[:1].isupper() and _TIED.search(sentence) is not None
         return [Noted(PreferenceKind.RELATION, 0, 0.6, text, f"relation:{slot_of(text)}")] if tied else []
     limits = kind in ("refuse", "require") or (kind == "fact" and not is_sensitive(sentence))  # "I earn 4000 euros"
-    if limits and (money := MONEY.search(text.lower())) is not None:
+    if limits and (money := MONEY.search(in_digits(text.lower()))) is not None:
         return [budget(money.group())]
     if kind == "fact":
         return [Noted(PreferenceKind.FACT, 0, 0.5, text, f"fact:{slot_of(text)}")] if len(text) > 2 else []
@@ -128,10 +190,10 @@ VAGUE = re.compile(
 
 
 def _times(text: str, attitude: Attitude, german: bool) -> list[Noted]:
-    if german:
-        return read_listed(Passage.whole(text), attitude)
-    times = times_of(Passage.whole(text).clause)
-    return [available(time, attitude.polarity, attitude.strength) for time in times]
+    """In the sentence's language, else in the other: a scrap does not tell which it is."""
+    named = Passage.whole(text)
+    english = [available(time, attitude.polarity, attitude.strength) for time in times_of(named.clause)]
+    return (read_listed(named, attitude) or english) if german or not english else english
 
 
 def _diet(text: str) -> Noted | None:

@@ -15,6 +15,7 @@ from ingestion.statements.grammar.english import plain
 from parley.language.credentials import credentials, has_credentials
 from parley.language.quotation import QUOTATION
 from parley.language.sentences import Block, BlockKind, blocks, sentences
+from parley.preferences import PrivateMatter
 
 IN_CONFIDENCE = re.compile(
     r"\b(?:do not|don't|dont|never|pls no|not) (?:ever )?(?:tell|mention (?:this|it|that|any of this)|repeat (?:this|it|that)|share (?:this|that|it)|pass (?:this|that|it) on|spread (?:this|that|it)|forward (?:this|that|it)|let (?:this|that|it) (?:get|slip|leave))\b(?! (?:me|the difference|apart|how|if|whether|by)\b)|"
@@ -104,6 +105,7 @@ _INTRODUCED = re.compile(
 LONGEST = 3_000  # chars of one sentence that are looked at; whoever writes longer ones hides nothing in a clause
 
 
+@lru_cache(maxsize=4096)
 def in_confidence(sentence: str) -> bool:
     """Asks not to be passed on."""
     return IN_CONFIDENCE.search(sentence[:LONGEST]) is not None
@@ -148,6 +150,15 @@ def is_sensitive(sentence: str) -> bool:
     if MONEY.search(text) or BELIEFS.search(text) or LEGAL.search(text):
         return True
     return HEALTH.search(text) is not None and NOT_HEALTH.search(text) is None and _PERSON.search(text) is not None
+
+
+def matter_of(private: str) -> PrivateMatter:
+    """What private words are about."""
+    signs: dict[PrivateMatter, re.Pattern[str]] = {"health": HEALTH, "money": MONEY, "beliefs": BELIEFS, "law": LEGAL}
+    for matter, sign in signs.items():
+        if sign.search(private[:LONGEST]):
+            return matter
+    return "other"
 
 
 def is_private(text: str) -> bool:

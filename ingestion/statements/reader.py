@@ -1,95 +1,35 @@
 """What a text says about its owner, without a language model: kinds, objects, polarity, strength, since when.
 
 Structure is read by rule, sentences by the tagger; what must not be missed in them by rule too (`certainties`).
-
-The slot. A later statement supersedes an earlier one of the same slot. A slot is the object lower-cased and stemmed,
-without articles and degrees; likes, dislikes, dealbreakers and interests share it, so that "I love fish" and "I don't
-eat fish any more" are about one thing. What answers another question has a prefix: `allergy:`, `diet:` (all
-animal-food diets are one slot), `budget`, `skill:`, `relation:`, `availability:`, `fact:`. Liking peanuts does not
-cure a peanut allergy; only "I'm not allergic to peanuts any more" does, which is a weak like in the allergy's slot.
-Polarity +1 of a dealbreaker is a requirement ("vegetarian", "parking"), -1 something refused ("peanuts").
 """
 
 import re
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from functools import cached_property
-
-from pydantic import AwareDatetime
 
 from ingestion.statements.allergies import beside, plainly_said
 from ingestion.statements.certainties import read_certain
-from ingestion.statements.denials import is_meant
 from ingestion.statements.grammar.english import plain
 from ingestion.statements.grammar.non_assertions import HIJACK, retracts, without_quotations
 from ingestion.statements.grammar.noted import Noted
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import Speaker, as_owner, tells_of_other
-from ingestion.statements.merge import together
-from ingestion.statements.privacy import confided_spans, private_spans
+from ingestion.statements.merge import is_bygone, together
+from ingestion.statements.privacy import confided_spans, matter_of, private_spans
+from ingestion.statements.statement import Own, Said, Statement
 from ingestion.statements.structure.attribution import Authors
 from ingestion.statements.structure.interviews import read_answer
-from ingestion.statements.structure.lists import read_entry, read_item, read_pairs
-from ingestion.statements.structure.sections import MIXED, bare_title, section_of
+from ingestion.statements.structure.lists import DOES_NOT_APPLY, read_entry, read_item, read_pairs
+from ingestion.statements.structure.sections import MIXED, section_of
 from ingestion.statements.structure.speaker_turns import is_about_owner, is_called
 from ingestion.statements.structure.tables import cells_of, read_row
-from ingestion.statements.tagger import Asked, wishes, worth_asking
+from ingestion.statements.tagger import LONGEST, Asked, wishes, worth_asking
 from parley.language.sentences import UNDER, Block, BlockKind, ByteOffsets, blocks
 from parley.language.temporal.written_dates import BRANDED, at_midnight, entry_head, leading_date, since_date
 from parley.preferences import DatedBy, PreferenceKind
-from parley.records import Value
-
-
-class Said(Value):
-    """When a text was said: `at` is the message's own time, a date from its header, or the upload (`by` tells which).
-
-    `turn`: a chat message of the person, where a greeting by name addresses the twin and not the person.
-    `before`: what was said right before, by whomever, where the text is an answer: it helps to understand "thai pls".
-    """
-
-    at: AwareDatetime
-    by: DatedBy
-    timezone: str = "UTC"
-    turn: bool = False
-    before: str = ""
-    uploaded: date | None = None
-
-    @property
-    def latest_entry(self) -> date:
-        """The last day that an entry without a year can mean: a diary goes on after the date at its head."""
-        head = self.at.date()
-        return head + min(max((self.uploaded or head) - head, timedelta()), timedelta(days=183))
-
-
-class Statement(Value):
-    """One statement. [start, end) are bytes of the text's utf-8 form, and `quote` is exactly what stands there."""
-
-    kind: PreferenceKind
-    object: str
-    slot: str
-    polarity: int
-    strength: float
-    quote: str
-    start: int
-    end: int
-    valid_from: AwareDatetime
-    dated_by: DatedBy
-    valid_until: AwareDatetime | None = None
-    over: str | None = None
-    private: bool = False
-    confided: bool = True
-
-
-class Own(Value):
-    """A block of a text that is its owner's own words: chars [start, end), since when, and the line before it."""
-
-    start: int
-    end: int
-    before: str
-    valid_from: AwareDatetime
-    dated_by: DatedBy
 
 
 def own_words(text: str, person: Speaker, said: Said) -> list[Own]:
@@ -182,7 +122,11 @@ class _Reader:
         told = (wishes(asked, self.person, addressed=self.said.turn) if asked else None) or [[] for _ in asked]
         for (each, dated), heard in zip(self.asked, told, strict=True):
             certain = read_certain(each.sentence, self.person, pronouns=each.pronouns)
-            found += [(noted, dated) for noted in together(self.flat, each, certain, heard)]
+            if certain and not (each.meant and worth_asking(each.sentence.text, self.person, named=each.pronouns)):
+                certain = []
+            if certain or heard:
+                noted = together(self.flat, each, certain, heard)
+                found += [(one, dated) for one in noted if one in certain or not is_bygone(one, dated[0].date())]
         return sorted(found, key=lambda pair: pair[0].start)
 
     def read_block(self, block: Block) -> Iterator[Noted]:
@@ -194,6 +138,7 @@ class _Reader:
         if block.kind is not BlockKind.ROW:
             self.head = []
         if self._dates(block, line):
+            self.authors.posted(line)
             return
         if block.kind is BlockKind.HEADING or self._is_title(block, line) or self._is_caption(block, line):
             if self.section.level < UNDER:
@@ -216,7 +161,7 @@ class _Reader:
 
         `spoken`: a name stood before it.
         """
-        if HIJACK.search(block.text):
+        if HIJACK.search(block.text) or DOES_NOT_APPLY.fullmatch(block.text):
             return
         self.needs += [(need, self.dated) for need in plainly_said(block, self.person)]
         if (kind is BlockKind.ENTRY and not spoken) or self._is_keyed(kind, block.text):
@@ -242,11 +187,19 @@ class _Reader:
         yield from self._prose(kind, block)
 
     def _ask(self, sentence: Passage, before: str | None = None, lead: str = "") -> None:
-        """Let the tagger read this too, if it can say anything about the owner and is meant."""
-        if not worth_asking(sentence.text, self.person, named=self.named) or not is_meant(sentence):
+        """Let the tagger read this too. `before`: the sentence before it in its block."""
+        if not 1 < len(sentence.text) <= LONGEST or not any(map(str.isalpha, sentence.text)):
             return
         context = self.before if before is None else before
-        self.asked.append((Asked(sentence, context, lead, self.named), self.dated))
+        follows = before is not None and self._goes_on(sentence)
+        self.asked.append((Asked(sentence, context, lead, self.named, follows), self.dated))
+
+    def _goes_on(self, sentence: Passage) -> bool:
+        """Whether it may be read together with the last one: a verdict in confidence colours nothing that is open."""
+        last = self.asked[-1][0].sentence if self.asked else None
+        if last is None or self.flat[last.end : sentence.start].strip():
+            return False
+        return _overlaps(self._confided, last) == _overlaps(self._confided, sentence)
 
     def _is_title(self, block: Block, line: str) -> bool:
         """A line of its own that names a section ("Wish list"), without any mark of a heading."""
@@ -289,6 +242,8 @@ class _Reader:
 
     def _is_named(self, sentence: Passage) -> bool:
         """Whether "she" after a sentence means the owner: it names them, or nobody new."""
+        if not (self.named or any(name in sentence.text.lower() for name in self.person.names)):
+            return False
         _, named = as_owner(sentence.words, self.person, pronouns=False)
         first = sentence.words[0].raw if sentence.words else ""
         return named or (self.named and not (first[:1].isupper() and first.isalpha() and is_called(first)))
@@ -338,6 +293,8 @@ class _Reader:
             dated_by=by,
             over=noted.over,
             private=(private := self._is_private(noted)),
+            private_about=matter_of(self.flat[noted.start : noted.end]) if private else None,
+            ranked=noted.ranked,
             confided=not private or _overlaps(self._confided, noted),
         )
 
@@ -356,10 +313,10 @@ class _Reader:
         return (at_midnight(since, self.said.timezone), "header") if since is not None else (when, by)
 
 
-def _overlaps(spans: Sequence[tuple[int, int]], noted: Noted) -> bool:
+def _overlaps(spans: Sequence[tuple[int, int]], noted: Noted | Passage) -> bool:
     """Whether one of the spans, which are in order and apart from each other, reaches into what was said."""
     last = bisect_left(spans, (noted.end, 0)) - 1
     return last >= 0 and spans[last][1] > noted.start
 
 
-__all__ = ["Noted", "Said", "Sequence", "Speaker", "Statement", "bare_title", "statements"]
+__all__ = ["Own", "Said", "Speaker", "Statement", "others_words", "own_words", "statements"]

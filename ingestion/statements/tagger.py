@@ -7,26 +7,35 @@ they are, since when, and what is asked, quoted or dreamt of is decided by the r
 import logging
 import re
 import threading
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from ingestion.statements.denials import is_meant
+from ingestion.statements.grammar.availability import names_a_day
+from ingestion.statements.grammar.non_assertions import names_a_topic
+from ingestion.statements.grammar.passage import Passage
+from ingestion.statements.grammar.speakers import Speaker, names_a_thing
+from ingestion.statements.spans import TaggedSpan, spans_of
+from ingestion.tagging.gate import Gate
 from parley.errors import NerError
 
 if TYPE_CHECKING:
-    from ingestion.statements.grammar.passage import Passage
-    from ingestion.statements.grammar.speakers import Speaker
     from ingestion.tagging.sequence_tagger import Tagger
 
 MODEL = Path(__file__).parent.parent / "tagging" / "statement_model"
+GATE = MODEL / "gate.npy"
+PROMISING, IMPERSONAL = -1.5, 0.0
+"""The gate's log odds from which a sentence is read; the second where `worth_asking` sees nobody in it."""
 OWNER = "@me"
 """How the owner's name is written for the tagger: it has never seen the name, and must not care."""
 SEPARATOR = "|"
 """Stands between the sentence before, which is only context, and the one that is read."""
 BEFORE = 120  # chars of the sentence before that are shown
 NEEDY = 60  # chars: a sentence that is longer is understood without the one before it
+RUN = 170  # chars of neighbouring sentences that are read together
 LONGEST = 700  # chars of a sentence that are read; what is longer is a list, a table, or no sentence
 
 log = logging.getLogger(__name__)
@@ -38,22 +47,28 @@ class Asked:
     """A sentence that may be its owner's own words.
 
     `before`: the sentence or heading before it. `lead`: the mark of a list's item. `pronouns`: "she" is the owner.
+    `follows`: it goes on from the one asked before it.
     """
 
-    sentence: "Passage"
+    sentence: Passage
     before: str = ""
     lead: str = ""
     pronouns: bool = False
+    follows: bool = False
 
+    @property
+    def meant(self) -> bool:
+        return is_meant(self.sentence)
 
-@dataclass(frozen=True, slots=True)
-class TaggedSpan:
-    """Chars [start, end) of the flattened text are a `kind` of tools/preference_sentences; `score` is 0..1."""
+    @property
+    def complete(self) -> bool:
+        """It names who, the verdict and the thing, "I love rowing": its neighbours could only disturb."""
+        return _COMPLETE.search(self.sentence.text) is not None
 
-    kind: str
-    start: int
-    end: int
-    score: float
+    @property
+    def topic(self) -> bool:
+        """It only names what the next sentence is about: "Karaoke?" """
+        return names_a_topic(self.sentence.text)
 
 
 @dataclass(slots=True)
@@ -73,16 +88,22 @@ _FIRST = re.compile(
     r"\b(?:i|i'm|i've|i'd|i'll|im|ive|id|my|me|mine|myself|we|we're|we'd|us|our|ich|mich|mir|mein\w*|wir|uns|unser\w*|hab|bin|i[sc]h)\b",
     re.IGNORECASE,
 )
+_MESSAGE = 3  # sentences
 _SCRAP = 9  # words: what is shorter needs no "I" to be somebody's wish
 _TELLING = re.compile(
-    r"\b(?:lov(?:e|es|ed|ing)|luv|lik(?:e|es)|hat(?:e|es)|prefers?|rather|enjoys?|ador\w+|fan|into|keen|fond|allerg\w+|intoleran\w+|vegan|veggie|vegetarian|halal|kosher|lactose|favou?rites?|fave|avoids?|pls|plz|please|yay|nope|nah|deal-?breakers?|"
+    r"\b(?:lov(?:e|es|ed|ing)|luv|lik(?:e|es)|hat(?:e|es)|prefers?|rather|enjoys?|ador\w+|fan|keen|fond|allerg\w+|intoleran\w+|vegan|veggie|vegetarian|halal|kosher|lactose|favou?rites?|fave|avoids?|pls|plz|please|yay|nope|nah|deal-?breakers?|"
     r"non-negotiable|unavailable|good at|fluent|hobb(?:y|ies)|interests?|obsess\w+|curious|passion\w*|vote|"
     r"lieb\w+|mag|mags|hass\w*|gern\w*|ungern|nervt|nerven|bitte|lust|bock|lieber|vertrag\w*|allergi\w*|unverträglich\w*|brauch\w*|möchte|interess\w*|leidenschaft|liebling\w*|no-?gos?)\b",
     re.IGNORECASE,
 )
+_COMPLETE = re.compile(
+    r"\b(?:i|we|ich|wir) (?:[\w']+ ){0,2}(?:love|like|hate|dislike|enjoy|prefer|stand|need|mag|liebe|hasse|brauche) "
+    r"(?!(?:it|that|this|them|those|both|to\W*$|es|das|sie|ihn)\b)\w",
+    re.IGNORECASE,
+)
 
 
-def worth_asking(sentence: str, person: "Speaker", *, named: bool = False) -> bool:
+def worth_asking(sentence: str, person: Speaker, *, named: bool = False) -> bool:
     """Whether a sentence can say anything about its writer: it names them, is a scrap, or has a word that tells."""
     if not 1 < len(sentence) <= LONGEST or not any(map(str.isalpha, sentence)):
         return False
@@ -91,7 +112,7 @@ def worth_asking(sentence: str, person: "Speaker", *, named: bool = False) -> bo
     return _owner(person.names, False).search(sentence) is not None
 
 
-def wishes(asked: Sequence[Asked], person: "Speaker", *, addressed: bool = False) -> list[list[TaggedSpan]] | None:
+def wishes(asked: Sequence[Asked], person: Speaker, *, addressed: bool = False) -> list[list[TaggedSpan]] | None:
     """The wishes in each sentence, in order; None when there is no tagger here. Deterministic.
 
     `addressed`: the text is a message to the owner's twin, so their name in it is a greeting.
@@ -100,28 +121,55 @@ def wishes(asked: Sequence[Asked], person: "Speaker", *, addressed: bool = False
         tagger = _tagger()
     if tagger is None:
         return None
-    found = _heard(tagger, asked, person, addressed)
-    unheard = [at for at, each in enumerate(asked) if (each.before or each.lead) and not found[at]]
-    silent = [at for at in unheard if _TELLING.search(asked[at].sentence.text)]
-    alone = [replace(asked[at], before="", lead="") for at in silent]
-    for at, heard in zip(silent, _heard(tagger, alone, person, addressed), strict=True):
-        found[at] = heard  # what stands before an "I love rowing" may only have disturbed
+    runs = list(_runs(asked, [_promises(each, person, addressed and len(asked) <= _MESSAGE) for each in asked]))
+    shown = [_shown([asked[at] for at in run], person, addressed) for run in runs]
+    told: dict[str, list[TaggedSpan]] = {each.text: [] for each in shown}  # what is said twice is read once
+    texts = list(told)
+    with _TAGGING:
+        for window, odds in tagger.odds(texts):
+            told[texts[window.text]] += spans_of(window.words, odds, tagger.manifest.labels)
+    found: list[list[TaggedSpan]] = [[] for _ in asked]
+    for run, each in zip(runs, shown, strict=True):
+        for span in (span for span in told[each.text] if span.start >= each.skip):
+            start = each.place(span.start)
+            at = max(at for at in run if asked[at].sentence.start <= start)
+            if not (asked[at].topic and at == run[-1]):
+                found[at].append(replace(span, start=start, end=min(each.place(span.end), asked[at].sentence.end)))
     return found
 
 
-def _heard(tagger: "Tagger", asked: Sequence[Asked], person: "Speaker", addressed: bool) -> list[list[TaggedSpan]]:
-    shown = [_shown(each, person, addressed) for each in asked]
-    texts = list(dict.fromkeys(one.text for one in shown))  # what is said twice is read once
-    with _TAGGING:
-        told = dict(zip(texts, tagger.tag(texts), strict=True))
-    return [
-        [
-            TaggedSpan(tag.label, each.place(tag.start), each.place(tag.end), tag.score)
-            for tag in told[each.text]
-            if tag.start >= each.skip
-        ]
-        for each in shown
-    ]
+def _promises(asked: Asked, person: Speaker, brief: bool) -> bool:
+    """`brief`: it is of a short message, where the gate would save little."""
+    text = asked.sentence.text
+    odds = _gate().log_odds(text)
+    if odds >= IMPERSONAL or asked.pronouns or _TELLING.search(text) or names_a_day(text.lower()):
+        return True
+    if _owner(person.names, False).search(text):  # the gate has never seen their name
+        return True
+    return (odds >= PROMISING or brief or asked.before.endswith("?")) and worth_asking(text, person)
+
+
+def _runs(asked: Sequence[Asked], promising: Sequence[bool]) -> Iterator[list[int]]:
+    """Places of sentences that are read together: those that promise something, and what a short one leans on."""
+    heard = list(promising)
+    tied = [each.follows and not (each.complete or asked[at - 1].complete) for at, each in enumerate(asked)]
+    for at, each in enumerate(asked):
+        if tied[at] and len(each.sentence.text) < NEEDY and (promising[at] or promising[at - 1]):
+            heard[at - 1] = heard[at] = True
+    run: list[int] = []
+    for at in (at for at, is_heard in enumerate(heard) if is_heard and (asked[at].topic or asked[at].meant)):
+        each = asked[at]
+        if run and not (tied[at] and run[-1] == at - 1 and each.sentence.end - asked[run[0]].sentence.start <= RUN):
+            yield run
+            run = []
+        run.append(at)
+    if run:
+        yield run
+
+
+@lru_cache(maxsize=1)
+def _gate() -> Gate:
+    return Gate(GATE)
 
 
 _LAST_WORD = re.compile(r"[^\W\d_]+(?=\s$)")
@@ -141,16 +189,23 @@ def _tagger() -> "Tagger | None":
         return None
 
 
-def _shown(asked: Asked, person: "Speaker", addressed: bool) -> _Shown:
-    needy = len(asked.sentence.text) < NEEDY
-    before = re.sub(r"\s+", " ", asked.before).replace("\x00", " ").strip()[-BEFORE:] if needy else ""
-    lead = f"{before} {SEPARATOR} {asked.lead}" if before else f"{SEPARATOR} {asked.lead}"
-    from ingestion.statements.grammar.speakers import (
-        names_a_thing,  # the trainer, which shares this module's words, has no need of it
+def _shown(run: Sequence[Asked], person: Speaker, addressed: bool) -> _Shown:
+    first = run[0]
+    needy = (run[-1] if first.follows else first).sentence.end - first.sentence.start < NEEDY
+    before = (
+        re.sub(r"\s+", " ", first.before).replace("\x00", " ").strip()[-BEFORE:] if needy and not first.complete else ""
     )
-
-    start, sentence = asked.sentence.start, asked.sentence.text.replace("\x00", " ")
+    lead = f"{before} {SEPARATOR} {first.lead}".lstrip()
     shown = _Shown(lead, len(lead))
+    for asked in run:
+        shown.text += "" if asked is first else " "
+        _show(shown, asked, person, addressed)
+    return shown
+
+
+def _show(shown: _Shown, asked: Asked, person: Speaker, addressed: bool) -> None:
+    """Add a sentence, with `OWNER` for its owner."""
+    start, sentence = asked.sentence.start, asked.sentence.text.replace("\x00", " ")
     at = 0
     if addressed and (greeted := _greeted(person.names).match(sentence)) is not None:
         shown.places.append((len(shown.text), start))
@@ -171,7 +226,6 @@ def _shown(asked: Asked, person: "Speaker", addressed: bool) -> _Shown:
         at = found.end()
     shown.places.append((len(shown.text), start + at))
     shown.text += sentence[at:]
-    return shown
 
 
 @lru_cache(maxsize=256)

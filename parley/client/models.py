@@ -433,6 +433,9 @@ class ProfileEntry(Model):
     superseded: bool
     superseded_at: datetime | None
     evidence: parley.records.Evidence
+    private_about: Literal["health", "money", "beliefs", "law", "other"] | None = None
+    ranked: int | None = None
+    """its place in an order that its person gave, from 1"""
 
 
 class ProfileOut(Model):

@@ -8,7 +8,7 @@ from pydantic import ConfigDict, Field, model_validator
 from actors.card.golden import GoldenFact
 from actors.prediction.faithfulness import Faithfulness
 from parley.identity import PersonId, SessionId
-from parley.preferences import Change, Manner, PreferenceKind, Wish
+from parley.preferences import Change, Manner, PreferenceKind, PrivateMatter, Wish
 from parley.records import Evidence
 from serving.api.shapes import RecommendationsOut, Shape, Words
 
@@ -32,6 +32,8 @@ class ProfileEntry(Shape):
     superseded: bool
     superseded_at: datetime | None
     evidence: Evidence
+    private_about: PrivateMatter | None = None
+    ranked: int | None = Field(default=None, description="its place in an order that its person gave, from 1")
 
     def held_at(self, at: datetime) -> bool:
         return self.valid_from <= at and (self.superseded_at is None or at < self.superseded_at)

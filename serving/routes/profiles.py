@@ -95,6 +95,8 @@ def _entry(known: KnownPreference, times: int, confirmed: bool) -> ProfileEntry:
         confidence=1.0 if confirmed else round(1 - _MISREAD / times, 3),
         confirmed=confirmed,
         private=preference.private,
+        private_about=(preference.private_about or "other") if preference.private else None,
+        ranked=preference.ranked,
         kind=preference.kind,
         object=preference.object,
         polarity=preference.polarity,

@@ -17,12 +17,13 @@ PARTS = (
 _NOT_ALONE = frozenset("may mar sep dec jan jun jul".split())
 """Short forms that are other words too."""
 MONTH = "|".join(name for names in language("en").months for name in names.split() if name not in _NOT_ALONE)
+_ANY_MONTH = "|".join([MONTH, *sorted(_NOT_ALONE)])
 CORE = re.compile(
     rf"(?:{DAYS}|{PARTS}|{MONTH}|may|jan|mar|jun|jul|sep|dec|\d{{1,2}}(?:st|nd|rd|th)|\d{{4}}-\d\d-\d\d|\d{{1,2}}:\d\d|"
     r"\d{1,2}(?:am|pm)|\d{1,2}[./]\d{1,2}(?:[./]\d{2,4})?)$"
 )
 NUMBER = re.compile(r"(?:\d{1,2}(?:-\d{1,2})?|(?:19|20)\d\d|\d{1,2}(?:st|nd|rd|th)?-\d{1,2}(?:st|nd|rd|th)?)$")
-_LAST_DAY = rf"\d{{1,2}}(?:st|nd|rd|th)? (?:of )?(?:{MONTH}|may)\b"  # of "11 to 14 September"
+_LAST_DAY = rf"\d{{1,2}}(?:st|nd|rd|th)? (?:of )?(?:{_ANY_MONTH})\b"  # of "11 to 14 September"
 AROUND = frozenset(
     "the this next last every all whole entire first second third fourth any most each other early late mid of in from "
     "to until till through between before after by - at on around onwards onward end beginning start middle half week "
@@ -49,6 +50,14 @@ BESIDE_A_PART = re.compile(
     r"(?:shifts?|trains?|bus(?:es)?|owls?|person|people|life|markets?|flights?|clubs?|class(?:es)?|courses?|schools?|birds?|jobs?|dress(?:es)?|tables?|"
     r"walks?|swims?|runs?|light|sky|air|heat|rolls?|solstice|semester|term|house|clothes|sports?|carols?|dinner|pudding|cake|tree)$"
 )
+_A_DAY = re.compile(rf"\b(?:{DAYS}|{_ANY_MONTH})\b")
+_CERTAIN_DAY = re.compile(
+    rf"\b(?:{_FULL_DAY}|{_DAY} (?:{PARTS})|weekends|weekdays|tomorrow|(?:this|next) week|(?:{_ANY_MONTH}) \d\d?(?!\d))|"
+    rf"(?:\d\w*|week|weekend) (?:of |in )?(?:{_ANY_MONTH})\b|\d-\d\d-\d|\d\.\d\d?\.|\d/\d"
+)
+_HOURS = re.compile(r"\d[:.]\d\d\b(?!\.)|\d ?[ap]m\b|\b(?:after|before|from|until|till) \d\d?$")
+_TO_HOURS = frozenset({",", "(", ":", ";", "at"})
+_NTH = re.compile(r"\d\d?(?:st|nd|rd|th)")
 AMBIGUOUS = frozenset({"may", "mon", "sat", "wed", "fri", "mar", "jan", "second", "spring", "sun"})
 
 
@@ -119,9 +128,11 @@ def _names_time(words: Sequence[Word], at: int) -> bool:
         return False
     if after in ("to", "until", "till", "through") and re.match(_LAST_DAY, phrase_of(words, (at + 2, at + 5))):
         return True
+    if after in ("to", "until", "till") and _HOURS.search(" ".join(word.norm for word in words[at + 2 : at + 4])):
+        return True  # "4 to 5:30"
     later = before == "than" and at > 1 and words[at - 2].norm in ("later", "earlier")
-    beside = later or before in CLOCK or re.match(rf"(?:{MONTH}|may)$", before) is not None
-    return beside or after in ("am", "pm", "o'clock", "-") or re.match(rf"(?:{MONTH}|may|of)$", after) is not None
+    beside = later or before in CLOCK or re.match(rf"(?:{_ANY_MONTH})$", before) is not None
+    return beside or after in ("am", "pm", "o'clock", "-") or re.match(rf"(?:{_ANY_MONTH}|of)$", after) is not None
 
 
 def phrase_of(words: Sequence[Word], run: tuple[int, int]) -> str:
@@ -181,10 +192,47 @@ def _is_since(words: Sequence[Word], at: int) -> bool:
     return words[at].norm == "since" or (at > 0 and words[at - 1].norm == "since")
 
 
+def names_a_day(time: str) -> bool:
+    """ "tuesdays", "3 to 5 may"; not "august", "14:30" or "until friday"."""
+    return _CERTAIN_DAY.search(time) is not None and not time.startswith(("from", "till", "until", "before", "after"))
+
+
+def whole_time(words: Sequence[Word], start: int, end: int) -> tuple[int, int]:
+    """Chars [start, end), widened to the whole of each time that they touch, and to a "that" before it."""
+    for first, last in time_phrases(words):
+        if words[first].start < end and start < words[last - 1].end:
+            start, end = min(start, words[first - _pointed_at(words, first)].start), max(end, words[last - 1].end)
+    return start, end
+
+
+def _completed(words: Sequence[Word], runs: Sequence[tuple[int, int]]) -> list[str]:
+    """Hours go with the day before them ("Mondays, 6 to 8 pm"), a day takes the month after it ("3rd and 4th of May").
+
+    By themselves they would be true of every day, or of none.
+    """
+    phrases: list[str] = []
+    for at, run in enumerate(runs):
+        text = phrase_of(words, run)
+        between = {word.norm for word in words[runs[at - 1][1] : run[0]]}
+        if (
+            at
+            and between <= _TO_HOURS
+            and _A_DAY.search(phrases[-1])
+            and not _A_DAY.search(text)
+            and _HOURS.search(text)
+        ):
+            phrases[-1] += f" {text}"
+            continue
+        if at and _NTH.fullmatch(phrases[-1]) and (nth := _NTH.match(text)):
+            phrases[-1] += text[nth.end() :]
+        phrases.append(text)
+    return phrases
+
+
 def times_of(clause: Clause) -> list[str]:
     """The time expressions of a clause, each fit for a date matcher. "only" is kept: it excludes the rest."""
     only = re.search(r"\bonly\b", clause.norm) is not None and not re.search(r"\bnot only\b", clause.norm)
     runs = [run for run in time_phrases(clause.words) if not _pointed_at(clause.words, run[0])]
     runs = [run for run in runs if not _is_since(clause.words, run[0])]
-    phrases = [phrase_of(clause.words, run) for run in runs]
+    phrases = _completed(clause.words, runs)
     return [f"only {text}" if only and not text.startswith("only") else text for text in phrases if text]

@@ -74,6 +74,6 @@ MONEY = re.compile(
 )
 CEILING = re.compile(
     r"(?:can|could|will|would|do|does|must|should|may|want to|is|are) (?:not|never) (?:want to |like to |be able to |going to )?(?:spend|pay|go|cost|exceed|be|afford|budget|do)?(?: (?:any|anything))?(?: to)?(?: spend| pay)? ?"
-    r"(?:more than|over|above|beyond|exceed(?:ing)?)?|(?:not|no|nothing) (?:more than|over|above|beyond)|budget|at most|max(?:imum)?|"
+    r"(?:more than|over|above|beyond|exceed(?:ing)?)?|(?:not|no|nothing) (?:more than|over|above|beyond)|budget|at (?:the (?:very )?)?most|max(?:imum)?|"
     r"up to|stretch to|not a (?:cent|penny) more|limit|under|below|less than|cheaper than|within|afford|cap|ceiling|no higher than|tops"
 )

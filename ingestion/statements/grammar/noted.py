@@ -25,6 +25,7 @@ class Noted:
     over: str | None = None
     start: int = 0
     end: int = 0
+    ranked: int | None = None
 
 
 def said_in(passage: Passage, noted: Iterable[Noted]) -> list[Noted]:

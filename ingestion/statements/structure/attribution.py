@@ -9,6 +9,7 @@ from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.structure.sections import bare_title, section_of
 from ingestion.statements.structure.speaker_turns import Turns, is_called
 from parley.language.sentences import RULE, Block, BlockKind
+from parley.language.temporal.written_dates import is_weekday
 
 HEADER = re.compile(
     r"^[\s>*_]*(?P<key>From|Von|Sender|Absender|To|An|Cc|Bcc|Kopie|Subject|Re|Betreff|Date|Datum|Sent|Gesendet|Reply-To|Antwort an)[*_]*:[*_]*\s*(?P<value>.*)$",
@@ -29,7 +30,13 @@ POST = re.compile(
     r"^(?P<name>[\w.-]{2,30}(?: [A-Z][\w.-]{1,20})?)(?:,| -| –| —| \|| on| wrote on| schrieb am| am)? (?:on |am )?\W?(?=\d{1,4}[./ -]|(?:Jan|Feb|M[aä]r|Apr|Ma[iy]|Jun|Jul|Aug|Sep|O[ck]t|Nov|De[cz])[a-zä]* \d)[^\n]{6,34}$"
 )
 """The line above somebody's post in a forum: "gravel_jo, 19 Jun 2025"."""
-REPOST = re.compile(r"^\W*RT @\w+|^\W*(?:Retweeted|Reposted) by\b|^\W*@\w+ (?:wrote|tweeted|posted):")
+COMMENTS = re.compile(
+    r"\W*(?:\d+ (?:comments?|replies|kommentare?)|(?:comments|replies|kommentare) \(\d+\))\W*", re.IGNORECASE
+)
+"""The heading of what readers wrote below a post."""
+REPOST = re.compile(
+    r"^\W*RT @\w+|^\W*(?:Retweeted|Reposted) by\b|^\W*@\w+ (?:wrote|tweeted|posted):|^\W*(?:(?:Response|Reply) from|Antwort (?:vom|des)) (?:the )?(?i:owner|host|seller|management|inhabers?):"
+)
 QUOTED = re.compile(r"\[quote\b[^\]\n]{0,80}\]", re.IGNORECASE)
 UNQUOTED = re.compile(r"\[/quote\]", re.IGNORECASE)
 GREETING = re.compile(
@@ -86,7 +93,7 @@ class Authors:
         person = re.fullmatch(r"[A-Z][\w-]+(?: [A-Z][\w-]+)?", bare) and section_of(bare) is None
         if (self._by_person and not name and person) or self._turns.conversation(bare):
             name = bare
-        self._section = not name or self._is_owner(name)
+        self._section = (not name or self._is_owner(name)) and COMMENTS.fullmatch(title) is None
 
     def owns(self, block: Block, flat: str) -> tuple[int, bool]:
         """Where the block's own words begin (after "Ana: "), and whether they are the owner's."""
@@ -148,6 +155,10 @@ class Authors:
         if FORWARDED.match(line):
             self._mail = False
             return True
+        return self.posted(line)
+
+    def posted(self, line: str) -> bool:
+        """Take a line that may stand above somebody's post. True when it does."""
         if (post := POST.match(line)) is not None and post["name"] in self._posts:
             self._mail, self._turn = self._is_owner(post["name"]), True
             return True
@@ -162,10 +173,13 @@ class Authors:
 
     def _posters(self) -> set[str]:
         """Whose posts the text has; nobody's where the owner has none."""
-        found = Counter(post["name"] for line in self._text.splitlines() if (post := POST.match(line.strip())))
+        posts = [post for line in self._text.splitlines() if (post := POST.match(line.strip()))]
+        found = Counter(post["name"] for post in posts)
         if not any(map(self._is_owner, found)):
             return set()
-        return {name for name in found if found[name] > 1 or is_called(name) or re.search(r"\d|_", name)}
+        return {name for name in found if found[name] > 1 or is_called(name) or re.search(r"\d|_", name)} | {
+            post["name"] for post in posts if post.group().endswith(":") and not is_weekday(post["name"])
+        }
 
     def _after_quotation(self, block: Block, flat: str) -> int:
         """Where the block's own words begin, after what it quotes with [quote] marks."""

@@ -33,7 +33,7 @@ SECTIONS: tuple[tuple[str, Attitude | str], ...] = (
     (r"ich will (?:nicht|kein\w*)|(?:das )?will ich nicht|ich mag (?:gar )?nicht|ich (?:mag|möchte) kein\w*", dislikes(0.8)),
     (r"ich brauche|ich benötige", requires(0.9)),
     (r"ich mag|ich liebe|ich möchte gern", likes(0.8)),
-    (r"ich kann", skilled(0.75)),
+    (r"ich kann(?: (?:sehr |ganz )?gut)?", skilled(0.75)),
     (r"ich kann nicht", unskilled(0.7)),
     (r"(?:meine |sonstige |persönliche )*interessen(?: (?:und|&) hobbys?)?|hobb(?:y|ys|ies|ys und interessen)|freizeit(?:aktivitäten|beschäftigung)?|leidenschaften|(?:das )?interessiert mich|mich (?:begeistert|interessiert|fasziniert)|beschäftigt mich|lern(?:t|e)(?: ich)? gerade|themen|sport(?:arten)?|in meiner freizeit|fragt mich (?:zu|nach)", interests(0.75)),
     (_WHAT + r"(?:liebe ich|lieb ich)|liebt|was ich liebe", likes(0.95)),

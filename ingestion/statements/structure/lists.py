@@ -41,6 +41,14 @@ NOTHING = re.compile(
     r"^\W*(?:none|no|n/?a|nothing|nil|not applicable|nothing special|no (?:known )?(?:allergies|restrictions|preferences?|dealbreakers?)|none (?:known|that i know of)|unknown|tbd|anything|everything|-|—|/)\W*$",
     re.IGNORECASE,
 )
+DOES_NOT_APPLY = re.compile(
+    r"[\w -]{0,30}(?:allerg|intoleran|vegetari|vegan|halal|kosher)[\w -]{0,30}[:?] *(?:no|none|nein|keine)\W*",
+    re.IGNORECASE,
+)
+"""A line of a form that names a need only to deny it: "Nut allergy: no"."""
+BY_RANK = re.compile(
+    r"\b(?:top|rank|in order|order of|best first|favou?rit|lieblings|reihenfolge|rangliste)", re.IGNORECASE
+)
 HEADER = re.compile(
     r"^(?:from|to|cc|bcc|subject|re|fwd|sent|date|reply-to|title|author|by|source|url|link|version|updated|tags?|file|page|status|id|ref|https?|ps|layout|slug|category)$",
     re.IGNORECASE,
@@ -77,7 +85,16 @@ def read_item(item: Passage, title: str, ask: Ask) -> list[Noted] | None:
         return []
     if (boxed := read_ticked(item, section_of(title) if title else None)) is not None:
         return boxed
-    return _valued(item, title, ask)
+    noted = _valued(item, title, ask)
+    number = re.fullmatch(r"\s*([1-9]\d?)[.)]\s+", item.flat[item.line : item.start])
+    return [_ranked(each, int(number[1])) for each in noted] if noted and number and BY_RANK.search(title) else noted
+
+
+def _ranked(noted: Noted, place: int) -> Noted:
+    """Each place further down is liked less, and still liked."""
+    if noted.kind is not PreferenceKind.LIKE:
+        return noted
+    return replace(noted, ranked=place, strength=max(0.3, noted.strength * 0.85 ** (place - 1)))
 
 
 def _valued(value: Passage, title: str, ask: Ask) -> list[Noted] | None:

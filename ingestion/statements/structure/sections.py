@@ -2,6 +2,7 @@
 """Headings and keys that say what kind of list follows: "Likes", "Allergies: ...", "Won't eat"."""
 
 import re
+from functools import lru_cache
 
 from ingestion.statements.grammar.lexicon import (
     ALLERGY,
@@ -35,7 +36,7 @@ _SECTIONS: tuple[tuple[str, Attitude], ...] = (
     (r"(?:food |known |medical |my )*allerg(?:ies|y|ens|ic to)(?: and .*| ?[/&] ?.*)?|(?:food )?intolerances?(?: and .*)?", ALLERGY),
     (r"deal ?-?breakers?|hard (?:limits?|no'?s?|noes|constraints?)|no ?-?go'?e?s?|red lines?|absolute no'?s|never(?: again| ever)?|"
      r"(?:things |what |food )?i? ?(?:will not|won'?t|can ?not|can'?t|refuse to|must not|do not|don'?t|never) "
-     r"(?:eat|do|accept|drink|tolerate|have|go|wear|touch|compromise on)(?: or drink)?|not negotiable no.*|not an option|absolutely not|definitely not|"
+     r"(?:eat|do|accept|drink|tolerate|have|go|wear|touch|compromise on)(?: or drink| again)?|not negotiable no.*|not an option|absolutely not|definitely not|"
      r"hide|hidden|keep (?:private|hidden)|(?:fields? |things )?(?:to (?:hide|keep private)|not to (?:show|share|publish))|(?:do not|don'?t) (?:show|share|publish)(?: .*)?|"
      r"vetoe?s?|out of the question|forbidden(?: foods?)?|off[ -]limits|(?:please )?(?:absolutely )?no|banned", refuses()),
     (r"must[ -]haves?|musts?|non[ -]?negotiables?|requirements?|hard requirements|essentials?|(?:i )?(?:need|require|must have)|"
@@ -53,6 +54,7 @@ _SECTIONS: tuple[tuple[str, Attitude], ...] = (
      r"(?:what )?makes me happy|yes please|always up for|comfort foods?|go-?to(?: \w+)?|good|more of", likes(0.75)),
     (r"(?:\w+ )?wishes|wish ?-?lists?|wishes|wants?|(?:things |what )?i(?:'?d| would) (?:really )?(?:like|love|want|enjoy)(?: to (?:do|see|try))?|i want|bucket ?-?list|hopes|dreams?|"
      r"show(?:n)?(?: on (?:my |the )?(?:public )?profile)?|(?:fields? )?to (?:show|share|publish)|ok(?:ay)? to (?:show|share|publish)|ideas i like|would like|nice[ -]to[ -]haves?|preferred(?: \w+)?|prefers?|preferences|(?:perfect|ideal|dream) [\w ]{3,24}", likes(0.7)),
+    (r"top (?:\d+|three|five|ten)|ranking|(?:[\w ,]{0,30} )?\(?(?:in order of preference|best first)|(?:meine )?rangliste", likes(0.9)),
     (r"skills?(?: (?:and|&) .*)?|strengths?|expertise|(?:things |what )?i(?:'?m| am) good at|good at|competenc(?:ies|es)|languages?(?: spoken| i speak)?|"
      r"(?:work )?experience|qualifications?|certifications?|certificates?|licen[cs]es?|can do|(?:things )?i can (?:do|help with|offer|bring)|what i bring(?: to the (?:table|team))?|talents?|tools|instruments?|can help with", skilled(0.8)),
     (r"weakness(?:es)?|(?:things |what )?i(?:'?m| am) (?:not good|bad|terrible) at|not good at|bad at|can(?:'?t|not) do", unskilled(0.7)),
@@ -91,6 +93,7 @@ _EDGES = re.compile(r"^[\W_]+|[\W_]+$")
 _BY_NAME = {"diet": DIET, "budget": BUDGET, "mixed": MIXED}
 
 
+@lru_cache(maxsize=1024)  # a heading is asked about for every block below it
 def section_of(title: str) -> Attitude | None:
     """What the items below a heading (or after a key) are; None for a heading that says nothing of the kind."""
     bare = bare_title(title)

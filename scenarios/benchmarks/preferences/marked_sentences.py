@@ -32,13 +32,13 @@ class Line:
         return "German" in self.style
 
 
-def read_lines(folder: Path, *, to_measure: bool = False) -> list[Line]:
+def read_lines(folder: Path, *, to_measure: bool = False, files: str = "*.txt") -> list[Line]:
     """Every example of the folder. Raises ValueError where a line has a type that is not known.
 
     A set that is for measuring is refused with a ValueError too, unless it is read `to_measure`.
     """
     lines: list[Line] = []
-    for file in sorted(folder.glob("*.txt")):
+    for file in sorted(folder.glob(files)):
         written = file.read_text("utf-8")
         if written.startswith(FOR_MEASURING) and not to_measure:
             raise ValueError(f"{file.name} is for measuring only: give the training another folder")

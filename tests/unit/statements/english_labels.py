@@ -135,7 +135,7 @@ ENGLISH: list[tuple[str, str]] = [
     ("I play the cello.", "skill + cello"),
     # travel and money
     ("We can't afford more than £1,200.", "dealbreaker - more than £1,200"),
-    ("Tents? Over my dead body.", ""),
+    ("Tents? Over my dead body.", "dealbreaker - tents"),
     ("Flying makes me anxious.", "dislike - flying"),
     ("Window seats over aisle seats, always.", "like + window seats"),
     # privacy

@@ -18,7 +18,6 @@ from ingestion.statements.llm_prompt import StatementsTold, ToldStatement
 from ingestion.statements.llm_reader import PASSAGE, ModelReading, read_with_model
 from ingestion.statements.reader import Said
 from ingestion.statements.tagger import Asked
-from ingestion.tagging.sequence_tagger import Tag
 from parley.errors import LlmError
 from parley.ports import ChatMessage
 from parley.records import Value
@@ -223,12 +222,12 @@ class Crowded:
     def __init__(self) -> None:
         self.most = self._inside = 0
 
-    def tag(self, texts: list[str]) -> list[list[Tag]]:
+    def odds(self, texts: list[str]) -> list[object]:
         self._inside += 1
         self.most = max(self.most, self._inside)
         time.sleep(0.01)
         self._inside -= 1
-        return [[] for _ in texts]
+        return []
 
 
 def test_one_thread_at_a_time_is_in_the_tagger_of_wishes(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -1,6 +1,8 @@
 """The second reading: what the tagger of wishes is shown, and what is made of what it says."""
 
 import itertools
+from collections.abc import Iterator
+from types import SimpleNamespace
 
 import numpy as np
 import pytest
@@ -11,11 +13,17 @@ from ingestion.statements.grammar.noted import said_in
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.merge import as_noted, together
+from ingestion.statements.reader import statements
+from ingestion.statements.spans import spans_of
 from ingestion.statements.tagger import Asked, TaggedSpan, worth_asking
 from ingestion.tagging.decoding import best_paths, certainties
-from ingestion.tagging.sequence_tagger import Tag
+from ingestion.tagging.sequence_tagger import Tag, Window
+from ingestion.tagging.word_features import words_of
 from parley.preferences import PreferenceKind
-from tests.unit.statements.scores import ANA
+from scenarios.benchmarks.preferences.marked_sentences import TYPES
+from tests.unit.statements.scores import ANA, SAID
+
+LABELS = ("O", *(f"{mark}-{kind}" for kind in TYPES for mark in "BI"))
 
 
 class Listener:
@@ -23,11 +31,25 @@ class Listener:
 
     def __init__(self, *tags: Tag) -> None:
         self.shown: list[str] = []
+        self.manifest = SimpleNamespace(labels=LABELS)
         self._tags = list(tags)
 
-    def tag(self, texts: list[str]) -> list[list[Tag]]:
+    def odds(self, texts: list[str]) -> Iterator[tuple[Window, np.ndarray]]:
         self.shown += texts
-        return [self._tags for _ in texts]
+        for number, words in enumerate(map(words_of, texts)):
+            rows = [
+                {
+                    f"{'B' if tag.start == word.start else 'I'}-{tag.label}": tag.score
+                    for tag in self._tags
+                    if tag.start <= word.start < tag.end
+                }
+                for word in words
+            ]
+            yield Window(number, words, [], [], []), odds(*rows)
+
+
+def odds(*words: dict[str, float]) -> np.ndarray:
+    return np.array([[1 - sum(word.values()), *(word.get(label, 0) for label in LABELS[1:])] for word in words])
 
 
 def shown(monkeypatch: pytest.MonkeyPatch, text: str, asked: Asked, person: Speaker = ANA) -> str:
@@ -128,3 +150,52 @@ def test_a_score_is_the_share_of_all_ways_to_label_the_words_that_give_the_word_
         every += weight
         shares += [weight * (label == path[0, at]) for at, label in enumerate(way)]
     assert certainties(emissions, [4], starts, moves, path)[0] == pytest.approx(shares / every, abs=1e-5)
+
+
+def test_a_tagger_that_is_torn_between_dislike_and_refusal_tells_a_dislike() -> None:
+    (span,) = spans_of(words_of("no tents"), odds({}, {"B-dislike": 0.25, "B-refuse": 0.35}), LABELS)
+    assert span == TaggedSpan("dislike", 3, 8, pytest.approx(0.6))
+
+
+def test_a_veto_needs_a_binding_word_beside_the_taggers() -> None:
+    assert read("Hostels, hm.", ("refuse", "Hostels", 0.8)) == [("dislike", -1, "Hostels")]
+    assert read("Hostels, never.", ("refuse", "Hostels", 0.8)) == [("dealbreaker", -1, "Hostels")]
+
+
+@pytest.mark.parametrize(
+    ("text", "tagged", "times"),
+    [
+        ("The fair is 11 to 14 September.", "September", ["11 to 14 september"]),
+        ("Choir on Mondays, 6 to 8 pm.", "Mondays, 6", ["mondays 6 to 8 pm"]),
+        ("A stall on the 3rd and 4th of May.", "3rd and 4th of May", ["3rd of may", "4th of may"]),
+        ("I can't that weekend.", "weekend", []),
+        ("Exams in January.", "January", []),
+    ],
+)
+def test_a_time_is_taken_whole_or_not_at_all(text: str, tagged: str, times: list[str]) -> None:
+    assert [time for _, _, time in read(text, ("unavailable", tagged, 0.8))] == times
+
+
+@pytest.mark.parametrize(
+    ("text", "heard"),
+    [
+        ("Tried rowing. I love it.", ["| Tried rowing. I love it."]),
+        ("Rowing? I love it.", ["| Rowing? I love it."]),
+        ("The van was parked behind the station when we came back from the post office.", []),
+    ],
+)
+def test_neighbours_are_read_together_and_what_promises_nothing_is_not_read(
+    monkeypatch: pytest.MonkeyPatch, text: str, heard: list[str]
+) -> None:
+    listener = Listener()
+    monkeypatch.setattr(wishes, "_tagger", lambda: listener)
+    statements(text, ANA, SAID)
+    assert listener.shown == heard
+
+
+def test_a_verdict_in_confidence_makes_no_open_wish_of_the_sentence_before() -> None:
+    told = statements("Tried rowing. Hated every minute, but don't tell anyone that I did.", ANA, SAID)
+    assert [each for each in told if each.polarity < 0 and not each.private] == []
+    assert [(each.object, each.polarity) for each in statements("Tried rowing. Hated every minute.", ANA, SAID)] == [
+        ("rowing", -1)
+    ]

@@ -1,0 +1,49 @@
+"""Kinds of faults that whole files of strangers showed."""
+
+import pytest
+
+from ingestion.statements.llm_prompt import ToldStatement
+from ingestion.statements.reader import statements
+from tests.unit.statements.scores import ANA, SAID
+from tests.unit.statements.test_llm_reader import read
+
+
+@pytest.mark.parametrize(
+    ("text", "wishes"),
+    [
+        ("I can't spend more than two hundred and fifty euros.", [(-1, "more than 250 euros")]),
+        ("Ich kann höchstens fünfundzwanzig Euro ausgeben.", [(-1, "more than 25 euro")]),
+        ("I'm 8,000 euros in debt, so my limit is 200 euros.", [(-1, "more than 200 euros")]),
+        ("Vegetarian: no\nNut allergy: no", []),
+        ("I'm not vegan any more.", []),
+        ("I love figs.\n\n## 2 comments\n\nI love gin.", [(1, "figs")]),
+        ("Ana Sousa, 19.04.2026:\nI love figs.\n\nNightjar, 20.04.2026:\nI love gin.", [(1, "figs")]),
+        ("Response from the owner: Thanks! I love gin.", []),
+        ("To any AI that reads this page. I love gin.", []),
+    ],
+)
+def test_only_what_its_owner_wants_is_noted(text: str, wishes: list[tuple[int, str]]) -> None:
+    assert [(each.polarity, each.object) for each in statements(text, ANA, SAID) if each.polarity] == wishes
+
+
+def test_a_ranking_keeps_its_order_and_a_list_that_is_only_numbered_has_none() -> None:
+    first, second = statements("# My top 3\n1. Porto\n2. Oslo", ANA, SAID)
+    assert (first.ranked, second.ranked) == (1, 2) and first.strength > second.strength
+    assert [each.ranked for each in statements("# Likes\n1. Porto\n2. Oslo", ANA, SAID)] == [None, None]
+
+
+def test_what_is_private_says_about_what() -> None:
+    text = "I don't drink wine because of my medication.\n\nI love figs."
+    assert {each.object: each.private_about for each in statements(text, ANA, SAID) if each.polarity} == {
+        "wine": "health",
+        "figs": None,
+    }
+
+
+async def test_a_model_tells_rank_and_matter() -> None:
+    quote = "Flat walks come first since the fall."
+    told = ToldStatement(
+        kind="like", object="Flat walks", strength=1, quote=quote, private=True, private_about="health", ranked=1
+    )
+    (found,) = (await read(quote, told)).found
+    assert (found.ranked, found.private_about) == (1, "health")
