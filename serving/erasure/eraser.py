@@ -166,6 +166,8 @@ class Eraser:
             receipt.remains.append("A file that somebody else has handed in too, as theirs.")
         if pending.person and (REPOSITORY / settings.ingestion.watch / pending.person).exists():
             receipt.remains.append("The files in the watched folder, which Parley only reads.")
+        if settings.s3.bucket and receipt.removed["originals"]:
+            receipt.remains.append("What the bucket's storage keeps of deleted objects, until it compacts its disks.")
         if settings.mem0_api_key is not None:
             receipt.remains.append("What Mem0 Cloud keeps of deleted memories, by its own terms.")
         if pending.gone and pending.person:

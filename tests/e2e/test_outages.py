@@ -184,5 +184,6 @@ def test_export_backup_and_erasure_follow_files_into_the_bucket(
     back_up(Settings(state=home.state, s3=storage.settings), tmp_path / "backup")
     with tarfile.open(tmp_path / "backup") as archive:
         assert archive.extractfile(f"originals/{sha256[:2]}/{sha256}").read() == text
-    assert owner.http.delete("/people/ida").json()["removed"]["originals"] == 1
+    receipt = owner.http.delete("/people/ida").json()
+    assert receipt["removed"]["originals"] == 1 and "bucket" in receipt["remains"][0]
     assert not storage.holds("boots")
