@@ -26,8 +26,8 @@ class Person(HttpUser):
         self.uid, self.dish = f"load-{_run}-{number}", DISHES[number % len(DISHES)]
         self.client.put(f"/people/{self.uid}", json={"name": f"Person {number}"}, name="/people/{uid}")
         self.hand_in(f"I love {self.dish}.")
-        self.group = _groups.setdefault(number // GROUP, [])
-        self.group.append(self.uid)
+        self.fellows = _groups.setdefault(number // GROUP, [])
+        self.fellows.append(self.uid)
 
     @task(20)
     def chat(self) -> None:
@@ -50,7 +50,7 @@ class Person(HttpUser):
 
     @task(1)
     def decide(self) -> None:
-        people = list(self.group)
+        people = list(self.fellows)
         self.client.put(f"/projects/{self.uid}", json={"title": "Lunch", "members": people}, name="/projects/{id}")
         issues = [{"name": "dish", "options": [{"id": dish, "label": dish} for dish in DISHES]}]
         asked = {"project": self.uid, "question": "What do we eat?", "participants": people, "issues": issues}
