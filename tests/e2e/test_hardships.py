@@ -12,6 +12,8 @@ from http.client import HTTPResponse
 from pathlib import Path
 
 import pytest
+from websockets import ConnectionClosedError
+from websockets.sync.client import connect
 
 from parley.settings import REPOSITORY
 from tests.e2e.conftest import NAMELESS
@@ -76,6 +78,13 @@ def test_a_body_without_end_is_refused_and_hung_up_on(owner: Visitor, home: Hous
             answer.begin()
             assert answer.status == 413 and json.load(answer)["what_to_do"]
     wait_for(lambda: not any((home.state / "arriving").iterdir()), "nothing is left of it")
+
+
+def test_a_websocket_that_sends_more_than_may_wait_is_closed(owner: Visitor, home: House) -> None:
+    with connect(f"ws{home.url[4:]}/twin/{owner.person('dan')}/ws", proxy=None) as client:
+        client.send(" " * (3 << 20))
+        with pytest.raises(ConnectionClosedError, match="Too much waits"):
+            client.recv(90)
 
 
 def test_clients_that_fall_silent_hold_up_nobody_and_leave_nothing(owner: Visitor, home: House) -> None:
