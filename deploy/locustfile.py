@@ -32,7 +32,7 @@ class Person(HttpUser):
     @task(20)
     def chat(self) -> None:
         with self.measured("a whole answer"):
-            asked = {"session_id": "load", "message": "What food do I like?"}
+            asked = {"session_id": "load", "message": "What do you like to eat?"}
             told = self.client.post(f"/twin/{self.uid}/chat", json=asked, name="/twin/{uid}/chat").text
             assert self.dish in told.partition("event: done")[2], "the answer does not name the dish"
 
