@@ -17,7 +17,7 @@ services:
 
   postgres:
     image: pgvector/pgvector:pg17
-    command: ["postgres", "-c", "wal_recycle=off"]  # a segment kept for reuse keeps what was erased
+    command: ["postgres", "-c", "wal_recycle=off", "-c", "log_error_verbosity=terse"]  # old segments and errors' details keep words
     environment:
       POSTGRES_USER: parley
       POSTGRES_DB: parley

@@ -1,4 +1,4 @@
-"""Counts that all replicas share, in Redis: token buckets and places. They name nobody and are not logged to a disk."""
+"""Counts that all replicas share, in Redis: token buckets and places. They name nobody and wait for no disk."""
 
 from memory.streams import Streams
 from parley.identity import derived_id
