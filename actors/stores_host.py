@@ -12,7 +12,7 @@ from actors.ray_calls import Failed, Gone, tracing
 from actors.runtime import Actor, actor_named
 from actors.tracing import call_span
 from parley.errors import RetrievalError
-from parley.ports import Answering, Embedder, FactGraph, NewMemory, Reader, Recall
+from parley.ports import Embedder, FactGraph, NewMemory, Reader, Recall
 from parley.records import Entity, Fact, Memory
 from parley.settings import Settings
 
@@ -141,7 +141,7 @@ class RemoteGraph(_Remote):
 class RemoteReader(_Remote):
     store = "reader"
 
-    async def read(self, question: str, sentences: Sequence[str]) -> list[Answering]:
+    async def read(self, question: str, sentences: Sequence[str]) -> list[float]:
         return await self._call("read", question, list(sentences))
 
 

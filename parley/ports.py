@@ -89,19 +89,12 @@ class Embedder(Protocol):
         ...
 
 
-class Answering(Value):
-    """How much a sentence answers. `score`: what it adds to the log odds that this one does. `margin`: of its best
-    span over "no answer", in logits; None in a language that the reader has not learned.
-    """
-
-    score: float
-    margin: float | None
-
-
 class Reader(Protocol):
     """Reads sentences together with a question. Raises RetrievalError."""
 
-    async def read(self, question: str, sentences: Sequence[str]) -> list[Answering]: ...
+    async def read(self, question: str, sentences: Sequence[str]) -> list[float]:
+        """What each adds to the log odds that it is the one that answers."""
+        ...
 
 
 class NewMemory(Value):

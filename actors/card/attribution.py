@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Iterator
+from functools import lru_cache
 
 from parley.language.quotation import FIRST_PERSON, QUOTATION, called, quoted, unquoted
 from parley.records import Evidence
@@ -52,10 +53,15 @@ def by(evidence: Evidence) -> str:
 def sentences(evidence: Evidence) -> list[str]:
     """What can be told of it alone. No quotation is cut; a record is told whole, or not when a name in it talks."""
     if evidence.whose != "record":
-        return list(cut(evidence.quote))
+        return list(_cut_once(evidence.quote))
     whole = " ".join(evidence.quote.split())
     said = unquoted(whole)
     return [] if '"' in said or FIRST_PERSON.search(said) else [whole]
+
+
+@lru_cache(maxsize=4096)
+def _cut_once(text: str) -> tuple[str, ...]:
+    return tuple(cut(text))
 
 
 def cut(text: str) -> Iterator[str]:

@@ -3,13 +3,17 @@
 import logging
 import re
 from collections.abc import Sequence
+from contextlib import suppress
+from dataclasses import replace
 from datetime import datetime
+from functools import partial
 from typing import Any
 
 from actors.card.card import CardFold
 from actors.card.golden import Examined, GoldenFact
 from actors.card.voice import in_voice
 from actors.chat.answers.card_sentences import Statements
+from actors.chat.answers.portrait import ABOUT_ONESELF, asks_for_portrait
 from actors.chat.corrected import as_cited
 from actors.chat.forgetting import Forgetting, Forgotten
 from actors.chat.prompt import checked, messages, quotable, usurps
@@ -89,7 +93,7 @@ class Conversation:
             await self._publish_all(message, [f"{word} " for word in forgotten.answer.split(" ")])
             return Answer(text=forgotten.answer, forgotten=forgotten)
         hearing = await self._hearing(message)
-        recalled = await self._retrieval.gather(hearing)
+        recalled = await self._recalled(hearing)
         asked = await as_of_now(self._asked(message, hearing, recalled, fold), self._meaning, fold)
         reply = await self._spoken(message, asked) or _voiced(await self._composed(asked, recalled), asked, fold)
         await self._publish_whole(message, reply)
@@ -103,7 +107,7 @@ class Conversation:
         """Asked as by its person, in a session that nobody hears and nothing keeps."""
         message = _unkept(fact.question, self._me.uid, self._ports.clock.now())
         hearing = await self._hearing(message)
-        recalled = await self._retrieval.gather(hearing)
+        recalled = await self._recalled(hearing)
         asked = await as_of_now(self._asked(message, hearing, recalled, fold), self._meaning, fold)
         spoken = await self._spoken(message, asked)
         reply = spoken or await self._composed(asked, recalled)
@@ -124,6 +128,12 @@ class Conversation:
             theirs = {project.id for project in await self._ports.people.projects_of(sender)}
             shared = frozenset(ours & (theirs | planned_by(sender)))
         return Hearing(str(payload["content"]), str(payload["session_id"]), str(message.id), sender, shared)
+
+    async def _recalled(self, hearing: Hearing) -> Recalled:
+        with suppress(RetrievalError):  # the embedder is away, which retrieval will tell
+            if await self._meaning.judge(partial(asks_for_portrait, hearing.text, self._me.name)):
+                hearing = replace(hearing, text=f"{hearing.text} {ABOUT_ONESELF}")
+        return await self._retrieval.gather(hearing)
 
     def _asked(self, message: Episode, hearing: Hearing, recalled: Recalled, fold: CardFold) -> Asked:
         return Asked(

@@ -9,10 +9,9 @@ from pydantic import Field, ValidationError
 from actors.card.attribution import borrows, by
 from actors.card.card import is_overtaken
 from actors.card.voice import voice_of
-from actors.chat.question_context import DONT_KNOW, Asked, QuestionContext, Reply, recorded
+from actors.chat.question_context import DONT_KNOW, HOUSEKEEPING, Asked, QuestionContext, Reply, recorded
 from actors.chat.reported_speech import asks
 from actors.matching.availability import zone_of
-from graph.ontology import Relation
 from parley.language.quotation import unquoted
 from parley.language.sentences import sentences
 from parley.ports import ChatMessage
@@ -42,8 +41,6 @@ _TO_OWNER = '{name} is asking. What is "private" is for {name} alone: bring it u
 _TO_GUEST = """Somebody else is asking: {asker}. You see only what {name} shared with them. Asked about health, money, \
 beliefs or a secret that the evidence does not tell, say that you would rather not say."""
 _PAGE = 200  # characters that no two people write alike
-_HOUSEKEEPING = frozenset({Relation.HAS_TWIN, Relation.AUTHORED, Relation.MENTIONS, Relation.CHATTED})
-"""Facts about files and talks: they say where something stands, never how it is with anybody."""
 
 
 def messages(asked: Asked) -> list[ChatMessage]:
@@ -67,7 +64,7 @@ def quotable(asked: Asked) -> list[Evidence]:
     which no retrieval may lose. What was only asked of the twin says nothing."""
     context = QuestionContext(asked, lambda a, b: 0.0)
     hard = (known.evidence_id for known in asked.card.current if known.preference.kind.value == "dealbreaker")
-    facts = (recorded(fact) for fact in asked.facts if fact.relation not in _HOUSEKEEPING)
+    facts = (recorded(fact) for fact in asked.facts if fact.relation not in HOUSEKEEPING)
     found = {each.id: each for each in (*facts, *context.words.evidence(hard), *asked.evidence)}
     telling = [each for each in found.values() if each.source != "chat" or not _only_asks(each.quote)]
     return sorted(_once(telling), key=_since, reverse=True)

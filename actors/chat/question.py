@@ -45,9 +45,30 @@ def _frames() -> tuple[tuple[QuestionKind, re.Pattern[str]], ...]:
 _DAY_WORDS = re.compile(r"\b(?:\w+day|weekend|week|morning|evening|afternoon|tomorrow|today|tonight|\d)\w*\b")
 
 
-def read(question: str) -> Reading:
-    """What kind of question it is, and about what; a plain fact when no frame fits."""
+_ADDRESSED = {"am i": "are you", "i": "you", "my": "your", "me": "you"}
+_OF_TASTE = ("dealbreakers", "likes", "dislikes", "skills", "judgement", "opinion")
+_OPEN = re.compile(r"(?:so |and |but )?(?:wh(?:at|en|ere|ich|o|y)|how)\b")
+
+
+def read(question: str, own: bool = False) -> Reading:
+    """What kind of question it is, and about what; a plain fact when no frame fits.
+
+    `own`: the twin's person asks, whose "do I like it?" is another's "do you like it?".
+    """
     plain = " ".join(folded(question).split())
+    reading = _framed(plain)
+    if own and reading.kind == "fact" and not re.search(r"\b(?:your?|did|was)\b", plain):
+        turned = _framed(re.sub(r"\b(?:am i|i|my|me)\b", lambda hit: _ADDRESSED[hit[0]], plain))
+        return turned if turned.kind in _OF_TASTE else reading
+    return reading
+
+
+def asks_openly(question: str) -> bool:
+    """Whether no yes or no answers it."""
+    return _OPEN.match(question.lower()) is not None
+
+
+def _framed(plain: str) -> Reading:
     for kind, expression in _frames():
         hit = expression.search(plain)
         if hit is None or not _is_meant(kind, hit, plain):
@@ -61,7 +82,7 @@ def read(question: str) -> Reading:
 def _is_meant(kind: QuestionKind, hit: re.Match[str], plain: str) -> bool:
     """Frames that are wider than their meaning: "what days of school do you remember" is not about free time."""
     if kind != "availability":
-        return True
+        return kind != "judgement" or not asks_openly(plain)
     if re.search(r"\bwhat (?:time|days?) (?:do|did|does) (?:you|your \w+) (?!prefer|have|want|like|suit|work)", plain):
         return False
     if re.search(

@@ -8,6 +8,7 @@ from actors.chat.answers.card_sentences import Statements
 from actors.chat.question import Reading, read
 from actors.matching.availability import zone_of
 from actors.matching.preference_match import Similarity
+from graph.ontology import Relation
 from memory.recall.query import first_person
 from parley.ports import ChatMessage
 from parley.preferences import KnownPreference, PreferenceCard
@@ -15,6 +16,9 @@ from parley.records import Evidence, Fact, Value
 from parley.style import StyleTally
 
 DONT_KNOW = "I don't know: I haven't said anything about that yet."
+
+HOUSEKEEPING = frozenset({Relation.HAS_TWIN, Relation.AUTHORED, Relation.MENTIONS, Relation.CHATTED})
+"""Facts about files and talks: they say where something stands, never how it is with anybody."""
 
 
 class Asked(NamedTuple):
@@ -55,7 +59,7 @@ class QuestionContext:
         self.card: PreferenceCard = asked.card
         self.question: str = asked.question
         self.own_question: str = first_person(asked.question, [asked.card.name])
-        self.reading: Reading = read(asked.question)
+        self.reading: Reading = read(asked.question, own=asked.asker == asked.card.person)
         self.said: date = asked.now.astimezone(zone_of(asked.card.timezone)).date()
         self.words = Statements(asked.card)
 

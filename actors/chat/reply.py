@@ -3,53 +3,73 @@
 What is not in the card or the evidence is not known, and is said so. The answer names only evidence that it used.
 """
 
+import re
+
 from actors.chat.answers.decisions import decided
 from actors.chat.answers.opinions import opinion, yes_or_no
-from actors.chat.answers.passages import Found, as_read, nearest, passage, unread
-from actors.chat.answers.plain_facts import asked_for, best_sentence
+from actors.chat.answers.plain_facts import asked_for
 from actors.chat.answers.portrait import portrait
 from actors.chat.answers.preferences import budget, dealbreakers, meal, past, relations, skills, tastes
-from actors.chat.answers.shortlist import shortlist
 from actors.chat.answers.time import about_time
+from actors.chat.finding import cascade
+from actors.chat.finding.telling import telling
+from actors.chat.question import asks_openly
 from actors.chat.question_context import DONT_KNOW, Asked, QuestionContext, Reply, unknown
 from actors.matching.preference_match import Similarity
 from actors.matching.similarity import Meaning
-from memory.recall.query import first_person
 from parley.ports import Reader
 
-UNRELATED = 0.15
-"""Cosine that some sentence has to reach for any to be read."""
+_PLAINLY = 8  # words up to which a question is no more than its frame
+_OF_FREE_TIME = re.compile(r"\b(?:free|availab\w+|busy|(?:have|got) time|suits?|works?|meet|make it|prefer)\b", re.I)
 
 
 async def read_and_compose(asked: Asked, meaning: Meaning, reader: Reader | None) -> Reply:
-    """As `compose`, but what the card does not answer is looked for by the reader. Raises RetrievalError."""
-    if reader is None:
-        return await meaning.judge(lambda similarity: compose(asked, similarity))
+    """From the card, or from the place that answers; "I don't know" when neither does. Raises RetrievalError."""
+    context = QuestionContext(asked, lambda _, __: 0.0)
     by_card = await meaning.judge(lambda similarity: _by_card(QuestionContext(asked, similarity)))
-    if by_card is not None and by_card.known:
-        return by_card
-    listed = await meaning.judge(lambda similarity: shortlist(QuestionContext(asked, similarity)))
-    found: list[Found] = []
-    if any(each.signs.near >= UNRELATED for each in listed):
-        question = first_person(asked.question, [asked.card.name])
-        found = as_read(listed, await reader.read(question, [each.place.sentence for each in listed]))
-    return passage(found) or by_card or nearest(found) or unknown(DONT_KNOW)
+    if _settles(by_card, context) or (ranking := cascade.by_words(context)) is None:
+        return _best(by_card)
+    ranking = cascade.shortlist(ranking)
+    ranking = cascade.by_meaning(ranking, await meaning.vectors(ranking.texts))
+    if reader is not None and (read := cascade.worth_reading(ranking)):
+        scores = await reader.read(ranking.question, [ranking.places[at].labelled for at in read])
+        ranking = cascade.by_reading(ranking, read, scores)
+    return _best(by_card, telling(ranking))
 
 
 def compose(asked: Asked, similarity: Similarity) -> Reply:
-    """Answer from what is known, in the first person; "I don't know" when it is not known."""
+    """As `read_and_compose` while the embedder is away: places are found by their words alone."""
     context = QuestionContext(asked, similarity)
-    if (by_card := _by_card(context)) is not None:
-        return by_card
-    found = unread(shortlist(context))
-    return passage(found) or best_sentence(context) or nearest(found) or unknown(DONT_KNOW)
+    by_card = _by_card(context)
+    if _settles(by_card, context) or (ranking := cascade.by_words(context)) is None:
+        return _best(by_card)
+    found = telling(ranking)
+    return _best(by_card, found if found and found.known else None)
+
+
+def _settles(by_card: Reply | None, context: QuestionContext) -> bool:
+    """Whether nothing has to be looked for. A frame also fits long questions that ask something else."""
+    if by_card is None or not by_card.known:
+        return False
+    if context.reading.kind == "availability":
+        return _OF_FREE_TIME.search(context.question) is not None
+    wide = context.reading.kind in ("likes", "dislikes", "relations", "budget")
+    return not wide or len(context.question.split()) <= _PLAINLY
+
+
+def _best(by_card: Reply | None, found: Reply | None = None) -> Reply:
+    return found if found and found.known else by_card or found or unknown(DONT_KNOW)
 
 
 def _by_card(context: QuestionContext) -> Reply | None:
     """What has to be worked out of typed values: free time, all that is ruled out, a portrait."""
     if context.reading.kind == "hello":
         return Reply(answer=f"Hello! I'm {context.card.name}'s twin. What would you like to know?")
-    return asked_for(context) or portrait(context) or _by_kind(context) or past(context)
+    return asked_for(context) or portrait(context) or _by_kind(context) or _past(context)
+
+
+def _past(context: QuestionContext) -> Reply | None:
+    return None if asks_openly(context.question) and context.reading.kind == "fact" else past(context)
 
 
 def _by_kind(context: QuestionContext) -> Reply | None:

@@ -26,7 +26,7 @@ _TITLE_WORD = re.compile(r"^(?:what|how|why|when|where|who|which) ", re.IGNORECA
 
 
 _ASKS = re.compile(
-    r"(?:(?:what|which|who|how|why|where|when|wer|wie|wo|wann|warum|welche\w*)(?:'?s)? (?!(?:i|we|an?|ich|wir)\b)|(?:do|did|am|have|can|should) (?:i|we|you) )[^.!]*$",
+    r"\W*(?:was \w+ (?:ich|du|wir|ihr)\b|\w+st du |(?:what|which|who|how|why|where|when|wer|wie|wo|wann|warum|welche\w*)(?:'?s)? (?!(?:i|we|an?|ich|wir)\b)|(?:do|did|am|have|can|should) (?:i|we|you) )[^.!]*$",
     re.IGNORECASE,
 )
 

@@ -26,7 +26,7 @@ from parley.records import Episode, Evidence, Fact, Memory
 log = logging.getLogger(__name__)
 
 TURNS, FACTS, SHARED = 6, 5, 3
-MEMORIES, FOR_A_MODEL = 12, 30
+MEMORIES = 30
 """Memories that are gathered. Of strangers' questions the best 5 hold the answer to 68 %, 12 to 83 %, 24 to 91 %."""
 
 CHARACTERS = 9_000
@@ -121,7 +121,7 @@ class Retrieval:
         except RetrievalError:
             recalled.missing.append("memories")
             return
-        best = found[: MEMORIES if self._ports.model is None else FOR_A_MODEL]
+        best = found[:MEMORIES]
         fitting = bisect_right(list(accumulate(len(each.text) for each in best)), CHARACTERS)
         recalled.add(map(evidence_of, best[: max(1, fitting)]))
 

@@ -8,6 +8,8 @@ import logging
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date, datetime, timedelta
+from functools import lru_cache
+from itertools import accumulate
 from typing import NamedTuple
 
 import numpy as np
@@ -16,11 +18,13 @@ from actors.card.attribution import may_answer_for_owner, sentences
 from actors.card.card import CardFold, is_overtaken
 from actors.card.corrections import fingerprint
 from actors.chat.corrected import as_corrected
+from actors.chat.finding.outline import entry_day
 from actors.chat.question_context import Asked
 from actors.chat.reported_speech import asks
 from actors.matching.availability import zone_of
 from actors.matching.judgements import Judgements, Vector
 from actors.matching.similarity import Meaning
+from memory.recall.keyword_index import terms
 from memory.recall.query import first_person
 from parley.errors import RetrievalError
 from parley.language.temporal.told_days import told_later
@@ -66,10 +70,25 @@ async def as_of_now(asked: Asked, meaning: Meaning, fold: CardFold) -> Asked:
     plain = [known for known in asked.card.current if known.preference.kind is PreferenceKind.FACT][-_WEIGHED:]
     said = [*_told(asked.evidence), *(_stated(known) for known in plain), *_just_said(asked)]
     kept = {_bare(each.preference.quote) for each in asked.card.current if each.preference.kind in _KEPT}
-    later = await _ended_by_meaning(said, meaning, asked)
+    later = await _ended_by_meaning(_in_question(said), meaning, asked)
     ended = {text: at for text, at in later.items() if text not in kept} | ended
     card = _settled(asked.card, ended)
     return _dated(_without(asked._replace(card=card), ended), fold.undated)
+
+
+def _in_question(said: Sequence[Told]) -> list[Told]:
+    """What is worth embedding. Most of a file is not about its person, and has no word in common with another day."""
+    days: dict[tuple[str, str], set[datetime]] = {}
+    for each in said:
+        for stem in _stems(each.text):
+            days.setdefault((each.whose, stem), set()).add(each.at)
+    talked = {stem for each in said if not each.in_file for stem in _stems(each.text)}
+
+    def echoed(each: Told) -> bool:
+        stems = _stems(each.text)
+        return bool(stems & talked) or 2 * sum(len(days[each.whose, stem]) > 1 for stem in stems) >= len(stems)
+
+    return [each for each in said if not each.in_file or _OF_ONESELF.match(_bare(each.text)) or echoed(each)]
 
 
 def _ended_by_slot(card: PreferenceCard) -> dict[str, datetime]:
@@ -137,12 +156,13 @@ def _judged(
     answering = rows @ question.vector
     for old, new in np.argwhere(rows @ rows.T > NEAR).tolist():
         before, after = lasting[old], lasting[new]
-        later = before.whose == after.whose and (before.at, before.turn) < (after.at, after.turn)
+        if before.whose != after.whose or (before.at, before.turn) >= (after.at, after.turn):
+            continue
         if after.in_file and not _comparable(_bare(before.text), _bare(after.text), float(rows[old] @ rows[new])):
             continue
         if before.in_file and len(after.text.split()) < 3:  # "Go on." corrects no file
             continue
-        if later and answering[new] > answering[old] - _AS_WELL and judgements.overtaken(rows[old], rows[new]) >= SURE:
+        if answering[new] > answering[old] - _AS_WELL and judgements.overtaken(rows[old], rows[new]) >= SURE:
             ended[_bare(before.text)] = min(after.at, ended.get(_bare(before.text), after.at))
     return ended
 
@@ -226,19 +246,21 @@ def _dated(asked: Asked, undated: frozenset[str]) -> Asked:
 
     def told(text: str, at: datetime | None, document: str | None) -> str:
         said: date | None = None if at is None or document in undated else at.astimezone(zone).date()
-        return text if said is None or said == today else told_later(text, said)
+        return text if said is None else _with_days(text, said, today, document is not None)
 
     def of_evidence(each: Evidence) -> Evidence:
         if not may_answer_for_owner(each):
             return each
         text = told(each.quote, each.valid_from, each.span.document if each.span else None)
-        return each.model_copy(update={"quote": text})
+        return each if text == each.quote else each.model_copy(update={"quote": text})
 
     def of_card(known: KnownPreference) -> KnownPreference:
         said = known.preference
         if said.dated_by == "upload":
             return known
         new = {name: told(getattr(said, name), said.valid_from, None) for name in ("quote", "object")}
+        if new == {"quote": said.quote, "object": said.object}:
+            return known
         return known.model_copy(update={"preference": said.model_copy(update=new)})
 
     def of_fact(fact: Fact) -> Fact:
@@ -252,5 +274,22 @@ def _dated(asked: Asked, undated: frozenset[str]) -> Asked:
     )
 
 
+@lru_cache(maxsize=8192)
+def _with_days(text: str, said: date, today: date, in_file: bool) -> str:
+    """A diary's words count from the day of their entry; above a passage's first entry that day is not known."""
+    lines = text.splitlines(keepends=True)
+    days = [entry_day(line.strip(), today) for line in lines] if in_file else []
+    if not any(days):
+        return text if said == today else told_later(text, said)
+    entries = zip(lines, accumulate(days, lambda above, own: own or above), strict=True)
+    return "".join(line if day in (None, today) else told_later(line, day) for line, day in entries)
+
+
+@lru_cache(maxsize=20_000)
+def _stems(text: str) -> frozenset[str]:
+    return frozenset(terms(text))
+
+
+@lru_cache(maxsize=20_000)
 def _bare(text: str) -> str:
     return " ".join(words(text))

@@ -50,6 +50,8 @@ class Meaning:
     async def vectors(self, texts: Iterable[str]) -> dict[str, NDArray[np.float32]]:
         """Each text's vector, of length 1. Raises RetrievalError when the embedder is away."""
         wanted = list(dict.fromkeys(texts))
+        for text in filter(self._vectors.__contains__, wanted):
+            self._vectors.move_to_end(text)  # or making room for the others could drop it
         if missing := [text for text in wanted if text not in self._vectors]:
             await self._embed(missing)
         return {text: self._vectors[text] for text in wanted if text in self._vectors}

@@ -15,14 +15,12 @@ import numpy as np
 from memory.encoders.foreign import is_foreign
 from memory.encoders.tokenizer import whole
 from memory.encoders.transformer import PRETRAINED, Floats, Transformer
-from parley.ports import Answering
 
 HEAD = PRETRAINED / "reader_head.npy"
 SCORES = 9
 """Of a sentence's features the first so many are scores; the rest are states of the last layer."""
 
 _QUESTION, _LONGEST = 64, 512  # pieces
-_FOREIGN = SCORES - 1
 _BEGIN, _END = 0, 2  # <s>, </s>
 _ONE_AT_A_TIME = ThreadPoolExecutor(1, "reader")  # many questions at once must not take the embedder's threads
 
@@ -30,11 +28,11 @@ _ONE_AT_A_TIME = ThreadPoolExecutor(1, "reader")  # many questions at once must 
 class ShippedReader:
     """A `parley.ports.Reader`: about 1 ms a word. Loaded by a process's first question: half a second, 130 MB."""
 
-    async def read(self, question: str, sentences: Sequence[str]) -> list[Answering]:
+    async def read(self, question: str, sentences: Sequence[str]) -> list[float]:
         if not sentences:
             return []
         seen = await asyncio.get_running_loop().run_in_executor(_ONE_AT_A_TIME, features, question, sentences)
-        return [Answering(score=float(row @ _head()), margin=None if row[_FOREIGN] else float(row[0])) for row in seen]
+        return (seen @ _head()).tolist()
 
 
 def features(question: str, sentences: Sequence[str]) -> Floats:

@@ -65,8 +65,15 @@ def opinion(context: QuestionContext) -> Reply | None:
     if abs(stance.score - NEUTRAL) > 0.25:
         view = "I like the idea" if stance.score > NEUTRAL else "I'm not so keen"
     told = context.words.of(stance.evidence[:1])
-    why = f" {context.words.told(told)}" if told else ""
+    why = f" {_view(context, told[0])}" if told else ""
     return context.reply(f"{view}.{why}", stance.evidence[:1])
+
+
+def _view(context: QuestionContext, known: KnownPreference) -> str:
+    """A whole sentence that begins with the thing says more than "I don't like it"."""
+    said = " ".join(known.preference.quote.split())
+    whole = re.fullmatch(rf"{re.escape(known.preference.object)} (?:is|are) [^\"]{{3,160}}[.!]", said, re.IGNORECASE)
+    return said if whole else context.words.told([known])
 
 
 def _settling(context: QuestionContext, subject: str) -> tuple[KnownPreference, bool] | None:

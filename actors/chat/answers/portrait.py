@@ -1,13 +1,21 @@
 """A person in a few sentences, for who asks what they are like (pure)."""
 
 import re
+from collections.abc import Iterator, Sequence
 
+from actors.card.attribution import told as as_told
 from actors.chat.answers.card_sentences import listed
+from actors.chat.finding.outline import Sentence, outline
 from actors.chat.question_context import QuestionContext, Reply
 from actors.matching.preference_match import sign_of
+from actors.matching.similarity import Similarity
 from memory.recall.query import first_person
+from memory.recall.word_vectors import content
 from parley.language.detect import language_of
+from parley.language.quotation import unquoted
+from parley.language.words import words
 from parley.preferences import KnownPreference, PreferenceKind
+from parley.records import Evidence
 
 _ASKING = {
     "en": (0.38, ("Describe me.", "Who am I?", "What kind of person am I?", "Tell me about myself.")),
@@ -25,6 +33,8 @@ NAMED = 0.55
 """Mean nearness to `_NAMING` from which only the name is asked for."""
 
 _NAMING = ("What's my name?", "What am I called?")
+_NAME_ALONE = ({"name"}, {"call"}, {"full", "name"}, {"know", "name"}, {"rememb", "name"}, {"tell", "name"})
+_MUCH = 25  # sentences: of who wrote so many, a few tastes are no portrait
 _LONGEST = 120  # characters of a statement: what is longer tells a story, not a trait
 _PARTS = (
     ((PreferenceKind.FACT,), 1, 2),
@@ -35,15 +45,41 @@ _PARTS = (
 """Kinds of statement, their sign, and how many of them a portrait has."""
 
 
+ABOUT_ONESELF = "I am, I work as, my job and profession, I live in, my hobby. Beruf, ich bin, arbeite, wohne."
+"""What is recalled for a portrait: the question's own words find nothing."""
+
+_PLAINLY = re.compile(
+    r"\b(?:describe|introduce|summari[sz]e|characteri[sz]e) (?:me|myself|I)\b|\bsum (?:me|myself|I) up\b|"
+    r"\bwhat am I like\b|\bwho am I(?:\W*$|,)|\b(?:kind|sort) of (?:an? )?\w+ (?:am I|I am)(?:\W*$|[,?]| at all)|"
+    r"\bmich\b.*\b(?:beschreiben|vorstellen)\b|^stell mich\b.*\bvor\b|\bwer bin ich\b",
+    re.IGNORECASE,
+)
+_TRAITS = (
+    re.compile(
+        r"\b(?:I work|I've worked|ich arbeite) (?:as|at|for|in|als|bei)\b|\bI (?:teach|study)\b|"
+        r"^(?:occupation|profession|job|role|position|headline|bio|beruf)\b[\w /()]{0,15}:|"
+        r"\b(?:I'm|I am|^Still) (?:an?|the) (?:[\w-]+ ){0,2}"
+        r"\w*(?:\w{3}er|or|ist|ian|ant|ent|nurse|chef|ect|yst|ic|wife)\b|"
+        r"\bich bin (?:\w+ )?(?-i:[A-Z])[\w-]+(?:er|in|ist|eur)\b",
+        re.IGNORECASE,
+    ),
+    re.compile(r"\b(?:I live|I'm based|I'm from|I come from|[Ii]ch (?:wohne|lebe|komme))(?: in| aus| near)? [A-Z]"),
+)
+"""How people say what they do, and where they are at home."""
+
+
+def asks_for_portrait(question: str, name: str, similarity: Similarity) -> bool:
+    asked = first_person(question, [name])
+    least, asking = _ASKING.get(language_of(question), _ASKING["en"])
+    return bool(_PLAINLY.search(asked)) or sum(sorted(similarity(asked, each) for each in asking)[-2:]) / 2 >= least
+
+
 def portrait(context: QuestionContext) -> Reply | None:
-    """What the card says of the person, the strongest first; None when something else is asked or nothing is known."""
-    asked = first_person(context.question, [context.card.name])
-    least, asking = _ASKING.get(language_of(context.question), _ASKING["en"])
-    near = sum(sorted(context.similarity(asked, each) for each in asking)[-2:]) / 2
-    name = sum(context.similarity(asked, each) for each in _NAMING) / len(_NAMING)
-    if name >= max(NAMED, near):
+    """Trade, home and the card's strongest; None when something else is asked or nothing is known."""
+    name = sum(context.similarity(context.own_question, each) for each in _NAMING) / len(_NAMING)
+    if name >= NAMED and {word.stem for word in content(context.own_question)} in _NAME_ALONE:
         return Reply(answer=f"I'm {context.card.name}.")
-    if near < least:
+    if not asks_for_portrait(context.question, context.card.name, context.similarity):
         return None
     told: list[str] = []
     used: list[KnownPreference] = []
@@ -52,14 +88,46 @@ def portrait(context: QuestionContext) -> Reply | None:
         if found:
             told.append(_sentence(context, kinds[0], found))
             used += found
-    return context.told(" ".join(told), used) if used else None
+    said = _own_sentences(context)
+    traits = {text: evidence for text, evidence in _traits(said) if text not in " ".join(told)}
+    factual = traits or any(known.preference.kind is PreferenceKind.FACT for known in used)
+    if not factual and len(said) >= _MUCH:
+        told.insert(0, "I'm not sure how to sum myself up, but I know this much:")
+    cited = (*traits.values(), *context.words.evidence(known.evidence_id for known in used))
+    evidence = tuple({each.id: each for each in cited}.values())
+    return Reply(answer=" ".join([*traits, *told]), evidence=evidence) if evidence else None
+
+
+def _own_sentences(context: QuestionContext) -> list[tuple[Sentence, Evidence]]:
+    """Each once, the best recalled first; none that the card holds in confidence."""
+    private = " ".join(
+        words(" ".join(each.preference.quote for each in context.card.current if each.preference.private))
+    )
+    found: dict[str, tuple[Sentence, Evidence]] = {}
+    for evidence in (each for each in context.asked.evidence if each.whose == "own"):
+        for each in outline(evidence.quote, True):
+            if each.states and each.bare not in private:
+                found.setdefault(each.bare, (each, evidence))
+    return list(found.values())
+
+
+def _traits(said: Sequence[tuple[Sentence, Evidence]]) -> Iterator[tuple[str, Evidence]]:
+    short = [(each.text, evidence) for each, evidence in said if len(each.text) <= 1.5 * _LONGEST]
+    for trait in _TRAITS:
+        yield from [(as_told(text, evidence), evidence) for text, evidence in short if trait.search(unquoted(text))][:1]
 
 
 def _strongest(context: QuestionContext, kinds: tuple[PreferenceKind, ...], sign: int) -> list[KnownPreference]:
     held = [known for known in context.card.current if known.preference.kind in kinds and not known.preference.private]
     held = [known for known in held if len(context.words.told([known])) <= _LONGEST]
     if kinds == (PreferenceKind.FACT,):  # "we take one" is of a moment, and of others too
-        held = [known for known in held if re.match(r"(?:I|I'm|I've|My)\b", context.words.told([known]))]
+        held = [
+            known
+            for known in held
+            if re.match(
+                r"(?:I(?:'m| (?!said|had|was)\w+)|I've (?:been|got|lived|worked)|My)\b", context.words.told([known])
+            )
+        ]
     else:
         held = [known for known in held if sign_of(known.preference) == sign]
     return sorted(held, key=lambda known: (-known.preference.strength, known.evidence_id))

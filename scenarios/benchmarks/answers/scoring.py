@@ -1,7 +1,7 @@
 """`python -m scenarios bench answers`: invented people ask their own notes, and are answered without a model.
 
 Only finding and telling are measured: everything a person wrote is at hand as evidence, and no card.
-The reader's head was fitted on the open half: only the sealed one says how well it does.
+The cascade was fitted on the open half: only the sealed one says how well it does.
 """
 
 import asyncio
@@ -15,6 +15,9 @@ from actors.chat.reply import read_and_compose
 from actors.matching.similarity import Meaning
 from memory.encoders.embedding import ShippedEmbedder
 from memory.encoders.reader import ShippedReader
+from memory.recall.keyword_index import KeywordIndex
+from memory.recall.query import first_person
+from memory.recall.ranking import stretched
 from parley.language.words import words
 from parley.ports import Reader
 from parley.preferences import PreferenceCard
@@ -59,16 +62,23 @@ async def _asked(people: list[Person], meaning: Meaning, reader: Reader | None) 
     outcomes = Counter[str]()
     for person in people:
         for question in person.questions:
-            outcomes[judged(person, question, await read_and_compose(put_to(person, question), meaning, reader))] += 1
+            reply = await read_and_compose(await put_to(person, question, meaning), meaning, reader)
+            outcomes[judged(person, question, reply)] += 1
     return outcomes
 
 
-def put_to(person: Person, question: Question) -> Asked:
+async def put_to(person: Person, question: Question, meaning: Meaning) -> Asked:
+    """Each note is a list of its sentences; the notes come in the order of recall's two legs."""
+    notes = {f"n{at}": "\n".join(f"- {each}" for each in note.values()) for at, note in enumerate(person.notes)}
+    asked, index = first_person(question.text, [person.name]), KeywordIndex()
+    for id, text in notes.items():
+        index.add(id, text)
+    vectors = await meaning.vectors([asked, *notes.values()])
+    dense = stretched({id: float(vectors[asked] @ vectors[text]) for id, text in notes.items()})
+    keyword = stretched(index.search(asked), floor=0.0)
+    ranked = sorted(notes, key=lambda id: -dense[id] - keyword.get(id, 0.0))
+    evidence = [Evidence(id=id, source="document", whose="own", quote=notes[id]) for id in ranked]
     card = PreferenceCard(person="me", name=person.name, timezone="UTC", position=0)
-    evidence = [
-        Evidence(id=f"n{number}", source="document", whose="own", quote="\n".join(note.values()))
-        for number, note in enumerate(person.notes)
-    ]
     return Asked(question.text, card, NOW, evidence, asker="me")
 
 

@@ -1,10 +1,8 @@
 """Answers by retrieval: the place nearest to the question, if it has what is asked for; a portrait of oneself."""
 
-from typing import Any, cast
-
 import pytest
 
-from actors.chat.question_context import Asked, Reply
+from actors.chat.question_context import DONT_KNOW, Asked, Reply
 from actors.chat.reply import read_and_compose
 from actors.chat.retrieval import Hearing, Retrieval
 from actors.dependencies import Person
@@ -74,7 +72,8 @@ async def test_a_sentence_of_two_people_answers_with_the_owners_part() -> None:
 
 async def test_what_only_comes_near_is_shown_and_not_told_as_the_answer() -> None:
     note = NOTES.model_copy(update={"quote": "Lent the good tent to Priyanka till June. The stove leaks."})
-    reply = await ask("who has got my camping things?", card(), note)
+    assert (await ask("who has got my camping things?", card(), note)).answer.startswith("Lent the good tent")
+    reply = await ask("how many people fit into the good tent?", card(), note)
     assert reply.answer.startswith("I'm not sure. What comes nearest is this: \"Lent the good tent to Priyanka")
     assert (reply.known, [each.id for each in reply.evidence]) == (False, ["notes"])
     assert not (await ask("What's the capital of Peru?", card(), note)).evidence
@@ -110,18 +109,77 @@ async def test_the_answer_to_a_question_in_ones_notes_is_told_with_it() -> None:
     assert reply.answer == "The bakery with the blue door in Tavira = Pão Doce?? no. Pão Quente."
 
 
-@pytest.mark.parametrize(("model", "found"), [(None, 12), (object(), 14)])
-async def test_more_is_gathered_for_a_model(model: object, found: int) -> None:
-    village = Village({"nora": "Nora"}, cast(Any, model))
+async def test_more_than_a_dozen_memories_are_gathered() -> None:
+    village = Village({"nora": "Nora"})
     for number in range(14):  # the village tells files apart by their length
         await village.upload("nora", f"{number}.txt", f"The tent number {10**number} is green.", shared=False)
     me = Person("nora", "Nora", (), "UTC")
     await village.twin("nora")
     recalled = await Retrieval(me, village.ports).gather(Hearing("Which colour is the tent?", "s", "asked", "nora"))
-    assert len(recalled.evidence) == found
+    assert len(recalled.evidence) == 14
 
 
 @pytest.mark.parametrize("question", ["What time does my train leave?", "How much of it are we free to spend?"])
 async def test_a_question_about_something_else_is_not_answered_with_free_time(question: str) -> None:
     sundays = said("availability", "sundays", -1, quote="Sundays don't work for me.", id="sundays")
     assert not (await ask(question, card(sundays))).known
+
+
+@pytest.mark.parametrize(
+    ("text", "question", "answer"),
+    [
+        (
+            "**3 May 2021**\nGave up smoking.\n\n**9 June 2022**\nNew bike.",
+            "When did I give up smoking?",
+            "3 May 2021: Gave up smoking.",
+        ),
+        ("Dislikes:\n- olives\n\nLikes:\n- figs", "What did I say about olives?", "Dislikes: olives."),
+        (
+            "After a long search through the whole town we bought the piano from\nMrs Okafor.",
+            "Who sold us the piano?",
+            "After a long search through the whole town we bought the piano from Mrs Okafor.",
+        ),
+    ],
+)
+async def test_a_sentence_is_told_whole_with_the_date_or_heading_it_needs(
+    text: str, question: str, answer: str
+) -> None:
+    assert (await ask(question, card(), NOTES.model_copy(update={"quote": text}))).answer == answer
+
+
+async def test_an_appointment_is_found_by_tomorrow_and_told_in_plain_words() -> None:
+    day = NOW + timedelta(days=1)
+    lines = [f"Shift: {each:%F} {hour} UTC to {each:%F} 22:00 UTC" for each, hour in ((NOW, "08:00"), (day, "14:00"))]
+    calendar = NOTES.model_copy(update={"whose": "other", "quote": "\n".join(lines)})
+    reply = await ask("What time is my shift tomorrow?", card(), calendar)
+    assert reply.answer == f'My calendar says: "Shift: {day:%A %-d %B %Y}, 14:00 to 22:00"'
+
+
+async def test_a_question_about_somebody_else_is_answered_from_what_they_shared() -> None:
+    village = Village({"ana": "Ana", "ben": "Ben"})
+    await village.upload("ana", "ana.txt", "I love grilled sardines.")
+    await village.upload("ben", "ben.txt", "I love chess.", shared=False)
+    assert await village.talk("ben", "What does Ana love?", "Do I like chess?", "Do I like opera?") == [
+        'ana wrote: "I love grilled sardines."',
+        "Yes: I love chess.",
+        DONT_KNOW,
+    ]
+
+
+async def test_yesterday_in_a_diary_counts_from_its_own_entry() -> None:
+    village = Village({"ana": "Ana"})
+    await village.upload(
+        "ana", "d.md", "## 2026-01-05\n\nSnow.\n\n## 2026-03-10\n\nThe roofer came yesterday.", shared=False
+    )
+    assert "came on 9 March 2026" in (await village.talk("ana", "When did the roofer come?"))[0]
+
+
+async def test_a_portrait_begins_with_the_trade_that_a_form_names() -> None:
+    form = NOTES.model_copy(update={"quote": "Shoe size: 41\nOccupation: tram driver"})
+    assert (await ask("How would you introduce me?", card(), form)).answer == "Occupation: tram driver."
+
+
+async def test_a_table_can_be_shared_with_a_project() -> None:
+    village = Village({"ana": "Ana", "ben": "Ben"})
+    await village.upload("ana", "chores.csv", "chore,who,minutes\nbins,Jodie,5\nkitchen,Luca,50\n")
+    assert "Jodie" in (await village.talk("ben", "Who does the bins?"))[0]

@@ -1,0 +1,140 @@
+"""The likeliest place as an answer: with as much around it as it needs, and as sure as it is (pure)."""
+
+import re
+from typing import NamedTuple
+
+from actors.card.attribution import is_told_as_own, told
+from actors.chat.finding.answer_types import STRICT, AnswerType, expected, offered
+from actors.chat.finding.cascade import Ranking
+from actors.chat.finding.outline import APPOINTMENT
+from actors.chat.finding.places import LEANS_BACK, Place
+from actors.chat.finding.signs import YES_OR_NO, alike
+from actors.chat.question_context import Reply
+from memory.recall.word_vectors import content
+from parley.language.quotation import FIRST_PERSON, quoted
+
+SURE = 0.35
+"""Likelihood that an excerpt holds the answer, from which it is told as the answer (`bench answers`)."""
+
+WORTH = 0.1
+"""The same, from which it is shown as what comes nearest."""
+
+ALONE = 0.75
+"""Likelihood from which a sentence needs none of its paragraph."""
+
+LONGEST = 260
+"""Characters up to which a sentence is added to: a place, not a page."""
+
+_RIVAL = 0.35  # of the best one's likelihood
+_LIKED = re.compile(r"do I (?:\w+ly |still )?(?:like|love|enjoy|hate|dislike) (.+)", re.IGNORECASE)
+_HOUR = re.compile(r"\b(?:at|in the) (night|evening|morning)")
+_AKIN = 0.6
+_POSSIBLE = 0.03
+_STANDS_ALONE = re.compile(r"(?:I|My|We|Our)\b")
+_HALF_SENTENCE = 3  # words
+
+
+class Excerpt(NamedTuple):
+    """The sentences `among` those of a place's section, and how likely one of them answers."""
+
+    place: Place
+    among: range
+    text: str
+    likely: float
+
+
+def telling(ranking: Ranking) -> Reply | None:
+    """As its owner's or under the name of who wrote it; not `known` where it only comes near. None: nothing does."""
+    found = _excerpts(ranking)
+    likely = sum(each.likely for each in found)
+    if likely < WORTH or not _mentions(found[0], ranking.question):
+        return None
+    evidence = tuple({each.place.evidence.id: each.place.evidence for each in found}.values())
+    if likely >= SURE:
+        return Reply(answer=" Also: ".join(map(_attributed, found)), evidence=evidence)
+    shown = (quoted(each.text) if is_told_as_own(each.place.evidence) else _attributed(each) for each in found)
+    answer = f"I'm not sure. What comes nearest is this: {' Or this: '.join(shown)}"
+    return Reply(answer=answer, evidence=evidence, known=False)
+
+
+def _mentions(excerpt: Excerpt, question: str) -> bool:
+    """Whether one thing is liked is not answered by another that is, however alike the two sentences are."""
+    if YES_OR_NO.match(question) and (hour := _HOUR.search(question)) and "hour" not in offered(excerpt.text):
+        return hour[1] in excerpt.text.lower()  # by day is not at night
+    thing, place = _LIKED.match(question), excerpt.place
+    if thing is None or place.sentence.foreign or not (asked := content(thing[1])):
+        return True
+    return bool((alike(content(f"{place.labelled} {excerpt.text}"), asked) >= _AKIN).any())
+
+
+def _excerpts(ranking: Ranking) -> list[Excerpt]:
+    """The likeliest, and the reply to it, or a second that is not far behind and says something else."""
+    ranked = [ranking.places[at] for at in ranking.order[:4]]
+    best = _widened(ranking, ranked[0], LONGEST)
+    last = best.place.section[best.among[-1]]
+    for place in ranking.places:
+        if place.prompt and place.prompt.text == last.text and is_told_as_own(place.evidence):
+            return [best, _widened(ranking, place, LONGEST // 2)]
+    for place in ranked[1:]:
+        other = _widened(ranking, place, LONGEST // 2)
+        if _repeats(best, other):
+            best = best._replace(likely=best.likely + other.likely * (place.section is not best.place.section))
+        elif other.likely >= _RIVAL * best.likely and len(best.text + other.text) <= 1.5 * LONGEST:
+            return [best, other]
+    return [best]
+
+
+def _repeats(best: Excerpt, other: Excerpt) -> bool:
+    if other.place.section is best.place.section:
+        return not set(best.among).isdisjoint(other.among)
+    said, again = {word for at in best.among for word in best.place.section[at].words}, other.place.sentence.words
+    return len(said.intersection(again)) > 0.65 * len(again)
+
+
+def _widened(ranking: Ranking, place: Place, room: int) -> Excerpt:
+    """With each neighbour that may hold the answer instead, or without which the sentence is not understood."""
+    both = zip(ranking.places, ranking.likely.tolist(), strict=True)
+    likely = {each.at: own for each, own in both if each.section is place.section}
+    section, kind, among = place.section, expected(ranking.question), range(place.at, place.at + 1)
+
+    def belongs(at: int) -> bool:
+        other, first = section[at], section[among.start]
+        if likely.get(at, 0) >= _RIVAL * likely[place.at] or (at == place.at - 1 and "?" in other.text[-6:]):
+            return True
+        if other.heading == first.text:  # a title alone tells little
+            return True
+        leans = LEANS_BACK.match(first.text) is not None or len(first.text.split()) <= _HALF_SENTENCE
+        lacking = kind in other.offers and not any(kind in section[each].offers for each in among)
+        needed = leans if at < place.at else LEANS_BACK.match(other.text) is not None or "?" in section[at - 1].text
+        goes_on = not _STANDS_ALONE.match(other.text) and (at > place.at or not _STANDS_ALONE.match(first.text))
+        may = likely[place.at] < ALONE and (likely.get(at, 0) >= _POSSIBLE or goes_on)
+        return other.block == first.block and (needed or lacking or may)
+
+    while beside := [
+        at
+        for at in (among.stop, among.start - 1)
+        if 0 <= at < len(section) and abs(at - place.at) <= 3 and belongs(at)
+        if sum(len(section[each].text) + 1 for each in (at, *among)) <= room
+    ]:
+        added = max(beside, key=lambda at: (likely.get(at, 0) + 0.02) / abs(at - place.at))
+        among = range(min(added, among.start), max(added + 1, among.stop))
+    dated = place.sentence.dated if kind == "date" else ""
+    untyped = kind in STRICT and not dated and not any(kind in section[at].offers for at in among)
+    held = sum(likely.get(at, 0) for at in among)
+    return Excerpt(place, among, _written(place, among, dated, kind), held / 3 if untyped else held)
+
+
+def _written(place: Place, among: range, dated: str, kind: AnswerType | None) -> str:
+    """An item of a list stands behind its heading: "olives" alone says nothing."""
+    *first, last = (place.section[at].text for at in among)
+    text = " ".join([*(f"{each}." if each[-1].isalnum() else each for each in first), last])
+    listed = text[-1] not in ".!" and ": " not in text and not FIRST_PERSON.search(text)
+    heading = place.sentence.heading if listed or (kind in ("name", "place") and kind not in offered(text)) else ""
+    return ": ".join(filter(None, ("" if dated in heading + text else dated, heading, text)))
+
+
+def _attributed(excerpt: Excerpt) -> str:
+    evidence = excerpt.place.evidence
+    if evidence.speaker is None and evidence.source == "document" and APPOINTMENT.search(evidence.quote):
+        return f"My calendar says: {quoted(excerpt.text)}"
+    return told(excerpt.text, evidence)
