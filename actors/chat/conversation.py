@@ -215,7 +215,7 @@ def _only_tells(message: str) -> bool:
 
 
 def _voiced(reply: Reply, asked: Asked, fold: CardFold) -> Reply:
-    if not reply.known and asked.asker == asked.card.person and _only_tells(asked.question):
+    if asked.asker == asked.card.person and _only_tells(asked.question):
         return reply.model_copy(update={"answer": "Noted.", "evidence": ()})
     told = in_voice(reply.answer, reply.evidence, asked.card, fold.style, opening=not asked.turns)
     return reply.model_copy(update={"answer": told}) if reply.known else reply

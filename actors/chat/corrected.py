@@ -1,5 +1,11 @@
 """A question's evidence after its person's corrections: the words still stand in files, messages and answers (pure)."""
 
+import re
+from datetime import datetime, timedelta
+from itertools import pairwise
+from memory.recall.keyword_index import terms
+from parley.language.locale import WEEKDAY
+from parley.language.temporal.written_dates import WRITTEN
 from collections.abc import Sequence
 
 from actors.card.card import CardFold
@@ -8,6 +14,34 @@ from actors.chat.question_context import Asked
 from parley.language.words import words
 from parley.preferences import KnownPreference
 from parley.records import Evidence
+
+_CORRECTS = re.compile(r"(?:(?:sorry|oops|no|wait|actually|correction|I meant?|make that)\b\W*)+", re.IGNORECASE)
+_VALUES = (WRITTEN, re.compile(rf"\b{WEEKDAY}\b", re.IGNORECASE), re.compile(r"\b\d+(?:[:.,]\d+)?(?: ?[ap]m)?\b"))
+_AT_ONCE = timedelta(minutes=5)
+
+
+def amended(asked: Asked) -> tuple[Asked, dict[str, datetime]]:
+    """ "Sorry, it's on 5 July" as the message before it with that day; and that message -> when it was corrected."""
+    said = [(each.valid_from, each) for each in asked.evidence if each.valid_from and each.source == "chat"]
+    own = sorted((each for each in said if each[1].whose == "own"), key=lambda each: each[0])
+    whole, ended = dict[str, Evidence](), dict[str, datetime]()
+    for (then, old), (at, new) in pairwise(own):
+        before = whole.get(old.id, old).quote
+        if at - then <= _AT_ONCE and (text := _with_value(before, new.quote)) != before:
+            whole[new.id], ended[before] = new.model_copy(update={"quote": text}), at
+    return asked._replace(evidence=[whole.get(each.id, each) for each in asked.evidence]), ended
+
+
+def _with_value(said: str, correction: str) -> str:
+    """Unchanged unless the correction says nothing new but one day or number, and one such was said."""
+    if (opening := _CORRECTS.match(correction)) is None or "?" in said + correction:
+        return said
+    rest = correction[opening.end() :].partition(", not ")[0]
+    for value in _VALUES:
+        if new := value.search(rest):
+            bare = set(terms(rest.replace(new[0], ""))) <= set(terms(said)) and not re.search(r"\bnot\b|n't", rest)
+            return value.sub(new[0], said) if bare and len(value.findall(said)) == 1 else said
+    return said
 
 
 def as_corrected(asked: Asked, fold: CardFold) -> Asked:

@@ -17,7 +17,7 @@ import numpy as np
 from actors.card.attribution import may_answer_for_owner, sentences
 from actors.card.card import CardFold, is_overtaken
 from actors.card.corrections import fingerprint
-from actors.chat.corrected import as_corrected
+from actors.chat.corrected import amended, as_corrected
 from actors.chat.finding.outline import entry_day
 from actors.chat.question_context import Asked
 from actors.chat.reported_speech import asks
@@ -47,7 +47,9 @@ NEAR = 0.25
 _ONE_TRAIT, _ONE_MATTER = 0.4, 0.65  # the same in files: of two sentences about oneself, and of any two
 _STATEMENT = range(4, 21)  # words
 _OF_ONESELF = re.compile(r"(?:\S+ ){0,3}?(?:i|my|we|our|ich|mein\w*|wir|unser\w*)\b")
+_LEFT = re.compile(r"I(?:'ve| have)? (?:left|quit|resigned from) ([A-Z]\w+)(?=[.,]|$| and (?:joined|moved|now|started)| for good)")
 _AS_WELL = 0.15
+_ANSWERS = 0.55  # cosine beyond which a sentence answers no better: it only repeats the question
 _WEIGHED = 40  # of the card's plain statements, the latest: a portrait is drawn from them
 _KEPT = (PreferenceKind.DEALBREAKER, PreferenceKind.AVAILABILITY)
 """Only a statement of the same slot ends these: they are vetoes, and no likeness may lift one."""
@@ -66,12 +68,13 @@ class Told(NamedTuple):
 async def as_of_now(asked: Asked, meaning: Meaning, fold: CardFold) -> Asked:
     """The same question on what still holds. Without an embedder, only the card tells what was overtaken."""
     asked = _unrepeated(_remembered(as_corrected(asked, fold), fold))
-    ended = _ended_by_slot(asked.card)
+    asked, slips = amended(asked)
+    ended = _ended_by_slot(asked.card) | {_bare(text): at for text, at in slips.items()}
     plain = [known for known in asked.card.current if known.preference.kind is PreferenceKind.FACT][-_WEIGHED:]
     said = [*_told(asked.evidence), *(_stated(known) for known in plain), *_just_said(asked)]
     kept = {_bare(each.preference.quote) for each in asked.card.current if each.preference.kind in _KEPT}
     later = await _ended_by_meaning(_in_question(said), meaning, asked)
-    ended = {text: at for text, at in later.items() if text not in kept} | ended
+    ended = {text: at for text, at in (later | _given_up(said)).items() if text not in kept} | ended
     card = _settled(asked.card, ended)
     return _dated(_without(asked._replace(card=card), ended), fold.undated)
 
@@ -89,6 +92,18 @@ def _in_question(said: Sequence[Told]) -> list[Told]:
         return bool(stems & talked) or 2 * sum(len(days[each.whose, stem]) > 1 for stem in stems) >= len(stems)
 
     return [each for each in said if not each.in_file or _OF_ONESELF.match(_bare(each.text)) or echoed(each)]
+
+
+def _given_up(said: Sequence[Told]) -> dict[str, datetime]:
+    """ "I left Siemens" ends "I work at Siemens", whatever else it goes on to say."""
+    leaving = [(each, hit[1]) for each in said if (hit := _LEFT.match(each.text))]
+    return {
+        _bare(before.text): after.at
+        for after, name in leaving
+        for before in said
+        if before.whose == after.whose and before.at < after.at
+        if re.fullmatch(rf"I(?:'m| am| work| study| live)\b[\w ]* (?:at|for|in) {name}\W*", before.text)
+    }
 
 
 def _ended_by_slot(card: PreferenceCard) -> dict[str, datetime]:
@@ -153,7 +168,7 @@ def _judged(
     if len(lasting) < 2:
         return ended
     rows = np.stack([vectors[each.text] for each in lasting])
-    answering = rows @ question.vector
+    answering = np.minimum(rows @ question.vector, _ANSWERS)
     for old, new in np.argwhere(rows @ rows.T > NEAR).tolist():
         before, after = lasting[old], lasting[new]
         if before.whose != after.whose or (before.at, before.turn) >= (after.at, after.turn):

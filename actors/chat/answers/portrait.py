@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from actors.card.attribution import told as as_told
 from actors.chat.answers.card_sentences import listed
 from actors.chat.finding.outline import Sentence, outline
+from actors.chat.question import read
 from actors.chat.question_context import QuestionContext, Reply
 from actors.matching.preference_match import sign_of
 from actors.matching.similarity import Similarity
@@ -71,7 +72,10 @@ _TRAITS = (
 def asks_for_portrait(question: str, name: str, similarity: Similarity) -> bool:
     asked = first_person(question, [name])
     least, asking = _ASKING.get(language_of(question), _ASKING["en"])
-    return bool(_PLAINLY.search(asked)) or sum(sorted(similarity(asked, each) for each in asking)[-2:]) / 2 >= least
+    if _PLAINLY.search(asked):
+        return True
+    narrower = read(question, own=True).kind in ("skills", "likes", "dislikes", "dealbreakers")
+    return not narrower and sum(sorted(similarity(asked, each) for each in asking)[-2:]) / 2 >= least
 
 
 def portrait(context: QuestionContext) -> Reply | None:

@@ -45,7 +45,7 @@ _TYPES: dict[AnswerType, tuple[str, str]] = {
     ),
     "trade": (
         r"\bwhat(?:'?s| is)\b.* (?:job|profession|occupation)\W*$|\bfor a living\b|\bvon beruf\b",
-        r"\b(?:work|job|occupation|profession|position|employ|role|teach|freelanc|retire|beruf|arbeit)|\bat (?-i:[A-Z])|"
+        r"\b(?:work|job|occupation|profession|position|employ|teach|freelanc|retire|beruf|arbeit)|\bat (?-i:[A-Z])|"
         r"\b(?:(?:am|[ms]|is|was|as|still|became) (?:an?|the)|bin|als) (?!volunteer|member|fan\b|veg)",
     ),
     "name": (

@@ -25,6 +25,9 @@ _ASKING = content(
 )
 _UNRELATED, _ALIKE = 0.2, 0.8  # cosines of two words
 _STEM = 5  # letters from which a word inside another is the same: "Zahnarzt", "Zahnarzttermin"
+VERBATIM = 1
+"""The feature that tells how much of the question, 0..1, a sentence has word for word."""
+
 _LAST = 4  # rank: the weights were fitted on people of about five notes
 _MOST = 24  # words of a question
 

@@ -8,9 +8,11 @@ from actors.chat.finding.answer_types import STRICT, AnswerType, expected, offer
 from actors.chat.finding.cascade import Ranking
 from actors.chat.finding.outline import APPOINTMENT
 from actors.chat.finding.places import LEANS_BACK, Place
-from actors.chat.finding.signs import YES_OR_NO, alike
+from actors.chat.finding.signs import VERBATIM, YES_OR_NO, alike
 from actors.chat.question_context import Reply
 from memory.recall.word_vectors import content
+from actors.chat.finding.aboutness import is_of_something_else, touches
+from memory.encoders.foreign import is_foreign
 from parley.language.quotation import FIRST_PERSON, quoted
 
 SURE = 0.35
@@ -26,9 +28,8 @@ LONGEST = 260
 """Characters up to which a sentence is added to: a place, not a page."""
 
 _RIVAL = 0.35  # of the best one's likelihood
-_LIKED = re.compile(r"do I (?:\w+ly |still )?(?:like|love|enjoy|hate|dislike) (.+)", re.IGNORECASE)
-_HOUR = re.compile(r"\b(?:at|in the) (night|evening|morning)")
-_AKIN = 0.6
+_MOST_WORDS = 0.6
+_UNTOUCHED = 0.6  # what is left of a likelihood that no word bears out
 _POSSIBLE = 0.03
 _STANDS_ALONE = re.compile(r"(?:I|My|We|Our)\b")
 _HALF_SENTENCE = 3  # words
@@ -46,8 +47,7 @@ class Excerpt(NamedTuple):
 def telling(ranking: Ranking) -> Reply | None:
     """As its owner's or under the name of who wrote it; not `known` where it only comes near. None: nothing does."""
     found = _excerpts(ranking)
-    likely = sum(each.likely for each in found)
-    if likely < WORTH or not _mentions(found[0], ranking.question):
+    if (likely := _confidence(found, ranking)) < WORTH:
         return None
     evidence = tuple({each.place.evidence.id: each.place.evidence for each in found}.values())
     if likely >= SURE:
@@ -57,14 +57,18 @@ def telling(ranking: Ranking) -> Reply | None:
     return Reply(answer=answer, evidence=evidence, known=False)
 
 
-def _mentions(excerpt: Excerpt, question: str) -> bool:
-    """Whether one thing is liked is not answered by another that is, however alike the two sentences are."""
-    if YES_OR_NO.match(question) and (hour := _HOUR.search(question)) and "hour" not in offered(excerpt.text):
-        return hour[1] in excerpt.text.lower()  # by day is not at night
-    thing, place = _LIKED.match(question), excerpt.place
-    if thing is None or place.sentence.foreign or not (asked := content(thing[1])):
-        return True
-    return bool((alike(content(f"{place.labelled} {excerpt.text}"), asked) >= _AKIN).any())
+def _confidence(found: list[Excerpt], ranking: Ranking) -> float:
+    """The likelihood that one of them answers, held against their words."""
+    likely, question, place = sum(each.likely for each in found), ranking.question, found[0].place
+    if not (place.sentence.foreign or is_foreign(question)):
+        text = f"{place.labelled} {found[0].text}"
+        if is_of_something_else(question, text):
+            return 0.0
+        likely *= 1 if touches(question, text) else _UNTOUCHED
+    verbatim = float(ranking.signs[ranking.order[0], VERBATIM])
+    if verbatim > 0.99 and YES_OR_NO.match(question):
+        return max(likely, SURE)
+    return max(likely, WORTH) if verbatim >= _MOST_WORDS else likely  # "I haven't said anything" would be untrue
 
 
 def _excerpts(ranking: Ranking) -> list[Excerpt]:

@@ -38,6 +38,8 @@ def village() -> Village:
             "Iron",
             "FitBase",
         ),
+        ("My flight is on 3 July.", "Sorry, it's on 5 July.", "When is my flight?", "flight is on 5 July", "3 July"),
+        ("I work at Siemens.", "I left Siemens and joined Bosch.", "Where do I work?", "Bosch", "work at Siemens"),
         ("I smoke.", "I quit smoking.", "Do you smoke?", "quit", "I smoke"),
     ],
 )

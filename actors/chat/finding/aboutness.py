@@ -1,0 +1,43 @@
+"""Sentences that are built like the question and are about something else, which every network here takes (pure)."""
+
+import re
+
+from actors.chat.finding.answer_types import offered
+from actors.chat.finding.signs import YES_OR_NO, alike
+from actors.matching.phrases import words_of
+from actors.matching.taxonomy import Kinds
+from memory.recall.word_vectors import content
+from parley.language.locale import people
+
+_THING = re.compile(r"(?:do|can) I (?:\w+ly |still )?(?:like|love|enjoy|hate|dislike|play|speak) (.+)", re.IGNORECASE)
+_HOUR = re.compile(r"\b(?:at|in the) (night|evening|morning)")
+_KIN = re.compile(rf"\bmy (?:little |big |older |younger )?({people('en')})\b", re.IGNORECASE)
+_AKIN, _RELATED = 0.7, 0.3  # as `alike` has them
+_EXCLUSIVE = ("mother mum mom", "father dad", "wife", "husband", "sister", "brother", "son", "daughter", "boss")
+
+
+def is_of_something_else(question: str, text: str) -> bool:
+    """Golf is not answered by tennis, a mother by a wife, the night by the day."""
+    if YES_OR_NO.match(question) and (hour := _HOUR.search(question)) and "hour" not in offered(text):
+        return hour[1] not in text.lower()
+    if thing := _THING.match(question):
+        return not _mentions(text, thing[1], _AKIN)
+    asked, spoken_of = (_ties(_KIN.findall(each.lower())) for each in (question, text))
+    return bool(asked and spoken_of) and asked.isdisjoint(_ties(re.findall(r"\w+", text.lower())))
+
+
+def touches(question: str, text: str) -> bool:
+    """Whether any word of the one has to do with a word of the other."""
+    return _mentions(text, question, _RELATED)
+
+
+def _mentions(text: str, thing: str, least: float) -> bool:
+    """By a word that is alike, or by a kind of it: cats are pets."""
+    if not (asked := content(thing)) or (alike(content(text), asked) >= least).any():
+        return True
+    said, wanted = ([word for word in words_of(each) if content(word)] for each in (text, thing))
+    return any(Kinds.shipped().is_a(word, kind) for kind in wanted[-1:] for word in said)
+
+
+def _ties(words: list[str]) -> set[str]:
+    return {tie for tie in _EXCLUSIVE if not set(tie.split()).isdisjoint(words)}
