@@ -1,16 +1,16 @@
 """A question's evidence after its person's corrections: the words still stand in files, messages and answers (pure)."""
 
 import re
+from collections.abc import Sequence
 from datetime import datetime, timedelta
 from itertools import pairwise
-from memory.recall.keyword_index import terms
-from parley.language.locale import WEEKDAY
-from parley.language.temporal.written_dates import WRITTEN
-from collections.abc import Sequence
 
 from actors.card.card import CardFold
 from actors.card.corrections import fingerprints, without
 from actors.chat.question_context import Asked
+from memory.recall.keyword_index import terms
+from parley.language.locale import WEEKDAY
+from parley.language.temporal.written_dates import WRITTEN
 from parley.language.words import words
 from parley.preferences import KnownPreference
 from parley.records import Evidence

@@ -25,7 +25,8 @@ class Asked(NamedTuple):
     """A question and what it may be answered from. For a guest, `card`, `evidence` and `facts` are what was shared.
 
     `asker` is the person's own id or somebody else's; `turns` are the session's last messages, oldest first.
-    `style`: how the person writes.
+    `style`: how the person writes. `replaced`: sentences that ended, and when; never told, but what ended one
+    answers the questions that it would have.
     """
 
     question: str
@@ -36,6 +37,7 @@ class Asked(NamedTuple):
     asker: str = ""
     turns: Sequence[ChatMessage] = ()
     style: StyleTally | None = None
+    replaced: Sequence[tuple[datetime, str]] = ()
 
 
 def recorded(fact: Fact) -> Evidence:

@@ -9,7 +9,6 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date, datetime, timedelta
 from functools import lru_cache
-from itertools import accumulate
 from typing import NamedTuple
 
 import numpy as np
@@ -47,7 +46,9 @@ NEAR = 0.25
 _ONE_TRAIT, _ONE_MATTER = 0.4, 0.65  # the same in files: of two sentences about oneself, and of any two
 _STATEMENT = range(4, 21)  # words
 _OF_ONESELF = re.compile(r"(?:\S+ ){0,3}?(?:i|my|we|our|ich|mein\w*|wir|unser\w*)\b")
-_LEFT = re.compile(r"I(?:'ve| have)? (?:left|quit|resigned from) ([A-Z]\w+)(?=[.,]|$| and (?:joined|moved|now|started)| for good)")
+_LEFT = re.compile(
+    r"I(?:'ve| have)? (?:left|quit|resigned from) ([A-Z]\w+)(?=[.,]|$| and (?:joined|moved|now|started)| for good)"
+)
 _AS_WELL = 0.15
 _ANSWERS = 0.55  # cosine beyond which a sentence answers no better: it only repeats the question
 _WEIGHED = 40  # of the card's plain statements, the latest: a portrait is drawn from them
@@ -76,7 +77,7 @@ async def as_of_now(asked: Asked, meaning: Meaning, fold: CardFold) -> Asked:
     later = await _ended_by_meaning(_in_question(said), meaning, asked)
     ended = {text: at for text, at in (later | _given_up(said)).items() if text not in kept} | ended
     card = _settled(asked.card, ended)
-    return _dated(_without(asked._replace(card=card), ended), fold.undated)
+    return _dated(_without(asked._replace(card=card, replaced=_replaced(said, ended)), ended), fold.undated)
 
 
 def _in_question(said: Sequence[Told]) -> list[Told]:
@@ -92,6 +93,10 @@ def _in_question(said: Sequence[Told]) -> list[Told]:
         return bool(stems & talked) or 2 * sum(len(days[each.whose, stem]) > 1 for stem in stems) >= len(stems)
 
     return [each for each in said if not each.in_file or _OF_ONESELF.match(_bare(each.text)) or echoed(each)]
+
+
+def _replaced(said: Sequence[Told], ended: Mapping[str, datetime]) -> tuple[tuple[datetime, str], ...]:
+    return tuple((at, each.text) for each in said if (at := ended.get(_bare(each.text))) and at > each.at)
 
 
 def _given_up(said: Sequence[Told]) -> dict[str, datetime]:
@@ -296,8 +301,11 @@ def _with_days(text: str, said: date, today: date, in_file: bool) -> str:
     days = [entry_day(line.strip(), today) for line in lines] if in_file else []
     if not any(days):
         return text if said == today else told_later(text, said)
-    entries = zip(lines, accumulate(days, lambda above, own: own or above), strict=True)
-    return "".join(line if day in (None, today) else told_later(line, day) for line, day in entries)
+    day: date | None = None
+    for number, own in enumerate(days):
+        if (day := own or day) and day != today:
+            lines[number] = told_later(lines[number], day)
+    return "".join(lines)
 
 
 @lru_cache(maxsize=20_000)

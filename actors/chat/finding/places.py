@@ -29,7 +29,7 @@ _MESSAGE_HEAD = 60  # bytes between one message of a chat and the next
 
 
 class Place(NamedTuple):
-    """The sentence `at` of a `section`. `rank`: its text's in recall, from 0. `prompt`: the question it replies to."""
+    """The sentence `at` of a `section`. `rank`: its text's in recall, from 0. `prompt`: what it replies to or ends."""
 
     evidence: Evidence
     rank: int
@@ -64,6 +64,8 @@ def places(context: QuestionContext) -> list[Place]:
     found, asked = list[Place](), content(context.own_question)
     for evidence, rank, said in texts:
         prompt = next((question for other, question in asking if _follows(evidence, other)), None)
+        if evidence.source_file is None and evidence.whose == "own" and len(said) == 1:
+            prompt = next((sentence(old) for at, old in context.asked.replaced if at == evidence.valid_from), None)
         name = tuple(word for word in content(evidence.speaker or "") if word in asked)
         author = (evidence.speaker or "").title() if name else ""
         signed = [each._replace(words=each.words + name) for each in said] if name else said

@@ -51,7 +51,7 @@ def signs(question: str, places: Sequence[Place]) -> Vector:
     overall = [wide.max(axis=0) @ weights, wide.max(axis=0).min(), 1 / len(asked), focus.any(), names.any()]
     overall += [bool(YES_OR_NO.match(question)), is_foreign(question)]
     columns = [*held, *(each.max() - each for each in held), *lacking, own.max(axis=1), recalled, news]
-    rows = np.hstack([np.array(columns).T, _forms(question, places), np.tile(overall, (len(places), 1))])
+    rows = np.hstack([np.array(columns).T, _forms(question, places), np.tile(np.array(overall), (len(places), 1))])
     return rows.astype(np.float32)
 
 

@@ -4,14 +4,13 @@ import re
 from typing import NamedTuple
 
 from actors.card.attribution import is_told_as_own, told
+from actors.chat.finding.aboutness import is_of_something_else, touches
 from actors.chat.finding.answer_types import STRICT, AnswerType, expected, offered
 from actors.chat.finding.cascade import Ranking
 from actors.chat.finding.outline import APPOINTMENT
 from actors.chat.finding.places import LEANS_BACK, Place
-from actors.chat.finding.signs import VERBATIM, YES_OR_NO, alike
+from actors.chat.finding.signs import VERBATIM, YES_OR_NO
 from actors.chat.question_context import Reply
-from memory.recall.word_vectors import content
-from actors.chat.finding.aboutness import is_of_something_else, touches
 from memory.encoders.foreign import is_foreign
 from parley.language.quotation import FIRST_PERSON, quoted
 
@@ -29,7 +28,7 @@ LONGEST = 260
 
 _RIVAL = 0.35  # of the best one's likelihood
 _MOST_WORDS = 0.6
-_UNTOUCHED = 0.6  # what is left of a likelihood that no word bears out
+_UNTOUCHED = 0.7  # what is left of a likelihood that no word bears out
 _POSSIBLE = 0.03
 _STANDS_ALONE = re.compile(r"(?:I|My|We|Our)\b")
 _HALF_SENTENCE = 3  # words
@@ -65,7 +64,8 @@ def _confidence(found: list[Excerpt], ranking: Ranking) -> float:
         if is_of_something_else(question, text):
             return 0.0
         likely *= 1 if touches(question, text) else _UNTOUCHED
-    verbatim = float(ranking.signs[ranking.order[0], VERBATIM])
+    inside = [each.section is place.section and each.at in found[0].among for each in ranking.places]
+    verbatim = float(ranking.signs[inside, VERBATIM].max())
     if verbatim > 0.99 and YES_OR_NO.match(question):
         return max(likely, SURE)
     return max(likely, WORTH) if verbatim >= _MOST_WORDS else likely  # "I haven't said anything" would be untrue

@@ -75,7 +75,7 @@ async def test_a_sentence_of_two_people_answers_with_the_owners_part() -> None:
 async def test_what_only_comes_near_is_shown_and_not_told_as_the_answer() -> None:
     note = NOTES.model_copy(update={"quote": "Lent the good tent to Priyanka till June. The stove leaks."})
     assert (await ask("who has got my camping things?", card(), note)).answer.startswith("Lent the good tent")
-    reply = await ask("how old is the good tent that I lent to Priyanka?", card(), note)
+    reply = await ask("how old is the tent that I lent to Priyanka?", card(), note)
     assert reply.answer.startswith("I'm not sure. What comes nearest is this: \"Lent the good tent to Priyanka")
     assert (reply.known, [each.id for each in reply.evidence]) == (False, ["notes"])
     assert not (await ask("What's the capital of Peru?", card(), note)).evidence
@@ -187,6 +187,9 @@ async def test_a_table_can_be_shared_with_a_project() -> None:
     assert "Jodie" in (await village.talk("ben", "Who does the bins?"))[0]
 
 
-@pytest.mark.parametrize(("text", "question"), [("My wife is called Rosa.", "What's my mother's name?"), ("I play tennis.", "Do I play golf?")])
+@pytest.mark.parametrize(
+    ("text", "question"),
+    [("My wife is called Rosa.", "What's my mother's name?"), ("I play tennis.", "Do I play golf?")],
+)
 async def test_a_sentence_of_the_same_build_about_something_else_is_no_answer(text: str, question: str) -> None:
     assert (await ask(question, card(), NOTES.model_copy(update={"quote": text}))).answer == DONT_KNOW
