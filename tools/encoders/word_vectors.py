@@ -1,4 +1,4 @@
-"""Builds the table of `memory.recall.word_vectors`: `python -m tools.build_word_vectors`. Half a minute.
+"""Builds the table of `memory.recall.word_vectors`: `python -m tools.encoders.word_vectors`. Half a minute.
 
 Each whole word of the shipped embedder's vocabulary is embedded alone and turned to the main axes, as Model2Vec does.
 """
