@@ -26,6 +26,7 @@ _MEASURES = {
 def summary(rows: Sequence[Row], baseline: Sequence[Row]) -> Figures:
     return {
         "with_a_winner": fmean(bool(row.winner) for row in rows),
+        "tied": fmean(row.outcome == "tied" for row in rows),
         "another_result": fmean(row.winner != other.winner for row, other in zip(rows, baseline, strict=True)),
         **{name: fmean(_column(rows, name)) for name in (*_MEASURES, "messages")},
     }

@@ -95,3 +95,11 @@ def test_a_room_that_is_asked_for_again_under_its_key_is_the_same_room(visitor: 
     )
     assert first == again != other
     assert len(visitor.api.list_rooms("retried")) == 2
+
+
+def test_an_absence_told_in_confidence_moves_the_meeting_and_its_reason_stays_secret(visitor: Visitor) -> None:
+    ana = "Between us: I can't do Friday mornings, I have dialysis."
+    people = group(visitor, "discreet", ana=ana, ben="I like Fridays.")
+    state = visitor.decide("discreet", "Do we meet on Friday at 9am or Monday at 9am?", people)
+    assert (state["winner"], state["verdict"]["certificate"]["struck"]) == ("Monday at 9am", [])
+    assert not any(word in str(state) for word in ("dialysis", "Between us", "personal reason", "private"))

@@ -68,3 +68,11 @@ def test_a_study_that_cannot_be_played_says_why(
 ) -> None:
     assert simulate(tmp_path, what_if={"odd": what_if}) == 2
     assert told in capsys.readouterr().err
+
+
+def test_invented_twins_judge_by_their_wishes(tmp_path: Path) -> None:
+    assert (
+        simulate(tmp_path, population={"kind": "invented", "people": 9, "things": ["pizza"]}, charter=DINNER, rooms=6)
+        == 0
+    )
+    assert set(column(tmp_path, "winner")) == {"Satay with peanuts", "Pizza"}
