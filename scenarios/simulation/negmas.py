@@ -44,7 +44,10 @@ def install_negmas(environment: Path) -> Path:
     python = environment / "bin" / "python"
     if not any(environment.glob("lib/*/site-packages/negmas")):
         print(f"installing {_NEGMAS} (AGPL) into {environment}, once", file=sys.stderr)
-        for command in ([sys.executable, "-m", "venv", environment], [python, "-m", "pip", "install", "-q", "--no-compile", _NEGMAS]):
+        for command in (
+            [sys.executable, "-m", "venv", environment],
+            [python, "-m", "pip", "install", "-q", "--no-compile", _NEGMAS],
+        ):
             if subprocess.run(command, stdout=subprocess.DEVNULL).returncode:
                 raise ValueError(f"{_NEGMAS} cannot be installed into {environment}: run without NegMAS")
     return python
