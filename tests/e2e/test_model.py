@@ -18,7 +18,7 @@ from tests.fakes.model_endpoint import ModelEndpoint, Refuses, Reply, Request, S
 LIKES_SUSHI = "Date: 2026-05-20\n\nI love sushi.\nI can't eat peanuts, I am allergic to them.\n"
 WISHES: dict[str, dict[str, Any]] = {
     sentence: {"kind": kind, "object": object, "strength": strength, "quote": sentence, "private": False}
-    | dict.fromkeys(("over", "english", "since", "until"))
+    | dict.fromkeys(("over", "english", "since", "until", "private_about", "ranked"))
     for sentence, kind, object, strength in (
         ("I love sushi.", "like", "sushi", 0.9),
         ("I can't eat peanuts, I am allergic to them.", "refuse", "peanuts", 1.0),

@@ -28,7 +28,7 @@ TEXT = (
 def told(kind: str, thing: str, quote: str, **more: Any) -> dict[str, Any]:
     return (
         {"kind": kind, "object": thing, "strength": 0.8, "quote": quote, "private": False}
-        | dict.fromkeys(("over", "english", "since", "until"))
+        | dict.fromkeys(("over", "english", "since", "until", "private_about", "ranked"))
         | more
     )
 
