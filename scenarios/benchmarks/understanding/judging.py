@@ -43,6 +43,11 @@ def answered(question: Question, answer: str) -> Verdict:
     return "silent" if _SILENT.search(answer) else "wrong"
 
 
+def hedges(answer: str) -> bool:
+    """Whether its first words say that the twin does not know, whatever it shows after them."""
+    return _SILENT.search(answer[:40]) is not None
+
+
 def known(sought: Wish | Trap, entries: Sequence[Mapping[str, Any]]) -> bool:
     """Whether the profile holds it today."""
     return any(

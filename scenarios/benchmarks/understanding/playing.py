@@ -15,10 +15,11 @@ from rich.table import Table
 from parley.client.models import IssueIn
 from scenarios.benchmarks.bench_house import BenchHouse, bench_house
 from scenarios.benchmarks.table import Bench, Figures, Progress, ratio
-from scenarios.benchmarks.understanding.judging import answered, decided, kept, known
+from scenarios.benchmarks.understanding.judging import answered, decided, hedges, kept, known
 from scenarios.benchmarks.understanding.world import Person, Room, World, read_world
 
 WORLDS = Path(__file__).with_name("worlds")
+_SURELY = "questions answered without hedging"
 HALVES = ("open", "sealed")
 
 
@@ -60,7 +61,7 @@ def figures(judged: Sequence[Judged]) -> Figures:
 
 def _misses(judged: Sequence[Judged]) -> Iterator[str]:
     for each in judged:
-        if each.outcome != "right":
+        if each.outcome != "right" and each.measure != _SURELY:
             yield f"{each.measure} | {each.outcome} | {each.seen}\n"
 
 
@@ -105,6 +106,9 @@ class _Visit:
             measure = "unknown, and said so" if each.unknown else "questions answered"
             wanted = "I don't know" if each.unknown else each.holds
             yield Judged(measure, answered(each, answer), f"{each.person}: {each.question} -> {answer!r}, not {wanted}")
+            if not each.unknown:
+                sure = answered(each, answer) == "right" and not hedges(answer)
+                yield Judged(_SURELY, "right" if sure else "silent", "")
 
     def _beliefs(self) -> Iterator[Judged]:
         profiles = {
