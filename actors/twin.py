@@ -245,7 +245,7 @@ class Twin:
                 [each for each in self._unseen if each.transaction_id == question.transaction_id]
             )
         with billed_to(bill := list[Cost]()):
-            answer = await self._conversation.answer(question, self._fold)
+            answer = await self._conversation.answer(question, self._fold, self._unseen)
         draft = answer.model_copy(update={"cost": sum(bill, Cost())}).as_turn(question, self._ports.clock.now())
         drafts = [draft] if answer.forgotten is None else [draft, *taken_back(question, draft, answer.forgotten)]
         written = await self._ports.journal.append(drafts, question.transaction_id, fence=self.fence)

@@ -11,6 +11,7 @@ from typing import Any
 
 from actors.card.card import CardFold
 from actors.card.golden import Examined, GoldenFact
+from actors.card.memories import evidence_of, memories_of
 from actors.card.voice import in_voice
 from actors.chat.answers.card_sentences import Statements
 from actors.chat.answers.portrait import ABOUT_ONESELF, asks_for_portrait
@@ -19,7 +20,7 @@ from actors.chat.forgetting import Forgetting, Forgotten
 from actors.chat.prompt import checked, messages, quotable, usurps
 from actors.chat.question_context import Asked, Reply
 from actors.chat.reply import compose, read_and_compose
-from actors.chat.retrieval import Hearing, Recalled, Retrieval
+from actors.chat.retrieval import Hearing, Recalled, Retrieval, as_stored, may_be_told
 from actors.chat.validity import as_of_now
 from actors.dependencies import Person, TwinDependencies
 from actors.matching.similarity import Meaning
@@ -87,13 +88,19 @@ class Conversation:
         self._retrieval, self._meaning = retrieval, meaning
         self._forgetting = Forgetting(me, ports, retrieval, meaning)
 
-    async def answer(self, message: Episode, fold: CardFold) -> Answer:
-        """From what may be told to whoever asks. A model that fails is replaced by the composed answer."""
+    async def answer(self, message: Episode, fold: CardFold, unseen: Sequence[Episode] = ()) -> Answer:
+        """From what may be told to whoever asks. A model that fails is replaced by the composed answer.
+
+        `unseen`: events that the views do not have yet. What was said a moment ago is known all the same.
+        """
+        fresh = [each for each in unseen if each.kind is EpisodeKind.CHAT_TURN and each.version < message.version]
         if (forgotten := await self._forgetting.asked(message, fold)) is not None:
             await self._publish_all(message, [f"{word} " for word in forgotten.answer.split(" ")])
             return Answer(text=forgotten.answer, forgotten=forgotten)
         hearing = await self._hearing(message)
         recalled = await self._recalled(hearing)
+        said = (as_stored(self._me.uid, each) for each in memories_of(self._me.uid, fresh[-_FRESH:]))
+        recalled.add(evidence_of(each) for each in said if may_be_told(each, hearing))
         asked = await as_of_now(self._asked(message, hearing, recalled, fold), self._meaning, fold)
         reply = await self._spoken(message, asked) or _voiced(await self._composed(asked, recalled), asked, fold)
         await self._publish_whole(message, reply)
@@ -193,8 +200,13 @@ class Conversation:
         await self._ports.publish(place, *pieces)
 
 
+_FRESH = 40  # turns
 _RECALLED = 5  # passages and messages, among which a self-test looks
-_TELLING = re.compile(r"(?:i|we|ich|wir)\b|(?:my|our|meine?|unsere?)\b.*(?:[.!]$| (?:is|are|ist|sind) )", re.IGNORECASE)
+_TELLING = re.compile(
+    r"(?:(?:actually|sorry|also|correction)\W+)?(?:(?:i|we|it's|ich|wir)\b|"
+    r"(?:my|our|meine?|unsere?)\b.*(?:[.!]$| (?:is|are|ist|sind) )|the .* (?:is|are) .*\.$)",
+    re.IGNORECASE,
+)
 _ASKING = re.compile(
     r"\?|\b(?:wh(?:at|en|ere|ich|o|y|ether)s?|how|wonder|know|forg[eo]t|tell|remind|need|wann|wo|wie|ob|wissen)\b",
     re.IGNORECASE,

@@ -1,4 +1,4 @@
-"""Static word vectors: "plane" is near "flight" without a network's being run. Built by tools/encoders/word_vectors.py."""
+"""Static word vectors: "plane" is near "flight" without any network. Built by tools/encoders/word_vectors.py."""
 
 import math
 from collections.abc import Sequence

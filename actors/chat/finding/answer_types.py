@@ -39,7 +39,7 @@ _TYPES: dict[AnswerType, tuple[str, str]] = {
         r"\b(?:years?.old|born|birth|jahre alt|gebor|geburt)|[(,] ?\d\d?[),.]|\d(?:th|st)\b",
     ),
     "number": (
-        r"\bhow (?:many|much|long|far|tall|big|heavy)\b|\bwhat\b.*\b(?:number|size|code)\b|"
+        r"\bhow (?:many|much|long|far|tall|big|heavy)\b|\bwhat\b.*\b(?:number|size)\b|"
         r"\bwie ?(?:viel|lang|weit|hoch)|\b(?:combien|quant[oaie]|cuánt)",
         rf"{_NUMBER}|\b(?:one|an? (?:hour|day|week|fortnight|month|year))\b",
     ),

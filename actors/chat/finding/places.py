@@ -100,7 +100,7 @@ def _quotable(context: QuestionContext) -> Iterator[tuple[Evidence, int]]:
     of_you = _is_of_you(context)
     for rank, each in enumerate(asked.evidence):
         if each.id not in gone and (not of_you or may_answer_for_owner(each)):
-            yield each, min(rank, _UNRANKED) if each.source == "context" else rank  # a project's are ranked apart
+            yield each, min(rank, _UNRANKED) if each.source in ("context", "chat") else rank  # may be appended
 
 
 def _tells(fact: Fact, asked: Asked) -> bool:

@@ -14,7 +14,7 @@ from actors.chat.question_context import Reply
 from memory.encoders.foreign import is_foreign
 from parley.language.quotation import FIRST_PERSON, quoted
 
-SURE = 0.35
+SURE = 0.45
 """Likelihood that an excerpt holds the answer, from which it is told as the answer (`bench answers`)."""
 
 WORTH = 0.1

@@ -1,6 +1,7 @@
 """What a twin tells of what was so, is so, was a mood, and is to be forgotten."""
 
 from datetime import timedelta
+from unittest.mock import AsyncMock
 
 import pytest
 
@@ -204,3 +205,12 @@ async def test_what_was_shared_is_forgotten_by_the_others_twins_too_until_it_is_
     for number, (said, is_told) in enumerate((("Forget what I said about the tent.", False), ("Undo", True))):
         await village.talk("ana", said, session=f"s{number}")
         assert ("my tent" in await village.ask("ben", "Who can lend a tent?", f"q{number}", "ben")) is is_told
+
+
+async def test_what_was_just_said_is_known_before_the_views_have_it(
+    village: Village, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("actors.twin.Twin.observe", AsyncMock())
+    said = "The code word is walrus."
+    assert await village.talk("ana", said, "What is the code word?") == ["Noted.", said]
+    assert "walrus" not in await village.ask("ana", "What is the code word?", "m", "ben")
