@@ -39,6 +39,7 @@ _BECAUSE = re.compile(
 _PARTS = re.compile(r",\s|[;:()|·]|\.\s|\s[-\u2013\u2014]\s")
 _PRICED = re.compile(r"[€$£]|^\W*\d")
 _GERMAN_NOUN = re.compile(r"\b[A-ZÄÖÜ]\w{3,}")
+_SHORT = 5  # words of a part that is a feature, and no piece of a description
 _ASPECTS = 6
 _STATES = re.compile(r"\b(?:is|are|was|were|had|isn't|aren't|ist|sind|war|waren|hatten|gab)\b", re.IGNORECASE)
 _INCLUDED = re.compile(
@@ -77,7 +78,9 @@ def offered(label: str) -> str:
 def aspects(label: str) -> tuple[str, ...]:
     """What is offered, whole and part by part, without figures: in a long label one word hardly moves the vector."""
     whole = offered(label)
-    parts = (part.strip(" ,") for part in _PARTS.split(whole) if not _PRICED.search(part))
+    parts = (
+        part.strip(" ,") for part in _PARTS.split(whole) if len(part.split()) <= _SHORT and not _PRICED.search(part)
+    )
     nouns = _GERMAN_NOUN.findall(whole) if is_foreign(whole) else ()  # of which our tables of kinds know few
     return tuple(dict.fromkeys(filter(None, (whole, *parts, *nouns))))[:_ASPECTS]
 

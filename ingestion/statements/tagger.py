@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 
 MODEL = Path(__file__).parent.parent / "tagging" / "statement_model"
 GATE = MODEL / "gate.npy"
-PROMISING, IMPERSONAL = -1.5, 0.0
+PROMISING, IMPERSONAL = -0.7, 0.5
 """The gate's log odds from which a sentence is read; the second where `worth_asking` sees nobody in it."""
 OWNER = "@me"
 """How the owner's name is written for the tagger: it has never seen the name, and must not care."""
@@ -88,6 +88,7 @@ _FIRST = re.compile(
     r"\b(?:i|i'm|i've|i'd|i'll|im|ive|id|my|me|mine|myself|we|we're|we'd|us|our|ich|mich|mir|mein\w*|wir|uns|unser\w*|hab|bin|i[sc]h)\b",
     re.IGNORECASE,
 )
+_HINT = 1.5  # log odds that a telling word or a day adds
 _MESSAGE = 3  # sentences
 _SCRAP = 9  # words: what is shorter needs no "I" to be somebody's wish
 _TELLING = re.compile(
@@ -121,7 +122,7 @@ def wishes(asked: Sequence[Asked], person: Speaker, *, addressed: bool = False) 
         tagger = _tagger()
     if tagger is None:
         return None
-    runs = list(_runs(asked, [_promises(each, person, addressed and len(asked) <= _MESSAGE) for each in asked]))
+    runs = list(_runs(asked, [_promises(each, person, len(asked) <= _MESSAGE) for each in asked]))
     shown = [_shown([asked[at] for at in run], person, addressed) for run in runs]
     told: dict[str, list[TaggedSpan]] = {each.text: [] for each in shown}  # what is said twice is read once
     texts = list(told)
@@ -139,10 +140,10 @@ def wishes(asked: Sequence[Asked], person: Speaker, *, addressed: bool = False) 
 
 
 def _promises(asked: Asked, person: Speaker, brief: bool) -> bool:
-    """`brief`: it is of a short message, where the gate would save little."""
+    """`brief`: it is of a short text, where the gate would save little."""
     text = asked.sentence.text
-    odds = _gate().log_odds(text)
-    if odds >= IMPERSONAL or asked.pronouns or _TELLING.search(text) or names_a_day(text.lower()):
+    odds = _gate().log_odds(text) + _HINT * bool(_TELLING.search(text) or names_a_day(text.lower()))
+    if odds >= IMPERSONAL or asked.pronouns or asked.complete:
         return True
     if _owner(person.names, False).search(text):  # the gate has never seen their name
         return True
