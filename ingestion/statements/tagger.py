@@ -122,7 +122,8 @@ def wishes(asked: Sequence[Asked], person: Speaker, *, addressed: bool = False) 
         tagger = _tagger()
     if tagger is None:
         return None
-    runs = list(_runs(asked, [_promises(each, person, len(asked) <= _MESSAGE) for each in asked]))
+    brief = len(asked) <= _MESSAGE and (addressed or all(len(each.sentence.text) < NEEDY for each in asked))
+    runs = list(_runs(asked, [_promises(each, person, brief) for each in asked]))
     shown = [_shown([asked[at] for at in run], person, addressed) for run in runs]
     told: dict[str, list[TaggedSpan]] = {each.text: [] for each in shown}  # what is said twice is read once
     texts = list(told)
