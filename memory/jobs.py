@@ -154,7 +154,8 @@ class JobRunner:
     ) -> None:
         import procrastinate
 
-        self._connector = procrastinate.PsycopgConnector(conninfo=conninfo, min_size=1, max_size=4)
+        # After a crash of Postgres the runner ends only when this timeout has, and the next one waits for that.
+        self._connector = procrastinate.PsycopgConnector(conninfo=conninfo, min_size=1, max_size=4, timeout=5)
         self._app = procrastinate.App(connector=self._connector, periodic_defaults={"max_delay": _MISSED_S})
         self._concurrency = concurrency
         self._worker: Any = None
