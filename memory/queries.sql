@@ -222,7 +222,7 @@ FROM outbox o
 JOIN event e ON e.stream = o.stream AND e.version = o.version
 LEFT JOIN chat_message c ON c.id = e.id
 LEFT JOIN waiting w ON w.stream = o.stream
-WHERE w.version IS NULL OR o.version < w.version
+WHERE (w.version IS NULL OR o.version < w.version) AND o.stream <> ALL(%(but)s::text[])
 ORDER BY o.id
 LIMIT %(limit)s;
 

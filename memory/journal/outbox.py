@@ -50,14 +50,14 @@ class Outbox:
         self._postgres = postgres
         self._longest_wait_s = longest_wait_s
 
-    async def pending(self, limit: int = 500) -> list[Batch]:
-        """Up to `limit` rows that may be projected now, oldest first, by stream.
+    async def pending(self, limit: int = 500, but: Sequence[str] = ()) -> list[Batch]:
+        """Up to `limit` rows that may be projected now, oldest first, by stream; none of the streams `but`.
 
         A stream whose next row failed waits as a whole: its order is never broken.
         """
         rows = [
             Pending(id=id, attempts=attempts, episode=Episode.model_validate(dict(zip(_EPISODE, event, strict=True))))
-            for id, attempts, *event in await self._postgres.rows("pending", limit=limit)
+            for id, attempts, *event in await self._postgres.rows("pending", limit=limit, but=list(but))
         ]
         rows.sort(key=lambda row: (row.episode.stream, row.episode.version))
         batches = [

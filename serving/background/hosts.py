@@ -42,7 +42,7 @@ log = logging.getLogger(__name__)
 PROJECTOR = "projector"
 _POLL_S = 1.0
 _LINGER_S = 0.5
-_LARGE_S = 1.5  # a step that took so long was a large batch already
+_PATIENCE_S = 0.5
 _ABANDONED_S = 15.0  # three missed heartbeats
 _WAKE_WITHIN_S = 300.0
 
@@ -112,14 +112,13 @@ class ProjectorHost:
     async def _turn(self, adapters: Adapters, projector: Projector) -> None:
         self._news.clear()
         moved, began = False, time.monotonic()
-        for work in (projector.step(), self._wake_rooms(adapters)):
+        for work in (projector.step(_PATIENCE_S), self._wake_rooms(adapters)):
             try:
                 moved = bool(await work) or moved
             except Exception as error:  # what one piece of work breaks must not stop the others
                 log.warning("a piece of the projector's work failed", exc_info=error)
         # The busier the house, the larger the batches: who waits for an answer comes before the views.
-        if (took := time.monotonic() - began) < _LARGE_S:
-            await asyncio.sleep(min(2 * took, _LINGER_S))
+        await asyncio.sleep(min(2 * (time.monotonic() - began), _LINGER_S))
         if not moved:
             with suppress(TimeoutError):
                 await asyncio.wait_for(self._news.wait(), _POLL_S)

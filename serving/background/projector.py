@@ -24,6 +24,7 @@ log = logging.getLogger(__name__)
 
 _ROWS = 500
 _TALK_S = 0.5
+_SLOW_STREAMS = 4  # under way at once, each with up to _ROWS events in memory
 
 
 @dataclass(frozen=True)
@@ -48,34 +49,44 @@ class Projector:
         self._under_way: dict[str, asyncio.Task[int]] = {}
         self._apart: Collection[str] | None = ()
 
-    async def step(self) -> int:
-        """Project what may be projected now; returns how many rows left the outbox.
+    async def step(self, patience_s: float | None = None) -> bool:
+        """Project what may be projected now; whether anything left the outbox or is still on its way.
 
-        Streams do not wait for one another, but for those with nothing but chat turns while the outbox is short.
+        A stream that takes longer than `patience_s` goes on beside the next steps: one person's large file holds up
+        nobody else. Those with nothing but chat turns wait for one another, as long as the outbox is short.
         """
-        batches = await self._sources.outbox.pending(_ROWS)
+        moved = await self._ended()
+        batches = await self._sources.outbox.pending(_ROWS, but=[*self._under_way])
         keeping_up = sum(len(batch.rows) for batch in batches) < _ROWS
         talk = {batch.stream: batch for batch in batches if keeping_up and _is_talk(batch)}
-        self._under_way = {}
-        rest = (self._begun(batch) for batch in batches if batch.stream not in talk)
-        done = await asyncio.gather(self._in_turn(talk.values()), *rest)
-        await self._finish_files()
-        return sum(done)
-
-    async def _in_turn(self, batches: Iterable[Batch]) -> int:
-        """One after the other, for a while: who waits for an answer comes first, and those left over grow meanwhile."""
-        done, until = 0, time.monotonic() + _TALK_S
         for batch in batches:
-            done += await self._begun(batch)
-            if time.monotonic() > until:
-                break
-        return done
+            if batch.stream not in talk:
+                self._begin(batch)
+        await self._in_turn(talk.values())
+        if self._under_way:
+            await asyncio.wait(self._under_way.values(), timeout=patience_s)
+        while len(slow := [task for task in self._under_way.values() if not task.done()]) > _SLOW_STREAMS:
+            await asyncio.wait(slow, return_when=asyncio.FIRST_COMPLETED)
+        moved += await self._ended()
+        await self._finish_files()
+        return bool(moved or self._under_way)
 
-    async def _begun(self, batch: Batch) -> int:
-        if self._is_apart(batch.stream):
-            return 0
-        self._under_way[batch.stream] = asyncio.create_task(self._project(batch))
-        return await self._under_way[batch.stream]
+    async def _ended(self) -> int:
+        """Streams that are through are free again; how many rows they moved."""
+        ended = [self._under_way.pop(stream) for stream, task in [*self._under_way.items()] if task.done()]
+        return sum(await asyncio.gather(*ended))
+
+    async def _in_turn(self, batches: Iterable[Batch]) -> None:
+        """For a while: who waits for an answer comes first, and the batches that are left over grow meanwhile."""
+        until = time.monotonic() + _TALK_S
+        for batch in batches:
+            if (left := until - time.monotonic()) > 0 and (task := self._begin(batch)):
+                await asyncio.wait([task], timeout=left)
+
+    def _begin(self, batch: Batch) -> "asyncio.Task[int] | None":
+        if not self._is_apart(batch.stream):
+            self._under_way[batch.stream] = asyncio.create_task(self._project(batch))
+        return self._under_way.get(batch.stream)
 
     @asynccontextmanager
     async def apart(self, streams: Collection[str] | None) -> AsyncGenerator[None]:

@@ -117,7 +117,7 @@ class Workshop:
         """The projector's work, until nothing waits."""
         adapters, projector = self.adapters, self.projector()
         while (await adapters.outbox.lag()).rows:
-            assert await projector.step() > 0, (await adapters.outbox.lag()).last_error
+            assert await projector.step(), (await adapters.outbox.lag()).last_error
 
 
 @asynccontextmanager
