@@ -5,7 +5,7 @@ unexport PYTHONDONTWRITEBYTECODE
 export PYTHONUNBUFFERED := 1
 PY := .venv/bin/python
 
-.PHONY: help demo test serve stop lint check neo4j rebuild client doctor pictures load clean reset
+.PHONY: help demo test serve stop lint check unit-tests neo4j rebuild client doctor pictures load clean reset
 
 help: ## what there is
 	@grep -hE '^[a-z0-9]+:.*## ' Makefile | sed -E 's/^([a-z0-9]+):[^#]*## /  make \1\t/' | expand -t 18
@@ -41,7 +41,10 @@ lint: .venv/.ready ## format, lint, dead names, types, floors
 	@.venv/bin/pyright
 	@.venv/bin/lint-imports --no-cache
 
-check: lint ## the same, and the unit tests
+check: .venv/.ready ## the same, and the unit tests beside it
+	@$(MAKE) --no-print-directory -j2 --output-sync lint unit-tests
+
+unit-tests:
 	@$(PY) -m pytest -q -n auto --dist loadgroup tests/unit tests/architecture
 
 neo4j: .venv/.ready ## fetch and start a real Neo4j 5.26 (Java 17 and Maven)

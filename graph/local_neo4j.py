@@ -23,6 +23,7 @@ _MARK = "neo4j-5.26.30.jar"
 _APT = "apt-get install openjdk-17-jre-headless maven"
 _BOLT = b"\x60\x60\xb0\x17" + b"\x00\x00\x04\x05" + b"\x00" * 12  # magic, and the one version we ask for: 5.4
 _OPENED = ("java.base/java.nio", "java.base/java.io", "java.base/sun.nio.ch", "java.base/java.util.concurrent")
+_JVM = ("-Xms512m", "-Xmx512m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")  # it lives too briefly to be optimised
 
 _CONFIGURATION = """\
 server.bolt.listen_address=127.0.0.1:{port}
@@ -131,7 +132,7 @@ def _prepare(home: Path, library: Path) -> Launch:
     port = _keep_login(home)
     (home / "conf" / "neo4j.conf").write_text(_CONFIGURATION.format(port=port))
     opened = [f"--add-opens={module}=ALL-UNNAMED" for module in _OPENED]
-    java = [shutil.which("java") or "java", "-Xms512m", "-Xmx512m", "-cp", f"{library}/*", *opened]
+    java = [shutil.which("java") or "java", *_JVM, "-cp", f"{library}/*", *opened]
     entry = ["org.neo4j.server.CommunityEntryPoint", f"--home-dir={home}", f"--config-dir={home / 'conf'}"]
     return Launch((*java, *entry))
 

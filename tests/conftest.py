@@ -1,5 +1,6 @@
 """What every test gets: the embedded servers on demand, and unit tests that cannot connect."""
 
+import gc
 import socket
 from collections.abc import Iterator
 from pathlib import Path
@@ -28,6 +29,17 @@ def turn_of(item: pytest.Item) -> int:
 
 def houses_of(item: pytest.Item | None) -> list[str]:
     return [name for name in HOUSES if name in getattr(item, "fixturenames", ())]
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_collection() -> Iterator[None]:
+    """Imports make no garbage: the collector need not walk them, now or ever."""
+    gc.disable()
+    try:
+        return (yield)
+    finally:
+        gc.freeze()
+        gc.enable()
 
 
 @pytest.hookimpl(tryfirst=True)
