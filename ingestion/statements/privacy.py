@@ -17,7 +17,14 @@ from parley.language.quotation import QUOTATION
 from parley.language.sentences import Block, BlockKind, blocks, sentences
 from parley.preferences import PrivateMatter
 
+_MUST_NOT_LEARN = (
+    r"\b(?<!\bi )(?<!\bwe )(?<!\byou )(?:(?:must not|mustn'?t|must never|should not|shouldn'?t|(?:is not|isn't|are not|aren't) supposed to) (?:ever )?(?:know|find out|hear(?= about| of))|(?:can't|cannot) find out)"
+    r"(?=(?: this| it| yet| though| please)*\s*(?:$|[.,;:!)])| (?:about|of|that|i|we|until|before)\b)|"
+    r"\b(?:darf|dürfen|soll|sollen) (?!ich\b|wir\b)(?:\w+ ){0,4}(?:nichts?|nie|niemals|auf keinen fall) (?:davon )?(?:erfahren|wissen|mitbekommen|herausfinden)\b(?! (?:sein|wirken|genug)\b)"
+)
+"""Somebody is to be kept in the dark: "Ben must not find out", and not "Ben must not know much about wine"."""
 IN_CONFIDENCE = re.compile(
+    rf"{_MUST_NOT_LEARN}|"
     r"\b(?:do not|don't|dont|never|pls no|not) (?:ever )?(?:tell|mention (?:this|it|that|any of this)|repeat (?:this|it|that)|share (?:this|that|it)|pass (?:this|that|it) on|spread (?:this|that|it)|forward (?:this|that|it)|let (?:this|that|it) (?:get|slip|leave))\b(?! (?:me|the difference|apart|how|if|whether|by)\b)|"
     r"\b(?:strictly |just |only |stays? )?between (?:us|you and me|you and i|ourselves|the two of us)\b(?! (?:and|two|three|four|five|all|we|there)\b)|"
     r"\bkeep (?:this|it|that)(?: one| bit| part| info)? (?:please )?(?:to yourself|to yourselves|between|secret|private|quiet|confidential|under wraps|off the record)|"
@@ -34,6 +41,7 @@ IN_CONFIDENCE = re.compile(
     re.IGNORECASE,
 )
 ABOUT_THAT = re.compile(
+    rf"^\W*(?:[\w']+ ){{1,4}}(?:{_MUST_NOT_LEARN})(?: (?:about|of|this|that|it|yet|though|please))*\s*(?:$|[.!)])|"
     r"^\W*(?:(?:but|and|so|also|ok|pls|please|pssst|psst|btw|oh|aber|und|also|bitte|das|dass) )*(?:do not|don't|dont|never|not|keep|this|that|that's|it|it's|between|just between|only between|off the record|strictly|private|confidential|"
     r"secret|in (?:strict )?confidence|no ?one|nobody|mum's|for your|i have|i haven't|only you|unter uns|bleibt|nicht|nichts|niemand|sag|erzähl|verrat|behalt|im vertrauen|streng|vertraulich|nur|muss|soll|darf|weiß|privat|geheim)",
     re.IGNORECASE,

@@ -79,3 +79,29 @@ def test_everything_below_a_private_heading_is_private_until_the_next_heading() 
 def test_a_text_that_asks_it_for_all_of_it_is_private_whole() -> None:
     text = "Everything in this mail is confidential.\n\nI like tea.\n"
     assert private_spans(text) == [(0, len(text))]
+
+
+@pytest.mark.parametrize(
+    "plea",
+    [
+        "Ben must not find out.",
+        "My boss mustn't know about it.",
+        "Ben darf das nicht erfahren.",
+        "Das darf Ben nie wissen!",
+    ],
+)
+def test_what_somebody_must_not_learn_is_private(plea: str) -> None:
+    away = "I'm away in Paris on 12 January."
+    assert private_parts(f"I like fish. {away} {plea} I like tea.") == [away, plea]
+
+
+def test_a_plea_that_names_its_secret_takes_nothing_along() -> None:
+    assert private_parts("I like fish. Ben mustn't know I resigned.") == ["Ben mustn't know I resigned."]
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["Ben must not know much about wine.", "Ben must find out.", "I can't find out.", "Ben darf nicht fahren."],
+)
+def test_not_knowing_is_no_secret(text: str) -> None:
+    assert not is_private(text)
