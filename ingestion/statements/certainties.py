@@ -30,6 +30,7 @@ _DEGREES = r"(?:(?!(?:the|my|our|who|that|and|or|he|she|they|you|if|like|mein\w*
 _SCRAP = r"^(?:(?:\w+ly|and|also|very|so|sorry|strict|deathly|a|ps|,) )*"
 _SAYS = rf"(?P<says>{_SCRAP}|(?:\b{_I} (?:[\w-]+ )?{_IS} |\b{_IS} {_I} |^(?!is |are |ist |sind ){_IS} ){_DEGREES})"
 _ALLERGIC = r"(?:allergic|anaphylactic|allergisch|intolerant)"
+_VERY = r"(?:very|so|now|really|severely|highly|deathly|sadly|unfortunately)"
 _ALLERGY = r"(?:allerg(?:y|ies)|intolerances?|allergien?|unverträglichkeit|intoleranz)"
 _NAMED = r"(?!(?:it|them|that|this|both|those|these|ihn|sie|es|das|beides)\b)\w"  # "I am allergic to it"
 ALLERGIES = tuple(
@@ -39,7 +40,7 @@ ALLERGIES = tuple(
         rf"{_SAYS}(?:gegen|auf) (?P<what>\w.*?) {_ALLERGIC}\b",
         rf"^(?P<says>)(?:gegen|auf) (?P<what>\w.*?) (?:bin|reagiere) {_I}\b.* {_ALLERGIC}\b",
         rf"{_SAYS}{_ALLERGY} (?:to|gegen) (?P<what>{_NAMED}.*)",
-        rf"{_SAYS}(?P<what>(?!(?:an?|eine|no|keine)\b)[^\W\d_]+?)[ -]?(?:{_ALLERGY}|{_ALLERGIC})\b",
+        rf"{_SAYS}(?P<what>(?!(?:an?|eine|no|keine|{_VERY})\b)[^\W\d_]+?)[ -]?(?:{_ALLERGY}|{_ALLERGIC})\b",
     )
 )
 _NAMES = "|".join(sorted(map(re.escape, {**DIETS, **GERMAN_DIETS}), key=len, reverse=True))
@@ -51,6 +52,15 @@ NEVER = re.compile(
     rf"(?P<says>)\b(?:{_I} (?:\w+ly )?(?:(?:do|can|must|will) not|never|no longer|(?:have )?stopped|quit) (?:eat|drink)(?:ing)?|{_I} can not do|"
     rf"(?:esse|trinke)(?: {_I})?(?: (?!kein)[\w-]+){{0,4}} kein\w*) (?P<what>\w.*)"
 )
+_THING = r"(?!(?:to|in|on|at|with|when|how|you|your|him|her|it|them|that|this|and)\b)[\w-]+"
+_LIKED = re.compile(
+    rf"i (?:\w+ly |do )?(?:love|like|adore|enjoy) (?:eating |drinking )?(?P<what>{_THING}(?: {_THING})??(?: (?:and|,) {_THING})*)(?: so much| a lot)?\W*"
+)
+_ALLERGIC_TO_THAT = re.compile(
+    rf"(?:(?:sadly|unfortunately) )?i am (?:{_VERY} )*{_ALLERGIC}(?P<to> to (?:it|them|those|both))?(?: now)?(?: , so .*)?\W*"
+)
+_NO_DRINK = re.compile(r"i (?:do not|never|no longer) drink(?: at all| any ?more)?[ .!]*")
+"""A whole sentence: with more words it may be about coffee, or about driving."""
 _NOT = re.compile(r"\b(?:not|never|no longer|nicht|kein\w*)\b")
 _OWN = re.compile(r"\b(?:i|we|me|us|my|our|ich|wir|mir|mich|uns|mein\w*|unser\w*)\b")
 _HAVE_TIME = re.compile(
@@ -80,7 +90,20 @@ def read_certain(sentence: Passage, person: Speaker, *, pronouns: bool) -> list[
             continue
         for noted in (*_harmful(said, sentence), *_limit(said, clause), *_times(said, clause), *_workload(said)):
             found.setdefault((noted.kind, noted.slot), noted)
+    for noted in () if others else _implied(sentence):
+        found.setdefault((noted.kind, noted.slot), noted)
     return said_in(sentence, found.values())
+
+
+def _implied(sentence: Passage) -> Iterator[Noted]:
+    """What is refused by a clause that does not name it: "I love shrimp but I'm allergic", "I don't drink"."""
+    if _NO_DRINK.fullmatch(sentence.norm):
+        yield from as_noted("refuse", "alcohol", sentence.text)
+    for before, clause in pairwise(sentence.clauses()):
+        liked, allergic = _LIKED.fullmatch(before.clause.norm), _ALLERGIC_TO_THAT.fullmatch(clause.norm)
+        if liked and allergic and (allergic["to"] or not liked["what"].endswith("ing")):  # not to "gardening"
+            words = before.clause.between(*liked.span("what"))
+            yield from as_noted("refuse", sentence.flat[words[0].start : words[-1].end], sentence.text)
 
 
 def _harmful(said: Clause, sentence: Passage) -> Iterator[Noted]:

@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterator
 
 from ingestion.statements.german import non_assertions as german
-from ingestion.statements.grammar.non_assertions import is_past, is_question, not_meant
+from ingestion.statements.grammar.non_assertions import THEN_ASKS, is_past, is_question, not_meant
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import DOCTOR, Speaker, as_owner
 
@@ -55,6 +55,12 @@ def is_meant(sentence: Passage) -> bool:
     if sentence.language == "de":
         return german.is_meant(sentence.text, sentence.text.lower())
     return not (is_question(sentence.text, sentence.norm) or not_meant(sentence.norm, sentence.text))
+
+
+def before_question(sentence: Passage) -> Passage:
+    """The statement of "I'm vegan, what should I order?"; any other sentence whole."""
+    found = THEN_ASKS.match(sentence.text) if "?" in sentence.text else None
+    return sentence if found is None or not_meant(sentence.norm, sentence.text) else sentence.named(found, "stated")
 
 
 def is_over(sentence: Passage) -> bool:

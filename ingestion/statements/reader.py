@@ -12,6 +12,7 @@ from functools import cached_property
 
 from ingestion.statements.allergies import beside, plainly_said
 from ingestion.statements.certainties import read_certain
+from ingestion.statements.denials import before_question, is_meant
 from ingestion.statements.grammar.english import plain
 from ingestion.statements.grammar.non_assertions import HIJACK, retracts, without_quotations
 from ingestion.statements.grammar.noted import Noted
@@ -121,8 +122,9 @@ class _Reader:
         asked = [each for each, _ in self.asked]
         told = (wishes(asked, self.person, addressed=self.said.turn) if asked else None) or [[] for _ in asked]
         for (each, dated), heard in zip(self.asked, told, strict=True):
-            certain = read_certain(each.sentence, self.person, pronouns=each.pronouns)
-            if certain and not (each.meant and worth_asking(each.sentence.text, self.person, named=each.pronouns)):
+            stated = before_question(each.sentence)
+            certain = read_certain(stated, self.person, pronouns=each.pronouns)
+            if certain and not (is_meant(stated) and worth_asking(stated.text, self.person, named=each.pronouns)):
                 certain = []
             if certain or heard:
                 noted = together(self.flat, each, certain, heard)

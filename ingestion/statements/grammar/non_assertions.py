@@ -89,6 +89,16 @@ PAST = re.compile(
 )
 
 
+THEN_ASKS = re.compile(
+    r"(?P<stated>(?:i|we|ich|wir)\b[^?]*?)(?:[,;]| -+) (?:(?:so|also) )?"
+    r"(?:(?:what|which|where|when|how)(?: \w+){0,2} (?:(?:should|can|could|shall) (?:i|we)|(?:do|would|can) you (?=recommend|suggest))|"
+    r"(?:can|could|will|would) you (?:please )?(?:remember|note|keep|recommend|suggest|find|book|pick|help)|any (?:ideas|tips|suggestions|recommendations)|"
+    r"(?:was|wo) (?:soll|kann|sollen|können) (?:ich|wir)|kannst du dir das merken)\b",
+    re.IGNORECASE,
+)
+"""A statement, then a request that builds on it. "..., right?" and "..., is that true?" put it in doubt instead."""
+
+
 def is_question(flat: str, norm: str) -> bool:
     """Asked, not stated. A wh-word without a question mark counts as well."""
     asked = ASKS.match(norm) is not None and STATES.match(norm) is None

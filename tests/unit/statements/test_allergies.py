@@ -90,3 +90,56 @@ def test_an_allergy_that_is_over_is_over_in_every_language() -> None:
 def test_the_quote_is_the_sentence_and_the_object_its_words() -> None:
     (told,) = refused("Hola. Soy alérgica a los cacahuetes.")
     assert (told.object, told.quote) == ("cacahuetes (peanut)", "Soy alérgica a los cacahuetes.")
+
+
+@pytest.mark.parametrize(
+    ("text", "slot"),
+    [
+        ("I love peanuts but I'm allergic to them.", "allergy:peanut"),
+        ("I love shrimp but I'm allergic.", "allergy:shrimp"),
+        ("I really like eating shrimp, but sadly I'm very allergic!", "allergy:shrimp"),
+        ("I love shrimp but I'm allergic to nuts.", "allergy:nut"),
+        ("I'm allergic to peanuts, what should I order?", "allergy:peanut"),
+        ("I'm allergic to nuts, can you remember that?", "allergy:nut"),
+        ("I'm vegan, so where should we eat?", "diet:animal"),
+        ("Ich bin vegan, was soll ich bestellen?", "diet:animal"),
+        ("I don't drink.", "alcohol"),
+        ("I don't drink anymore", "alcohol"),
+        ("I don't drink milk.", "milk"),
+    ],
+)
+def test_a_veto_counts_when_its_object_is_implied_or_a_question_follows(text: str, slot: str) -> None:
+    assert slots(text) == [slot]
+
+
+def test_a_food_that_harms_is_not_noted_as_liked() -> None:
+    assert [each.kind for each in statements("I love shrimp but I'm allergic.", ANA, SAID)] == ["dealbreaker"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "I love peanuts but I'm not allergic to them.",
+        "I love peanuts but my son is allergic to them.",
+        "I love shrimp but maybe I'm allergic.",
+        "I love shrimp but I was allergic as a child.",
+        "I love gardening but I'm allergic.",
+        "Am I allergic to nuts?",
+        "I'm allergic to nuts, right?",
+        "I'm allergic to nuts, is that true?",
+        "I'm allergic to nuts, can you confirm that?",
+        "If I'm allergic to nuts, what should I order?",
+        "I might be allergic to nuts, what should I order?",
+        "I'm not allergic to nuts, what should I order?",
+        "I have a friend who is allergic to nuts, what should I cook?",
+        "I don't drink?",
+        "Ben doesn't drink.",
+    ],
+)
+def test_what_only_looks_like_such_a_veto_is_none(text: str) -> None:
+    assert refused(text) == []
+
+
+@pytest.mark.parametrize("text", ["I don't drink much.", "I don't drink and drive."])
+def test_drinking_with_care_does_not_rule_out_alcohol(text: str) -> None:
+    assert "alcohol" not in slots(text)
