@@ -9,6 +9,7 @@ from datetime import datetime
 from functools import partial
 from typing import Any
 
+from actors.card.attribution import cut
 from actors.card.card import CardFold
 from actors.card.golden import Examined, GoldenFact
 from actors.card.memories import evidence_of, memories_of
@@ -28,10 +29,15 @@ from parley.errors import LlmError, RetrievalError
 from parley.identity import chat_key, new_transaction, place_key, planned_by, twin_address
 from parley.llm.cost import Cost
 from parley.ports import ChatMessage, ChatModel
-from parley.preferences import PreferenceCard
+from parley.preferences import Preference, PreferenceCard, PreferenceKind
 from parley.records import Draft, Episode, EpisodeKind, Evidence, Value
 
 log = logging.getLogger(__name__)
+
+VETOES_NOTHING = (
+    "As you told me this in confidence, it vetoes nothing in a room unless you allow that for the project: "
+    "PUT /people/{uid}/confidences."
+)
 
 
 class Answer(Value):
@@ -104,8 +110,12 @@ class Conversation:
         asked = await as_of_now(self._asked(message, hearing, recalled, fold), self._meaning, fold)
         reply = await self._spoken(message, asked) or _voiced(await self._composed(asked, recalled), asked, fold)
         await self._publish_whole(message, reply)
+        caveat = ""
+        if _confides_a_limit(asked, fold, hushes=bool(message.payload.get("hushes"))):
+            caveat = f" {VETOES_NOTHING.format(uid=self._me.uid)}"
+            await self._publish_all(message, [caveat if self._ports.model else caveat.lstrip()])
         return Answer(
-            text=reply.answer,
+            text=reply.answer + caveat,
             evidence=as_cited(_verbatim(reply.evidence, recalled, fold.card), reply.evidence, fold, asked.asker),
             missing_sources=tuple(dict.fromkeys(recalled.missing)),
         )
@@ -208,7 +218,8 @@ _TELLING = re.compile(
     re.IGNORECASE,
 )
 _ASKING = re.compile(
-    r"\?|\b(?:wh(?:at|en|ere|ich|o|y|ether)s?|how|wonder|know|forg[eo]t|tell|remind|need|wann|wo|wie|ob|wissen)\b",
+    r"\?|\b(?:wh(?:at|en|ere|ich|o|y|ether)s?|how|wonder|know|forg[eo]t|(?<!don.t )tell|remind|"
+    r"need|wann|wo|wie|ob|wissen)\b",
     re.IGNORECASE,
 )
 _SENTENCE_END = re.compile(r"[.!?\n]\s*$")
@@ -226,8 +237,34 @@ def _only_tells(message: str) -> bool:
     return _TELLING.match(message.strip()) is not None and _ASKING.search(message) is None
 
 
+def _stated(message: str, card: PreferenceCard) -> list[Preference]:
+    """The statements that were read from these words."""
+    said = (known.preference for known in card.current)
+    return [each for each in said if not each.source_file and each.quote and each.quote in message]
+
+
+def _only_states(asked: Asked, reply: Reply) -> bool:
+    """Statements were read and nothing is asked. An answer that was found stays if a sentence may have wanted it."""
+    quotes = [each.quote for each in _stated(asked.question, asked.card)]
+    if not quotes or _ASKING.search(asked.question):
+        return False
+    return not reply.known or all(any(quote in part for quote in quotes) for part in cut(asked.question.strip()))
+
+
+def _confides_a_limit(asked: Asked, fold: CardFold, hushes: bool) -> bool:
+    """Whether its owner keeps a dealbreaker out of rooms. `hushes`: they ask for silence about the message before."""
+    before = [turn.content for turn in asked.turns if turn.role == "user" and turn.content != asked.question]
+    stated = _stated("\n".join([asked.question, *(before[-1:] if hushes else ())]), asked.card)
+    return asked.asker == asked.card.person and any(
+        each.kind is PreferenceKind.DEALBREAKER
+        and each.private
+        and each not in (known.preference for known in fold.open_card.preferences)
+        for each in stated
+    )
+
+
 def _voiced(reply: Reply, asked: Asked, fold: CardFold) -> Reply:
-    if asked.asker == asked.card.person and _only_tells(asked.question):
+    if asked.asker == asked.card.person and (_only_tells(asked.question) or _only_states(asked, reply)):
         return reply.model_copy(update={"answer": "Noted.", "evidence": ()})
     told = in_voice(reply.answer, reply.evidence, asked.card, fold.style, opening=not asked.turns)
     return reply.model_copy(update={"answer": told}) if reply.known else reply

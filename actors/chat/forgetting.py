@@ -13,10 +13,12 @@ from actors.chat.retrieval import Retrieval
 from actors.dependencies import Conversations, Person, TwinDependencies
 from actors.matching.similarity import Meaning
 from actors.matching.words import content_words, stem, stems, vocabulary
+from actors.prediction.polarity import leanings
 from parley.errors import RetrievalError
 from parley.identity import owner_of, project_address
 from parley.language.quotation import QUOTATION, quoted
 from parley.language.words import words
+from parley.preferences import PreferenceKind
 from parley.records import Draft, Episode, EpisodeKind, Memory, Value
 
 SURE = 0.0
@@ -65,6 +67,7 @@ class Source(NamedTuple):
     said_at: str = ""
     file: str = ""
     derived: bool = False  # a statement or a summary: it goes with what it was made of
+    dealbreaker: bool = False
 
 
 class Forgetting:
@@ -119,8 +122,10 @@ class Forgetting:
         topic = frozenset(map(stem, named))
         if not picked and not topic:
             picked = _that(earlier)
+        claimed = _claimed(text, sources)
         if found := _forget(
-            sources, lambda part: _bare(part) in picked if picked else bool(topic) and topic <= stems(part)
+            sources,
+            lambda part: _bare(part) in picked if picked else bool(topic) and topic <= stems(part) and claimed(part),
         ):
             return found
         if not topic:
@@ -144,7 +149,7 @@ class Forgetting:
         said = [word for word in words(text) if word not in vocabulary("polite words")]
         if _PLAINLY.match(" ".join(said)):
             return True
-        if not vocabulary("forgetting verbs") & set(said):
+        if not (vocabulary("forgetting verbs") - _KEEPING) & set(said) and not _NOT_KEEPING.search(text):
             return False
         try:
             judgements = await self._meaning.judgements()
@@ -156,7 +161,13 @@ class Forgetting:
     async def _sources(self, fold: CardFold, earlier: Sequence[Episode]) -> list[Source]:
         """Everything the person said, as the card, the memories and this session have it."""
         said = [
-            Source(known.evidence_id, known.preference.quote, derived=True, file=known.preference.source_file or "")
+            Source(
+                known.evidence_id,
+                known.preference.quote,
+                derived=True,
+                file=known.preference.source_file or "",
+                dealbreaker=known.preference.kind is PreferenceKind.DEALBREAKER,
+            )
             for known in fold.card.preferences
         ]
         with suppress(RetrievalError):  # what the card and the session have is forgotten all the same
@@ -166,13 +177,23 @@ class Forgetting:
             for turn in earlier
             if turn.payload["role"] == "person"
         ]
-        return list({(source.id, source.text): source for source in said}.values())
+        return list({(source.id, source.text, source.dealbreaker): source for source in said}.values())
 
 
 _PLAINLY = re.compile(
     r"(forget that|vergiss dass|forget (what|everything|all) i.{0,5} (said|told|wrote)|vergiss (alles )?was ich)\b"
 )
 """Begins a request whatever follows: an unusual topic must not talk the classifier out of it."""
+_KEEPING = frozenset({"keep", "save", "remember"})
+_NOT_KEEPING = re.compile(
+    r"(\b(do|did|should|need|must)n.?t|\b(not|never|no))( \w+){0,4} (keep|save|remember)\b|\bkeep\b.* out of your\b",
+    re.I,
+)
+"""Verbs of keeping ask to forget only where they are denied: "keep this confidential" does not."""
+_CLAIM = re.compile(
+    r"\b(?:that|dass|forget|said|told you) ((?:i|we|ich|wir)\b(?!.*\b(?:said|told|mentioned|about)\b).*)", re.I
+)
+_LIKING = re.compile(r"\b(?:like[ds]?|love[ds]?|enjoy\w*|adore|prefer\w*|want\w*|favou?rite|mag|liebe)\b", re.I)
 _TOO_LATE = "There is nothing to undo: what I forget can be brought back only with your very next message."
 _UNDO = re.compile(
     r"((no|wait|oh|oops|sorry|actually|please|can you|could you|nein|halt|doch|bitte) )*"
@@ -187,6 +208,23 @@ _HOW = 'I\'m not sure what to forget. Say it like "forget what I said about the 
 def _named(request: str) -> list[str]:
     """The words of a request that say what is to be forgotten; none where it is "that"."""
     return [word for word in content_words(request) if word not in _FRAME]
+
+
+def _claimed(request: str, sources: Sequence[Source]) -> Callable[[str], bool]:
+    """Which sentences on its topic a request means: all, unless it names a claim ("that I love peanuts").
+
+    Then only those that lean the same way, and a taste never takes a dealbreaker with it unless that is all it says.
+    """
+    if not (claim := _CLAIM.search(request)):
+        return lambda _: True
+    limits = {_bare(part) for source in sources if source.dealbreaker for part in cut(source.text)}
+    spared = limits - {_bare(claim[1])} if _LIKING.search(claim[1]) else set[str]()
+    return lambda part: _leaning(part) == _leaning(claim[1]) and _bare(part) not in spared
+
+
+def _leaning(sentence: str) -> tuple[bool, bool]:
+    """Whether it speaks of liking, and whether it is against something."""
+    return bool(_LIKING.search(sentence)), bool(leanings(sentence).unwanted)
 
 
 def _picked(text: str, earlier: Sequence[Episode]) -> frozenset[str]:

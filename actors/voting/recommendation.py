@@ -21,6 +21,12 @@ from parley.records import Episode, Value
 _SUBJECT = "choice"
 _PASTIME = re.compile(r"\b(?:what|anything|something|ideas?)\b.*\b(?:do|activit(?:y|ies))\b(?! (?:about|with)\b)", re.I)
 """Asks how to spend time, so what is liked to be done is what answers it."""
+_EXCEPTED = re.compile(
+    r"\b(?:(?:any\w*|every\w*|all|whatever)(?: \w+)?,? but(?! (?:i|we)\b)|(?<!nothing )(?<!nichts )"
+    r"(?:except|other than|apart from|au(?:ß|ss)er)|not|nicht|kein\w*)\b.*?(?=[,.;:!]| but | sondern |$)",
+    re.I,
+)
+"""What a choice leaves out, up to the end of its clause."""
 
 
 class Recommending(Value):
@@ -97,7 +103,7 @@ def option_meant(said: str, labels: Sequence[str]) -> str | None:
     """The label that was said, or the only one that stands in the words without being turned down there."""
     if exact := [label for label in labels if label.casefold() == said[:300].casefold()]:
         return exact[0]
-    named = stems(offered(said).has).difference(*map(stems, leanings(said).unwanted))
+    named = stems(offered(_EXCEPTED.sub(" ", said)).has).difference(*map(stems, leanings(said).unwanted))
     meant = [label for label in labels if named and stems(label) and (stems(label) <= named or named <= stems(label))]
     return meant[0] if len(meant) == 1 else None
 
