@@ -45,8 +45,7 @@ listen parley
     errorfile 502 '{unavailable}'
     errorfile 503 '{unavailable}'
     errorfile 504 '{unavailable}'
-    server-template replica {replicas} 127.0.0.1:1 disabled
-    server proxy 127.0.0.1:1 backup disabled
+{servers}
 """
 
 
@@ -57,16 +56,9 @@ class LoadBalancer:
         folder = short_folder(settings.folder)
         self._door, self._replicas = door, settings.serve.replicas
         self._admin, self._file = folder / "haproxy.sock", folder / "haproxy.cfg"
-        self._file.write_text(
-            _CONFIGURATION.format(
-                admin=self._admin,
-                door=door.fileno(),
-                unavailable=_error_file(folder),
-                replicas=self._replicas,
-            )
-        )
+        self._unavailable = _error_file(folder)
+        self._ports = self._named((), None)
         self._process = self._started()
-        self._ports: dict[str, int | None] | None = None
 
     def keep_up(self) -> None:
         """Start it again if it was killed. Raises ServerFailed when it ended by itself: it would again."""
@@ -75,19 +67,23 @@ class LoadBalancer:
         if code > 0:
             raise ServerFailed(f"HAProxy ended with code {code}.")
         log.warning("the load balancer was killed, and is started again")
-        self._process, self._ports = self._started(), None
+        self._process = self._started()
 
     def route_to(self, replicas: Sequence[int], proxy: int | None) -> None:
         """New requests go to these ports of this machine. What it does not hear now it is told at the next call."""
-        names = [f"replica{place + 1}" for place in range(self._replicas)]
-        ports = {"proxy": proxy, **{name: port for name, port in zip_longest(names, replicas) if name}}
+        ports = self._named(replicas, proxy)
         if ports == self._ports:
             return
         commands: list[str] = []
         for name, port in ports.items():
             changes = (f"addr 127.0.0.1 port {port}", "state ready") if port else ("state maint",)
             commands += [f"set server parley/{name} {change}" for change in changes]
-        self._ports = ports if self._told(commands) else None
+        if self._told(commands):
+            self._ports = ports
+
+    def _named(self, replicas: Sequence[int], proxy: int | None) -> dict[str, int | None]:
+        names = [f"replica{place + 1}" for place in range(self._replicas)]
+        return {"proxy": proxy, **{name: port for name, port in zip_longest(names, replicas) if name}}
 
     def stop(self) -> None:
         self._process.kill()
@@ -106,6 +102,13 @@ class LoadBalancer:
         return True
 
     def _started(self) -> subprocess.Popen[bytes]:
+        """With the ports that the last one knew: who has waited at the door is served at once."""
+        servers = "\n".join(
+            f"    server {name} 127.0.0.1:{port or '1 disabled'} {'backup' if name == 'proxy' else ''}"
+            for name, port in self._ports.items()
+        )
+        places = {"admin": self._admin, "door": self._door.fileno(), "unavailable": self._unavailable}
+        self._file.write_text(_CONFIGURATION.format(servers=servers, **places))
         command = bound_to_us(get_haproxy_binary(), "-db", "-f", str(self._file))
         return subprocess.Popen(command, pass_fds=[self._door.fileno()])
 
