@@ -53,9 +53,7 @@ class Recounts:
 
     async def follow(self, learned: Sequence[Episode]) -> None:
         """Tell the rooms that these events of one twin touch. Safe to repeat; raises what may pass."""
-        if all(
-            each.kind in _MOVE_NO_CARD or each.key.startswith(("retracted:verdict:", "erased:")) for each in learned
-        ):
+        if not any(map(_may_touch, learned)):
             return
         last, person = learned[-1], owner_of(learned[-1].stream)
         for room in await self.journal.rooms_of(person, LATEST_ROOMS):
@@ -86,6 +84,12 @@ class Recounts:
         return (
             await self.twin(person).take_position(history.charter(sheet).proposal)
         ).candidates != proposed.candidates
+
+
+def _may_touch(learned: Episode) -> bool:
+    """A vote is counted in its own room and teaches the next ones: tonight's dinner does not reopen the last fifty."""
+    voted = learned.kind is EpisodeKind.CHOICE and learned.payload.get("subject", "").startswith("room/")
+    return not (voted or learned.kind in _MOVE_NO_CARD or learned.key.startswith(("retracted:verdict:", "erased:")))
 
 
 def _is_past(history: History, now: datetime) -> bool:

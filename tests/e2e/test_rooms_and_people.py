@@ -103,3 +103,12 @@ def test_an_absence_told_in_confidence_moves_the_meeting_and_its_reason_stays_se
     state = visitor.decide("discreet", "Do we meet on Friday at 9am or Monday at 9am?", people)
     assert (state["winner"], state["verdict"]["certificate"]["struck"]) == ("Monday at 9am", [])
     assert not any(word in str(state) for word in ("dialysis", "Between us", "personal reason", "private"))
+
+
+def test_a_vote_in_one_room_does_not_reopen_an_earlier_one(visitor: Visitor) -> None:
+    ana, _ = people = group(visitor, "weekly", ana="I love sushi.", ben="I like sushi.")
+    earlier, later = (visitor.decide("weekly", DINNER, people)["room_id"] for _ in range(2))
+    visitor.api.cast_vote(later, ana, option="burgers")
+    reached(visitor, later, verdicts=2)
+    visitor.caught_up()
+    assert "submission" not in [event.kind for event in visitor.events(earlier)]
