@@ -101,14 +101,15 @@ class People:
     def decide(self) -> str:
         """Open a room, in which one of them votes in person."""
         key, present = f"r{next(self._numbers)}", self._lots.sample(PEOPLE, 3)
-        issues = [IssueIn.model_validate({"name": "Dinner", "options": [{"label": each} for each in self._dishes]})]
+        dishes = [*dict.fromkeys([self._lots.choice(self._dishes), *self._prose.dishes(3)])]
+        issues = [IssueIn.model_validate({"name": "Dinner", "options": [{"label": each} for each in dishes]})]
         opened = insisting(
             lambda: self._api.open_room(
                 project=PROJECT, question="What shall we eat?", participants=present, issues=issues, idempotency_key=key
             )
         )
         self.accepted.rooms.append(opened.room_id)
-        vote = Vote(opened.room_id, present[0], self._lots.choice(self._dishes))
+        vote = Vote(opened.room_id, present[0], self._lots.choice(dishes))
         insisting(lambda: self._api.cast_vote(vote.room, vote.person, option=vote.option))
         self.accepted.votes.append(vote)
         return vote.room
