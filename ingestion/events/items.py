@@ -14,7 +14,6 @@ from typing import Any
 from ingestion.events.attribution import Spans, attributed, others_spans
 from ingestion.events.chunking import Wordpieces, passages_of
 from ingestion.events.drafts import Upload, busy_payload, draft_of, preference_payload, short, with_project
-from ingestion.events.findings import as_preference
 from ingestion.events.versions import Rank, Version, revision_of
 from ingestion.sources import CalendarEvent, Item, Reading, Refused
 from ingestion.sources.chats.conversations import names_of as called_in
@@ -205,9 +204,7 @@ def item_name(item: Item) -> str:
 
 def _wish(about: Upload, item: Item, found: Statement, version: dict[str, Any], *, hushed: bool) -> list[Draft]:
     span = Span(document=about.sha256, start=item.start + found.start, end=item.start + found.end)
-    preference = as_preference(found, about.name, span, hushed=hushed)
-    if preference is None:
-        return []
+    preference = found.stored(about.name, span, hushed=hushed)
     origin = f"{short(version['item'], 120)}@{version['revision']}"
     key = f"preference:{origin}:{found.start}:{found.kind.value}:{short(found.slot)}"
     payload = with_project(preference_payload(preference) | version, about.project)

@@ -14,7 +14,7 @@ from pydantic import AwareDatetime
 from ingestion.events.attribution import Spans, attributed, others_spans
 from ingestion.events.chunking import Chunk, Wordpieces, chunks, page_of
 from ingestion.events.drafts import Upload, draft_of, preference_payload, short, with_project
-from ingestion.events.findings import as_preference, heard
+from ingestion.events.findings import heard
 from ingestion.sources import Reading
 from ingestion.sources.documents.table import SOURCE as TABLE
 from ingestion.statements.grammar.speakers import Speaker
@@ -88,7 +88,7 @@ def wish_drafts(reading: Reading, about: Upload, found: Sequence[Statement]) -> 
     drafts: list[Draft] = []
     for each in found:
         span = Span(document=about.sha256, start=each.start, end=each.end, page=page_of(each.start, reading.pages))
-        drafts += _preference(about.person, about.sha256, each, about.project, as_preference(each, about.name, span))
+        drafts += _preference(about.person, about.sha256, each, about.project, each.stored(about.name, span))
     return drafts
 
 
@@ -119,7 +119,7 @@ def chat_drafts(turn: Turn) -> list[Draft]:
     if turn.role == "person":
         origin = place_key(turn.session_id, turn.message_id)
         for found in heard(turn.content, turn.person, said):
-            drafts += _preference(turn.person, origin, found, None, as_preference(found))
+            drafts += _preference(turn.person, origin, found, None, found.stored())
     return drafts
 
 
@@ -194,10 +194,8 @@ def _chunk(chunk: Chunk, about: Upload, private: _Private, others: Spans | None)
 
 
 def _preference(
-    person: Speaker, origin: str, found: Statement, project: str | None, preference: Preference | None
+    person: Speaker, origin: str, found: Statement, project: str | None, preference: Preference
 ) -> list[Draft]:
-    if preference is None:
-        return []
     key = f"preference:{short(origin)}:{found.start}:{found.kind.value}:{short(found.slot)}"
     payload = with_project(preference_payload(preference), project)
     return [draft_of(person, EpisodeKind.PREFERENCE, key, found.valid_from, payload)]

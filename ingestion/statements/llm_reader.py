@@ -196,12 +196,9 @@ def _statements(page: _Page, placed: "_Place", told: ToldStatement) -> list[Stat
     delicate, confided = (
         any(begin < end and evidence < stop for begin, stop in spans) for spans in (page.secret, page.confided)
     )
-    return [
-        Statement(
-            kind=noted.kind,
-            object=noted.object,
-            slot=noted.slot,
-            polarity=noted.polarity,
+    found = [
+        Statement.of(
+            noted,
             strength=_strength(noted, told),
             quote=page.text[evidence:end],
             start=page.bytes[evidence],
@@ -217,6 +214,7 @@ def _statements(page: _Page, placed: "_Place", told: ToldStatement) -> list[Stat
         )
         for noted in noted_of(told, quote, over)
     ]
+    return [each for each in found if each is not None]
 
 
 def _begun(told: ToldStatement, written: datetime) -> date | None:

@@ -106,7 +106,8 @@ class _Reader:
         once: set[tuple[str, str]] = set()
         told = self._noted()
         for noted, dated in beside(self.needs, told):
-            statement = self._found(noted, dated)
+            if (statement := self._found(noted, dated)) is None:
+                continue
             key = (statement.start, statement.kind, statement.slot)
             repeated = (statement.kind, statement.slot)
             if key in seen or (statement.kind is PreferenceKind.RELATION and repeated in once):
@@ -280,23 +281,18 @@ class _Reader:
         attitude = section_of(self.section.title) if self.section.title else None
         return attitude is not None and attitude.axis == "availability"
 
-    def _found(self, noted: Noted, dated: Dated) -> Statement:
+    def _found(self, noted: Noted, dated: Dated) -> Statement | None:
         when, by = self._when(noted, dated)
-        return Statement(
-            kind=noted.kind,
-            object=noted.object,
-            slot=noted.slot,
-            polarity=noted.polarity,
+        return Statement.of(
+            noted,
             strength=round(noted.strength, 2),
             quote=self.text[noted.start : noted.end],
             start=self.bytes[noted.start],
             end=self.bytes[noted.end],
             valid_from=when,
             dated_by=by,
-            over=noted.over,
             private=(private := self._is_private(noted)),
             private_about=matter_of(self.flat[noted.start : noted.end]) if private else None,
-            ranked=noted.ranked,
             confided=not private or _overlaps(self._confided, noted),
         )
 

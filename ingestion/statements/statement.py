@@ -9,12 +9,17 @@ A diet that is over is such a like without a sign: nobody is fond of what they g
 Polarity +1 of a dealbreaker is a requirement ("vegetarian", "parking"), -1 something refused ("peanuts").
 """
 
+import logging
 from datetime import date, timedelta
+from typing import Self
 
-from pydantic import AwareDatetime
+from pydantic import AwareDatetime, ValidationError
 
-from parley.preferences import DatedBy, PreferenceKind, PrivateMatter
-from parley.records import Value
+from ingestion.statements.grammar.noted import Noted
+from parley.preferences import DatedBy, Preference
+from parley.records import Span, Value
+
+log = logging.getLogger(__name__)
 
 
 class Said(Value):
@@ -38,25 +43,30 @@ class Said(Value):
         return head + min(max((self.uploaded or head) - head, timedelta()), timedelta(days=183))
 
 
-class Statement(Value):
-    """One statement. [start, end) are bytes of the text's utf-8 form, and `quote` is exactly what stands there."""
+class Statement(Preference):
+    """A preference with its place in the text that was read: `quote` is exactly the utf-8 bytes [start, end)."""
 
-    kind: PreferenceKind
-    object: str
-    slot: str
-    polarity: int
-    strength: float
-    quote: str
     start: int
     end: int
-    valid_from: AwareDatetime
-    dated_by: DatedBy
-    valid_until: AwareDatetime | None = None
-    over: str | None = None
-    private: bool = False
-    confided: bool = True
-    private_about: PrivateMatter | None = None
-    ranked: int | None = None
+
+    @classmethod
+    def of(cls, noted: Noted, **fields: object) -> Self | None:
+        """What was noted, with its quote, date and privacy; `fields` outweigh the note's own.
+
+        None, and a line in the log, where it fits no preference: an amount of 400 digits, an endless name.
+        """
+        known = {name: getattr(noted, name) for name in cls.model_fields if hasattr(noted, name)}
+        try:
+            return cls.model_validate(known | fields)
+        except ValidationError as error:
+            wrong = sorted({str(each["loc"][0]) for each in error.errors(include_input=False) if each["loc"]})
+            log.warning("a wish is left out: it fits no preference", extra={"kind": noted.kind.value, "fields": wrong})
+            return None
+
+    def stored(self, source_file: str | None = None, span: Span | None = None, *, hushed: bool = False) -> Preference:
+        """As the journal keeps it. `hushed`: its author asked for silence about it beside the text it stands in."""
+        told = self.model_dump(exclude={"start", "end"}) | {"source_file": source_file, "span": span}
+        return Preference.model_validate(told | ({"private": True, "confided": True} if hushed else {}))
 
 
 class Own(Value):

@@ -10,7 +10,6 @@ from datetime import UTC, datetime
 import pytest
 
 from actors.card.card import fold_preferences
-from ingestion.events.findings import as_preference
 from ingestion.statements import tagger as wishes
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import Speaker
@@ -278,6 +277,6 @@ async def test_a_diary_without_years_goes_on_after_its_first_entry() -> None:
 async def test_indifference_ends_a_dislike_and_is_no_liking() -> None:
     before, now = "I hate jazz.", "These days jazz is all the same to me."
     reading = await read(f"{before} {now}", tells("dislike", "jazz", before), tells("indifferent", "jazz", now))
-    stated = {str(at): said for at, each in enumerate(reading.found) if (said := as_preference(each))}
+    stated = {str(at): each.stored() for at, each in enumerate(reading.found)}
     holding = [each.preference for each in fold_preferences(stated, SAID.at) if each.superseded_at is None]
     assert [(each.kind.value, each.object) for each in holding] == [("fact", "does not mind jazz")]
