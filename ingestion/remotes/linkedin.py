@@ -10,9 +10,9 @@ from collections.abc import Mapping
 from typing import Any
 
 from ingestion.remotes.fetching import Fetched, FetchedFile, later, wanted_as
-from ingestion.remotes.web.addresses import AddressGuard, WebAddress, resolve
 from ingestion.remotes.web.pages import Door, NoPage, Page, Pages
 from ingestion.remotes.web.robots import REDIRECTS, Robots
+from ingestion.remotes.web.ssrf import AddressGuard, WebAddress, resolve
 from ingestion.remotes.website import WebsiteWanted
 from ingestion.sources.profiles.linkedin_page import LinkedInPage
 from ingestion.sources.reading import Refused

@@ -8,10 +8,10 @@ from typing import Any
 from pydantic import Field
 
 from ingestion.remotes.fetching import Fetched, Wanted, wanted_as, within
-from ingestion.remotes.web.addresses import AddressGuard, Resolver, WebAddress, resolve
 from ingestion.remotes.web.crawl import Crawl, CrawlPolicy
 from ingestion.remotes.web.pages import Door, Pages
 from ingestion.remotes.web.robots import Robots
+from ingestion.remotes.web.ssrf import AddressGuard, Resolver, WebAddress, resolve
 from ingestion.sources.reading import Refused
 from parley.settings import Website
 

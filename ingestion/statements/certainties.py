@@ -13,12 +13,13 @@ from ingestion.statements.denials import is_over, others_clauses
 from ingestion.statements.german import times as german_times
 from ingestion.statements.german.things import DIETS as GERMAN_DIETS
 from ingestion.statements.grammar.availability import time_phrases
+from ingestion.statements.grammar.coreference import as_owner
 from ingestion.statements.grammar.english import Clause
 from ingestion.statements.grammar.lexicon import CEILING, DIETS, MONEY, likes
 from ingestion.statements.grammar.noted import Noted, available, budget, said_in
 from ingestion.statements.grammar.numerals import in_digits
 from ingestion.statements.grammar.passage import Passage
-from ingestion.statements.grammar.speakers import Speaker, as_owner
+from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.grammar.timings import timings
 from ingestion.statements.merge import as_noted
 from parley.language.workload import spare_hours

@@ -8,9 +8,10 @@ import re
 from collections.abc import Iterator
 
 from ingestion.statements.german import non_assertions as german
+from ingestion.statements.grammar.coreference import as_owner
 from ingestion.statements.grammar.non_assertions import THEN_ASKS, is_past, is_question, not_meant
 from ingestion.statements.grammar.passage import Passage
-from ingestion.statements.grammar.speakers import DOCTOR, Speaker, as_owner
+from ingestion.statements.grammar.speakers import DOCTOR, Speaker
 
 _ME = r"(?:i|my|we|ich|mein\w*|wir)\b"
 _NO = r"\b(?:not|never|nobody|no one|hardly|no|nicht|nie|niemals|niemand|kein\w*)\b(?! (?:only|just|nur)\b)(?!-)"

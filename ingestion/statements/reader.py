@@ -13,11 +13,12 @@ from functools import cached_property
 from ingestion.statements.allergies import beside, plainly_said
 from ingestion.statements.certainties import read_certain
 from ingestion.statements.denials import before_question, is_meant
+from ingestion.statements.grammar.coreference import as_owner
 from ingestion.statements.grammar.english import plain
 from ingestion.statements.grammar.non_assertions import HIJACK, retracts, without_quotations
 from ingestion.statements.grammar.noted import Noted
 from ingestion.statements.grammar.passage import Passage
-from ingestion.statements.grammar.speakers import Speaker, as_owner, tells_of_other
+from ingestion.statements.grammar.speakers import Speaker, tells_of_other
 from ingestion.statements.merge import is_bygone, together
 from ingestion.statements.privacy import confided_spans, matter_of, private_spans
 from ingestion.statements.statement import Own, Said, Statement

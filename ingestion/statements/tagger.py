@@ -15,9 +15,10 @@ from typing import TYPE_CHECKING
 
 from ingestion.statements.denials import is_meant
 from ingestion.statements.grammar.availability import names_a_day
+from ingestion.statements.grammar.coreference import names_a_thing
 from ingestion.statements.grammar.non_assertions import names_a_topic
 from ingestion.statements.grammar.passage import Passage
-from ingestion.statements.grammar.speakers import Speaker, names_a_thing
+from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.spans import TaggedSpan, spans_of
 from ingestion.tagging.gate import Gate
 from parley.errors import NerError

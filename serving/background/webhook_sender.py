@@ -11,8 +11,8 @@ from typing import Literal
 
 from standardwebhooks import Webhook
 
-from ingestion.remotes.web.addresses import AddressGuard, Resolver, WebAddress, resolve
 from ingestion.remotes.web.pages import Door, NoPage, Pages
+from ingestion.remotes.web.ssrf import AddressGuard, Resolver, WebAddress, resolve
 from ingestion.sources.reading import Refused
 from memory.journal.events import PostgresJournal
 from memory.subscriptions.webhooks import Delivery, Webhooks

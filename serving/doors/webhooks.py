@@ -7,7 +7,7 @@ from urllib.parse import urljoin
 from fastapi import APIRouter, Response
 from pydantic import ConfigDict, Field
 
-from ingestion.remotes.web.addresses import LONGEST, AddressGuard, NoAddress, WebAddress, resolve
+from ingestion.remotes.web.ssrf import LONGEST, AddressGuard, NoAddress, WebAddress, resolve
 from ingestion.sources.reading import Refused
 from memory.subscriptions.webhooks import Webhook, Webhooks
 from parley.errors import RequestError

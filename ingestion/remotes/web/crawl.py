@@ -8,10 +8,10 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ingestion.remotes.fetching import Fetched, FetchedFile, later
-from ingestion.remotes.web.addresses import WebAddress
 from ingestion.remotes.web.links import PageLinks, read_links
 from ingestion.remotes.web.pages import NoPage, Page, Pages
 from ingestion.remotes.web.robots import REDIRECTS, Robots
+from ingestion.remotes.web.ssrf import WebAddress
 from ingestion.sources.reading import Refused
 from parley.errors import IngestionError
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 
 from lxml import etree  # pyright: ignore[reportAttributeAccessIssue]  it has no types
 
-from ingestion.remotes.web.addresses import WebAddress
+from ingestion.remotes.web.ssrf import WebAddress
 
 _MOST_LINKS = 2_000
 _NOT_TO_FOLLOW = {"nofollow", "ugc", "sponsored"}

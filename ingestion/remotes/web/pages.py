@@ -11,7 +11,7 @@ from typing import Any, Self
 
 import httpcore
 
-from ingestion.remotes.web.addresses import AddressGuard, NoAddress, Resolver, WebAddress
+from ingestion.remotes.web.ssrf import AddressGuard, NoAddress, Resolver, WebAddress
 
 _LONGEST_RAW = 1 << 20  # bytes that a server may add by compressing badly
 

@@ -9,8 +9,8 @@ from defusedxml.ElementTree import ParseError, XMLParser
 from protego import Protego
 
 from ingestion.remotes.fetching import later
-from ingestion.remotes.web.addresses import WebAddress
 from ingestion.remotes.web.pages import NoPage, Page, Pages
+from ingestion.remotes.web.ssrf import WebAddress
 from ingestion.sources.reading import Refused
 from parley.errors import IngestionError
 

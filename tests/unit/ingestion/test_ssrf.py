@@ -2,9 +2,9 @@
 
 import pytest
 
-from ingestion.remotes.web.addresses import AddressGuard, WebAddress
 from ingestion.remotes.web.links import read_links
 from ingestion.remotes.web.robots import locations
+from ingestion.remotes.web.ssrf import AddressGuard, WebAddress
 
 HERE = WebAddress.read("http://ana.example/dir/page")
 INSIDE = [
