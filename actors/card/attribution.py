@@ -4,13 +4,13 @@ import re
 from collections.abc import Iterable, Iterator
 from functools import lru_cache
 
-from parley.language.quotation import FIRST_PERSON, QUOTATION, called, quoted, unquoted
+from parley.language.quotation import FIRST_PERSON, called, cut, quoted, unquoted
+from parley.language.words import PIECE
 from parley.records import Evidence
 
 ROOM, PROJECT = "The room", "The project"
 """Who speaks in the minutes of a decision, and in what was told to all members of a project by nobody knows whom."""
 
-_BORDER = re.compile(r"(?<=[.!?])\s+(?![a-z\d])|\n+|; (?=I\b)")
 _FEWEST = 3  # words that a sentence has at least, to be known again
 
 
@@ -64,16 +64,6 @@ def _cut_once(text: str) -> tuple[str, ...]:
     return tuple(cut(text))
 
 
-def cut(text: str) -> Iterator[str]:
-    """Sentence by sentence, as they stand there; no quotation is cut."""
-    hidden = QUOTATION.sub(lambda hit: "_" * len(hit[0]), text)
-    start = 0
-    for border in _BORDER.finditer(hidden):
-        yield text[start : border.start()]
-        start = border.end()
-    yield text[start:]
-
-
 def borrows(answer: str, theirs: Iterable[str], own: Iterable[str]) -> bool:
     """Whether the answer says as "I" what only somebody else said, word for word. What it quotes, it does not say."""
     said = unquoted(answer)
@@ -94,4 +84,4 @@ def _of_oneself(text: str) -> Iterator[str]:
 
 
 def _words(text: str) -> str:
-    return f" {' '.join(re.findall(r'\w+', text.lower()))} "
+    return f" {' '.join(PIECE.findall(text.lower()))} "

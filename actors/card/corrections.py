@@ -5,10 +5,10 @@ from collections.abc import Iterable, Iterator, Set
 from datetime import datetime
 from hashlib import sha256
 
-from actors.card.attribution import cut
 from actors.card.card import CardFold, claim, family
 from parley.errors import RequestError
 from parley.identity import project_address, twin_address
+from parley.language.quotation import cut
 from parley.language.words import words
 from parley.preferences import Change, Correction, Decision, Preference, PreferenceCard
 from parley.records import Draft, EpisodeKind

@@ -4,8 +4,7 @@ import re
 from collections.abc import Iterable, Sequence
 from statistics import median
 
-from actors.card.attribution import cut
-from parley.language.quotation import own_and_others
+from parley.language.quotation import cut, own_and_others
 from parley.preferences import Manner, PreferenceCard, Rating, Wish
 from parley.records import Episode, EpisodeKind, Evidence
 from parley.style import StyleTally, describe

@@ -9,7 +9,6 @@ from datetime import datetime
 from functools import partial
 from typing import Any
 
-from actors.card.attribution import cut
 from actors.card.card import CardFold
 from actors.card.golden import Examined, GoldenFact
 from actors.card.memories import evidence_of, memories_of
@@ -27,6 +26,7 @@ from actors.dependencies import Person, TwinDependencies
 from actors.matching.similarity import Meaning
 from parley.errors import LlmError, RetrievalError
 from parley.identity import chat_key, new_transaction, place_key, planned_by, twin_address
+from parley.language.quotation import cut
 from parley.llm.cost import Cost
 from parley.ports import ChatMessage, ChatModel
 from parley.preferences import Preference, PreferenceCard, PreferenceKind

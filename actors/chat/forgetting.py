@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from typing import Any, NamedTuple
 
-from actors.card.attribution import cut, may_answer_for_owner
+from actors.card.attribution import may_answer_for_owner
 from actors.card.card import CardFold
 from actors.card.corrections import fingerprint
 from actors.card.memories import evidence_of
@@ -16,7 +16,7 @@ from actors.matching.words import content_words, stem, stems, vocabulary
 from actors.prediction.polarity import leanings
 from parley.errors import RetrievalError
 from parley.identity import owner_of, project_address
-from parley.language.quotation import QUOTATION, quoted
+from parley.language.quotation import QUOTATION, cut, quoted
 from parley.language.words import words
 from parley.preferences import PreferenceKind
 from parley.records import Draft, Episode, EpisodeKind, Memory, Value

@@ -1,6 +1,5 @@
 """What kind of thing an issue takes: a food word means food only where food is offered (pure)."""
 
-import re
 from collections.abc import Sequence
 from enum import StrEnum
 
@@ -8,6 +7,7 @@ from actors.matching.phrases import phrase, words_of
 from actors.matching.taxonomy import Kinds
 from actors.matching.wordnet import LOCATION, OBJECT
 from actors.matching.words import STOP_WORDS, vocabulary
+from parley.language.words import PIECE
 
 _VENUES = vocabulary("venues")
 _FOODS = vocabulary("food issues")
@@ -60,7 +60,7 @@ def _named_domain(named: frozenset[str]) -> Domain | None:
 def looks_like_place(label: str) -> bool:
     """A name of a place: Turkey alone, Lake Garda, a week in Lisbon; not turkey with rice, not Peking duck."""
     hypernyms = Kinds.shipped().hypernyms
-    capitals = {part.lower() for part in re.findall(r"[^\W_]+", label) if part[0].isupper()}
+    capitals = {part.lower() for part in PIECE.findall(label.replace("_", " ")) if part[0].isupper()}
     terms = phrase(label).terms
     for term in terms:
         rank = 2 if len(terms) == 1 else 1

@@ -12,14 +12,14 @@ from typing import NamedTuple
 from actors.matching.taxonomy import LONGEST_TERM, Kinds
 from actors.matching.words import STOP_WORDS
 from parley.language.foods import in_english
-from parley.language.words import folded, words
+from parley.language.words import WORD, folded, words
 
 SEPARATORS = frozenset(
     ["and", "or", "with", "plus", "on", "in", "from", "over", "at", "near", "by", "to", "for", "of", "then", "|"]
 )
 LACKING = frozenset(["without", "no", "not", "minus", "excluding", "except"])
 
-_TOKEN = re.compile(r"[^\W_]+(?:'[^\W_]+)?|[,;/+&()|:·•]")
+_TOKEN = re.compile(rf"{WORD.pattern}|[,;/+&()|:·•]")
 _LACKS = re.compile(r"\b([a-z]+)[- ]free\b(?! (?:wifi|wi-fi|entry|parking|time|day|of charge))")
 _NON = re.compile(r"\bnon[- ]?(alcoholic|dairy|vegetarian|smoking)\b")
 _NOUNS = {"alcoholic": "alcohol"}

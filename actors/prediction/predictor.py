@@ -7,7 +7,6 @@ from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 
-from actors.card.attribution import cut
 from actors.card.card import CardFold
 from actors.card.corrections import fingerprint, fingerprints
 from actors.card.memories import evidence_of
@@ -18,6 +17,7 @@ from actors.prediction.polarity import leanings
 from actors.prediction.precedents import Wording, wordings_of
 from actors.prediction.questions import Pending, Question, first_questions, ranked, stakes_of
 from parley.errors import RetrievalError, SyncError
+from parley.language.quotation import cut
 from parley.preferences import PreferenceCard
 
 log = logging.getLogger(__name__)

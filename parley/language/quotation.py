@@ -9,6 +9,7 @@ FIRST_PERSON = re.compile(
 """Who speaks of themselves, in the languages of the house."""
 
 QUOTATION = re.compile(r'"[^"]*"|“[^“”]*”|„[^„“”]*[“”]|«[^«»]*»')
+_BORDER = re.compile(r"(?<=[.!?])\s+(?![a-z\d])|\n+|; (?=I\b)")
 _MARKS = re.compile(r'["“”„«»]')
 _SENTENCE_END = re.compile(r"[!?]\s|(?<=\w{5})\.\s")  # "Dr. Wolf", "J. R. Lee" and "St. Pauli" end nothing
 _LINE_END = re.compile(r"[\x00-\x1f\x7f\x85\u2028\u2029]")
@@ -18,6 +19,20 @@ _LONGEST_NAME = 80
 def quoted(text: str) -> str:
     """The text on one line between quotation marks, with no such mark inside."""
     return f'"{_MARKS.sub("'", " ".join(text.split()))}"'
+
+
+def cut(text: str) -> Iterator[str]:
+    """The pieces that a twin quotes, withholds or erases one by one: sentences and lines, never half a quotation.
+
+    A stored format: journals hold fingerprints of these pieces, so other borders would bring forgotten words back.
+    For reading there is `parley.language.sentences`, which is free to get better.
+    """
+    hidden = QUOTATION.sub(lambda hit: "_" * len(hit[0]), text)
+    start = 0
+    for border in _BORDER.finditer(hidden):
+        yield text[start : border.start()]
+        start = border.end()
+    yield text[start:]
 
 
 def own_and_others(text: str, begin: int, others: Iterable[Sequence[int]]) -> Iterator[tuple[str, int, int, bool]]:

@@ -1,4 +1,7 @@
-"""Words as they are compared: lower case, without accents, whatever quotes and dashes somebody types."""
+"""Word tokenization and normalisation: lower case, without accents, whatever quotes and dashes somebody types.
+
+A trained model keeps its own tokenizer beside its weights.
+"""
 
 import re
 import unicodedata
@@ -6,6 +9,15 @@ from functools import lru_cache
 
 WORD = re.compile(r"[^\W_]+(?:'[^\W_]+)?")
 """One word of a folded text: letters and digits, perhaps with an apostrophe inside."""
+
+COMPOUND = re.compile(r"[^\W_]+(?:['-][^\W_]+|(?<=\d)[.,:]\d+)*")
+"""One word as its writer would count it: "well-known", "18:30"."""
+
+PIECE = re.compile(r"\w+")
+"""What no mark parts: "I'm" is two."""
+
+LETTERS = re.compile(r"[^\W\d_]+")
+"""A piece without digits."""
 
 _PLAIN = str.maketrans({"\u2019": "'", "\u2018": "'", "\u2013": "-", "\u2014": "-", "\u2011": "-"})
 

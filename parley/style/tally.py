@@ -9,6 +9,7 @@ from zlib import crc32
 
 from pydantic import Field, NonNegativeInt
 
+from parley.language.words import COMPOUND
 from parley.records import Value
 from parley.style import forms
 from parley.style.sentences import sentence_spans
@@ -19,7 +20,6 @@ SLOTS = 2048
 """Of the table of word counts: a word's slot is crc32 of it, modulo this."""
 
 _SALUTATION = 5  # words of a greeting that stands alone
-_WORD = re.compile(r"[^\W_]+(?:['-][^\W_]+|(?<=\d)[.,:]\d+)*")
 _NOT_TYPED = re.compile(r"(?:https?://|www\.)\S+|(?<![\w.+-])[\w.+-]{1,64}@[\w.-]{1,255}|(?<!\w)@\w{1,50}")
 _MARKS = {
     "!": re.compile(r"!"),
@@ -124,7 +124,7 @@ class _Counting:
         smiles = [_smile(hit) for hit in forms.EMOJI.finditer(typed)]
         self.emoji.update(smiles)
         typed = forms.EMOJI.sub(" ", typed)
-        words = _WORD.findall(typed)
+        words = COMPOUND.findall(typed)
         if not words:
             return
         self.lengths[min(len(words), LONGEST_SENTENCE)] += 1

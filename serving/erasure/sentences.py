@@ -3,7 +3,8 @@
 import re
 from collections.abc import Iterable
 
-from actors.card.attribution import cut
+from parley.language.quotation import cut
+from parley.language.words import PIECE
 from serving.erasure.payloads import Payload, with_texts
 
 _TELLING = 3  # words; a shorter sentence ("Yes.") means something else wherever else it stands
@@ -15,7 +16,7 @@ class Sentences:
 
     def __init__(self, said: Iterable[str]) -> None:
         sentences = {part.strip() for text in said for part in cut(text) if re.search(r"\w", part)}
-        self.words = sorted({max(re.findall(r"\w+", each), key=len) for each in sentences})
+        self.words = sorted({max(PIECE.findall(each), key=len) for each in sentences})
         spelled = {each: r"\s+".join(map(re.escape, each.split())) for each in sorted(sentences, key=len, reverse=True)}
         near = [pattern + r"(?!\w)" * each[-1].isalnum() for each, pattern in spelled.items()]
         far = [

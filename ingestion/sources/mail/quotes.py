@@ -11,6 +11,7 @@ from datetime import date
 from typing import NamedTuple
 
 from parley.language.temporal.written_dates import dates_in
+from parley.language.words import LETTERS
 
 MARK = ">"
 """Begins a quoted line; alone on one, it stands for a quotation that was taken out."""
@@ -245,7 +246,7 @@ class _Page(NamedTuple):
 
 
 def _words(text: str) -> set[str]:
-    return set(re.findall(r"[^\W\d_]+", text.casefold()))
+    return set(LETTERS.findall(text.casefold()))
 
 
 def _is_a_moment(text: str) -> bool:

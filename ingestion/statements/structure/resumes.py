@@ -9,6 +9,7 @@ from ingestion.statements.grammar.objects import slot_of
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.structure.speaker_turns import is_place
 from parley.language.locale import MONTH
+from parley.language.words import LETTERS
 
 WHEN = re.compile(
     rf"{MONTH}|present|heute|now|today|ongoing|aktuell|seit|since|from|until|till|to|bis|years?|months?|yrs?|mos?|jahre?|monate?|full|part|time|vollzeit|teilzeit|spring|summer|autumn|fall|winter",
@@ -37,4 +38,4 @@ def read_career(block: Passage) -> list[Noted] | None:
 
 def _is_when(line: str) -> bool:
     """Nothing but dates: "March 2019 - Present"."""
-    return all(WHEN.fullmatch(word) is not None for word in re.findall(r"[^\W\d_]+", line))
+    return all(WHEN.fullmatch(word) is not None for word in LETTERS.findall(line))
