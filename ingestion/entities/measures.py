@@ -9,12 +9,12 @@ from collections.abc import Iterator
 
 from ingestion.entities.kinds import EntityType, Mention
 from parley.language.locale import MONTHS, locales
+from parley.language.numerals import numerals
 
 _N = r"(?:\d{1,3}(?:[,.]\d{3}){1,5}(?!\d)|\d{1,15})(?:[.,]\d{1,6})?"
-_SMALL = (
-    "two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|thirteen|fourteen|fifteen|sixteen|seventeen|eighteen|nineteen"
-    "|twenty|thirty|forty|fifty|sixty|seventy|eighty|ninety"
-)
+_SMALL = "|".join(numerals("en", range(2, 100)))
+_TENS = "|".join(numerals("en", range(20, 100)))
+_GERMAN = "|".join(numerals("de", range(2, 7)))
 _LARGE = "hundred|thousand|million|billion|trillion|dozen"
 _WORDS = (
     rf"(?:(?:(?:a|one|half a|several) )?(?:{_LARGE})s?|(?:{_SMALL}))(?:[ -](?:and )?(?:one|{_SMALL}|{_LARGE})){{0,6}}\b"
@@ -51,7 +51,7 @@ _DATE = (
 _DAYS_AND_SPANS = (
     rf"(?:(?:{_WHICH}) )?{_DAY}|(?:yesterday|today|tomorrow)\b|(?:{_WHICH}) (?:{_SPAN}|{_MONTH})\b"
     rf"|(?:the )?(?:early |late |mid-)?(?:1[6-9]|20)\d0s\b|(?:{_NUMBER}|an?|one) {_SPAN}s?\b(?: (?:ago|old|later)\b)?"
-    rf"|(?:{_NUMBER}|zwei|drei|vier|fünf|sechs) (?:Tagen?|Wochen?|Monaten?|Jahren?|Tage|Jahre)\b|(?:gestern|heute|morgen)\b"
+    rf"|(?:{_NUMBER}|{_GERMAN}) (?:Tagen?|Wochen?|Monaten?|Jahren?|Tage|Jahre)\b|(?:gestern|heute|morgen)\b"
 )
 _SINCE = (
     rf"(?:in|since|until|till|by|before|after|from|during|of|around|early|late|seit|bis|im) ({_YEAR})(?![\w.,:-]\d|\w)"
@@ -70,7 +70,7 @@ _FORMS: tuple[tuple[EntityType, str, int], ...] = (
     ("QUANTITY", rf"{_NUMBER}[ -]?{_UNITS}", re.IGNORECASE),
     (
         "ORDINAL",
-        r"\d{1,9}(?:st|nd|rd|th)\b|(?:(?:twenty|thirty|forty|fifty|sixty|seventy|eighty|ninety)-)?"
+        rf"\d{{1,9}}(?:st|nd|rd|th)\b|(?:(?:{_TENS})-)?"
         r"(?:first|second|third|fourth|fifth|sixth|seventh|eighth|ninth|tenth|eleventh|twelfth|thirteenth|twentieth|hundredth|thousandth)\b",
         re.IGNORECASE,
     ),
@@ -82,7 +82,7 @@ _YEARS = re.compile(_SINCE, re.IGNORECASE)
 # A form is looked for only where one can begin: at a number, or at one of these words.
 _BEGINNINGS = frozenset(
     f"{_SMALL}|{_LARGE}|{_MONTHS}|{_DAYS}|{_WHICH}|a|an|one|half|several|the|yesterday|today|tomorrow|gestern|heute|morgen|noon|midnight"
-    "|tonight|early|late|mid|us|eur|usd|gbp|chf|zwei|drei|vier|fünf|sechs|first|second|third|fourth|fifth|sixth|seventh|eighth|ninth"
+    f"|tonight|early|late|mid|us|eur|usd|gbp|chf|{_GERMAN}|first|second|third|fourth|fifth|sixth|seventh|eighth|ninth"
     "|tenth|eleventh|twelfth|thirteenth|twentieth|hundredth|thousandth|hundreds|thousands|millions|billions|dozens".lower().split(
         "|"
     )

@@ -17,11 +17,12 @@ from ingestion.statements.grammar.coreference import as_owner
 from ingestion.statements.grammar.english import Clause
 from ingestion.statements.grammar.lexicon import CEILING, DIETS, MONEY, likes
 from ingestion.statements.grammar.noted import Noted, available, budget, said_in
-from ingestion.statements.grammar.numerals import in_digits
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.grammar.timings import timings
 from ingestion.statements.merge import as_noted
+from parley.language.locale import currency
+from parley.language.numerals import in_digits
 from parley.language.workload import spare_hours
 from parley.preferences import PreferenceKind
 
@@ -70,7 +71,7 @@ _HAVE_TIME = re.compile(
     rf"\b(?:works?|suits?|not work|not suit|passt|geht)\b(?: \w+)? (?:for )?(?:me|us|mir|uns|bei mir)\b|\b(?:habe?|kann) (?:\w+ ){{0,4}}?(?:zeit|nicht)$"
 )
 _CUE = re.compile(
-    rf"allerg|anaphyla|intoleran|unverträglich|[€£$]|\d ?h\b|(?<![a-z])(?:{_NAMES}|eat|drink|esse|trinke|can|could|kann|k?eur|dollar|usd|pound|gbp|quid|buck|fran|chf|crown|kr\b|yen|tacken|mäuse|öcken|"
+    rf"allerg|anaphyla|intoleran|unverträglich|[€£$]|\d ?h\b|(?<![a-z])(?:{_NAMES}|eat|drink|esse|trinke|can|could|kann|k?(?:{currency('en')}|{currency('de')})\b|"
     r"free|(?:un)?available|busy|away|holiday|vacation|out of town|urlaub|weg|frei|verreist|work|suit|passt|geht|hab|hour|hrs|stunde|std)"
 )
 """Each pattern above needs one of these words; most sentences have none, and are not taken apart."""

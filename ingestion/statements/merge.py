@@ -29,7 +29,6 @@ from ingestion.statements.grammar.lexicon import (
 )
 from ingestion.statements.grammar.non_assertions import PERSONAL
 from ingestion.statements.grammar.noted import Noted, available, budget, objects, said_in
-from ingestion.statements.grammar.numerals import in_digits
 from ingestion.statements.grammar.objects import phrase, slot_of
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import KIN
@@ -37,6 +36,7 @@ from ingestion.statements.privacy import is_sensitive
 from ingestion.statements.spans import HARD, SOFTER, TaggedSpan
 from ingestion.statements.tagger import Asked
 from parley.language.detect import language_of
+from parley.language.numerals import in_digits
 from parley.language.temporal.dates import read_days
 from parley.preferences import PreferenceKind
 

@@ -6,7 +6,7 @@ written and folded (`parley.language.words.folded`), so that either text can be 
 
 import re
 import tomllib
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from functools import cache
 from pathlib import Path
 from typing import Self
@@ -44,7 +44,7 @@ class Locale(BaseModel):
     units: Mapping[str, tuple[str, ...]]  # day, week, weekend, month, year
     seasons: Mapping[str, tuple[int, int]]  # first and last month
     ordinals: Mapping[str, int]  # from 0; -1 is the last
-    numbers: Mapping[str, int]
+    numerals: Mapping[str, int]  # those that others are made of: "drei" and "zehn", not "dreizehn"
     around: Mapping[str, tuple[str, ...]]  # what stands before, between and after dates
     hours: Mapping[str, tuple[str, ...]]  # what stands before and after clock times
     amounts: Mapping[str, tuple[str, ...]]  # unit -> its names; a currency, hours, people ...
@@ -52,6 +52,9 @@ class Locale(BaseModel):
     parts_of_day: Mapping[str, tuple[float, float]]  # from and to, in hours
     past: Mapping[str, tuple[str, ...]] = {}  # yesterday, last; ago, ahead: around a {span} such as "two days"
     told: Mapping[str, tuple[str, str]] = {}  # how a day, weekend, week, month, year is told later: its "on", its date
+    counts: Mapping[str, int] = {}  # other words that count: "couple"
+    currencies: tuple[str, ...] = ()  # what makes a number a price in somebody's own words
+    money_slang: tuple[str, ...] = ()  # the same, but only after digits: "drei Mäuse" are mice
 
     @model_validator(mode="after")
     def _has_what_is_looked_up(self) -> Self:
@@ -59,6 +62,11 @@ class Locale(BaseModel):
             if missing := set(keys.split(", ")) - set(getattr(self, table)):
                 raise ValueError(f"[{table}] lacks {', '.join(sorted(missing))}")
         return self
+
+    @property
+    def numbers(self) -> dict[str, int]:
+        """What days, weeks and hours are counted by: the numerals up to twelve, and `counts`."""
+        return {**{name: value for name, value in self.numerals.items() if value <= 12}, **self.counts}
 
 
 @cache
@@ -86,9 +94,9 @@ def _read(file: Path) -> Locale:
 
 
 def one_of(choices: Iterable[str]) -> str:
-    """A pattern for any of these, as written or folded, the longest first."""
+    """A pattern for any of these, as written or folded, the longest first. Without any it matches nothing."""
     both = {form for choice in choices for form in (choice, folded(choice))}
-    return f"(?:{'|'.join(sorted(both, key=lambda form: (-len(form), form)))})"
+    return f"(?:{'|'.join(sorted(both, key=lambda form: (-len(form), form))) or '(?!)'})"
 
 
 def around(key: str) -> str:
@@ -104,6 +112,11 @@ def day_word(key: str) -> str:
 def unit(key: str) -> str:
     """What any language calls a day, week, weekend, month or year."""
     return one_of(form for locale in locales() for form in locale.units[key])
+
+
+def in_any(words_of: Callable[[Locale], Iterable[str]]) -> str:
+    """A pattern for these words of every language."""
+    return one_of(word for locale in locales() for word in words_of(locale))
 
 
 def named(table: Mapping[str, int]) -> dict[str, int]:
@@ -155,6 +168,11 @@ def month_called(name: str) -> int | None:
 def people(code: str) -> str:
     """A pattern for the people in somebody's life, as one language calls them: "sister", "flatmate"."""
     return one_of(language(code).people)
+
+
+def currency(code: str) -> str:
+    """A pattern for what one language writes behind the digits of a price."""
+    return one_of((*language(code).currencies, *language(code).money_slang))
 
 
 def value_of[Value](table: Mapping[str, Value], text: str) -> Value:

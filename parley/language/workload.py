@@ -2,16 +2,10 @@
 
 import re
 
+from parley.language.locale import locales
 from parley.language.words import folded
 
-_NUMBERS = {
-    word: float(number)
-    for words in (
-        "one two three four five six seven eight nine ten",
-        "eine zwei drei vier funf sechs sieben acht neun zehn",
-    )
-    for number, word in enumerate(words.split(), start=1)
-}
+_NUMBERS = {folded(name): float(value) for locale in locales() for name, value in locale.numbers.items()}
 _HEDGES = (
     r"(?:(?:only|just|about|around|maybe|roughly|up to|at most|no more than|max\w*\.?|a maximum of|"
     r"nur|etwa|bis zu|hochstens|dafur|pro woche) )*"

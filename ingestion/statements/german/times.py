@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from ingestion.statements.grammar.english import Word
 from ingestion.statements.grammar.noted import Noted
 from ingestion.statements.grammar.objects import slot_of
-from parley.language.locale import full_names, language
+from parley.language.locale import currency, full_names, language
 from parley.preferences import PreferenceKind
 
 
@@ -55,7 +55,7 @@ NOT_FREE = re.compile(r"\b(?:nicht|nie|niemals|keine?|keinen|nix|schlecht|kaum|l
 FEELING = re.compile(
     r"\b(?:mag|liebe|liebt|hasse|hasst|esse|trinke|schmeckt|finde|freue|gern|ungern|liebsten|war|waren|hatte|gab|lust|bock)\b"
 )
-_MONEY = r"(?:[€$£] ?\d[\d.,]*|\d[\d.,]* ?(?:€|euro|eur|chf|franken|tacken|mäuse|öcken))"
+_MONEY = rf"(?:[€$£] ?\d[\d.,]*|\d[\d.,]* ?{currency('de')})"
 MONEY = re.compile(_MONEY)
 BUDGET = re.compile(
     rf"\b(?:max\.?|maximal|höchstens|bis(?: zu)?|nicht (?:mehr|teurer) als|mehr als|über|unter|budget(?! (?:des|der|von|vom|für))(?: \w+){{0,3}}|obergrenze(?: \w+){{0,2}}|limit(?: \w+){{0,2}}|nicht über)(?: \.)?(?: von| ist| sind| liegt bei| beträgt)?(?: so| etwa| ca| rund)?(?: \.)? (?P<money>{_MONEY})(?P<per> (?:pro|die|im|je|am) (?:person|nase|kopf|nacht|tag|woche|monat))?"

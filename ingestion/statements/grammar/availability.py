@@ -5,7 +5,7 @@ import re
 from collections.abc import Sequence
 
 from ingestion.statements.grammar.english import Clause, Word
-from parley.language.locale import full_names, language, one_of
+from parley.language.locale import currency, full_names, language, one_of
 
 _DAY = one_of(name for names in language("en").weekdays for name in names.split())
 _FULL_DAY = one_of(full_names(language("en").weekdays))
@@ -39,9 +39,7 @@ TRAILERS = AROUND - frozenset(
 )
 LEFT_OUT = frozenset("every each all on in at for the during of over by around and to both ; -".split())
 CLOCK = frozenset({"before", "after", "until", "till", "from", "at", "past", "by", "between", "and", "to"})
-COUNTED = re.compile(
-    r"(?:euros?|eur|dollars?|usd|pounds?|gbp|quid|bucks|francs?|€|£|\$|%|percent|people|persons|guests|kids|km|kg|miles|metres|meters|per)$"
-)
+COUNTED = re.compile(rf"(?:{currency('en')}|%|percent|people|persons|guests|kids|km|kg|miles|metres|meters|per)$")
 SHORT_DAYS = frozenset({"mon", "wed", "fri", "sat", "sun"})
 BESIDE_SHORT_DAY = (
     r"(?:works?|does|do|is|are|would|suits?|mornings?|afternoons?|evenings?|nights?|at|before|after|and|or|,|/)$"

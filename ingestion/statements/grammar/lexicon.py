@@ -4,6 +4,7 @@
 import re
 from dataclasses import dataclass
 
+from parley.language.locale import currency
 from parley.preferences import PreferenceKind
 
 LIKE, DISLIKE, DEALBREAKER = PreferenceKind.LIKE, PreferenceKind.DISLIKE, PreferenceKind.DEALBREAKER
@@ -69,7 +70,7 @@ DIET = re.compile(
     + r")s?(?: diet| disease| food| person| only)?(?= |$)"
 )
 MONEY = re.compile(
-    r"(?:[€£$] ?\d[\d.,]*k?|\d[\d.,]*k? ?(?:€|£|\$|euros?|eur|dollars?|usd|pounds?|gbp|quid|bucks|francs?|chf|crowns|kr|yen))"
+    rf"(?:[€£$] ?\d[\d.,]*k?|\d[\d.,]*k? ?{currency('en')})"
     r"(?: (?:per|a|each|p) ?(?:person|head|night|day|week|month|p)?(?= |$)| each| pp)?"
 )
 CEILING = re.compile(

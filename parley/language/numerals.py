@@ -1,0 +1,32 @@
+"""Numbers that are spelled out: "two hundred and fifty euro", "fünfundzwanzig Euro" (pure)."""
+
+import re
+
+from parley.language.locale import around, in_any, language, locales
+
+_VALUES = {name: value for locale in locales() for name, value in locale.numerals.items()}
+_NUMERAL = "|".join(sorted(_VALUES, key=len, reverse=True))
+_CURRENCY = in_any(lambda locale: (name for name in locale.currencies if len(name) > 3))  # not "kr": "ein Kraftakt"
+_AND = around("and")  # a word of its own only after a hundred or a thousand: "between five and ten" are two numbers
+_LARGE = "|".join(f"(?<={name})" for name, value in _VALUES.items() if value >= 100)
+_AMOUNT = re.compile(rf"\b(?:{_NUMERAL})(?:(?:[ -]|(?:{_LARGE}) {_AND} |{_AND})?(?:{_NUMERAL})){{0,7}}(?= {_CURRENCY})")
+
+
+def numerals(code: str, values: range) -> list[str]:
+    """One language's words for these values, in the order of its file."""
+    return [name for name, value in language(code).numerals.items() if value in values]
+
+
+def in_digits(lowered: str) -> str:
+    """The text with its amounts of money in digits; other numbers stay."""
+    return _AMOUNT.sub(_value, lowered)
+
+
+def _value(amount: re.Match[str]) -> str:
+    thousands = rest = 0
+    for value in (_VALUES[name] for name in re.findall(_NUMERAL, amount.group())):
+        if value == 1000:
+            thousands, rest = max(rest, 1), 0
+        else:
+            rest = max(rest, 1) * 100 if value == 100 else rest + value
+    return str(1000 * thousands + rest)
