@@ -9,7 +9,7 @@ from math import log
 from pydantic import AwareDatetime
 
 from actors.matching.words import content_words, stem
-from parley.language.locale import SURE_MONTH, WEEKDAY
+from parley.language.temporal.time_words import PLANNED_TIME
 from parley.language.words import folded
 from parley.records import Value
 from parley.style.forms import GERMAN, PERSONAL, SLANG
@@ -25,11 +25,6 @@ _WORTH = 0.6  # of the best sentence's score: what says much less is left out
 _PLANS = re.compile(
     r"\b(?:want|wanna|wish|hope|plan|planning|decided|decide|agreed|will|won't|i'll|we'll|going to|gonna|would (?:like|love|rather|prefer)|i'd|we'd|prefer|rather|let's|need|must|have to|can't|cannot|book(?:ed)?|cancel(?:led|ed)?|instead|changed my mind|from now on|no longer|any ?more|never|always|allergic|"
     r"will ich|ich will|wir wollen|möchten?|würden?|werden?|plane[n]?|entschieden|beschlossen|lieber|brauchen?|muss|müssen|kann nicht|lass(?:t)? uns|buche[n]?|gebucht|absagen|abgesagt|stattdessen|nicht mehr|ab jetzt|ab sofort|nie|immer|allergisch)\b",
-    re.IGNORECASE,
-)
-_TIMED = re.compile(
-    rf"\d|\b(?:{WEEKDAY}s?|{SURE_MONTH}|today|tomorrow|tonight|weekend|next (?:week|month|year))\b|"
-    r"\b(?:heute|morgen|wochenende|nächste[rns]? (?:woche|monat|jahr))\b",
     re.IGNORECASE,
 )
 _SELF = re.compile(
@@ -102,7 +97,7 @@ def _scores(said: Sequence[Said], stems: Sequence[frozenset[str]]) -> list[float
         rare = sorted((log(1 + len(said) / spread[word]) for word in words), reverse=True)[:_TELLING]
         text = each.text[: 4 * LONGEST_QUOTE].replace("’", "'")  # noqa: RUF001
         score = sum(rare) / most + 0.2 * (n + 1) / len(said)
-        score += 0.4 * (_PLANS.search(text) is not None) + 0.15 * (_TIMED.search(text) is not None)
+        score += 0.4 * (_PLANS.search(text) is not None) + 0.15 * (PLANNED_TIME.search(text) is not None)
         score += 0.3 * (_SELF.search(text) is not None) - 0.3 * (_OTHERS.search(text) is not None)
         scores.append(0.0 if len(words) < 2 else max(score, 0.01) / (3 if _is_request(each) else 1))
     return scores

@@ -10,8 +10,8 @@ from datetime import date, datetime, timedelta
 from typing import NamedTuple
 
 from memory.recall.query import Question, speaks_of
-from memory.recall.ranking import TIME_WORD
 from parley.language.temporal.dates import read_days
+from parley.language.temporal.time_words import TIME_WORD
 from parley.records import Memory
 
 type Session = tuple[str, date]

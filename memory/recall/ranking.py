@@ -4,7 +4,6 @@ Weights as measured on the turns of LoCoMo: min-max mixing beats reciprocal rank
 Preferences are ranked by meaning alone: people ask for them in other words than they said them in.
 """
 
-import re
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, datetime
 
@@ -12,14 +11,9 @@ from pydantic import Field
 
 from memory.recall.keyword_index import terms, words
 from memory.recall.query import Question
-from parley.language.locale import SURE_MONTH, WEEKDAY
+from parley.language.temporal.time_words import TIME_WORD
 from parley.records import Memory, Value
 
-TIME_WORD = re.compile(
-    r"\b(?:\d{4}|\d{1,2}[:.]\d{2}|today|tonight|tomorrow|yesterday|(?:last|next|this) \w+|ago|since|week(?:end)?s?|"
-    rf"months?|years?|days?|{SURE_MONTH}|{WEEKDAY})\b",
-    re.I,
-)
 _FILLERS = frozenset(["a", "an", "the", "really", "very", "just", "so", "also", "still", "absolutely", "oh", "btw"])
 LONG_ENOUGH = 12  # content words from which on a text is not held back for being short
 

@@ -5,12 +5,12 @@ from collections.abc import Callable, Sequence
 from datetime import date, timedelta
 
 from negotiation.framing.wording import count_of, pattern
-from parley.language.locale import MONTHS
+from parley.language.locale import MONTHS, SHORT_WEEKDAYS, language
 from parley.language.temporal.dates import month_end
 from parley.language.temporal.hours import compounds_apart
 from parley.language.words import folded
 
-_SHORT_DAYS = {"mo": "mon", "di": "tue", "mi": "wed", "do": "thu", "fr": "fri", "sa": "sat", "so": "sun"}
+_SHORT_DAYS = {name: language("en").weekdays[day][:3] for name, day in SHORT_WEEKDAYS.items()}
 _HOUR = r"(?<![\w.:/-])(?:[01]?\d|2[0-3])"
 _NO_DATE = r"(?![\w.:/]| ?-? ?\d|(?: of)? <month>)"
 _TO_MONTHS_END = (

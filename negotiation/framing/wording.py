@@ -8,7 +8,7 @@ import tomllib
 from functools import cache, lru_cache
 from pathlib import Path
 
-from parley.language.locale import MONTH, WEEKDAYS, around, locales, one_of
+from parley.language.locale import MONTH, SHORT_WEEKDAYS, WEEKDAYS, around, locales, one_of
 
 _WHOLE = r"\((?:[^()]|\([^()]*\))*\)|\[[^\]]*\]|[\"“„][^\"“”„]*[\"“”]"  # brackets and quotations
 _JOINING = (
@@ -27,6 +27,7 @@ def _words() -> dict[str, str]:
     found |= {
         "month": [MONTH],
         "weekday": [one_of(WEEKDAYS)],
+        "short_weekday": list(SHORT_WEEKDAYS),
         "to": [around("to")],
         "number": [name for locale in locales() for name in locale.numbers],
         "asks": [word for key in ("what", "which", "when", "where", "who", "how") for word in found[key]],

@@ -29,6 +29,22 @@ class Detection(BaseModel):
     shape: str
 
 
+class Notes(BaseModel):
+    """What stands around the dates of notes, diaries and CVs."""
+
+    model_config = ConfigDict(frozen=True, extra="forbid")
+
+    label: tuple[str, ...] = ()  # before the date at a head: "Date:"
+    revised: tuple[str, ...] = ()  # makes a date anywhere in a title the text's own
+    since: tuple[str, ...] = ()  # before a date, a month or a year
+    since_date: tuple[str, ...] = ()  # before a date only: "from May" may be a letter's
+    roughly: tuple[str, ...] = ()  # between those and the date
+    place: tuple[str, ...] = ()  # between an entry's date and its place
+    beside: tuple[str, ...] = ()  # further small words there: of places' names, of times of day
+    until: tuple[str, ...] = ()
+    ongoing: tuple[str, ...] = ()  # in the place of an end
+
+
 class Locale(BaseModel):
     """One language. Values in lists, and keys of tables, may be parts of regular expressions, without groups."""
 
@@ -46,7 +62,7 @@ class Locale(BaseModel):
     ordinals: Mapping[str, int]  # from 0; -1 is the last
     numerals: Mapping[str, int]  # those that others are made of: "drei" and "zehn", not "dreizehn"
     around: Mapping[str, tuple[str, ...]]  # what stands before, between and after dates
-    hours: Mapping[str, tuple[str, ...]]  # what stands before and after clock times
+    hours: Mapping[str, tuple[str, ...]]  # what stands before and after clock times; `whole`: makes any number one
     amounts: Mapping[str, tuple[str, ...]]  # unit -> its names; a currency, hours, people ...
     bounds: Mapping[str, tuple[str, ...]]  # above, below, at_most, at_least; each: for one person
     parts_of_day: Mapping[str, tuple[float, float]]  # from and to, in hours
@@ -55,6 +71,12 @@ class Locale(BaseModel):
     counts: Mapping[str, int] = {}  # other words that count: "couple"
     currencies: tuple[str, ...] = ()  # what makes a number a price in somebody's own words
     money_slang: tuple[str, ...] = ()  # the same, but only after digits: "drei Mäuse" are mice
+    short_weekdays: tuple[str, ...] = ()  # from Monday; a weekday only beside a date or a time: "so", "do"
+    dotted_ordinals: bool = False  # "3. Mai": that dot ends no sentence
+    abbreviations: tuple[str, ...] = ()  # nor does theirs
+    connectors: tuple[str, ...] = ()  # a line that ends in one goes on in the next
+    notes: Notes = Notes()
+    time_words: Mapping[str, tuple[str, ...]] = {}  # told, planned: see temporal/time_words.py
 
     @model_validator(mode="after")
     def _has_what_is_looked_up(self) -> Self:
@@ -134,6 +156,9 @@ MONTHS: Mapping[str, int] = _numbered((locale.months for locale in locales()), 1
 WEEKDAYS: Mapping[str, int] = _numbered((locale.weekdays for locale in locales()), 0)
 """Every name of a weekday, lower case, singular -> 0 (Monday) to 6."""
 
+SHORT_WEEKDAYS: Mapping[str, int] = _numbered((locale.short_weekdays for locale in locales()), 0)
+"""The same for names that are weekdays only beside a date or a time."""
+
 MONTH = one_of(MONTHS)
 SURE_MONTH = one_of(
     name
@@ -155,6 +180,12 @@ def language(code: str) -> Locale:
 def full_names(lists: Iterable[str]) -> tuple[str, ...]:
     """ "january jan" -> "january"."""
     return tuple(names.split()[0] for names in lists)
+
+
+def month_beginnings(languages: Iterable[Locale]) -> str:
+    """A pattern for the first three letters of their months, with a capital: "Jan", "Mär"."""
+    names = {name[:3].capitalize() for locale in languages for names in locale.months for name in names.split()}
+    return f"(?:{'|'.join(sorted(names)) or '(?!)'})"
 
 
 def month_called(name: str) -> int | None:

@@ -1,5 +1,5 @@
 # ruff: noqa: E501, RUF001  patterns are read as one line, with the marks people write
-"""A text cut into blocks (headings, list items, paragraphs ...) and those into sentences, all by char offsets.
+"""Sentence segmentation: a text cut into blocks (headings, list items, paragraphs ...) and those into sentences.
 
 Nothing is copied or changed: every span points into the text as stored.
 """
@@ -10,6 +10,7 @@ from enum import StrEnum
 
 from pydantic import BaseModel, ConfigDict
 
+from parley.language.locale import in_any, locales, month_beginnings
 from parley.language.temporal.written_dates import BRANDED, is_log
 
 
@@ -44,7 +45,9 @@ RULE = re.compile(r"^\s*(?:[-*_=~]\s*){3,}$")
 UNDERLINE = re.compile(r"^\s*(?:={3,}|-{3,})\s*$")
 HASHES = re.compile(r"^\s*(#{1,6})\s+")
 ITEM = re.compile(
-    r"^(\s*)(?:[-*+•‣◦·▪●○–—»→]|\d{1,2}[.)](?! *(?:Jan|Feb|M[äa]r|Apr|Ma[iy]|Jun|Jul|Aug|Sept?|O[kc]t|Nov|De[zc])[a-zä]{0,6}\.? *(?:\d{2,4}\b|[,(:;|–-]|$))|\(?[a-z]\)|[oO](?=\s))\s*(?:\[[ xX]?\]\s*)?(?<=[\s\]])(?=\S)"
+    r"^(\s*)(?:[-*+•‣◦·▪●○–—»→]|\d{1,2}[.)](?! *"
+    + month_beginnings(locales())
+    + r"[a-zä]{0,6}\.? *(?:\d{2,4}\b|[,(:;|–-]|$))|\(?[a-z]\)|[oO](?=\s))\s*(?:\[[ xX]?\]\s*)?(?<=[\s\]])(?=\S)"
 )
 QUOTE = re.compile(r"^\s*>+\s?")
 ROW = re.compile(r"^\s*\|.*\|\s*$")
@@ -54,9 +57,7 @@ ENTRY = re.compile(
 LABEL_ALONE = re.compile(r"^(?!.*\b(?:wrote|schrieb)\b)[\s*_]*[^\W\d_][\w '’/&(),-]{0,58}[*_]*:[*_\s]*$")
 BOLD_ALONE = re.compile(r"^\s*(\*\*|__)(?P<title>[^*_]{2,60})\1:?\s*$")
 CAPITALS = re.compile(r"^\s*[^\Wa-z\d_][^a-z]{2,50}$")
-CONNECTOR = re.compile(
-    r"(?:,|\b(?:and|or|but|the|an?|to|of|with|for|in|on|at|my|is|are|am|not|because|that|than))\s*$", re.I
-)
+CONNECTOR = re.compile(rf"(?:,|\b{in_any(lambda each: each.connectors)})\s*$", re.I)
 UNDER = 100  # added to the indent of an item that is the heading of a list of its own
 WRAP_WIDTH = 56  # a line shorter than this was probably ended on purpose
 
@@ -182,12 +183,8 @@ def _lines(text: str) -> Iterator[tuple[int, int]]:
         position += len(line)
 
 
-ABBREVIATION = re.compile(
-    r"(?:\b(?:e\.?g|i\.?e|mr|mrs|ms|dr|prof|st|vs|etc|approx|no|nr|ca|max|min|incl|esp|jr|sr|a\.m|p\.m|a|p|[A-Z]"
-    r"|bzw|evtl|inkl|usw|ggf|z\.b|z\. b|d\.h|u\.a|mind|zzgl|geb|jan|feb|mar|apr|jun|jul|aug|sept?|oct|nov|dec|mon|tue|wed|thu|fri|sat|sun)|\d)\.$",
-    re.IGNORECASE,
-)
-DATED = re.compile(r"(?:Jan|Feb|Mär|Apr|Mai|Jun|Jul|Aug|Sep|Okt|Nov|Dez|Jän)")
+ABBREVIATION = re.compile(rf"(?:\b(?:{in_any(lambda each: each.abbreviations)}|[A-Z])|\d)\.$", re.IGNORECASE)
+DATED = re.compile(month_beginnings(each for each in locales() if each.dotted_ordinals))
 END = re.compile(
     r"(?<![.!?…])[.!?…]++[\"'”’)\]*_]*+(?=\s)|\n(?=\s*[-•])|(?<=\S)\s*[\U0001F300-\U0001FAFF\u2600-\u27BF\uFE0F]{1,32}+(?=\s+[A-Z])"
 )

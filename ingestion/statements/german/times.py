@@ -22,7 +22,7 @@ def _in_english(german: Sequence[str], english: Sequence[str]) -> dict[str, str]
 
 _ENGLISH, _GERMAN = language("en"), language("de")
 _DAYS = _in_english(_GERMAN.weekdays, _ENGLISH.weekdays)
-_SHORT = {"mo": "monday", "di": "tuesday", "mi": "wednesday", "do": "thursday", "fr": "friday", "sa": "saturday", "so": "sunday"}  # fmt: skip
+_SHORT = dict(zip(_GERMAN.short_weekdays, full_names(_ENGLISH.weekdays), strict=True))
 _PARTS = {
     "morgen": "morning", "morgens": "mornings", "früh": "morning", "vormittag": "morning", "vormittags": "mornings",
     "mittag": "noon", "mittags": "noon", "nachmittag": "afternoon", "nachmittags": "afternoons", "abend": "evening",

@@ -8,6 +8,7 @@ from ingestion.statements.grammar.non_assertions import HIJACK
 from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.structure.sections import bare_title, section_of
 from ingestion.statements.structure.speaker_turns import Turns, is_called
+from parley.language.locale import locales, month_beginnings
 from parley.language.sentences import RULE, Block, BlockKind
 from parley.language.temporal.written_dates import is_weekday
 
@@ -27,7 +28,9 @@ FORWARDED = re.compile(
     re.IGNORECASE,
 )
 POST = re.compile(
-    r"^(?P<name>[\w.-]{2,30}(?: [A-Z][\w.-]{1,20})?)(?:,| -| –| —| \|| on| wrote on| schrieb am| am)? (?:on |am )?\W?(?=\d{1,4}[./ -]|(?:Jan|Feb|M[aä]r|Apr|Ma[iy]|Jun|Jul|Aug|Sep|O[ck]t|Nov|De[cz])[a-zä]* \d)[^\n]{6,34}$"
+    r"^(?P<name>[\w.-]{2,30}(?: [A-Z][\w.-]{1,20})?)(?:,| -| –| —| \|| on| wrote on| schrieb am| am)? (?:on |am )?\W?(?=\d{1,4}[./ -]|"
+    + month_beginnings(locales())
+    + r"[a-zä]* \d)[^\n]{6,34}$"
 )
 """The line above somebody's post in a forum: "gravel_jo, 19 Jun 2025"."""
 COMMENTS = re.compile(

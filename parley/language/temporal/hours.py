@@ -55,7 +55,7 @@ def _compound() -> re.Pattern[str]:
 
 
 def _said(key: str) -> str:
-    return one_of(form for locale in locales() for form in locale.hours[key])
+    return one_of(form for locale in locales() for form in locale.hours.get(key, ()))
 
 
 @cache
@@ -85,7 +85,8 @@ def _bounds() -> tuple[tuple[re.Pattern[str], re.Pattern[str], bool], ...]:
 @cache
 def _at() -> re.Pattern[str]:
     return re.compile(
-        rf"\b{_said('at')} {_clock()}(?!\w)|\b(\d{{1,2}}):(\d{{2}})\b|\b(\d{{1,2}}) ?([ap])\.?m\b|\b(\d{{1,2}}) ?uhr\b"
+        rf"\b{_said('at')} {_clock()}(?!\w)|\b(\d{{1,2}}):(\d{{2}})\b|\b(\d{{1,2}}) ?([ap])\.?m\b"
+        rf"|\b(\d{{1,2}}) ?{_said('whole')}\b"
     )
 
 

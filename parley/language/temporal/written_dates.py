@@ -8,7 +8,7 @@ from datetime import date, datetime, time, timedelta, timezone
 from zoneinfo import ZoneInfo
 
 from parley.language import locale
-from parley.language.locale import MONTHS
+from parley.language.locale import MONTHS, WEEKDAYS, in_any, one_of
 
 MONTH = rf"(?P<{{0}}>{locale.MONTH})\.?"
 TIME = (
@@ -27,15 +27,13 @@ WRITTEN = re.compile(
     r")(?:(?=T\d)|(?!\w))" + TIME,
     re.IGNORECASE,
 )  # fmt: skip
-WEEKDAY = (
-    r"(?:(?:(?:mon|diens|donners|frei|sams|sonn)tag|mittwoch|sonnabend"
-    r"|(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri|sat(?:ur)?|sun)(?:day)?|(?:mo|di|mi|do|fr|sa|so)\b)\.?,? *)?"
-)
-LABEL = r"(?:(?:date|dated|written|updated|last updated|created|datum|stand|vom|am|on|sent|as of|day|entry|version)\b *:? *)?"
+WEEKDAY = rf"(?:(?:{one_of(WEEKDAYS)}|{in_any(lambda each: each.short_weekdays)}\b)\.?,? *)?"
+LABEL = rf"(?:{in_any(lambda each: each.notes.label)}\b *:? *)?"
+REVISED = re.compile(rf"\b{in_any(lambda each: each.notes.revised)}\b", re.IGNORECASE)
 PREFIX = re.compile(rf"^[\s#>*_\-\[(|~=]*{LABEL}{WEEKDAY}(?:the )?", re.IGNORECASE)
 SINCE = re.compile(
-    r"\b(?:since|as of|starting|from|seit|ab) (?:(?:about|around|early|mid|late|last|the|etwa|anfang|mitte|ende|letztem|"
-    r"letzten|dem|diesem) )*",
+    rf"\b(?:{in_any(lambda each: each.notes.since)}|(?P<date_only>{in_any(lambda each: each.notes.since_date)})) "
+    rf"(?:{in_any(lambda each: each.notes.roughly)} )*",
     re.IGNORECASE,
 )
 BARE_MONTH = re.compile(MONTH.format("m") + r"(?! ?\d)\b", re.IGNORECASE)
@@ -60,15 +58,9 @@ def leading_date(line: str, near: date) -> tuple[Moment, int] | None:
     return (when, found.end()) if found and when is not None else None
 
 
-BESIDE = re.compile(r"\W*$|\s*[,;@|·/(–—-]|\s+(?:in|at|near|bei|auf)\b")
+BESIDE = re.compile(rf"\W*$|\s*[,;@|·/(–—-]|\s+{in_any(lambda each: each.notes.place)}\b")
 """How what stands beside the date above an entry begins: "3 June 2026, Hanoi", "12. März (abends)"."""
-SMALL = frozenset(
-    (
-        *("de", "del", "la", "le", "am", "an", "der", "im", "in", "of", "the", "upon", "sur", "al", "do", "da", "dos"),
-        *("at", "near", "bei", "auf", "evening", "morning", "night", "noon", "abends", "abend", "morgens", "mittags"),
-        *("nachts", "late", "early", "afternoon", "nachmittags", "vormittags"),
-    )
-)
+SMALL = frozenset(word for each in locale.locales() for word in (*each.notes.place, *each.notes.beside))
 LONGEST_HEAD = 60  # chars of a line that is a date with what stands beside it
 BRANDED = re.compile(
     r"[ \t]*[\[(]?(?:\d{4}[-/.]\d{1,2}[-/.]\d{1,2}|\d{1,2}\.\d{1,2}\.\d{4}|\d{1,2}/\d{1,2}/\d{4})[\])]?(?:[ \t]*[:;|–—-][ \t]*|[ \t]+)(?=[^\W\d_]|[\"'„“@#(*_]|\d+ )"
@@ -112,7 +104,9 @@ def _names_a_place(text: str) -> bool:
 
 
 UNTIL = re.compile(
-    r"\s*(?:-|–|—|;+|to|bis|until|till)\s*(?P<end>(?:present|now|heute|today|ongoing|(?:19|20)\d\d)\b)?", re.IGNORECASE
+    rf"\s*(?:-|–|—|;+|{in_any(lambda each: each.notes.until)})\s*"
+    rf"(?P<end>(?:{in_any(lambda each: each.notes.ongoing)}|(?:19|20)\d\d)\b)?",
+    re.IGNORECASE,
 )
 
 
@@ -136,7 +130,7 @@ def header_date(text: str, near: date) -> Moment | None:
 def _in_title(lines: list[str], near: date) -> Moment | None:
     for number, line in enumerate(lines[:3]):
         titled = line.lstrip().startswith(("#", "=", "title", "Title", "**")) or number == 0
-        written = re.search(r"(?i)\b(?:updated|written|dated|as of)\b", line)
+        written = REVISED.search(line)
         if len(line) < 90 and (titled or written):
             for _, end, when in dates_in(line, near):
                 if not line[end:].strip(" \t#*_).]") or written:
@@ -150,7 +144,7 @@ def since_date(text: str, near: date) -> Moment | None:
         found = WRITTEN.match(text, since.end())
         if found and (when := _moment(found, near)) is not None:
             return when
-        if since.group().lower().startswith(("from", "ab ")):
+        if since["date_only"]:
             continue
         if month := BARE_MONTH.match(text, since.end()):
             number = MONTHS[month["m"].lower()]
