@@ -9,10 +9,11 @@ from math import log
 from pydantic import AwareDatetime
 
 from actors.matching.words import content_words, stem
+from parley.language.locale import language
 from parley.language.temporal.time_words import PLANNED_TIME
 from parley.language.words import folded
 from parley.records import Value
-from parley.style.forms import GERMAN, PERSONAL, SLANG
+from parley.style.forms import PERSONAL, SLANG
 
 MOST = 3
 """Sentences of an extract."""
@@ -40,7 +41,8 @@ _TO_THE_TWIN = re.compile(
 )
 """Asked of the twin, with a question mark or without."""
 _ASKED = re.compile(r"\?\W*$")
-_EMPTY = frozenset(folded(word) for word in (*GERMAN, *PERSONAL, *SLANG))
+_GERMAN = (*language("de").detect.words.split(), "da", "wo", "zusammen")
+_EMPTY = frozenset(folded(word) for word in (*_GERMAN, *PERSONAL, *SLANG))
 
 
 class Said(Value):

@@ -1,6 +1,7 @@
-"""Which of the languages that are read a stretch of text is written in: by its small words, without a model."""
+"""Language identification by function words, without a model."""
 
 import re
+from collections.abc import Sequence
 from functools import cache, lru_cache
 from typing import NamedTuple
 
@@ -13,9 +14,16 @@ _WORD = re.compile(r"[^\W\d_]+(?:'[^\W\d_]+)?")
 _ENOUGH = 0.75
 _UNSURE, _LETTERS, _SHAPE = 0.3, 0.8, 0.4
 _LONG = 7  # letters: only longer words have a telling shape
+_UNREAD = (
+    "el los las que es una por con para mi muy pero está como le les et est une pas je tu qui dans pour sur nous vous "
+    "c'est j'ai di che non per sono della il het een van niet ik dat voor zijn um uma não eu com og jag och är det på "
+    "nie jest się na że"
+)
+"""Function words of further languages in Latin letters."""
 
 
 class _Signs(NamedTuple):
+    own: frozenset[str]
     words: frozenset[str]
     unsure: frozenset[str]
     letters: frozenset[str]
@@ -24,7 +32,14 @@ class _Signs(NamedTuple):
     @classmethod
     def of(cls, told: Detection) -> "_Signs":
         shape = re.compile(told.shape + "$", re.IGNORECASE) if told.shape else None
-        return cls(frozenset(told.words.split()), frozenset(told.unsure_words.split()), frozenset(told.letters), shape)
+        own = frozenset(told.words.split())
+        return cls(
+            own,
+            own.union(told.frequent_words.split()),
+            frozenset(told.unsure_words.split()),
+            frozenset(told.letters),
+            shape,
+        )
 
     def weight(self, word: str) -> float:
         weight = 1.0 if word in self.words else _UNSURE if word in self.unsure else 0.0
@@ -52,3 +67,18 @@ def _read(text: str) -> Language:
     best = max(weights.values())
     leading = [code for code, weight in weights.items() if weight == best]
     return leading[0] if len(leading) == 1 and best >= _ENOUGH else ""
+
+
+def language_or_other(words: Sequence[str]) -> Language:
+    """For a text that may be in any language: "other" for one without a file, "" where no function word tells."""
+    if sum(ord(letter) > 0x24F for word in words for letter in word) * 2 > sum(map(len, words)):
+        return "other"  # another script
+    small = [word.lower() for word in words]
+    counts = {code: sum(word in known for word in small) for code, known in _function_words().items()}
+    first, second, *_ = sorted(counts, key=lambda code: -counts[code])
+    return first if counts[first] > counts[second] else ""
+
+
+@cache
+def _function_words() -> dict[Language, frozenset[str]]:
+    return {code: signs.own for code, signs in _signs().items()} | {"other": frozenset(_UNREAD.split())}

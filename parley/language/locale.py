@@ -23,7 +23,8 @@ class Detection(BaseModel):
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
-    words: str
+    words: str  # function words that tell it from any other language
+    frequent_words: str = ""  # further ones that tell it from the others here
     unsure_words: str  # other languages have them too
     letters: str
     shape: str
@@ -51,6 +52,7 @@ class Locale(BaseModel):
     model_config = ConfigDict(frozen=True, extra="forbid")
 
     code: str = Field(pattern=r"^[a-z]{2,3}$")
+    name: str = ""  # in English
     months: tuple[str, ...] = Field(min_length=12, max_length=12)  # "january jan": names of one, the full one first
     weekdays: tuple[str, ...] = Field(min_length=7, max_length=7)  # from Monday
     months_that_are_words: tuple[str, ...]  # a month only after "in" and the like: "may"
@@ -77,6 +79,7 @@ class Locale(BaseModel):
     connectors: tuple[str, ...] = ()  # a line that ends in one goes on in the next
     notes: Notes = Notes()
     time_words: Mapping[str, tuple[str, ...]] = {}  # told, planned: see temporal/time_words.py
+    closest: tuple[str, ...] = ()  # of `people`, those nobody takes for each other; "mother mum" is one
 
     @model_validator(mode="after")
     def _has_what_is_looked_up(self) -> Self:

@@ -6,29 +6,6 @@ What a tally names is in these lists, so that its size is bounded and it holds n
 
 import re
 
-ENGLISH = frozenset(
-    "i you she it we they him her us them my your his our their the this that these those and but because if when while "
-    "of at by for with about into through after before from up down out off over again then is are been being have has had "
-    "do does did would can could should may might must not never nothing there here what which who where why how all any each "
-    "more most other some such only own than too very just i'm i've i'd i'll it's that's don't can't won't doesn't didn't isn't "
-    "im ive dont cant thats please really to as be".split()
-)
-"""Small words that only English has, among the two: those that German (or Spanish, French) writes too are left out."""
-GERMAN = frozenset(
-    "ich du er sie es wir ihr mich dich sich uns euch mir dir ihm ihn ihnen mein meine meinen meinem meiner dein deine deinen "
-    "unser unsere der das den dem des ein eine einen einem einer kein keine keinen und oder aber denn weil wenn dass ob als wie "
-    "auf mit bei nach von vom zu zum zur für gegen ohne durch über unter vor aus seit bis ist sind bist seid wäre habe hab haben "
-    "hast hatte hätte wird werde werden wurde würde kann kannst können könnte muss müssen soll sollte möchte darf dürfen nicht "
-    "nichts nie auch noch nur sehr schon immer mal doch halt lieber gern gerne heute morgen gestern jetzt hier dort da dann "
-    "vielleicht bitte danke ja nein nee naja im ans beim welche dieser diese dieses jeder alle alles viel wer wo wann warum "
-    "geht gibt ne nen nix nich isst zusammen".split()
-)
-FOREIGN = frozenset(
-    "el los las que es una por con para mi muy pero está como le les et est une pas je tu qui dans pour sur nous vous c'est j'ai "
-    "di che non per sono della il het een van niet ik dat voor zijn um uma não eu com og jag och är det på nie jest się na że".split()
-)
-"""Small words of other languages in Latin letters, enough to tell that a sentence is in neither."""
-
 IMPERSONAL = frozenset(
     "the a an of in on at by for with from into through during between among against without within upon under over "
     "der den dem des ein eine einen einem einer eines im auf bei beim mit nach von vom zu zum zur für gegen durch über unter "

@@ -3,6 +3,7 @@
 
 from math import exp, lgamma
 
+from parley.language.locale import locales
 from parley.style.tally import StyleTally
 
 FEW = 5
@@ -195,7 +196,8 @@ def _language(tally: StyleTally) -> str:
     total = sum(tally.languages.values())
     if total < 20:
         return ""
-    names = {"en": "English", "de": "German", "other": "neither English nor German"}
+    names = {each.code: each.name or each.code for each in locales()}
+    names["other"] = f"neither {' nor '.join(sorted(names.values()))}"
     ranked = sorted(tally.languages.items(), key=lambda each: (-each[1], each[0]))
     main, more = ranked[0][0], [name for name, count in ranked[1:] if count >= 0.1 * total]
     if not more:

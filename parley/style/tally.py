@@ -9,6 +9,7 @@ from zlib import crc32
 
 from pydantic import Field, NonNegativeInt
 
+from parley.language.detect import language_or_other
 from parley.language.words import COMPOUND
 from parley.records import Value
 from parley.style import forms
@@ -44,7 +45,7 @@ class StyleTally(Value):
     `lower`: sentences that begin in lower case, out of `cased` that begin with a letter. `open`: sentences without
     a mark at their end. `shouted`: words of four letters or more in capitals. `lengths`: words a sentence ->
     sentences. `marks`: "!", "?", "…", ",", "–" -> how often. `register_marks`: of formality, see
-    `parley.style.portrait.formality`. `languages`: "en", "de", "other" -> words of the sentences that tell.
+    `parley.style.portrait.formality`. `languages`: a code or "other" -> words of the sentences that tell.
     """
 
     texts: NonNegativeInt = 0
@@ -141,7 +142,7 @@ class _Counting:
             shouted=sum(len(word) >= 4 and word.isalpha() and word.isupper() for word in words),
         )
         self.register.update(_register(words))
-        if language := _language(words):
+        if language := language_or_other(words):
             self.languages[language] += len(words)
 
 
@@ -176,17 +177,6 @@ def _register(words: list[str]) -> Counter[str]:
         elif word in forms.CONTRACTED:
             found["contraction"] += 1
     return +found
-
-
-def _language(words: list[str]) -> str:
-    """ "" where the small words do not tell: a name, an exclamation."""
-    small = [word.lower() for word in words]
-    if sum(ord(letter) > 0x24F for word in words for letter in word) * 2 > sum(map(len, words)):
-        return "other"  # another script
-    listed = {"en": forms.ENGLISH, "de": forms.GERMAN, "other": forms.FOREIGN}
-    counts = {name: sum(word in known for word in small) for name, known in listed.items()}
-    first, second, _ = sorted(counts, key=lambda name: -counts[name])
-    return first if counts[first] > counts[second] else ""
 
 
 def _named(listed: tuple[tuple[str, re.Pattern[str]], ...], places: list[str]) -> str:

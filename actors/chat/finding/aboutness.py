@@ -7,13 +7,12 @@ from actors.chat.finding.signs import YES_OR_NO, alike
 from actors.matching.phrases import words_of
 from actors.matching.taxonomy import Kinds
 from memory.recall.word_vectors import content
-from parley.language.locale import people
+from parley.language.locale import language, people
 
 _THING = re.compile(r"(?:do|can) I (?:\w+ly |still )?(?:like|love|enjoy|hate|dislike|play|speak) (.+)", re.IGNORECASE)
 _HOUR = re.compile(r"\b(?:at|in the) (night|evening|morning)")
 _KIN = re.compile(rf"\bmy (?:little |big |older |younger )?({people('en')})\b", re.IGNORECASE)
 _AKIN, _RELATED = 0.7, 0.3  # as `alike` has them
-_EXCLUSIVE = ("mother mum mom", "father dad", "wife", "husband", "sister", "brother", "son", "daughter", "boss")
 
 
 def is_of_something_else(question: str, text: str) -> bool:
@@ -40,4 +39,4 @@ def _mentions(text: str, thing: str, least: float) -> bool:
 
 
 def _ties(words: list[str]) -> set[str]:
-    return {tie for tie in _EXCLUSIVE if not set(tie.split()).isdisjoint(words)}
+    return {tie for tie in language("en").closest if not set(tie.split()).isdisjoint(words)}

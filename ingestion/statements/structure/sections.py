@@ -17,6 +17,7 @@ from ingestion.statements.grammar.lexicon import (
 )
 from ingestion.statements.structure import german_sections
 from ingestion.statements.structure.form_questions import asked_title
+from parley.language.locale import language, one_of
 from parley.preferences import PreferenceKind
 
 FREE = Attitude(PreferenceKind.AVAILABILITY, 1, 0.8, "availability")
@@ -63,7 +64,7 @@ _SECTIONS: tuple[tuple[str, Attitude], ...] = (
     (r"availab(?:le|ility)|(?:when )?(?:i(?:'?m| am) )?(?:free|available)|(?:working|office|contact|best|core) hours|reach me|free(?: days| times| on| for \w+)?|(?:dates?|days?|times?) (?:that )?(?:work|suit)(?: for)?(?: me)?|"
      r"(?:good|best|possible|preferred|ideal) (?:dates?|days?|times?)(?: for me)?|schedule", FREE),
     (r"famil(?:y|y and friends|y members)|friends?|people(?: i know)?|relations(?:hips)?|contacts?|colleagues?|team ?mates?|who'?s who|partner|spouse|siblings?|"
-     r"(?:wife|husband|sister|brother|mother|father|mum|mom|dad|son|daughter|boss|manager|roommate|flatmate)", RELATED),
+     rf"(?:{one_of(' '.join(language('en').closest).split())}|manager|roommate|flatmate)", RELATED),
     (r"preferences|privacy|sharing|data|contact|public profile|about(?: me)?|bio(?:graphy)?|profile|intro(?:duction)?|food(?: and drink| & drink| preferences)?|music|travel(?:ling|ing)?|sports?|work|notes?|"
      r"summary|misc(?:ellaneous)?|personal|life|health|home", MIXED),
 )  # fmt: skip
