@@ -54,7 +54,7 @@ _TODAY = re.compile(
 def is_meant(sentence: Passage) -> bool:
     """Whether a sentence states something: no question, guess, wish, joke, report or order to a machine."""
     if sentence.language == "de":
-        return german.is_meant(sentence.text, sentence.text.lower())
+        return german.is_meant(sentence.text)
     return not (is_question(sentence.text, sentence.norm) or not_meant(sentence.norm, sentence.text))
 
 

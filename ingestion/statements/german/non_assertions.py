@@ -40,12 +40,13 @@ FORMULA = re.compile(
 """How letters end: nobody's wish."""
 
 
-def is_question(flat: str, norm: str) -> bool:
-    return flat.rstrip(" \"')*_").endswith("?") or _ASKS.match(norm) is not None
+def is_question(flat: str) -> bool:
+    return flat.rstrip(" \"')*_").endswith("?") or _ASKS.match(flat.lower()) is not None
 
 
-def not_meant(norm: str, flat: str) -> bool:
+def not_meant(flat: str) -> bool:
     """The whole sentence is a guess, a wish, a joke, an order to a machine, or what somebody else says."""
+    norm = flat.lower()
     reported = _REPORT.match(norm) is not None and _OWN_REPORT.match(norm) is None
     return (
         reported
@@ -55,8 +56,8 @@ def not_meant(norm: str, flat: str) -> bool:
     )
 
 
-def is_meant(flat: str, norm: str) -> bool:
-    return not (is_question(flat, norm) or not_meant(norm, flat))
+def is_meant(flat: str) -> bool:
+    return not (is_question(flat) or not_meant(flat))
 
 
 def is_over(norm: str) -> bool:

@@ -70,7 +70,8 @@ def read_answer(line: Passage, ask: Ask) -> list[Noted] | None:
         return _below(line, value, asked, ask)
     if WHETHER.match(asked) is None:
         return None
-    return _whether(line, value, (asked, line.start + found.start("asked")), ask)
+    start = line.start + line.text.index(asked, found.start("asked"))
+    return _whether(line, value, line.part(start, start + len(asked)), ask)
 
 
 def _chosen(line: Passage) -> list[Noted] | None:
@@ -97,50 +98,52 @@ def _below(line: Passage, value: Passage, asked: str, ask: Ask) -> list[Noted] |
     return None if noted is None else with_key(line, value, noted)
 
 
-def _whether(line: Passage, value: Passage, asked: tuple[str, int], ask: Ask) -> list[Noted] | None:
+def _whether(line: Passage, value: Passage, question: Passage, ask: Ask) -> list[Noted] | None:
     """ "Do you drive? Yes, but not on motorways": what is asked, with the sign of the answer, and what is added."""
     sign, answer = (1, YES.match(value.text)) if YES.match(value.text) else (-1, NO.match(value.text))
     if answer is None:
         return None
-    if (owned := OWNED.match(asked[0])) is not None:
+    if (owned := OWNED.match(question.text)) is not None:
         told = f"{owned['what']}: {'yes' if sign > 0 else 'no'}"
         return said_in(line, [Noted(FACT, 0, 0.5, told, f"fact:{slot_of(owned['what'])}")])
-    about = _asked_about(*asked, sign=sign)
+    about = _asked_about(question, sign=sign)
     if about is None:
         return None
-    attitude, start, end = about
+    attitude, thing = about
     rest = value.part(value.start + answer.end())
     for sentence in rest.part(rest.end - len(rest.text.lstrip(" \t\n\r\f\v,.;:!-"))).sentences():
         ask(sentence)
-    return said_in(line.part(line.start, rest.start), objects(line.part(start, end).words, attitude, whole=True))
+    return said_in(line.part(line.start, rest.start), objects(thing.words, attitude, whole=True))
 
 
-def _asked_about(asked: str, at: int, *, sign: int) -> tuple[Attitude, int, int] | None:
-    """The attitude that yes (1) or no (-1) says, and to which chars of the text."""
+def _asked_about(question: Passage, *, sign: int) -> tuple[Attitude, Passage] | None:
+    """The attitude that yes (1) or no (-1) says, and to which words of the question."""
+    asked = question.text
     whether = WHETHER.match(asked)
     if whether is None:
         return None
-    what, start = whether["what"], whether.start("what")
+    what, start = whether["what"], question.start + whether.start("what")
     if GRANTED.match(asked):
         used = USED.match(what)
         skip = used.start("what") if used else 0
         your = re.match(r"(?:your|dein\w*|ihr\w*|you)\b ?", what[skip:])
         skip += your.end() if your else 0
         end = DONE.search(asked)
-        return (likes(0.6) if sign > 0 else refuses(0.95)), at + start + skip, at + (end.start() if end else len(asked))
+        thing = question.part(start + skip, question.start + end.start() if end else None)
+        return (likes(0.6) if sign > 0 else refuses(0.95)), thing
     if asked.lower().startswith("magst du "):
-        return (likes(0.7) if sign > 0 else dislikes(0.75)), at + start, at + len(asked)
+        return (likes(0.7) if sign > 0 else dislikes(0.75)), question.part(start)
     if (taste := TASTE.match(what)) is not None:
         attitude = likes(0.7) if sign > 0 else dislikes(0.75)
-        return attitude, at + start + taste.start("what"), at + len(asked)
+        return attitude, question.part(start + taste.start("what"))
     able = ABILITY.match(what)
     if able is not None and re.match(r"(?:do|can|are|could|kannst|fährst|sprichst|spielst)\b", asked, re.IGNORECASE):
         skip = able.start("what")
         skip += 3 if what[skip:].startswith("do ") else 4 if what[skip:].startswith("use ") else 0
-        return (skilled(0.75) if sign > 0 else unskilled(0.75)), at + start + skip, at + len(asked)
+        return (skilled(0.75) if sign > 0 else unskilled(0.75)), question.part(start + skip)
     if re.match(r"(?:would|could|can|will|kannst|könntest|würdest|willst|möchtest)\b", asked, re.IGNORECASE):
         skip = len(re.match(r"(?:do |make |come (?:to )?|join |be ok with )?", what).group())  # pyright: ignore[reportOptionalMemberAccess]
-        return (likes(0.6) if sign > 0 else dislikes(0.7)), at + start + skip, at + len(asked)
+        return (likes(0.6) if sign > 0 else dislikes(0.7)), question.part(start + skip)
     return None
 
 
