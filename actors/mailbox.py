@@ -1,4 +1,4 @@
-"""Which messages of the journal wait for an answer: order, idempotence and restart are one mechanism."""
+"""A twin's mailbox: the journal's unanswered messages, in order. Retries and restarts need nothing more."""
 
 from collections import OrderedDict
 from collections.abc import Iterable

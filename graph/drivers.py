@@ -1,5 +1,5 @@
 # pyright: basic
-"""Graphiti's drivers, tamed, behind one shape: a Database that holds groups.
+"""Graphiti's drivers for FalkorDB and Neo4j behind one interface: a Database that holds groups.
 
 On FalkorDB a group is a graph of its own; on Neo4j (Community: one database) it is the `group_id` property.
 """

@@ -1,4 +1,4 @@
-"""Named ways to look for facts. Data, not arguments: a caller says what it is about to do."""
+"""Named search configurations for the fact graph, one for each purpose."""
 
 import re
 from typing import Any

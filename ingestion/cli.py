@@ -1,4 +1,4 @@
-"""What `python -m ingestion` does, over HTTP: nothing here touches a store."""
+"""The commands of `python -m ingestion`: a client of the HTTP API that touches no store."""
 
 import argparse
 import contextlib

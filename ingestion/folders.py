@@ -1,4 +1,4 @@
-"""What lies in a folder that somebody named: which of its files are meant, and what they are called."""
+"""Walking a folder for ingestion: which of its files are taken, and under which names."""
 
 import os
 from collections.abc import Callable

@@ -1,4 +1,4 @@
-"""What one upload gives to read: the file itself; of a zip those of its members that count.
+"""Unpacking an upload: the file itself, or those members of a zip that can be read.
 
 A zip's directory tells without reading the rest, so that pictures beside a chat cost nothing. What belongs together (an
 archive of X, an export of LinkedIn) stays one zip; any other member is a file of its own, for whatever source knows it.

@@ -1,4 +1,4 @@
-"""Why a room could not be carried on, as its minutes keep it: the fault is known again, nobody's words are."""
+"""A room's failure as its minutes keep it: enough to recognise the fault, and nobody's words."""
 
 from typing import Self
 

@@ -1,1 +1,1 @@
-"""The words every floor shares: identities, records, preferences, ballots, ports, errors, settings."""
+"""The types that all packages share: identities, records, preferences, ballots, ports, errors, settings."""

@@ -1,4 +1,4 @@
-"""The words of a decision: a Proposal is the question put to a room, Options are its candidates."""
+"""The types of a decision: a Proposal is the question put to a room, Options are its candidates."""
 
 from collections.abc import Iterable, Sequence
 from enum import StrEnum

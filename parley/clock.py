@@ -1,4 +1,4 @@
-"""The clock comes in by the front door: the system's, or one that `PARLEY_NOW` sets and that stands still."""
+"""The injected clock: the system's, or one that `PARLEY_NOW` sets and that stands still."""
 
 from datetime import UTC, datetime, timedelta
 

@@ -1,4 +1,4 @@
-"""Six codes, one rule: the code names the promise that was broken, not the machine that broke it."""
+"""The exceptions and their six error codes. A code names the operation that failed, not the store behind it."""
 
 from collections.abc import Generator
 from contextlib import contextmanager

@@ -1,4 +1,4 @@
-"""Telling a hang from long work. Both are silent, so who has waited for a while asks whether the other side lives.
+"""Liveness checks: a call that has waited for a while pings the other side, to tell a hang from long work.
 
 Work therefore needs no deadline of its own and is never cut for being long. What answers nobody is given up within
 seconds, and as long as it hangs nobody waits for it more than a moment.

@@ -1,4 +1,4 @@
-"""What the floors expect of each other. Adapters implement these; neighbours meet only here."""
+"""Ports: the Protocols that adapters implement, and through which packages of one layer use each other."""
 
 from collections.abc import AsyncIterator, Sequence
 from datetime import datetime

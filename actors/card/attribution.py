@@ -1,4 +1,4 @@
-"""Whose words a twin tells, and how: its person's as "I", anybody else's as theirs or not at all (pure)."""
+"""Attribution in answers: a twin tells its person's words as "I", anybody else's as theirs or not at all (pure)."""
 
 import re
 from collections.abc import Iterable, Iterator

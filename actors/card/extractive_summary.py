@@ -1,5 +1,5 @@
 # ruff: noqa: E501  patterns are read as one line
-"""The few sentences of a chat that say most: plans, wishes, decisions before small talk (pure)."""
+"""Extractive summary of a chat: its few most telling sentences; plans and wishes before small talk (pure)."""
 
 import re
 from collections import Counter

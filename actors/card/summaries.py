@@ -1,4 +1,4 @@
-"""What a session with one's twin leaves behind: a few sentences, and the turns they rest on.
+"""Session summaries: a few sentences about a chat with one's twin, and the turns they rest on.
 
 The material is the person's own open words and nothing else. What guests said never becomes their memory; what the
 twin said came out of that memory; and a sentence that is private goes neither into a summary nor to a model.

@@ -1,4 +1,4 @@
-"""What a person asks their twin to forget: found wherever it was said, taken back, and told once more as it goes."""
+"""Requests to forget, in chat: the statement is found wherever it was said, retracted, and named in the reply."""
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence

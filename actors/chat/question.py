@@ -1,4 +1,4 @@
-"""What is asked of a twin: read from the words of the question (pure)."""
+"""Question classification: what kind of thing a twin is asked, and about what (pure)."""
 
 import re
 from functools import lru_cache

@@ -1,4 +1,4 @@
-"""What an answer may rest on as of now: without what was overtaken or forgotten, each day called by its date.
+"""Temporal validity of evidence: what was superseded or forgotten is dropped, relative days get their dates.
 
 A statement is overtaken wherever it still stands: on the card, in a message, a file, a memory, a fact of the graph.
 The card knows by its slots; of the rest the later sentence is judged beside the earlier one, as examples teach it.

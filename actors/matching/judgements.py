@@ -1,4 +1,4 @@
-"""Judgements that no list of words can make, learned from written examples: weights over the embedder's vectors.
+"""Small classifiers over the embedder's vectors, trained on written examples by tools/train_judgements.py.
 
 The examples are in tools/judgement_sentences, the weights are made of them by tools/train_judgements.py. They are the
 shipped embedder's: with another one, nothing is judged, and what was said is taken as it stands.

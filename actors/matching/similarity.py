@@ -1,4 +1,4 @@
-"""Nearness in meaning for pure code: what it asks for is embedded between two runs of it."""
+"""Semantic similarity for pure code: the texts it asks for are embedded between two runs of it."""
 
 import asyncio
 from collections import OrderedDict

@@ -1,4 +1,4 @@
-"""What is a kind of what, from WordNet's nouns: the door to it is actors/matching/taxonomy.py.
+"""Hypernyms of nouns, from WordNet. Used through actors/matching/taxonomy.py.
 
 The file is built by tools/build_knowledge.py and checked against its manifest when it is first read.
 """

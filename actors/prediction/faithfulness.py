@@ -1,4 +1,4 @@
-"""How right a twin has been about its person, by what it expected before they decided (pure)."""
+"""Accuracy and calibration of a twin: what it predicted against what its person then decided (pure)."""
 
 import math
 from collections import Counter

@@ -1,4 +1,4 @@
-"""What a few factors cannot hold: who surprises on one statement does so on those that say nearly the same (pure).
+"""A neighbourhood model on the factorisation's residuals: similar statements deviate alike (pure).
 
 A neighbourhood model on the factorisation's residuals (Koren 2008). Texts tell which statements are neighbours, but not
 whether they say the same or the opposite: the sign comes from their positions, and from the others' residuals.

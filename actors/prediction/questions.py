@@ -1,4 +1,4 @@
-"""Which questions are worth a person's time: those whose answers would change most of what is open (pure)."""
+"""Active learning: the questions to a person whose answers would change most of what is open (pure)."""
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence

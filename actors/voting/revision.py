@@ -1,4 +1,4 @@
-"""What changes after the talk, and what is said in it (pure).
+"""A twin's moves in the talk, and the revision of its ballot after it (pure).
 
 A changed score names evidence that somebody else disclosed in the talk and that was not behind the own sealed ballot.
 Nothing else that is said changes a score, however often or well it is said.

@@ -1,4 +1,4 @@
-"""A card and something on offer in, a Stance with evidence out (pure).
+"""Scoring an option against a preference card: a Stance, with its reasons and evidence (pure).
 
 A score is 0..5 and 2.5 is "no opinion". A veto rests on a dealbreaker entry (a diet, an allergy, a limit) or on a
 calendar fact, never on a nearness in meaning. The order of entries in the card changes nothing.

@@ -1,4 +1,4 @@
-"""What a remote source gives, and how it says no. Fetchers bring bytes; what they mean is read by ingestion/sources."""
+"""The interface of a remote source, and its errors. Fetchers bring bytes; ingestion/sources parses them."""
 
 import asyncio
 import logging

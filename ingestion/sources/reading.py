@@ -1,4 +1,4 @@
-"""What a source makes of one upload, and how it says no."""
+"""The interface of a file format: `Source`, the `Reading` it gives, and `Refused` for a file it cannot read."""
 
 from collections.abc import Sequence
 from datetime import date, datetime, timedelta

@@ -1,4 +1,4 @@
-"""A child process for what strangers may have built to hurt: it reads one file, within limits, and is gone.
+"""The sandbox for untrusted files: a child process that parses one file within resource limits.
 
 A child costs about a quarter of a second of one core (a new Python and the parser's import). Whatever happens to it,
 memory, time or a crash of the interpreter, ends in a `Refused` here; it leaves nothing behind.

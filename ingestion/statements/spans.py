@@ -1,4 +1,4 @@
-"""From how likely each label of each word is to the things that a sentence wants or not (pure).
+"""Span decoding: from the tagger's label probabilities to the things that a sentence wants or not (pure).
 
 The best path alone is silent where the tagger is torn between "dislike" and "refuse", or about where a thing begins,
 although it is sure that something is not wanted. So kinds of one side are added up before anything is decided.

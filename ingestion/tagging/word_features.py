@@ -1,4 +1,4 @@
-"""Words of a text and what can be seen of them: how they are written, and where they stand.
+"""The sequence tagger's word tokenizer and features: how each word is written, and where it stands.
 
 The encoder's vocabulary is lower case, so what capitals tell has to come in beside it. Every feature is a row of one
 small table that is added to the word's vector; row 0 is "nothing is known" and adds nothing.

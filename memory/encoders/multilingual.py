@@ -1,4 +1,4 @@
-"""Where a text of another language would stand among the English embedder's vectors, had it been said in English.
+"""Cross-lingual embedding: a text of another language, mapped into the English embedder's vector space.
 
 paraphrase-multilingual-MiniLM-L12-v2 gives a sentence and its translation the same vector; a linear map that was
 fitted on English alone (tools/train_bridge.py) therefore carries every language over. docs/decisions/languages.md.

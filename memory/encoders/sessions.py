@@ -1,4 +1,4 @@
-"""What every encoder here needs: a network with its weights, and texts of like length computed together."""
+"""ONNX Runtime sessions for the encoders, and batching of texts by length."""
 
 from collections.abc import Iterator, Sequence
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""Deleted rows stay in Postgres' files: in tables and indexes, in the planner's samples, in the WAL. This ends that."""
+"""Purging deleted rows from Postgres' files: tables, indexes, the planner's statistics, the WAL."""
 
 import asyncio
 

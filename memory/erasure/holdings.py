@@ -1,4 +1,4 @@
-"""An original lies there once, however many have handed it in: it goes with the last of them."""
+"""Reference counting of originals: a file is stored once, and deleted with the last who uploaded it."""
 
 from collections.abc import AsyncGenerator
 from contextlib import asynccontextmanager

@@ -1,4 +1,4 @@
-"""Who asks for advice is after wishes that the question does not name: for a restaurant, a peanut allergy (pure).
+"""Query expansion for advice: a question about restaurants should also find a peanut allergy (pure).
 
 The question's vector is moved towards what people wish on such an occasion (query expansion), and a memory that is near
 to every question is held back (hubness, by the inverted softmax of Smith et al. 2017). Neither embeds anything.

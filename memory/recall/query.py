@@ -1,4 +1,4 @@
-"""A question as each leg of recall wants it.
+"""Query rewriting: a question as the vector search and the keyword search each need it.
 
 Names dominate a sentence's vector, and people speak of themselves in the first person: both cost recall.
 """

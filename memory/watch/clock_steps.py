@@ -1,4 +1,4 @@
-"""Pauses and heartbeats are kept as times of the database's clock. Set back an hour, it would stretch each by one."""
+"""Clock jumps: pauses and heartbeats are kept in the database's time, and corrected when that is set back."""
 
 from datetime import datetime
 

@@ -1,4 +1,4 @@
-"""What the participants said about the candidates, as one thing that can be asked. Pure; knows only typed values.
+"""A lookup of the participants' stances on the candidates. Pure; knows only typed values.
 
 Scores are ballot points, 0..5; a person who said nothing of a candidate has no opinion of it: 2.5.
 Nobody is asked about an issue that does not concern them.

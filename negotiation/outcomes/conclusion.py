@@ -1,4 +1,4 @@
-"""The tally names a winner whenever an option stands. Here is said whether that is a decision, and what kind. Pure."""
+"""The kind of outcome: whether the tally's winner amounts to a decision, and how firm a one. Pure."""
 
 from collections.abc import Collection
 from math import ceil

@@ -1,4 +1,4 @@
-"""All a verdict rests on."""
+"""The input of a tally: everything a verdict and its certificate are computed from."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass

@@ -1,1 +1,1 @@
-"""What every floor knows of language: sentences, dates, which language a text is in."""
+"""The shared readers of text: words, sentences, dates, hours, amounts, foods, language identification."""

@@ -1,5 +1,5 @@
 # ruff: noqa: E501, RUF001  patterns are read as one line
-"""What opens a door, an account or a person's papers: PINs, passwords, keys, numbers of cards, banks and passports (pure).
+"""Detection of secrets in text: PINs, passwords, keys, numbers of cards, bank accounts and passports (pure).
 
 Such a thing is known by its form (a card's and a bank's number by their checksums, a key by its randomness), or by its
 name with a value right beside it. Its person may hear it from their twin; nobody else ever does: no guest, no project,

@@ -1,4 +1,4 @@
-"""Other people's words inside our sentences: they end neither their quotation nor the sentence around them (pure)."""
+"""Quoting other people's words safely, and cutting a text into the pieces that can be quoted (pure)."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence

@@ -1,4 +1,4 @@
-"""The language model's door: an OpenAI-compatible endpoint through AutoGen's client, made to keep its promises.
+"""The language model: an OpenAI-compatible endpoint through AutoGen's client, with retries, fallback and budgets.
 
 `OpenAIModel` is the `parley.ports.ChatModel`; importing it costs no vendor until one is built.
 """

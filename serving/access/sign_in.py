@@ -1,4 +1,4 @@
-"""Who is calling, found out before a byte of their body is taken in."""
+"""Authentication: who is calling, settled before a byte of the request's body is read."""
 
 from ipaddress import ip_address
 

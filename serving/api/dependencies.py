@@ -1,4 +1,4 @@
-"""What a replica of the front door holds, and how a route gets at it."""
+"""FastAPI dependencies: the adapters of a replica, as routes receive them."""
 
 import asyncio
 from concurrent.futures import ThreadPoolExecutor

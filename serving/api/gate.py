@@ -1,4 +1,4 @@
-"""The gate before the front door: who may ask, how much they may send, and what is said while nobody can answer.
+"""ASGI middleware before the API: allowed hosts, limits on bodies, and the answer while no replica is up.
 
 It stands around Ray Serve's own HTTP proxy (`around_the_proxy`), where a request takes no place in the house yet; and
 around the app, for a Ray whose proxies were started without it. The first one that a request meets does the work.

@@ -1,4 +1,4 @@
-"""Logs hold nobody's words, but they say whom a line was written for."""
+"""Erasing a person from the logs, which hold nobody's words but say whom a line was written for."""
 
 import mmap
 import re

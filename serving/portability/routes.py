@@ -1,4 +1,4 @@
-"""Out of one house and into another."""
+"""The routes that export a person's data, and import such an export."""
 
 import asyncio
 import tempfile

@@ -1,4 +1,4 @@
-"""Whether the house stands."""
+"""The health check."""
 
 import asyncio
 from collections.abc import Awaitable

@@ -1,4 +1,4 @@
-"""What a person leaves behind comes in here: the original is kept, reading it is a job."""
+"""The upload route: the original is stored, and reading it is queued as a job."""
 
 from collections.abc import AsyncGenerator, Sequence
 from typing import Annotated

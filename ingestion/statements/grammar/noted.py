@@ -1,5 +1,5 @@
 # ruff: noqa: E501  patterns are read as one line, with the marks people write
-"""What a clause says of one thing, and the things that its words name."""
+"""A statement while it is parsed (`Noted`), before it has a quote and a date; and the things a clause names."""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence

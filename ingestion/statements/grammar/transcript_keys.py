@@ -1,5 +1,5 @@
 # ruff: noqa: E501  patterns are read as one line
-"""What stands before a colon and is nobody's name, and what people say that keys have no values like."""
+"""Word lists that tell a form's "Key: value" from a transcript's "Name: words"."""
 
 import re
 

@@ -1,5 +1,5 @@
 # ruff: noqa: E501, RUF001, SIM905  patterns are read as one line, with the marks people write
-"""Whose words a block is: the owner's, or those of somebody in a chat log, a mail or a letter to the owner."""
+"""Speaker attribution: whether a block is the owner's words, or somebody else's in a chat log, mail or letter."""
 
 import re
 from collections import Counter
