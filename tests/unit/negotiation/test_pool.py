@@ -5,7 +5,6 @@ from datetime import UTC, date, datetime, timedelta
 from itertools import product
 from random import Random
 
-import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -229,7 +228,6 @@ def test_who_answers_first_makes_no_difference(data: st.DataObject) -> None:
     assert pool_of(asked, *arrived) == pool_of(asked, *people)
 
 
-@pytest.mark.parametrize("rule", ["star", "least_cost"])
 def test_a_day_that_suits_everybody_is_kept_although_it_is_nobodys_favourite() -> None:
     days = [whole_day(date(2026, 6, number), "UTC") for number in range(1, 29)]
     asked = proposal(Issue(name="day", kind=IssueKind.DAY), people=("ana", "ben"))

@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 from itertools import combinations, product
 from random import Random
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -127,6 +128,7 @@ def test_a_room_by_least_cost_puts_the_cheapest_schedules_to_the_vote() -> None:
     assert ("h04", "h03") not in settled(pool)
 
 
+@pytest.mark.parametrize("rule", ["star", "least_cost"])
 def test_without_any_combination_there_is_no_option(rule: Rule) -> None:
     asked = meetings(("ana",), ("ana",), hours=1)
     assert pool_of(asked, position("ana", {}), rule=rule).options == ()
