@@ -14,12 +14,17 @@ _WORD = re.compile(r"[^\W\d_]+(?:'[^\W\d_]+)?")
 _ENOUGH = 0.75
 _UNSURE, _LETTERS, _SHAPE = 0.3, 0.8, 0.4
 _LONG = 7  # letters: only longer words have a telling shape
-_UNREAD = (
-    "el los las que es una por con para mi muy pero está como le les et est une pas je tu qui dans pour sur nous vous "
-    "c'est j'ai di che non per sono della il het een van niet ik dat voor zijn um uma não eu com og jag och är det på "
-    "nie jest się na że"
-)
-"""Function words of further languages in Latin letters."""
+_UNREAD = {
+    "es": "el los las que es una por con para mi muy pero está como",
+    "fr": "le les et est une pas je tu qui dans pour sur nous vous c'est j'ai",
+    "it": "di che non per sono della il",
+    "nl": "het een van niet ik dat voor zijn",
+    "pt": "um uma não eu com",
+    "da": "og",
+    "sv": "jag och är det på",
+    "pl": "nie jest się na że",
+}
+"""Function words of further languages in Latin letters, for as long as they have no file."""
 
 
 class _Signs(NamedTuple):
@@ -81,4 +86,6 @@ def language_or_other(words: Sequence[str]) -> Language:
 
 @cache
 def _function_words() -> dict[Language, frozenset[str]]:
-    return {code: signs.own for code, signs in _signs().items()} | {"other": frozenset(_UNREAD.split())}
+    known = {code: signs.own for code, signs in _signs().items()}
+    unread = " ".join(words for code, words in _UNREAD.items() if code not in known)
+    return known | {"other": frozenset(unread.split())}
