@@ -14,6 +14,7 @@ from actors.chat.reported_speech import asks
 from actors.matching.availability import zone_of
 from parley.language.quotation import unquoted
 from parley.language.sentences import sentences
+from parley.language.words import PIECE
 from parley.ports import ChatMessage
 from parley.preferences import PreferenceCard
 from parley.records import Evidence, Value
@@ -86,7 +87,7 @@ def _once(found: Sequence[Evidence]) -> list[Evidence]:
 
 def _stands_in(sentence: str, text: str) -> bool:
     """Word for word. A word or two, as lists have them, stand anywhere and mean something else there."""
-    words, around = (f" {' '.join(re.findall(r'\w+', each.lower()))} " for each in (sentence, text))
+    words, around = (f" {' '.join(PIECE.findall(each.lower()))} " for each in (sentence, text))
     return len(words.split()) >= 3 and words in around
 
 

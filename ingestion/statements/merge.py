@@ -36,6 +36,7 @@ from ingestion.statements.privacy import is_sensitive
 from ingestion.statements.spans import HARD, SOFTER, TaggedSpan
 from ingestion.statements.tagger import Asked
 from parley.language.detect import language_of
+from parley.language.locale import in_any
 from parley.language.numerals import in_digits
 from parley.language.temporal.dates import read_days
 from parley.preferences import PreferenceKind
@@ -62,7 +63,7 @@ _WEAK = re.compile(
     re.IGNORECASE,
 )
 _TIED = re.compile(
-    rf"\b(?:my(?! name)|our|mine|mein\w*|unser\w*|with me|mit mir|{KIN}s?|freund\w*|kolleg\w*|partner\w*|schwester|bruder|mentor\w*|trauzeug\w*|mitbewohner\w*|chef\w*|nachbar\w*)\b",
+    rf"\b(?:my(?! name)|our|mine|mein\w*|unser\w*|with me|mit mir|{KIN}s?|{in_any(lambda each: each.ties)})\b",
     re.IGNORECASE,
 )
 """A name alone is nobody's friend: minutes are full of those who were there."""

@@ -73,12 +73,15 @@ class Locale(BaseModel):
     counts: Mapping[str, int] = {}  # other words that count: "couple"
     currencies: tuple[str, ...] = ()  # what makes a number a price in somebody's own words
     money_slang: tuple[str, ...] = ()  # the same, but only after digits: "drei Mäuse" are mice
+    unsure_months: tuple[str, ...] = ()  # short names that in running text may be other words
+    unsure_weekdays: tuple[str, ...] = ()
     short_weekdays: tuple[str, ...] = ()  # from Monday; a weekday only beside a date or a time: "so", "do"
     dotted_ordinals: bool = False  # "3. Mai": that dot ends no sentence
     abbreviations: tuple[str, ...] = ()  # nor does theirs
     connectors: tuple[str, ...] = ()  # a line that ends in one goes on in the next
     notes: Notes = Notes()
     time_words: Mapping[str, tuple[str, ...]] = {}  # told, planned: see temporal/time_words.py
+    ties: tuple[str, ...] = ()  # beside a name they make it a relation, also without a "my"
     closest: tuple[str, ...] = ()  # of `people`, those nobody takes for each other; "mother mum" is one
 
     @model_validator(mode="after")

@@ -7,7 +7,7 @@ from parley.language.locale import around, in_any, language, locales
 _VALUES = {name: value for locale in locales() for name, value in locale.numerals.items()}
 _NUMERAL = "|".join(sorted(_VALUES, key=len, reverse=True))
 _CURRENCY = in_any(lambda locale: (name for name in locale.currencies if len(name) > 3))  # not "kr": "ein Kraftakt"
-_AND = around("and")  # a word of its own only after a hundred or a thousand: "between five and ten" are two numbers
+_AND = around("and")  # a word of its own only after a hundred or a thousand: elsewhere it parts two numbers
 _LARGE = "|".join(f"(?<={name})" for name, value in _VALUES.items() if value >= 100)
 _AMOUNT = re.compile(rf"\b(?:{_NUMERAL})(?:(?:[ -]|(?:{_LARGE}) {_AND} |{_AND})?(?:{_NUMERAL})){{0,7}}(?= {_CURRENCY})")
 

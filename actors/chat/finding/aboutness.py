@@ -8,6 +8,7 @@ from actors.matching.phrases import words_of
 from actors.matching.taxonomy import Kinds
 from memory.recall.word_vectors import content
 from parley.language.locale import language, people
+from parley.language.words import PIECE
 
 _THING = re.compile(r"(?:do|can) I (?:\w+ly |still )?(?:like|love|enjoy|hate|dislike|play|speak) (.+)", re.IGNORECASE)
 _HOUR = re.compile(r"\b(?:at|in the) (night|evening|morning)")
@@ -22,7 +23,7 @@ def is_of_something_else(question: str, text: str) -> bool:
     if thing := _THING.match(question):
         return not _mentions(text, thing[1], _AKIN)
     asked, spoken_of = (_ties(_KIN.findall(each.lower())) for each in (question, text))
-    return bool(asked and spoken_of) and asked.isdisjoint(_ties(re.findall(r"\w+", text.lower())))
+    return bool(asked and spoken_of) and asked.isdisjoint(_ties(PIECE.findall(text.lower())))
 
 
 def touches(question: str, text: str) -> bool:

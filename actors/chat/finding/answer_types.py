@@ -4,14 +4,13 @@ import re
 from typing import Literal
 
 from parley.language.locale import SURE_MONTH, WEEKDAYS, one_of, people
+from parley.language.numerals import numerals
 from parley.language.temporal.written_dates import WRITTEN
 
 type AnswerType = Literal["price", "hour", "date", "age", "number", "trade", "name", "person", "place", "reason"]
 
-_NUMBER = (
-    r"\d|\b(?:two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|\w+teen|(?:twen|thir|for|fif|six|seven|eigh|"
-    r"nine)ty|hundred|thousand|dozen|half|twice|zwei|drei|vier|fünf|sechs|sieben|acht|neun|\w*zehn|elf|zwölf|\w+zig)\b"
-)
+_SPELLED = "|".join([*numerals("en", range(2, 1001)), *numerals("de", range(2, 13))])
+_NUMBER = rf"\d|\b(?:{_SPELLED}|\w+teen|dozen|half|twice|\w*zehn|\w+zig)\b"
 _CLOCK_OR_YEAR = re.compile(r"\b(?:in|since|seit) (?:19|20)\d\d\b|\d+:\d\d|\d+ ?(?:[ap]m|Uhr|st|nd|rd|th)\b")
 _DAY = rf"(?:{one_of(WEEKDAYS)}|{SURE_MONTH})s?\b"
 _NAME = rf"(?<=[^.!?] )(?!{_DAY})(?-i:[A-ZÀ-Ý][a-zß-ÿ])"

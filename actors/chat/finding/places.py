@@ -11,6 +11,7 @@ from actors.chat.reported_speech import own_parts
 from memory.recall.word_vectors import content
 from parley.language.locale import people
 from parley.language.quotation import FIRST_PERSON
+from parley.language.words import PIECE
 from parley.preferences import PreferenceKind
 from parley.records import Evidence, Fact
 
@@ -147,7 +148,7 @@ def _own_part(context: QuestionContext, said: Sentence, evidence: Evidence) -> S
     if stated and re.match(r"(?:She|He|They|Her|His|Their)\b", said.text):
         return said  # of the owner, whom the text calls so
     parts = own_parts(said.text, context.card.name)
-    named = set(re.findall(r"(?<= )[A-Z]\w+", context.question)) & set(re.findall(r"\w+", said.text)[:4])
+    named = set(re.findall(r"(?<= )[A-Z]\w+", context.question)) & set(PIECE.findall(said.text)[:4])
     if named or parts == [said.text]:
         return said
     own = ", ".join(part for part in parts if re.match(r"(?:I|My|We|Our)\b", part))

@@ -14,12 +14,12 @@ PARTS = (
     r"mornings?|afternoons?|evenings?|eves|nights?|lunchtimes?|noon|midday|midnight|today|tonight|tomorrow|weeknights?|"
     r"school nights?|easter|christmas|summer|winter|spring|autumn|new year's(?: eve)?|daytime"
 )
-_NOT_ALONE = frozenset("may mar sep dec jan jun jul".split())
+_NOT_ALONE = frozenset((*language("en").months_that_are_words, *language("en").unsure_months))
 """Short forms that are other words too."""
 MONTH = "|".join(name for names in language("en").months for name in names.split() if name not in _NOT_ALONE)
 _ANY_MONTH = "|".join([MONTH, *sorted(_NOT_ALONE)])
 CORE = re.compile(
-    rf"(?:{DAYS}|{PARTS}|{MONTH}|may|jan|mar|jun|jul|sep|dec|\d{{1,2}}(?:st|nd|rd|th)|\d{{4}}-\d\d-\d\d|\d{{1,2}}:\d\d|"
+    rf"(?:{DAYS}|{PARTS}|{_ANY_MONTH}|\d{{1,2}}(?:st|nd|rd|th)|\d{{4}}-\d\d-\d\d|\d{{1,2}}:\d\d|"
     r"\d{1,2}(?:am|pm)|\d{1,2}[./]\d{1,2}(?:[./]\d{2,4})?)$"
 )
 NUMBER = re.compile(r"(?:\d{1,2}(?:-\d{1,2})?|(?:19|20)\d\d|\d{1,2}(?:st|nd|rd|th)?-\d{1,2}(?:st|nd|rd|th)?)$")
@@ -40,7 +40,7 @@ TRAILERS = AROUND - frozenset(
 LEFT_OUT = frozenset("every each all on in at for the during of over by around and to both ; -".split())
 CLOCK = frozenset({"before", "after", "until", "till", "from", "at", "past", "by", "between", "and", "to"})
 COUNTED = re.compile(rf"(?:{currency('en')}|%|percent|people|persons|guests|kids|km|kg|miles|metres|meters|per)$")
-SHORT_DAYS = frozenset({"mon", "wed", "fri", "sat", "sun"})
+SHORT_DAYS = frozenset(language("en").unsure_weekdays)
 BESIDE_SHORT_DAY = (
     r"(?:works?|does|do|is|are|would|suits?|mornings?|afternoons?|evenings?|nights?|at|before|after|and|or|,|/)$"
 )

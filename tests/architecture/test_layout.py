@@ -1,0 +1,73 @@
+"""A stranger finds things: one vocabulary a language, short files, the trade's names, pages that name what exists."""
+
+import re
+from functools import cache
+
+import pytest
+
+from parley.language.locale import MONTHS, SHORT_WEEKDAYS, WEEKDAYS, locales
+from parley.language.words import COMPOUND, LETTERS, PIECE, WORD
+from parley.settings import REPOSITORY
+from tests.architecture.test_repository import tracked
+
+VOCABULARIES: dict[str, set[str]] = {
+    "months": set(MONTHS),
+    "weekdays": {*WEEKDAYS, *SHORT_WEEKDAYS},
+    "numerals": {name for locale in locales() for name in locale.numerals},
+    "currencies": {name.removesuffix("s?") for locale in locales() for name in locale.currencies},
+    "people": {name for locale in locales() for name in locale.people},
+}
+A_LIST = 5
+"""So many words of one vocabulary in a line are no example."""
+
+OWN_LISTS = {
+    "actors/chat/answers/plain_facts.py": {"people"},  # words in -er that are no trade
+    "ingestion/entities/measures.py": {"currencies"},  # as OntoNotes marks them: cents are money, pounds a weight
+    "ingestion/sources/pdf/paragraphs.py": {"numerals"},  # the sandbox's child, started for each file, loads no locale
+    "ingestion/statements/structure/german_sections.py": {"people"},  # headings of forms
+}
+GENERATED = {"parley/client/models.py", "parley/client/operations.py"}
+
+
+@cache
+def sources() -> dict[str, str]:
+    return {str(file.relative_to(REPOSITORY)): file.read_text() for file in tracked() if file.suffix == ".py"}
+
+
+def product() -> dict[str, str]:
+    """Who judges a reader or trains it has to have words of their own."""
+    return {name: text for name, text in sources().items() if not name.startswith(("tests/", "tools/", "scenarios/"))}
+
+
+def listed_in(source: str) -> set[str]:
+    lines = [set(LETTERS.findall(line)) for line in source.lower().splitlines() if '"' in line]
+    return {kind for kind, names in VOCABULARIES.items() if any(len(line & names) >= A_LIST for line in lines)}
+
+
+def test_the_words_of_a_language_stand_in_its_locale_file_and_in_no_code() -> None:
+    assert listed_in('MONTH = r"Jan|Feb|Mar|Apr|May"') == {"months"}
+    found = {name: kinds for name, text in product().items() if (kinds := listed_in(text) - OWN_LISTS.get(name, set()))}
+    assert found == {}, "take them from parley.language.locale"
+
+
+def test_nobody_spells_out_a_pattern_for_words_again() -> None:
+    again = re.compile("|".join(f"r[\"']{re.escape(each.pattern)}[\"']" for each in (WORD, COMPOUND, PIECE, LETTERS)))
+    assert [name for name, text in product().items() if again.search(text)] == ["parley/language/words.py"]
+
+
+def test_no_file_written_by_hand_has_more_than_350_lines() -> None:
+    assert {name for name, text in sources().items() if text.count("\n") > 350} == GENERATED
+
+
+@pytest.mark.parametrize(
+    "term", ["retrieval", "prompt", "coreference", "tokenizer", "ssrf", "similarity", "attribution"]
+)
+def test_a_search_for_a_term_of_the_trade_finds_a_file(term: str) -> None:
+    assert any(name.endswith(f"/{term}.py") for name in product())
+
+
+@pytest.mark.parametrize("page", ["CONTRIBUTING.md", "docs/architecture.md", "docs/glossary.md"])
+def test_the_modules_and_folders_that_a_page_names_exist(page: str) -> None:
+    named = set(re.findall(r"`((?!out/)\w[\w/]*(?:\.py|/))`", (REPOSITORY / page).read_text()))
+    tree = "\n".join(f"/{file.relative_to(REPOSITORY)}" for file in tracked())
+    assert named and {each for each in named if f"/{each}" not in tree} == set()
