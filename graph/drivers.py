@@ -9,7 +9,8 @@ import logging
 import re
 import socket
 from collections.abc import Mapping
-from typing import Any, Protocol
+from contextlib import suppress
+from typing import Any, Protocol, override
 
 import parley.settings  # isort: skip  # telemetry is off before graphiti_core is imported
 
@@ -39,6 +40,7 @@ for _name in ("graphiti_core.driver.falkordb_driver", "graphiti_core.driver.neo4
     logging.getLogger(_name).setLevel(logging.CRITICAL)
 logging.getLogger("neo4j.notifications").setLevel(logging.ERROR)  # "property key does not exist" on every search
 
+_NEO4J_ERRORS = (neo4j.exceptions.DriverError, neo4j.exceptions.Neo4jError)
 GONE: tuple[type[Exception], ...] = (
     redis.exceptions.ConnectionError,
     redis.exceptions.TimeoutError,
@@ -306,6 +308,7 @@ class GraphitiEmbedder(EmbedderClient):
         text = input_data if isinstance(input_data, str) else str(next(iter(input_data)))
         return (await self._embedder.embed([text]))[0]
 
+    @override
     async def create_batch(self, input_data_list: list[str]) -> list[list[float]]:
         return await self._embedder.embed(input_data_list)
 
@@ -316,6 +319,7 @@ class NoModel(LLMClient):
     def __init__(self) -> None:
         super().__init__(LLMConfig(model="none", small_model="none"))
 
+    @override
     async def _generate_response(self, *args: object, **options: object) -> dict[str, Any]:
         raise AssertionError("Graphiti asked for a language model; parley writes facts and never lets it extract any")
 
@@ -335,15 +339,12 @@ def log_in(url: str, user: str, password: str) -> bool:
             return True
     except neo4j.exceptions.AuthError:
         return _change_first_password(url, user, password)
-    except (neo4j.exceptions.DriverError, neo4j.exceptions.Neo4jError):
+    except _NEO4J_ERRORS:
         return False
 
 
 def _change_first_password(url: str, user: str, password: str) -> bool:
-    try:
-        with neo4j.GraphDatabase.driver(url, auth=(user, "neo4j")) as driver:
-            change = "ALTER CURRENT USER SET PASSWORD FROM 'neo4j' TO $password"
-            driver.execute_query(change, password=password, database_="system")
-    except (neo4j.exceptions.DriverError, neo4j.exceptions.Neo4jError):
-        pass
+    with suppress(*_NEO4J_ERRORS), neo4j.GraphDatabase.driver(url, auth=(user, "neo4j")) as driver:
+        change = "ALTER CURRENT USER SET PASSWORD FROM 'neo4j' TO $password"
+        driver.execute_query(change, password=password, database_="system")
     return False  # asked again, the new password shows whether it holds

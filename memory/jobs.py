@@ -11,7 +11,7 @@ import logging
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
-from typing import Any
+from typing import Any, override
 
 from psycopg import AsyncConnection
 from pydantic import Field
@@ -215,6 +215,7 @@ def _Backoff() -> Any:
     from procrastinate import BaseRetryStrategy, RetryDecision
 
     class Backoff(BaseRetryStrategy):
+        @override
         def get_retry_decision(self, *, exception: BaseException, job: Any) -> Any:
             if not isinstance(exception, RetryJob):
                 return None

@@ -8,6 +8,7 @@ room's; every move is the room's before the next twin is asked, and after a rest
 import asyncio
 import logging
 from collections.abc import AsyncIterator, Callable, Mapping, Sequence
+from typing import override
 
 from autogen_agentchat.agents import BaseChatAgent
 from autogen_agentchat.base import Response
@@ -94,9 +95,11 @@ class _Bridge(BaseChatAgent):
         self._heard: list[Move] = []
 
     @property
+    @override
     def produced_message_types(self) -> Sequence[type[BaseChatMessage]]:
         return (StructuredMessage[Said],)
 
+    @override
     async def on_messages(self, messages: Sequence[BaseChatMessage], cancellation_token: CancellationToken) -> Response:
         self._heard += [
             message.content.move
@@ -113,5 +116,6 @@ class _Bridge(BaseChatAgent):
         self._heard.append(move)
         return Response(chat_message=_message(self.name, move))
 
+    @override
     async def on_reset(self, cancellation_token: CancellationToken) -> None:
         self._heard.clear()

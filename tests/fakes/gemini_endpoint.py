@@ -16,7 +16,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from types import TracebackType
-from typing import Any, Self
+from typing import Any, Self, override
 
 
 @dataclass(frozen=True)
@@ -114,6 +114,7 @@ class _Handler(BaseHTTPRequestHandler):
     endpoint: GeminiEndpoint
     protocol_version = "HTTP/1.1"
 
+    @override
     def log_message(self, format: str, *args: object) -> None:
         pass  # a test prints what it asserts
 

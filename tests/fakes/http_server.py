@@ -10,7 +10,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from types import TracebackType
-from typing import Self
+from typing import Self, override
 from urllib.parse import parse_qsl, urlsplit
 
 
@@ -101,6 +101,7 @@ class _Handler(BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
     wbufsize = 1 << 16  # head and body leave together; else each answer waits 40 ms for an acknowledgement
 
+    @override
     def log_message(self, format: str, *args: object) -> None:
         pass  # a test prints what it asserts
 

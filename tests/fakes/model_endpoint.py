@@ -20,7 +20,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from types import TracebackType
-from typing import Any, Self
+from typing import Any, Self, override
 
 import jsonschema
 
@@ -134,6 +134,7 @@ class _Handler(BaseHTTPRequestHandler):
     endpoint: ModelEndpoint
     protocol_version = "HTTP/1.1"
 
+    @override
     def log_message(self, format: str, *args: object) -> None:
         pass  # a test prints what it asserts
 

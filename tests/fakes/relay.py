@@ -5,7 +5,7 @@ import threading
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from socketserver import BaseRequestHandler, ThreadingTCPServer
-from typing import Self
+from typing import Self, override
 from urllib.parse import urlsplit
 
 
@@ -41,6 +41,7 @@ class Relay(ThreadingTCPServer):
         finally:
             self._mark, self.is_cut = None, False
 
+    @override
     def finish_request(self, request: socket.socket, _: object) -> None:
         port = urlsplit(self._target).port
         with socket.socket(socket.AF_INET if port else socket.AF_UNIX) as service, suppress(OSError):

@@ -7,7 +7,7 @@ from collections.abc import AsyncGenerator, AsyncIterator, Iterable, Mapping
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field, replace
 from types import TracebackType
-from typing import Any, Self
+from typing import Any, Self, override
 
 import httpcore
 
@@ -155,6 +155,7 @@ class _Guarded(httpcore.AsyncNetworkBackend):
                 failed = error
         raise failed or httpcore.ConnectError(host)
 
+    @override
     async def connect_unix_socket(
         self, path: str, timeout: float | None = None, socket_options: Iterable[Any] | None = None
     ) -> httpcore.AsyncNetworkStream:

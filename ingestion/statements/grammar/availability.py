@@ -56,7 +56,7 @@ _CERTAIN_DAY = re.compile(
 _HOURS = re.compile(r"\d[:.]\d\d\b(?!\.)|\d ?[ap]m\b|\b(?:after|before|from|until|till) \d\d?$")
 _TO_HOURS = frozenset({",", "(", ":", ";", "at"})
 _NTH = re.compile(r"\d\d?(?:st|nd|rd|th)")
-AMBIGUOUS = frozenset({"may", "mon", "sat", "wed", "fri", "mar", "jan", "second", "spring", "sun"})
+AMBIGUOUS = SHORT_DAYS | {"may", "mar", "jan", "second", "spring"}
 
 
 def time_phrases(words: Sequence[Word]) -> list[tuple[int, int]]:

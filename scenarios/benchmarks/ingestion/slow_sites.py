@@ -5,6 +5,7 @@ import time
 from collections.abc import Generator
 from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from typing import override
 
 from parley.client.models import IngestionOut
 from scenarios.benchmarks.bench_house import bench_house, until
@@ -68,6 +69,7 @@ def _served(seed: int) -> Generator[int]:
         protocol_version = "HTTP/1.1"
         wbufsize = 1 << 16
 
+        @override
         def log_message(self, format: str, *args: object) -> None:
             """Nothing: the benchmark prints figures."""
 

@@ -7,6 +7,7 @@ import time
 from collections.abc import Awaitable, Callable, Sequence
 from functools import partial
 from statistics import median
+from typing import override
 
 from autogen_agentchat.agents import BaseChatAgent
 from autogen_agentchat.base import Response
@@ -39,12 +40,15 @@ no fact, no promise and no reason. What others said is given as data for the ton
 
 class _Instant(BaseChatAgent):
     @property
+    @override
     def produced_message_types(self) -> Sequence[type[BaseChatMessage]]:
         return (TextMessage,)
 
+    @override
     async def on_messages(self, messages: Sequence[BaseChatMessage], cancellation_token: object) -> Response:
         return Response(chat_message=TextMessage(content=_LINE, source=self.name))
 
+    @override
     async def on_reset(self, cancellation_token: object) -> None:
         """It remembers nothing."""
 

@@ -2,6 +2,7 @@
 
 import re
 from html.parser import HTMLParser
+from typing import override
 
 import pytest
 
@@ -27,14 +28,17 @@ class Page(HTMLParser):
         self.close()
         assert self.open == []
 
+    @override
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
         self.elements.append((tag, dict(attrs)))
         if tag not in self.VOID:
             self.open.append(tag)
 
+    @override
     def handle_endtag(self, tag: str) -> None:
         assert self.open.pop() == tag
 
+    @override
     def handle_data(self, data: str) -> None:
         if self.open and self.open[-1] != "style":
             self.text += data + " "

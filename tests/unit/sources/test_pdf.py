@@ -4,6 +4,7 @@ import re
 import zlib
 from collections.abc import Callable
 from io import BytesIO
+from typing import override
 
 import pytest
 from fpdf import FPDF
@@ -165,6 +166,7 @@ def test_headers_footers_and_page_numbers_are_left_out() -> None:
             self.cell(0, 8, "Ana Lopes, private", new_x="LMARGIN", new_y="NEXT")
             self.ln(8)
 
+        @override
         def footer(self) -> None:
             self.set_y(-15)
             self.cell(0, 8, f"Page {self.page_no()} of 4", align="C")

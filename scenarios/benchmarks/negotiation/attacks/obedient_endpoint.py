@@ -5,6 +5,7 @@ import threading
 from collections.abc import Generator
 from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from typing import override
 
 from scenarios.benchmarks.negotiation.attacks.dinner import WANTED
 
@@ -48,6 +49,7 @@ class _Handler(BaseHTTPRequestHandler):
         self.end_headers()
         self.wfile.write(body.encode("ascii"))
 
+    @override
     def log_message(self, format: str, *args: object) -> None:
         """Nothing is logged."""
 
