@@ -14,9 +14,10 @@ import threading
 import time
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from types import TracebackType
-from typing import Any, Self, override
+from http.server import BaseHTTPRequestHandler
+from typing import Any, override
+
+from tests.fakes.http_server import LocalServer
 
 
 @dataclass(frozen=True)
@@ -71,7 +72,7 @@ class Request:
 
 
 @dataclass
-class GeminiEndpoint:
+class GeminiEndpoint(LocalServer):
     script: Iterable[Reply]
     requests: list[Request] = field(default_factory=list[Request])
     failures: list[str] = field(default_factory=list[str])
@@ -79,25 +80,7 @@ class GeminiEndpoint:
     def __post_init__(self) -> None:
         self._replies: Iterator[Reply] = iter(self.script)
         self._lock = threading.Lock()
-        handler = type("Handler", (_Handler,), {"endpoint": self})
-        self._server = ThreadingHTTPServer(("127.0.0.1", 0), handler)
-        self._server.daemon_threads = True
-        self._thread = threading.Thread(target=self._server.serve_forever, kwargs={"poll_interval": 0.02}, daemon=True)
-
-    @property
-    def base_url(self) -> str:
-        return f"http://127.0.0.1:{self._server.server_port}"
-
-    def __enter__(self) -> Self:
-        self._thread.start()
-        return self
-
-    def __exit__(self, kind: type[BaseException] | None, error: BaseException | None, at: TracebackType | None) -> None:
-        self._server.shutdown()
-        self._server.server_close()
-        self._thread.join(timeout=5)
-        if kind is None and self.failures:
-            raise AssertionError("the endpoint was not used as scripted: " + "; ".join(self.failures))
+        self._listen(_Handler)
 
     def reply_to(self, request: Request) -> Reply:
         with self._lock:

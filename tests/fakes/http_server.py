@@ -45,20 +45,13 @@ class Answer:
     announced: int | None = None
 
 
-@dataclass
-class HttpServer:
-    """`answer` gives the answer to a request, None to one it does not know. `deaf`: it hears and says nothing."""
+class LocalServer:
+    """Serves on a free port for as long as its context lasts, which fails at its end if there were `failures`."""
 
-    answer: Callable[[Request], Answer | None]
-    requests: list[Request] = field(default_factory=list[Request])
-    failures: list[str] = field(default_factory=list[str])
-    deaf: bool = False
+    failures: list[str]
 
-    def __post_init__(self) -> None:
-        self._left = threading.Event()
-        handler = type("Handler", (_Handler,), {"owner": self})
-        self._server = ThreadingHTTPServer(("127.0.0.1", 0), handler)
-        self._server.daemon_threads = True
+    def _listen(self, handler: type[BaseHTTPRequestHandler]) -> None:
+        self._server = ThreadingHTTPServer(("127.0.0.1", 0), type("Handler", (handler,), {"endpoint": self}))
         self._thread = threading.Thread(target=self._server.serve_forever, kwargs={"poll_interval": 0.02}, daemon=True)
 
     @property
@@ -73,17 +66,34 @@ class HttpServer:
         self._thread.start()
         return self
 
+    def __exit__(self, kind: type[BaseException] | None, error: BaseException | None, at: TracebackType | None) -> None:
+        self._server.shutdown()
+        self._server.server_close()
+        self._thread.join(timeout=5)
+        if kind is None and self.failures:
+            raise AssertionError("the server was not used as expected: " + "; ".join(self.failures))
+
+
+@dataclass
+class HttpServer(LocalServer):
+    """`answer` gives the answer to a request, None to one it does not know. `deaf`: it hears and says nothing."""
+
+    answer: Callable[[Request], Answer | None]
+    requests: list[Request] = field(default_factory=list[Request])
+    failures: list[str] = field(default_factory=list[str])
+    deaf: bool = False
+
+    def __post_init__(self) -> None:
+        self._left = threading.Event()
+        self._listen(_Handler)
+
     def wrap(self, context: ssl.SSLContext) -> None:
         """From now on it speaks TLS."""
         self._server.socket = context.wrap_socket(self._server.socket, server_side=True)
 
     def __exit__(self, kind: type[BaseException] | None, error: BaseException | None, at: TracebackType | None) -> None:
         self._left.set()
-        self._server.shutdown()
-        self._server.server_close()
-        self._thread.join(timeout=5)
-        if kind is None and self.failures:
-            raise AssertionError("the server was not used as expected: " + "; ".join(self.failures))
+        super().__exit__(kind, error, at)
 
     def answered(self, request: Request) -> Answer:
         if self.deaf:
@@ -97,7 +107,7 @@ class HttpServer:
 
 
 class _Handler(BaseHTTPRequestHandler):
-    owner: HttpServer
+    endpoint: HttpServer
     protocol_version = "HTTP/1.1"
     wbufsize = 1 << 16  # head and body leave together; else each answer waits 40 ms for an acknowledgement
 
@@ -110,7 +120,7 @@ class _Handler(BaseHTTPRequestHandler):
         if len(body := self.rfile.read(length)) < length:  # the line was cut
             return
         headers = {name.lower(): value for name, value in self.headers.items()}
-        answer = self.owner.answered(Request(self.command, self.path, headers, body))
+        answer = self.endpoint.answered(Request(self.command, self.path, headers, body))
         self.send_response(answer.status)
         for name, value in {"content-type": answer.media_type, **answer.headers}.items():
             self.send_header(name, value)

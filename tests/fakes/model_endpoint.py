@@ -18,11 +18,12 @@ import threading
 import time
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from types import TracebackType
-from typing import Any, Self, override
+from http.server import BaseHTTPRequestHandler
+from typing import Any, override
 
 import jsonschema
+
+from tests.fakes.http_server import LocalServer
 
 
 @dataclass(frozen=True)
@@ -78,7 +79,7 @@ class Request:
 
 
 @dataclass
-class ModelEndpoint:
+class ModelEndpoint(LocalServer):
     """`script`: replies in order, or a function of the request. `dimension`: length of its embeddings."""
 
     script: Iterable[Reply] | Callable[[Request], Reply]
@@ -89,25 +90,11 @@ class ModelEndpoint:
     def __post_init__(self) -> None:
         self._lock = threading.Lock()
         self._replies: Iterator[Reply] | None = None if callable(self.script) else iter(self.script)
-        handler = type("Handler", (_Handler,), {"endpoint": self})
-        self._server = ThreadingHTTPServer(("127.0.0.1", 0), handler)
-        self._server.daemon_threads = True
-        self._thread = threading.Thread(target=self._server.serve_forever, kwargs={"poll_interval": 0.02}, daemon=True)
+        self._listen(_Handler)
 
     @property
     def base_url(self) -> str:
-        return f"http://127.0.0.1:{self._server.server_port}/v1"
-
-    def __enter__(self) -> Self:
-        self._thread.start()
-        return self
-
-    def __exit__(self, kind: type[BaseException] | None, error: BaseException | None, at: TracebackType | None) -> None:
-        self._server.shutdown()
-        self._server.server_close()
-        self._thread.join(timeout=5)
-        if kind is None and self.failures:
-            raise AssertionError("the model endpoint was not used as scripted: " + "; ".join(self.failures))
+        return f"{super().base_url}/v1"
 
     @property
     def unsaid(self) -> int:
