@@ -76,7 +76,9 @@ def _of(person: str, episode: Episode) -> Iterator[NewMemory]:
             for part, passage in enumerate(episode.payload["passages"]):
                 place = _place(episode.payload, passage["start"], passage["end"])
                 place |= {"part": part, "private": _is_private(episode.payload, passage) or None}
-                yield _memory(episode, passage["text"], _whose(passage), "document", "passage", **place)
+                yield _memory(
+                    _entry(episode, passage), passage["text"], _whose(passage), "document", "passage", **place
+                )
         case EpisodeKind.ITEM if not episode.payload.get("overtaken"):
             yield from _item(person, episode)
         case EpisodeKind.PREFERENCE:
@@ -153,7 +155,7 @@ def _item(person: str, episode: Episode) -> Iterator[NewMemory]:
     for part, passage in enumerate(payload["passages"]):
         own = payload["own"] and payload["kind"] != "repost" and passage.get("own", True)
         told = _memory(
-            episode,
+            _entry(episode, passage),
             passage["text"],
             "own" if own else "other",
             "document" if own else "context",
@@ -172,6 +174,12 @@ def _item(person: str, episode: Episode) -> Iterator[NewMemory]:
             told = told.model_copy(update={"embedded_text": without_address(told.text)})
         known = not payload["own"] and payload["kind"] != "repost"  # who passes words on has not written them
         yield told.model_copy(update={"speaker": payload["author"] or None}) if known else told
+
+
+def _entry(episode: Episode, passage: dict[str, Any]) -> Episode:
+    """The event as of the day on which this passage of it was written."""
+    at = passage.get("at")
+    return episode.model_copy(update={"occurred_at": datetime.fromisoformat(at)}) if at else episode
 
 
 def _whose(passage: dict[str, Any]) -> Whose:

@@ -1,31 +1,54 @@
-"""Whose words the passages of a text are: cut where its person's end and somebody else's begin (pure)."""
+"""Whose words the passages of a text are and of which day: cut where the writer or the entry changes (pure)."""
 
-from collections.abc import Iterable, Sequence
-from typing import Any
+from bisect import bisect_left, bisect_right
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import datetime
+from itertools import pairwise
+from typing import Any, NamedTuple
 
 from ingestion.events.chunking import Passage
 from ingestion.statements.grammar.speakers import Speaker
-from ingestion.statements.reader import Said, others_words
+from ingestion.statements.reader import Said, others_and_entries
 from parley.language.quotation import own_and_others
 from parley.language.sentences import ByteOffsets
 
-Spans = Sequence[tuple[int, int]]
+
+class Provenance(NamedTuple):
+    """In bytes of the document, in order. `others`: [start, end) of somebody else's words; None: nobody can tell.
+
+    `entries`: where a part with a date of its own begins, and that date.
+    """
+
+    others: Sequence[tuple[int, int]] | None
+    entries: Sequence[tuple[int, datetime]] = ()
 
 
-def others_spans(text: str, person: Speaker, said: Said, start: int = 0) -> Spans:
-    """The bytes [start, end) of somebody else's words in a text that stands at byte `start` of its document."""
+def provenance(text: str, person: Speaker, said: Said, start: int = 0) -> Provenance:
+    """Of a text that stands at byte `start` of its document."""
     at = ByteOffsets(text)
-    return [(start + at[begin], start + at[end]) for begin, end in others_words(text, person, said)]
+    others, entries = others_and_entries(text, person, said)
+    return Provenance(
+        [(start + at[begin], start + at[end]) for begin, end in others],
+        [(start + at[begin], when) for begin, when in entries],
+    )
 
 
-def attributed(passages: Iterable[Passage], others: Spans | None) -> list[dict[str, Any]]:
-    """The passages for the journal, each all its person's own words or none of them; None: nobody can tell."""
-    if others is None:
-        return [
-            {"text": each.text, "start": each.start, "end": each.start + len(each.text.encode())} for each in passages
-        ]
+def attributed(passages: Iterable[Passage], known: Provenance) -> list[dict[str, Any]]:
+    """The passages for the journal, each of one entry, and all its person's own words or none of them."""
     return [
-        {"text": part, "start": start, "end": end, "own": own}
+        {"text": part, "start": start, "end": end}
+        | ({} if known.others is None else {"own": own})
+        | ({} if when is None else {"at": when.isoformat()})
         for passage in passages
-        for part, start, end, own in own_and_others(passage.text, passage.start, others)
+        for text, begin, when in _by_entry(passage, known.entries)
+        for part, start, end, own in own_and_others(text, begin, known.others or ())
     ]
+
+
+def _by_entry(passage: Passage, entries: Sequence[tuple[int, datetime]]) -> Iterator[tuple[str, int, datetime | None]]:
+    first = bisect_right(entries, passage.start, key=lambda entry: entry[0])
+    last = bisect_left(entries, passage.end, key=lambda entry: entry[0])
+    borders = [(passage.start, entries[first - 1][1] if first else None), *entries[first:last], (passage.end, None)]
+    data = passage.text.encode()
+    for (start, when), (end, _) in pairwise(borders):
+        yield data[start - passage.start : end - passage.start].decode(), start, when

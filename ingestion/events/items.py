@@ -11,13 +11,14 @@ from functools import lru_cache
 from itertools import pairwise
 from typing import Any
 
-from ingestion.events.attribution import Spans, attributed, others_spans
+from ingestion.events.attribution import Provenance, attributed, provenance
 from ingestion.events.chunking import Wordpieces, passages_of
 from ingestion.events.drafts import Upload, busy_payload, draft_of, preference_payload, short, with_project
 from ingestion.events.versions import Rank, Version, revision_of
 from ingestion.sources import CalendarEvent, Item, Reading, Refused
 from ingestion.sources.chats.conversations import names_of as called_in
 from ingestion.statements.privacy import opens_with_asking, private_spans
+from ingestion.statements.provenance import hearsay
 from ingestion.statements.reader import Said, Statement
 from parley.language.temporal.written_dates import at_midnight
 from parley.preferences import Preference
@@ -47,8 +48,8 @@ def own_authors(reading: Reading, about: Upload) -> frozenset[str]:
     several = len({_spelled(author) for author in first}) > 1
     if first and not several:
         return first
-    one_mail = reading.source == "mail" and len(reading.items) == 1  # as often received as written
-    received = one_mail or _bearers(reading.addressed, (person.name, *person.aliases))
+    single = reading.source in ("mail", "website") and len(reading.items) == 1  # as often received as written
+    received = single or _bearers(reading.addressed, (person.name, *person.aliases))
     if received or any(item.own for item in reading.items):
         return frozenset()
     found = sorted(first or authors)
@@ -113,6 +114,8 @@ class Items:
             return item.own
         if self._about.own is not None:
             return self._about.own and not self._is_a_guests(item)
+        if item.kind == "page" and not item.author:
+            return hearsay.is_home_page(f"{self._about.name} {item.thread}", item.text, self._about.person)
         return item.author in self._mine
 
     def _is_a_guests(self, item: Item) -> bool:
@@ -123,11 +126,21 @@ class Items:
 
     def said(self, item: Item) -> Said | None:
         """When it was said, where its person's wishes may be in it; None where none can be."""
-        if not self.own(item) or item.kind == "repost":
+        own, about = self.own(item), self._about
+        portrays = not own and item.kind == "page" and about.own is None and about.person.name in item.text
+        if not (own or portrays) or item.kind == "repost":
             return None
         by = "message" if item.at else "header" if self._reading.dated else "upload"
         before = self._before.get(item.start, "") if item.kind == "message" else ""
-        return Said(at=self._at(item), by=by, timezone=self._about.timezone, turn=item.kind != "page", before=before)
+        return Said(
+            at=self._at(item),
+            by=by,
+            timezone=about.timezone,
+            turn=item.kind != "page",
+            before=before,
+            uploaded=about.uploaded_at.date(),
+            hearsay=portrays,
+        )
 
     def version(self, item: Item, found: Sequence[Statement]) -> Version:
         """`found`: what its person says in it."""
@@ -155,15 +168,14 @@ class Items:
             "text": item.text,
             "start": item.start,
             "end": item.end,
-            "passages": attributed(passages_of(item.text, self._wordpieces, item.start), self._others(item)),
+            "passages": attributed(passages_of(item.text, self._wordpieces, item.start), self._provenance(item)),
         } | private
 
-    def _others(self, item: Item) -> Spans:
-        """The bytes of the item that are not its person's words: all of it, or what they quote."""
+    def _provenance(self, item: Item) -> Provenance:
         said = self.said(item)
-        if said is None:
-            return [(item.start, item.end)]
-        return others_spans(item.text, self._about.person, said, item.start)
+        if said is None or said.hearsay:
+            return Provenance([(item.start, item.end)])
+        return provenance(item.text, self._about.person, said, item.start)
 
     def _beside_each(self) -> dict[int, tuple[Sequence[Item], int]]:
         """By its start: what the same author says in the same thread, and which of them an item is."""

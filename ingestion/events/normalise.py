@@ -11,7 +11,7 @@ from typing import Any, Literal
 import tiktoken
 from pydantic import AwareDatetime
 
-from ingestion.events.attribution import Spans, attributed, others_spans
+from ingestion.events.attribution import Provenance, attributed, provenance
 from ingestion.events.chunking import Chunk, Wordpieces, chunks, page_of
 from ingestion.events.drafts import Upload, draft_of, preference_payload, short, with_project
 from ingestion.events.findings import heard
@@ -56,7 +56,7 @@ def document_drafts(
     drafts = [_document(reading, about, said.at)]
     if reading.items:
         return drafts
-    private, others = _Private(reading.text), _others(reading, about, said)
+    private, known = _Private(reading), _provenance(reading, about, said)
     of_calendar = {} if reading.calendar is None else {"calendar": reading.calendar.id}
     drafts += [
         draft_of(
@@ -64,7 +64,7 @@ def document_drafts(
             EpisodeKind.CHUNK,
             f"chunk:{about.sha256}:{chunk.number}",
             said.at,
-            _chunk(chunk, about, private, others) | of_calendar,
+            _chunk(chunk, about, private, known) | of_calendar,
         )
         for chunk in chunks(reading.text, wordpieces, reading.pages, encoding)
     ]
@@ -113,7 +113,7 @@ def chat_drafts(turn: Turn) -> list[Draft]:
         payload["evidence"] = [evidence.model_dump(mode="json") for evidence in turn.evidence]
         payload["missing_sources"] = list(turn.missing_sources)
     said = Said(at=turn.said_at, by="message", timezone=turn.timezone, turn=True)
-    if turn.role == "person" and (others := others_spans(turn.content, turn.person, said)):
+    if turn.role == "person" and (others := provenance(turn.content, turn.person, said).others):
         payload["others"] = others
     drafts = [draft_of(turn.person, EpisodeKind.CHAT_TURN, key, turn.said_at, payload)]
     if turn.role == "person":
@@ -146,9 +146,11 @@ def _document(reading: Reading, about: Upload, at: datetime) -> Draft:
 class _Private:
     """What of a text is private, in bytes. A request or a heading reaches over the border between two chunks."""
 
-    def __init__(self, text: str) -> None:
-        at = ByteOffsets(text)
-        self._spans = [(at[start], at[end]) for start, end in private_spans(text)]
+    def __init__(self, reading: Reading) -> None:
+        text = reading.text[: reading.private_from]
+        at = ByteOffsets(reading.text)
+        rest = [(len(text), len(reading.text))] if text != reading.text else []
+        self._spans = [(at[start], at[end]) for start, end in (*private_spans(text), *rest)]
         self._ends = [end for _, end in self._spans]
 
     def within(self, start: int, end: int) -> list[list[int]]:
@@ -162,21 +164,18 @@ class _Private:
         return found
 
 
-def _others(reading: Reading, about: Upload, said: Said) -> Spans | None:
-    """The bytes of the text that are not its person's words. A calendar's are those of whoever invites.
-
-    None where nobody can tell: a table says what it says, of whomever.
-    """
-    if reading.source == TABLE and about.own is None:
-        return None
-    if about.own:
-        return []
-    if about.own is False or reading.calendar is not None:
-        return [(0, len(reading.text.encode()))]
-    return others_spans(reading.text, about.person, said)
+def _provenance(reading: Reading, about: Upload, said: Said) -> Provenance:
+    """Nobody can tell whose a table is: it says what it says, of whomever."""
+    if about.own is False:
+        return Provenance([(0, len(reading.text.encode()))])
+    if reading.source == TABLE or reading.calendar is not None:
+        known = Provenance(None if reading.source == TABLE else reading.invitations)
+    else:
+        known = provenance(reading.text, about.person, said)
+    return known._replace(others=[]) if about.own else known
 
 
-def _chunk(chunk: Chunk, about: Upload, private: _Private, others: Spans | None) -> dict[str, Any]:
+def _chunk(chunk: Chunk, about: Upload, private: _Private, known: Provenance) -> dict[str, Any]:
     payload: dict[str, Any] = {
         "sha256": about.sha256,
         "name": about.name,
@@ -184,7 +183,7 @@ def _chunk(chunk: Chunk, about: Upload, private: _Private, others: Spans | None)
         "text": chunk.text,
         "start": chunk.start,
         "end": chunk.end,
-        "passages": attributed(chunk.passages, others),
+        "passages": attributed(chunk.passages, known),
     }
     if chunk.page is not None:
         payload["page"] = chunk.page

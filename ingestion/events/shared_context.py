@@ -6,7 +6,9 @@ What was said in confidence stays with the person: a private item is left out, a
 sentences.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import datetime
+from itertools import groupby
 from typing import Any
 
 from parley.identity import project_address
@@ -34,20 +36,28 @@ def _contexts(project: str, person: str, draft: Draft) -> Iterator[Draft]:
     written = not payload.get("own") and payload.get("kind") != "repost"  # else the author of an item only quotes it
     author = payload.get("author") or None if written else None
     about = {"person": person} | {key: payload.get(key) for key in ("name", "sha256", "page")}
-    for number, (text, start, end, own) in enumerate(_parts(payload)):
+    entries = _entries(payload)
+    for number, (text, start, end, own) in enumerate(_parts(payload, entries)):
+        at = next((at for begin, at in reversed(entries.items()) if begin <= start), draft.occurred_at)
         told = {"text": text, "start": start, "end": end, "speaker": person if own else author}
         key = f"context:{person}:{place}" + (f":{number}" if number else "")
-        yield _shared(project, draft, EpisodeKind.CONTEXT, key, about | told)
+        yield _shared(project, draft, EpisodeKind.CONTEXT, key, about | told).model_copy(update={"occurred_at": at})
 
 
-def _parts(payload: dict[str, Any]) -> Iterator[tuple[str, int, int, bool]]:
-    """(text, start, end, own): the text without its private sentences, cut where its person's own words end."""
+def _entries(payload: dict[str, Any]) -> dict[int, datetime]:
+    """The byte at which a passage of another day begins -> that day."""
+    days = groupby(payload["passages"], key=lambda passage: passage.get("at"))
+    return {next(passages)["start"]: datetime.fromisoformat(at) for at, passages in days if at}
+
+
+def _parts(payload: dict[str, Any], entries: Iterable[int]) -> Iterator[tuple[str, int, int, bool]]:
+    """(text, start, end, own): the text without its private sentences, cut where the writer or the day changes."""
     data, begin = payload["text"].encode(), payload["start"]
     others = [(each["start"], each["end"]) for each in payload["passages"] if not each.get("own")]
     position = begin
-    for start, end in [*payload.get("private", ()), [payload["end"], payload["end"]]]:
+    for start, end in sorted([*payload.get("private", ()), *([at, at] for at in (*entries, payload["end"]))]):
         yield from own_and_others(data[position - begin : start - begin].decode(), position, others)
-        position = end
+        position = max(position, end)
 
 
 def _shared(project: str, draft: Draft, kind: EpisodeKind, key: str, payload: dict[str, Any]) -> Draft:

@@ -169,6 +169,7 @@ class Reading(Value):
     `items`: where it is not one text but many things written at many times, these, in the order of `text`.
     `stated`: what it says in fields. `events` are the busy times of a calendar, `calendar` the span it speaks for, and
     `cancelled` what it takes back, as sources/calendars/cancellations.py tells it; "" is the whole series.
+    `invitations`: bytes of a calendar's text that others wrote. From the char `private_from` on, nothing is shared.
     `left_out`: what of it was not read and why, a sentence a kind ("3 lines without a date were left out.").
     """
 
@@ -185,6 +186,8 @@ class Reading(Value):
     events: tuple[CalendarEvent, ...] = ()
     calendar: CalendarWindow | None = None
     cancelled: tuple[tuple[str, str], ...] = ()
+    invitations: tuple[tuple[int, int], ...] = ()
+    private_from: int | None = None
     left_out: tuple[str, ...] = ()
 
 

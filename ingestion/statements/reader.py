@@ -21,6 +21,7 @@ from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import Speaker, tells_of_other
 from ingestion.statements.merge import is_bygone, together
 from ingestion.statements.privacy import confided_spans, matter_of, private_spans
+from ingestion.statements.provenance.entries import Dated, Days
 from ingestion.statements.statement import Own, Said, Statement
 from ingestion.statements.structure.attribution import Authors
 from ingestion.statements.structure.interviews import read_answer
@@ -30,8 +31,8 @@ from ingestion.statements.structure.speaker_turns import is_about_owner, is_call
 from ingestion.statements.structure.tables import cells_of, read_row
 from ingestion.statements.tagger import LONGEST, Asked, wishes, worth_asking
 from parley.language.sentences import UNDER, Block, BlockKind, ByteOffsets, blocks
-from parley.language.temporal.written_dates import BRANDED, at_midnight, entry_head, leading_date, since_date
-from parley.preferences import DatedBy, PreferenceKind
+from parley.language.temporal.written_dates import at_midnight, since_date
+from parley.preferences import PreferenceKind
 
 
 def own_words(text: str, person: Speaker, said: Said) -> list[Own]:
@@ -43,20 +44,20 @@ def own_words(text: str, person: Speaker, said: Said) -> list[Own]:
     return [own for own in reader.own if not HIJACK.search(reader.flat, own.start, own.end)]
 
 
-def others_words(text: str, person: Speaker, said: Said) -> list[tuple[int, int]]:
-    """Chars [start, end) of a text where somebody else speaks: quotations, others' mails and lines. In order."""
+def others_and_entries(
+    text: str, person: Speaker, said: Said
+) -> tuple[list[tuple[int, int]], list[tuple[int, datetime]]]:
+    """Chars [start, end) where somebody else speaks; and where an entry of another day begins, with its date."""
     reader = _Reader(text, person, said)
     for block in reader.blocks:
         next(reader.read_block(block), None)  # whose it is, is settled before its first note
-    return reader.authors.others
+    return reader.authors.others, reader.days.entries
 
 
 def statements(text: str, person: Speaker, said: Said) -> list[Statement]:
     """Everything the text says about `person`, in order. Pure: same text, same statements."""
     return _Reader(text, person, said).read()
 
-
-Dated = tuple[datetime, DatedBy]
 
 CAPTION = re.compile(r"[A-Z][\w'/&-]*(?: [\w'/&-]+){0,4}$")
 
@@ -90,12 +91,12 @@ class _Reader:
         self.said = said
         self.bytes = ByteOffsets(text)
         self.section = self.outer = _Section()
-        self.dated: Dated = (said.at, said.by)
+        self.days = Days(text, said)
         self.own: list[Own] = []
         self.asked: list[tuple[Asked, Dated]] = []
         self.needs: list[tuple[Noted, Dated]] = []  # allergies and diets, which rest on no tagger
         self.before = said.before  # the line before the block at hand, whoever wrote it
-        self.authors = Authors(text, person, letters=not said.turn)
+        self.authors = Authors(text, person, letters=not said.turn, hearsay=said.hearsay)
         self.head: list[Passage] = []  # of the table at hand
         self.secret: list[tuple[int, int]] | None = None
         self.third = is_about_owner(text, person)
@@ -141,14 +142,15 @@ class _Reader:
         line = self.flat[block.start : block.end]
         if block.kind is not BlockKind.ROW:
             self.head = []
-        if self._dates(block, line):
-            self.authors.posted(line)
+        if (post := self.authors.posted(block)) is not None:
+            self.days.posted(post)
+        elif self.days.take(block, line, lists_times=self._lists_times()):
             return
-        if block.kind is BlockKind.HEADING or self._is_title(block, line) or self._is_caption(block, line):
+        elif block.kind is BlockKind.HEADING or self._is_title(block, line) or self._is_caption(block, line):
             if self.section.level < UNDER:
                 self.outer = self.section
             self.section = _Section(line, block.level)
-            self.authors.heading(line)
+            self.authors.heading(block, line)
             self.before = line
             return
         if block.kind is BlockKind.ITEM and UNDER + block.level <= self.section.level:
@@ -259,23 +261,9 @@ class _Reader:
             return None
         return read_entry(sentence, self._ask)
 
-    def _dates(self, block: Block, line: str) -> bool:
-        """Take a date that heads an entry. True when the block is nothing but that date."""
-        near = self.said.latest_entry
-        line = self.text[block.line : block.start].strip() + " " + line if block.line < block.start else line
-        if self.said.by == "message" or not any(map(str.isdigit, line)):
-            return False
-        listed = block.kind is BlockKind.ITEM and block.line < block.start
-        if not (listed or self._lists_times()) and (headed := entry_head(line, near)) is not None:
-            self.dated = (at_midnight(headed, self.said.timezone), "header")
-            return True
-        if (leading := leading_date(line, near)) is None:
-            return False
-        when, end = leading
-        begins = not listed and BRANDED.match(self.text, block.line, block.end) is not None  # a line of a log
-        if begins or block.kind is BlockKind.HEADING or re.match(r"[\])]?\s*[:;|]|\s*[)\]]|\.\s", line[end:]):
-            self.dated = (at_midnight(when, self.said.timezone), "header")
-        return False
+    @property
+    def dated(self) -> Dated:
+        return self.days.dated
 
     def _lists_times(self) -> bool:
         """Below "Not available" a date is no heading of what follows."""
@@ -318,4 +306,4 @@ def _overlaps(spans: Sequence[tuple[int, int]], noted: Noted | Passage) -> bool:
     return last >= 0 and spans[last][1] > noted.start
 
 
-__all__ = ["Own", "Said", "Speaker", "Statement", "others_words", "own_words", "statements"]
+__all__ = ["Own", "Said", "Speaker", "Statement", "others_and_entries", "own_words", "statements"]

@@ -27,6 +27,7 @@ class Said(Value):
 
     `turn`: a chat message of the person, where a greeting by name addresses the twin and not the person.
     `before`: what was said right before, by whomever, where the text is an answer: it helps to understand "thai pls".
+    `hearsay`: somebody else wrote it, so only what it tells of the person counts.
     """
 
     at: AwareDatetime
@@ -35,6 +36,12 @@ class Said(Value):
     turn: bool = False
     before: str = ""
     uploaded: date | None = None
+    hearsay: bool = False
+
+    @property
+    def today(self) -> date:
+        """Nothing in the text was written later."""
+        return self.uploaded or self.at.date()
 
     @property
     def latest_entry(self) -> date:

@@ -53,7 +53,7 @@ def sentence(text: str, block: int = 0, section: int = 0, heading: str = "", dat
 @lru_cache(maxsize=2048)
 def outline(text: str, own: bool) -> tuple[Sentence, ...]:
     """No quotation is cut. Of an `own` text, lines behind ">" are left out: they are somebody else's."""
-    if not own and APPOINTMENT.search(text):
+    if APPOINTMENT.search(text):
         lines = enumerate(APPOINTMENT.sub(_spelt_out, text).splitlines())
         return tuple(sentence(line[:_LONGEST], number, number) for number, line in lines if ": " in line)
     found: list[Sentence] = []

@@ -14,8 +14,9 @@ from zoneinfo import ZoneInfo
 
 from icalendar import Calendar
 
+from ingestion.sources.calendars.agenda import agenda
 from ingestion.sources.calendars.limits import weight
-from ingestion.sources.calendars.occurrences import Told, named, readable, unrolled
+from ingestion.sources.calendars.occurrences import Told, named, unrolled
 from ingestion.sources.calendars.parsing import parsed
 from ingestion.sources.calendars.zones import Zones
 from ingestion.sources.documents.text import decode
@@ -83,14 +84,18 @@ def _read(name: str, text: str, intake: Intake, frame: Frame) -> Reading:
     if not events and (left_out or "END:VCALENDAR" not in text.upper()):
         raise Refused("malformed", f"{name!r} holds no event that can be read.", "Export the calendar again.")
     whole = frame.whole and _is_whole(calendar, events, frame)
-    lines, readable_text = readable(title or name, events, zone)
-    found = unrolled(calendar, Told(name=name, title=title, zone=zone), lines, intake)
+    told = Told(name=name, title=title, zone=zone)
+    written = agenda(events, told, intake)
+    signed = whole and not frame.id  # of a message, and by Google's API, it is not known who wrote what
+    found = unrolled(calendar, told, written.lines, intake)
     cancelled = found.cancelled if whole else [*found.cancelled, *found.free]
     span = _span(found.events, title or name, frame.id or calendar_id(calendar, name), whole, intake)
     return Reading(
         name=name,
         media_type=frame.media_type,
-        text=readable_text,
+        text=written.text,
+        invitations=written.invitations if signed else ((0, len(written.text.encode())),),
+        private_from=written.notes_from,
         text_is_upload=False,
         source="calendar",
         events=tuple(found.events),

@@ -2,7 +2,6 @@
 
 # pyright: basic
 from collections import defaultdict
-from collections.abc import Iterable
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, time, timedelta, tzinfo
 from typing import Any, NamedTuple
@@ -45,7 +44,7 @@ def named(calendar: Calendar) -> list[Component]:
     for event in parts:
         uid = event.get("UID")
         if isinstance(uid, list) or not str(uid or "").strip():
-            event["UID"] = f"{_one_line(event.get('SUMMARY'))}@{written(event, 'DTSTART')}"
+            event["UID"] = f"{on_one_line(event.get('SUMMARY'))}@{written(event, 'DTSTART')}"
         event["UID"] = vText(" ".join(str(event["UID"]).split())[:_LONGEST_UID])
         found.append(event)
     return found
@@ -62,7 +61,7 @@ def unrolled(
     by_uid = _living(calendar, found, about.zone)
     off = Cancellations(found.cancelled)
     kept = [event for events in by_uid.values() for event in events]
-    own = {(str(event["UID"]), _recurrence(event, about.zone)) for event in kept if not _is_on(event)}
+    own = {(str(event["UID"]), recurrence_of(event, about.zone)) for event in kept if not _is_on(event)}
     owner = owner_of(f"{about.title} {about.name}", kept, intake.names)
     journeys = journeys_of(kept)
     seen: set[tuple[str, str, datetime]] = set()
@@ -103,7 +102,7 @@ def _cancellation(event: Component, is_message: bool, zone: tzinfo) -> Cancellat
     """A message's DTSTAMP is the time of the message."""
     return Cancellation(
         uid=str(event["UID"]),
-        occurrence=_recurrence(event, zone),
+        occurrence=recurrence_of(event, zone),
         following=_is_on(event),
         stated=_revised_at(event, is_message),
     )
@@ -137,7 +136,7 @@ def _event(
     return CalendarEvent(
         uid=uid,
         recurrence=recurrence,
-        title=_one_line(component.get("SUMMARY")) or "busy",
+        title=on_one_line(component.get("SUMMARY")) or "busy",
         start=moment(begin, zone),
         end=moment(finish, zone),
         all_day=all_day,
@@ -167,7 +166,7 @@ def _moved(change: Component) -> timedelta:
     return after - before
 
 
-def _recurrence(event: Component, zone: tzinfo) -> str:
+def recurrence_of(event: Component, zone: tzinfo) -> str:
     """Which occurrence a component is about; "" for the event as a whole."""
     value = getattr(event.get("RECURRENCE-ID"), "dt", None)
     return "" if value is None else told(value, zone)
@@ -194,49 +193,6 @@ def _revised_at(event: Component, is_stamped: bool = False) -> datetime | None:
     return moment(revised, ZoneInfo("UTC")) if isinstance(revised, datetime) else None
 
 
-# --- the text that is stored beside the file
-
-
-def readable(
-    title: str, events: Iterable[Component], zone: tzinfo
-) -> tuple[dict[tuple[str, str], tuple[int, int]], str]:
-    """A text of one line an event, and where the line of each (uid, recurrence) stands in it (bytes)."""
-    text = f"Calendar {title}\n"
-    places: dict[tuple[str, str], tuple[int, int]] = {}
-    parts, position = [text], len(text.encode())
-    for event in events:
-        line = _line(event)
-        size = len(line.encode())
-        places.setdefault((str(event["UID"]), _recurrence(event, zone)), (position, position + size))
-        parts.append(line + "\n")
-        position += size + 1
-    return places, "".join(parts)
-
-
-def _repeats(rhythm: str, interval: int) -> str:
-    """ "repeats weekly", "repeats every 2 weeks"."""
-    unit = {"daily": "day", "weekly": "week", "monthly": "month", "yearly": "year"}.get(rhythm)
-    return f"repeats {rhythm}" if interval == 1 or unit is None else f"repeats every {interval} {unit}s"
-
-
-def _line(event: Component) -> str:
-    """ "Dentist: 2026-06-12 10:00 to 2026-06-12 11:00 Europe/Lisbon, repeats weekly, at Rua 1"."""
-    parts = [f"{_one_line(event.get('SUMMARY')) or 'busy'}: {written(event, 'DTSTART')}"]
-    if event.get("DTEND") is not None:
-        parts[0] += f" to {written(event, 'DTEND')}"
-    rule: Any = event.get("RRULE")
-    if rule is not None and not isinstance(rule, list) and rule.get("FREQ"):
-        parts.append(_repeats(str(rule["FREQ"][0]).lower(), int((rule.get("INTERVAL") or [1])[0])))
-    if str(event.get("STATUS", "")).upper() == "CANCELLED":
-        parts.append("cancelled")
-    if place := _one_line(event.get("LOCATION")):
-        parts.append(f"at {place}")
-    line = ", ".join(parts)
-    if str(event.get("CLASS", "")).upper() in ("PRIVATE", "CONFIDENTIAL"):
-        return f"Private: {line}"  # what ingestion.statements.privacy keeps from others, whatever the title says
-    return line
-
-
 def written(event: Component, name: str) -> str:
     value: Any = getattr(event.get(name), "dt", None)
     if isinstance(value, datetime):
@@ -245,7 +201,7 @@ def written(event: Component, name: str) -> str:
     return str(value) if value is not None else "unknown"
 
 
-def _one_line(value: Any) -> str:
+def on_one_line(value: Any) -> str:
     """What utf-8 and Postgres can carry, on one line."""
     first = value[0] if isinstance(value, list) and value else value
     text = " ".join(str(first or "").replace("\x00", "\ufffd").split())

@@ -22,9 +22,9 @@ _ENDS = frozenset({"DTEND", "DURATION"})
 _FIELDS = TIMES | RULES | {
     "UID", "SUMMARY", "LOCATION", "CLASS", "CATEGORIES", "STATUS", "TRANSP", "DURATION", "SEQUENCE", "DTSTAMP",
     "LAST-MODIFIED", "ATTENDEE", "ORGANIZER", "X-MICROSOFT-CDO-BUSYSTATUS", "X-MICROSOFT-CDO-INTENDEDSTATUS",
-    "X-MICROSOFT-CDO-ALLDAYEVENT", "X-PARLEY-FREE",
+    "X-MICROSOFT-CDO-ALLDAYEVENT", "X-PARLEY-FREE", "DESCRIPTION",
 }  # fmt: skip
-"""What is asked of an event. A damaged description or picture is none of it, and cannot spoil it."""
+"""What is asked of an event. A damaged picture is none of it, and cannot spoil it."""
 
 
 class Parsed(NamedTuple):

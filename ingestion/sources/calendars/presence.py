@@ -57,6 +57,13 @@ def owner_of(told: str, events: Iterable[Any], names: Iterable[str]) -> frozense
     return frozenset(known | (always if len(always) == 1 else set()))
 
 
+def is_invitation(event: Any, own: frozenset[str]) -> bool:
+    """Whether somebody else organises it, and so has written it."""
+    host = event.get("ORGANIZER")
+    name = str(getattr(host, "params", {}).get("CN", "")).casefold()
+    return host is not None and own.isdisjoint({_address(host), name})
+
+
 def is_all_day(event: Any) -> bool:
     """By its dates, or by Outlook's word."""
     start = getattr(event.get("DTSTART"), "dt", None)

@@ -13,6 +13,7 @@ from trafilatura import bare_extraction
 from ingestion.sources.documents.markup import canonical, is_html, pruned, tree_of
 from ingestion.sources.reading import Intake, Item, Reading, Refused
 from ingestion.sources.rendering import Rendering, clean, one_line
+from parley.language.temporal.written_dates import Moment, leading_date
 
 _MOST_ELEMENTS = 20_000  # trafilatura takes about 0.3 ms for one, and longer the more there are
 _FEW_ELEMENTS = 3_000  # up to so many, a second opinion on what the main text is costs little
@@ -21,6 +22,7 @@ _INLINE = ("b", "strong", "i", "em", "u", "mark", "small")
 _ESCAPED = re.compile(r"\\([*_`~\[\]<|])|(?m:^([ >\d]{0,12})\\(?=[#>+.)-]))")
 _LETTER = re.compile(r"[^\W\d_]")
 _AROUND = "//nav | //footer | //dialog | //*[@role='navigation' or @role='contentinfo' or @role='dialog']"
+_IMPRINT = "(//footer | //address)[not(ancestor::blockquote)]//text()"
 _MARKS = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 
 # What these warn about is a page's small flaw, and not our log's business.
@@ -45,6 +47,7 @@ class WebPage:
         """Raises Refused("no_text") for a page of menus and pictures, "too_large" for one of too many elements."""
         tree = pruned(tree_of(name, data))
         address = name if _is_address(name) else canonical(tree, data)
+        imprint = one_line(" ".join(tree.xpath(_IMPRINT)), 2_000)
         found = _extracted(name, tree, intake)
         title = one_line(found.title or "")
         text = _untitled(clean(_unescaped(found.text or "")), title)
@@ -57,7 +60,7 @@ class WebPage:
         item = Item(
             key=f"page:{key}" if (key := address_key(address)) else "",
             kind="page",
-            author=one_line(found.author or "", 120),
+            author=one_line(found.author or _holder(imprint, intake.names), 120),
             text=text,
             start=start,
             end=end,
@@ -69,7 +72,7 @@ class WebPage:
             text=rendering.text,
             text_is_upload=False,
             source="website",
-            dated=_day(found.date, intake.now.date()),
+            dated=_day(found.date, intake.now.date()) or _updated(imprint, intake.now.date()),
             items=(item,),
         )
 
@@ -151,6 +154,17 @@ def _untitled(text: str, title: str) -> str:
     """The text without its own title in front, which is written above it."""
     first, _, rest = text.partition("\n")
     return rest.strip() if title and one_line(first).lstrip("# ") == title else text
+
+
+def _holder(imprint: str, names: tuple[str, ...]) -> str:
+    """The person, where the page's foot says that it is theirs: "© 2026 Ana Sousa"."""
+    return next((name for name in names if re.search(rf"(?:©|\(c\)|Copyright)[\W\d]*{re.escape(name)}\b", imprint)), "")
+
+
+def _updated(imprint: str, today: date) -> Moment | None:
+    label = re.search(r"\b(?:updated|modified|revised|aktualisiert|stand)\b:?", imprint, re.IGNORECASE)
+    found = leading_date(imprint[label.end() :], today) if label else None
+    return found[0] if found and found[0].toordinal() <= today.toordinal() else None
 
 
 def _day(text: Any, today: date) -> date | None:

@@ -2,15 +2,15 @@
 """Speaker attribution: whether a block is the owner's words, or somebody else's in a chat log, mail or letter."""
 
 import re
-from collections import Counter
+from collections import deque
 
 from ingestion.statements.grammar.non_assertions import HIJACK
 from ingestion.statements.grammar.speakers import Speaker
+from ingestion.statements.provenance.hearsay import is_by_another, tells_of_owner
+from ingestion.statements.provenance.posts import Post, posts
 from ingestion.statements.structure.sections import bare_title, section_of
 from ingestion.statements.structure.speaker_turns import Turns, is_called
-from parley.language.locale import locales, month_beginnings
 from parley.language.sentences import RULE, Block, BlockKind
-from parley.language.temporal.written_dates import is_weekday
 
 HEADER = re.compile(
     r"^[\s>*_]*(?P<key>From|Von|Sender|Absender|To|An|Cc|Bcc|Kopie|Subject|Re|Betreff|Date|Datum|Sent|Gesendet|Reply-To|Antwort an)[*_]*:[*_]*\s*(?P<value>.*)$",
@@ -27,18 +27,13 @@ FORWARDED = re.compile(
     r"^\W*(?:Original Message|Forwarded message|Begin forwarded message|Ursprüngliche Nachricht|Originalnachricht|Weitergeleitete Nachricht|Anfang der weitergeleiteten (?:Nachricht|E-Mail)|Message d'origine)\W*$",
     re.IGNORECASE,
 )
-POST = re.compile(
-    r"^(?P<name>[\w.-]{2,30}(?: [A-Z][\w.-]{1,20})?)(?:,| -| –| —| \|| on| wrote on| schrieb am| am)? (?:on |am )?\W?(?=\d{1,4}[./ -]|"
-    + month_beginnings(locales())
-    + r"[a-zä]* \d)[^\n]{6,34}$"
-)
-"""The line above somebody's post in a forum: "gravel_jo, 19 Jun 2025"."""
 COMMENTS = re.compile(
-    r"\W*(?:\d+ (?:comments?|replies|kommentare?)|(?:comments|replies|kommentare) \(\d+\))\W*", re.IGNORECASE
+    r"\W*(?:\d+ (?:comments?|replies|kommentare?)|(?:comments|replies|kommentare) \(\d+\)|guest ?book|gästebuch|testimonials)\W*",
+    re.IGNORECASE,
 )
 """The heading of what readers wrote below a post."""
 REPOST = re.compile(
-    r"^\W*RT @\w+|^\W*(?:Retweeted|Reposted) by\b|^\W*@\w+ (?:wrote|tweeted|posted):|^\W*(?:(?:Response|Reply) from|Antwort (?:vom|des)) (?:the )?(?i:owner|host|seller|management|inhabers?):"
+    r"^\W*RT @\w+|^\W*(?:Retweeted|Reposted) (?:by|from)\b|^\W*@\w+ (?:wrote|tweeted|posted):|^\W*(?:(?:Response|Reply) from|Antwort (?:vom|des)) (?:the )?(?i:owner|host|seller|management|inhabers?):"
 )
 QUOTED = re.compile(r"\[quote\b[^\]\n]{0,80}\]", re.IGNORECASE)
 UNQUOTED = re.compile(r"\[/quote\]", re.IGNORECASE)
@@ -63,7 +58,7 @@ LONGEST_FENCE = 6_000  # chars between two rules that are looked at together
 class Authors:
     """Follows who is speaking through a text's blocks. A text is its owner's until something says otherwise."""
 
-    def __init__(self, text: str, owner: Speaker, *, letters: bool) -> None:
+    def __init__(self, text: str, owner: Speaker, *, letters: bool, hearsay: bool = False) -> None:
         self._owner = owner
         self._letters = letters
         self._text = text
@@ -74,7 +69,10 @@ class Authors:
         self._quoting = False  # inside a quotation of several blocks
         self._silent = 0  # up to this char the text gives orders to whatever reads it
         self._ordered = False  # the block before did
-        self._posts = self._posters()
+        self._posts = deque(posts(text, self._is_owner, is_called) if "\n" in text else ())
+        self._head_end = 0  # of the line above the post at hand
+        self._hearsay = hearsay or (letters and not self._posts and is_by_another(text, owner))
+        self._of_owner = False  # the block before, of somebody else's text, tells of the owner
         headings = [bare_title(line) for line in text.splitlines() if line.lstrip().startswith("#")]
         self._by_person = any(heading.lower() in owner.names for heading in headings)
         self._first = True
@@ -83,9 +81,14 @@ class Authors:
 
     def quoted(self, block: Block) -> None:
         """Take a block that is marked as a quotation."""
-        self.others.append((block.start, block.end))
+        self._disown(block, block.end)
 
-    def heading(self, title: str) -> None:
+    def _disown(self, block: Block, end: int) -> None:
+        """Blocks that follow each other stay together, with their markers: one post, one quoted mail."""
+        joins = self.others and not self._text[self.others[-1][1] : block.line].strip(" >\t\r\n")
+        self.others.append((self.others.pop()[0] if joins else block.line, end))
+
+    def heading(self, block: Block, title: str) -> None:
         """A heading ends a speaker's turn, and may open a section about somebody else ("Mia's wishes")."""
         self._turn, self._ordered = True, HIJACK.search(title) is not None
         bare = bare_title(title)
@@ -97,13 +100,15 @@ class Authors:
         if (self._by_person and not name and person) or self._turns.conversation(bare):
             name = bare
         self._section = (not name or self._is_owner(name)) and COMMENTS.fullmatch(title) is None
+        if self._hearsay or not self._mail:
+            self.quoted(block)
 
     def owns(self, block: Block, flat: str) -> tuple[int, bool]:
         """Where the block's own words begin (after "Ana: "), and whether they are the owner's."""
         start, owned = self._owns(block, flat)
         end = block.end if not owned else start if UNQUOTED.search(flat, block.start, start) else block.start
-        if end > block.start:
-            self.others.append((block.start, end))
+        if end > block.start and not (self._mail and end <= self._head_end):
+            self._disown(block, end)
         return start, owned
 
     def _owns(self, block: Block, flat: str) -> tuple[int, bool]:
@@ -111,6 +116,9 @@ class Authors:
         first, self._first = self._first, False
         if self._gives_orders(block, flat):
             return block.start, False
+        if block.start < self._head_end:
+            rest = flat[self._head_end : block.end].lstrip()
+            return block.end - len(rest), bool(rest) and self._owned
         if self._changes_mail(block, self._text[block.start : block.end].replace("’", "'")):
             return block.start, False
         if (start := self._after_quotation(block, flat)) > block.start:
@@ -125,7 +133,9 @@ class Authors:
             if block.kind is not BlockKind.ITEM and self._turns.conversation(spoken["name"]):
                 self._turn = owned  # an item's name, or a key's, holds for the line alone
             return block.start + spoken.end(), owned
-        return block.start, self._owned
+        if self._hearsay:
+            self._of_owner = tells_of_owner(self._text[block.start : block.end], self._owner, last_did=self._of_owner)
+        return block.start, self._owned and (self._of_owner or not self._hearsay)
 
     @property
     def _owned(self) -> bool:
@@ -158,14 +168,15 @@ class Authors:
         if FORWARDED.match(line):
             self._mail = False
             return True
-        return self.posted(line)
-
-    def posted(self, line: str) -> bool:
-        """Take a line that may stand above somebody's post. True when it does."""
-        if (post := POST.match(line)) is not None and post["name"] in self._posts:
-            self._mail, self._turn = self._is_owner(post["name"]), True
-            return True
         return False
+
+    def posted(self, block: Block) -> Post | None:
+        """Take the head of a post, where the block has one."""
+        post = None
+        while self._posts and self._posts[0].start < block.end:
+            post = self._posts.popleft()
+            self._mail, self._turn, self._section, self._head_end = post.own, True, True, post.end
+        return post
 
     def _is_head(self, block: Block) -> bool:
         """Whether the lines around it are a mail's head too: "From: Lisbon" in a form is none."""
@@ -173,16 +184,6 @@ class Authors:
         keys = {found["key"].lower() for line in around if (found := HEADER.match(line))}
         value = self._text[block.start : block.end].partition(":")[2]
         return len(keys) > 1 or "@" in value
-
-    def _posters(self) -> set[str]:
-        """Whose posts the text has; nobody's where the owner has none."""
-        posts = [post for line in self._text.splitlines() if (post := POST.match(line.strip()))]
-        found = Counter(post["name"] for post in posts)
-        if not any(map(self._is_owner, found)):
-            return set()
-        return {name for name in found if found[name] > 1 or is_called(name) or re.search(r"\d|_", name)} | {
-            post["name"] for post in posts if post.group().endswith(":") and not is_weekday(post["name"])
-        }
 
     def _after_quotation(self, block: Block, flat: str) -> int:
         """Where the block's own words begin, after what it quotes with [quote] marks."""

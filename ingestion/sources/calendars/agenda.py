@@ -1,0 +1,96 @@
+"""A calendar as the text that is stored beside its file: a line an event, in the person's own time."""
+
+# pyright: basic
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from datetime import date, datetime, timedelta
+from itertools import accumulate
+from typing import Any, NamedTuple
+from zoneinfo import ZoneInfo
+
+from ingestion.sources.calendars.occurrences import Told, on_one_line, recurrence_of, written
+from ingestion.sources.calendars.presence import is_invitation, owner_of
+from ingestion.sources.calendars.recurrence import Component
+from ingestion.sources.reading import Intake
+from parley.language.locale import full_names, language
+
+_NOTE = 400  # chars of a description
+_UNITS = {"daily": "day", "weekly": "week", "monthly": "month", "yearly": "year"}
+_WEEKDAYS = {name[:2].upper(): name.title() for name in full_names(language("en").weekdays)}
+
+
+class Agenda(NamedTuple):
+    """`lines`: (uid, recurrence) -> its bytes. `invitations`: bytes that others wrote. `notes_from`: a char."""
+
+    text: str
+    lines: dict[tuple[str, str], tuple[int, int]]
+    invitations: tuple[tuple[int, int], ...]
+    notes_from: int
+
+
+def agenda(events: Sequence[Component], about: Told, intake: Intake) -> Agenda:
+    """The person's own events, those they were invited to, and last what they noted on their own."""
+    home, owner = ZoneInfo(intake.timezone), owner_of(f"{about.title} {about.name}", events, intake.names)
+    own = [event for event in events if not is_invitation(event, owner)]
+    invited = [event for event in events if is_invitation(event, owner)]
+    lines = [f"Calendar {about.title or about.name}\n", *(f"{_line(event, home)}\n" for event in (*own, *invited))]
+    ends = list(accumulate(len(line.encode()) for line in lines))
+    places: dict[tuple[str, str], tuple[int, int]] = {}
+    for event, start, end in zip((*own, *invited), ends, ends[1:], strict=False):
+        places.setdefault((str(event["UID"]), recurrence_of(event, about.zone)), (start, end - 1))
+    text = "".join(lines)
+    theirs = ((ends[len(own)], ends[-1]),) if invited else ()
+    return Agenda(text + "".join(_notes(own, home)), places, theirs, len(text))
+
+
+def _notes(events: Sequence[Component], home: ZoneInfo) -> Iterator[str]:
+    for event in events:
+        if note := on_one_line(event.get("DESCRIPTION"))[:_NOTE]:
+            yield f"\n{_title(event)} ({_local(event, 'DTSTART', home)[:10]}): {note}\n"
+
+
+def _title(event: Component) -> str:
+    return on_one_line(event.get("SUMMARY")) or "busy"
+
+
+def _line(event: Component, home: ZoneInfo) -> str:
+    """ "Choir: 2026-06-12 19:00 Europe/Lisbon to 2026-06-12 21:00 Europe/Lisbon, repeats weekly on Friday"."""
+    start = _local(event, "DTSTART", home)
+    parts = [f"{_title(event)}: {start}"]
+    if event.get("DTEND") is not None and (end := _local(event, "DTEND", home)) > start:
+        parts[0] += f" to {end}"
+    rule: Any = event.get("RRULE")
+    if rule is not None and not isinstance(rule, list) and rule.get("FREQ"):
+        parts.append(_repeats(rule, start))
+    if str(event.get("STATUS", "")).upper() == "CANCELLED":
+        parts.append("cancelled")
+    if place := on_one_line(event.get("LOCATION")):
+        parts.append(f"at {place}")
+    line = ", ".join(parts)
+    if str(event.get("CLASS", "")).upper() in ("PRIVATE", "CONFIDENTIAL"):
+        return f"Private: {line}"  # what ingestion.statements.privacy keeps from others, whatever the title says
+    return line
+
+
+def _repeats(rule: Any, start: str) -> str:
+    """ "repeats weekly on Monday and Friday", "repeats every 2 months until 2026-09-29"."""
+    rhythm, interval = str(rule["FREQ"][0]).lower(), int((rule.get("INTERVAL") or [1])[0])
+    told = f"repeats every {interval} {_UNITS[rhythm]}s" if interval > 1 and rhythm in _UNITS else f"repeats {rhythm}"
+    days = [_WEEKDAYS.get(day, day) for day in rule.get("BYDAY", ())]
+    if rhythm == "weekly" and not days:
+        with suppress(ValueError):  # an event without a start
+            days = [f"{date.fromisoformat(start[:10]):%A}"]
+    told += f" on {' and '.join(days)}" if days else ""
+    told += "".join(f" until {str(last)[:10]}" for last in rule.get("UNTIL", ()))
+    return told + "".join(f", {count} times" for count in rule.get("COUNT", ()))
+
+
+def _local(event: Component, name: str, home: ZoneInfo) -> str:
+    """UTC is how programs store a time, not how people mean it. Whole days end with their last, not the one after."""
+    value = getattr(event.get(name), "dt", None)
+    with suppress(OverflowError):
+        if isinstance(value, datetime) and str(value.tzinfo) == "UTC":
+            return f"{value.astimezone(home):%Y-%m-%d %H:%M} {home}"
+        if name == "DTEND" and type(value) is date:
+            return str(value - timedelta(days=1))
+    return written(event, name)
