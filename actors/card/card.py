@@ -309,20 +309,29 @@ def fold_preferences(
     """Evidence id -> preference, folded: within a family the latest statement holds, the others are superseded.
 
     Statements of the same instant: the harder one, then the one further down its file, then the lower id. What was
-    over by `read_at`, by its own word, is superseded too.
+    over by `read_at`, by its own word, is superseded too. Who dislikes what they refused has not stopped refusing it.
     """
     ranked = sorted(preferences.items(), key=_by_time)
-    holding: dict[tuple[str, str], datetime] = {}
+    later: dict[tuple[str, str], list[Preference]] = {}
     folded: list[KnownPreference] = []
     for evidence, preference in reversed(ranked):
-        slot = family(preference)
+        rivals = later.setdefault(family(preference), [])
+        replaced = next((each.valid_from for each in reversed(rivals) if _supersedes(each, preference)), None)
         over = (
             preference.valid_until if read_at and preference.valid_until and preference.valid_until <= read_at else None
         )
-        since = min((at for at in (holding.get(slot), over) if at is not None), default=None)
+        since = min((at for at in (replaced, over) if at is not None), default=None)
         folded.append(KnownPreference(evidence_id=evidence, preference=preference, superseded_at=since))
-        holding[slot] = preference.valid_from
+        rivals.append(preference)
     return tuple(reversed(folded))
+
+
+def _supersedes(later: Preference, earlier: Preference) -> bool:
+    """Of one family. Diets share a slot, but the end of one ("not vegan any more") is not the end of another."""
+    if later.slot.startswith("diet:") and later.valid_until == later.valid_from:
+        return claim(later)[2] == claim(earlier)[2]
+    refusal = earlier.kind is PreferenceKind.DEALBREAKER and earlier.polarity < 0
+    return not (refusal and later.kind is PreferenceKind.DISLIKE)
 
 
 def _by_time(item: tuple[str, Preference]) -> tuple[datetime, bool, int, str]:
