@@ -79,5 +79,6 @@ class TwinDependencies:
     clock: Clock
     publish: Publish
     model: ChatModel | None = None
+    evidence_tokens: int = 8_000
     shared_votes: SharedVotes = _no_votes
     reader: Reader | None = None

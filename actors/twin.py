@@ -42,7 +42,7 @@ log = logging.getLogger(__name__)
 
 _BATCH = 1000
 _KEPT_EVERY = 200  # events between two snapshots: reading that many again takes a blink
-_SHAPE = "card-5"  # another way to fold, another shape: an old snapshot is then left alone
+_SHAPE = "card-6"  # another way to fold, another shape: an old snapshot is then left alone
 
 __all__ = ["Advice", "Answer", "Recommending", "Twin"]
 

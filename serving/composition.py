@@ -187,6 +187,7 @@ async def open_twins(settings: Settings, host: str) -> Twins:
         publish=adapters.streams.publish,
         shared_votes=Feedback(adapters.postgres).shared_votes,
         model=adapters.model,
+        evidence_tokens=settings.model.evidence_tokens,
         reader=stores.reader if settings.model.reader else None,
     )
     return Twins(host, adapters, dependencies)

@@ -77,7 +77,7 @@ async def _model(settings: Settings) -> list[Finding]:
 
     endpoint = OpenAIEndpoint(doors(settings)[0])
     try:
-        return [finding async for finding in examined(endpoint)]
+        return [finding async for finding in examined(endpoint, settings.model.evidence_tokens)]
     finally:
         await endpoint.close()
 

@@ -69,7 +69,7 @@ class FoldState(Value):
     style: StyleTally = StyleTally()
     quoted: tuple[str, int] | None = None
     heard: Heard | None = None
-    undated: frozenset[str] = frozenset()
+    undated: dict[str, datetime]
     forgotten: frozenset[str] = frozenset()
     silenced: frozenset[str] = frozenset()
     taught: Taught = Taught()
@@ -80,8 +80,8 @@ class CardFold:
     """Keeps what was read of a person's journal and folds it into a card.
 
     `projects` tells which evidence was shared with which project; what is not in it is the person's alone.
-    `style`: how the person writes, counted from their own words. `undated`: files (sha256) that do not say when they
-    were written. `forgotten`: events that are to be forgotten, told no more before any view has lost them; `silenced`:
+    `style`: how the person writes, counted from their own words. `undated`: files (sha256) without a date -> when they
+    came. `forgotten`: events that are to be forgotten, told no more before any view has lost them; `silenced`:
     sentences of files that are, by fingerprint.
     """
 
@@ -91,7 +91,7 @@ class CardFold:
         self._read_at: datetime | None = None
         self.projects: dict[str, str] = {}
         self.style = StyleTally()
-        self.undated: frozenset[str] = frozenset()
+        self.undated: dict[str, datetime] = {}
         self.forgotten: frozenset[str] = frozenset()
         self.silenced: frozenset[str] = frozenset()
         self._quoted: tuple[str, int] | None = None
@@ -144,9 +144,7 @@ class CardFold:
                     source_file=payload.get("name"),
                 )
             case EpisodeKind.DOCUMENT if payload.get("dated") is None:
-                self.undated |= {str(payload["sha256"])}
-            case EpisodeKind.ITEM:  # a chat has no date, its messages have
-                self.undated -= {str(payload.get("sha256"))}
+                self.undated[str(payload["sha256"])] = episode.occurred_at
             case EpisodeKind.RETRACTED:
                 self._retract(episode)
             case _:
@@ -240,7 +238,7 @@ class CardFold:
         self._preferences, self._busy = dict(state.preferences), dict(state.busy)
         self._calendars, self.projects = dict(state.calendars), dict(state.projects)
         self.style, self._quoted, self._heard = state.style, state.quoted, state.heard
-        self.undated, self.forgotten, self.silenced = state.undated, state.forgotten, state.silenced
+        self.undated, self.forgotten, self.silenced = dict(state.undated), state.forgotten, state.silenced
         self._taught, self.set_aside = state.taught, state.set_aside
 
     @property

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable, Sequence
 from statistics import median
 
+from actors.card.asking import stated
 from parley.language.quotation import cut, own_and_others
 from parley.preferences import Manner, PreferenceCard, Rating, Wish
 from parley.records import Episode, EpisodeKind, Evidence
@@ -30,12 +31,12 @@ _NEED_A_NAME = frozenset({"dear", "liebe", "lieber", "sehr geehrte"})
 
 
 def own_writing(episode: Episode) -> str:
-    """What the person wrote themselves in an event: not what they pasted, quoted or were asked."""
+    """What the person wrote themselves in an event: not what they pasted, quoted, were asked or ask their twin."""
     payload = episode.payload
     match episode.kind:
         case EpisodeKind.CHAT_TURN if payload["role"] == "person":
             parts = own_and_others(payload["content"], 0, payload.get("others", ()))
-            return "\n".join(text for text, _, _, own in parts if own)
+            return "\n".join(stated(text) for text, _, _, own in parts if own)
         case EpisodeKind.ITEM if payload["own"] and payload["kind"] != "repost" and not payload.get("overtaken"):
             passages = payload.get("passages", ())
             own = [each["text"] for each in passages if each.get("own", True)]

@@ -18,7 +18,7 @@ from actors.chat.answers.portrait import ABOUT_ONESELF, asks_for_portrait
 from actors.chat.corrected import as_cited
 from actors.chat.forgetting import Forgetting, Forgotten
 from actors.chat.prompt import checked, messages, quotable, usurps
-from actors.chat.question_context import Asked, Reply
+from actors.chat.question_context import Asked, Reply, Showing
 from actors.chat.reply import compose, read_and_compose
 from actors.chat.retrieval import Hearing, Recalled, Retrieval, as_stored, may_be_told
 from actors.chat.validity import as_of_now
@@ -107,8 +107,11 @@ class Conversation:
         recalled = await self._recalled(hearing)
         said = (as_stored(self._me.uid, each) for each in memories_of(self._me.uid, fresh[-_FRESH:]))
         recalled.add(evidence_of(each) for each in said if may_be_told(each, hearing))
-        asked = await as_of_now(self._asked(message, hearing, recalled, fold), self._meaning, fold)
-        reply = await self._spoken(message, asked) or _voiced(await self._composed(asked, recalled), asked, fold)
+        asked = self._asked(message, hearing, recalled, fold)
+        reply = await self._spoken(message, asked, recalled, fold)
+        if reply is None:
+            asked = await as_of_now(asked, self._meaning, fold)
+            reply = _voiced(await self._composed(asked, recalled), asked, fold)
         await self._publish_whole(message, reply)
         caveat = ""
         if _confides_a_limit(asked, fold, hushes=bool(message.payload.get("hushes"))):
@@ -125,9 +128,9 @@ class Conversation:
         message = _unkept(fact.question, self._me.uid, self._ports.clock.now())
         hearing = await self._hearing(message)
         recalled = await self._recalled(hearing)
-        asked = await as_of_now(self._asked(message, hearing, recalled, fold), self._meaning, fold)
-        spoken = await self._spoken(message, asked)
-        reply = spoken or await self._composed(asked, recalled)
+        asked = self._asked(message, hearing, recalled, fold)
+        spoken = await self._spoken(message, asked, recalled, fold)
+        reply = spoken or await self._composed(await as_of_now(asked, self._meaning, fold), recalled)
         raw = [each.quote for each in recalled.evidence if each.source != "preference"][:_RECALLED]
         cited = [each.quote for each in reply.evidence if spoken or each.source == "preference"]  # in other words
         told = reply.known and any(map(fact.stands_in, [reply.answer, *cited]))
@@ -144,7 +147,14 @@ class Conversation:
             ours = {project.id for project in await self._ports.people.projects_of(self._me.uid)}
             theirs = {project.id for project in await self._ports.people.projects_of(sender)}
             shared = frozenset(ours & (theirs | planned_by(sender)))
-        return Hearing(str(payload["content"]), str(payload["session_id"]), str(message.id), sender, shared)
+        return Hearing(
+            str(payload["content"]),
+            str(payload["session_id"]),
+            str(message.id),
+            sender,
+            shared,
+            widely=self._ports.model is not None,
+        )
 
     async def _recalled(self, hearing: Hearing) -> Recalled:
         with suppress(RetrievalError):  # the embedder is away, which retrieval will tell
@@ -164,31 +174,35 @@ class Conversation:
             style=fold.style,
         )
 
-    async def _spoken(self, message: Episode, asked: Asked) -> Reply | None:
+    async def _spoken(self, message: Episode, asked: Asked, recalled: Recalled, fold: CardFold) -> Reply | None:
         """The model's answer with its citations checked; None without a model, when it failed or usurped words."""
         if self._ports.model is None:
             return None
+        showing = Showing(self._ports.evidence_tokens, recalled.private, recalled.titles, fold.undated)
+        wide = asked._replace(evidence=[*asked.evidence, *recalled.around], showing=showing)
+        asked = await as_of_now(wide, self._meaning, fold)
+        held = quotable(asked)
         try:
-            reply = checked(await self._streamed(self._ports.model, message, asked), quotable(asked))
+            reply = checked(await self._streamed(self._ports.model, message, asked, held), held)
         except LlmError as error:
             log.warning("the model failed, composing the answer", extra={"code": error.code, "error": error})
             return None
-        if usurps(reply.answer, asked):
+        if usurps(reply.answer, asked, held):
             log.warning("the model gave somebody else's words as its person's, composing the answer")
             return None
         return reply
 
-    async def _streamed(self, model: ChatModel, message: Episode, asked: Asked) -> str:
+    async def _streamed(self, model: ChatModel, message: Episode, asked: Asked, held: Sequence[Evidence]) -> str:
         """The whole answer. It is heard sentence by sentence, up to one that gives somebody else's words as own."""
         told = ""
         waiting: list[str] = []
         async for piece in model.stream(messages(asked)):
             told += piece
             waiting.append(piece)
-            if _SENTENCE_END.search(told) and not usurps(told, asked):
+            if _SENTENCE_END.search(told) and not usurps(told, asked, held):
                 await self._publish_all(message, waiting)
                 waiting = []
-        if not usurps(told, asked):
+        if not usurps(told, asked, held):
             await self._publish_all(message, waiting)
         return told
 
@@ -282,5 +296,8 @@ def _chat_message(turn: Episode) -> ChatMessage:
 
 def _verbatim(used: Sequence[Evidence], recalled: Recalled, card: PreferenceCard) -> tuple[Evidence, ...]:
     """Evidence as it was said, with its file and place: an answer tells it as of today."""
-    known = {each.id: each for each in (*Statements(card).evidence(each.id for each in used), *recalled.evidence)}
+    known = {
+        each.id: each
+        for each in (*Statements(card).evidence(each.id for each in used), *recalled.around, *recalled.evidence)
+    }
     return tuple(known.get(each.id, each) for each in used)

@@ -45,7 +45,7 @@ def _with_value(said: str, correction: str) -> str:
 
 
 def as_corrected(asked: Asked, fold: CardFold) -> Asked:
-    """Without what was disowned or ended, and for a guest what was made private.
+    """Without what was disowned or ended, and for a guest what is private.
 
     Another entry of the same sentence still holds, and is told by its object alone.
     """
@@ -84,4 +84,5 @@ def as_cited(
 def _withheld(fold: CardFold, asker: str) -> frozenset[str]:
     card, guest = fold.card, asker != fold.person
     touched = (each.preference for each in card.preferences if each.evidence_id in card.corrected)
-    return fold.silenced | fingerprints(each for each in touched if each.valid_until or (guest and each.private))
+    private = (each.preference for each in card.preferences if guest and each.preference.private)
+    return fold.silenced | fingerprints([*private, *(each for each in touched if each.valid_until)])

@@ -6,9 +6,10 @@ from actors.card.attribution import PROJECT
 from actors.card.corrections import without
 from actors.dependencies import TwinDependencies
 from memory.recall.keyword_index import KeywordIndex
-from parley.errors import RetrievalError, SyncError
+from parley.errors import RequestError, RetrievalError, SyncError
 from parley.identity import project_address
 from parley.language.credentials import has_credentials, without_credentials
+from parley.language.quotation import called
 from parley.records import Episode, EpisodeKind, Evidence, Span, Whose
 
 _FEW = 8
@@ -24,6 +25,7 @@ class SharedContext:
         self._positions: dict[str, int] = {}
         self._texts: dict[str, dict[str, Episode]] = {}
         self._indices: dict[str, KeywordIndex] = {}
+        self._copies: dict[tuple[object, ...], str] = {}  # a place in a file -> the text that is kept of it
         self._withheld: dict[str, dict[str, list[str]]] = {}  # person -> corrected entry -> fingerprints
 
     async def nearest(self, project: str, query: str, limit: int) -> list[Evidence]:
@@ -31,27 +33,55 @@ class SharedContext:
         await self._follow(project)
         texts = self._texts[project]
         scores = self._indices[project].search(query, limit=limit)
-        if len(texts) <= _FEW:
+        if len(texts) <= max(_FEW, limit):
             scores |= {id: 0.0 for id in texts if id not in scores}
-        found = (_evidence(self._corrected(texts[id]), score, self._person) for id, score in scores.items())
-        return [each for each in found if each.quote]
+        found = [_evidence(self._corrected(texts[id]), score, self._person) for id, score in scores.items()]
+        givers = {texts[id].payload.get("person") for id in scores}
+        names = {uid: await self._name(uid) for uid in {each.speaker for each in found} & givers if uid}
+        return [
+            each.model_copy(update={"speaker": names[each.speaker]}) if each.speaker in names else each
+            for each in found
+            if each.quote
+        ]
+
+    async def _name(self, uid: str) -> str:
+        try:
+            return called((await self._ports.people.person(uid)).name, uid)
+        except (RequestError, SyncError):  # they have left, or the registry is away
+            return uid
 
     def _corrected(self, text: Episode) -> Episode:
         """Without what the person who shared it has disowned, ended or made private since."""
         withheld = set[str]().union(*self._withheld.get(text.payload.get("person", ""), {}).values())
         return text.model_copy(update={"payload": text.payload | {"text": without(text.payload["text"], withheld)}})
 
+    def _keep(self, project: str, text: Episode) -> None:
+        """Of a file that several shared one copy: the reader's own, else the first. What several claim is nobody's."""
+        texts, index, id, told = self._texts[project], self._indices[project], str(text.id), text.payload
+        place = (project, told.get("sha256", id), told.get("start"), told.get("end"))
+        if (earlier := texts.get(self._copies.get(place, id))) is not None:
+            claimed = {
+                each.get("speaker") for each in (told, earlier.payload) if each.get("speaker") == each.get("person")
+            }
+            del texts[str(earlier.id)]
+            index.remove(str(earlier.id))
+            text = text if told.get("person") == self._person else earlier
+            if len(claimed) > 1 or earlier.payload.get("speaker") == PROJECT:
+                text = text.model_copy(update={"payload": text.payload | {"speaker": PROJECT}})
+        self._copies[place] = id = str(text.id)
+        texts[id] = text
+        index.add(id, text.payload["text"])
+
     async def _follow(self, project: str) -> None:
-        texts = self._texts.setdefault(project, {})
-        index = self._indices.setdefault(project, KeywordIndex())
+        self._texts.setdefault(project, {})
+        self._indices.setdefault(project, KeywordIndex())
         try:
             while news := await self._ports.journal.read(
                 project_address(project), after=self._positions.get(project, 0)
             ):
                 for episode in news:
                     if episode.kind is EpisodeKind.CONTEXT:
-                        texts[str(episode.id)] = told = _without_secrets(episode)
-                        index.add(str(episode.id), told.payload["text"])
+                        self._keep(project, _without_secrets(episode))
                     elif episode.kind is EpisodeKind.CORRECTION:
                         said = episode.payload
                         self._withheld.setdefault(said["person"], {})[said["entry"]] = said["withheld"]

@@ -1,6 +1,6 @@
 """What an answer stands on: the question as read, the card, what was retrieved (pure)."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence, Set
 from datetime import date, datetime
 from typing import NamedTuple
 
@@ -21,12 +21,21 @@ HOUSEKEEPING = frozenset({Relation.HAS_TWIN, Relation.AUTHORED, Relation.MENTION
 """Facts about files and talks: they say where something stands, never how it is with anybody."""
 
 
+class Showing(NamedTuple):
+    """How a model is shown evidence: how much; by id what is private and in which thread; the files without a date."""
+
+    tokens: int = 8_000
+    private: Set[str] = frozenset()
+    titles: Mapping[str, str] = {}
+    undated: Mapping[str, datetime] = {}
+
+
 class Asked(NamedTuple):
     """A question and what it may be answered from. For a guest, `card`, `evidence` and `facts` are what was shared.
 
     `asker` is the person's own id or somebody else's; `turns` are the session's last messages, oldest first.
     `style`: how the person writes. `replaced`: sentences that ended, and when; never told, but what ended one
-    answers the questions that it would have.
+    answers the questions that it would have. `showing`: where a model answers.
     """
 
     question: str
@@ -38,6 +47,7 @@ class Asked(NamedTuple):
     turns: Sequence[ChatMessage] = ()
     style: StyleTally | None = None
     replaced: Sequence[tuple[datetime, str]] = ()
+    showing: Showing | None = None
 
 
 def recorded(fact: Fact) -> Evidence:

@@ -3,6 +3,7 @@
 
 import re
 
+from actors.card.asking import asks
 from parley.language.locale import people
 
 _VERB = (
@@ -23,17 +24,6 @@ _IRONY = re.compile(
     re.IGNORECASE,
 )
 _TITLE_WORD = re.compile(r"^(?:what|how|why|when|where|who|which) ", re.IGNORECASE)
-
-
-_ASKS = re.compile(
-    r"\W*(?:was \w+ (?:ich|du|wir|ihr)\b|\w+st du |(?:what|which|who|how|why|where|when|wer|wie|wo|wann|warum|welche\w*)(?:'?s)? (?!(?:i|we|an?|ich|wir)\b)|(?:do|did|am|have|can|should) (?:i|we|you) )[^.!]*$",
-    re.IGNORECASE,
-)
-
-
-def asks(sentence: str) -> bool:
-    """Whether it is a question, which many type without its mark."""
-    return sentence.rstrip().rstrip("!").endswith("?") or _ASKS.match(sentence.strip()) is not None
 
 
 def speaks(sentence: str) -> bool:

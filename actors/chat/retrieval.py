@@ -8,8 +8,9 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import timedelta
 from functools import partial
-from itertools import accumulate
+from itertools import accumulate, islice
 
+from actors.card.asking import stated
 from actors.card.attribution import may_answer_for_owner
 from actors.card.memories import evidence_of
 from actors.chat.project_context import SharedContext
@@ -17,6 +18,7 @@ from actors.dependencies import Person, TwinDependencies
 from graph.ontology import twin
 from memory.recall.namespace import Namespace, Search
 from memory.recall.query import Question, read_question
+from memory.recall.surroundings import surroundings
 from parley.errors import RetrievalError
 from parley.identity import derived_id, person_group, project_group
 from parley.language.credentials import has_credentials
@@ -30,7 +32,9 @@ MEMORIES = 30
 """Memories that are gathered. Of strangers' questions the best 5 hold the answer to 68 %, 12 to 83 %, 24 to 91 %."""
 
 CHARACTERS = 9_000
-"""Of all memories together: with the rules and the last turns, a context of 4,000 tokens holds them."""
+"""Of the best memories together."""
+
+_AROUND = 300  # further texts; no prompt holds more
 
 GRACE = timedelta(days=90)
 """A fact that ended within this time is still worth telling, as what was so until lately."""
@@ -38,23 +42,41 @@ GRACE = timedelta(days=90)
 
 @dataclass(frozen=True)
 class Hearing:
-    """One question and who asks. `projects` None: the person themselves; else only what these projects may see."""
+    """One question and who asks. `projects` None: the person themselves; else only what these projects may see.
+
+    `widely`: also what stands around the best memories, and all of a memory that is small.
+    """
 
     text: str
     session_id: str
     asked: str  # the journal id of the message itself, which is no evidence for its own answer
     asker: str
     projects: frozenset[str] | None = None
+    widely: bool = False
 
 
 @dataclass
 class Recalled:
-    """What was found, merged by evidence id, and which sources could not be asked."""
+    """What was found, merged by evidence id, and which sources could not be asked.
+
+    `around`: what a wide search adds, best first. By evidence id: what is `private`, and the `titles` of threads.
+    """
 
     turns: list[Episode] = field(default_factory=list[Episode])
     evidence: list[Evidence] = field(default_factory=list[Evidence])
     facts: list[Fact] = field(default_factory=list[Fact])
     missing: list[str] = field(default_factory=list[str])
+    around: list[Evidence] = field(default_factory=list[Evidence])
+    private: set[str] = field(default_factory=set[str])
+    titles: dict[str, str] = field(default_factory=dict[str, str])
+
+    def noted(self, memory: Memory) -> Evidence:
+        evidence = evidence_of(memory)
+        if memory.metadata.get("private"):
+            self.private.add(evidence.id)
+        if title := memory.metadata.get("thread"):
+            self.titles[evidence.id] = title
+        return evidence
 
     def add(self, found: Iterable[Evidence]) -> None:
         known = {evidence.id for evidence in self.evidence}
@@ -98,6 +120,7 @@ class Retrieval:
             legs.append(self._facts(person_group(self._me.uid), question, own))
         await asyncio.gather(*legs, self._of_projects(hearing, question, shared))
         recalled.add(shared.evidence)
+        recalled.around += shared.around
         recalled.facts = own.facts + shared.facts
         recalled.missing += own.missing + shared.missing
         log.info("evidence was gathered", extra={"retrieval_ms": round(1000 * (time.perf_counter() - began), 1)})
@@ -117,13 +140,20 @@ class Retrieval:
         names = [self._me.name, *self._me.aliases]
         search = Search(hearing.text, names, self._ports.clock.now(), partial(may_be_told, hearing=hearing))
         try:
-            found = await (await self._indexed()).search(search)
+            namespace = await self._indexed()
+            found = await namespace.search(search)
         except RetrievalError:
             recalled.missing.append("memories")
             return
         best = found[:MEMORIES]
         fitting = bisect_right(list(accumulate(len(each.text) for each in best)), CHARACTERS)
-        recalled.add(map(evidence_of, best[: max(1, fitting)]))
+        best = best[: max(1, fitting)]
+        recalled.add(map(recalled.noted, best))
+        if hearing.widely:
+            around = filter(search.allowed, surroundings(best, namespace.known.values()))
+            recalled.around += [
+                recalled.noted(each) for each in islice(around, _AROUND) if not has_credentials(each.text)
+            ]
 
     async def _facts(self, group: str, question: Question, recalled: Recalled, *, anchored: bool = True) -> None:
         anchor = twin(self._me.uid, self._me.name) if anchored else None
@@ -144,6 +174,8 @@ class Retrieval:
             await self._facts(project_group(project), question, recalled, anchored=hearing.projects is None)
             try:
                 recalled.add(await self._shared.nearest(project, question.keywords, SHARED))
+                if hearing.widely:
+                    recalled.around += await self._shared.nearest(project, question.keywords, _AROUND)
             except RetrievalError:
                 recalled.missing.append(f"project {project}")
 
@@ -160,11 +192,11 @@ class Retrieval:
 
 
 def may_be_told(memory: Memory, hearing: Hearing) -> bool:
-    """A message is no evidence for its own answer. A guest hears only what was shared with a project of both:
-    nothing that was said to the twin, and nothing that was said in confidence."""
+    """A message is no evidence for its own answer, a question for none. A guest hears only what was shared with a
+    project of both: nothing that was said to the twin, and nothing that was said in confidence."""
     data = memory.metadata
     if hearing.projects is None:
-        return data["journal_id"] != hearing.asked
+        return data["journal_id"] != hearing.asked and (data["domain"] != "talk" or bool(stated(memory.text)))
     shared = data["source"] != "chat" and not data.get("private") and data.get("project") in hearing.projects
     return shared and not has_credentials(memory.text)  # some was stored before such things were known
 

@@ -7,19 +7,19 @@ The card knows by its slots; of the rest the later sentence is judged beside the
 import logging
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from datetime import date, datetime, timedelta
+from datetime import date, datetime, timedelta, tzinfo
 from functools import lru_cache
 from typing import NamedTuple
 
 import numpy as np
 
+from actors.card.asking import asks
 from actors.card.attribution import may_answer_for_owner, sentences
 from actors.card.card import CardFold, is_overtaken
 from actors.card.corrections import fingerprint
 from actors.chat.corrected import amended, as_corrected
 from actors.chat.finding.outline import entry_day
 from actors.chat.question_context import Asked
-from actors.chat.reported_speech import asks
 from actors.matching.availability import zone_of
 from actors.matching.judgements import Judgements, Vector
 from actors.matching.similarity import Meaning
@@ -49,6 +49,7 @@ _OF_ONESELF = re.compile(r"(?:\S+ ){0,3}?(?:i|my|we|our|ich|mein\w*|wir|unser\w*
 _LEFT = re.compile(
     r"I(?:'ve| have)? (?:left|quit|resigned from) ([A-Z]\w+)(?=[.,]|$| and (?:joined|moved|now|started)| for good)"
 )
+_IN_UTC = re.compile(r"from ([\d-]{10} [\d:]{5}) to ([\d-]{10} [\d:]{5}) UTC")
 _AS_WELL = 0.15
 _ANSWERS = 0.55  # cosine beyond which a sentence answers no better: it only repeats the question
 _WEIGHED = 40  # of the card's plain statements, the latest: a portrait is drawn from them
@@ -67,14 +68,17 @@ class Told(NamedTuple):
 
 
 async def as_of_now(asked: Asked, meaning: Meaning, fold: CardFold) -> Asked:
-    """The same question on what still holds. Without an embedder, only the card tells what was overtaken."""
+    """The same question on what still holds. Without an embedder, only the card tells what was overtaken.
+
+    A model reads dates itself and is asked about the past too: what files say is left to it, marked by the prompt.
+    """
     asked = _unrepeated(_remembered(as_corrected(asked, fold), fold))
     asked, slips = amended(asked)
     ended = _ended_by_slot(asked.card) | {_bare(text): at for text, at in slips.items()}
     plain = [known for known in asked.card.current if known.preference.kind is PreferenceKind.FACT][-_WEIGHED:]
     said = [*_told(asked.evidence), *(_stated(known) for known in plain), *_just_said(asked)]
     kept = {_bare(each.preference.quote) for each in asked.card.current if each.preference.kind in _KEPT}
-    later = await _ended_by_meaning(_in_question(said), meaning, asked)
+    later = await _ended_by_meaning(_talked_of(said) if asked.showing else _in_question(said), meaning, asked)
     ended = {text: at for text, at in (later | _given_up(said)).items() if text not in kept} | ended
     card = _settled(asked.card, ended)
     return _dated(_without(asked._replace(card=card, replaced=_replaced(said, ended)), ended), fold.undated)
@@ -93,6 +97,12 @@ def _in_question(said: Sequence[Told]) -> list[Told]:
         return bool(stems & talked) or 2 * sum(len(days[each.whose, stem]) > 1 for stem in stems) >= len(stems)
 
     return [each for each in said if not each.in_file or _OF_ONESELF.match(_bare(each.text)) or echoed(each)]
+
+
+def _talked_of(said: Sequence[Told]) -> list[Told]:
+    """What was said to the twin, and what of the best files that may have corrected."""
+    talk = [each for each in said if not each.in_file]
+    return [*talk, *[each for each in _in_question(said) if each.in_file][:_WEIGHED]] if talk else []
 
 
 def _replaced(said: Sequence[Told], ended: Mapping[str, datetime]) -> tuple[tuple[datetime, str], ...]:
@@ -241,7 +251,10 @@ def _settled(card: PreferenceCard, ended: dict[str, datetime]) -> PreferenceCard
 def _without(asked: Asked, ended: dict[str, datetime]) -> Asked:
     """Evidence and facts without the sentences that were overtaken; what says nothing else is left out."""
     gone = {known.evidence_id for known in asked.card.preferences if is_overtaken(known, asked.card)}
-    evidence = [each for each in _cut_out(asked.evidence, ended) if each.id not in gone]
+    history = _ended_by_slot(asked.card) if asked.showing else {}
+    in_files = {bare: at for bare, at in ended.items() if bare not in history}
+    held = (each for each in asked.evidence if each.id not in gone)
+    evidence = [left for each in held for left in _cut_out([each], in_files if each.source_file else ended)]
     return asked._replace(evidence=evidence, facts=[fact for fact in asked.facts if fact.evidence_id not in gone])
 
 
@@ -259,13 +272,13 @@ def _cut_out(found: Iterable[Evidence], ended: Mapping[str, datetime]) -> Iterat
             yield each.model_copy(update={"quote": text.strip()})
 
 
-def _dated(asked: Asked, undated: frozenset[str]) -> Asked:
+def _dated(asked: Asked, undated: Mapping[str, datetime]) -> Asked:
     """Own words with the days they meant. Others' stay as they wrote them, and are told with their date."""
     zone = zone_of(asked.card.timezone)
     today = asked.now.astimezone(zone).date()
 
     def told(text: str, at: datetime | None, document: str | None) -> str:
-        said: date | None = None if at is None or document in undated else at.astimezone(zone).date()
+        said: date | None = None if at is None or undated.get(document or "") == at else at.astimezone(zone).date()
         return text if said is None else _with_days(text, said, today, document is not None)
 
     def of_evidence(each: Evidence) -> Evidence:
@@ -284,7 +297,9 @@ def _dated(asked: Asked, undated: frozenset[str]) -> Asked:
         return known.model_copy(update={"preference": said.model_copy(update=new)})
 
     def of_fact(fact: Fact) -> Fact:
-        return fact.model_copy(update={"text": told(fact.text, fact.valid_at, None)})
+        busy = fact.attributes.get("kind") == "busy"
+        text = _IN_UTC.sub(lambda hit: _local(hit, zone), fact.text, count=1) if busy else fact.text
+        return fact.model_copy(update={"text": told(text, fact.valid_at, None)})
 
     card = asked.card.model_copy(update={"preferences": tuple(map(of_card, asked.card.preferences))})
     return asked._replace(
@@ -292,6 +307,12 @@ def _dated(asked: Asked, undated: frozenset[str]) -> Asked:
         evidence=[of_evidence(each) for each in asked.evidence],
         facts=[of_fact(each) for each in asked.facts],
     )
+
+
+def _local(times: re.Match[str], zone: tzinfo) -> str:
+    """The graph knows nobody's zone."""
+    start, end = (datetime.fromisoformat(f"{each}Z").astimezone(zone) for each in times.groups())
+    return f"from {start:%Y-%m-%d %H:%M} to {end:%Y-%m-%d %H:%M}"
 
 
 @lru_cache(maxsize=8192)

@@ -2,6 +2,7 @@
 
 from collections.abc import AsyncIterator, Sequence
 from contextlib import aclosing
+from functools import partial
 from typing import Protocol
 
 from parley.errors import LlmError
@@ -10,8 +11,8 @@ from parley.llm.shapes import read
 from parley.ports import ChatMessage
 from parley.records import Value
 
-LONG_PROMPT = 4_000
-"""Tokens, about: as long as the prompt of an answer with long evidence gets."""
+BESIDE_EVIDENCE = 1_000
+"""Tokens, about, of the rules and the last turns in the prompt of an answer."""
 _WORD = "marzipan"
 
 
@@ -26,9 +27,10 @@ class Named(Value):
     word: str
 
 
-async def examined(endpoint: Examinee) -> AsyncIterator[tuple[bool, str, str]]:
+async def examined(endpoint: Examinee, evidence_tokens: int) -> AsyncIterator[tuple[bool, str, str]]:
     """Whether it is well, what was tried, what was found. What only makes Parley weaker is well, and said so."""
-    for what, trial in (("schemas", _schemas), ("streaming", _streaming), ("context length", _context)):
+    context = partial(_context, tokens=evidence_tokens + BESIDE_EVIDENCE)
+    for what, trial in (("schemas", _schemas), ("streaming", _streaming), ("context length", context)):
         try:
             yield True, f"model, {what}", await trial(endpoint)
         except LlmError as failure:
@@ -54,9 +56,9 @@ async def _streaming(endpoint: Examinee) -> str:
     return "ok" if len(heard) > 1 else "weak: answers come in one piece, after a wait"
 
 
-async def _context(endpoint: Examinee) -> str:
-    filler = "The tent is green. " * (LONG_PROMPT // 5)
+async def _context(endpoint: Examinee, tokens: int) -> str:
+    filler = "The tent is green. " * (tokens // 5)
     answer = await endpoint.complete(_asked(f"The word is {_WORD}. {filler}Which word did I name first?"), None)
     if _WORD in answer.lower():
-        return f"ok, {LONG_PROMPT:,} tokens"
-    return f"weak: the beginning of {LONG_PROMPT:,} tokens was lost, and rules stand there; give it a larger context"
+        return f"ok, {tokens:,} tokens"
+    return f"weak: the start of {tokens:,} tokens was lost; enlarge its context or lower PARLEY_MODEL__EVIDENCE_TOKENS"

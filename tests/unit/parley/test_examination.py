@@ -3,7 +3,7 @@
 from collections.abc import AsyncGenerator, Sequence
 
 from parley.errors import LlmError
-from parley.llm.examination import LONG_PROMPT, examined
+from parley.llm.examination import examined
 from parley.ports import ChatMessage
 from parley.records import Value
 
@@ -33,11 +33,11 @@ class Endpoint:
 
 
 async def found(endpoint: Endpoint) -> list[tuple[bool, str]]:
-    return [(well, text.split(":")[0]) async for well, _, text in examined(endpoint)]
+    return [(well, text.split(":")[0]) async for well, _, text in examined(endpoint, 3_000)]
 
 
 async def test_an_endpoint_that_can_do_everything_is_well() -> None:
-    assert await found(Endpoint()) == [(True, "ok"), (True, "ok"), (True, f"ok, {LONG_PROMPT:,} tokens")]
+    assert await found(Endpoint()) == [(True, "ok"), (True, "ok"), (True, "ok, 4,000 tokens")]
 
 
 async def test_what_an_endpoint_cannot_do_is_called_weak_and_not_broken() -> None:
