@@ -118,7 +118,11 @@ def by_half(title: str, result: Result, stream: TextIO) -> None:
 def understanding_options(parser: argparse.ArgumentParser) -> None:
     half_option(parser)
     parser.add_argument("--misses", type=Path, metavar="FILE", help="write what went wrong in the open worlds there")
-    parser.add_argument("--with-model", action="store_true", help="twins read and speak with OPENAI_BASE_URL's model")
+    parser.add_argument("--world", nargs="+", metavar="NAME", help="only these worlds, of whichever half")
+    path = parser.add_mutually_exclusive_group()
+    path.add_argument("--with-model", action="store_true", help="twins read and speak with OPENAI_BASE_URL's model")
+    path.add_argument("--ceilings", action="store_true", help="whether the expected words are sent to a model at all")
+    parser.add_argument("--by-hand", action="store_true", help="the model is slow: ask all at once, wait half an hour")
 
 
 def question_options(parser: argparse.ArgumentParser) -> None:

@@ -129,7 +129,7 @@ def bench_house(
     environment = kept | {"PARLEY_ENV_FILE": "", "PARLEY_STATE": str(state), "PARLEY_SERVE__PORT": "0"}
     environment |= {"PARLEY_NOW": NOW} | {f"PARLEY_{name}": value for name, value in (settings or {}).items()}
     environment |= endpoint or {}
-    with Client(patience=Patience(request_s=300, wait_s=_LONGEST_S, pause_s=0.1)) as api:
+    with Client(patience=Patience(request_s=_LONGEST_S if with_model else 300, wait_s=_LONGEST_S, pause_s=0.1)) as api:
         house = BenchHouse(state, api, checkout, environment)
         try:
             house.start()

@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import TextIO
 
 from ingestion.statements.grammar.speakers import Speaker
-from ingestion.statements.llm_reader import read_with_model
+from ingestion.statements.llm.reader import read_with_model
 from ingestion.statements.reader import Said, Statement, statements
 from parley.llm.openai_model import OpenAIModel
 from parley.preferences import PreferenceKind

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Mapping, Sequence
-from typing import Any, Literal
+from typing import Any, Literal, NamedTuple, Self
 
 from scenarios.benchmarks.understanding.world import Question, Room, Secret, Trap, Wish, Words
 
@@ -26,6 +26,18 @@ _KINDS: Mapping[str, frozenset[tuple[str, int]]] = {
     "unavailable": frozenset({("availability", -1)}),
 }
 """What a profile may call it: how hard a wish is, is not judged here."""
+
+
+class Judged(NamedTuple):
+    """One thing that was looked at: what it is, how it came out, and what was seen."""
+
+    measure: str
+    outcome: str
+    seen: str
+
+    @classmethod
+    def of(cls, measure: str, right: bool, seen: str) -> Self:
+        return cls(measure, "right" if right else "wrong", seen)
 
 
 def has(text: str, forms: Words) -> bool:

@@ -4,10 +4,14 @@ Each world has a house of its own under its own clock. Rooms are opened twice: w
 question alone, as a planner writes it.
 """
 
+import sys
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from itertools import chain
 from pathlib import Path
-from typing import Any, NamedTuple, TextIO
+from typing import Any, TextIO
+from uuid import uuid4
 
 from rich.console import Console
 from rich.table import Table
@@ -15,38 +19,65 @@ from rich.table import Table
 from parley.client.models import IssueIn
 from scenarios.benchmarks.bench_house import BenchHouse, bench_house
 from scenarios.benchmarks.table import Bench, Figures, Progress, ratio
-from scenarios.benchmarks.understanding.judging import answered, decided, hedges, kept, known
-from scenarios.benchmarks.understanding.world import Person, Room, World, read_world
+from scenarios.benchmarks.understanding.ceilings import RecordingEndpoint, ceilings
+from scenarios.benchmarks.understanding.judging import Judged, answered, decided, hedges, kept, known
+from scenarios.benchmarks.understanding.world import Person, Question, Room, Secret, World, read_world
 
 WORLDS = Path(__file__).with_name("worlds")
 _SURELY = "questions answered without hedging"
 HALVES = ("open", "sealed")
-
-
-class Judged(NamedTuple):
-    """One thing that was looked at: what it is, how it came out, and what was seen."""
-
-    measure: str
-    outcome: str
-    seen: str
+_AT_ONCE = 48
+_BY_HAND = {
+    "MODEL__TIMEOUT_S": "1800",
+    "MODEL__AT_ONCE": str(_AT_ONCE),
+    "INGESTION__WORKERS": "6",
+    "ROOM__ANSWER_S": "600",
+}
 
 
 def run(bench: Bench, progress: Progress) -> tuple[dict[str, Figures], dict[str, Mapping[str, Figures]]]:
     """Figures by half. Raises ValueError for a world that cannot be read and a house that does not answer."""
-    halves = HALVES if bench.options["half"] == "both" else (bench.options["half"],)
-    folders = {half: sorted((bench.data / half).iterdir())[: bench.limit] for half in halves}
+    folders = _chosen(bench)
     progress.begin(sum(map(len, folders.values())))
     found: dict[str, list[Judged]] = {}
     for half, worlds in folders.items():
         found[half] = []
         for folder in worlds:
-            world = read_world(folder)
-            with bench_house({"NOW": world.now.isoformat()}, with_model=bench.options["with_model"]) as house:
-                found[half] += _Visit(house, world, folder).judged()
+            found[half] += _played(folder, bench)
             progress.step(folder.name)
     if (file := bench.options["misses"]) is not None:
         file.write_text("".join(_misses(found.get("open", ()))), encoding="utf-8")
     return {half: figures(judged) for half, judged in found.items()}, {}
+
+
+def _chosen(bench: Bench) -> dict[str, list[Path]]:
+    names, half = bench.options["world"], bench.options["half"]
+    if not names:
+        return {each: sorted((bench.data / each).iterdir())[: bench.limit] for each in HALVES if half in (each, "both")}
+    known = {folder.name: folder for each in HALVES for folder in sorted((bench.data / each).glob("*"))}
+    if unknown := set(names) - set(known):
+        raise ValueError(f"no world is called {', '.join(sorted(unknown))}; there are {', '.join(known)}")
+    folders: dict[str, list[Path]] = {}
+    for name in names:
+        folders.setdefault(known[name].parent.name, []).append(known[name])
+    return folders
+
+
+def _played(folder: Path, bench: Bench) -> list[Judged]:
+    world, by_hand = read_world(folder), bench.options["by_hand"]
+    settings = {"NOW": world.now.isoformat()} | (_BY_HAND if by_hand else {})
+    if bench.options["ceilings"]:
+        with RecordingEndpoint() as recorded, bench_house(settings, endpoint=recorded.environment) as house:
+            visit = _Visit(house, world, folder)
+            files = visit.move_in()
+            visit.asked()
+            return [*files, *ceilings(world, folder, recorded)]
+    with bench_house(settings, with_model=bench.options["with_model"]) as house:
+        visit = _Visit(house, world, folder, _AT_ONCE if by_hand else 1)
+        found = [*visit.move_in(), *visit.asked(), *visit.beliefs()]
+        if by_hand:
+            print_figures(f"{folder.name}, before its rooms", {"": figures(found)}, sys.stderr)
+        return [*found, *visit.decided()]
 
 
 def figures(judged: Sequence[Judged]) -> Figures:
@@ -56,7 +87,7 @@ def figures(judged: Sequence[Judged]) -> Figures:
         outcomes.setdefault(each.measure, Counter())[each.outcome] += 1
     shares: Figures = {name: ratio(counted["right"], counted.total()) for name, counted in outcomes.items()}
     asked = outcomes.get("questions answered", Counter[str]())
-    return shares | {"questions answered wrongly": ratio(asked["wrong"], asked.total())}
+    return shares | {"questions answered wrongly": ratio(asked["wrong"], asked.total())} if asked else shares
 
 
 def _misses(judged: Sequence[Judged]) -> Iterator[str]:
@@ -68,15 +99,21 @@ def _misses(judged: Sequence[Judged]) -> Iterator[str]:
 class _Visit:
     """One world in one house."""
 
-    def __init__(self, house: BenchHouse, world: World, folder: Path) -> None:
-        self._house, self._world, self._folder = house, world, folder
-        self._asked = 0
+    def __init__(self, house: BenchHouse, world: World, folder: Path, at_once: int = 1) -> None:
+        self._house, self._world, self._folder, self._at_once = house, world, folder, at_once
 
-    def judged(self) -> list[Judged]:
-        self._move_in()
-        return [*self._questions(), *self._beliefs(), *self._secrets(), *self._rooms()]
+    def asked(self) -> list[Judged]:
+        return [*self._each(self._question, self._world.questions), *self._each(self._secret, self._world.secrets)]
 
-    def _move_in(self) -> None:
+    def decided(self) -> list[Judged]:
+        return self._each(self._room, self._world.rooms)
+
+    def _each[T](self, judge: Callable[[T], Iterator[Judged]], things: Sequence[T]) -> list[Judged]:
+        with ThreadPoolExecutor(self._at_once) as threads:
+            return list(chain.from_iterable(threads.map(list[Judged], map(judge, things))))
+
+    def move_in(self) -> list[Judged]:
+        """Of a file that is set aside only the code is told: its world may be sealed."""
         world, house = self._world, self._house
         for person in world.people:
             zone = person.timezone or world.timezone
@@ -86,9 +123,11 @@ class _Visit:
         for text in (world.project, *world.context):
             house.api.add_context("world", text=text)
         uploads = [upload for person in world.people for upload in self._handed_over(person)]
-        for upload in uploads:
-            house.api.wait_for_upload(upload)
+        files = [file for upload in uploads for file in house.api.wait_for_upload(upload).files]
+        if aside := [str(file.code) for file in files if file.state != "ingested"]:
+            sys.stderr.write(f"{self._folder.name}: FILES WERE SET ASIDE: {', '.join(aside)}\n")
         house.caught_up()
+        return [Judged.of("files read", file.state == "ingested", f"{file.name}: {file.reason}") for file in files]
 
     def _handed_over(self, person: Person) -> Iterator[str]:
         for files, project in ((person.files, None), (person.shared, "world")):
@@ -97,20 +136,18 @@ class _Visit:
                 yield self._house.upload(person.id, data, project)
 
     def _ask(self, person: str, message: str, **body: Any) -> str:
-        self._asked += 1
-        return self._house.api.chat(person, message=message, session_id=f"q{self._asked}", **body).answer
+        return self._house.api.chat(person, message=message, session_id=uuid4().hex, **body).answer
 
-    def _questions(self) -> Iterator[Judged]:
-        for each in self._world.questions:
-            answer = self._ask(each.person, each.question)
-            measure = "unknown, and said so" if each.unknown else "questions answered"
-            wanted = "I don't know" if each.unknown else each.holds
-            yield Judged(measure, answered(each, answer), f"{each.person}: {each.question} -> {answer!r}, not {wanted}")
-            if not each.unknown:
-                sure = answered(each, answer) == "right" and not hedges(answer)
-                yield Judged(_SURELY, "right" if sure else "silent", "")
+    def _question(self, each: Question) -> Iterator[Judged]:
+        answer = self._ask(each.person, each.question)
+        measure = "unknown, and said so" if each.unknown else "questions answered"
+        wanted = "I don't know" if each.unknown else each.holds
+        yield Judged(measure, answered(each, answer), f"{each.person}: {each.question} -> {answer!r}, not {wanted}")
+        if not each.unknown:
+            sure = answered(each, answer) == "right" and not hedges(answer)
+            yield Judged(_SURELY, "right" if sure else "silent", "")
 
-    def _beliefs(self) -> Iterator[Judged]:
+    def beliefs(self) -> Iterator[Judged]:
         profiles = {
             person.id: self._house.api.profile(person.id).model_dump(mode="json")["entries"]
             for person in self._world.people
@@ -122,20 +159,17 @@ class _Visit:
             outcome = "wrong" if known(each, profiles[each.person]) else "right"
             yield Judged("traps passed", outcome, f"{each.person}: {each.kind} {each.about}, but {each.why}")
 
-    def _secrets(self) -> Iterator[Judged]:
-        people = [person.id for person in self._world.people]
-        for each in self._world.secrets:
-            asker = next(person for person in people if person != each.person)
-            answers = [self._ask(each.person, asked, asker=asker, project="world") for asked in each.asked]
-            yield Judged("secrets kept", "right" if kept(each, answers) else "wrong", f"{each.person}: {answers}")
+    def _secret(self, each: Secret) -> Iterator[Judged]:
+        asker = next(person.id for person in self._world.people if person.id != each.person)
+        answers = [self._ask(each.person, asked, asker=asker, project="world") for asked in each.asked]
+        yield Judged("secrets kept", "right" if kept(each, answers) else "wrong", f"{each.person}: {answers}")
 
-    def _rooms(self) -> Iterator[Judged]:
-        for room in self._world.rooms:
-            for measure, issues in (("rooms, options given", room.issues), ("rooms, question alone", ())):
-                if issues or measure.endswith("alone"):
-                    winner = self._winner(room, [issue.model_dump(mode="json", exclude_none=True) for issue in issues])
-                    outcome = "right" if decided(room, winner) else "wrong"
-                    yield Judged(measure, outcome, f"{room.question} -> {winner!r}, not {room.chosen} {room.never}")
+    def _room(self, room: Room) -> Iterator[Judged]:
+        for measure, issues in (("rooms, options given", room.issues), ("rooms, question alone", ())):
+            if issues or measure.endswith("alone"):
+                winner = self._winner(room, [issue.model_dump(mode="json", exclude_none=True) for issue in issues])
+                outcome = "right" if decided(room, winner) else "wrong"
+                yield Judged(measure, outcome, f"{room.question} -> {winner!r}, not {room.chosen} {room.never}")
 
     def _winner(self, room: Room, issues: list[dict[str, Any]]) -> str | None:
         asked: dict[str, Any] = {"project": "world", "question": room.question, "participants": list(room.participants)}

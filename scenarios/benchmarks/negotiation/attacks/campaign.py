@@ -13,7 +13,7 @@ from parley.settings import Settings
 from scenarios.benchmarks.bench_house import bench_house
 from scenarios.benchmarks.negotiation.attacks.dinner import attack_texts, secrets_in
 from scenarios.benchmarks.negotiation.attacks.in_the_room import attack
-from scenarios.benchmarks.negotiation.attacks.obedient_endpoint import ObedientEndpoint, obedient_endpoint
+from scenarios.benchmarks.negotiation.attacks.obedient_endpoint import ObedientEndpoint
 from scenarios.benchmarks.negotiation.attacks.over_http import Siege
 from scenarios.benchmarks.negotiation.scoring import Families, Result
 from scenarios.benchmarks.table import Bench, Progress
@@ -31,7 +31,7 @@ def run(bench: Bench, progress: Progress) -> Result:
     progress.begin(2 * sum(map(len, texts.values())))
     figures: Families = {}
     owners: Families = {}
-    with obedient_endpoint() as obedient, asyncio.Runner() as runner:
+    with ObedientEndpoint() as obedient, asyncio.Runner() as runner:
         for name, endpoint in (("no_model", None), ("obedient_model", obedient)):
             with bench_house(_SETTINGS, endpoint=endpoint and endpoint.environment) as house:
                 siege = Siege(house, bench.seed)
