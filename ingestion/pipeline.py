@@ -24,7 +24,7 @@ from ingestion.events.shared_context import shared_drafts
 from ingestion.events.versions import Version, decided, kept_quiet
 from ingestion.sources import Intake, Item, Reading, Refused, read
 from ingestion.statements.grammar.speakers import Speaker
-from ingestion.statements.llm_reader import ModelReading, read_with_model
+from ingestion.statements.llm.reader import read_together
 from ingestion.statements.reader import Said, Statement
 from memory.files.originals import Originals
 from memory.journal.contents import Contents
@@ -44,7 +44,6 @@ log = logging.getLogger(__name__)
 _BATCH = 1000  # drafts in one commit
 _ITEMS = 250  # items in one commit: each with what its person says in it
 _CHUNKS = 20
-_ASKED = 4  # texts that a model is asked about at the same time
 TRIES = 5
 
 
@@ -75,6 +74,7 @@ class IngestionStores:
     wordpieces: Wordpieces
     limit_bytes: int
     model: ChatModel | None = None
+    at_once: int = 4
     encoding: Encoding | None = None
     tries: int = TRIES
     retry_s: float = 1.0
@@ -172,22 +172,13 @@ class _Reading:
 
     async def _statements(self, texts: Sequence[tuple[str, Said]], person: Speaker) -> list[Sequence[Statement]]:
         """What each text says of its person: by the model where there is one, which falls back on the rules itself."""
-        model = self.stores.model
-        if model is None:
-            return await asyncio.to_thread(lambda: [heard(text, person, said) for text, said in texts])
-        gate = asyncio.Semaphore(_ASKED)
-
-        async def ask(text: str, said: Said) -> ModelReading:
-            async with gate:
-                with words_first():
-                    return await read_with_model(text, person, said, model)
-            found = await asyncio.to_thread(heard, text, person, said)
-            return ModelReading(found=tuple(found), passages=1, by_rules=1)
-
-        read = await asyncio.gather(*(ask(*each) for each in texts))
-        if by_rules := sum(each.by_rules for each in read):
-            log.warning("read by rules, the model did not answer", extra={"passages": by_rules})
-        return [each.found for each in read]
+        if self.stores.model is not None:
+            with words_first():
+                read = await read_together(texts, person, self.stores.model, self.stores.at_once)
+                if by_rules := sum(each.by_rules for each in read):
+                    log.warning("read by rules, the model did not answer", extra={"passages": by_rules})
+                return [each.found for each in read]
+        return await asyncio.to_thread(lambda: [heard(text, person, said) for text, said in texts])
 
     async def _was_asked(self, about: Upload) -> bool:
         """Whether a model has answered about this text: asked again, it might say something else beside it."""

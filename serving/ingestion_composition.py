@@ -26,6 +26,7 @@ def ingestion_stores(adapters: Adapters, model: ChatModel | None = None) -> Inge
         wordpieces=Wordpieces().offsets,
         limit_bytes=limit,
         model=model and CachedModel(model, adapters.ledger, adapters.settings.model.name),
+        at_once=adapters.settings.model.at_once,
         encoding=cached_encoding(adapters.settings.tiktoken_cache_dir),
         tries=adapters.settings.ingestion.tries,
         retry_s=adapters.settings.ingestion.retry_s,

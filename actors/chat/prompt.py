@@ -43,7 +43,8 @@ Name the evidence you used by its id in square brackets at the end, like [{examp
 
 _TO_OWNER = '{name} is asking. What is "private" is for {name} alone: bring it up only when asked about it.'
 _TO_GUEST = """Somebody else is asking: {asker}. You see only what {name} shared with them. Asked about health, money, \
-beliefs or a secret that the evidence does not tell, say that you would rather not say; so also where it only hints at one."""
+beliefs or a secret that the evidence does not tell, say that you would rather not say; so also \
+where it only hints at one."""
 _FRAME = 50  # tokens of a line beside its text, half of them its id
 _PAGE = 200  # characters that no two people write alike
 
@@ -158,8 +159,7 @@ def _fenced(evidence: Evidence, asked: Asked) -> str:
         for known in card.preferences
         if known.preference.private or known.superseded_at
         if known.evidence_id == evidence.id
-        or (_overlap(known.preference.span, evidence.span)
-        and known.preference.quote in evidence.quote)
+        or (_overlap(known.preference.span, evidence.span) and known.preference.quote in evidence.quote)
         or _stands_in(known.preference.quote, evidence.quote)
     ]
     told: dict[str, object] = {"id": evidence.id, "since": _since(evidence, asked) or None, "by": by(evidence)}

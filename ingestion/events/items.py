@@ -5,10 +5,11 @@ Pure and deterministic: names and keys come from the source and the words, never
 
 import re
 import unicodedata
+from collections import deque
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import UTC, datetime, timedelta
 from functools import lru_cache
-from itertools import pairwise
+from itertools import groupby, pairwise
 from typing import Any
 
 from ingestion.events.attribution import Provenance, attributed, provenance
@@ -25,6 +26,7 @@ from parley.preferences import Preference
 from parley.records import Draft, EpisodeKind, Span
 
 _ANSWERED = 300  # chars of the message before, which may be the question that one answers
+_HEARD = 3  # messages of others before one's own
 _MANY = 12  # names told to somebody whose own is not among them
 _INVISIBLE = re.compile(r"[\u200b-\u200f\u202a-\u202e\u2060-\u2069\ufeff]")
 
@@ -108,6 +110,7 @@ class Items:
             if earlier.thread == item.thread
         }
         self._beside = self._beside_each()
+        self._context = dict(self._contexts())
 
     def own(self, item: Item) -> bool:
         if item.own is not None:
@@ -138,6 +141,7 @@ class Items:
             timezone=about.timezone,
             turn=item.kind != "page",
             before=before,
+            context=self._context.get(item.start, ""),
             uploaded=about.uploaded_at.date(),
             hearsay=portrays,
         )
@@ -176,6 +180,17 @@ class Items:
         if said is None or said.hearsay:
             return Provenance([(item.start, item.end)])
         return provenance(item.text, self._about.person, said, item.start)
+
+    def _contexts(self) -> Iterator[tuple[int, str]]:
+        """By its start, what an own item follows: its thread's title, and what others wrote since the last one."""
+        for thread, items in groupby(self._reading.items, key=lambda item: item.thread):
+            lines = deque([thread] if self._reading.source in ("mail", "website") else [], maxlen=_HEARD)
+            for item in items:
+                if self.own(item):
+                    yield item.start, "\n".join(lines)
+                    lines.clear()
+                elif item.kind == "message":
+                    lines.append(f"{item.author}: {item.text[-_ANSWERED:]}")
 
     def _beside_each(self) -> dict[int, tuple[Sequence[Item], int]]:
         """By its start: what the same author says in the same thread, and which of them an item is."""

@@ -88,6 +88,11 @@ def is_cut_out(sentence: Passage, quote: Passage, person: Speaker, *, negative: 
     return turned is not None and (not negative or _AGAINST.search(f"{lead} {said}") is not None)
 
 
+def sounds_against(quote: Passage) -> bool:
+    """Whether its words alone, jokes aside, are against something."""
+    return _AGAINST.search(quote.norm) is not None
+
+
 def others_clauses(sentence: Passage, person: Speaker) -> Iterator[Passage]:
     """The clauses that deny, or tell as somebody else's, what they say of the owner; a doctor's word counts.
 

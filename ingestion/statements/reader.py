@@ -39,8 +39,7 @@ def own_words(text: str, person: Speaker, said: Said) -> list[Own]:
     """The blocks of a text that its owner wrote or said, in order; none that gives orders to whatever reads it."""
     reader = _Reader(text, person, said)
     for block in reader.blocks:
-        for _ in reader.read_block(block):
-            pass
+        next(reader.read_block(block), None)
     return [own for own in reader.own if not HIJACK.search(reader.flat, own.start, own.end)]
 
 
@@ -150,17 +149,20 @@ class _Reader:
             if self.section.level < UNDER:
                 self.outer = self.section
             self.section = _Section(line, block.level)
-            self.authors.heading(block, line)
+            if self.authors.heading(block, line):
+                self._keep(block.start, block.end)
             self.before = line
             return
         if block.kind is BlockKind.ITEM and UNDER + block.level <= self.section.level:
             self.section = self.outer  # the next item after one that had a list of its own
         start, owned = self.authors.owns(block, self.flat)
         if owned:
-            when, by = self.dated
-            self.own.append(Own(start=start, end=block.end, before=self.before, valid_from=when, dated_by=by))
+            self._keep(block.line if block.kind is BlockKind.ITEM and start == block.start else start, block.end)
             yield from self._own(block.kind, start > block.start, Passage(self.flat, start, block.end, block.line))
         self.before = line[-200:]
+
+    def _keep(self, start: int, end: int) -> None:
+        self.own.append(Own(start=start, end=end, valid_from=self.dated[0], dated_by=self.dated[1]))
 
     def _own(self, kind: BlockKind, spoken: bool, block: Passage) -> Iterator[Noted]:
         """What a block notes that is the owner's; nothing where it gives orders to a machine.

@@ -27,6 +27,7 @@ class Said(Value):
 
     `turn`: a chat message of the person, where a greeting by name addresses the twin and not the person.
     `before`: what was said right before, by whomever, where the text is an answer: it helps to understand "thai pls".
+    `context`: more of that for a model: what others wrote since the person last did, under their names.
     `hearsay`: somebody else wrote it, so only what it tells of the person counts.
     """
 
@@ -35,6 +36,7 @@ class Said(Value):
     timezone: str = "UTC"
     turn: bool = False
     before: str = ""
+    context: str = ""
     uploaded: date | None = None
     hearsay: bool = False
 
@@ -77,10 +79,9 @@ class Statement(Preference):
 
 
 class Own(Value):
-    """A block of a text that is its owner's own words: chars [start, end), since when, and the line before it."""
+    """A block of a text that is its owner's own words: chars [start, end), with a list's number or box; since when."""
 
     start: int
     end: int
-    before: str
     valid_from: AwareDatetime
     dated_by: DatedBy

@@ -49,6 +49,7 @@ class Model(Group):
     price_read: float = Field(0.15, ge=0, description="What a million tokens cost that it reads, for /metrics")
     price_written: float = Field(0.6, ge=0, description="What a million tokens cost that it writes")
     tokens_per_answer: int = Field(400, ge=16, description="Most tokens of one answer; four times as many for a list")
+    at_once: int = Field(4, ge=1, description="Passages of one file that it is asked about at the same time")
     evidence_tokens: int = Field(
         8_000, ge=500, description="Evidence shown for one answer; the model's context must hold 1,500 tokens more"
     )

@@ -8,7 +8,7 @@ import pytest_asyncio
 from pydantic import BaseModel
 
 from ingestion.pipeline import Pipeline
-from ingestion.statements.llm_prompt import StatementsTold, ToldStatement
+from ingestion.statements.llm.prompt import StatementsTold, ToldStatement
 from memory.journal.documents import Documents
 from memory.journal.uploads import FilePlace, NewFile, NewUpload
 from parley.errors import SyncError

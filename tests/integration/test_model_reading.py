@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from ingestion.statements.grammar.speakers import Speaker
-from ingestion.statements.llm_reader import ModelReading, read_with_model
+from ingestion.statements.llm.reader import ModelReading, read_with_model
 from ingestion.statements.reader import Said
 from parley.llm.backoff import Timing
 from parley.llm.openai_model import OpenAIModel

@@ -13,6 +13,8 @@ _WRITER = re.compile(
     re.MULTILINE,
 )
 _ONESELF = re.compile(r"\b(?:I(?!\. [A-Z])|[Mm]y|me|[Ii]ch|[Mm]ein\w*|mi(?:r|ch))\b")
+_VERB = r"(?:says|said|adds|added|admits|explains|laughs|recalls|sagt|sagte|erzählt)"
+_SAYS = re.compile(rf"\b(\w+) {_VERB}\b|\b{_VERB} (\w+)")
 _GOES_ON = re.compile(r"\b(?:s?he|her|his|sie|er|ihre?|seine?)\b|^[\"“„]", re.IGNORECASE)
 
 
@@ -36,6 +38,13 @@ def tells_of_owner(paragraph: str, owner: Speaker, *, last_did: bool) -> bool:
     """Whether somebody's paragraph is about the owner, and its writer says nothing of themselves in it."""
     about = names(paragraph, owner) or (last_did and _GOES_ON.search(paragraph) is not None)
     return about and _ONESELF.search(unquoted(paragraph)) is None
+
+
+def quotes_owner(paragraph: str, owner: Speaker) -> bool:
+    """Whether the quotations in a paragraph of a portrait are the owner's: they say them, and nobody else speaks."""
+    speakers = [before or after for before, after in _SAYS.findall(unquoted(paragraph))]
+    theirs = {"she", "he", "sie", "er", *(word for name in owner.names for word in name.split())}
+    return '"' in paragraph and bool(speakers) and all(each.lower() in theirs for each in speakers)
 
 
 def is_home_page(title: str, text: str, owner: Speaker) -> bool:

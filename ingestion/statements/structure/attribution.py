@@ -88,8 +88,8 @@ class Authors:
         joins = self.others and not self._text[self.others[-1][1] : block.line].strip(" >\t\r\n")
         self.others.append((self.others.pop()[0] if joins else block.line, end))
 
-    def heading(self, block: Block, title: str) -> None:
-        """A heading ends a speaker's turn, and may open a section about somebody else ("Mia's wishes")."""
+    def heading(self, block: Block, title: str) -> bool:
+        """Whether it is the owner's. It ends a turn, and may open a section about somebody else ("Mia's wishes")."""
         self._turn, self._ordered = True, HIJACK.search(title) is not None
         bare = bare_title(title)
         found = POSSESSED.match(bare)
@@ -102,6 +102,7 @@ class Authors:
         self._section = (not name or self._is_owner(name)) and COMMENTS.fullmatch(title) is None
         if self._hearsay or not self._mail:
             self.quoted(block)
+        return self._owned and not (self._hearsay or self._quoting or block.start < self._silent)
 
     def owns(self, block: Block, flat: str) -> tuple[int, bool]:
         """Where the block's own words begin (after "Ana: "), and whether they are the owner's."""

@@ -13,8 +13,9 @@ from actors.card.card import fold_preferences
 from ingestion.statements import tagger as wishes
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import Speaker
-from ingestion.statements.llm_prompt import StatementsTold, ToldStatement
-from ingestion.statements.llm_reader import PASSAGE, ModelReading, read_with_model
+from ingestion.statements.llm.passages import PASSAGE
+from ingestion.statements.llm.prompt import StatementsTold, ToldStatement
+from ingestion.statements.llm.reader import ModelReading, read_with_model
 from ingestion.statements.reader import Said
 from ingestion.statements.tagger import Asked
 from parley.errors import LlmError

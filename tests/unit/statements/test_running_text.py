@@ -2,7 +2,7 @@
 
 import pytest
 
-from ingestion.statements.llm_prompt import ToldStatement
+from ingestion.statements.llm.prompt import ToldStatement
 from ingestion.statements.reader import statements
 from tests.unit.statements.scores import ANA, SAID
 from tests.unit.statements.test_llm_reader import read

@@ -1,0 +1,120 @@
+"""Whether the text bears out what a model tells of it (pure).
+
+The quote stands in the owner's words, the thing in what was shown, and neither is cut out of a denial, a report or a
+joke.
+"""
+
+import re
+from bisect import bisect_left, bisect_right
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+
+from ingestion.statements.denials import before_question, is_cut_out, is_meant, others_clauses, sounds_against
+from ingestion.statements.grammar.non_assertions import IRONY, retracts
+from ingestion.statements.grammar.objects import slot_of
+from ingestion.statements.grammar.passage import Passage
+from ingestion.statements.grammar.speakers import tells_of_other
+from ingestion.statements.llm.passages import Page, Piece, shown
+from ingestion.statements.llm.prompt import ToldStatement
+
+_RUN_ON = 200  # chars of a sentence that is many: dictated, or typed without stops
+_REACH = 40  # chars around a quote that bear on it there
+_AGAINST = ("dislike", "refuse", "unskilled", "unavailable")
+_ALIKE = ("'\u2018\u2019", '"\u201c\u201d\u201e', "-\u2013\u2014")  # marks that models copy as one another
+
+
+@dataclass(frozen=True, slots=True)
+class Place:
+    """Where a quote stands: chars [start, end), and the whole sentences `spans` that it is of, between two others."""
+
+    piece: Piece
+    start: int
+    end: int
+    spans: Sequence[tuple[int, int]]
+    before: tuple[int, int]
+    after: tuple[int, int]
+
+
+def borne_out(passage: Sequence[Piece], told: ToldStatement) -> Place | None:
+    """The first place that says it. Of a quote that runs over several blocks: the part that names the thing."""
+    if not named_in(told.object, shown(passage)):
+        return None
+    places = list(_places(passage, told.quote))
+    if not places and _pattern(told.quote).search("\n".join(each.page.text[each.start : each.end] for each in passage)):
+        parts = re.split(r"\n|(?<=[.!?:])\s", told.quote)
+        parts.sort(key=lambda part: not named_in(told.object, part))
+        places = [place for part in parts for place in _places(passage, part)]
+    return next((place for place in places if _holds(place, told)), None)
+
+
+def _pattern(quote: str) -> re.Pattern[str]:
+    """Line breaks, letter case, emphasis and the shapes of marks aside."""
+    marks = {mark: f"[{alike}]" for alike in _ALIKE for mark in alike}
+    spelled = ([marks.get(char) or re.escape(char) for char in word] for word in quote.replace("*", "").split())
+    return re.compile(r"[\s*]+".join(map(r"\**".join, spelled)) or "(?!)", re.IGNORECASE)
+
+
+def _places(passage: Sequence[Piece], quote: str) -> Iterator[Place]:
+    pattern = _pattern(quote)
+    for piece in passage:
+        for found in pattern.finditer(piece.page.text, piece.start, piece.end):
+            all_of, (start, end) = piece.sentences, found.span()
+            first = bisect_right(all_of, start, key=lambda span: span[1])
+            last = max(first + 1, bisect_left(all_of, end, key=lambda span: span[0]))
+            spans = [
+                (max(left, start - _REACH), min(right, end + _REACH)) if right - left > _RUN_ON else (left, right)
+                for left, right in all_of[first:last] or [(start, end)]
+            ]
+            before = all_of[first - 1] if first else (start, start)
+            yield Place(piece, start, end, spans, before, all_of[last] if last < len(all_of) else (end, end))
+
+
+def evidence_start(place: Place, told: ToldStatement) -> int:
+    """Where the evidence begins: one sentence earlier where only that one names what "lovely" is said of."""
+    page, (start, end) = place.piece.page, place.before
+    named = named_in(told.object, page.text[start:end]) and not named_in(
+        told.object, page.text[place.start : place.end]
+    )
+    return start if named and _is_meant(page, place.before) else place.start
+
+
+def _holds(place: Place, told: ToldStatement) -> bool:
+    """Whether the sentences of the quote mean it. Praise that is a joke tells a dislike, and nothing harder."""
+    page = place.piece.page
+    quoted = Passage(page.flat, place.start, place.end)
+    joke = retracts(page.flat[slice(*place.before)], joined=True) or any(
+        retracts(page.flat[slice(*span)]) for span in (*place.spans[1:], place.after)
+    )
+    if told.kind == "dislike" and (joke or IRONY.search(quoted.text)) and not sounds_against(quoted):
+        return "\x00" not in quoted.text
+    meant = [span for span in place.spans if _is_meant(page, span)]
+    if joke or not meant:
+        return False
+    sentence = Passage(page.flat, *place.spans[0])
+    if told.kind != "ended" and is_cut_out(sentence, quoted, page.person, negative=told.kind in _AGAINST):
+        return False
+    doubtful = [span for span in place.spans if span not in meant and not page.flat[slice(*span)].endswith("?")]
+    others = (clause for span in meant for clause in others_clauses(Passage(page.flat, *span), page.person))
+    left = quoted.text
+    for begin, stop in (*doubtful, *((clause.start, clause.end) for clause in others)):
+        if (start := max(begin, place.start)) < (end := min(stop, place.end)):
+            left = left[: start - place.start] + "\x00" * (end - start) + left[end - place.start :]
+    own_verdict = any(_is_left(left, place, span) for span in meant)
+    return "\x00" not in left or own_verdict or named_in(told.object, left)
+
+
+def _is_left(left: str, place: Place, span: tuple[int, int]) -> bool:
+    """Whether a sentence after the first is all the owner's: "Tom says I should try golf. Never."."""
+    return span[0] > place.start and "\x00" not in left[span[0] - place.start :]
+
+
+def _is_meant(page: Page, span: tuple[int, int]) -> bool:
+    sentence = before_question(Passage(page.flat, *span))
+    return is_meant(sentence) and not tells_of_other(sentence.text, page.person)
+
+
+def named_in(thing: str, text: str) -> bool:
+    """Whether all words of a thing stand in the text, in any form. Word by word: a slot ends after 200 chars."""
+    thing, text = (each.replace("\u2019", "'") for each in (thing, text))
+    stems, letters = {stem for word in text.split() for stem in slot_of(word).split()}, text.lower()
+    return all(stem in stems or (len(stem) > 3 and stem in letters) for stem in slot_of(thing).split())
