@@ -247,7 +247,7 @@ class Twin:
         with billed_to(bill := list[Cost]()):
             answer = await self._conversation.answer(question, self._fold, self._unseen)
         draft = answer.model_copy(update={"cost": sum(bill, Cost())}).as_turn(question, self._ports.clock.now())
-        drafts = [draft] if answer.forgotten is None else [draft, *taken_back(question, draft, answer.forgotten)]
+        drafts = [draft, *(taken_back(question, draft, answer.forgotten) if answer.forgotten else answer.corrections)]
         written = await self._ports.journal.append(drafts, question.transaction_id, fence=self.fence)
         async with self._reading:
             if [each.version for each in written] == [self._fold.position + 1]:  # nobody wrote in between

@@ -10,11 +10,13 @@ from functools import partial
 from typing import Any
 
 from actors.card.card import CardFold
+from actors.card.corrections import correction_drafts
 from actors.card.golden import Examined, GoldenFact
 from actors.card.memories import evidence_of, memories_of
 from actors.card.voice import in_voice
 from actors.chat.answers.card_sentences import Statements
 from actors.chat.answers.portrait import ABOUT_ONESELF, asks_for_portrait
+from actors.chat.confiding import confided
 from actors.chat.corrected import as_cited
 from actors.chat.forgetting import Forgetting, Forgotten
 from actors.chat.prompt import checked, messages, quotable, usurps
@@ -26,7 +28,7 @@ from actors.dependencies import Person, TwinDependencies
 from actors.matching.similarity import Meaning
 from parley.errors import LlmError, RetrievalError
 from parley.identity import chat_key, new_transaction, place_key, planned_by, twin_address
-from parley.language.quotation import cut
+from parley.language.quotation import cut, quoted
 from parley.llm.cost import Cost
 from parley.ports import ChatMessage, ChatModel
 from parley.preferences import Preference, PreferenceCard, PreferenceKind
@@ -47,6 +49,7 @@ class Answer(Value):
     evidence: tuple[Evidence, ...] = ()
     missing_sources: tuple[str, ...] = ()
     forgotten: Forgotten | None = None
+    corrections: tuple[Draft, ...] = ()
     cost: Cost = Cost()
 
     @classmethod
@@ -100,6 +103,9 @@ class Conversation:
         `unseen`: events that the views do not have yet. What was said a moment ago is known all the same.
         """
         fresh = [each for each in unseen if each.kind is EpisodeKind.CHAT_TURN and each.version < message.version]
+        if (promise := _kept_private(message, fold)) is not None:
+            await self._publish_all(message, [promise.text])
+            return promise
         if (forgotten := await self._forgetting.asked(message, fold)) is not None:
             await self._publish_all(message, [f"{word} " for word in forgotten.answer.split(" ")])
             return Answer(text=forgotten.answer, forgotten=forgotten)
@@ -244,6 +250,21 @@ def _unkept(text: str, person: str, at: datetime) -> Episode:
     payload = {"sender": person, "content": text, "session_id": key, "message_id": key}
     draft = Draft(stream=twin_address(person), kind=EpisodeKind.CHAT_TURN, key=key, occurred_at=at, payload=payload)
     return Episode(**dict(draft), version=0, recorded_at=at, transaction_id=key)
+
+
+def _kept_private(message: Episode, fold: CardFold) -> Answer | None:
+    """None unless its person asks for silence about something on their card."""
+    if message.payload["sender"] != fold.person or not (meant := confided(message.payload["content"], fold)):
+        return None
+    drafts = (
+        correction_drafts(fold, each.evidence_id, "private", f"{message.id}:{number}", message.occurred_at)
+        for number, each in enumerate(meant)
+    )
+    text = f"I'll keep this private: {', '.join(dict.fromkeys(quoted(each.preference.object) for each in meant))}."
+    if any(each.preference.kind is PreferenceKind.DEALBREAKER for each in meant):
+        text += f" {VETOES_NOTHING.format(uid=fold.person)}"
+    evidence = Statements(fold.card).evidence(each.evidence_id for each in meant)
+    return Answer(text=text, evidence=evidence, corrections=tuple(draft for some in drafts for draft in some))
 
 
 def _only_tells(message: str) -> bool:

@@ -201,7 +201,7 @@ def test_a_guest_of_the_project_hears_what_was_shared_with_it(visitor: Visitor, 
 def test_what_a_member_shares_is_told_by_anothers_twin_as_that_members_words(visitor: Visitor, quinn: str) -> None:
     assert "six" not in visitor.ask("rosa", "How many people does your tent sleep?", asker=quinn)["answer"]
     answer = visitor.ask("rosa", "How many people does the tent in the cellar sleep?", asker=quinn)
-    assert answer["answer"] == 'quinn wrote: "The tent in my cellar sleeps six people."'
+    assert answer["answer"] == 'Quinn wrote: "The tent in my cellar sleeps six people."'
 
 
 def test_a_guest_of_no_common_project_hears_that_nothing_may_be_told(visitor: Visitor, quinn: str) -> None:
