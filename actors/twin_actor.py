@@ -15,6 +15,7 @@ from actors.ray_calls import tracing
 from actors.tracing import span, start_tracing
 from actors.twin import Twin
 from parley.errors import Fenced, TwinError
+from parley.language.memos import clear_memos
 from parley.liveness import Once
 from parley.log import bound
 from parley.settings import Settings
@@ -75,6 +76,7 @@ class TwinActor:
         """Hold nothing of this person any more; calls that are under way end by themselves."""
         if resident := self._residents.get(person):
             self._evict(person, resident)
+        clear_memos()
 
     async def awake(self) -> int:
         """How many twins are."""

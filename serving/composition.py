@@ -31,6 +31,7 @@ from memory.model_ledger import ModelLedger
 from memory.postgres import Postgres
 from memory.streams import Streams
 from parley.errors import Fenced
+from parley.language.memos import sweep_memos
 from parley.llm.metered import MeteredModel
 from parley.llm.openai_model import OpenAIModel
 from parley.log import configure
@@ -108,6 +109,7 @@ async def open_adapters(settings: Settings, connections: int | None = None) -> A
     """
     configure(settings)
     start_tracing(settings)
+    sweep_memos()
     stores, clock = settings.stores, settings.clock
     postgres = await Postgres(postgres_source(settings), connections=connections or stores.connections).open()
     redis = stores.redis_url or partial(embedded_falkordb.start_or_join, graph_folder(settings))
