@@ -143,15 +143,7 @@ class _Reader:
             self.head = []
         if (post := self.authors.posted(block)) is not None:
             self.days.posted(post)
-        elif self.days.take(block, line, lists_times=self._lists_times()):
-            return
-        elif block.kind is BlockKind.HEADING or self._is_title(block, line) or self._is_caption(block, line):
-            if self.section.level < UNDER:
-                self.outer = self.section
-            self.section = _Section(line, block.level)
-            if self.authors.heading(block, line):
-                self._keep(block.start, block.end)
-            self.before = line
+        if not self.authors.heads_post(block) and self._heads(block, line):
             return
         if block.kind is BlockKind.ITEM and UNDER + block.level <= self.section.level:
             self.section = self.outer  # the next item after one that had a list of its own
@@ -160,6 +152,19 @@ class _Reader:
             self._keep(block.line if block.kind is BlockKind.ITEM and start == block.start else start, block.end)
             yield from self._own(block.kind, start > block.start, Passage(self.flat, start, block.end, block.line))
         self.before = line[-200:]
+
+    def _heads(self, block: Block, line: str) -> bool:
+        """Take a date or a heading. True when the block is nothing else."""
+        if self.days.take(block, line, lists_times=self._lists_times()):
+            return True
+        if not (block.kind is BlockKind.HEADING or self._is_title(block, line) or self._is_caption(block, line)):
+            return False
+        if self.section.level < UNDER:
+            self.outer = self.section
+        self.section, self.before = _Section(line, block.level), line
+        if self.authors.heading(block, line):
+            self._keep(block.start, block.end)
+        return True
 
     def _keep(self, start: int, end: int) -> None:
         self.own.append(Own(start=start, end=end, valid_from=self.dated[0], dated_by=self.dated[1]))

@@ -12,6 +12,10 @@ from typing import NamedTuple
 from parley.language.temporal.written_dates import WEEKDAY, WRITTEN, is_weekday
 
 _LINE = re.compile(r"^[^\n]{4,130}$", re.MULTILINE)
+_STACKED = re.compile(
+    r"(?:\A|(?<=\n\n)|(?<=[-=_]{3}\n))[^\n]{2,50}(?:\n[^\n]{1,50}){1,3}?(?<=\d{4}|\d:\d\d| ago)$", re.M
+)
+"""A name, and below it in short lines who that is and when they wrote."""
 _DAY = re.compile(rf"\b{WEEKDAY}(?=0)", re.IGNORECASE)
 _SERVED = re.compile(r"\d:\d\d|#\d|\d ?\w+\.? ago\b|\bvor \d|\b(?:post(?:s|ed)|beitr\w+|wrote|schrieb)\b|\bu/", re.I)
 """What a program writes above a post, and hardly anybody above the entry of a diary."""
@@ -39,25 +43,38 @@ class _Head(NamedTuple):
 
 def posts(text: str, is_owner: Callable[[str], bool], is_called: Callable[[str], bool]) -> list[Post]:
     """In order; none where the owner has none. `is_called`: whether people bear such a name."""
-    heads = list(_heads(text))
+    found = (_of_owners_form(list(_heads(text, lines)), is_owner, is_called) for lines in (_LINE, _STACKED))
+    return next(filter(None, found), [])
+
+
+def _of_owners_form(
+    heads: list[_Head], is_owner: Callable[[str], bool], is_called: Callable[[str], bool]
+) -> list[Post]:
     often = Counter(head.name for head in heads)
     owners = set(filter(is_owner, often))
     forms = Counter(head.form for head in heads if head.name in owners)
+    replies = next((head.name for head in heads if head.form in forms), None) not in owners
 
     def is_somebody(head: _Head) -> bool:
         """Below "Ana Sousa, 3 May" at the top of a diary, "Lisbon, 4 May" is nobody."""
         marked = _SERVED.search(head.line[0]) or head.line[0].rstrip().endswith(":") or re.search(r"[\d_]", head.name)
-        return bool(marked) or forms[head.form] > 1 or often[head.name] > 1 or is_called(head.name)
+        return (
+            bool(marked)
+            or (replies and len(heads) > 2)
+            or forms[head.form] > 1
+            or often[head.name] > 1
+            or is_called(head.name)
+        )
 
     found = [head for head in heads if head.form in forms and (head.name in owners or is_somebody(head))]
     return [Post(*head.line.span(), head.name in owners) for head in found] if len(found) > 1 else []
 
 
-def _heads(text: str) -> Iterator[_Head]:
-    for line in _LINE.finditer(text):
+def _heads(text: str, lines: re.Pattern[str]) -> Iterator[_Head]:
+    for line in lines.finditer(text):
         if not re.search(r"\d", line[0]):
             continue
-        bare, dates = WRITTEN.subn("0", line[0].strip())
+        bare, dates = WRITTEN.subn("0", line[0].strip().replace("\n", " | "))
         head = _HEAD.match(_DAY.sub("", bare)) if dates or _SERVED.search(bare) else None
         if head is None or is_weekday(head["name"]) or _PROSE.search(head["rest"]):
             continue

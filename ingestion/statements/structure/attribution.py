@@ -117,7 +117,7 @@ class Authors:
         first, self._first = self._first, False
         if self._gives_orders(block, flat):
             return block.start, False
-        if block.start < self._head_end:
+        if self.heads_post(block):
             rest = flat[self._head_end : block.end].lstrip()
             return block.end - len(rest), bool(rest) and self._owned
         if self._changes_mail(block, self._text[block.start : block.end].replace("’", "'")):
@@ -178,6 +178,9 @@ class Authors:
             post = self._posts.popleft()
             self._mail, self._turn, self._section, self._head_end = post.own, True, True, post.end
         return post
+
+    def heads_post(self, block: Block) -> bool:
+        return block.start < self._head_end
 
     def _is_head(self, block: Block) -> bool:
         """Whether the lines around it are a mail's head too: "From: Lisbon" in a form is none."""

@@ -1,0 +1,107 @@
+"""Whose each passage of a file is, and of which day."""
+
+import pytest
+
+from ingestion.events.drafts import Upload
+from ingestion.events.items import Items
+from ingestion.events.normalise import document_drafts
+from ingestion.events.shared_context import shared_drafts
+from ingestion.sources import read
+from ingestion.statements.reader import Speaker, own_words
+from parley.records import Draft
+from tests.unit.sources.readings import NOW, four_letter_pieces, intake
+
+ANA = Speaker(uid="ana", name="Ana Sousa", aliases=("ana_s",))
+UPLOAD = Upload(person=ANA, sha256="ab" * 32, name="file", size=1, uploaded_at=NOW)
+FILLER = "The garden lies behind the old station and is open on most days of the week. " * 4
+
+
+def drafts(name: str, text: str) -> list[Draft]:
+    reading = read(name, text.encode(), intake().model_copy(update={"timezone": "Europe/Berlin", "names": (ANA.name,)}))
+    items = Items(reading, UPLOAD, four_letter_pieces)
+    versions = [items.version(item, ()) for item in reading.items]
+    return [*document_drafts(reading, UPLOAD, four_letter_pieces), *(each.drafts[0] for each in versions)]
+
+
+def of(words: str, found: list[Draft]) -> tuple[bool, str]:
+    """Whether the passage with these words is Ana's own, and its day."""
+    [(draft, passage)] = [(a, b) for a in found for b in a.payload.get("passages", ()) if words in b["text"]]
+    return passage["own"], passage.get("at", draft.occurred_at.isoformat())[:10]
+
+
+@pytest.mark.parametrize(
+    "head",
+    [
+        "{who}, {day} March 2025",
+        "#{day} · {who} · {day} March 2025, 14:02",
+        "Posted by {who} on Tue {day} Mar 2025 at 9:15 pm",
+        "**{who}** (Senior Member) wrote on 2025-03-0{day}:",
+        "--- {who} | Joined: May 2019 | Posts: 412 | {day} March 2025, 14:02 ---",
+        "by {who} » Mar {day}, 2025 2:02 pm",
+        "### {who} — {day} March 2025 14:02",
+        "[0{day}.03.2025 14:02] {who} schrieb:",
+        "{who}\nMember, 412 posts\nPosted {day} March 2025",
+    ],
+)
+def test_each_post_of_a_thread_is_its_posters_and_of_its_day(head: str) -> None:
+    said = [("Mudlark", "I love gravel."), ("ana_s", "well, I ride on tarmac."), ("spokes", "I hate hills.")]
+    posts = (f"{head.format(who=who, day=day)}\n{text}" for day, (who, text) in enumerate(said, 1))
+    found = drafts("thread.txt", "\n\n".join(["Which tyres?", *posts]))
+    told = [of(word, found) for word in ("gravel", "tarmac", "hills")]
+    assert told == [(False, "2025-03-01"), (True, "2025-03-02"), (False, "2025-03-03")]
+
+
+@pytest.mark.parametrize(
+    "diary",
+    [
+        "Ana Sousa, 3 May 2024\nIt rained.\n\nLisbon, 9 June 2025\nSunny at last.",
+        "**3. Mai 2024.** It rained.\n\n**9. Juni 2025.** Sunny at last.",
+        "2024\nFRI 3 MAY    It rained.\n\n2025\nMON 9 JUN    Sunny at last.",
+        "Memo 41, 3 May 2024, 1 min\nIt rained.\n\nMemo 42, 9 June 2025, 2 min\nSunny at last.",
+    ],
+)
+def test_each_entry_of_a_diary_is_of_its_own_day_also_for_a_project(diary: str) -> None:
+    found = drafts("diary.md", diary)
+    assert [of("rained", found), of("Sunny", found)] == [(True, "2024-05-03"), (True, "2025-06-09")]
+    assert shared_drafts("trip", "ana", found)[-1].occurred_at.year == 2025
+
+
+def page(head: str, body: str, foot: str = "") -> str:
+    return (
+        f"<html><head>{head}</head><body><article>{body}<p>{FILLER}</p></article><footer>{foot}</footer></body></html>"
+    )
+
+
+@pytest.mark.parametrize(
+    ("title", "foot", "own"), [("Ana's garden", "", True), ("Garden", "© 2025 Ana Sousa", True), ("Garden", "", False)]
+)
+def test_an_uploaded_page_is_ones_own_where_it_says_so(title: str, foot: str, own: bool) -> None:
+    assert of("dahlias", drafts("a.html", page(f"<title>{title}</title>", "<p>I love dahlias.</p>", foot)))[0] is own
+
+
+def test_of_a_portrait_by_somebody_else_only_what_tells_of_the_owner_is_read() -> None:
+    body = "<p>I love golf, unlike Ana.</p><p>Ana Sousa grows dahlias.</p><p>She hates slugs.</p>"
+    reading = read("a.html", page('<meta name="author" content="Tom Reed">', body).encode(), intake())
+    [item] = reading.items
+    said = Items(reading, UPLOAD, four_letter_pieces).said(item)
+    assert said is not None
+    told = [item.text[each.start : each.end] for each in own_words(item.text, ANA, said)]
+    assert told == ["Ana Sousa grows dahlias.", "She hates slugs."]
+
+
+def test_a_plan_that_one_only_received_is_not_ones_own() -> None:
+    found = drafts("plan.md", "# Plan\n\nShared with: Ben, Ana\n\nI want trains.\n\n- Ana needs a lift.\n")
+    assert (of("trains", found)[0], of("lift", found)[0]) == (False, True)
+
+
+def test_a_calendar_is_ones_own_in_ones_own_time_but_for_invitations_and_its_notes_are_not_shared() -> None:
+    events = (
+        "UID:1\nSUMMARY:Party\nORGANIZER:mailto:tom@example.org",
+        "UID:2\nSUMMARY:Choir\nRRULE:FREQ=WEEKLY;COUNT=2\nDESCRIPTION:Bring the Brahms.",
+    )
+    body = "".join(f"BEGIN:VEVENT\n{each}\nDTSTART:20260612T170000Z\nDURATION:PT1H\nEND:VEVENT\n" for each in events)
+    found = drafts("home.ics", f"BEGIN:VCALENDAR\n{body}END:VCALENDAR\n")
+    choir = "Choir: 2026-06-12 19:00 Europe/Berlin, repeats weekly on Friday, 2 times"
+    assert [of(each, found)[0] for each in (choir, "Party", "Brahms")] == [True, False, True]
+    shared = str([each.payload for each in shared_drafts("trip", "ana", found)])
+    assert "Choir" in shared and "Brahms" not in shared
