@@ -19,6 +19,7 @@ _STACKED = re.compile(
 _DAY = re.compile(rf"\b{WEEKDAY}(?=0)", re.IGNORECASE)
 _SERVED = re.compile(r"\d:\d\d|#\d|\d ?\w+\.? ago\b|\bvor \d|\b(?:post(?:s|ed)|beitr\w+|wrote|schrieb)\b|\bu/", re.I)
 """What a program writes above a post, and hardly anybody above the entry of a diary."""
+_FORUM = re.compile(r"^\W*(?:posted by|by .* »|u/)|^#\d+\W.*\d:\d\d|\b(?:posts|beiträge): \d|\d posts\b", re.I)
 _HEAD = re.compile(
     r"(?P<lead>(?:[\W\d]|(?i:post(?:ed)?|reply|comment|by|from|on|at|[ap]m|user|author|beitrag|antwort|von)\b|u/)*+)"
     r"(?P<name>[^\W\d][\w.'-]{1,29}+(?: [A-ZÄÖÜ][\w.'-]{0,20}+){0,2})\**(?: ?[(\[][^\d)\]]{1,30}[)\]])?"
@@ -42,17 +43,25 @@ class _Head(NamedTuple):
 
 
 def posts(text: str, is_owner: Callable[[str], bool], is_called: Callable[[str], bool]) -> list[Post]:
-    """In order; none where the owner has none. `is_called`: whether people bear such a name."""
-    found = (_of_owners_form(list(_heads(text, lines)), is_owner, is_called) for lines in (_LINE, _STACKED))
+    """In order; none where the owner has none, unless it is plainly a thread. `is_called`: people bear such a name."""
+    found = (_of_one_form(list(_heads(text, lines)), is_owner, is_called) for lines in (_LINE, _STACKED))
     return next(filter(None, found), [])
 
 
-def _of_owners_form(
-    heads: list[_Head], is_owner: Callable[[str], bool], is_called: Callable[[str], bool]
-) -> list[Post]:
+def is_thread(text: str) -> bool:
+    """Whether several people's posts are headed as only a forum heads them."""
+    return bool(_of_a_forum(list(_heads(text, _LINE))))
+
+
+def _of_a_forum(heads: list[_Head]) -> list[tuple[str, str]]:
+    posters = Counter(form for form, _ in {(head.form, head.name) for head in heads if _FORUM.search(head.line[0])})
+    return [head.form for head in heads if posters[head.form] > 1]
+
+
+def _of_one_form(heads: list[_Head], is_owner: Callable[[str], bool], is_called: Callable[[str], bool]) -> list[Post]:
     often = Counter(head.name for head in heads)
     owners = set(filter(is_owner, often))
-    forms = Counter(head.form for head in heads if head.name in owners)
+    forms = Counter(head.form for head in heads if head.name in owners) or Counter(_of_a_forum(heads))
     replies = next((head.name for head in heads if head.form in forms), None) not in owners
 
     def is_somebody(head: _Head) -> bool:

@@ -79,7 +79,7 @@ def test_a_series_is_told_in_its_own_rhythm(interval: str, told: str) -> None:
 def test_an_events_span_points_at_its_line_in_the_readable_text() -> None:
     reading = busy("SUMMARY:Jantar à beira-mar\nDTSTART:20260610T100000Z\nDTEND:20260610T110000Z")
     start, end = reading.events[0].span
-    assert reading.text.encode()[start:end].decode().startswith("Jantar à beira-mar: 2026-06-10 10:00")
+    assert reading.text.encode()[start:end].decode().startswith("Jantar à beira-mar: 2026-06-10 11:00 Europe/Lisbon")
 
 
 def test_an_event_that_repeats_every_second_is_refused() -> None:

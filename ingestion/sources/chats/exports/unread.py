@@ -11,6 +11,7 @@ from pathlib import PurePosixPath
 from ingestion.sources.documents.markup import is_html
 from ingestion.sources.documents.text import MARKDOWN, PLAIN, UTF16
 from ingestion.sources.reading import Intake, Reading, Refused
+from ingestion.statements.provenance.posts import is_thread
 from ingestion.statements.structure.attribution import HEADER
 
 _LOOKED_AT = 65_536
@@ -84,7 +85,7 @@ class UnreadText(UnreadPage):
     def recognises(self, name: str, data: bytes) -> bool:
         suffix = PurePosixPath(name.replace("\\", "/")).suffix.lower()
         called = suffix in PLAIN and CALLED.search(name.replace("\\", "/")) is not None
-        return called or (suffix in MARKDOWN | PLAIN and looks_like_a_chat(_head(data)))
+        return called or (suffix in MARKDOWN | PLAIN and looks_like_a_chat(_head(data)) and not is_thread(_head(data)))
 
 
 def looks_like_a_chat(text: str) -> bool:
