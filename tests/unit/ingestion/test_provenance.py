@@ -38,8 +38,8 @@ def of(words: str, found: list[Draft]) -> tuple[bool, str]:
         "**{who}** (Senior Member) wrote on 2025-03-0{day}:",
         "--- {who} | Joined: May 2019 | Posts: 412 | {day} March 2025, 14:02 ---",
         "by {who} » Mar {day}, 2025 2:02 pm",
-        "### {who} — {day} March 2025 14:02",
-        "[0{day}.03.2025 14:02] {who} schrieb:",
+        "### {who} — {day} March 2025",
+        "[0{day}.03.2025] {who} schrieb:",
         "{who}\nMember, 412 posts\nPosted {day} March 2025",
     ],
 )
@@ -57,6 +57,7 @@ def test_each_post_of_a_thread_is_its_posters_and_of_its_day(head: str) -> None:
         "Ana Sousa, 3 May 2024\nIt rained.\n\nLisbon, 9 June 2025\nSunny at last.",
         "**3. Mai 2024.** It rained.\n\n**9. Juni 2025.** Sunny at last.",
         "2024\nFRI 3 MAY    It rained.\n\n2025\nMON 9 JUN    Sunny at last.",
+        "3 maggio 2024\nIt rained.\n\n**lundi 9 juin 2025**\nSunny at last.",
         "Memo 41, 3 May 2024, 1 min\nIt rained.\n\nMemo 42, 9 June 2025, 2 min\nSunny at last.",
     ],
 )

@@ -3,15 +3,13 @@
 import re
 from collections.abc import Sequence
 from datetime import date, datetime
-from functools import lru_cache
 from zoneinfo import ZoneInfo
-
-from babel import Locale
 
 from ingestion.sources.chats.conversations import local_moment, written_moment
 from ingestion.sources.chats.day_periods import hour_of_day, letters_of
 from ingestion.sources.chats.timestamps import DATE, TIME, Order, day_of, numbers_of, order_of, zone_hint
 from ingestion.sources.reading import Intake
+from parley.language.temporal.month_names import month_called
 
 _TIME = rf"(?P<before>[^\d\n:]{{1,24}}){TIME}(?P<after>[^\d\n]{{0,16}})"
 NUMBERS = re.compile(DATE + _TIME)
@@ -20,7 +18,6 @@ NAMED = re.compile(
     rf"(?:[^\W\d_]{{2,14}},?\s)?(?:(?P<first>\d{{1,2}}){_GAP})?(?P<month>[^\W\d_]{{3,14}}){_GAP}"
     rf"(?:(?P<second_day>\d{{1,2}}){_GAP})?(?P<year>\d{{4}}|\d{{2}}){_TIME}"
 )
-LANGUAGES = "en de es fr pt it nl pl ru uk tr sv da nb fi cs sk hu ro hr sl el bg ca id ms lt lv et he ar hi"
 
 
 def moments(written: Sequence[str], intake: Intake) -> list[datetime | None]:
@@ -56,14 +53,3 @@ def _moment(found: re.Match[str], day: date | None, zone: ZoneInfo) -> datetime 
     if day is None or hour > 23 or minute > 59 or second > 59:
         return None
     return local_moment(datetime(day.year, day.month, day.day, hour, minute, second), zone)  # noqa: DTZ001
-
-
-@lru_cache(maxsize=64)
-def month_called(name: str) -> int | None:
-    """The month's number, by its whole or short name in small letters; the languages are looked through one by one."""
-    for language in LANGUAGES.split():
-        for width in ("wide", "abbreviated"):
-            for number, called in Locale(language).months["format"][width].items():
-                if called.casefold().rstrip(".") == name:
-                    return number
-    return None
