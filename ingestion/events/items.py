@@ -18,6 +18,7 @@ from ingestion.events.drafts import Upload, busy_payload, draft_of, preference_p
 from ingestion.events.versions import Rank, Version, revision_of
 from ingestion.sources import CalendarEvent, Item, Reading, Refused
 from ingestion.sources.chats.conversations import names_of as called_in
+from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.privacy import opens_with_asking, private_spans
 from ingestion.statements.provenance import hearsay
 from ingestion.statements.reader import Said, Statement
@@ -46,7 +47,7 @@ def own_authors(reading: Reading, about: Upload) -> frozenset[str]:
     addresses = [alias for alias in person.aliases if reading.source == "mail" and "@" in _called(alias)]
     if exact := _bearers(authors, addresses or (person.name, *person.aliases)):
         return exact
-    first = frozenset[str]() if addresses else _named(authors, person.names)
+    first = frozenset[str]() if addresses else _named(authors, _variants(person)) or _named(authors, person.names)
     several = len({_spelled(author) for author in first}) > 1
     if first and not several:
         return first
@@ -62,6 +63,13 @@ def own_authors(reading: Reading, about: Upload) -> frozenset[str]:
         f"{called} {person.name}. It names: {told}.",
         f"If one is {person.name}, add that name to their aliases (PUT /people/{person.uid}) and drive it again.",
     )
+
+
+def _variants(person: Speaker) -> list[str]:
+    """Their surname with any of their given names, as address books have it: "Pip Tranter", "Tranter, Philippa"."""
+    *given, surname = person.name.split() or [""]
+    forms = ("{0} {1}", "{1}, {0}", "{1} {0}", "{0} {1[0]}", "{0} {1[0]}.", "Dr {0} {1}", "Dr. {0} {1}")
+    return [form.format(name, surname) for name in person.names if given for form in forms]
 
 
 def _named(authors: Iterable[str], names: Iterable[str]) -> frozenset[str]:

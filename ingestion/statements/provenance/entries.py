@@ -8,7 +8,7 @@ from ingestion.statements.provenance.posts import Post
 from ingestion.statements.statement import Said
 from parley.language.locale import MONTHS
 from parley.language.sentences import Block, BlockKind
-from parley.language.temporal.month_names import month_called
+from parley.language.temporal.month_names import month_in
 from parley.language.temporal.written_dates import BRANDED, Moment, at_midnight, dates_in, entry_head, leading_date
 from parley.preferences import DatedBy
 
@@ -96,7 +96,7 @@ def _foreign(line: str) -> date | None:
     """Of a line that is a date in a neighbour's language: "15 settembre 2025", "un mardi, octobre 2023"."""
     found = _FOREIGN.fullmatch(line.strip(" *#.:;"))
     month = (
-        month_called(found["month"].casefold(), "es fr it pt nl")
+        month_in(found["month"].casefold(), "es fr it pt nl")
         if found and found["month"].lower() not in MONTHS
         else None
     )

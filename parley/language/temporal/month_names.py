@@ -8,7 +8,7 @@ LANGUAGES = "en de es fr pt it nl pl ru uk tr sv da nb fi cs sk hu ro hr sl el b
 
 
 @lru_cache(maxsize=64)
-def month_called(name: str, languages: str = LANGUAGES) -> int | None:
+def month_in(name: str, languages: str = LANGUAGES) -> int | None:
     """The month's number, by its whole or short name in small letters; the languages are looked through one by one."""
     for language in languages.split():
         for width in ("wide", "abbreviated"):

@@ -162,7 +162,7 @@ async def test_a_question_about_somebody_else_is_answered_from_what_they_shared(
     await village.upload("ana", "ana.txt", "I love grilled sardines.")
     await village.upload("ben", "ben.txt", "I love chess.", shared=False)
     assert await village.talk("ben", "What does Ana love?", "Do I like chess?", "Do I like opera?") == [
-        'ana wrote: "I love grilled sardines."',
+        'Ana wrote: "I love grilled sardines."',
         "Yes: I love chess.",
         DONT_KNOW,
     ]

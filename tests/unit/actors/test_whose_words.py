@@ -148,7 +148,7 @@ async def test_the_speakers_own_twin_says_it_and_others_tell_it_as_theirs() -> N
     village = Village(dict(NAMES))
     await shared_file(village)
     assert (await village.ask("otto", "Where do you live?", "m1", "pia")).startswith(LIVES)
-    assert f'otto wrote: "{LIVES}' in await village.ask("nora", "Who lives in Porto?", "m1", "pia")
+    assert f'Otto wrote: "{LIVES}' in await village.ask("nora", "Who lives in Porto?", "m1", "pia")
 
 
 # --- what was stored before anybody was asked whose words it holds

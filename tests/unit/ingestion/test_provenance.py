@@ -11,7 +11,7 @@ from ingestion.statements.reader import Speaker, own_words
 from parley.records import Draft
 from tests.unit.sources.readings import NOW, four_letter_pieces, intake
 
-ANA = Speaker(uid="ana", name="Ana Sousa", aliases=("ana_s",))
+ANA = Speaker(uid="ana", name="Ana Sousa", aliases=("ana_s", "Nita"))
 UPLOAD = Upload(person=ANA, sha256="ab" * 32, name="file", size=1, uploaded_at=NOW)
 FILLER = "The garden lies behind the old station and is open on most days of the week. " * 4
 
@@ -106,3 +106,9 @@ def test_a_calendar_is_ones_own_in_ones_own_time_but_for_invitations_and_its_not
     assert [of(each, found)[0] for each in (choir, "Party", "Brahms")] == [True, False, True]
     shared = str([each.payload for each in shared_drafts("trip", "ana", found)])
     assert "Choir" in shared and "Brahms" not in shared
+
+
+@pytest.mark.parametrize(("sender", "own"), [("Nita Sousa", True), ('"Sousa, Ana"', True), ("Rui Sousa", False)])
+def test_a_mail_is_ones_own_under_any_form_of_ones_name(sender: str, own: bool) -> None:
+    mail = f"From: {sender} <a@example.org>\nTo: b@example.org\nSubject: Hi\nDate: 8 Mar 2026 16:22\n\nI love jazz."
+    assert of("jazz", drafts("a.eml", mail))[0] is own

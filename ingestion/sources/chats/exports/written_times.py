@@ -9,7 +9,7 @@ from ingestion.sources.chats.conversations import local_moment, written_moment
 from ingestion.sources.chats.day_periods import hour_of_day, letters_of
 from ingestion.sources.chats.timestamps import DATE, TIME, Order, day_of, numbers_of, order_of, zone_hint
 from ingestion.sources.reading import Intake
-from parley.language.temporal.month_names import month_called
+from parley.language.temporal.month_names import month_in
 
 _TIME = rf"(?P<before>[^\d\n:]{{1,24}}){TIME}(?P<after>[^\d\n]{{0,16}})"
 NUMBERS = re.compile(DATE + _TIME)
@@ -40,7 +40,7 @@ def _named(text: str, zone: ZoneInfo) -> datetime | None:
     found = NAMED.fullmatch(plain)
     if found is None:
         return written_moment(plain, zone)
-    month, day = month_called(found["month"].casefold()), found["first"] or found["second_day"]
+    month, day = month_in(found["month"].casefold()), found["first"] or found["second_day"]
     if month is None or day is None:
         return None
     year = int(found["year"])
