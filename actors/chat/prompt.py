@@ -16,6 +16,7 @@ from actors.matching.availability import zone_of
 from parley.language.quotation import unquoted
 from parley.language.words import words
 from parley.ports import ChatMessage
+from parley.preferences import KnownPreference, PreferenceCard
 from parley.records import Evidence, Span, Value
 
 
@@ -151,6 +152,15 @@ def _since(evidence: Evidence, asked: Asked) -> str:
     return at.astimezone(zone_of(asked.card.timezone)).date().isoformat()
 
 
+def _is_over(known: KnownPreference, card: PreferenceCard) -> bool:
+    """Not the words that tell of an end; nor a taste or a price limit beside a later one that leans the same way."""
+    said = known.preference
+    if said.valid_until == said.valid_from or not is_overtaken(known, card):
+        return False
+    holding = {(each.preference.slot, each.preference.polarity) for each in card.current}
+    return ":" in said.slot or (said.slot, said.polarity) not in holding
+
+
 def _fenced(evidence: Evidence, asked: Asked) -> str:
     """One line of JSON: nothing in a quote can end the fence or look like a rule."""
     card, showing = asked.card, asked.showing or Showing()
@@ -169,8 +179,7 @@ def _fenced(evidence: Evidence, asked: Asked) -> str:
     told["text"] = evidence.quote
     if evidence.id in showing.private or any(known.preference.private for known in marked):
         told["private"] = True
-    ended = (known for known in marked if known.preference.valid_until != known.preference.valid_from)
-    if overtaken := [known.preference.quote for known in ended if is_overtaken(known, card)]:
+    if overtaken := [known.preference.quote for known in marked if _is_over(known, card)]:
         told["overtaken"] = list(dict.fromkeys(overtaken))
     if not evidence.source_file and (old := [text for at, text in asked.replaced if at == evidence.valid_from]):
         told["replaced"] = list(dict.fromkeys(old))

@@ -61,12 +61,19 @@ def _places(passage: Sequence[Piece], quote: str) -> Iterator[Place]:
             all_of, (start, end) = piece.sentences, found.span()
             first = bisect_right(all_of, start, key=lambda span: span[1])
             last = max(first + 1, bisect_left(all_of, end, key=lambda span: span[0]))
-            spans = [
-                (max(left, start - _REACH), min(right, end + _REACH)) if right - left > _RUN_ON else (left, right)
-                for left, right in all_of[first:last] or [(start, end)]
-            ]
+            spans = [_bearing(span, found) for span in all_of[first:last] or [(start, end)]]
             before = all_of[first - 1] if first else (start, start)
             yield Place(piece, start, end, spans, before, all_of[last] if last < len(all_of) else (end, end))
+
+
+def _bearing(sentence: tuple[int, int], quote: re.Match[str]) -> tuple[int, int]:
+    """What of a sentence bears on a quote. "No." may be short for number, so a sentence is taken to run on after it."""
+    (left, right), (start, end) = sentence, quote.span()
+    if right - left > _RUN_ON:
+        left, right = max(left, start - _REACH), min(right, end + _REACH // 2)
+    if quote.string[left:start].rstrip().lower().endswith("no."):
+        left = start
+    return left, min(right, end) if quote[0].endswith(".") else right
 
 
 def evidence_start(place: Place, told: ToldStatement) -> int:

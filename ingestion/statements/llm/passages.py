@@ -73,7 +73,7 @@ def passages(pages: Sequence[Page]) -> list[list[Piece]]:
         for piece in (each for own in own_words(page.text, page.person, page.said) for each in _pieces(page, own)):
             last = found[-1][-1] if found else None
             joins = last is not None and (last.page is page or (page.said.turn and last.day == piece.day))
-            size += piece.end - piece.start + 1 + len(_before(piece, last)) // 2
+            size += piece.end - piece.start + 1 + (len(_before(piece, last)) // 2 if joins else 0)
             if not joins or size > PASSAGE:
                 found.append([])
                 size = piece.end - piece.start
@@ -114,11 +114,11 @@ def shown(passage: Sequence[Piece]) -> str:
 
 
 def _before(piece: Piece, last: Piece | None) -> str:
-    """Far into a text, with its title. Without bare dates, and nothing that comes with orders to a machine."""
+    """Before a passage the last one, and the title. No bare dates, and nothing that comes with orders to a machine."""
     text, said = piece.page.text, piece.page.said
     since = last.end if last and last.page is piece.page else 0
     end = piece.start if piece.start > piece.own.start else max(since, text.rfind("\n", since, piece.start))
-    start = max(since, end - BEFORE)
+    start = max(since, end - (BEFORE if last else PASSAGE))
     lines = text[start:end].splitlines()
     if not since:
         title = text[: max(0, text.find("\n", 0, min(start, _TITLE)))]

@@ -1,5 +1,6 @@
 """What a language model is asked about a passage, the shape of its answer, and what is noted of that (pure)."""
 
+import re
 from dataclasses import replace
 from datetime import date
 from typing import Literal
@@ -59,6 +60,8 @@ from the first to the last, and `ranked` is its place, from 1.
 `private`: only what {name} asks to keep quiet or plainly hides. `private_about`: where the quote tells of {name}'s \
 own health, money, beliefs or trouble with the law, hidden or not. What a host must know is neither by itself: an \
 allergy, a diet, a price limit.
+One weekday a statement. What replaces something earlier, also in <before>, gives two: the old one ended, and the new.
+A pursuit that somebody is both good at and fond of is a skill and a like.
 An empty list is a good answer."""
 
 
@@ -91,8 +94,12 @@ def _named(told: ToldStatement, quote: str, over: str | None) -> list[Noted]:
     if told.kind in ("available", "unavailable"):
         return plain or written
     certain = [each for each in written if each.slot.startswith(("allergy:", "diet:")) or "budget" in each.slot]
-    if len(plain) == 1 and "budget" not in plain[0].slot:
-        plain = [replace(plain[0], object=f"{plain[0].object} ({told.object})"[:300])]
+    if any("budget" in each.slot for each in plain):  # the English may know what it is for: "a night"
+        amounts = {tuple(re.findall(r"\d+", each.object)) for each in (*certain, *plain)}
+        return plain if len(amounts) == 1 else certain
+    theirs = [told.object] if len(plain) == 1 else [each.object for each in written]
+    if len(theirs) == len(plain):
+        plain = [replace(a, object=f"{a.object} ({b})"[:300]) for a, b in zip(plain, theirs, strict=True)]
     return [*certain, *plain] or written
 
 
