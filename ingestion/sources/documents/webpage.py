@@ -22,7 +22,8 @@ _INLINE = ("b", "strong", "i", "em", "u", "mark", "small")
 _ESCAPED = re.compile(r"\\([*_`~\[\]<|])|(?m:^([ >\d]{0,12})\\(?=[#>+.)-]))")
 _LETTER = re.compile(r"[^\W\d_]")
 _AROUND = "//nav | //footer | //dialog | //*[@role='navigation' or @role='contentinfo' or @role='dialog']"
-_IMPRINT = "(//footer | //address)[not(ancestor::blockquote)]//text()"
+_MAIN = "//article | //main | //*[@role='main' or contains(@id, 'content') or contains(@class, 'content')]"
+_IMPRINT = "(//title | //footer | //address)[not(ancestor::blockquote)]//text()"
 _MARKS = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 
 # What these warn about is a page's small flaw, and not our log's business.
@@ -118,12 +119,24 @@ def _marked(tree: Any) -> None:
     etree.strip_tags(tree, "q")
 
 
+def _framed(tree: Any) -> None:
+    """Of a hand-written page that marks no main part trafilatura keeps paragraphs only: no headings, no lists."""
+    holder = tree.find("body")
+    if holder is None or tree.xpath(_MAIN) or not holder.xpath("(. | * | */*)[h1 | h2 | h3]"):
+        return
+    article = holder.makeelement("article", {})
+    article.text, holder.text = holder.text, None
+    article.extend(list(holder))
+    holder.append(article)
+
+
 def _extracted(name: str, tree: Any, intake: Intake) -> Any:
     """The library's Document. Whatever it stumbles over in a damaged page is a reason to refuse the page."""
     count = sum(1 for _ in tree.iter())
     if count > _MOST_ELEMENTS:
         raise Refused("too_large", f"{name!r} has more than {_MOST_ELEMENTS:,} elements.", "Save its text instead.")
     _marked(tree)
+    _framed(tree)
     try:
         found = bare_extraction(
             tree,
@@ -157,7 +170,7 @@ def _untitled(text: str, title: str) -> str:
 
 
 def _holder(imprint: str, names: tuple[str, ...]) -> str:
-    """The person, where the page's foot says that it is theirs: "© 2026 Ana Sousa"."""
+    """The person, where the page's title or foot says that it is theirs: "Ana's garden", "© 2026 Ana Sousa"."""
     return next((name for name in names if re.search(rf"(?:©|\(c\)|Copyright)[\W\d]*{re.escape(name)}\b", imprint)), "")
 
 

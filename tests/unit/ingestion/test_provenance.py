@@ -112,3 +112,8 @@ def test_a_calendar_is_ones_own_in_ones_own_time_but_for_invitations_and_its_not
 def test_a_mail_is_ones_own_under_any_form_of_ones_name(sender: str, own: bool) -> None:
     mail = f"From: {sender} <a@example.org>\nTo: b@example.org\nSubject: Hi\nDate: 8 Mar 2026 16:22\n\nI love jazz."
     assert of("jazz", drafts("a.eml", mail))[0] is own
+
+
+def test_a_hand_written_page_keeps_its_headings_and_lists() -> None:
+    html = f"<html><body><h1>Home</h1><p>{FILLER}</p><h2>Never again</h2><ul><li>camping</li></ul></body></html>"
+    assert read("a.html", html.encode(), intake()).text.split()[-4:] == ["Never", "again", "-", "camping"]
