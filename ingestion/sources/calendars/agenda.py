@@ -76,7 +76,7 @@ def _repeats(rule: Any, start: str) -> str:
     """ "repeats weekly on Monday and Friday", "repeats every 2 months until 2026-09-29"."""
     rhythm, interval = str(rule["FREQ"][0]).lower(), int((rule.get("INTERVAL") or [1])[0])
     told = f"repeats every {interval} {_UNITS[rhythm]}s" if interval > 1 and rhythm in _UNITS else f"repeats {rhythm}"
-    days = [_WEEKDAYS.get(day, day) for day in rule.get("BYDAY", ())]
+    days = [_WEEKDAYS.get(day, str(day)) for day in rule.get("BYDAY", ())]
     if rhythm == "weekly" and not days:
         with suppress(ValueError):  # an event without a start
             days = [f"{date.fromisoformat(start[:10]):%A}"]

@@ -171,7 +171,11 @@ def _untitled(text: str, title: str) -> str:
 
 def _holder(imprint: str, names: tuple[str, ...]) -> str:
     """The person, where the page's title or foot says that it is theirs: "Ana's garden", "© 2026 Ana Sousa"."""
-    return next((name for name in names if re.search(rf"(?:©|\(c\)|Copyright)[\W\d]*{re.escape(name)}\b", imprint)), "")
+    for name in filter(str.split, names):
+        whole, given = re.escape(name), re.escape(name.split()[0])
+        if re.search(rf"(?:©|\(c\)|Copyright)[\W\d]*{whole}\b|^{given}['\u2019]s ", imprint):
+            return name
+    return ""
 
 
 def _updated(imprint: str, today: date) -> Moment | None:

@@ -45,7 +45,7 @@ class _Head(NamedTuple):
 def posts(text: str, is_owner: Callable[[str], bool], is_called: Callable[[str], bool]) -> list[Post]:
     """In order; none where the owner has none, unless it is plainly a thread. `is_called`: people bear such a name."""
     found = (_of_one_form(list(_heads(text, lines)), is_owner, is_called) for lines in (_LINE, _STACKED))
-    return next(filter(None, found), [])
+    return next(filter(None, found), list[Post]())
 
 
 def is_thread(text: str) -> bool:
