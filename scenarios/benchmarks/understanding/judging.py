@@ -61,13 +61,17 @@ def hedges(answer: str) -> bool:
 
 
 def known(sought: Wish | Trap, entries: Sequence[Mapping[str, Any]]) -> bool:
-    """Whether the profile holds it today."""
+    """Whether the profile holds it today. Who requires "at most 40" is known to refuse "more than 40"."""
     return any(
         not each["superseded"]
-        and (each["kind"], each["polarity"]) in _KINDS[sought.kind]
+        and ((each["kind"], each["polarity"]) in _KINDS[sought.kind] or (sought.kind == "require" and _is_limit(each)))
         and has(each["object"], sought.about)
         for each in entries
     )
+
+
+def _is_limit(entry: Mapping[str, Any]) -> bool:
+    return (entry["kind"], entry["polarity"]) == ("dealbreaker", -1) and entry["object"].startswith("more than ")
 
 
 def decided(room: Room, winner: str | None) -> bool:

@@ -45,6 +45,8 @@ def test_a_wish_is_known_while_it_holds() -> None:
     assert known(trap, [entry])
     assert not known(trap, [entry | {"superseded": True}])
     assert not known(trap, [entry | {"kind": "dislike", "polarity": -1}])
+    limit = entry | {"kind": "dealbreaker", "polarity": -1, "object": "more than £40"}
+    assert known(trap.model_copy(update={"kind": "require", "about": ["40"]}), [limit])
 
 
 def test_a_room_is_right_by_what_it_chose_or_did_not() -> None:
