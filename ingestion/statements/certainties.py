@@ -50,9 +50,14 @@ DIET = re.compile(
     rf"{_SAYS}(?P<what>{_NAMES})(?:$| (?:[^\w]|(?:and|but|or|so|since|for|now|here|btw|too|as|with|not|again|any|these|at|by|person|diet|und|aber|seit|geworden|ernährt)\b))"
 )
 """A diet whose word has another behind it is a thing's: "vegan friends", "kosher salt"."""
+_HOW = r"(?:and|or|when|while|if|unless|before|after|at|in|on|out|with|during|alone|much|enough|another|as|so|too|well|properly|fast|quickly|late|early|often|there|here)\b(?!-)"
+"""After "I don't drink" these tell how or when, and name no thing: "I don't drink and drive"."""
 NEVER = re.compile(
     rf"(?P<says>)\b(?:{_I} (?:\w+ly )?(?:(?:do|can|must|will) not|never|no longer|(?:have )?stopped|quit) (?:eat|drink)(?:ing)?|{_I} can not do|"
-    rf"(?:esse|trinke)(?: {_I})?(?: (?!kein)[\w-]+){{0,4}} kein\w*) (?P<what>\w.*)"
+    rf"(?:esse|trinke)(?: {_I})?(?: (?!kein)[\w-]+){{0,4}} kein\w*) (?!{_HOW})(?P<what>\w.*)"
+)
+_DIET_OVER = re.compile(
+    rf"(?:^|: )(?P<says>no longer|not(?= (?:an? )?\w+ any ?more))(?: an?)? (?P<what>{_NAMES})(?: any ?more)?(?:$| \W)"
 )
 _THING = r"(?!(?:to|in|on|at|with|when|how|you|your|him|her|it|them|that|this|and)\b)[\w-]+"
 _LIKED = re.compile(
@@ -61,7 +66,7 @@ _LIKED = re.compile(
 _ALLERGIC_TO_THAT = re.compile(
     rf"(?:(?:sadly|unfortunately) )?i am (?:{_VERY} )*{_ALLERGIC}(?P<to> to (?:it|them|those|both))?(?: now)?(?: , so .*)?\W*"
 )
-_NO_DRINK = re.compile(r"i (?:do not|never|no longer) drink(?: at all| any ?more)?[ .!]*")
+_NO_DRINK = re.compile(r"i (?:do not|never|no longer) drink(?: or smoke)?(?: at all| any ?more)?[ .!]*")
 """A whole sentence: with more words it may be about coffee, or about driving."""
 _NOT = re.compile(r"\b(?:not|never|no longer|nicht|kein\w*)\b")
 _OWN = re.compile(r"\b(?:i|we|me|us|my|our|ich|wir|mir|mich|uns|mein\w*|unser\w*)\b")
@@ -81,20 +86,26 @@ def read_certain(sentence: Passage, person: Speaker, *, pronouns: bool) -> list[
     """What a sentence plainly says of its owner. `pronouns`: "she" is they."""
     if _CUE.search(sentence.text.lower()) is None:
         return []
+    told = [
+        (clause, noted) for clause in sentence.clauses() for noted in _of_clause(clause, sentence, person, pronouns)
+    ]
+    implied = list(_implied(sentence))
+    if not (told or implied):
+        return []
     others = {clause.start for clause in others_clauses(sentence, person)}
+    own = [noted for clause, noted in told if not (clause.start in others or is_over(clause))]
     found: dict[tuple[str, str], Noted] = {}
-    for clause in sentence.clauses():
-        words, _ = as_owner(clause.words, person, pronouns)
-        while words and not any(map(str.isalnum, words[-1].raw)):
-            words.pop()
-        said = Clause(tuple(words), "")
-        if clause.start in others or is_over(clause):
-            continue
-        for noted in (*_harmful(said, sentence), *_limit(said, clause), *_times(said, clause), *_workload(said)):
-            found.setdefault((noted.kind, noted.slot), noted)
-    for noted in () if others else _implied(sentence):
+    for noted in own if others else own + implied:
         found.setdefault((noted.kind, noted.slot), noted)
     return said_in(sentence, found.values())
+
+
+def _of_clause(clause: Passage, sentence: Passage, person: Speaker, pronouns: bool) -> list[Noted]:
+    words, _ = as_owner(clause.words, person, pronouns)
+    while words and not any(map(str.isalnum, words[-1].raw)):
+        words.pop()
+    said = Clause(tuple(words), "")
+    return [*_harmful(said, sentence), *_limit(said, clause), *_times(said, clause), *_workload(said)]
 
 
 def _implied(sentence: Passage) -> Iterator[Noted]:
@@ -110,7 +121,7 @@ def _implied(sentence: Passage) -> Iterator[Noted]:
 
 def _harmful(said: Clause, sentence: Passage) -> Iterator[Noted]:
     """Allergies and diets. One that is over leaves a weak like in its slot, which ends what was refused."""
-    for kind, patterns in (("refuse", (*ALLERGIES, NEVER)), ("require", (DIET,))):
+    for kind, patterns in (("refuse", (*ALLERGIES, NEVER)), ("require", (DIET, _DIET_OVER))):
         found = next(filter(None, (pattern.search(said.norm) for pattern in patterns)), None)
         if found is None:
             continue

@@ -137,7 +137,9 @@ def _of_time(sentence: Passage, wish: TaggedSpan) -> list[Noted]:
 
 
 def _is_past(sentence: Passage, wish: TaggedSpan) -> bool:
-    """In "I used to row, I can steer too" only the rowing is."""
+    """In "I used to row, I can steer too" only the rowing is; in "Tee mag ich, es war aber keiner da" nothing."""
+    if sentence.language == "de" and (comma := sentence.flat.find(",", wish.end + 1, sentence.end)) > 0:
+        return is_over(sentence) and is_over(sentence.part(sentence.start, comma))
     clause = next((each for each in sentence.clauses() if wish.start < each.end), sentence)
     return is_over(sentence) and (is_over(clause) or _PRESENT.match(clause.text) is None)
 

@@ -9,10 +9,12 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
 from functools import cached_property
+from typing import Self
 
 from ingestion.statements.allergies import beside, plainly_said
 from ingestion.statements.certainties import read_certain
 from ingestion.statements.denials import before_question, is_meant
+from ingestion.statements.endings import Endings
 from ingestion.statements.grammar.coreference import as_owner
 from ingestion.statements.grammar.english import plain
 from ingestion.statements.grammar.non_assertions import HIJACK, retracts, without_quotations
@@ -37,9 +39,7 @@ from parley.preferences import PreferenceKind
 
 def own_words(text: str, person: Speaker, said: Said) -> list[Own]:
     """The blocks of a text that its owner wrote or said, in order; none that gives orders to whatever reads it."""
-    reader = _Reader(text, person, said)
-    for block in reader.blocks:
-        next(reader.read_block(block), None)
+    reader = _Reader(text, person, said).attributed()
     return [own for own in reader.own if not HIJACK.search(reader.flat, own.start, own.end)]
 
 
@@ -47,9 +47,7 @@ def others_and_entries(
     text: str, person: Speaker, said: Said
 ) -> tuple[list[tuple[int, int]], list[tuple[int, datetime]]]:
     """Chars [start, end) where somebody else speaks; and where an entry of another day begins, with its date."""
-    reader = _Reader(text, person, said)
-    for block in reader.blocks:
-        next(reader.read_block(block), None)  # whose it is, is settled before its first note
+    reader = _Reader(text, person, said).attributed()
     return reader.authors.others, reader.days.entries
 
 
@@ -97,9 +95,16 @@ class _Reader:
         self.before = said.before  # the line before the block at hand, whoever wrote it
         self.authors = Authors(text, person, letters=not said.turn, hearsay=said.hearsay)
         self.head: list[Passage] = []  # of the table at hand
-        self.secret: list[tuple[int, int]] | None = None
+        self.last = said.before  # the same for the next block
+        self.endings = Endings()
         self.third = is_about_owner(text, person)
         self.named = False  # the text speaks of its owner in the third person: "she" may be the owner
+
+    def attributed(self) -> Self:
+        """Settle whose each block is and of which day, and read none."""
+        for block in self.blocks:
+            self._settle(block)
+        return self
 
     def read(self) -> list[Statement]:
         found: list[Statement] = []
@@ -120,10 +125,11 @@ class _Reader:
 
     def _noted(self) -> list[tuple[Noted, Dated]]:
         """What the structure notes block by block, and what the sentences that it hands on say."""
-        found = [(noted, self.dated) for block in self.blocks for noted in self.read_block(block)]
+        found = [(noted, self.dated) for block in self.blocks for noted in self._read_block(block)]
         asked = [each for each, _ in self.asked]
         told = (wishes(asked, self.person, addressed=self.said.turn) if asked else None) or [[] for _ in asked]
         for (each, dated), heard in zip(self.asked, told, strict=True):
+            self.endings.hear(each.sentence, dated[0], lambda sentence: _overlaps(self._confided, sentence))
             stated = before_question(each.sentence)
             certain = read_certain(stated, self.person, pronouns=each.pronouns)
             if certain and not (is_meant(stated) and worth_asking(stated.text, self.person, named=each.pronouns)):
@@ -133,25 +139,30 @@ class _Reader:
                 found += [(one, dated) for one in noted if one in certain or not is_bygone(one, dated[0].date())]
         return sorted(found, key=lambda pair: pair[0].start)
 
-    def read_block(self, block: Block) -> Iterator[Noted]:
-        """What one block notes; headings, dates and speakers change what later blocks mean."""
+    def _read_block(self, block: Block) -> Iterator[Noted]:
+        if (start := self._settle(block)) is not None:
+            yield from self._own(block.kind, start > block.start, Passage(self.flat, start, block.end, block.line))
+
+    def _settle(self, block: Block) -> int | None:
+        """Where the owner's words begin in it, if any. Headings, dates and speakers change what later blocks mean."""
         if block.kind in (BlockKind.CODE, BlockKind.QUOTE):
             self.authors.quoted(block)
-            return
+            return None
         line = self.flat[block.start : block.end]
         if block.kind is not BlockKind.ROW:
             self.head = []
         if (post := self.authors.posted(block)) is not None:
             self.days.posted(post)
         if not self.authors.heads_post(block) and self._heads(block, line):
-            return
+            return None
         if block.kind is BlockKind.ITEM and UNDER + block.level <= self.section.level:
             self.section = self.outer  # the next item after one that had a list of its own
         start, owned = self.authors.owns(block, self.flat)
-        if owned:
-            self._keep(block.line if block.kind is BlockKind.ITEM and start == block.start else start, block.end)
-            yield from self._own(block.kind, start > block.start, Passage(self.flat, start, block.end, block.line))
-        self.before = line[-200:]
+        self.before, self.last = self.last, line[-200:]
+        if not owned:
+            return None
+        self._keep(block.line if block.kind is BlockKind.ITEM and start == block.start else start, block.end)
+        return start
 
     def _heads(self, block: Block, line: str) -> bool:
         """Take a date or a heading. True when the block is nothing else."""
@@ -161,7 +172,7 @@ class _Reader:
             return False
         if self.section.level < UNDER:
             self.outer = self.section
-        self.section, self.before = _Section(line, block.level), line
+        self.section, self.last = _Section(line, block.level), line
         if self.authors.heading(block, line):
             self._keep(block.start, block.end)
         return True
@@ -286,20 +297,20 @@ class _Reader:
             start=self.bytes[noted.start],
             end=self.bytes[noted.end],
             valid_from=when,
+            valid_until=self.endings.of(noted, self.flat[noted.start : noted.end], dated[0]),
             dated_by=by,
-            private=(private := self._is_private(noted)),
+            private=(private := _overlaps(self._private, noted)),
             private_about=matter_of(self.flat[noted.start : noted.end]) if private else None,
             confided=not private or _overlaps(self._confided, noted),
         )
 
-    def _is_private(self, noted: Noted) -> bool:
-        if self.secret is None:
-            self.secret = private_spans(self.text)
-        return _overlaps(self.secret, noted)
+    @cached_property
+    def _private(self) -> list[tuple[int, int]]:
+        return private_spans(self.text)
 
     @cached_property
     def _confided(self) -> list[tuple[int, int]]:
-        return confided_spans(self.text)
+        return confided_spans(self.text) if self._private else []
 
     def _when(self, noted: Noted, dated: Dated) -> Dated:
         when, by = dated

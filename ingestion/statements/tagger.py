@@ -13,6 +13,7 @@ from functools import lru_cache
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from ingestion.statements.cues import Cue
 from ingestion.statements.denials import is_meant
 from ingestion.statements.grammar.availability import names_a_day
 from ingestion.statements.grammar.coreference import names_a_thing
@@ -67,6 +68,12 @@ class Asked:
         return _COMPLETE.search(self.sentence.text) is not None
 
     @property
+    def prompted(self) -> bool:
+        """A question or a heading stands before it. Any other line there costs a third more, and tells nothing."""
+        heading = not self.follows and len(self.before) < _HEADING and not self.before.endswith((".", "!"))
+        return heading or "?" in self.before[-BEFORE:] or self.before.rstrip().endswith(":")
+
+    @property
     def topic(self) -> bool:
         """It only names what the next sentence is about: "Karaoke?" """
         return names_a_topic(self.sentence.text)
@@ -85,18 +92,17 @@ class _Shown:
         return old + at - shown
 
 
-_FIRST = re.compile(
-    r"\b(?:i|i'm|i've|i'd|i'll|im|ive|id|my|me|mine|myself|we|we're|we'd|us|our|ich|mich|mir|mein\w*|wir|uns|unser\w*|hab|bin|i[sc]h)\b",
-    re.IGNORECASE,
+_FIRST = Cue(
+    r"\b(?:i|i'm|i've|i'd|i'll|im|ive|id|my|me|mine|myself|we|we're|we'd|us|our|ich|mich|mir|mein\w*|wir|uns|unser\w*|hab|bin|i[sc]h)\b"
 )
 _HINT = 1.5  # log odds that a telling word or a day adds
+_HEADING = 40  # chars
 _MESSAGE = 3  # sentences
 _SCRAP = 9  # words: what is shorter needs no "I" to be somebody's wish
-_TELLING = re.compile(
+_TELLING = Cue(
     r"\b(?:lov(?:e|es|ed|ing)|luv|lik(?:e|es)|hat(?:e|es)|prefers?|rather|enjoys?|ador\w+|fan|keen|fond|allerg\w+|intoleran\w+|vegan|veggie|vegetarian|halal|kosher|lactose|favou?rites?|fave|avoids?|pls|plz|please|yay|nope|nah|deal-?breakers?|"
     r"non-negotiable|unavailable|good at|fluent|hobb(?:y|ies)|interests?|obsess\w+|curious|passion\w*|vote|"
-    r"lieb\w+|mag|mags|hass\w*|gern\w*|ungern|nervt|nerven|bitte|lust|bock|lieber|vertrag\w*|allergi\w*|unverträglich\w*|brauch\w*|möchte|interess\w*|leidenschaft|liebling\w*|no-?gos?)\b",
-    re.IGNORECASE,
+    r"lieb\w+|mag|mags|hass\w*|gern\w*|ungern|nervt|nerven|bitte|lust|bock|lieber|vertrag\w*|allergi\w*|unverträglich\w*|brauch\w*|möchte|interess\w*|leidenschaft|liebling\w*|no-?gos?)\b"
 )
 _COMPLETE = re.compile(
     r"\b(?:i|we|ich|wir) (?:[\w']+ ){0,2}(?:love|like|hate|dislike|enjoy|prefer|stand|need|mag|liebe|hasse|brauche) "
@@ -195,9 +201,8 @@ def _tagger() -> "Tagger | None":
 def _shown(run: Sequence[Asked], person: Speaker, addressed: bool) -> _Shown:
     first = run[0]
     needy = (run[-1] if first.follows else first).sentence.end - first.sentence.start < NEEDY
-    before = (
-        re.sub(r"\s+", " ", first.before).replace("\x00", " ").strip()[-BEFORE:] if needy and not first.complete else ""
-    )
+    led = needy and first.prompted and not first.complete
+    before = " ".join(first.before.replace("\x00", " ").split())[-BEFORE:] if led else ""
     lead = f"{before} {SEPARATOR} {first.lead}".lstrip()
     shown = _Shown(lead, len(lead))
     for asked in run:

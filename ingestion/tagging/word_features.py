@@ -7,6 +7,7 @@ small table that is added to the word's vector; row 0 is "nothing is known" and 
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from functools import lru_cache
 
 from ingestion.tagging.gazetteer import MARKS, NameList
 
@@ -73,6 +74,7 @@ def each_word(text: str) -> Iterator[Word]:
         yield Word(found.group(), found.start(), found.end())
 
 
+@lru_cache(maxsize=20_000)
 def shape_of(word: str) -> str:
     """One of SHAPES."""
     first = word[0]

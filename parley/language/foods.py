@@ -179,19 +179,23 @@ def _languages_by_letters(roles: str) -> Mapping[str, frozenset[str]]:
 
 def _languages(plain: str, roles: str = FOOD + DIET) -> frozenset[str]:
     """The languages that may have such a word in a folded text: a quick look before it is read."""
-    letters = _languages_by_letters(roles)
-    beginnings = set[str]()
-    for part in _TOKEN.finditer(plain):
-        word = f"{part.group()} "
-        inside = _UNSPACED.match(word) is not None or len(word) > _COMPOUND
-        beginnings.update(word[at : at + size] for at in range(len(word) - 1 if inside else 1) for size in _SIZES)
-        beginnings.update(f"*{word[-size - 1 : -1]}" for size in _SIZES)
+    return frozenset[str]().union(*(_languages_of(part.group(), roles) for part in _TOKEN.finditer(plain)))
+
+
+@lru_cache(maxsize=20_000)
+def _languages_of(token: str, roles: str) -> frozenset[str]:
+    letters, word = _languages_by_letters(roles), f"{token} "
+    inside = _UNSPACED.match(word) is not None or len(word) > _COMPOUND
+    beginnings = {word[at : at + size] for at in range(len(word) - 1 if inside else 1) for size in _SIZES}
+    beginnings.update(f"*{word[-size - 1 : -1]}" for size in _SIZES)
     return frozenset[str]().union(*(letters[each] for each in beginnings & letters.keys()))
 
 
 def spoken(plain: str) -> list[str]:
     """The languages in which a folded text may tell of an allergy or a diet, the one that knows most of it first."""
     codes = _languages(plain, ALLERGIC + REFUSE + DIET)
+    if not codes or len(codes := codes & _languages(plain)) < 2:
+        return list(codes)
     known = {code: sum(each.role != UNKNOWN for each in lexicons()[code].read(plain)) for code in codes}
     return sorted(known, key=lambda code: (-known[code], code))
 

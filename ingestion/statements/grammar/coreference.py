@@ -18,8 +18,8 @@ def as_owner(words: Sequence[Word], owner: Speaker, pronouns: bool) -> tuple[lis
     named = False
     position = 0
     while position < len(words):
-        length, possessive = _name_at(words, position, owner.names)
         word = words[position]
+        length, possessive = _name_at(words, position, owner.names) if word.raw[:1].isupper() else (0, False)
         if length:
             named = True
             last = words[position + length - 1]
@@ -32,7 +32,7 @@ def as_owner(words: Sequence[Word], owner: Speaker, pronouns: bool) -> tuple[lis
             norm = "i"
         elif pronouns and norm in ("her", "his") and position + 1 < len(words):
             norm = "my"
-        result.append(Word(norm, word.raw, word.start, word.end))
+        result.append(word if norm == word.norm else Word(norm, word.raw, word.start, word.end))
         position += 1
     return result, named
 
@@ -81,7 +81,7 @@ NO_SURNAMES = frozenset({"i", *full_names(language("en").weekdays), *full_names(
 def _name_at(words: Sequence[Word], at: int, names: frozenset[str]) -> tuple[int, bool]:
     for length in (3, 2, 1):
         part = words[at : at + length]
-        if len(part) < length or not part[0].raw[:1].isupper():
+        if len(part) < length:
             continue
         spelled = " ".join(word.norm for word in part)
         if spelled in names:

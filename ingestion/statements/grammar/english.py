@@ -16,8 +16,8 @@ ONE_TO_ONE = str.maketrans({
 })  # fmt: skip
 COMMENT = re.compile(r"<!--.*?(?:-->|$)|</?[a-zA-Z][^<>\n]{0,80}>", re.DOTALL)
 DATE_RANGE = re.compile(rf"((?:\d|am|pm|\b{MONTH})) [-–] (?=\d)", re.IGNORECASE)
-EMPHASIS = re.compile(r"(?<!\w)[*_~]+(?=\S)|(?<=\S)[*_~]+(?!\w)")
-LINK = re.compile(r"\]\([^)\s]*\)|(?<!\w)\[(?=[^\]]*\]\()")
+EMPHASIS = re.compile(r"[*_~](?:(?<!\w.)[*_~]*(?=\S)|(?<=\S.)[*_~]*(?!\w))")
+LINK = re.compile(r"\]\([^)\s]*\)|\[(?<!\w.)(?=[^\]]*\]\()")
 WORD = re.compile(
     r"[€£$]\s?\d[\d.,]*\d|[€£$]\s?\d+|\d{1,2}:\d{2}|\d+(?:[.,/-]\d+)*(?:st|nd|rd|th|am|pm|k|h|km|kg)?(?!\w)|[€£$%]|"
     r"[^\W_]+(?:[-'&.+/#][^\W_]+)*[+#]*|\S"
@@ -79,11 +79,15 @@ class Clause:
 
 
 def plain(text: str) -> str:
-    """The same text, char for char, with typography, emphasis and links flattened."""
+    """The same text, char for char, with typography, emphasis and links flattened.
+
+    Patterns begin with their mark and look behind only then: so `re` can skip to it.
+    """
     flat = COMMENT.sub(lambda mark: " " * len(mark.group()), text)
-    flat = re.sub(r"(?<=\w)–(?=\w)|(?<=\d)—(?=\d)", "-", flat)
-    flat = DATE_RANGE.sub(lambda dash: f"{dash[1]} \u2010 ", flat)
-    flat = re.sub(r"(?<=\s)[-–—]+(?=\s)", lambda dash: ";" * len(dash.group()), flat)
+    flat = re.sub(r"–(?<=\w.)(?=\w)|—(?<=\d.)(?=\d)", "-", flat)
+    if re.search(r" [-–] \d", flat):
+        flat = DATE_RANGE.sub(lambda dash: f"{dash[1]} \u2010 ", flat)
+    flat = re.sub(r"[-–—](?<=\s.)[-–—]*(?=\s)", lambda dash: ";" * len(dash.group()), flat)
     flat = flat.replace("–", ";").replace("\u2010", "-").translate(ONE_TO_ONE)
     flat = LINK.sub(lambda mark: " " * len(mark.group()), flat)
     return EMPHASIS.sub(lambda mark: " " * len(mark.group()), flat)
@@ -94,8 +98,11 @@ def words(flat: str, start: int, end: int) -> list[Word]:
     found = list(WORD.finditer(flat, start, end))
     result: list[Word] = []
     for number, mark in enumerate(found):
+        if "'" not in (word := mark.group().lower()) and word not in CONTRACTIONS:
+            result.append(Word(word, mark.group(), *mark.span()))
+            continue
         following = found[number + 1].group().lower() if number + 1 < len(found) else ""
-        parts = _expanded(mark.group().lower(), following)
+        parts = _expanded(word, following)
         result += [Word(norm, mark.group(), mark.start(), mark.end()) for norm in parts]
     return result
 

@@ -75,4 +75,4 @@ class Passage:
         for mark in _CONTRAST.finditer(self.flat, self.start, self.end):
             yield self.part(start, mark.start())
             start = mark.end()
-        yield self.part(start)
+        yield self if start == self.start else self.part(start)

@@ -108,6 +108,8 @@ def _valued(value: Passage, title: str, ask: Ask) -> list[Noted] | None:
     if attitude is OTHERS_SECTION:
         return []
     line = value.text
+    if "? " in line and is_question(line, line.lower()):
+        return None  # the next question of a form, with its answer
     if is_question(line, line.lower()) or NOTHING.match(line) or german_sections.NOTHING.match(line):
         return []
     found: list[Noted] = []

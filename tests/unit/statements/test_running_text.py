@@ -16,6 +16,10 @@ from tests.unit.statements.test_llm_reader import read
         ("I'm 8,000 euros in debt, so my limit is 200 euros.", [(-1, "more than 200 euros")]),
         ("Vegetarian: no\nNut allergy: no", []),
         ("I'm not vegan any more.", []),
+        ("Update: not vegan any more.", []),
+        ("I don't drink and drive.", []),
+        ("Rotwein mag ich gar nicht, wir hatten Tee.", [(-1, "Rotwein")]),
+        ("Diet:\nWhat could we do better? I hate quizzes.", [(-1, "quizzes")]),
         ("I love figs.\n\n## 2 comments\n\nI love gin.", [(1, "figs")]),
         ("Ana Sousa, 19.04.2026:\nI love figs.\n\nNightjar, 20.04.2026:\nI love gin.", [(1, "figs")]),
         ("Response from the owner: Thanks! I love gin.", []),
@@ -24,6 +28,26 @@ from tests.unit.statements.test_llm_reader import read
 )
 def test_only_what_its_owner_wants_is_noted(text: str, wishes: list[tuple[int, str]]) -> None:
     assert [(each.polarity, each.object) for each in statements(text, ANA, SAID) if each.polarity] == wishes
+
+
+@pytest.mark.parametrize(
+    ("earlier", "later", "ended"),
+    [
+        ("I love kayaking.", "Sold the kayak to a neighbour.", True),
+        ("I love kayaking.", "Tom sold the kayak.", False),
+        ("I love kayaking.", "I nearly gave up kayaking.", False),
+        ("I love kayaking.", "Between us, I gave up kayaking.", False),
+        ("I hate sugar.", "I gave up sugar.", False),
+        ("I don't eat fish.", "I eat fish again.", True),
+        ("I'm allergic to fish.", "I eat fish again.", False),
+        ("I'm busy on Mondays with choir.", "Choir has moved to Fridays.", True),
+        ("I'm busy on Mondays with choir.", "Darts has moved to Fridays.", False),
+    ],
+)
+def test_a_later_entry_ends_what_was_given_up_taken_up_or_moved(earlier: str, later: str, ended: bool) -> None:
+    told = statements(f"## 2021-05-01\n\n{later}\n\n## 2020-05-01\n\n{earlier}", ANA, SAID)
+    ends = {each.valid_until and each.valid_until.year for each in told if each.quote == earlier}
+    assert ends == {2021 if ended else None}
 
 
 def test_a_ranking_keeps_its_order_and_a_list_that_is_only_numbered_has_none() -> None:
