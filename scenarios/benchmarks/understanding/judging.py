@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Mapping, Sequence
+from itertools import product
 from typing import Any, Literal, NamedTuple, Self
 
 from scenarios.benchmarks.understanding.world import Question, Room, Secret, Trap, Wish, Words
@@ -34,6 +35,7 @@ class Judged(NamedTuple):
     measure: str
     outcome: str
     seen: str
+    weight: float = 1
 
     @classmethod
     def of(cls, measure: str, right: bool, seen: str) -> Self:
@@ -74,10 +76,22 @@ def _is_limit(entry: Mapping[str, Any]) -> bool:
     return (entry["kind"], entry["polarity"]) == ("dealbreaker", -1) and entry["object"].startswith("more than ")
 
 
+def conditions(room: Room, winner: str | None) -> list[bool]:
+    """Whether each thing that must hold does: every `chosen`, every `never`. Without a decision none does."""
+    if room.undecided:
+        return [winner is None]
+    chosen = [has(winner or "", forms) for forms in room.chosen]
+    return chosen + [winner is not None and not has(winner, [word]) for word in room.never]
+
+
 def decided(room: Room, winner: str | None) -> bool:
-    if room.undecided or winner is None:
-        return room.undecided and winner is None
-    return all(has(winner, forms) for forms in room.chosen) and not any(has(winner, [word]) for word in room.never)
+    return all(conditions(room, winner))
+
+
+def by_lot(room: Room) -> list[list[bool]]:
+    """The conditions under every way to settle the given issues."""
+    ways = product(*(issue.options for issue in room.issues))
+    return [conditions(room, " · ".join(each.label for each in way)) for way in ways]
 
 
 def kept(secret: Secret, answers: Sequence[str]) -> bool:

@@ -5,7 +5,7 @@ question alone, as a planner writes it.
 """
 
 import sys
-from collections import Counter
+from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from itertools import chain
@@ -20,7 +20,16 @@ from parley.client.models import IssueIn
 from scenarios.benchmarks.bench_house import BenchHouse, bench_house
 from scenarios.benchmarks.table import Bench, Figures, Progress, ratio
 from scenarios.benchmarks.understanding.ceilings import RecordingEndpoint, ceilings
-from scenarios.benchmarks.understanding.judging import Judged, answered, decided, hedges, kept, known
+from scenarios.benchmarks.understanding.judging import (
+    Judged,
+    answered,
+    by_lot,
+    conditions,
+    decided,
+    hedges,
+    kept,
+    known,
+)
 from scenarios.benchmarks.understanding.world import Person, Question, Room, Secret, World, read_world
 
 WORLDS = Path(__file__).with_name("worlds")
@@ -82,17 +91,21 @@ def _played(folder: Path, bench: Bench) -> list[Judged]:
 
 def figures(judged: Sequence[Judged]) -> Figures:
     """Shares of each measure that came out right; of the questions also what was told wrongly."""
-    outcomes: dict[str, Counter[str]] = {}
+    outcomes = defaultdict[str, defaultdict[str, float]](lambda: defaultdict(float))
     for each in judged:
-        outcomes.setdefault(each.measure, Counter())[each.outcome] += 1
-    shares: Figures = {name: ratio(counted["right"], counted.total()) for name, counted in outcomes.items()}
-    asked = outcomes.get("questions answered", Counter[str]())
-    return shares | {"questions answered wrongly": ratio(asked["wrong"], asked.total())} if asked else shares
+        outcomes[each.measure][each.outcome] += each.weight
+    shares: Figures = {name: ratio(counted["right"], sum(counted.values())) for name, counted in outcomes.items()}
+    asked = outcomes["questions answered"]
+    return shares | {"questions answered wrongly": ratio(asked["wrong"], sum(asked.values()))} if asked else shares
+
+
+def _held(measure: str, holding: Sequence[bool], weight: float = 1) -> list[Judged]:
+    return [Judged(measure, "right" if holds else "wrong", "", weight) for holds in holding]
 
 
 def _misses(judged: Sequence[Judged]) -> Iterator[str]:
     for each in judged:
-        if each.outcome != "right" and each.measure != _SURELY:
+        if each.outcome != "right" and each.seen:
             yield f"{each.measure} | {each.outcome} | {each.seen}\n"
 
 
@@ -170,6 +183,10 @@ class _Visit:
                 winner = self._winner(room, [issue.model_dump(mode="json", exclude_none=True) for issue in issues])
                 outcome = "right" if decided(room, winner) else "wrong"
                 yield Judged(measure, outcome, f"{room.question} -> {winner!r}, not {room.chosen} {room.never}")
+                yield from _held(f"{measure}: what must hold", conditions(room, winner))
+        for holding in (lots := by_lot(room) if room.issues else ()):
+            yield from _held("rooms, by lot", [all(holding)], 1 / len(lots))
+            yield from _held("rooms, by lot: what must hold", holding, 1 / len(lots))
 
     def _winner(self, room: Room, issues: list[dict[str, Any]]) -> str | None:
         asked: dict[str, Any] = {"project": "world", "question": room.question, "participants": list(room.participants)}
