@@ -36,8 +36,7 @@ def revise(
         if stance is not None and stance.veto is None and stance.score > NEUTRAL:
             changes.append(ScoreChange(option=option, before=stance.score, after=CONCEDED, because=evidence))
     second = _second_choice(cast, ruled_out)
-    if second is not None and second.score < TOP:
-        after = min(TOP, second.score + RAISED)
+    if second is not None and (after := _raised(second, cast, ruled_out)) > second.score:
         because = ruled_out[cast.choice]
         changes.append(ScoreChange(option=second.option, before=second.score, after=after, because=because))
     after_talk = {change.option: change.after for change in changes}
@@ -46,6 +45,13 @@ def revise(
         for each in cast.stances
     ]
     return cast.model_copy(update={"round": "revision", "stances": tuple(revised), "changes": tuple(changes)})
+
+
+def _raised(second: Stance, cast: Ballot, ruled_out: Mapping[str, str]) -> float:
+    """By no more than it leads what else is left: giving way makes no wish of what was all the same."""
+    left = (each for each in cast.stances if each is not second and each.veto is None and each.option not in ruled_out)
+    lead = min((second.score - each.score for each in left), default=RAISED)
+    return min(TOP, second.score + round(min(RAISED, lead), 3))
 
 
 def _ruled_out(card: PreferenceCard, cast: Ballot, heard: Sequence[Move]) -> dict[str, str]:
