@@ -11,8 +11,9 @@ from actors.matching.preference_match import Similarity
 from actors.matching.words import stems
 from actors.prediction.polarity import leanings, offered
 from actors.prediction.precedents import Wording, chosen_for
+from actors.voting.frame import frame_of
 from actors.voting.positions import open_candidates
-from actors.voting.stance import frame_of, issue_stance
+from actors.voting.stance import issue_stance
 from parley.ballots import Candidate, Issue, Proposal, Stance
 from parley.identity import derived_id
 from parley.preferences import CHOSEN, PASSED_OVER, Decision, PreferenceCard, Rated
@@ -23,10 +24,11 @@ _PASTIME = re.compile(r"\b(?:what|anything|something|ideas?)\b.*\b(?:do|activit(
 """Asks how to spend time, so what is liked to be done is what answers it."""
 _EXCEPTED = re.compile(
     r"\b(?:(?:any\w*|every\w*|all|whatever)(?: \w+)?,? but(?! (?:i|we)\b)|(?<!nothing )(?<!nichts )"
-    r"(?:except|other than|apart from|au(?:ß|ss)er)|not|nicht|kein\w*)\b.*?(?=[,.;:!]| but | sondern |$)",
+    r"(?:except|other than|apart from|au(?:ß|ss)er)|not|nicht|kein\w*)\b(?P<what>.*?)(?=[,.;:!]| but | sondern |$)",
     re.I,
 )
 """What a choice leaves out, up to the end of its clause."""
+_INDIFFERENT = stems("everything whatever fine honestly thanks I'd I'll take eat don't mind alles egal bitte nur")
 
 
 class Recommending(Value):
@@ -106,6 +108,17 @@ def option_meant(said: str, labels: Sequence[str]) -> str | None:
     named = stems(offered(_EXCEPTED.sub(" ", said)).has).difference(*map(stems, leanings(said).unwanted))
     meant = [label for label in labels if named and stems(label) and (stems(label) <= named or named <= stems(label))]
     return meant[0] if len(meant) == 1 else None
+
+
+def turned_down(shown: Shown, said: str, why: str, at: datetime) -> Decision | None:
+    """What "anything but tacos" decides: against those, and for nothing. None where the words want something."""
+    left_out = [hit["what"].strip() for hit in _EXCEPTED.finditer(said) if stems(hit["what"])]
+    if not left_out or stems(_EXCEPTED.sub(" ", said)) - _INDIFFERENT:
+        return None
+    named = stems(" ".join(left_out))
+    labels = [each.label for each in shown.advice if stems(each.label) & named] or left_out
+    rated = tuple(Rated(label=label[:300], score=0) for label in labels)
+    return Decision(subject=shown.subject, question=shown.request.context, options=rated, at=at, why=why)
 
 
 def decided(shown: Shown, chosen: str, why: str, at: datetime) -> Decision:

@@ -2,7 +2,7 @@
 
 from fastapi import APIRouter
 
-from actors.voting.recommendation import Shown, decided, option_meant
+from actors.voting.recommendation import Shown, decided, option_meant, turned_down
 from parley.errors import RequestError
 from parley.identity import new_transaction, owner_of
 from parley.language.quotation import FIRST_PERSON
@@ -25,7 +25,9 @@ async def recommendation(id: Uid, replica: TheReplica) -> ShownOut:
         person=uid,
         context=shown.request.context,
         recommendations=await recommendations_of(replica, uid, shown.advice),
-        chosen=next((each.best.label for each in decisions if each.subject == shown.subject), None),
+        chosen=next(
+            (each.best.label for each in decisions if each.subject == shown.subject and each.polarity > 0), None
+        ),
     )
 
 
@@ -41,14 +43,20 @@ async def choose(id: Uid, body: ChoiceIn, replica: TheReplica) -> ChoiceOut:
     why = " ".join(
         filter(None, [said if body.words and meant and meant.casefold() != said.casefold() else "", body.why])
     )
-    decision = decided(shown, meant or said, why, await moment(replica, uid))
+    at = await moment(replica, uid)
+    refusal = None if meant else turned_down(shown, said, why, at)
+    decision = refusal or decided(shown, meant or said, why, at)
     drafts = await decision_drafts(replica, uid, decision)
     if meant is None and FIRST_PERSON.search(said):
         drafts += await statement_drafts(replica, uid, said, drafts[0])
     await replica.adapters.journal.append(drafts, new_transaction())
     first = labels[0] if labels else None
     return ChoiceOut(
-        id=str(drafts[0].id), person=uid, chosen=meant or said, recommended=first, matched=meant in labels[:1]
+        id=str(drafts[0].id),
+        person=uid,
+        chosen=None if refusal else meant or said,
+        recommended=first,
+        matched=meant in labels[:1],
     )
 
 

@@ -79,7 +79,7 @@ class ChoiceIn(Shape):
 class ChoiceOut(Shape):
     id: str = Field(description="its entry in the profile")
     person: PersonId
-    chosen: str
+    chosen: str | None = Field(description="null where the words only turn something down")
     recommended: str | None = Field(description="what the twin had put first")
     matched: bool
 

@@ -4,7 +4,9 @@ import pytest
 
 from actors.card.card import CardFold
 from actors.chat.conversation import VETOES_NOTHING
-from actors.voting.recommendation import option_meant
+from actors.voting.recommendation import Advice, Recommending, Shown, option_meant, turned_down
+from parley.ballots import Stance
+from tests.unit.actors.cards import SAID
 from tests.unit.actors.village import Village
 
 ALLERGY, TASTE = "I'm allergic to peanuts.", "I love peanuts."
@@ -57,6 +59,11 @@ async def test_who_confides_a_dealbreaker_hears_that_it_vetoes_nothing(said: lis
 def test_what_a_choice_leaves_out_is_not_chosen(cue: str) -> None:
     assert option_meant(f"{cue} tacos", ["Tacos", "Sushi"]) is None
     assert option_meant(f"sushi, {cue} tacos", ["Tacos", "Sushi"]) == "Sushi"
+    asked = Recommending(id="r", context="Dinner?", options=None, project=None, asked_at=SAID)
+    shown = Shown(request=asked, advice=(Advice(label="Tacos", stance=Stance(option="t", score=4, confidence=1)),))
+    refusal = turned_down(shown, f"{cue} tacos", "", SAID)
+    assert refusal and refusal.told == 'I turned down "Tacos" for "Dinner?".'
+    assert turned_down(shown, f"ramen, {cue} tacos", "", SAID) is None
 
 
 def test_nothing_but_one_option_is_that_option() -> None:
