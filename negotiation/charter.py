@@ -11,6 +11,7 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
+from negotiation.framing.budget import with_budget
 from negotiation.framing.given import IssueRequest, OptionRequest, check_issues, given_issue, repeated
 from negotiation.framing.issues import Asked, read_issues
 from negotiation.framing.provisos import hours_named, zone_named
@@ -156,7 +157,7 @@ def _proposal(request: RoomRequest, here: Circumstances, asked: Asked, issues: t
         room=here.room,
         project=request.project,
         question=" ".join(asked.question.split()),
-        issues=issues,
+        issues=with_budget(issues, asked.question, len(asked.participants)),
         participants=tuple(asked.participants),
         asked_at=here.asked_at,
         timezone=asked.timezone,
@@ -182,7 +183,7 @@ def question_of(request: RoomRequest, here: Circumstances) -> Asked:
 
 
 def corrected_issues(charter: Charter, wanted: Sequence[IssueRequest]) -> tuple[Issue, ...]:
-    """What a planner puts in place of a room's issues. Raises RequestError as `make_charter` does."""
+    """What a planner puts in place of a room's issues, free of any budget. Raises RequestError (400)."""
     asked = Asked(
         participants=charter.names, **charter.proposal.model_dump(include={"question", "asked_at", "timezone"})
     )

@@ -14,6 +14,7 @@ from pydantic import BaseModel
 from negotiation.asking import Patience, absence, all_of, answer_of
 from negotiation.history import carried
 from negotiation.minutes import Minutes
+from negotiation.options.candidates import fill
 from negotiation.options.opinions import Opinions
 from negotiation.options.pool import Pool, gather
 from negotiation.outcomes.conclusion import conclude
@@ -69,10 +70,10 @@ class Count:
         )
 
     async def _candidates(self) -> Proposal:
-        """The proposal with its open issues filled by what the twins propose."""
+        """The proposal with its open issues filled by what the twins propose, and within its budget."""
         asked = self._charter.proposal
         if all(issue.candidates for issue in asked.issues):
-            return asked
+            return fill(asked, ())
 
         async def ask(participant: Participant, person: str) -> Position:
             position = await self._answer(participant, participant.take_position(asked))

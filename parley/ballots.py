@@ -22,7 +22,8 @@ class IssueKind(StrEnum):
 class Candidate(Value):
     """One thing an issue can be decided to be. Times are half open, [start, end).
 
-    `facts`: what was said about it beside its name, "outdoors", "from €55".
+    `facts`: what was said about it beside its name, "outdoors", "from €55". Under a budget: its `price`; the `ceiling`
+    on all prices, where it is itself a budget to choose.
     """
 
     id: str = Field(min_length=1, max_length=128)
@@ -30,6 +31,8 @@ class Candidate(Value):
     start: AwareDatetime | None = None
     end: AwareDatetime | None = None
     facts: tuple[str, ...] = Field(default=(), exclude_if=lambda facts: not facts)
+    price: float | None = Field(default=None, exclude_if=lambda price: price is None)
+    ceiling: float | None = Field(default=None, exclude_if=lambda ceiling: ceiling is None)
 
     @property
     def described(self) -> str:
@@ -53,6 +56,7 @@ class Issue(Value):
     seats: int | None = Field(default=None, ge=1, exclude_if=lambda seats: seats is None)  # of a SUBSET: how many
     personal: bool = Field(default=False, exclude_if=lambda personal: not personal)  # each may leave a member out
     hours: float | None = Field(default=None, gt=0, exclude_if=lambda hours: hours is None)  # a task's effort
+    budget: float | None = Field(default=None, exclude_if=lambda budget: budget is None)  # of a set: for all of it
 
     def concerns(self, person: str) -> bool:
         return not self.attendees or person in self.attendees

@@ -80,7 +80,8 @@ def read_issues(asked: Asked) -> tuple[Issue, ...]:
 def with_their_facts(given: Sequence[Candidate], asked: Asked) -> tuple[Candidate, ...]:
     """Options that the planner gave by name alone, each with what the question says about it."""
     question, said = asked.question, stems(asked.question)
-    bare = {each.id: name for each in given if not (each.facts or each.start) and (name := stems(each.label)) <= said}
+    things = (each for each in given if not (each.facts or (each.start and is_time(each.label))))
+    bare = {each.id: name for each in things if (name := stems(each.label)) <= said}
     asks = Outline(question, marks_in(question)).asks if sum(map(bool, bare.values())) > 1 else ()
     read = [(stems(item.label), item) for ask in asks for item in ask.items]
 

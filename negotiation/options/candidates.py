@@ -18,16 +18,29 @@ _DAY = re.compile(r"\d{4}-\d{2}-\d{2}")
 
 def fill(proposal: Proposal, added: Iterable[Mapping[str, tuple[Candidate, ...]]]) -> Proposal:
     """The proposal with the open issues' candidates: those most twins propose are kept, then those that stand
-    highest in the order each twin listed them in; listed by id.
+    highest in the order each twin listed them in; listed by id. What is beyond the budget is left out.
 
     An issue nobody has a candidate for is left out: see `left_open`. Which twin answered first makes no difference.
     """
     each = list(added)
     filled = [
-        issue if issue.candidates else issue.model_copy(update={"candidates": _union(issue, proposal.timezone, each)})
+        _affordable(issue)
+        if issue.candidates
+        else issue.model_copy(update={"candidates": _union(issue, proposal.timezone, each)})
         for issue in proposal.issues
     ]
     return proposal.model_copy(update={"issues": tuple(issue for issue in filled if issue.candidates)})
+
+
+def too_dear(issue: Issue) -> list[Candidate]:
+    """What is beyond the budget, and not put to the vote."""
+    return [] if issue.budget is None else [each for each in issue.candidates if (each.price or 0) > issue.budget]
+
+
+def _affordable(issue: Issue) -> Issue:
+    if not (out := too_dear(issue)):
+        return issue
+    return issue.model_copy(update={"candidates": tuple(each for each in issue.candidates if each not in out)})
 
 
 def left_open(asked: Proposal, filled: Proposal) -> tuple[str, ...]:

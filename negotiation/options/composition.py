@@ -7,12 +7,12 @@ and each person's favourite. Which people answered first makes no difference.
 
 from collections.abc import Sequence
 from dataclasses import dataclass
-from itertools import combinations
+from itertools import combinations, product
 
 import numpy as np
 from numpy.typing import NDArray
 
-from negotiation.options.opinions import Opinions, overlapping, share_somebody
+from negotiation.options.opinions import Opinions, overlapping, overspent, share_somebody
 from parley.ballots import Choice, Option, make_option
 
 MOST_COMPOSED = 16
@@ -38,7 +38,7 @@ class Combinations:
 
 
 def combine(opinions: Opinions, choices: Sequence[Sequence[Choice]]) -> Combinations:
-    """Every combination of one choice an issue that leaves everybody in one place at a time."""
+    """Every combination of one choice an issue that leaves everybody in one place at a time, and keeps its budget."""
     sizes = [len(of_issue) for of_issue in choices]
     grid = np.indices(sizes).reshape(len(sizes), -1).T
     possible = np.ones(len(grid), dtype=bool)
@@ -48,6 +48,10 @@ def combine(opinions: Opinions, choices: Sequence[Sequence[Choice]]) -> Combinat
         if not share_somebody(issues[i], issues[j], opinions.proposal.participants):
             continue
         clash = np.array([[overlapping(one, other) for other in choices[j]] for one in choices[i]], dtype=bool)
+        possible &= ~clash[grid[:, i], grid[:, j]]
+    limits = [at for at, issue in enumerate(issues) if any(each.ceiling is not None for each in issue.candidates)]
+    for i, j in product(limits, range(len(issues))):
+        clash = np.array([[i != j and overspent(one, other) for other in choices[j]] for one in choices[i]], dtype=bool)
         possible &= ~clash[grid[:, i], grid[:, j]]
     return Combinations(tuple(tuple(of_issue) for of_issue in choices), grid[possible])
 

@@ -24,9 +24,10 @@ def members_of(issue: Issue, opinions: Opinions) -> tuple[Member, ...]:
     """
     judged = [_judged(issue, each, opinions) for each in sorted(issue.candidates, key=lambda each: each.id)]
     wanted = [each for each in judged if each.status == "in"]
-    seated = _seated(wanted if issue.personal else _with_one_for_everybody(wanted, judged), issue.seats or SEATS)
-    rest = sorted((each for each in judged if each.id not in seated and not each.vetoed_by), key=_net, reverse=True)
-    seated |= {each.id for each in rest[: max(0, (issue.seats or 1) - len(seated))]}
+    seated = _seated(wanted if issue.personal else _with_one_for_everybody(wanted, judged), issue)
+    for each in sorted((each for each in judged if not each.vetoed_by), key=_net, reverse=True):
+        if len(seated) < (issue.seats or 1) and _is_affordable({*seated, each.id}, issue):
+            seated.add(each.id)
     unseated = {"in": "optional", "optional": "optional"} if issue.seats is None else {}
     return tuple(
         each.model_copy(update={"status": "in" if each.id in seated else unseated.get(each.status, "out")})
@@ -76,14 +77,20 @@ def _net(member: Member) -> float:
     return round(sum(score - NO_OPINION for score in member.scores.values()), 9)
 
 
-def _seated(wanted: Sequence[Member], seats: int) -> set[str]:
+def _is_affordable(ids: set[str], issue: Issue) -> bool:
+    return issue.budget is None or sum(each.price or 0 for each in issue.candidates if each.id in ids) <= issue.budget
+
+
+def _seated(wanted: Sequence[Member], issue: Issue) -> set[str]:
     served, seated = Counter[str](), set[str]()
 
     def gain(member: Member) -> float:
         return round(sum((score - NO_OPINION) / (1 + served[who]) for who, score in member.scores.items()), 9)
 
-    for _ in range(min(seats, len(wanted))):
-        best = max((each for each in wanted if each.id not in seated), key=gain)
+    for _ in range(issue.seats or SEATS):
+        fitting = (each for each in wanted if each.id not in seated and _is_affordable({*seated, each.id}, issue))
+        if (best := max(fitting, key=gain, default=None)) is None:
+            break
         seated.add(best.id)
         served.update(_fans(best.scores))
     return seated

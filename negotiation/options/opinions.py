@@ -94,5 +94,11 @@ def overlapping(one: Choice, other: Choice) -> bool:
     )
 
 
+def overspent(one: Choice, other: Choice) -> bool:
+    """Whether either is a budget, and the other has something dearer."""
+    both = (*one.candidates, *other.candidates)
+    return any((each.price or 0) > limit.ceiling for limit in both if limit.ceiling is not None for each in both)
+
+
 def share_somebody(one: Issue, other: Issue, people: Sequence[str]) -> bool:
     return any(one.concerns(person) and other.concerns(person) for person in people)

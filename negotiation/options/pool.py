@@ -8,7 +8,7 @@ from random import Random
 from negotiation.options.assignment import best_splits, overtime, tasks_of
 from negotiation.options.choices import acceptable, as_motions, choices_of
 from negotiation.options.composition import MOST_COMPOSED, combine, compose, promising
-from negotiation.options.opinions import Opinions, overlapping, share_somebody
+from negotiation.options.opinions import Opinions, overlapping, overspent, share_somebody
 from negotiation.options.schedule import cheapest, cost_table
 from parley.ballots import Candidate, Choice, Issue, IssueKind, Option, Position, Proposal, Rule, make_option
 from parley.records import Value
@@ -105,6 +105,7 @@ def _settled(option: Option, issues: Mapping[str, Issue]) -> tuple[Choice, ...] 
 
 def _possible(settled: tuple[Choice, ...], issues: Mapping[str, Issue], proposal: Proposal) -> bool:
     return not any(
-        overlapping(one, other) and share_somebody(issues[one.issue], issues[other.issue], proposal.participants)
+        overspent(one, other)
+        or (overlapping(one, other) and share_somebody(issues[one.issue], issues[other.issue], proposal.participants))
         for one, other in combinations(settled, 2)
     )

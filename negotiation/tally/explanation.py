@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Mapping
 
 from negotiation.options.assignment import loads, tasks_of
-from negotiation.options.candidates import left_open
+from negotiation.options.candidates import left_open, too_dear
 from negotiation.options.opinions import Opinions
 from negotiation.tally.proceedings import Proceedings
 from parley.ballots import NO_OPINION, Ballot, IssueKind, Option, Rule, Verdict, VetoRecord, spoken_label
@@ -28,7 +28,7 @@ def explain(held: Proceedings, verdict: Verdict) -> str:
         "all_vetoed": _all_vetoed,
         "no_quorum": _no_quorum,
     }[verdict.outcome](held, verdict)
-    return " ".join([*opening, *_still_open(held), *_silent(held), *_absent(held)])
+    return " ".join([*opening, *_too_dear(held), *_still_open(held), *_silent(held), *_absent(held)])
 
 
 def _decided(held: Proceedings, verdict: Verdict) -> list[str]:
@@ -198,6 +198,11 @@ def _dissent(held: Proceedings, winner: str) -> list[str]:
 def _predicted(held: Proceedings) -> list[str]:
     predicted = [held.name(ballot.person) for ballot in held.ballots if ballot.predicted]
     return [f"Predicted, on something not known of them: {', '.join(sorted(predicted))}."] if predicted else []
+
+
+def _too_dear(held: Proceedings) -> list[str]:
+    labels = [each.label for issue in held.charter.proposal.issues for each in too_dear(issue)]
+    return [f"Beyond the budget: {', '.join(labels)}."] if labels else []
 
 
 def _still_open(held: Proceedings) -> list[str]:

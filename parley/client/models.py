@@ -56,7 +56,8 @@ class ChoiceOut(Model):
     id: str
     """its entry in the profile"""
     person: str
-    chosen: str
+    chosen: str | None
+    """null where the words only turn something down"""
     recommended: str | None
     """what the twin had put first"""
     matched: bool

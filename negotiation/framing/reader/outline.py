@@ -133,8 +133,9 @@ class Outline:
         return Ask("", "tasks" if kind == "task" else kind, items=items)
 
     def _count_seats(self, lists: Sequence[Ask]) -> None:
-        """Where the question says in so many words how many of its only list are wanted, that holds."""
-        seats = next((count_of(self._words(each)) for each in self._marks if each.tag == "seats"), None)
+        """Where the question says how many of its only list are wanted, that holds; "we three" is no such count."""
+        counts = (x for x in self._marks if x.tag == "seats" and not find("<we> $", self._question[: x.start]))
+        seats = next((count_of(self._words(each)) for each in counts), None)
         things = [ask for ask in lists if ask.wanted in ("one", "some")]
         for ask in things if len(things) == 1 else ():
             if pattern("<several>").search(self.rest):
@@ -143,7 +144,11 @@ class Outline:
                 ask.wanted = "one"
             elif find("<which_several>", ask.clause):
                 ask.wanted = "one" if ask.wanted == "one" and find("<or>", self.rest) else "some"
-            elif not seats and (find("<which_one>", ask.clause) or len(ask.items) == 2):
+            elif not seats and (
+                find("<which_one>", ask.clause)
+                or len(ask.items) == 2
+                or find("; <or> (?:<article> )?;", without(r"[(),]", self.rest))
+            ):
                 ask.wanted = "one"
         for ask in lists:
             if ask.wanted == "some" or (

@@ -1,0 +1,78 @@
+"""The group's own limit of money, held against the prices of its options. Pure.
+
+It is said ("we have €300 to spend") or is itself to be decided ("and what may it cost, €35 or €60?"). A budget that
+no option of an issue meets is taken to be about something else.
+"""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from negotiation.framing.wording import find, pattern, sentences, split
+from parley.ballots import Candidate, Issue
+from parley.language.amounts import Amount, amounts, shared
+from parley.language.words import words
+
+
+class _Budget(NamedTuple):
+    amount: Amount
+    said: str
+
+
+def with_budget(issues: Sequence[Issue], question: str, people: int) -> tuple[Issue, ...]:
+    """The issues with their `budget`, their candidates with `price` or `ceiling`; as they are where none applies."""
+    asking = next(filter(_asks_for_a_limit, issues), None)
+    budget = _highest(asking) if asking else _named(question, issues)
+    if budget is None:
+        return tuple(issues)
+    return tuple(_with_ceilings(each) if each is asking else _priced(each, budget, people) for each in issues)
+
+
+def _money(text: str) -> list[Amount]:
+    return [each for each in amounts(text) if each.is_money]
+
+
+def _asks_for_a_limit(issue: Issue) -> bool:
+    sums = [len(_money(each.label)) == 1 and len(words(each.label)) <= 5 for each in issue.candidates]
+    return bool(sums) and all(sums) and find("<cost>|<ceiling>", issue.name) is not None
+
+
+def _highest(asking: Issue) -> _Budget:
+    return max(_Budget(_money(each.label)[0], f"{asking.name} {each.label}") for each in asking.candidates)
+
+
+def _with_ceilings(asking: Issue) -> Issue:
+    limits = tuple(each.model_copy(update={"ceiling": _money(each.label)[0].value}) for each in asking.candidates)
+    return asking.model_copy(update={"candidates": limits})
+
+
+def _named(question: str, issues: Sequence[Issue]) -> _Budget | None:
+    """The only clause that has an amount, a word for a limit and no option's name."""
+    names = [words(each.label)[:2] for issue in issues for each in issue.candidates]
+    said = sentences(question) if _money(question) else ()
+    clauses = (one for each in said for one in split(r"[,;]|:(?! ?\W?\d)| [-\u2013\u2014] ", each))
+    found = [
+        _Budget(money[0], clause)
+        for clause in clauses
+        if len(money := _money(clause)) == 1 and pattern("<ceiling>").search(clause) and not find("<bygone>", clause)
+        if not any(set(name) <= set(words(clause)) for name in names)
+    ]
+    return found[0] if len(found) == 1 else None
+
+
+def _priced(issue: Issue, budget: _Budget, people: int) -> Issue:
+    priced = tuple(each.model_copy(update={"price": _price(each, budget, people)}) for each in issue.candidates)
+    prices = [each.price for each in priced if each.price is not None]
+    if not prices or (len(prices) == len(priced) and min(prices) > budget.amount.value):
+        return issue
+    return issue.model_copy(update={"candidates": priced, "budget": budget.amount.value})
+
+
+def _price(candidate: Candidate, budget: _Budget, people: int) -> float | None:
+    """The least that it is said to cost: a head or for all, as the budget is."""
+    told = candidate.described
+    price = min((each.value for each in _money(told) if each.compares(budget.amount)), default=None)
+    if price is not None and pattern("<in_all>").search(told) and shared(budget.said):
+        return price / people
+    if price is not None and pattern("<a_head>").search(told) and not shared(budget.said):
+        return price * (people if pattern("<in_all>").search(budget.said) else 1)
+    return price
