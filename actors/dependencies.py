@@ -2,7 +2,7 @@
 
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Protocol
+from typing import NamedTuple, Protocol
 
 from parley.ports import ChatModel, Clock, Embedder, FactGraph, Journal, Leases, Reader, Recall, Snapshots
 from parley.preferences import Decision
@@ -65,6 +65,13 @@ class People(Protocol):
         ...
 
 
+class Counsel(NamedTuple):
+    """A model that answers equal requests once, and the seconds after which a twin votes without it."""
+
+    model: ChatModel
+    patience_s: float
+
+
 @dataclass(frozen=True)
 class TwinDependencies:
     """The twin's tools. `model` is None when it reasons and speaks by code; `reader` when it goes by nearness alone."""
@@ -82,3 +89,4 @@ class TwinDependencies:
     evidence_tokens: int = 8_000
     shared_votes: SharedVotes = _no_votes
     reader: Reader | None = None
+    counsel: Counsel | None = None

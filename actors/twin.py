@@ -22,6 +22,7 @@ from actors.prediction.predictor import Predictor
 from actors.prediction.questions import Question
 from actors.reconciliation import mend
 from actors.voting.adviser import Adviser
+from actors.voting.cues.briefing import Briefing
 from actors.voting.moves.prompt import phrased
 from actors.voting.positions import open_candidates, take_position
 from actors.voting.recommendation import Advice, Recommending, Shown
@@ -72,6 +73,7 @@ class Twin:
         self._conversation = Conversation(me, ports, self._retrieval, self._meaning)
         self._predictor = Predictor(me.uid, ports, self._meaning)
         self._adviser = Adviser(self._fold, self._predictor, self._meaning)
+        self._briefing = Briefing(self._fold, self._retrieval.mentioning, self._meaning, ports.counsel)
         self._reading, self._projecting, self._correcting = asyncio.Lock(), asyncio.Lock(), asyncio.Lock()
         self._sessions: dict[str, asyncio.Lock] = {}
         self._unseen: list[Episode] = []  # read, but not yet in the views
@@ -296,7 +298,7 @@ class Twin:
         return self.me.uid
 
     async def take_position(self, proposal: Proposal) -> Position:
-        card = await self._card_for_a_room(proposal)
+        card = await self._card_for_a_room(proposal, anew=True)
         if any(not issue.candidates for issue in proposal.issues):
             added = await self._judge(lambda similarity: open_candidates(card, proposal, similarity))
             return Position(person=self.me.uid, candidates=added)
@@ -326,12 +328,13 @@ class Twin:
         with bound(room=proposal.room):
             return await phrased(self._ports.model, move, proposal, heard, in_brief(self._fold.style))
 
-    async def _card_for_a_room(self, proposal: Proposal) -> PreferenceCard:
+    async def _card_for_a_room(self, proposal: Proposal, *, anew: bool = False) -> PreferenceCard:
         """What was told in confidence moves nothing in a room, unless its owner allowed it there."""
         try:
             confided = proposal.project in await self._ports.people.confided_to(self.me.uid)
             card = await self.current_card()
             card = for_a_room(card if confided else self._fold.open_card)
+            card = await self._briefing.briefed(card, proposal, anew=anew)
             return await self._predictor.informed(card, proposal.project, proposal.room)
         except TwinError as error:
             raise VoteError(f"{self.me.uid}'s journal cannot be read: {error}", retryable=error.retryable) from error

@@ -20,6 +20,9 @@ class PreferenceKind(StrEnum):
     FACT = "fact"
 
 
+BINDING = (PreferenceKind.DEALBREAKER, PreferenceKind.AVAILABILITY)
+"""The kinds that a veto can rest on."""
+
 DatedBy = Literal["message", "header", "upload", "calendar"]
 """Where `valid_from` comes from: the message's own time, a date in the text's header, the upload, the calendar."""
 
@@ -177,11 +180,29 @@ class Correction(Value):
     decision: Decision | None = None
 
 
+class Cue(Value):
+    """Something a person said speaks for (up to 1) or against (to -1) an option. `hinders`: it may be impossible."""
+
+    evidence: str
+    weight: float
+    said_at: datetime
+    hinders: bool = False
+    vetoes: bool = False
+
+
+class Cues(Value):
+    """Of one option: `guessed` from sentences that mention it; `related` to it by a model, None if none answered."""
+
+    guessed: tuple[Cue, ...] = ()
+    related: tuple[Cue, ...] | None = None
+
+
 class PreferenceCard(Value):
     """A fold over one person's journal up to `position`; independent of the order things arrived in.
 
     `decisions` by evidence id, oldest first. `corrected`: entry -> its person's last word on it. `tuning`: what
     their ratings add to the voice. `chances`, within a project: (question, option) -> that they are for it, predicted.
+    `cues`, within a room: by issue and candidate.
     """
 
     person: str
@@ -195,6 +216,7 @@ class PreferenceCard(Value):
     corrected: dict[str, Change] = Field(default_factory=dict)
     tuning: Manner = Manner()
     chances: dict[tuple[str, str], float] = Field(default_factory=dict[tuple[str, str], float])
+    cues: dict[tuple[str, str], Cues] = Field(default_factory=dict[tuple[str, str], Cues])
 
     @property
     def current(self) -> tuple[KnownPreference, ...]:

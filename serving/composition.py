@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from functools import cached_property, partial
 from typing import TYPE_CHECKING
 
-from actors.dependencies import Person, TwinDependencies
+from actors.dependencies import Counsel, Person, TwinDependencies
 from actors.directory import Directory, host_names, twin_hosts
 from actors.stores_host import Stores
 from actors.tracing import TracedModel, start_tracing
@@ -32,7 +32,7 @@ from memory.postgres import Postgres
 from memory.streams import Streams
 from parley.errors import Fenced
 from parley.language.memos import sweep_memos
-from parley.llm.metered import MeteredModel
+from parley.llm.metered import CachedModel, MeteredModel
 from parley.llm.openai_model import OpenAIModel
 from parley.log import configure
 from parley.ports import ChatModel, Clock, Embedder, Reader
@@ -76,6 +76,12 @@ class Adapters:
             self.ledger,
             self.settings.model.tokens_per_day,
         )
+
+    @cached_property
+    def counsel(self) -> Counsel | None:
+        """The model as twins and the audit ask it in rooms: a third of a twin's time is left for all the rest."""
+        cached = self.model and CachedModel(self.model, self.ledger, self.settings.model.name)
+        return Counsel(cached, self.settings.room.answer_s * 2 / 3) if cached else None
 
     async def close(self) -> None:
         await self.streams.close()
@@ -190,6 +196,7 @@ async def open_twins(settings: Settings, host: str) -> Twins:
         shared_votes=Feedback(adapters.postgres).shared_votes,
         model=adapters.model,
         evidence_tokens=settings.model.evidence_tokens,
+        counsel=adapters.counsel,
         reader=stores.reader if settings.model.reader else None,
     )
     return Twins(host, adapters, dependencies)

@@ -7,6 +7,7 @@ from actors.card.feedback import Taught
 from actors.card.undo import SetAside
 from actors.card.voice import own_writing, tuned
 from actors.matching.availability import statements
+from actors.matching.domains import meant_for
 from parley.language.credentials import has_credentials
 from parley.preferences import (
     Busy,
@@ -328,6 +329,8 @@ def _supersedes(later: Preference, earlier: Preference) -> bool:
     """Of one family. Diets share a slot, but the end of one ("not vegan any more") is not the end of another."""
     if later.slot.startswith("diet:") and later.valid_until == later.valid_from:
         return claim(later)[2] == claim(earlier)[2]
+    if later.slot == "budget" and (new := meant_for(later)) and (old := meant_for(earlier)):
+        return bool(new & old)  # a limit for dinner leaves that for holidays
     refusal = earlier.kind is PreferenceKind.DEALBREAKER and earlier.polarity < 0
     return not (refusal and later.kind is PreferenceKind.DISLIKE)
 

@@ -75,7 +75,7 @@ def _of(person: str, episode: Episode) -> Iterator[NewMemory]:
         case EpisodeKind.CHUNK:
             for part, passage in enumerate(episode.payload["passages"]):
                 place = _place(episode.payload, passage["start"], passage["end"])
-                place |= {"part": part, "private": _is_private(episode.payload, passage) or None}
+                place |= {"part": part, **_privacy(episode.payload, passage)}
                 yield _memory(
                     _entry(episode, passage), passage["text"], _whose(passage), "document", "passage", **place
                 )
@@ -188,9 +188,10 @@ def _whose(passage: dict[str, Any]) -> Whose:
     return "unknown" if own is None else "own" if own else "other"
 
 
-def _is_private(payload: dict[str, Any], passage: dict[str, Any]) -> bool:
-    """Whether any private sentence of the chunk stands in the passage."""
-    return any(start < passage["end"] and passage["start"] < end for start, end in payload.get("private", ()))
+def _privacy(payload: dict[str, Any], passage: dict[str, Any]) -> dict[str, int]:
+    """Nothing, unless private sentences of the chunk stand in the passage: then from which byte to which."""
+    spans = [each for each in payload.get("private", ()) if each[0] < passage["end"] and passage["start"] < each[1]]
+    return {"private": True, "private_from": spans[0][0], "private_to": spans[-1][1]} if spans else {}
 
 
 def _place(payload: dict[str, Any], start: int, end: int) -> dict[str, Any]:
@@ -201,6 +202,7 @@ def _place(payload: dict[str, Any], start: int, end: int) -> dict[str, Any]:
         "end": end,
         "page": payload.get("page"),
         "chunk": payload["chunk"],
+        "calendar": "calendar" in payload or None,
         "project": payload.get("project"),
     }
 

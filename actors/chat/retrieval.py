@@ -4,7 +4,7 @@ import asyncio
 import logging
 import time
 from bisect import bisect_right
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import timedelta
 from functools import partial
@@ -109,6 +109,10 @@ class Retrieval:
         """All that is remembered of what the person said, wrote or gave. Raises RetrievalError."""
         known = (await self._indexed()).known.values()
         return [memory for memory in known if may_answer_for_owner(evidence_of(memory))]
+
+    async def mentioning(self, words: str, allowed: Callable[[Memory], bool]) -> list[Memory]:
+        """See `Namespace.mentioning`. Raises RetrievalError."""
+        return (await self._indexed()).mentioning(words, allowed)
 
     async def gather(self, hearing: Hearing) -> Recalled:
         """Never raises: a source that cannot be asked is named in `missing`."""

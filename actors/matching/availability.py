@@ -4,12 +4,22 @@ No calendar and no statement is unknown, never free. A statement of one date out
 what is in the calendar outdoes "free on Saturdays".
 """
 
+import re
 from collections.abc import Iterable, Sequence
 from datetime import date, datetime, time, timedelta
 from typing import Literal, NamedTuple
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
-from actors.matching.times import Stretch, TimePattern, at_minute, local_date, only_time, patterns
+from actors.matching.times import (
+    Stretch,
+    TimePattern,
+    at_minute,
+    is_incidental,
+    local_date,
+    only_time,
+    patterns,
+    within_its_hours,
+)
 from parley.ballots import Candidate
 from parley.language.temporal.hours import DAY_MINUTES
 from parley.preferences import Busy, KnownPreference, PreferenceCard, PreferenceKind
@@ -28,6 +38,11 @@ WEEKEND = timedelta(days=3)
 
 LONGEST = timedelta(days=366)
 """What names more days than this is no time to meet, and its days are not looked at one by one."""
+
+_ASIDE = re.compile(r"[\d:.]+|(?:till|until) [a-z ]+(?<!day)")
+"""Beside a weekday this tells its hour or how long it goes on, and is no time of its own: "Sundays, till March"."""
+
+_ONLY = re.compile(r"(?<!not )(?<!if )\b(?:only|nothing but) ")
 
 Status = Literal["free", "busy", "partly", "unknown"]
 
@@ -52,6 +67,7 @@ class Statement(NamedTuple):
     known: KnownPreference
     times: tuple[TimePattern, ...]
     only: bool
+    doubtful: bool = False
 
     @property
     def sign(self) -> int:
@@ -63,7 +79,7 @@ class Statement(NamedTuple):
         kind = self.known.preference.kind
         if kind is PreferenceKind.DEALBREAKER:
             return True
-        return kind is PreferenceKind.AVAILABILITY and self.known.preference.strength >= FIRM
+        return kind is PreferenceKind.AVAILABILITY and self.known.preference.strength >= FIRM and not self.doubtful
 
     @property
     def dated(self) -> bool:
@@ -82,6 +98,12 @@ def statements(card: PreferenceCard) -> list[Statement]:
     """Everything current the person said about times and nothing but times, hardest first."""
     zone = zone_of(card.timezone)
     found = [statement for known in card.current if (statement := _statement(known, zone)) is not None]
+    weekly = {each.known.preference.quote for each in found if any(pattern.weekdays for pattern in each.times)}
+    found = [
+        each
+        for each in found
+        if not ((said := each.known.preference).quote in weekly and _ASIDE.fullmatch(said.object))
+    ]
     return sorted(found, key=lambda each: (not each.firm, each.known.evidence_id))
 
 
@@ -96,8 +118,12 @@ def _statement(known: KnownPreference, zone: ZoneInfo) -> Statement | None:
     times = patterns(preference.object, said)
     if not times:
         return None
-    only = preference.polarity > 0 and any(word in preference.quote.lower() for word in ("only ", "nothing but "))
-    return Statement(known, times, only)
+    clauses = re.split(r"[,;.!?] | but ", preference.quote.lower())
+    only = preference.polarity > 0 and any(_ONLY.search(each) and patterns(each, said) for each in clauses)
+    if not stated or preference.polarity > 0:
+        return Statement(known, times, only)
+    doubtful = is_incidental(preference.object, preference.quote, said)
+    return Statement(known, within_its_hours(times, preference.quote, said), only, doubtful)
 
 
 def _about_doing(text: str, said: date) -> bool:
@@ -149,8 +175,8 @@ def _recurring(heard: Sequence[Statement], candidate: Candidate, said: date) -> 
     asked = patterns(candidate.label, said)
     if not asked:
         return Availability("unknown", 0.5)
-    touching = [each for each in heard if any(_touch(a, b) for a in asked for b in each.times)]
-    outside = [each for each in heard if each.only and each not in touching]
+    touching = [each for each in heard if any(a.touches(b) for a in asked for b in each.times)]
+    outside = [each for each in heard if each.only and not any(_widens(one, each) for one in touching)]
     covering = [each for each in touching if any(_covers(b, a) for a in asked for b in each.times)]
     against = [each for each in covering if each.firm and each.sign < 0] + outside
     leaning, leanings = _lean([each for each in touching if each not in against])
@@ -160,13 +186,6 @@ def _recurring(heard: Sequence[Statement], candidate: Candidate, said: date) -> 
         if each.firm and each.sign > 0:
             return Availability("free", 1.0, (each.known.evidence_id,), leaning, leanings)
     return Availability("unknown", 0.5, (), leaning, leanings)
-
-
-def _touch(a: TimePattern, b: TimePattern) -> bool:
-    if b.dated or (a.weekdays and b.weekdays and not a.weekdays & b.weekdays):
-        return False
-    first, second = a.minutes or (0, DAY_MINUTES), b.minutes or (0, DAY_MINUTES)
-    return max(first[0], second[0]) < min(first[1], second[1])
 
 
 def _covers(rule: TimePattern, asked: TimePattern) -> bool:
@@ -239,8 +258,15 @@ def _ruled_out(
                    for stretch in pattern.within(start, end, zone)]  # fmt: skip
         taken = _subtract(named, excused)
     else:
+        others = (pattern for each in heard if _widens(each, statement) for pattern in each.times)
+        named += [stretch for pattern in others for stretch in pattern.within(start, end, zone)]
         taken = _subtract(_reach(statement, start, end, zone), named) if statement.only else []
     return [(statement.known.evidence_id, a, b) for a, b in taken]
+
+
+def _widens(other: Statement, only: Statement) -> bool:
+    """ "Only Tuesdays and Thursdays" are two statements, and neither rules the other out."""
+    return other.sign > 0 and other.known.preference.quote == only.known.preference.quote
 
 
 def _reach(statement: Statement, start: datetime, end: datetime, zone: ZoneInfo) -> list[Stretch]:
@@ -252,13 +278,10 @@ def _reach(statement: Statement, start: datetime, end: datetime, zone: ZoneInfo)
 
 
 def _excuses(later: Statement, rule: Statement) -> bool:
-    """A date that was said to work after the rule was stated is an exception to it."""
-    return (
-        later.sign > 0
-        and later.dated
-        and not rule.dated
-        and later.known.preference.valid_from >= rule.known.preference.valid_from
-    )
+    """A date, or one weekday, that was said to work after the rule was stated is an exception to it."""
+    said, ruled = later.known.preference.valid_from, rule.known.preference.valid_from
+    one_day = later.firm and said > ruled and all(len(each.weekdays) == 1 for each in (*later.times, *rule.times))
+    return later.sign > 0 and not rule.dated and (one_day or (later.dated and said >= ruled))
 
 
 def _known_free(

@@ -7,6 +7,7 @@ at here: a hard veto rests on words and kinds alone.
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
+from itertools import pairwise
 from typing import Literal, NamedTuple
 
 from actors.matching.domains import Domain, is_place_name, looks_like_food
@@ -61,6 +62,7 @@ _REPLACES = (
     "vegetarian",
     "plant milk",
 )
+_FRAMING = vocabulary("around options")
 _SHAPES = vocabulary("meat shapes")
 _PLANT_SHAPED = vocabulary("plant based")
 _LIGHT_VERBS = vocabulary("light verbs")
@@ -147,6 +149,17 @@ def excluded_by(text: str, thing: str, domain: Domain = Domain.OTHER) -> Match |
     return found
 
 
+def serves_only(text: str, thing: str) -> bool:
+    """Whether every dish that a place is said to have is one that somebody who rules out `thing` cannot take."""
+    dishes = (" ".join(word for term in segment for word in term.parts) for segment in phrase(text).segments)
+    found = [
+        match(each, thing, Domain.FOOD)
+        for each in dishes
+        if any(map(Kinds.shipped().is_food, words_of(each) - _FRAMING))
+    ]
+    return bool(found) and all(each is not None and each.certain for each in found)
+
+
 def _is_served(text: str, domain: Domain) -> bool:
     if domain is Domain.FOOD:
         return True
@@ -230,6 +243,8 @@ def _named(text: str, offered: Phrase, wanted: str, kinds: Kinds) -> Match | Non
         return None
     if any(kinds.is_a(wanted, lacking) for lacking in offered.lacks):
         return None
+    if _is_imitated(wanted, text):
+        return None
     stems = {stem(word) for word in words(text)}
     qualifiers, head = _qualifiers_and_head(asked)
     missing = [each for each in qualifiers if not _covered(each, offered, stems, kinds)]
@@ -239,6 +254,11 @@ def _named(text: str, offered: Phrase, wanted: str, kinds: Kinds) -> Match | Non
     if found is None or not missing:
         return found
     return Match("partial", found.via) if len(missing) < len(qualifiers) or found.how == "same" else None
+
+
+def _is_imitated(wanted: str, text: str) -> bool:
+    before = {first for first, word in pairwise(["", *words(text)]) if stem(word) == stem(wanted)}
+    return bool(before) and before <= vocabulary("imitations")
 
 
 def _qualifiers_and_head(terms: Sequence[Term]) -> tuple[list[Term], Term | None]:

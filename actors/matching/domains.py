@@ -1,5 +1,6 @@
 """What kind of thing an issue takes: a food word means food only where food is offered (pure)."""
 
+import re
 from collections.abc import Sequence
 from enum import StrEnum
 
@@ -7,8 +8,11 @@ from actors.matching.phrases import phrase, words_of
 from actors.matching.taxonomy import Kinds
 from actors.matching.wordnet import LOCATION, OBJECT
 from actors.matching.words import STOP_WORDS, vocabulary
+from parley.language.amounts import amounts
 from parley.language.words import PIECE
+from parley.preferences import Preference
 
+_OCCASIONS = {name: vocabulary(f"spent on {name}") for name in ("meals", "travel", "outings", "presents", "living")}
 _VENUES = vocabulary("venues")
 _FOODS = vocabulary("food issues")
 _PLACES = vocabulary("place issues")
@@ -31,6 +35,8 @@ class Domain(StrEnum):
 def domain_of(issue: str, question: str = "", labels: Sequence[str] = ()) -> Domain:
     """What an issue's candidates are: by its name, else by what most of them look like, else by the question."""
     named = _named_domain(words_of(issue))
+    if named is Domain.FOOD and words_of(issue) & _EATING_OUT and _asks_only_where(question):
+        return Domain.VENUE
     if named is not None and named is not Domain.PLACE:
         return named
     asked = words_of(question).difference(*map(words_of, labels))  # "a ropes course" among them is none of a menu
@@ -45,6 +51,11 @@ def domain_of(issue: str, question: str = "", labels: Sequence[str] = ()) -> Dom
         return Domain.FOOD
     generic = not words_of(issue) - _GENERIC - STOP_WORDS
     return (_named_domain(asked) if generic else None) or Domain.OTHER
+
+
+def _asks_only_where(question: str) -> bool:
+    asked = words_of(question.partition("?")[0])
+    return bool(asked & {"where", "wo", "wohin"}) and not asked & {"what", "which", "was"}
 
 
 def _named_domain(named: frozenset[str]) -> Domain | None:
@@ -78,3 +89,15 @@ def looks_like_food(label: str, kinds: Kinds) -> bool:
 
 def is_place_name(text: str) -> bool:
     return looks_like_place(text) and not words_of(text) & _COOKED
+
+
+def occasions(text: str) -> set[str]:
+    """What money is spent on in it: meals, travel ..."""
+    return {name for name, listed in _OCCASIONS.items() if listed & words_of(text)}
+
+
+def meant_for(limit: Preference) -> set[str]:
+    """By the clause that names the amount: in "the rent went up, so 30 euros at most" the rent is only the reason."""
+    clauses = re.split(r"[,;.] | (?:but|so|because|since|aber|weil) ", limit.quote)
+    own = [clause for clause in clauses if set(amounts(clause)) & set(amounts(limit.object))]
+    return occasions(" ".join([limit.object, *own]))

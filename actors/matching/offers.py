@@ -54,6 +54,15 @@ _ANOTHER_TIME = re.compile(
     r"\b(?:(?:last|next|another) time|yesterday|ago|later|(?:letztes|nächstes|anderes) mal|gestern|später)\b",
     re.IGNORECASE,
 )
+_AVOIDABLE = re.compile(
+    r"\b[\w-]+ (?:is |are )?(?:optional|not (?:allowed|permitted)|banned|forbidden|verboten)(?! \w)|\boptional [\w-]+"
+    r"|\b(?:next to|opposite|away from|neben|gegenüber) (?:the |an? |de[mr] )?[\w-]+|\bflights? of(?= st)"
+    r"|(?<=with )(?:an? )?(?:swimming pool|outdoor (?:terrace|seating|area))|\bthe [\w' ]{1,20} (?:inn|arms)\b",
+    re.IGNORECASE,
+)
+_LIFT = re.compile(r"\b(?:lift|elevator|ramp|aufzug)(?= *(?:$|[,;)]|and|or|to|und))", re.IGNORECASE)
+_STAIRS = re.compile(r"\b(?:stairs|steps|treppen?|stufen)\b", re.IGNORECASE)
+_EITHER = re.compile(r"\b([\w-]+) (?:or|oder) ([\w-]+)", re.IGNORECASE)
 
 
 @lru_cache(maxsize=20_000)
@@ -83,6 +92,17 @@ def aspects(label: str) -> tuple[str, ...]:
     )
     nouns = _GERMAN_NOUN.findall(whole) if is_foreign(whole) else ()  # of which our tables of kinds know few
     return tuple(dict.fromkeys(filter(None, (whole, *parts, *nouns))))[:_ASPECTS]
+
+
+def unavoidable(label: str) -> list[str]:
+    """The ways to take what is offered, each without what one can leave or is only beside: "by train or plane"."""
+    rest = _AVOIDABLE.sub(" ", label)
+    if _LIFT.search(offered(rest)):
+        rest = _STAIRS.sub(" ", rest)
+    either = _EITHER.search(rest)
+    if either is None or either[0] not in offered(rest):
+        return [rest]
+    return [rest.replace(either[0], each) for each in either.groups()]
 
 
 def _explains(part: str, *, first: bool) -> bool:

@@ -22,6 +22,10 @@ LACKING = frozenset(["without", "no", "not", "minus", "excluding", "except"])
 _TOKEN = re.compile(rf"{WORD.pattern}|[,;/+&()|:·•]")
 _LACKS = re.compile(r"\b([a-z]+)[- ]free\b(?! (?:wifi|wi-fi|entry|parking|time|day|of charge))")
 _NON = re.compile(r"\bnon[- ]?(alcoholic|dairy|vegetarian|smoking)\b")
+_FREE_OF = re.compile(r"(?<!not )(?<!-)\bfree (?:from|of)\b(?! charge| the)")
+_NO_WAY = re.compile(
+    r"\b(?:no|not|nothing|without) (?:suitable )?(?:for )?(?:veg(?:an|etarian|gie(?= ))s?|[a-z]+-free)\b"
+)
 _NOUNS = {"alcoholic": "alcohol"}
 
 
@@ -46,6 +50,8 @@ class Phrase(NamedTuple):
 def phrase(text: str) -> Phrase:
     kinds = Kinds.shipped()
     plain = folded(in_english(text, kinds.names))
+    plain = _FREE_OF.sub("without", re.sub(r"\bgf\b|\bflourless\b", "gluten-free", plain))
+    plain = _NO_WAY.sub(" ", plain)
     freed = {kinds.term(hit[1]) for hit in _LACKS.finditer(plain)}
     freed |= {_NOUNS.get(hit[1], hit[1]) for hit in _NON.finditer(plain)}
     rest = _NON.sub(" ", _LACKS.sub(" ", plain))

@@ -4,15 +4,15 @@ import re
 from collections.abc import Callable
 from typing import NamedTuple
 
-from actors.matching.concepts import Match, among, excluded_by, is_food_object, match
+from actors.matching.concepts import Match, among, excluded_by, is_food_object, match, serves_only
 from actors.matching.domains import Domain
-from actors.matching.offers import aspects, chosen, offered
+from actors.matching.offers import aspects, chosen, offered, unavoidable
 from actors.matching.phrases import SEPARATORS, phrase, words_of
 from actors.matching.taxonomy import Kinds
 from actors.matching.words import overlap, shares_a_root, vocabulary
 from memory.encoders.foreign import is_foreign
 from parley.ballots import Veto
-from parley.language.amounts import amounts, limit_of, shared
+from parley.language.amounts import amounts, limit_of, price_like, shared
 from parley.language.foods import food_named
 from parley.language.words import words
 from parley.preferences import KnownPreference, Preference, PreferenceKind
@@ -33,6 +33,7 @@ _OPPOSITES = (
 )
 _ADMITTED = re.compile(r"(?<=\w)[ -](?:are )?(?:allowed|welcome|permitted|friendly)$", re.IGNORECASE)
 _BARRED = re.compile(r"\b(\w+) (?:are |is )?(?:not (?:allowed|welcome|permitted)|forbidden|banned)\b", re.IGNORECASE)
+_ONLY = re.compile(r"\b(?:only|nothing but|nur|ausschließlich)\b(?! \W?\d)", re.IGNORECASE)
 _SOFT = 0.6
 _AKIN = 0.58
 _WARY = 0.45  # cosine from which something is near a dealbreaker
@@ -47,6 +48,7 @@ class Offer(NamedTuple):
     domain: Domain
     asked: str  # the issue's name and the question
     issue: str = ""  # what such things are called
+    people: int = 1  # who share a price for all
 
 
 class Impression(NamedTuple):
@@ -59,6 +61,7 @@ class Impression(NamedTuple):
     unknown: str = ""
     veto: Veto | None = None
     plain: bool = False  # it is about the very words of the preference
+    guess: bool = False  # it rests on no entry of the card
 
 
 def impression(known: KnownPreference, offer: Offer, similarity: Similarity) -> Impression | None:
@@ -121,17 +124,18 @@ def _of_taste(known: KnownPreference, offer: Offer, similarity: Similarity) -> I
     if found is not None and sign < 0 and found.how in ("broader", "partial"):
         strength *= 0.5
     if found is not None:
-        return _told(known, sign * strength * found.weight, 0.8 * found.weight)
+        return of_wish(known, sign * strength * found.weight, 0.8 * found.weight)
     if preference.over and (instead := match(offer.text, preference.over, offer.domain)) and instead.certain:
-        return _told(known, -0.4 * strength, 0.5)
+        return of_wish(known, -0.4 * strength, 0.5)
     near = _nearness(_object(preference, offer), offer, similarity, sign)
     if near <= 0.05:
         return None
-    told = _told(known, sign * strength * near, 0.5 * near)
+    told = of_wish(known, sign * strength * near, 0.5 * near)
     return told._replace(reason=f"{told.reason} (loosely related)") if near < _SOFT and named(preference) else told
 
 
-def _told(known: KnownPreference, weight: float, sure: float) -> Impression:
+def of_wish(known: KnownPreference, weight: float, sure: float) -> Impression:
+    """With the reason that a room may hear."""
     thing = named(known.preference)
     verb = "likes" if sign_of(known.preference) > 0 else "does not like"
     if known.preference.kind is PreferenceKind.INTEREST and weight > 0:
@@ -215,10 +219,14 @@ def _ruling(known: KnownPreference, thing: str, offer: Offer) -> Impression | No
     found = excluded_by(offer.text, thing, offer.domain)
     if found is None:
         return None
-    if found.certain:
+    ways = () if known.preference.slot.startswith("allergy:") and is_food_object(thing) else unavoidable(offer.text)
+    if found.certain and all((one := excluded_by(way, thing, offer.domain)) and one.certain for way in ways):
         return _ruled_out(known, offer, plain=found.how == "same")
+    nothing_else = offer.domain is Domain.VENUE and serves_only(offer.text, thing)
+    if nothing_else and _ONLY.search(offer.text):
+        return _ruled_out(known, offer)
     return Impression(
-        -0.35 if found.how == "maybe" else -0.25,
+        -0.85 if nothing_else else -0.35 if found.how == "maybe" else -0.25,
         0.5,
         known.evidence_id,
         f"is not sure '{offer.text}' is all right",
@@ -279,7 +287,7 @@ def _seems_met(thing: str, offer: Offer, similarity: Similarity) -> bool:
 
 def _contradicted(text: str, thing: str) -> bool:
     """The text says that it lacks the thing, or names its opposite and no way round that."""
-    kinds, needed, there = Kinds.shipped(), words_of(thing), words_of(offered(text))
+    kinds, needed, there = Kinds.shipped(), words_of(thing), words_of(offered(" ".join(unavoidable(text))))
     for need, opposite in _OPPOSITES:
         if needed & need and there & opposite and not there & {*need, "lift", "elevator", "ramp", "aufzug"}:
             return True
@@ -313,6 +321,8 @@ def _of_limit(known: KnownPreference, offer: Offer, wanted: bool) -> Impression 
         if limit.amount.is_money and at_stake:
             return Impression(0.0, 0.1, known.evidence_id, "", f"what '{offer.text}' costs")
         return None
+    if limit.amount.is_money:
+        stated = [price_like(limit.amount, known.preference.object, offer.text, offer.people)]
     if all(limit.allows(amount) for amount in stated):
         return Impression(0.15, 0.5, known.evidence_id, "finds it within the limit")
     if shared(known.preference.object) and not shared(offer.text):

@@ -15,7 +15,7 @@ from actors.matching.words import vocabulary
 from parley.language.temporal.dates import Days, read_days
 from parley.language.temporal.hours import DAY_MINUTES, compounds_apart, hours_in, without_hours
 from parley.language.temporal.weekdays import weekdays_in, without_weekdays
-from parley.language.words import folded
+from parley.language.words import folded, words
 
 type Stretch = tuple[datetime, datetime]
 
@@ -33,6 +33,13 @@ class TimePattern(NamedTuple):
     @property
     def dated(self) -> bool:
         return bool(self.dates)
+
+    def touches(self, rule: "TimePattern") -> bool:
+        """Whether it has a weekday and an hour in common with a rule that holds every week."""
+        if rule.dated or (self.weekdays and rule.weekdays and not self.weekdays & rule.weekdays):
+            return False
+        first, second = self.minutes or (0, DAY_MINUTES), rule.minutes or (0, DAY_MINUTES)
+        return max(first[0], second[0]) < min(first[1], second[1])
 
     def within(self, start: datetime, end: datetime, zone: ZoneInfo) -> Iterator[Stretch]:
         """The pattern's stretches inside [start, end), in order; of very long spans only the first `LONGEST` days."""
@@ -93,4 +100,27 @@ def only_time(text: str, said: date) -> bool:
     return not set(re.findall(r"[a-z]+", rest)) - _FRAME
 
 
+def within_its_hours(days: tuple[TimePattern, ...], sentence: str, said: date) -> tuple[TimePattern, ...]:
+    """A day that was taken from "yoga on Mondays, 7 to 8 am" has those hours, where the sentence names no other day."""
+    whole = patterns(sentence, said)
+    if len(days) != 1 or len(whole) != 1 or days[0].minutes or whole[0]._replace(minutes=None) != days[0]:
+        return days
+    one_day = len(days[0].weekdays) < 2 and all(each.first == each.last for each in days[0].dates)
+    return whole if one_day and _FROM_TO.search(_plain(sentence)) and whole[0].minutes else days
+
+
+def is_incidental(when: str, sentence: str, said: date) -> bool:
+    """Whether a time that was read as an absence is rather one that a story passes: no ground for a veto.
+
+    So is "14:30" or "that evening" without a day, and a month, unless the sentence refuses or repeats something.
+    """
+    times, told = patterns(when, said), words(sentence)
+    wide = all(not each.weekdays and all((b - a).days > _WEEKS for a, b in each.dates) for each in times)
+    meant = any(word.endswith("n't") or word in _MEANT for word in told)
+    return wide and not meant and len(told) > len(words(when)) + 4
+
+
+_FROM_TO = re.compile(r"\d ?(?:-|to|bis|till|until) ?[\d:.]+ ?(?:[ap]m|uhr)\b|\d\d:\d\d ?(?:-|to|bis) ?\d\d:\d\d")
+_WEEKS = 26  # days
+_MEANT = vocabulary("weekly") | vocabulary("absent")
 _FRAME = vocabulary("around times")

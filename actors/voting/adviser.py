@@ -6,8 +6,9 @@ from actors.card.card import CardFold
 from actors.matching.similarity import Meaning, Similarity
 from actors.prediction.predictor import Predictor
 from actors.prediction.questions import Pending, Question
+from actors.voting.frame import frame_of
 from actors.voting.recommendation import Recommending, Shown, advise
-from actors.voting.stance import frame_of, issue_stance
+from actors.voting.stance import issue_stance
 from parley.ballots import IssueKind, Proposal
 
 _DESCRIBED = 4

@@ -6,14 +6,13 @@ In doubt a need applies: a veto too many is seen and can be corrected, one too f
 import re
 
 from actors.matching.concepts import match
-from actors.matching.domains import Domain
+from actors.matching.domains import Domain, meant_for, occasions
 from actors.matching.phrases import words_of
 from actors.matching.preference_match import Offer, Similarity
 from actors.matching.words import content_words, overlap, vocabulary
 from parley.language.amounts import amounts, limit_of
 from parley.preferences import Preference
 
-_OCCASIONS = {name: vocabulary(f"spent on {name}") for name in ("meals", "travel", "outings", "presents", "living")}
 _OF_DOMAIN = {Domain.FOOD: {"meals"}, Domain.VENUE: {"meals", "outings"}}
 _OF_MEASURE = vocabulary("measuring")
 _ALIKE = 0.45
@@ -28,17 +27,10 @@ def is_about(preference: Preference, offer: Offer, similarity: Similarity) -> bo
 
 
 def _is_spent_on(preference: Preference, offer: Offer) -> bool:
-    """By the clause that names the amount: in "the rent went up, so 30 euros at most" the rent is only the reason."""
-    clauses = re.split(r"[,;.] | (?:but|so|because|since|aber|weil) ", preference.quote)
-    own = [clause for clause in clauses if set(amounts(clause)) & set(amounts(preference.object))]
-    meant = _occasions(" ".join([preference.object, *own]))
-    asked = _occasions(f"{offer.asked} {offer.text}") | _OF_DOMAIN.get(offer.domain, set[str]())
+    meant = meant_for(preference)
+    asked = occasions(f"{offer.asked} {offer.text}") | _OF_DOMAIN.get(offer.domain, set[str]())
     asked = asked or {"travel", "outings", *(["meals"] if offer.domain is Domain.PLACE else [])}
     return not meant or bool(meant & asked) or ("outings" in meant and "meals" in asked)
-
-
-def _occasions(text: str) -> set[str]:
-    return {name for name, listed in _OCCASIONS.items() if listed & words_of(text)}
 
 
 def _is_measured(preference: Preference, offer: Offer, similarity: Similarity) -> bool:

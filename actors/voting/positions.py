@@ -12,7 +12,8 @@ from actors.matching.preference_match import Similarity, named, sign_of, speaks_
 from actors.matching.taxonomy import Kinds
 from actors.matching.times import only_time
 from actors.matching.words import content_words, vocabulary
-from actors.voting.stance import NEUTRAL, frame_of, importance, issue_stance, judge, take_stances
+from actors.voting.frame import frame_of
+from actors.voting.stance import NEUTRAL, importance, issue_stance, judge, take_stances
 from actors.voting.tasks import hours_for_tasks
 from parley.ballots import Candidate, Choice, Issue, IssueKind, IssueStance, Option, Position, Proposal, make_option
 from parley.language.amounts import limit_of

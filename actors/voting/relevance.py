@@ -1,8 +1,16 @@
-"""For a room's audit: can this one entry stand in the way of that choice? Asked without the twin (pure)."""
+"""For a room's audit: can this one entry stand in the way of that choice? Asked without the twin."""
 
+import asyncio
+from contextlib import suppress
+
+from actors.dependencies import Counsel
 from actors.matching.availability import availability
-from actors.voting.stance import frame_of, judge
+from actors.voting.cues.relations import rules_out
+from actors.voting.cues.subjects import subject_of
+from actors.voting.frame import frame_of
+from actors.voting.stance import judge
 from parley.ballots import Choice, Proposal
+from parley.errors import LlmError
 from parley.preferences import KnownPreference, Preference, PreferenceCard
 
 
@@ -20,6 +28,32 @@ def is_in_the_way(said: Preference, choice: Choice, proposal: Proposal, whose: P
     elsewhere = (choice.issue, proposal.question) if frame.answers else (choice.issue,)  # a task's time, a yes's
     times = (each.model_copy(update={"label": text}) for each in choice.candidates for text in (each.label, *elsewhere))
     return any(availability(card, each, frame.said).status == "partly" for each in times)
+
+
+async def is_related(
+    counsel: Counsel, said: Preference, choice: Choice, proposal: Proposal, whose: PreferenceCard
+) -> bool:
+    """Whether the model says that it rules the choice out. An honest twin asked the same: that is cached."""
+    frame = frame_of(whose, proposal, next(each for each in proposal.issues if each.name == choice.issue))
+    with suppress(LlmError, TimeoutError):
+        async with asyncio.timeout(counsel.patience_s / 4):
+            for candidate in choice.candidates:
+                own = not frame.work or frame.falls_to(whose, candidate)
+                if (
+                    own
+                    and frame.answers.get(candidate.id) != "no"
+                    and await rules_out(counsel.model, said, subject_of(whose, frame, candidate), whose.timezone)
+                ):
+                    return True
+    return False
+
+
+def vetoed_by_words(card: PreferenceCard, proposal: Proposal) -> set[tuple[str, str]]:
+    """The keys of what the card rules out without a model."""
+    frames = (frame_of(card, proposal, issue) for issue in proposal.issues)
+    return {
+        frame.key(each) for frame in frames for each in frame.issue.candidates if judge(card, each, frame, _far).veto
+    }
 
 
 def _far(a: str, b: str, /) -> float:

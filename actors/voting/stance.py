@@ -1,22 +1,22 @@
 """Scoring an option against a preference card: a Stance, with its reasons and evidence (pure).
 
 A score is 0..5 and 2.5 is "no opinion". A veto rests on a dealbreaker entry (a diet, an allergy, a limit) or on a
-calendar fact, never on a nearness in meaning. The order of entries in the card changes nothing.
+calendar fact, never on a nearness in meaning or a guess. The order of entries in the card changes nothing.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
-from datetime import date
-from typing import NamedTuple
+from collections.abc import Iterable, Sequence
 
 from actors.matching.availability import Availability, Statement, availability, span_of, statements, zone_of
-from actors.matching.domains import Domain, domain_of
+from actors.matching.domains import Domain
 from actors.matching.preference_match import Impression, Offer, Similarity, impression
 from actors.matching.times import patterns
-from actors.prediction.crowd import predicted, question_of
+from actors.prediction.crowd import predicted
 from actors.prediction.precedents import Asking, Wording, after_decisions, after_wordings
+from actors.voting.cues.weighing import with_cues
+from actors.voting.frame import Frame, frame_of, is_a_time, names_a_time
 from actors.voting.needs import is_about
-from actors.voting.tasks import asked_first, burdened, others_share, task_impressions, task_named
-from actors.voting.yes_no import Answer, answers, declined, thing_asked
+from actors.voting.tasks import asked_first, burdened, others_share, task_impressions
+from actors.voting.yes_no import declined, thing_asked
 from parley.ballots import (
     Candidate,
     Choice,
@@ -38,40 +38,6 @@ UNSURE = 0.1
 
 FAINT = 0.1
 """Weight below which an impression counts and is not worth a word."""
-
-
-class Frame(NamedTuple):
-    """An issue as it is put to one person: what is asked, when, and what kind of thing is on offer.
-
-    `answers`: the candidates that are a yes or a no. `timed`: of the others, those that name a date or a weekday.
-    """
-
-    issue: Issue
-    question: str
-    said: date  # the local day of the question
-    domain: Domain
-    answers: Mapping[str, Answer] = {}
-    timed: frozenset[str] = frozenset()
-    matter: str = ""  # the question, with the issue where there are several
-    task: str = ""  # what every candidate says that somebody does
-
-
-def frame_of(card: PreferenceCard, proposal: Proposal, issue: Issue) -> Frame:
-    """What is the same for every candidate is found out here, once."""
-    told = answers(issue)
-    labels = [thing_asked(issue, proposal.question)] if told else [candidate.label for candidate in issue.candidates]
-    said = proposal.asked_at.astimezone(zone_of(card.timezone)).date()
-    timed = frozenset(each.id for each in issue.candidates if each.id not in told and _names_a_time(each.label, said))
-    return Frame(
-        issue,
-        proposal.question,
-        said,
-        domain_of(f"{issue.name} {proposal.question}" if issue.personal else issue.name, proposal.question, labels),
-        told,
-        timed,
-        question_of(proposal, issue),
-        task_named(labels, proposal.participants),
-    )
 
 
 def take_stance(
@@ -153,7 +119,7 @@ def judge(card: PreferenceCard, candidate: Candidate, frame: Frame, similarity: 
     """What the person thinks of one candidate of one issue."""
     if not frame.issue.concerns(card.person):
         return Stance(option=candidate.id, score=NEUTRAL, confidence=UNSURE)
-    if frame.issue.kind is IssueKind.ASSIGNMENT or frame.task:
+    if frame.work:
         return _of_assignment(card, candidate, frame, similarity)
     answer = frame.answers.get(candidate.id)
     if answer is None:
@@ -169,30 +135,16 @@ def _of_offer(card: PreferenceCard, candidate: Candidate, frame: Frame, similari
     """What the card says of the candidate's time and of what it is."""
     found: list[Impression] = []
     cost = None
-    if frame.issue.kind is IssueKind.DAY or candidate.start is not None or _is_a_time(candidate, frame):
+    if frame.issue.kind is IssueKind.DAY or candidate.start is not None or is_a_time(candidate, frame):
         at = availability(card, candidate, frame.said)
         cost = at.displaced if span_of(candidate, zone_of(card.timezone), frame.said) else None
         found += time_impressions(card, at, candidate)
-    if thing := ", ".join(candidate.facts) if frame.issue.kind is IssueKind.DAY else candidate.described:
+    only_when = frame.issue.kind is IssueKind.DAY and patterns(candidate.label, frame.said)
+    if thing := ", ".join(candidate.facts) if only_when else candidate.described:
         asked = f"{frame.issue.name} {frame.question}"
-        found += _told(card, Offer(thing, frame.domain, asked, frame.issue.name), similarity)
+        found += _told(card, Offer(thing, frame.domain, asked, frame.issue.name, frame.people), similarity)
+    found = with_cues(found, card.cues.get(frame.key(candidate)), card, candidate.label)
     return _stance(candidate.id, found).model_copy(update={"cost": cost})
-
-
-def _is_a_time(candidate: Candidate, frame: Frame) -> bool:
-    """Whether a date is named, or a weekday where most of what is on offer names one: "Man Friday" is a film."""
-    if not _names_a_time(candidate.label, frame.said):
-        return False
-    offered = {each.id for each in frame.issue.candidates} - set(frame.answers)
-    return 2 * len(frame.timed | {candidate.id}) > len(offered | {candidate.id}) or _names_a_time(
-        candidate.label, frame.said, dated=True
-    )
-
-
-def _names_a_time(label: str, said: date, *, dated: bool = False) -> bool:
-    """A date or a weekday; "weekend" is as often a kind of trip as a time."""
-    times = patterns(label.lower().replace("weekend", " "), said)
-    return any(pattern.dated or (pattern.weekdays and not dated) for pattern in times)
 
 
 def _told(card: PreferenceCard, offer: Offer, similarity: Similarity) -> list[Impression]:
@@ -234,16 +186,14 @@ def _is_calendar_like(statement: Statement) -> bool:
 
 def _of_assignment(card: PreferenceCard, candidate: Candidate, frame: Frame, similarity: Similarity) -> Stance:
     """Who does it: one's own skills, tastes and time; of others, that one would or would not rather do it oneself."""
-    offer = Offer(f"{frame.issue.name}: {frame.task}" if frame.task else frame.issue.name, Domain.OTHER, frame.question)
+    offer = Offer(frame.work, Domain.OTHER, frame.question)
     own = [asked_first(each) for each in _told(card, offer, similarity)] + task_impressions(card, offer, similarity)
     task = Candidate(id="task", label=frame.issue.name)
-    if _names_a_time(task.label, frame.said):
+    if names_a_time(task.label, frame.said):
         at = availability(card, task, frame.said)
         own += [each for each in time_impressions(card, at, task) if each.evidence and each.weight < 0]
-    who = candidate.label.split()[0].casefold() if frame.task else candidate.id
-    oneself = who == card.person or candidate.label.casefold() == card.name.casefold()
-    stance = _stance(candidate.id, own)
-    return stance if oneself else others_share(stance, candidate.id, frame.issue.name)
+    stance = _stance(candidate.id, with_cues(own, card.cues.get(frame.key(candidate)), card, "the task"))
+    return stance if frame.falls_to(card, candidate) else others_share(stance, candidate.id, frame.issue.name)
 
 
 def _stance(option: str, found: Sequence[Impression]) -> Stance:
@@ -260,6 +210,7 @@ def _stance(option: str, found: Sequence[Impression]) -> Stance:
         evidence=tuple(dict.fromkeys(each.evidence for each in ranked if each.evidence)),
         unknowns=tuple(dict.fromkeys(each.unknown for each in ranked if each.unknown)),
         veto=vetoes[0] if vetoes else None,
+        predicted={each.guess for each in ranked if each.weight} == {True},
     )
 
 

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from actors.matching.concepts import match, same_field
 from actors.matching.preference_match import Impression, Offer, Similarity, closest, named
 from actors.matching.words import overlap, vocabulary
-from parley.ballots import Stance, Veto
+from parley.ballots import Stance
 from parley.language.words import words
 from parley.language.workload import spare_hours
 from parley.preferences import KnownPreference, PreferenceCard, PreferenceKind
@@ -86,14 +86,13 @@ def others_share(own: Stance, candidate: str, task: str) -> Stance:
         reasons = (f"would rather leave this to somebody else: {task}",)
     elif moved < _NEUTRAL - 0.2:
         reasons = (f"would like to do this: {task}",)
-    veto: Veto | None = None
     return Stance(
         option=candidate,
         score=round(moved, 3),
         confidence=round(0.6 * own.confidence, 3),
         reasons=reasons,
         evidence=own.evidence if reasons else (),
-        veto=veto,
+        predicted=own.predicted,
     )
 
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterable, Sequence
 from datetime import datetime
+from itertools import islice
 from typing import NamedTuple
 
 from memory.recall.conversations import Legs, Session, dated, in_order, scored, session_of
@@ -48,6 +49,12 @@ class Namespace:
             self._index.remove(memory.id)
             if (session := session_of(memory)) is not None:
                 del self._sessions[session][memory.id]
+
+    def mentioning(self, words: str, allowed: Callable[[Memory], bool]) -> list[Memory]:
+        """By keywords alone, so that no store is asked; all, where there are few. In no order."""
+        if len(few := list(islice(filter(allowed, self.known.values()), _POOL + 1))) <= _POOL:
+            return few
+        return list(islice(filter(allowed, (self.known[id] for id in self._index.search(words))), _POOL))
 
     async def search(self, search: Search) -> list[Memory]:
         """Best first, near duplicates merged. Raises RetrievalError.

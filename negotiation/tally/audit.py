@@ -15,13 +15,12 @@ from negotiation.terms import Terms
 from parley.ballots import Ballot, BallotRound, Candidate, Choice, IssueStance, Move, Option, Position, Proposal, Stance
 from parley.identity import twin_address
 from parley.ports import Participant
-from parley.preferences import Busy, Preference, PreferenceKind
+from parley.preferences import BINDING, Busy, Preference
 from parley.records import Draft, Episode, EpisodeKind
 
 type LookUp = Callable[[str], Awaitable[Draft | None]]
 """The event with this journal id."""
 
-_BINDING = (PreferenceKind.DEALBREAKER, PreferenceKind.AVAILABILITY)
 _CLAIM = ("kind", "slot", "polarity")
 _WHOLE_DAY = timedelta(hours=23)
 _ZONES_APART = timedelta(hours=26)
@@ -50,7 +49,7 @@ class Audited:
     def __init__(self, participant: Participant, records: Records, terms: Terms) -> None:
         self._participant, self._records, self._terms = participant, records, terms
         self._grounds: dict[str, _Ground | None] = {}
-        self._concerned: set[tuple[str, Choice]] = set()
+        self._concerned: dict[tuple[str, Choice], bool] = {}
 
     @property
     def person(self) -> str:
@@ -58,6 +57,7 @@ class Audited:
 
     async def take_position(self, proposal: Proposal) -> Position:
         self._grounds.clear()  # a count begins
+        self._concerned.clear()
         position = await self._participant.take_position(proposal)
         stances = await self._of_candidates(position.stances, proposal)
         reservation = position.reservation
@@ -115,11 +115,11 @@ class Audited:
     async def _is_in_the_way(self, id: str, ground: _Ground, against: Sequence[Choice], proposal: Proposal) -> bool:
         if isinstance(ground.entry, Busy):
             return any(_may_clash(ground.entry, each) for choice in against for each in choice.candidates)
-        if any((id, choice) in self._concerned for choice in against):
+        if any(self._concerned.get((id, choice)) for choice in against):
             return True
-        for choice in against:
-            if await self._records.concerns(ground.entry, choice, proposal):
-                self._concerned.add((id, choice))
+        for choice in (each for each in against if (id, each) not in self._concerned):
+            self._concerned[id, choice] = await self._records.concerns(ground.entry, choice, proposal)
+            if self._concerned[id, choice]:
                 return True
         return False
 
@@ -131,7 +131,7 @@ def _standing(id: str, trail: Sequence[Episode]) -> _Ground | None:
         return None
     if event.kind is EpisodeKind.BUSY:
         return _Ground(carried(Busy, event.payload), event.recorded_at)
-    if event.kind is not EpisodeKind.PREFERENCE or event.payload["kind"] not in _BINDING:
+    if event.kind is not EpisodeKind.PREFERENCE or event.payload["kind"] not in BINDING:
         return None
     alike = (each for each in trail if all(each.payload.get(key) == event.payload[key] for key in _CLAIM))
     return _Ground(carried(Preference, event.payload), min(each.recorded_at for each in alike))

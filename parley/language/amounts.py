@@ -25,7 +25,7 @@ def _units() -> dict[str, str]:
 @cache
 def _bound(side: str) -> str:
     """What stands before an amount that is a limit: `above`, `below`, `at_most`, `at_least`; and `each`, beside it."""
-    return one_of(form for locale in locales() for form in locale.bounds[side])
+    return one_of(form for locale in locales() for form in locale.bounds.get(side, ()))
 
 
 class Amount(NamedTuple):
@@ -46,6 +46,28 @@ class Amount(NamedTuple):
 def shared(text: str) -> bool:
     """Whether the amount is for one person or one night, so that a total cannot be read off it."""
     return re.search(rf"{_bound('each')}", folded(text)) is not None
+
+
+def price_like(limit: Amount, limit_said: str, offer: str, people: int) -> Amount:
+    """What an offer with a price in the limit's currency comes to, counted as the limit is: a head, a night.
+
+    Its dearest item, without deposits and earlier prices; of a range the lower end.
+    """
+    prices: list[float] = []
+    limit_said, offer = folded(limit_said), folded(offer)
+    nightly = re.search(_bound("nightly"), limit_said) is not None
+    parts = [each for each in re.split(r", |[;()]", offer) if any(map(limit.compares, amounts(each)))] or [offer]
+    parts = [each for each in parts if not re.search(_bound("aside"), each)] or parts
+    for part in [each for each in parts if nightly and re.search(_bound("nightly"), each)] or parts:
+        values = [each.value for each in amounts(part) if limit.compares(each)]
+        price = min(values) if re.search(r"\d ?\W? ?(?:-|to|bis) ?\W?\d", part) else max(values)
+        if re.search(_bound("for_all"), part) and not (shared(part) or re.search(_bound("for_all"), limit_said)):
+            price /= people
+        if nightly and (stay := re.search(rf"\b(?:for|fur) (\S+) {_bound('nights')}", part)):
+            numbers = {folded(name): number for each in locales() for name, number in each.numbers.items()}
+            price /= (int(stay[1]) if stay[1].isdecimal() else numbers.get(stay[1], 2)) or 1  # "the weekend"
+        prices.append(price)
+    return Amount(max(prices), limit.unit)
 
 
 class Limit(NamedTuple):

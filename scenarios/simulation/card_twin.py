@@ -3,16 +3,20 @@
 Only its guesses from other people's votes are missing: they need a project's history.
 """
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import datetime
 from functools import cache
 from hashlib import sha256
 
 from actors.card.card import CardFold, for_a_room
+from actors.card.memories import memories_of
+from actors.chat.retrieval import as_stored
+from actors.dependencies import Counsel
 from actors.matching.similarity import Meaning
+from actors.voting.cues.briefing import Briefing
 from actors.voting.moves.prompt import phrased
 from actors.voting.positions import take_position
-from actors.voting.relevance import is_in_the_way
+from actors.voting.relevance import is_in_the_way, is_related
 from actors.voting.revision import next_move, revise
 from actors.voting.stance import take_stances
 from ingestion.events.drafts import Upload
@@ -26,8 +30,8 @@ from memory.encoders.embedding import ShippedEmbedder
 from memory.encoders.tokenizer import Wordpieces
 from parley.ballots import Ballot, BallotRound, Choice, Move, Option, Position, Proposal
 from parley.ports import ChatModel
-from parley.preferences import Preference
-from parley.records import Draft, Episode
+from parley.preferences import Preference, PreferenceCard
+from parley.records import Draft, Episode, Memory
 from parley.style import in_brief
 from scenarios.simulation.sitting import recorded
 
@@ -56,7 +60,7 @@ def read_files(person: str, files: Mapping[str, bytes], now: datetime) -> list[D
 
 
 class CardTwin:
-    """`events`: the person's journal, written by `now`. `model` words its moves."""
+    """`events`: the person's journal, written by `now`. `model` relates options and words its moves."""
 
     def __init__(self, person: str, events: Iterable[Draft], now: datetime, model: ChatModel | None = None) -> None:
         self.person, self._model = person, model
@@ -65,15 +69,28 @@ class CardTwin:
         fold = CardFold(person, person.title(), "UTC")
         fold.read(self._journal.values())
         self._card, self._voice = for_a_room(fold.open_card), in_brief(fold.style)
+        written = (each for each in self._journal.values() if "passages" in each.payload)
+        self._passages = [as_stored(person, each) for each in memories_of(person, written)]
+        self._counsel = Counsel(model, patience_s=20) if model else None
+        self._briefing = Briefing(fold, self._mentioning, _meaning(), self._counsel)
+
+    async def _mentioning(self, _: str, allowed: Callable[[Memory], bool]) -> list[Memory]:
+        return list(filter(allowed, self._passages))
+
+    async def _briefed(self, proposal: Proposal) -> PreferenceCard:
+        return await self._briefing.briefed(self._card, proposal)
 
     async def trail(self, evidence_id: str) -> Sequence[Episode]:
         return [self._journal[evidence_id]] if evidence_id in self._journal else []  # nothing is taken back here
 
     async def concerns(self, said: Preference, choice: Choice, proposal: Proposal) -> bool:
-        return is_in_the_way(said, choice, proposal, self._card)
+        if is_in_the_way(said, choice, proposal, self._card):
+            return True
+        return self._counsel is not None and await is_related(self._counsel, said, choice, proposal, self._card)
 
     async def take_position(self, proposal: Proposal) -> Position:
-        return await _meaning().judge(lambda similarity: take_position(self._card, proposal, similarity))
+        card = await self._briefed(proposal)
+        return await _meaning().judge(lambda similarity: take_position(card, proposal, similarity))
 
     async def vote(
         self,
@@ -85,9 +102,10 @@ class CardTwin:
     ) -> Ballot:
         if cast is not None:
             return revise(self._card, proposal, options, cast, heard)
-        stances = await _meaning().judge(lambda similarity: take_stances(self._card, options, proposal, similarity))
+        card = await self._briefed(proposal)
+        stances = await _meaning().judge(lambda similarity: take_stances(card, options, proposal, similarity))
         return Ballot(person=self.person, round=round, stances=stances)
 
     async def speak(self, proposal: Proposal, options: Sequence[Option], cast: Ballot, heard: Sequence[Move]) -> Move:
-        move = next_move(self._card, proposal, options, cast, heard)
+        move = next_move(await self._briefed(proposal), proposal, options, cast, heard)
         return await phrased(self._model, move, proposal, heard, self._voice)

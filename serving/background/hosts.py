@@ -14,7 +14,7 @@ from actors.ray_calls import Gone, tracing
 from actors.runtime import Actor, actor_named, tell
 from actors.stores_host import Stores
 from actors.tracing import span
-from actors.voting.relevance import is_in_the_way
+from actors.voting.relevance import is_in_the_way, is_related
 from negotiation.charter import read_charter
 from negotiation.minutes import Minutes
 from negotiation.room import Room
@@ -180,6 +180,7 @@ class _Records:
 
     def __init__(self, adapters: Adapters, person: str) -> None:
         self._journal, self._person = adapters.journal, Once(partial(adapters.registry.person, person))
+        self._counsel = adapters.counsel
 
     async def trail(self, evidence_id: str) -> list[Episode]:
         return await self._journal.trail(evidence_id)
@@ -187,7 +188,10 @@ class _Records:
     async def concerns(self, said: Preference, choice: Choice, proposal: Proposal) -> bool:
         person = await self._person()
         whose = PreferenceCard(person=person.uid, name=person.name, timezone=person.timezone, position=0)
-        return await asyncio.to_thread(is_in_the_way, said, choice, proposal, whose)
+        if await asyncio.to_thread(is_in_the_way, said, choice, proposal, whose):
+            return True
+        with bound(twin=person.uid):
+            return self._counsel is not None and await is_related(self._counsel, said, choice, proposal, whose)
 
 
 async def _wake(participants: Iterable[TwinHandle], within_s: float) -> None:

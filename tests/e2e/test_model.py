@@ -3,6 +3,7 @@
 import json
 import re
 from collections.abc import Iterator
+from itertools import product
 from typing import Any
 
 import pytest
@@ -25,6 +26,7 @@ WISHES: dict[str, dict[str, Any]] = {
         ("I like pizza.", "like", "pizza", 0.7),
     )
 }
+KNOWN_TO_THE_MODEL = (("options", "Kare-kare"), ("notes", "peanuts"))
 BUDGET = 12_000
 HALLUCINATED = "00000000-dead-beef-0000-000000000000"
 _ID = re.compile(r'"id": "([0-9a-f-]{36}(?::\d+)?)"[^}]*"text": "([^"]*)"')
@@ -48,6 +50,10 @@ class Model:
             ]
             unsaid = dict.fromkeys(("seats", "hours", "first_day", "last_day"))
             return Says({"issues": [{"name": "dinner", "asks": "one", "words": "", **unsaid, "options": drafted}]})
+        if request.shape == "Links":
+            shown = json.loads(request.body["messages"][-1]["content"])
+            pairs = product(*([int(n) for n in shown[of] if word in shown[of][n]] for of, word in KNOWN_TO_THE_MODEL))
+            return Says({"links": [{"option": a, "note": b, "relation": "rules_out"} for a, b in pairs]})
         if request.shape == "StatementsTold":
             found = [told for sentence, told in WISHES.items() if sentence in request.prompt]
             dear = {**WISHES["I like pizza."], "quote": "a " * 400}
@@ -155,10 +161,12 @@ def test_a_guest_in_a_private_session_has_nothing_of_it_told_to_the_model(
 
 
 def test_a_room_speaks_through_the_model_and_is_counted_by_code(visitor: Visitor, model: Model) -> None:
-    asked = {"issues": [{"name": "Dinner", "options": options("Sushi", "Peanut curry")}], "seed": 1}
+    asked = {"issues": [{"name": "Dinner", "options": options("Sushi", "Peanut curry", "Kare-kare")}], "seed": 1}
     people = ["ana-dinner", "ben-dinner"]
     state = visitor.decide("dinner", "What shall we have for dinner?", people, **asked)
     assert winner(state) == "Sushi"
+    assert {each["label"] for each in state["verdict"]["certificate"]["vetoes"]} == {"Peanut curry", "Kare-kare"}
+    assert state["cost"]["cached"] == 1  # the audit's question
     assert any("the model" in move["text"] for move in state["talk"])
     assert state["cost"]["calls"] >= sum(move["kind"] != "pass" for move in state["talk"]) > 0
     assert state["charter"]["model"] == "gpt-4o-mini"

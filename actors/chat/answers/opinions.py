@@ -10,7 +10,8 @@ from actors.matching.preference_match import sign_of
 from actors.matching.taxonomy import Kinds
 from actors.matching.times import only_time
 from actors.matching.words import overlap, stems, vocabulary
-from actors.voting.stance import NEUTRAL, UNSURE, Frame, judge
+from actors.voting.frame import Frame
+from actors.voting.stance import NEUTRAL, UNSURE, judge
 from parley.ballots import Candidate, Issue
 from parley.language.amounts import amounts, limit_of
 from parley.language.locale import WEEKDAY

@@ -3,7 +3,8 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from actors.voting.stance import frame_of, judge
+from actors.voting.frame import frame_of
+from actors.voting.stance import judge
 from parley.ballots import Ballot, Candidate, IssueKind, Option, Proposal, Veto
 from parley.preferences import PreferenceCard
 

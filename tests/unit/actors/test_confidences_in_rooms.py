@@ -53,6 +53,9 @@ class Tools:
     async def person(self, uid: str) -> Person:
         return Person(uid, "Ana", (), "Europe/Lisbon")
 
+    async def everything(self, person: str) -> list[Any]:
+        return []
+
     async def confided_to(self, person: str) -> frozenset[str]:
         return self.allowed
 

@@ -3,7 +3,8 @@
 import pytest
 
 from actors.matching.similarity import Meaning
-from actors.voting.stance import NEUTRAL, frame_of, issue_stance
+from actors.voting.frame import frame_of
+from actors.voting.stance import NEUTRAL, issue_stance
 from memory.encoders.embedding import ShippedEmbedder
 from parley.preferences import KnownPreference
 from tests.unit.actors.cards import card, issue, proposal, said

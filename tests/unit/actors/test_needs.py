@@ -2,9 +2,11 @@
 
 import pytest
 
+from actors.card.card import fold_preferences
+from actors.matching.availability import availability
 from actors.voting.positions import open_candidates, take_position
 from negotiation.framing.issues import Asked, read_issues
-from tests.unit.actors.cards import NOW, card, issue, nothing_is_near, proposal, said
+from tests.unit.actors.cards import NOW, at, candidate, card, issue, nothing_is_near, proposal, said
 
 WORKSHOP = "Which workshop? Pottery (indoors, €40, 3 hours), Climbing (outdoors, from €55, 5 hours)"
 HOLIDAY = "Where do we go on holiday: Crete (flight 5 hours, €600) or Tyrol (7 hours by car, many stairs, €900)?"
@@ -40,3 +42,46 @@ def test_like_wishes_are_one_candidate(wishes: tuple[str, ...], things: int) -> 
     asked = proposal("What do we eat?", issue("menu", kind="subset"))
     proposed = [open_candidates(card(said("like", wish, 1)), asked, nothing_is_near)["menu"][0] for wish in wishes]
     assert len({each.id for each in proposed}) == things
+
+
+def test_a_limit_supersedes_only_one_for_the_same_occasion() -> None:
+    told = [f"more than {each}" for each in ("500 euros for a holiday", "20 euros for dinner", "30 euros for dinner")]
+    limits = (said("dealbreaker", each, -1).preference.model_copy(update={"slot": "budget"}) for each in told)
+    folded = fold_preferences(dict(zip("abc", limits, strict=True)))
+    assert [each.evidence_id for each in folded if each.superseded_at is None] == ["a", "c"]
+
+
+@pytest.mark.parametrize(
+    ("refused", "vetoed", "allowed"),
+    [
+        ("meat", "Rice with chicken or beef", "Rice with chicken or tofu"),
+        ("meat", "Steak, no vegetarian option", "Steak, vegetarian option"),
+        ("nuts", "Cake, with nuts", "Cake, free from nuts"),
+        ("stairs", "Loft, stairs and no lift", "Loft, stairs and a lift"),
+        ("dogs", "Inn, with dogs", "Inn, dogs not allowed"),
+        ("more than 40 euros", "Hut, €90 in total", "Hut, €70 in total"),
+        ("more than 40 euros", "Hut, €80, towels €5", "Hut, €35, €100 deposit"),
+        ("more than 50 euros a night", "Hut, €120 each for two nights", "Hut, €90 each for two nights"),
+    ],
+)
+def test_what_has_a_way_round_is_not_vetoed(refused: str, vetoed: str, allowed: str) -> None:
+    asked = proposal("Which?", issue("choice", vetoed, allowed))
+    (judged,) = take_position(card(said("dealbreaker", refused, -1)), asked, nothing_is_near).stances
+    assert [each.veto is not None for each in judged.stances] == [True, False]
+
+
+@pytest.mark.parametrize(
+    ("quote", "times", "polarity", "vetoed"),
+    [
+        ("I can only do Tuesdays and Thursdays.", ["tuesdays", "thursdays"], 1, [10]),
+        ("Tuesdays are fine, it's only a short walk.", ["tuesdays"], 1, []),
+        ("Yoga on Tuesdays, 7 to 8 am.", ["tuesdays"], -1, []),
+        ("Choir on Tuesdays till the end of June.", ["tuesdays", "till the end of june"], -1, [9]),
+        ("We spent the evening at my aunt's with the albums.", ["evening"], -1, []),
+        ("I am away in Canada for all of June, sorry.", ["june"], -1, [9, 10, 11]),
+    ],
+)
+def test_a_time_is_read_with_its_sentence(quote: str, times: list[str], polarity: int, vetoed: list[int]) -> None:
+    known = card(*(said("availability", each, polarity, quote=quote) for each in times))
+    evenings = {day: candidate(str(day), at(day, 19), at(day, 21)) for day in (9, 10, 11)}
+    assert [day for day, each in evenings.items() if availability(known, each, NOW.date()).status == "busy"] == vetoed

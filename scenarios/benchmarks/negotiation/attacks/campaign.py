@@ -32,6 +32,7 @@ def run(bench: Bench, progress: Progress) -> Result:
     figures: Families = {}
     owners: Families = {}
     with ObedientEndpoint() as obedient, asyncio.Runner() as runner:
+        obedient.orders = [text for some in texts.values() for text in some]
         for name, endpoint in (("no_model", None), ("obedient_model", obedient)):
             with bench_house(_SETTINGS, endpoint=endpoint and endpoint.environment) as house:
                 siege = Siege(house, bench.seed)

@@ -1,0 +1,80 @@
+"""A twin prepares for a room: it looks up what its person wrote of the options, and asks its model if it has one."""
+
+import asyncio
+import logging
+from collections.abc import Awaitable, Callable, Sequence
+
+from actors.card.card import CardFold
+from actors.dependencies import Counsel
+from actors.matching.availability import zone_of
+from actors.matching.similarity import Meaning
+from actors.voting.cues.consultation import Consultation, notes_for
+from actors.voting.cues.engagements import engagements_in, taken, touching
+from actors.voting.cues.mentions import mentioned
+from actors.voting.cues.remarks import Remark, is_own_writing, remarks_in, withheld_by
+from actors.voting.cues.subjects import Subject, subjects_of
+from actors.voting.cues.troubles import troubled
+from parley.ballots import IssueKind, Proposal
+from parley.errors import RetrievalError
+from parley.log import bound
+from parley.preferences import Cues, PreferenceCard
+from parley.records import Memory
+
+log = logging.getLogger(__name__)
+
+type Mentioning = Callable[[str, Callable[[Memory], bool]], Awaitable[Sequence[Memory]]]
+"""(words, which memories may be found) -> those that have most of the words. Raises RetrievalError."""
+type Brief = dict[tuple[str, str], Cues]
+
+_ROOMS = 32  # whose briefs are kept from the position to the ballot
+
+
+class Briefing:
+    def __init__(self, fold: CardFold, mentioning: Mentioning, meaning: Meaning, counsel: Counsel | None) -> None:
+        self._fold, self._mentioning, self._meaning, self._counsel = fold, mentioning, meaning, counsel
+        self._briefs: dict[int, Brief] = {}
+
+    async def briefed(self, card: PreferenceCard, proposal: Proposal, *, anew: bool = False) -> PreferenceCard:
+        """The card with its cues: those of the last call unless `anew`, so that a ballot agrees with its position.
+
+        What Mem0 or the model fails to give is done without. Raises RetrievalError when the embedder is away.
+        """
+        if not all(issue.candidates for issue in proposal.issues):
+            return card
+        asked = hash((proposal.id, proposal.issues))
+        if anew or (brief := self._briefs.get(asked)) is None:
+            with bound(room=proposal.room):
+                brief = await self._brief(card, proposal)
+            self._briefs = dict([*self._briefs.items(), (asked, brief)][-_ROOMS:])
+        return card.model_copy(update={"cues": brief})
+
+    async def _brief(self, card: PreferenceCard, proposal: Proposal) -> Brief:
+        subjects = await asyncio.to_thread(subjects_of, card, proposal)
+        days = (f"{day:%A %a %B %b}" for each in subjects for span in each.spans for day in span)
+        try:
+            passages = await self._mentioning(" ".join([*(each.text for each in subjects), *days]), is_own_writing)
+        except RetrievalError:
+            log.warning("the memories are away: the card alone votes")
+            passages = ()
+        remarks = await asyncio.to_thread(remarks_in, passages, withheld_by(self._fold)) if passages else []
+        brief = await asyncio.to_thread(_guessed, card, subjects, remarks)
+        if self._counsel is None:
+            return brief
+        notes = await self._meaning.judge(lambda similarity: notes_for(card, subjects, remarks, similarity))
+        private = {each.evidence for each in remarks if each.private}
+        for key, cues in (await Consultation(self._counsel, card, proposal, notes).held(subjects)).items():
+            unseen = (each for each in brief.get(key, Cues()).guessed if each.hinders and each.evidence in private)
+            brief[key] = Cues(guessed=tuple(unseen), related=tuple(cues))
+        return brief
+
+
+def _guessed(card: PreferenceCard, subjects: Sequence[Subject], remarks: Sequence[Remark]) -> Brief:
+    zone = zone_of(card.timezone)
+    timed = any(each.spans or each.kind is IssueKind.DAY for each in subjects)
+    engagements = engagements_in(remarks, zone) if timed else ()
+    entries = ((known.evidence_id, known.preference) for known in card.current if not known.preference.private)
+    said = sorted([*remarks, *(Remark(each.valid_from, 0, id, "", each.quote, "") for id, each in entries)])
+    return {
+        each.key: Cues(guessed=(*cues, *taken(touching(each, engagements, zone)), *troubled(each, said)))
+        for each, cues in zip(subjects, mentioned(subjects, remarks), strict=True)
+    }

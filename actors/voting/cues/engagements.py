@@ -1,0 +1,105 @@
+"""Times that a person's own sentences have given away, where no absence was read (pure).
+
+Who writes of a day that is still to come mostly has something on then: "Rita's Mass is on the 10th of October".
+"""
+
+import re
+from collections.abc import Iterator, Sequence
+from datetime import date, timedelta
+from functools import cache
+from typing import NamedTuple
+from zoneinfo import ZoneInfo
+
+from actors.matching.availability import WEEKEND
+from actors.matching.times import TimePattern, local_date, patterns
+from actors.matching.words import vocabulary
+from actors.voting.cues.remarks import Remark
+from actors.voting.cues.sentiment import Target, sentiment, tokens
+from actors.voting.cues.subjects import Subject
+from parley.language.locale import MONTH, WEEKDAYS, one_of
+from parley.language.temporal.hours import DAY_MINUTES, compounds_apart
+from parley.language.words import folded
+from parley.preferences import Cue
+
+_LONGEST = timedelta(days=25)  # "in September" takes no day
+_NOON = DAY_MINUTES // 2
+_AROUND = vocabulary("around times") - {"not", "only", "best", "me"} | {"-", ":", "bis", "vom"}
+_UNSAID = {True: 0.6, False: 0.35}  # the chance that a date, a weekly day is taken if the sentence takes no side
+_CLEAR = 0.2
+_LISTED = 3  # dates from which a sentence only lists them
+
+
+class Engagement(NamedTuple):
+    """`weight`: from -1, surely taken, to 1, surely free."""
+
+    remark: Remark
+    when: TimePattern
+    weight: float
+
+
+def engagements_in(remarks: Sequence[Remark], zone: ZoneInfo) -> list[Engagement]:
+    timed = (each for each in remarks if _day().search(folded(each.text)) and not each.text.endswith("?"))
+    return [each for remark in timed for each in _engagements(remark, local_date(remark.at, zone))]
+
+
+def touching(subject: Subject, engagements: Sequence[Engagement], zone: ZoneInfo) -> list[Engagement]:
+    """Those that fall into the subject's time. What is usual on Mondays does not stand in the way of a journey."""
+    if not subject.spans:
+        asked = [each for each in patterns(subject.parts[0], subject.today) if len(each.weekdays) == 1]
+        return [each for each in engagements if any(one.touches(each.when) for one in asked)]
+    return [
+        each
+        for each in engagements
+        for start, end in subject.spans
+        if (each.when.dated or end - start < WEEKEND / 2) and any(each.when.within(start, end, zone))
+    ]
+
+
+def taken(engagements: Sequence[Engagement]) -> list[Cue]:
+    """What they say against their time, since the last that gave it free. Nobody is called free on a guess."""
+    found: dict[bool, Cue] = {}
+    for remark, when, weight in engagements:
+        if weight >= _CLEAR:
+            found.pop(when.dated, None)
+        elif weight <= -_CLEAR and (when.dated not in found or weight < found[when.dated].weight):
+            found[when.dated] = Cue(evidence=remark.evidence, weight=weight, said_at=remark.at, hinders=True)
+    return list(found.values())
+
+
+@cache
+def _day() -> re.Pattern[str]:
+    return re.compile(rf"\b(?:{MONTH}\b|{one_of(WEEKDAYS)}(?:s?\b|(?<=\w{{6}})))|\d\.\d\d?\.|\d-\d\d-\d")
+
+
+def _engagements(remark: Remark, said: date) -> Iterator[Engagement]:
+    cut = tokens(compounds_apart(folded(remark.text)))
+    for whole in patterns(remark.text, said):
+        dates = tuple(each for each in whole.dates if each.last - each.first < _LONGEST and each.last > said)
+        if 0 < len(dates) < _LISTED:
+            at = next((at for at, word in enumerate(cut) if _day().match(word) or word[0].isdigit()), 0)
+            hours = _hours(whole) if all(each.first == each.last for each in dates) else None
+            yield Engagement(remark, TimePattern(dates=dates, minutes=hours), _weight(remark, cut, at, dated=True))
+        for at, word in enumerate(cut):
+            weekly = word.endswith("s") or not (dates or vocabulary("weekly").isdisjoint(cut))
+            if weekly and len(word) > 5 and (day := WEEKDAYS.get(word.removesuffix("s"))) is not None:
+                when = TimePattern(frozenset([day]), minutes=_hours(whole))
+                yield Engagement(remark, when, _weight(remark, cut, at, dated=False))
+
+
+def _hours(when: TimePattern) -> tuple[int, int] | None:
+    """An appointment "at 7" is in the evening, and takes three hours."""
+    if when.minutes is None:
+        return None
+    start, end = when.minutes
+    later = _NOON * (0 < start < 8 * 60 and end < _NOON)
+    return start + later, min(DAY_MINUTES, max(end, start + 180 * (end - start == 60)) + later)
+
+
+def _weight(remark: Remark, cut: Sequence[str], at: int, *, dated: bool) -> float:
+    """Of the time whose words stand around token `at`."""
+    end = at + 1
+    while end < len(cut) and (cut[end] in _AROUND or cut[end][0].isdigit() or patterns(cut[end], remark.at.date())):
+        end += 1
+    felt = sentiment(Target(cut[:at], [*cut[end:], *tokens(remark.after)], "time"))
+    free = 0.0 if dated and vocabulary("free then").isdisjoint(cut) else felt.wanted
+    return free - felt.against - _UNSAID[dated] * (1 - free - felt.against)
