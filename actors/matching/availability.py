@@ -13,15 +13,15 @@ from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 from actors.matching.times import (
     Stretch,
     TimePattern,
-    at_minute,
+    absence,
+    excepted,
     is_incidental,
+    is_of_a_habit,
     local_date,
     only_time,
     patterns,
-    within_its_hours,
 )
 from parley.ballots import Candidate
-from parley.language.temporal.hours import DAY_MINUTES
 from parley.preferences import Busy, KnownPreference, PreferenceCard, PreferenceKind
 
 WAKING = (9 * 60, 22 * 60)
@@ -67,11 +67,8 @@ class Statement(NamedTuple):
     known: KnownPreference
     times: tuple[TimePattern, ...]
     only: bool
+    sign: int
     doubtful: bool = False
-
-    @property
-    def sign(self) -> int:
-        return self.known.preference.polarity
 
     @property
     def firm(self) -> bool:
@@ -116,14 +113,17 @@ def _statement(known: KnownPreference, zone: ZoneInfo) -> Statement | None:
     if not (stated or only_time(preference.object, said) or _about_doing(preference.object, said)):
         return None
     times = patterns(preference.object, said)
-    if not times:
+    if not times or is_of_a_habit(preference.object, preference.quote):
         return None
     clauses = re.split(r"[,;.!?] | but ", preference.quote.lower())
     only = preference.polarity > 0 and any(_ONLY.search(each) and patterns(each, said) for each in clauses)
+    if stated and preference.polarity > 0 and (left_out := excepted(preference.object, said)):
+        return Statement(known, left_out, False, -1)
     if not stated or preference.polarity > 0:
-        return Statement(known, times, only)
+        return Statement(known, times, only, preference.polarity)
+    times = absence(preference.object, preference.quote, said)
     doubtful = is_incidental(preference.object, preference.quote, said)
-    return Statement(known, within_its_hours(times, preference.quote, said), only, doubtful)
+    return Statement(known, times, False, -1, doubtful) if times else None
 
 
 def _about_doing(text: str, said: date) -> bool:
@@ -340,8 +340,3 @@ def _subtract(windows: Iterable[Stretch], taken: Iterable[Stretch]) -> list[Stre
 def _length(stretches: Iterable[Stretch]) -> float:
     """Seconds."""
     return sum((end - start).total_seconds() for start, end in stretches)
-
-
-def local_day(day: date, zone: ZoneInfo) -> Stretch:
-    midnight = datetime.combine(day, time(), zone)
-    return midnight, at_minute(midnight, DAY_MINUTES)

@@ -53,6 +53,11 @@ def domain_of(issue: str, question: str = "", labels: Sequence[str] = ()) -> Dom
     return (_named_domain(asked) if generic else None) or Domain.OTHER
 
 
+def are_eateries(described: Sequence[str]) -> bool:
+    """Whether most of them are places with a menu of their own, from which each orders for themselves."""
+    return 2 * sum(bool(words_of(each) & _VENUES - {"bar", "bakery"}) for each in described) > len(described)
+
+
 def _asks_only_where(question: str) -> bool:
     asked = words_of(question.partition("?")[0])
     return bool(asked & {"where", "wo", "wohin"}) and not asked & {"what", "which", "was"}

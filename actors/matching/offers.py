@@ -60,6 +60,10 @@ _AVOIDABLE = re.compile(
     r"|(?<=with )(?:an? )?(?:swimming pool|outdoor (?:terrace|seating|area))|\bthe [\w' ]{1,20} (?:inn|arms)\b",
     re.IGNORECASE,
 )
+_CONCEDED = re.compile(
+    r"\b(?:but|though|although) (?:I (?:do |will |still )?eat (?!no)([\w ]+)|([\w ]+?) (?:is|are) (?:fine|ok|okay)\b)",
+    re.IGNORECASE,
+)
 _LIFT = re.compile(r"\b(?:lift|elevator|ramp|aufzug)(?= *(?:$|[,;)]|and|or|to|und))", re.IGNORECASE)
 _STAIRS = re.compile(r"\b(?:stairs|steps|treppen?|stufen)\b", re.IGNORECASE)
 _EITHER = re.compile(r"\b([\w-]+) (?:or|oder) ([\w-]+)", re.IGNORECASE)
@@ -103,6 +107,12 @@ def unavoidable(label: str) -> list[str]:
     if either is None or either[0] not in offered(rest):
         return [rest]
     return [rest.replace(either[0], each) for each in either.groups()]
+
+
+def conceded(sentence: str) -> str:
+    """What somebody's refusal leaves out: of "no meat, but fish is fine", "fish"; else ""."""
+    found = _CONCEDED.search(sentence)
+    return (found[1] or found[2]) if found else ""
 
 
 def _explains(part: str, *, first: bool) -> bool:

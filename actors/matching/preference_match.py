@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from actors.matching.concepts import Match, among, excluded_by, is_food_object, match, serves_only
 from actors.matching.domains import Domain
-from actors.matching.offers import aspects, chosen, offered, unavoidable
+from actors.matching.offers import aspects, chosen, conceded, offered, unavoidable
 from actors.matching.phrases import SEPARATORS, phrase, words_of
 from actors.matching.taxonomy import Kinds
 from actors.matching.words import overlap, shares_a_root, vocabulary
@@ -220,6 +220,8 @@ def _ruling(known: KnownPreference, thing: str, offer: Offer) -> Impression | No
     if found is None:
         return None
     ways = () if known.preference.slot.startswith("allergy:") and is_food_object(thing) else unavoidable(offer.text)
+    if ways and (fine := conceded(known.preference.quote)) and (own := match(found.via, fine, offer.domain)):
+        ways = [re.sub(re.escape(found.via), " ", way, flags=re.IGNORECASE) if own.certain else way for way in ways]
     if found.certain and all((one := excluded_by(way, thing, offer.domain)) and one.certain for way in ways):
         return _ruled_out(known, offer, plain=found.how == "same")
     nothing_else = offer.domain is Domain.VENUE and serves_only(offer.text, thing)

@@ -12,6 +12,7 @@ from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
 from actors.matching.words import vocabulary
+from parley.language.locale import locales, one_of
 from parley.language.temporal.dates import Days, read_days
 from parley.language.temporal.hours import DAY_MINUTES, compounds_apart, hours_in, without_hours
 from parley.language.temporal.weekdays import weekdays_in, without_weekdays
@@ -74,6 +75,11 @@ def at_minute(midnight: datetime, minute: int) -> datetime:
     return datetime.combine(day, time(minute % DAY_MINUTES // 60, minute % 60), midnight.tzinfo)
 
 
+def local_day(day: date, zone: ZoneInfo) -> Stretch:
+    midnight = datetime.combine(day, time(), zone)
+    return midnight, at_minute(midnight, DAY_MINUTES)
+
+
 def patterns(text: str, said: date) -> tuple[TimePattern, ...]:
     """The times a phrase names, one of which has to hold; empty when it names none that can be read."""
     return _patterns(_plain(text), said)
@@ -100,27 +106,85 @@ def only_time(text: str, said: date) -> bool:
     return not set(re.findall(r"[a-z]+", rest)) - _FRAME
 
 
-def within_its_hours(days: tuple[TimePattern, ...], sentence: str, said: date) -> tuple[TimePattern, ...]:
-    """A day that was taken from "yoga on Mondays, 7 to 8 am" has those hours, where the sentence names no other day."""
-    whole = patterns(sentence, said)
-    if len(days) != 1 or len(whole) != 1 or days[0].minutes or whole[0]._replace(minutes=None) != days[0]:
+def excepted(when: str, said: date) -> tuple[TimePattern, ...]:
+    """Of "any evening except Monday": Monday evenings."""
+    parts = re.split(r"\b(?:except|but|apart from|ausser)\b", _plain(when), maxsplit=1)
+    hours = next((each.minutes for each in patterns(parts[0], said)), None)
+    return tuple(each._replace(minutes=each.minutes or hours) for part in parts[1:] for each in patterns(part, said))
+
+
+@lru_cache(maxsize=4096)
+def absence(when: str, sentence: str, said: date) -> tuple[TimePattern, ...]:
+    """What is taken of a time that a reader cut out of a sentence: not what that calls over, and only its hours."""
+    plain, days = _plain(sentence), patterns(when, said)
+    if (moved := _MOVED.search(plain)) and moved[1] in _plain(when) and (now := patterns(moved[2], said)):
+        return now
+    standing = patterns(_OVER.sub(" ", plain), said)
+    over = {day for hit in _OVER.finditer(plain) for day in weekdays_in(hit[0])}
+    over = over.difference(*(each.weekdays for each in standing))
+    days = tuple(each for each in days if not (each.weekdays and each.weekdays <= over))
+    if len(days) != 1 or days[0].minutes or any(each.first < each.last for each in days[0].dates):
         return days
-    one_day = len(days[0].weekdays) < 2 and all(each.first == each.last for each in days[0].dates)
-    return whole if one_day and _FROM_TO.search(_plain(sentence)) and whole[0].minutes else days
+    if not standing or standing[0]._replace(minutes=None) != days[0]:
+        return days
+    hours = hours_told(plain) if _FROM_TO.search(plain) or not _OUTRIGHT.search(plain) else None
+    return (days[0]._replace(minutes=hours),)
+
+
+def hours_told(sentence: str) -> tuple[int, int] | None:
+    """From the first to the last hour that it names, as people mean them: "nine to five", "at 7" in the evening."""
+    plain = _SPELLED.sub(lambda hit: str(_HOURS[hit[0]]), read_days(_plain(sentence), date(2000, 1, 1))[1])
+    exact = _EXACT.search(plain) is not None
+    if not exact and (span := _SPAN.search(plain)):
+        start, end = (int(hour) * 60 + int(minute or 0) for hour, minute in (span.group(1, 2), span.group(3, 4)))
+        start += _NOON * (start < _EARLY or (start < _NOON and _LATE.search(plain) is not None))
+        end += _NOON * (end <= start)
+        return (start, end if start < end < DAY_MINUTES else DAY_MINUTES) if start < DAY_MINUTES else None
+    if not (named := hours_in(plain)):
+        return None
+    start, end = named[0][0], max(end for _, end in named)
+    if not start:
+        return start, end + _NOON * (not exact and end < _NOON)
+    later = _NOON * (not exact and start < _NOON and (start < _EARLY or _LATE.search(plain) is not None))
+    if end - start == 60 and not _FROM_TO.search(plain):
+        return start + later, min(DAY_MINUTES, start + later + _APPOINTMENT)
+    return (start + later if end == DAY_MINUTES else start), end
 
 
 def is_incidental(when: str, sentence: str, said: date) -> bool:
     """Whether a time that was read as an absence is rather one that a story passes: no ground for a veto.
 
-    So is "14:30" or "that evening" without a day, and a month, unless the sentence refuses or repeats something.
+    So is "14:30", a month, "the weekend" or one "Friday", unless the sentence repeats it or says that it is out.
     """
-    times, told = patterns(when, said), words(sentence)
-    wide = all(not each.weekdays and all((b - a).days > _WEEKS for a, b in each.dates) for each in times)
-    meant = any(word.endswith("n't") or word in _MEANT for word in told)
-    return wide and not meant and len(told) > len(words(when)) + 4
+    times, told, named = patterns(when, said), set(words(sentence)), words(when)
+    if len(told) <= len(named) + 2 or told & vocabulary("weekly") or told & vocabulary("absent"):
+        return False
+    if any(each.weekdays and not each.dated for each in times):
+        return len(named) < 4 and not any(word.endswith("s") or word.isdigit() for word in named)
+    wide = all((last - first).days > _WEEKS for each in times for first, last in each.dates)
+    return wide and not any(word.endswith("n't") or word in vocabulary("bounds of time") for word in told)
+
+
+def is_of_a_habit(when: str, sentence: str) -> bool:
+    """ "No coffee after 3 pm" keeps nobody from coming."""
+    before, found, _ = _plain(sentence).partition(_plain(when))
+    return bool(found) and not vocabulary("habits").isdisjoint(words(before)[-1:]) and not weekdays_in(found)
 
 
 _FROM_TO = re.compile(r"\d ?(?:-|to|bis|till|until) ?[\d:.]+ ?(?:[ap]m|uhr)\b|\d\d:\d\d ?(?:-|to|bis) ?\d\d:\d\d")
+_SPAN = re.compile(
+    r"\b(\d\d?)(?:[:.](\d\d))? ?(?:-|to|bis|till|until) ?(\d\d?)(?:[:.](\d\d))?\b(?! ?(?:year|people|hour))"
+)
+_EXACT = re.compile(r"\d ?[ap]\.?m\b|\b0\d[:.]|\b(?:1[3-9]|2[0-3])(?:[:.]\d\d| uhr)|morning|morgens")
+_LATE = re.compile("evening|night|abend")
+_HOURS = {folded(name): hour for each in locales() for name, hour in each.numerals.items() if 1 < hour <= 12}
+_SPELLED = re.compile(rf"\b{one_of(_HOURS)}\b")
+_NOON, _EARLY, _APPOINTMENT = 12 * 60, 8 * 60, 4 * 60  # minutes; no day begins before the second unless it says so
+_MOVED = re.compile(r"\b(?:mov|chang|switch|shift)\w+ from (.{3,25}?) to ([^,;]{3,40})")
+_OVER = re.compile(
+    r"\b(?:instead of|statt|no longer|nicht mehr|(?<!the )last(?! \S+ (?:of|in)\b))"
+    r" (?:on |am |der )?[a-z]+"
+)
+_OUTRIGHT = re.compile(r"n't\b|\b(?:no|not|never|cannot|out|away|gone|day|until next|nicht|nie|weg|tag)\b")
 _WEEKS = 26  # days
-_MEANT = vocabulary("weekly") | vocabulary("absent")
 _FRAME = vocabulary("around times")

@@ -5,7 +5,7 @@ from datetime import date
 from typing import NamedTuple
 
 from actors.matching.availability import zone_of
-from actors.matching.domains import Domain, domain_of
+from actors.matching.domains import Domain, are_eateries, domain_of
 from actors.matching.times import patterns
 from actors.prediction.crowd import question_of
 from actors.voting.tasks import task_named
@@ -58,11 +58,14 @@ def frame_of(card: PreferenceCard, proposal: Proposal, issue: Issue) -> Frame:
     labels = [thing_asked(issue, proposal.question)] if told else [candidate.label for candidate in issue.candidates]
     said = proposal.asked_at.astimezone(zone_of(card.timezone)).date()
     timed = frozenset(each.id for each in issue.candidates if each.id not in told and names_a_time(each.label, said))
+    domain = domain_of(f"{issue.name} {proposal.question}" if issue.personal else issue.name, proposal.question, labels)
     return Frame(
         issue,
         proposal.question,
         said,
-        domain_of(f"{issue.name} {proposal.question}" if issue.personal else issue.name, proposal.question, labels),
+        Domain.VENUE
+        if domain is Domain.FOOD and are_eateries([each.described for each in issue.candidates])
+        else domain,
         told,
         timed,
         question_of(proposal, issue),

@@ -15,15 +15,16 @@ from parley.preferences import Preference
 
 _OF_DOMAIN = {Domain.FOOD: {"meals"}, Domain.VENUE: {"meals", "outings"}}
 _OF_MEASURE = vocabulary("measuring")
+_EXTENTS = ("hours", "distance")
 _ALIKE = 0.45
 
 
 def is_about(preference: Preference, offer: Offer, similarity: Similarity) -> bool:
-    """False for a limit of money or hours that was set for something else than what is on offer."""
+    """False for a limit of money, hours or distance that was set for something else than what is on offer."""
     limit = limit_of(preference.object, wanted=preference.polarity > 0)
     if limit is not None and limit.amount.is_money:
         return _is_spent_on(preference, offer)
-    return limit is None or limit.amount.unit != "hours" or _is_measured(preference, offer, similarity)
+    return limit is None or limit.amount.unit not in _EXTENTS or _is_measured(preference, offer, similarity)
 
 
 def _is_spent_on(preference: Preference, offer: Offer) -> bool:
@@ -36,7 +37,7 @@ def _is_spent_on(preference: Preference, offer: Offer) -> bool:
 def _is_measured(preference: Preference, offer: Offer, similarity: Similarity) -> bool:
     """ "flights longer than 4 hours" is about "flight 5 hours", not about "5 hours by car" or a long workshop."""
     limited = _measured(preference.object)
-    parts = [part for part in re.split(r", |[;()]", offer.text) if any(a.unit == "hours" for a in amounts(part))]
+    parts = [part for part in re.split(r", |[;()]", offer.text) if any(a.unit in _EXTENTS for a in amounts(part))]
     if not limited or not parts:
         return True
     stated = _measured(" ".join(parts))

@@ -5,12 +5,12 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime, timedelta
 from itertools import islice, product
 
-from actors.matching.availability import availability, local_day, statements, zone_of
+from actors.matching.availability import availability, statements, zone_of
 from actors.matching.concepts import bare, is_food_object, is_place_object, match
 from actors.matching.domains import Domain
 from actors.matching.preference_match import Similarity, named, sign_of, speaks_of_showing
 from actors.matching.taxonomy import Kinds
-from actors.matching.times import only_time
+from actors.matching.times import local_day, only_time
 from actors.matching.words import content_words, vocabulary
 from actors.voting.frame import frame_of
 from actors.voting.stance import NEUTRAL, importance, issue_stance, judge, take_stances

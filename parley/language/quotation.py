@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from functools import lru_cache
 
 FIRST_PERSON = re.compile(
     r"\b(?:[Ii]|[Mm]e|[Mm]y|[Mm]ine|[Mm]yself|[Ww]e|us|[Oo]urs?|[Ii]ch|[Mm]ich|[Mm]ir|[Mm]ein\w*|[Ww]ir|[Uu]ns|[Uu]nser\w*)\b"
@@ -64,5 +65,6 @@ def called(name: str, instead: str) -> str:
     return instead if not name.strip() or len(name) > _LONGEST_NAME or ":" in name or _says_something(name) else name
 
 
+@lru_cache(maxsize=1024)
 def _says_something(name: str) -> bool:
     return any(sign.search(name) for sign in (FIRST_PERSON, _MARKS, _SENTENCE_END, _LINE_END))

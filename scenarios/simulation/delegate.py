@@ -5,6 +5,7 @@ It talks, bargains and revises with the code of a twin; only the judging of word
 
 from collections.abc import Mapping, Sequence
 from heapq import nlargest
+from operator import itemgetter
 
 from actors.voting.revision import next_move, revise
 from parley.ballots import (
@@ -83,11 +84,14 @@ class Delegate:
 
     def favourites(self) -> list[dict[str, str]]:
         """The three best whole options that the person does not rule out."""
-        best: list[dict[str, str]] = [{}]
+        best: list[tuple[float, dict[str, str]]] = [(0.0, {})]
         for issue, points in self.table.items():
-            longer = ({**picks, issue: each} for picks in best for each in points if (issue, each) not in self._vetoes)
-            best = nlargest(_PROPOSALS, longer, key=self.points)
-        return best
+            allowed = nlargest(
+                _PROPOSALS, (x for x in points if (issue, x) not in self._vetoes), key=points.__getitem__
+            )
+            longer = [(worth + points[each], {**picks, issue: each}) for worth, picks in best for each in allowed]
+            best = nlargest(_PROPOSALS, longer, key=itemgetter(0))
+        return [picks for _, picks in best]
 
     def stance(self, about: str, points: float, top: float, veto: Veto | None) -> Stance:
         score = 0.0 if veto else _TOP * points / top if top else _TOP / 2

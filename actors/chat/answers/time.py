@@ -6,8 +6,8 @@ from datetime import date
 
 from actors.chat.answers.card_sentences import listed
 from actors.chat.question_context import QuestionContext, Reply, unknown
-from actors.matching.availability import availability, local_day, statements, zone_of
-from actors.matching.times import patterns
+from actors.matching.availability import availability, statements, zone_of
+from actors.matching.times import local_day, patterns
 from parley.ballots import Candidate
 from parley.language.locale import SURE_MONTH, WEEKDAY
 

@@ -11,18 +11,18 @@ from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
 from actors.matching.availability import WEEKEND
-from actors.matching.times import TimePattern, local_date, patterns
+from actors.matching.times import TimePattern, hours_told, local_date, patterns
 from actors.matching.words import vocabulary
 from actors.voting.cues.remarks import Remark
 from actors.voting.cues.sentiment import Target, sentiment, tokens
 from actors.voting.cues.subjects import Subject
 from parley.language.locale import MONTH, WEEKDAYS, one_of
-from parley.language.temporal.hours import DAY_MINUTES, compounds_apart
+from parley.language.temporal.hours import compounds_apart
 from parley.language.words import folded
 from parley.preferences import Cue
 
 _LONGEST = timedelta(days=25)  # "in September" takes no day
-_NOON = DAY_MINUTES // 2
+_ENDED = re.compile(r"\b(?:used to|cancell?ed|called off|no more|folded|finished|fruher|abgesagt|vorbei|fallt aus)\b")
 _AROUND = vocabulary("around times") - {"not", "only", "best", "me"} | {"-", ":", "bis", "vom"}
 _UNSAID = {True: 0.6, False: 0.35}  # the chance that a date, a weekly day is taken if the sentence takes no side
 _CLEAR = 0.2
@@ -77,26 +77,19 @@ def _engagements(remark: Remark, said: date) -> Iterator[Engagement]:
         dates = tuple(each for each in whole.dates if each.last - each.first < _LONGEST and each.last > said)
         if 0 < len(dates) < _LISTED:
             at = next((at for at, word in enumerate(cut) if _day().match(word) or word[0].isdigit()), 0)
-            hours = _hours(whole) if all(each.first == each.last for each in dates) else None
+            hours = hours_told(remark.text) if all(each.first == each.last for each in dates) else None
             yield Engagement(remark, TimePattern(dates=dates, minutes=hours), _weight(remark, cut, at, dated=True))
         for at, word in enumerate(cut):
             weekly = word.endswith("s") or not (dates or vocabulary("weekly").isdisjoint(cut))
             if weekly and len(word) > 5 and (day := WEEKDAYS.get(word.removesuffix("s"))) is not None:
-                when = TimePattern(frozenset([day]), minutes=_hours(whole))
+                when = TimePattern(frozenset([day]), minutes=hours_told(remark.text))
                 yield Engagement(remark, when, _weight(remark, cut, at, dated=False))
-
-
-def _hours(when: TimePattern) -> tuple[int, int] | None:
-    """An appointment "at 7" is in the evening, and takes three hours."""
-    if when.minutes is None:
-        return None
-    start, end = when.minutes
-    later = _NOON * (0 < start < 8 * 60 and end < _NOON)
-    return start + later, min(DAY_MINUTES, max(end, start + 180 * (end - start == 60)) + later)
 
 
 def _weight(remark: Remark, cut: Sequence[str], at: int, *, dated: bool) -> float:
     """Of the time whose words stand around token `at`."""
+    if _ENDED.search(folded(remark.text)) or cut[at - 1] == "statt" or cut[at - 2 : at] == ["instead", "of"]:
+        return 1.0
     end = at + 1
     while end < len(cut) and (cut[end] in _AROUND or cut[end][0].isdigit() or patterns(cut[end], remark.at.date())):
         end += 1

@@ -3,13 +3,14 @@
 A reader has to find the wish among all words. Here the thing is given, and only the side is in question.
 """
 
+import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from actors.matching.offers import offered
 from actors.matching.taxonomy import Kinds
 from actors.matching.times import patterns
-from actors.matching.words import STOP_WORDS, stem, vocabulary
+from actors.matching.words import STOP_WORDS, stem, stems, vocabulary
 from actors.voting.cues.remarks import Remark
 from actors.voting.cues.sentiment import Target, sentiment, tokens
 from actors.voting.cues.subjects import Subject
@@ -22,6 +23,7 @@ _RARE = 0.45  # see `Word.rarity`: commoner words name nothing by themselves
 _CLEAR = 0.25  # by which one side has to be likelier than the other
 _LISTED = 3  # options from which a sentence only lists them
 _LATEST = 6  # mentions of one option that are judged
+_UNTRIED = re.compile(r"\b(?:never (?:been|tried|had|seen|done)|noch nie)\b", re.IGNORECASE)
 _EMPTY = STOP_WORDS | vocabulary("empty heads") | vocabulary("around times") | vocabulary("around options")
 
 
@@ -54,9 +56,9 @@ def mentioned(subjects: Sequence[Subject], remarks: Sequence[Remark]) -> list[li
 
 def mentions_of(subjects: Sequence[Subject], remarks: Sequence[Remark]) -> list[list[tuple[Remark, dict[str, float]]]]:
     """For each subject the remarks that are not private and have one of its telling stems, with those."""
-    said = [(each, set(map(stem, words(each.text)))) for each in remarks if not each.private]
+    said = [(each, stems(each.text)) for each in remarks if not each.private]
     telling = telling_stems(subjects)
-    named = [(each, [not stems.isdisjoint(own) for own in telling]) for each, stems in said]
+    named = [(each, [not has.isdisjoint(own) for own in telling]) for each, has in said]
     apart = [(each, hits) for each, hits in named if sum(hits) < max(_LISTED, len(hits) / 2)]
     return [[(each, own) for each, hits in apart if hits[at]] for at, own in enumerate(telling)]
 
@@ -67,5 +69,5 @@ def _judged(remark: Remark, telling: dict[str, float]) -> Iterator[Cue]:
     start = shares.index(max(shares))
     end = next((at for at in range(start, len(said)) if not shares[at]), len(said))
     felt = sentiment(Target([*tokens(remark.before), *said[:start]], [*said[end:], *tokens(remark.after)], "thing"))
-    if abs(side := felt.wanted - felt.against) >= _CLEAR:
+    if abs(side := felt.wanted - felt.against) >= _CLEAR and not _UNTRIED.search(remark.text):
         yield Cue(evidence=remark.evidence, weight=side * shares[start], said_at=remark.at)

@@ -6,6 +6,7 @@ Not what they told their twin, which a later message may hush; nor what was forg
 import re
 from collections.abc import Iterable, Iterator
 from datetime import datetime
+from functools import lru_cache
 from typing import NamedTuple
 
 from actors.card.card import CardFold
@@ -72,9 +73,9 @@ def remarks_in(passages: Iterable[Memory], withheld: Withheld) -> list[Remark]:
     found: list[Remark] = []
     for passage in passages:
         data, text = passage.metadata, passage.text
-        if data["journal_id"] not in forgotten and not has_credentials(text):
+        if data["journal_id"] not in forgotten:
             at, start = datetime.fromisoformat(data["created_at"]), data.get("start", 0)
-            for paragraph in text.split("\n\n"):
+            for paragraph in _paragraphs(text):
                 end = start + len(paragraph.encode())
                 marked = (
                     data.get("private")
@@ -82,10 +83,20 @@ def remarks_in(passages: Iterable[Memory], withheld: Withheld) -> list[Remark]:
                     and start <= data.get("private_to", end)
                 )
                 private = bool(marked) or (bool(hidden) and any(map(_bare(paragraph).__contains__, hidden)))
-                windows = enumerate(_windows(without(paragraph, gone)), start)
+                windows = enumerate(_kept(paragraph, gone), start)
                 found += [Remark(at, place, data["journal_id"], *window, private) for place, window in windows]
                 start = end + 2
     return sorted(found)
+
+
+@lru_cache(maxsize=2048)
+def _paragraphs(passage: str) -> tuple[str, ...]:
+    return () if has_credentials(passage) else tuple(passage.split("\n\n"))
+
+
+@lru_cache(maxsize=4096)
+def _kept(paragraph: str, gone: frozenset[str]) -> tuple[tuple[str, str, str], ...]:
+    return tuple(_windows(without(paragraph, gone)))
 
 
 def _bare(text: str) -> str:

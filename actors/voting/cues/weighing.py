@@ -9,7 +9,7 @@ from parley.preferences import Cue, Cues, KnownPreference, PreferenceCard, Prefe
 _LOOSE = 0.5  # `sure` up to which an impression rests on a likeness
 _OPINION = 0.35  # weight from which the card is not silent
 _FAINT = 0.15  # weight below which a likeness is dropped: in a runoff a hair's breadth is a whole vote
-_FOR, _AGAINST = 0.4, 0.7  # what a mention counts: things are named kindly far more often than they are wished for
+_FOR, _AGAINST = 0.4, 0.55  # what a mention counts: things are named kindly far more often than they are wished for
 _FADING = 0.7  # each mention beside the next
 
 
@@ -27,7 +27,9 @@ def with_cues(found: Sequence[Impression], cues: Cues | None, card: PreferenceCa
         found += [_related(cue, entries.get(cue.evidence), label) for cue in heard]
     said = [entries[each].preference for each in plain]
     welcome = [each.valid_from for each in said if each.polarity > 0]
-    hindrances = (cue for cue in cues.guessed if cue.hinders and all(at <= cue.said_at for at in welcome))
+    hindrances = [cue for cue in cues.guessed if cue.hinders and all(at <= cue.said_at for at in welcome)]
+    if doubt := min((cue.weight for cue in hindrances), default=0):  # what may be impossible is the less welcome
+        found = [each._replace(weight=each.weight * (1 + doubt)) if each.weight > 0 else each for each in found]
     things = [cue for cue in cues.guessed if not cue.hinders]
     silent = all(each.kind is PreferenceKind.AVAILABILITY for each in said)
     return [*found, *(_doubt(cue, label) for cue in hindrances), *_guesses(things if silent else ())]

@@ -129,7 +129,8 @@ def header_date(text: str, near: date) -> Moment | None:
 
 def _in_title(lines: list[str], near: date) -> Moment | None:
     for number, line in enumerate(lines[:3]):
-        titled = line.lstrip().startswith(("#", "=", "title", "Title", "**")) or number == 0
+        told = re.match(r"(?:I|Ich)\b|\w+ .*[a-z]\.\s*$", line)  # "I am away on 12 June." is no title
+        titled = line.lstrip().startswith(("#", "=", "title", "Title", "**")) or (number == 0 and not told)
         written = REVISED.search(line)
         if len(line) < 90 and (titled or written):
             for _, end, when in dates_in(line, near):

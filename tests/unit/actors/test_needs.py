@@ -6,6 +6,7 @@ from actors.card.card import fold_preferences
 from actors.matching.availability import availability
 from actors.voting.positions import open_candidates, take_position
 from negotiation.framing.issues import Asked, read_issues
+from parley.language.temporal.written_dates import header_date
 from tests.unit.actors.cards import NOW, at, candidate, card, issue, nothing_is_near, proposal, said
 
 WORKSHOP = "Which workshop? Pottery (indoors, €40, 3 hours), Climbing (outdoors, from €55, 5 hours)"
@@ -77,6 +78,14 @@ def test_what_has_a_way_round_is_not_vetoed(refused: str, vetoed: str, allowed: 
         ("Tuesdays are fine, it's only a short walk.", ["tuesdays"], 1, []),
         ("Yoga on Tuesdays, 7 to 8 am.", ["tuesdays"], -1, []),
         ("Choir on Tuesdays till the end of June.", ["tuesdays", "till the end of june"], -1, [9]),
+        ("I work Monday to Friday, nine to five.", ["monday to friday"], -1, []),
+        ("Choir is on Tuesdays, seven to nine.", ["tuesdays"], -1, [9]),
+        ("I can't do Tuesdays, I start early in the morning.", ["tuesdays"], -1, [9]),
+        ("Choir has moved from Wednesday to Thursday.", ["wednesday to thursday"], -1, [11]),
+        ("Last Thursday I couldn't come.", ["last thursday"], -1, []),
+        ("Any evening except Tuesday.", ["any evening except tuesday"], 1, [9]),
+        ("Not telling the others before Tuesday.", ["tuesday"], -1, []),
+        ("I won't drive at night.", ["at night"], -1, []),
         ("We spent the evening at my aunt's with the albums.", ["evening"], -1, []),
         ("I am away in Canada for all of June, sorry.", ["june"], -1, [9, 10, 11]),
     ],
@@ -85,3 +94,16 @@ def test_a_time_is_read_with_its_sentence(quote: str, times: list[str], polarity
     known = card(*(said("availability", each, polarity, quote=quote) for each in times))
     evenings = {day: candidate(str(day), at(day, 19), at(day, 21)) for day in (9, 10, 11)}
     assert [day for day, each in evenings.items() if availability(known, each, NOW.date()).status == "busy"] == vetoed
+
+
+def test_what_a_diet_concedes_is_not_vetoed() -> None:
+    known = card(said("dealbreaker", "vegetarian", 1, quote="I'm vegetarian, though I do eat fish."))
+    asked = proposal("Which?", issue("dinner", "Trout", "Trout with bacon"))
+    assert [bool(each.veto) for each in take_position(known, asked, nothing_is_near).stances[0].stances] == [
+        False,
+        True,
+    ]
+
+
+def test_an_absence_in_the_first_line_does_not_date_its_file_a_year_back() -> None:
+    assert header_date("I can't do the 12th of June.", NOW.date()) is None
