@@ -4,9 +4,9 @@ from pathlib import Path
 
 from standardwebhooks import Webhook
 
-from memory.encoders.embedding import ShippedEmbedder
 from tests.e2e.conftest import NAMELESS
 from tests.e2e.house import ONE_PROCESS, Visitor, options, running_house, wait_for
+from tests.encoders import shipped_embedder
 from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.mem0_platform import KEY, Mem0Platform
 from tests.fakes.web_site import web_site
@@ -16,7 +16,7 @@ PROFILE = b"""<!doctype html><html><head><link rel="canonical" href="https://www
 
 
 def test_a_profile_is_remembered_in_the_cloud_and_decides_a_room_whose_verdict_is_posted(tmp_path: Path) -> None:
-    cloud = Mem0Platform(ShippedEmbedder())
+    cloud = Mem0Platform(shipped_embedder())
     linkedin, planner = web_site({"/in/ana": Answer(200, PROFILE, "text/html")}), HttpServer(lambda _: Answer(204))
     settings = {
         "MEM0_API_KEY": KEY,

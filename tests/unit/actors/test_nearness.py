@@ -5,14 +5,14 @@ import pytest
 from actors.matching.similarity import Meaning
 from actors.voting.frame import frame_of
 from actors.voting.stance import NEUTRAL, issue_stance
-from memory.encoders.embedding import ShippedEmbedder
 from parley.preferences import KnownPreference
+from tests.encoders import shipped_embedder
 from tests.unit.actors.cards import card, issue, proposal, said
 
 
 @pytest.fixture(scope="module")
 def meaning() -> Meaning:
-    return Meaning(ShippedEmbedder())
+    return Meaning(shipped_embedder())
 
 
 @pytest.mark.parametrize(

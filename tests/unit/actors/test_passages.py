@@ -9,14 +9,14 @@ from actors.chat.reply import read_and_compose
 from actors.chat.retrieval import Hearing, Retrieval
 from actors.dependencies import Person
 from actors.matching.similarity import Meaning
-from memory.encoders.embedding import ShippedEmbedder
 from memory.encoders.reader import ShippedReader
 from parley.preferences import PreferenceCard
 from parley.records import Evidence
+from tests.encoders import shipped_embedder
 from tests.unit.actors.cards import NOW, card, said
 from tests.unit.actors.village import Village
 
-MEANING = Meaning(ShippedEmbedder())
+MEANING = Meaning(shipped_embedder())
 NOTES = Evidence(
     id="notes",
     source="document",

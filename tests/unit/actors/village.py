@@ -15,8 +15,8 @@ from ingestion.events.shared_context import shared_drafts
 from ingestion.sources import read
 from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.reader import statements
-from memory.encoders.embedding import ShippedEmbedder
 from memory.encoders.reader import ShippedReader
+from memory.encoders.recent import RecentVectors
 from memory.recall.mem0_recall import memory_id, payload
 from negotiation.charter import Circumstances, IssueRequest, OptionRequest, RoomRequest, make_charter
 from negotiation.minutes import Minutes
@@ -27,6 +27,7 @@ from parley.language.quotation import called
 from parley.ports import ChatModel, NewMemory
 from parley.records import Draft, Entity, Episode, EpisodeKind, Fact, Memory
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
+from tests.encoders import shipped_embedder
 from tests.unit.sources.readings import NOW, four_letter_pieces, intake
 
 PROJECT = "trip"
@@ -117,7 +118,7 @@ class Village:
             snapshots=cast(Any, NoSnapshots()),
             recall=cast(Any, self.recall),
             graph=cast(Any, self.graph),
-            embedder=ShippedEmbedder(),
+            embedder=RecentVectors(shipped_embedder()),
             people=self,
             clock=self.clock,
             publish=self._publish,
