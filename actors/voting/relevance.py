@@ -1,13 +1,16 @@
-"""For a room's audit: can this one entry stand in the way of that choice? Asked without the twin."""
+"""Whether single entries of a card bear on a room: asked by its audit, and before it is counted again."""
 
 import asyncio
+from collections.abc import Collection
 from contextlib import suppress
 
 from actors.dependencies import Counsel
 from actors.matching.availability import availability
+from actors.matching.similarity import Similarity
 from actors.voting.cues.relations import rules_out
 from actors.voting.cues.subjects import subject_of
 from actors.voting.frame import frame_of
+from actors.voting.positions import take_position
 from actors.voting.stance import judge
 from parley.ballots import Choice, Proposal
 from parley.errors import LlmError
@@ -54,6 +57,17 @@ def vetoed_by_words(card: PreferenceCard, proposal: Proposal) -> set[tuple[str, 
     return {
         frame.key(each) for frame in frames for each in frame.issue.candidates if judge(card, each, frame, _far).veto
     }
+
+
+def bear_on(entries: Collection[str], card: PreferenceCard, proposal: Proposal, similarity: Similarity) -> bool:
+    """Whether these entries alone, by evidence id, make another position than knowing nothing does."""
+    blank = PreferenceCard(person=card.person, name=card.name, timezone=card.timezone, position=0)
+    alone = tuple(each for each in card.current if each.evidence_id in entries)
+    told, silent = (
+        take_position(each, proposal, similarity) for each in (blank.model_copy(update={"preferences": alone}), blank)
+    )
+    cites = any(stance.evidence for issue in told.stances for stance in issue.stances)
+    return cites or (told.candidates, told.hours) != (silent.candidates, silent.hours)
 
 
 def _far(a: str, b: str, /) -> float:

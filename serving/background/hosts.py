@@ -134,16 +134,16 @@ class ProjectorHost:
 
 
 def projector_sources(adapters: Adapters) -> Sources:
-    twins = directory(adapters)
+    twins, stores = directory(adapters), Stores(adapters.settings, build_stores)
     return Sources(
         outbox=adapters.outbox,
         journal=adapters.journal,
         registry=adapters.registry,
         documents=adapters.documents,
         leases=adapters.leases,
-        graph=Stores(adapters.settings, build_stores).graph,
+        graph=stores.graph,
         observer=twins.twin,
-        recounts=Recounts(adapters.journal, adapters.clock, twins.twin),
+        recounts=Recounts(adapters.journal, adapters.clock, twins.twin, stores.embedder),
     )
 
 

@@ -4,16 +4,22 @@ import logging
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from functools import partial
+from typing import NamedTuple
 
+from actors.directory import TwinHandle
+from actors.matching.similarity import Meaning
+from actors.voting.relevance import bear_on
 from memory.journal.events import PostgresJournal
 from negotiation.history import History
 from negotiation.outcomes.changes import is_touched
 from negotiation.people.submissions import Submission
-from parley.ballots import Position
+from parley.ballots import Position, Proposal
 from parley.clock import later_than
 from parley.errors import VoteError
 from parley.identity import new_transaction, owner_of
-from parley.ports import Clock, Journal, Participant
+from parley.ports import Clock, Embedder, Journal
+from parley.preferences import PreferenceCard
 from parley.records import Draft, Episode, EpisodeKind
 
 log = logging.getLogger(__name__)
@@ -24,6 +30,22 @@ LATEST_ROOMS = 50
 _MOVE_NO_CARD = frozenset(
     ("chat_turn", "document", "chunk", "item", "mentions", "summary", "recommendation", "rating", "memory")
 )
+_TASTES = frozenset(("like", "dislike", "interest"))
+
+
+class _Tastes(NamedTuple):
+    """News that can veto nothing: the evidence ids of its entries, and the card that has them."""
+
+    new: frozenset[str]
+    card: PreferenceCard
+    meaning: Meaning
+
+    async def may_move(self, stood: Position, proposal: Proposal) -> bool:
+        """Most are about something else, and a whole position costs a fit of the project's votes, or a model's call."""
+        cited = {id for issue in stood.stances for stance in issue.stances for id in stance.evidence}
+        if any(each.superseded_at and each.evidence_id in cited for each in self.card.preferences):
+            return True
+        return await self.meaning.judge(partial(bear_on, self.new, self.card, proposal))
 
 
 async def whole_stream(journal: Journal, stream: str) -> list[Episode]:
@@ -49,25 +71,34 @@ def handed_in(submission: Submission, name: str, history: History, clock: Clock)
 class Recounts:
     journal: PostgresJournal
     clock: Clock
-    twin: Callable[[str], Participant]
+    twin: Callable[[str], TwinHandle]
+    embedder: Embedder
 
     async def follow(self, learned: Sequence[Episode]) -> None:
         """Tell the rooms that these events of one twin touch. Safe to repeat; raises what may pass."""
-        if not any(map(_may_touch, learned)):
+        if not (news := list(filter(_may_touch, learned))):
             return
         last, person = learned[-1], owner_of(learned[-1].stream)
-        for room in await self.journal.rooms_of(person, LATEST_ROOMS):
+        rooms = await self.journal.rooms_of(person, LATEST_ROOMS)
+        tastes = await self._tastes(person, news) if rooms else None
+        for room in rooms:
             history = History(await whole_stream(self.journal, room))
             try:
-                if not _is_past(history, self.clock.now()) and await self._is_touched(history, person):
-                    news = handed_in(Submission(kind="memory", person=person), last.id.hex, history, self.clock)
-                    await self.journal.append([news], new_transaction())
+                if not _is_past(history, self.clock.now()) and await self._is_touched(history, person, tastes):
+                    told = handed_in(Submission(kind="memory", person=person), last.id.hex, history, self.clock)
+                    await self.journal.append([told], new_transaction())
             except VoteError as error:
                 if error.retryable:
                     raise
                 log.warning("a twin cannot say whether a room is touched", extra={"room": room}, exc_info=error)
 
-    async def _is_touched(self, history: History, person: str) -> bool:
+    async def _tastes(self, person: str, news: Sequence[Episode]) -> _Tastes | None:
+        """None unless that is all there is to the news."""
+        if not all(each.kind is EpisodeKind.PREFERENCE and each.payload["kind"] in _TASTES for each in news):
+            return None
+        return _Tastes(frozenset(str(each.id) for each in news), await self.twin(person).card(), Meaning(self.embedder))
+
+    async def _is_touched(self, history: History, person: str, tastes: _Tastes | None) -> bool:
         keys = {f"candidates:{person}", f"position:{person}"}
         sheet = next((each for each in reversed(history.sheets) if keys & each.events.keys()), None)
         if sheet is None:
@@ -75,6 +106,8 @@ class Recounts:
         undecided = sheet.verdict is None or sheet.verdict.outcome != "decided"
         was_asked = undecided or any(each.person == person for each in history.questions(sheet).values())
         proposed, stood = (sheet.read(Position, phase).get(person) for phase in ("candidates:", "position:"))
+        if tastes and stood and not proposed and not await tastes.may_move(stood, history.proposal(sheet)):
+            return False
         if stood is not None:
             now = await self.twin(person).take_position(history.proposal(sheet))
             if is_touched(stood, now, was_asked=was_asked):

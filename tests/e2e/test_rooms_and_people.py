@@ -105,10 +105,13 @@ def test_an_absence_told_in_confidence_moves_the_meeting_and_its_reason_stays_se
     assert not any(word in str(state) for word in ("dialysis", "Between us", "personal reason", "private"))
 
 
-def test_a_vote_in_one_room_does_not_reopen_an_earlier_one(visitor: Visitor) -> None:
+def test_a_changed_taste_reopens_a_room_and_a_vote_or_a_taste_elsewhere_does_not(visitor: Visitor) -> None:
     ana, _ = people = group(visitor, "weekly", ana="I love sushi.", ben="I like sushi.")
     earlier, later = (visitor.decide("weekly", DINNER, people)["room_id"] for _ in range(2))
     visitor.api.cast_vote(later, ana, option="burgers")
     reached(visitor, later, verdicts=2)
+    visitor.ask(ana, "I love chess.")
     visitor.caught_up()
     assert "submission" not in [event.kind for event in visitor.events(earlier)]
+    visitor.ask(ana, "I hate sushi.")
+    assert "on sushi: from" in reached(visitor, earlier, verdicts=2)["verdict"]["changed"]
