@@ -4,6 +4,7 @@ The host keeps no state of its own. A namespace still has one writer, its twin: 
 """
 
 import asyncio
+import gc
 from collections.abc import Awaitable, Callable, Sequence
 from datetime import UTC, datetime
 from typing import Any
@@ -28,6 +29,7 @@ _FIRST = (
     ("graph", "facts_as_of", "person-nobody", datetime(2000, 1, 1, tzinfo=UTC)),
     ("embedder", "embed", ["hello"]),
 )
+_FIRST_READING = ("reader", "read", "Who?", ["Nobody."])
 
 
 class StoresHost:
@@ -48,6 +50,7 @@ class StoresHost:
             if not self._stores:
                 recall, graph, embedder, reader = await self._build(self._settings)
                 self._stores = {"recall": recall, "graph": graph, "embedder": embedder, "reader": reader}
+                gc.freeze()  # or each full collection walks all that the vendors have imported
         return self._stores
 
 
@@ -57,6 +60,7 @@ class Stores:
     def __init__(self, settings: Settings, build: BuildStores) -> None:
         host = actor_named(settings, HOST_NAME, StoresHost, settings, build, max_restarts=-1, max_task_retries=2)
         self._host = host
+        self._first = (*_FIRST, _FIRST_READING) if settings.model.reader and not settings.has_model else _FIRST
         self.recall: Recall = RemoteRecall(host)
         self.graph = RemoteGraph(host)
         self.embedder = RemoteEmbedder(host)
@@ -64,7 +68,7 @@ class Stores:
 
     def begin(self) -> None:
         """Put a first question to each store, and do not wait: whoever comes first would wait for the vendors."""
-        for store, method, *arguments in _FIRST:
+        for store, method, *arguments in self._first:
             self._host.send("carry", store, method, tuple(arguments), {})
 
 

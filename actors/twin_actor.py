@@ -14,6 +14,7 @@ from typing import Any, Protocol
 from actors.ray_calls import tracing
 from actors.tracing import span, start_tracing
 from actors.twin import Twin
+from actors.warm_up import warm_up
 from parley.errors import Fenced, TwinError
 from parley.language.memos import clear_memos
 from parley.liveness import Once
@@ -57,8 +58,9 @@ class TwinActor:
         self._releasing: set[asyncio.Task[None]] = set()
 
     async def prepare(self) -> None:
-        """Connect before the first twin needs it."""
+        """Connect and load before the first twin needs it."""
         await self._factory()
+        await asyncio.to_thread(warm_up)
 
     async def ask(self, person: str, method: str, args: tuple[object, ...], traceparent: str = "") -> Any:
         """A method of this person's `Twin`. Raises Fenced when it lives elsewhere by now: whoever asked looks again."""

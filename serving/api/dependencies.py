@@ -2,12 +2,14 @@
 
 import asyncio
 from concurrent.futures import ThreadPoolExecutor
+from datetime import datetime
 
 from starlette.requests import HTTPConnection
 
 from actors.directory import Directory, TwinHandle
 from actors.stores_host import Stores
 from ingestion.events.normalise import Turn, chat_drafts
+from ingestion.statements.grammar.speakers import Speaker
 from memory.feedback import Feedback
 from memory.quotas import Quotas
 from parley.ports import ChatModel
@@ -34,6 +36,7 @@ class Replica:
         self.news = News()
         self._listening = asyncio.create_task(self.news.spread(adapters.journal.listen()))
         self._reading = ThreadPoolExecutor(1, "reading")  # more threads would only take the loop's turns
+        self._reading.submit(_read_nobodys_wish, adapters.clock.now())
 
     @classmethod
     async def open(cls, settings: Settings) -> "Replica":
@@ -57,6 +60,13 @@ class Replica:
         self._listening.cancel()
         self._reading.shutdown(wait=False)
         await self.adapters.close()
+
+
+def _read_nobodys_wish(now: datetime) -> None:
+    """Or the first message would wait for the reader's tables and network."""
+    nobody, said = Speaker(uid="nobody", name="Nobody"), "I like soup."
+    place = {"session_id": "s", "message_id": "m", "turn": 1, "said_at": now}
+    chat_drafts(Turn.model_validate({"person": nobody, "role": "person", "sender": nobody.uid, "content": said} | place))
 
 
 async def the_replica(request: HTTPConnection) -> Replica:

@@ -7,9 +7,9 @@ This process connects to nothing, has one thread and draws no id; it checks the 
 
 import argparse
 import gc
-import importlib
 import json
 import os
+import pkgutil
 import runpy
 import select
 import signal
@@ -26,14 +26,16 @@ from parley.processes import bound_to_us
 PRELOADED = (
     ("serving.composition", "ray.serve._private.controller", "ray.serve._private.replica"),
     ("serving.front_door", "serving.background.hosts"),
+    ("actors.warm_up:warm_up",),
 )
-"""In stages, as the house needs them: whoever waits is forked after each."""
+"""In stages, as the house needs them: whoever waits is forked after each. `module:function` is also called."""
 
 _READ_AT_IMPORT = {
     "OMP_NUM_THREADS": "1",
     "OPENBLAS_NUM_THREADS": "1",
     "RAY_JOB_ID": "ffffffff",  # of no job yet, like the workers that Ray starts ahead
 }
+_YOUNG = 20_000  # new objects between two collections; at the usual 700 one answer pays for dozens
 _ROOM_FOR_A_TITLE = " " * 200  # Ray writes what a worker does over its command line
 
 
@@ -58,7 +60,8 @@ def preload(modules: Iterable[str]) -> None:
     # Each `@ray.remote` class draws an id, and after one draw all forks draw alike: their calls would share task ids.
     with patch("ray.actor.ActorClassID", from_random=lambda: ActorClassID(os.urandom(ActorClassID.size()))):
         for module in modules:
-            importlib.import_module(module)
+            if callable(found := pkgutil.resolve_name(module if ":" in module else f"{module}:")):
+                found()
     if len(list(Path("/proc/self/task").iterdir())) > 1:
         sys.exit("Workers are not forked: an import has started a thread.")
     if _drawn_by_a_fork() == _drawn_by_a_fork():
@@ -96,6 +99,7 @@ def _become_worker(asker: socket.socket) -> None:
     from ray._raylet import Config  # pyright: ignore[reportAttributeAccessIssue]  in its compiled part
 
     signal.signal(signal.SIGCHLD, signal.SIG_DFL)
+    gc.set_threshold(_YOUNG)
     gc.enable()
     os.setpgid(0, 0)  # the raylet ends a worker's whole group
     for number, given in enumerate(socket.recv_fds(asker, 1, 2)[1], start=1):
