@@ -32,6 +32,7 @@ server.https.enabled=false
 dbms.usage_report.enabled=false
 server.memory.heap.max_size=512m
 server.memory.pagecache.size=128m
+db.tx_log.preallocate=false
 """
 
 
