@@ -17,14 +17,14 @@ HOUSES = ("house", "july_house", "library")
 """Fixtures of tests/e2e/conftest.py: a whole house each, which many files share."""
 
 
-GROUPS = ("shared houses", "graphs", "")
+GROUPS = ("houses that are broken", "the house", "graphs", "")
 """In the order in which workers take them (`--no-loadscope-reorder`); "": each file is a group."""
 
 
 def turn_of(item: pytest.Item) -> int:
     if houses_of(item):
-        return 0
-    return 1 if {"graph", "neo4j_login"} & {*getattr(item, "fixturenames", ())} else 2
+        return int("house" in houses_of(item))
+    return 2 if {"graph", "neo4j_login"} & {*getattr(item, "fixturenames", ())} else 3
 
 
 def houses_of(item: pytest.Item | None) -> list[str]:
@@ -45,9 +45,9 @@ def pytest_collection() -> Iterator[None]:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """A file's tests run on one worker; those that share whole houses all on the first, house after house.
+    """A file's tests run on one worker; so do those that share a house or Neo4j, so that each is started once.
 
-    Those that need Neo4j share the second, so that one is started. The unit tests come last and fill the gaps.
+    The unit tests come last and fill the gaps.
     """
     for item in items:
         item.add_marker(pytest.mark.xdist_group(GROUPS[turn_of(item)] or str(item.path)))

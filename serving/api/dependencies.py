@@ -66,7 +66,9 @@ def _read_nobodys_wish(now: datetime) -> None:
     """Or the first message would wait for the reader's tables and network."""
     nobody, said = Speaker(uid="nobody", name="Nobody"), "I like soup."
     place = {"session_id": "s", "message_id": "m", "turn": 1, "said_at": now}
-    chat_drafts(Turn.model_validate({"person": nobody, "role": "person", "sender": nobody.uid, "content": said} | place))
+    chat_drafts(
+        Turn.model_validate({"person": nobody, "role": "person", "sender": nobody.uid, "content": said} | place)
+    )
 
 
 async def the_replica(request: HTTPConnection) -> Replica:

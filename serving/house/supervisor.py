@@ -23,7 +23,7 @@ from serving.house.ingress import Ingress, OnCluster, OnOwnRay, OnUvicorn
 from serving.house.packages import check_packages
 from serving.house.record import claim, claimed, deciding, failure, log_file, record
 
-_WATCH_S = 0.1
+_WATCH_S = 0.2
 _PORT_FREE_WITHIN_S = 15.0  # the door of a house that was killed closes with its last worker
 
 log = logging.getLogger(__name__)

@@ -33,7 +33,7 @@ _OURS = ("PARLEY_", "OPENAI_", "GEMINI_", "MEM0_API", "GOOGLE_API_KEY")
 
 def wait_for[T](look: Callable[[], T | bool | None], what: str, within_s: float = _DEADLINE_S) -> T:
     """What `look` found, once it found something. AssertionError when it did not in time."""
-    deadline, pause = time.monotonic() + within_s, 0.02
+    deadline, pause = time.monotonic() + within_s, 0.05
     while time.monotonic() < deadline:
         if found := look():
             return found  # pyright: ignore[reportReturnType]
@@ -95,6 +95,7 @@ def started_house(state: Path, now: str = JUNE, **settings: str) -> House:
 def house_environment(state: Path, now: str, settings: Mapping[str, str]) -> dict[str, str]:
     inherited = {name: value for name, value in os.environ.items() if not name.startswith(_OURS)}
     inherited["PARLEY_STORES__RECONCILE"] = "17 0 1 * *"  # at its start, and not in the middle of a test
+    inherited["RAY_SERVE_CONTROL_LOOP_INTERVAL_S"] = "0.4"  # at 0.1 it is a third of what an idle house computes
     if os.environ.get("PARLEY_TEST_RAY") == "0":  # while one works on a route
         inherited |= ONE_PROCESS
     return inherited | {"PARLEY_STATE": str(state), "PARLEY_NOW": now, "PARLEY_SERVE__PORT": "0", **settings}
@@ -116,7 +117,7 @@ class Visitor:
 
     @classmethod
     def at(cls, url: str, token: str | None = None) -> Self:
-        return cls(Client(url, token=token, patience=Patience(_DEADLINE_S, _DEADLINE_S, pause_s=0.05)))
+        return cls(Client(url, token=token, patience=Patience(_DEADLINE_S, _DEADLINE_S, pause_s=0.1)))
 
     @property
     def http(self) -> httpx.Client:

@@ -6,6 +6,7 @@ from typing import Any
 import pytest
 
 from parley.client.sse import ServerEvent
+from tests.e2e.conftest import Library
 from tests.e2e.house import Visitor, options, refused, winner
 
 DATED = "Date: 2026-05-20\n\n"
@@ -102,7 +103,7 @@ def terms(state: dict[str, Any]) -> dict[str, Any]:
 
 
 def test_the_same_files_in_another_order_give_the_same_charter_ballots_talk_and_verdict(
-    visitor: Visitor, july: Visitor
+    library: Library, july: Visitor
 ) -> None:
     files: dict[str, dict[str, str]] = {
         "ana": {"a.md": LIKES_SUSHI, "old.md": "Date: 2025-05-20\n\nI love burgers.\nI don't like sushi.\n"},
@@ -111,7 +112,7 @@ def test_the_same_files_in_another_order_give_the_same_charter_ballots_talk_and_
     }
     backwards = {name: dict(reversed(told.items())) for name, told in reversed(files.items())}
     states: list[dict[str, Any]] = []
-    for door, given in ((visitor, files), (july, backwards)):
+    for door, given in ((library.visitor, files), (july, backwards)):
         people = sorted(door.group("orderly", given))
         states.append(door.decide("orderly", "What do we eat, and when?", people, issues=MENU + DAYS))
     assert winner(states[0]) == "Burgers · Sunday"
