@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 
 from parley.settings import REPOSITORY
+from tests.e2e.conftest import NAMELESS
 from tests.e2e.house import JUNE, ONE_PROCESS, House, Visitor, accepted, options, refused, running_house, wait_for
 from tests.fakes.http_server import Answer, HttpServer
 from tests.raw_files import found_in
@@ -207,7 +208,7 @@ def test_a_backup_of_the_running_house_is_that_house_in_an_empty_folder(
     assert "Restored" in (restored := serving(state, "restore", file)).stdout, restored.stderr
 
     assert found_in(state / "originals", "attic")
-    with running_house(state, **ONE_PROCESS) as again, (visitor := Visitor.at(again.url)).http:
+    with running_house(state, **ONE_PROCESS, **NAMELESS) as again, (visitor := Visitor.at(again.url)).http:
         for path in paths:
             assert visitor.http.get(path).json() == owner.http.get(path).json()
         assert "attic" in visitor.ask(lea, "Where are your boots?")["answer"]
