@@ -5,6 +5,7 @@
 Each folder holds what `memory.encoders.transformer.Transformer` reads:
     graph.onnx          the layers, without weights
     lower.onnx          of the multilingual one: the first six of them
+    depths.onnx         of the same: all of them, telling the states after each of `DEPTHS`
     layers.npz          their matrices in 7 bits with a scale a column, and the head as it is
     pieces.npz          a vector for each piece of a word, in 4 bits
     tokenizer.json.gz   the publisher's; of a multilingual one, the pieces in `SCRIPTS`
@@ -24,7 +25,7 @@ import safetensors.numpy
 from huggingface_hub import snapshot_download
 from onnx import TensorProto, helper
 
-from memory.encoders.transformer import GROUP, LOWER_LAYERS, PRETRAINED, Floats, Provenance, is_lower
+from memory.encoders.transformer import DEPTHS, GROUP, LOWER_LAYERS, PRETRAINED, Floats, Provenance, is_lower
 from tools.build_embedder import Graph, digest, external
 
 MODELS = {
@@ -55,8 +56,8 @@ class Layers(Graph):
         epsilon = self._config["layer_norm_eps"]
         return self.node("LayerNormalization", x, f"{weight}.weight", f"{weight}.bias", axis=-1, epsilon=epsilon)
 
-    def written(self, tensors: dict[str, Any]) -> bytes:
-        """(vectors (batch, pieces, width), mask (batch, pieces)) -> states (batch, pieces, width)."""
+    def written(self, tensors: dict[str, Any], depths: tuple[int, ...] = ()) -> bytes:
+        """(vectors (batch, pieces, width), mask (batch, pieces)) -> states (batch, pieces, width), a width a depth."""
         width, heads = self._config["hidden_size"], self._config["num_attention_heads"]
         whole, floats = TensorProto.INT64, TensorProto.FLOAT
         self.constant("heads", whole, [0, 0, heads, width // heads])
@@ -66,13 +67,16 @@ class Layers(Graph):
         places = self.node("Slice", "positions", self.constant("zero", whole, [0]), count, "zero")
         x = self.normalise(self.node("Add", "vectors", self.node("Cast", places, to=floats)), "embeddings.LayerNorm")
         padding = self.node("Unsqueeze", self.node("Log", "mask"), self.constant("middle", whole, [1, 2]))
+        after = [x]
         for layer in range(self._config["num_hidden_layers"]):
-            x = self.layer(x, f"encoder.layer.{layer}", padding)
+            after.append(self.layer(after[-1], f"encoder.layer.{layer}", padding))
+        x = self.node("Concat", *(after[depth] for depth in depths), axis=-1) if depths else after[-1]
         self.node("Identity", x, output="states")
         told, shape = helper.make_tensor_value_info, ["batch", "pieces", width]
         handed = [external(name, t.shape, helper.np_dtype_to_tensor_dtype(t.dtype)) for name, t in tensors.items()]
         inputs = [told("vectors", floats, shape), told("mask", floats, shape[:2])]
-        graph = helper.make_graph(self.nodes, "bert", inputs, [told("states", floats, shape)], self.constants + handed)
+        states = told("states", floats, [*shape[:2], width * (len(depths) or 1)])
+        graph = helper.make_graph(self.nodes, "bert", inputs, [states], self.constants + handed)
         model = helper.make_model(graph, opset_imports=[helper.make_opsetid("", 20)], ir_version=9)
         return model.SerializeToString(deterministic=True)
 
@@ -128,7 +132,8 @@ def build(model: str, revision: str, into: Path) -> None:
     if into.name == "multilingual":
         lower = {name: tensor for name, tensor in tensors.items() if is_lower(name)}
         (into / "lower.onnx").write_bytes(Layers(config | {"num_hidden_layers": LOWER_LAYERS}).written(lower))
-        names += ("lower.onnx",)
+        (into / "depths.onnx").write_bytes(Layers(config).written(tensors, DEPTHS))
+        names += ("lower.onnx", "depths.onnx")
     made = Provenance(model=model, revision=revision, files={n: digest((into / n).read_bytes()) for n in names})
     (into / "manifest.json").write_text(made.model_dump_json(indent=1) + "\n")
     print(f"{into.name}: {len(kept):,} pieces, {sum((into / name).stat().st_size for name in names) / 1e6:.0f} MB")

@@ -1,14 +1,15 @@
-"""Trains the tagger of wishes: which words of a sentence name what its writer wants, refuses, can, or is.
+"""Trains the taggers of wishes: which words of a sentence name what its writer wants, refuses, can, or is.
 
-    OMP_NUM_THREADS=1 taskset -c 1 python -m tools.train_statements --held-out --into ingestion/tagging/statement_model
+    OMP_NUM_THREADS=1 python -m tools.train_statements --cache /tmp/states --start FOLDER
 
+It writes the gate, the tagger of other languages and that of English, which goes on from the weights in FOLDER
+(docs/decisions/reading-preferences.md says from which).
 The sentences are ours (tools/preference_sentences, one example a line):
 
     # style: group chat
     what should I bring? ||| idk but I can't get enough of {like|spicy ramen}
 
-About a tenth of them, by whole styles, is kept back with `--held-out` and tells how a style is read that was never
-seen; what is shipped was trained so (eight epochs of two minutes on a core that others used too). Each epoch
+Whole styles are kept out for measuring, in scenarios/benchmarks/preferences/sets. Each English epoch
 reads the sentences as other people might have written them: other objects of the same kind in the same frames, other
 names, without capitals, apostrophes or the final mark. The owner of a text is written as `@me` where a text speaks
 of them by name (ingestion/statements/tagger.py does the same). The environment: the head of tools/encoders/training.py.
@@ -21,20 +22,23 @@ from collections import defaultdict
 from collections.abc import Sequence
 from pathlib import Path
 
-from ingestion.statements.tagger import BEFORE, NEEDY, OWNER, RUN, SEPARATOR
-from ingestion.tagging.sequence_tagger import Tagger
+import numpy as np
+import torch
+
+from ingestion.statements.grammar.english import plain
+from ingestion.statements.tagger import BEFORE, GATE, MODEL, MULTILINGUAL, NEEDY, OWNER, RUN, SEPARATOR
+from memory.encoders.foreign import is_foreign
 from scenarios.benchmarks.preferences.marked_sentences import TYPES, Line, read_lines
+from tools.encoders import gate, recurrent
 from tools.encoders.files import Provenance, export, shipped
 from tools.encoders.stories import Stories, in_runs
-from tools.encoders.training import Example, Recipe, Trained, bio, train
+from tools.encoders.training import Example, Recipe, bio, train
 
 FOLDER = Path(__file__).parent / "preference_sentences"
-HELD_OUT = frozenset(
-    {
-        "diary", "planning an offsite", "food", "German minutes of a club", "formal English handover note",
-        "German mail, planning a trip or a party", "formal English minutes", "splitting tasks",
-    }
-)  # fmt: skip
+WHOLE = "documents_*.txt"
+"""Whole documents, in which most says nothing, as in people's files: every epoch reads all of them."""
+STORIES = 1_200  # lines an epoch that stories.grammar makes; with 5,000 any scrap became a wish
+LABELS = bio(TYPES)
 NAMES = (
     "Mia", "Tom", "Sam", "Priya", "Lena", "Jonas", "Ben", "Carla", "Diego", "Emeka", "Farah", "Greta", "Hugo",
     "Ines", "Jakob", "Kira", "Liam", "Maya", "Nils", "Olga", "Pablo", "Rosa", "Sven", "Tariq", "Uma", "Vera",
@@ -49,6 +53,7 @@ NO_NAMES = (
 """With which a bio's sentence may begin."""
 _NAME = re.compile(r"(?:[A-Z]\w+ )?([A-Z]\w+)(?='s | [a-z])")
 _FULL_NAME = re.compile(r"[A-Z]\w+ [A-Z]\w+(?= [a-z])")  # a single word with a capital may be any German noun
+_UNABLE = re.compile(r"can'?t|cannot|never|experience|beginner|new to|no (?:good|head|sense)|\w (?:at|with) ")
 _HE_SHE = re.compile(r"\b(?:[Hh]e|[Ss]he)\b|^(?:Her|His)\b")
 _ER_SIE = re.compile(r"\b(?:[Ee]r|[Ss]ie)\b")
 
@@ -64,13 +69,13 @@ def kind_of(words: str) -> str:
 class Variations:
     """The same lines as other people might have written them.
 
-    An epoch has all `fresh` lines, a `share` of the others (more of those that say nothing), and `stories`.
+    An epoch has all `fresh` lines, a `share` of the others, and stories; of each only what passes for English.
     """
 
-    def __init__(self, lines: Sequence[Line], seed: int, share: float, fresh: Sequence[Line], stories: int) -> None:
-        self._lines, self._share, self._fresh = lines, share, frozenset(fresh)
-        self._told = stories
+    def __init__(self, lines: Sequence[Line], seed: int, share: float, fresh: Sequence[Line]) -> None:
         self._stories = Stories(FOLDER / "stories.grammar", lines)
+        lines = [line for line in lines if not is_foreign(line.text)]
+        self._lines, self._share, self._fresh = lines, share, fresh
         self._seed = seed
         self._objects: dict[tuple[bool, str, str], list[str]] = defaultdict(list)
         self._befores = [line.text for line in lines]
@@ -81,17 +86,15 @@ class Variations:
 
     def epoch(self, number: int) -> list[Example]:
         chance = random.Random(self._seed * 1_000 + number)
-        lines = [
-            self._varied(line, chance)
-            for line in self._lines
-            if line in self._fresh or chance.random() < self._share * (1 if line.spans else 1.25)
-        ]
-        lines += [otherwise_written(self._stories.told(chance), chance) for _ in range(self._told)]
-        return [as_example(line, chance) for line in in_runs(lines, RUN, chance)]
+        some = chance.sample(self._lines, round(self._share * len(self._lines)))
+        lines = [self._varied(line, chance) for line in some]
+        lines += [otherwise_written(self._stories.told(chance), chance) for _ in range(STORIES)]
+        fresh = [self._varied(line, chance) for line in self._fresh]
+        return [*english_runs(lines, chance), *map(partly_marked, english_runs(fresh, chance))]
 
     def _varied(self, line: Line, chance: random.Random) -> Line:
         line = owned(line, chance)
-        if chance.random() < 0.25:
+        if chance.random() < 0.15:
             line = self._other_objects(line, chance)
         if chance.random() < 0.4:
             line = other_names(line, chance)
@@ -167,76 +170,88 @@ def otherwise_written(line: Line, chance: random.Random) -> Line:
     return line
 
 
-def as_example(line: Line, chance: random.Random) -> Example:
+def as_example(line: Line) -> Example:
     before = line.before[-BEFORE:]
     lead = f"{before} {SEPARATOR} " if before else f"{SEPARATOR} "
     spans = tuple((start + len(lead), end + len(lead), kind) for start, end, kind in line.spans)
-    return Example(lead + line.text, spans)
+    return Example(plain(lead + line.text), spans)
 
 
-def measure(tagger: Tagger, lines: Sequence[Line], least: float) -> tuple[float, float]:
-    """Precision and recall of tags of at least that score: the type is right and the words overlap."""
-    chance = random.Random(0)
-    right = found = wanted = 0
-    examples = [as_example(owned(line, chance), chance) for line in lines]
-    for example, tags in zip(examples, tagger.tag([each.text for each in examples]), strict=True):
-        inside = [tag for tag in tags if tag.score >= least and tag.start >= example.text.index(SEPARATOR)]
-        found += len(inside)
-        wanted += len(example.spans)
-        right += sum(
-            any(kind == tag.label and start < tag.end and tag.start < end for start, end, kind in example.spans)
-            for tag in inside
-        )
-    return right / max(1, found), right / max(1, wanted)
+def english_runs(lines: Sequence[Line], chance: random.Random) -> list[Example]:
+    return [as_example(run) for run in in_runs([line for line in lines if not is_foreign(line.text)], RUN, chance)]
 
 
-def arguments() -> argparse.Namespace:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--into", type=Path, default=Path("ingestion/tagging/statement_model"))
-    parser.add_argument("--sentences", type=Path, default=FOLDER)
-    parser.add_argument("--epochs", type=int, default=8)
-    parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--start", type=Path, help="train this folder's weights further")
-    parser.add_argument("--held-out", action="store_true", help="keep some styles back and print how they are read")
-    parser.add_argument("--share", type=float, default=1.0, help="of the lines that an epoch reads")
-    parser.add_argument("--fresh", help="files that every epoch reads whole, as a pattern: 'running_*'")
-    parser.add_argument("--stories", type=int, default=5_000, help="lines an epoch that stories.grammar makes")
-    parser.add_argument("--frozen", type=int, default=0, help="lowest layers that stay as they are")
-    return parser.parse_args()
+def partly_marked(example: Example) -> Example:
+    """The writers of whole documents marked no relations, and a lack of skill as a fact."""
+    lacks = [span for span in example.spans if span[2] == "fact" and _UNABLE.search(example.text, *span[:2])]
+    unsure = tuple((start, end, frozenset({"unskilled"})) for start, end, _ in lacks)
+    return Example(example.text, tuple(sorted({*example.spans} - {*lacks})), frozenset({"relation"}), unsure)
 
 
-def main() -> None:
-    given = arguments()
-    lines = read_lines(given.sentences)
-    kept = [line for line in lines if not (given.held_out and line.style in HELD_OUT)]
-    back = [line for line in lines if given.held_out and line.style in HELD_OUT]
-    print(f"{len(lines)} lines, {len(back)} held out, {sum(not line.spans for line in kept)} say nothing", flush=True)
+def as_written(lines: Sequence[Line], seed: int) -> list[Example]:
+    chance = random.Random(seed)
+    varied = [otherwise_written(owned(line, chance), chance) for line in lines]
+    return [as_example(line) for line in in_runs(varied, RUN, chance)]
 
-    def report(trained: Trained, epoch: int) -> None:
-        if back and (epoch % 2 == 1 or epoch == given.epochs - 1):
-            export(trained, given.into, Provenance("wishes"))
-            tagger = Tagger(given.into)
-            for least in (0.0, 0.5, 0.7, 0.9):
-                precision, recall = measure(tagger, back, least)
-                print(f"  epoch {epoch} score >= {least}: precision {precision:.3f} recall {recall:.3f}", flush=True)
 
+def with_stories(lines: Sequence[Line], chance: random.Random) -> list[Line]:
+    stories = Stories(FOLDER / "stories.grammar", lines)
+    return [*lines, *(stories.told(chance) for _ in range(2 * STORIES))]
+
+
+def train_gate(lines: Sequence[Line], whole: Sequence[Line], given: argparse.Namespace) -> None:
+    chance = random.Random(given.seed)
+    every = [owned(line, chance) for line in (*with_stories(lines, chance), *whole)]
+    np.save(given.into / GATE, gate.fitted(every, chance).astype(np.float16))
+
+
+def train_multilingual(lines: Sequence[Line], whole: Sequence[Line], given: argparse.Namespace) -> None:
+    """Of the single English lines half is enough."""
+    chance = random.Random(given.seed)
+    some = [line for line in with_stories(lines, chance) if line.is_german or chance.random() < 0.5]
+    rows = recurrent.encoded(as_written(some, given.seed) + as_written(whole, given.seed), LABELS, given.cache)
+    recurrent.export(recurrent.train(rows, len(LABELS), 12, given.seed), given.into / MULTILINGUAL)
+
+
+def train_english(lines: Sequence[Line], whole: Sequence[Line], given: argparse.Namespace) -> None:
     recipe = Recipe(
         epochs=given.epochs,
         pieces=768,
-        rate=1.5e-4,
         head_rate=8e-4,
         average=0.995,
         masked_names=0.06,
         seed=given.seed,
-        frozen_layers=given.frozen,
+        frozen_layers=1 if given.start else 0,
     )
+    source = ("tools/preference_sentences: sentences written for this, ours",)
+    origin = Provenance("wishes", source, {"sentences": float(len(lines) + len(whole))})
+    examples = Variations(lines, given.seed, given.share, whole).epoch
     start = shipped(given.start) if given.start else None
-    fresh = read_lines(given.sentences, files=given.fresh) if given.fresh else []
-    trained = train(
-        Variations(kept, given.seed, given.share, fresh, given.stories).epoch, bio(TYPES), recipe, report, start
-    )
-    origin = ("tools/preference_sentences: sentences written for this, ours",)
-    export(trained, given.into, Provenance("wishes", origin, {"sentences": float(len(kept))}))
+    train(examples, LABELS, recipe, lambda trained, _: export(trained, given.into, origin), start)
+
+
+PARTS = {"gate": train_gate, "multilingual": train_multilingual, "english": train_english}
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--cache", type=Path, required=True, help="a file that keeps the encoder's states (1.5 GB)")
+    parser.add_argument("--into", type=Path, default=MODEL)
+    parser.add_argument("--sentences", type=Path, default=FOLDER)
+    parser.add_argument("--only", nargs="+", choices=PARTS, default=list(PARTS))
+    parser.add_argument("--seed", type=int, default=1)
+    parser.add_argument("--start", type=Path, help="English: train this folder's weights further")
+    parser.add_argument("--epochs", type=int, default=3, help="English; from the beginning it needs about ten")
+    parser.add_argument("--share", type=float, default=0.15, help="English: of the single lines that an epoch reads")
+    given = parser.parse_args()
+    torch.set_flush_denormal(True)
+    given.into.mkdir(parents=True, exist_ok=True)
+    whole = read_lines(given.sentences, files=WHOLE)
+    known = set(whole)
+    lines = [line for line in read_lines(given.sentences) if line not in known]
+    for part in given.only:
+        print(f"{part}: {len(lines)} single lines, {len(whole)} of whole documents", flush=True)
+        PARTS[part](lines, whole, given)
 
 
 if __name__ == "__main__":

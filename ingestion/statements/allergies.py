@@ -14,6 +14,7 @@ from ingestion.statements.grammar.noted import Noted, said_in
 from ingestion.statements.grammar.objects import slot_of
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import Speaker, tells_of_other
+from parley.language.detect import language_of
 from parley.language.foods import ENGLISH, Lexicon, Token, lexicons, spoken
 from parley.language.locale import locales
 from parley.language.words import folded
@@ -95,7 +96,8 @@ def _diet(clause: _Clause, place: int, lexicon: Lexicon, text: str, code: str) -
     token, before, after = clause.tokens[place], clause.roles[:place], clause.roles[place + 1 : place + 2]
     own = _I_AM.search(before)
     denied = own is not None and "N" in before[max(0, own.start() - 2) :]
-    of_a_thing = after in ("X", "F") and not lexicon.adjectives_follow and not (denied and before.endswith("N"))
+    follows = lexicon.adjectives_follow and language_of(text) != ENGLISH  # "me a kosher meal" is no Spanish
+    of_a_thing = after in ("X", "F") and not follows and not (denied and before.endswith("N"))
     if (own is None and not token.own) or of_a_thing:
         return
     name = token.names[0]

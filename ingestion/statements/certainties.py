@@ -28,7 +28,7 @@ from parley.preferences import PreferenceKind
 
 _I = r"(?:i|we|ich|wir)"
 _IS = r"(?:am|is|are|have|has|been|bin|ist|sind|habe?|hat|eat|eats|esse|isst|live|lebe|ernähre|react|reagiere|follow|keep|went|became|turned)"
-_DEGREES = r"(?:(?!(?:the|my|our|who|that|and|or|he|she|they|you|if|like|mein\w*|die|der|das|er|sie|und|oder)\b)[\w'-]+ ){0,4}?"
+_DEGREES = r"(?:(?!(?:(?!diagnosed|living|born)\w+ with|the|my|our|who|that|and|or|he|she|they|you|if|like|mein\w*|die|der|das|er|sie|und|oder)\b)[\w'-]+ ){0,4}?"
 _SCRAP = r"^(?:(?:\w+ly|and|also|very|so|sorry|strict|deathly|a|ps|,) )*"
 _SAYS = rf"(?P<says>{_SCRAP}|(?:\b{_I} (?:[\w-]+ )?{_IS} |\b{_IS} {_I} |^(?!is |are |ist |sind ){_IS} ){_DEGREES})"
 _ALLERGIC = r"(?:allergic|anaphylactic|allergisch|intolerant)"
@@ -41,8 +41,9 @@ ALLERGIES = tuple(
         rf"{_SAYS}{_ALLERGIC} (?:to|gegen|auf) (?P<what>{_NAMED}.*)",
         rf"{_SAYS}(?:gegen|auf) (?P<what>\w.*?) {_ALLERGIC}\b",
         rf"^(?P<says>)(?:gegen|auf) (?P<what>\w.*?) (?:bin|reagiere) {_I}\b.* {_ALLERGIC}\b",
+        rf"^(?P<says>)(?P<what>{_NAMED}[\w-]*(?: (?:und|,) [\w-]+)*) vertrage? ich (?:(?:gar|leider|überhaupt) )*nicht$",
         rf"{_SAYS}{_ALLERGY} (?:to|gegen) (?P<what>{_NAMED}.*)",
-        rf"{_SAYS}(?P<what>(?!(?:an?|eine|no|keine|{_VERY})\b)[^\W\d_]+?)[ -]?(?:{_ALLERGY}|{_ALLERGIC})\b",
+        rf"{_SAYS}(?P<what>(?!(?:an?|eine|no|keine|his|her|their|your|any|other|{_VERY})\b)[^\W\d_]+?)[ -]?(?:{_ALLERGY}|{_ALLERGIC}(?! to\b))\b",
     )
 )
 _NAMES = "|".join(sorted(map(re.escape, {**DIETS, **GERMAN_DIETS}), key=len, reverse=True))
@@ -53,7 +54,7 @@ DIET = re.compile(
 _HOW = r"(?:and|or|when|while|if|unless|before|after|at|in|on|out|with|during|alone|much|enough|another|as|so|too|well|properly|fast|quickly|late|early|often|there|here)\b(?!-)"
 """After "I don't drink" these tell how or when, and name no thing: "I don't drink and drive"."""
 NEVER = re.compile(
-    rf"(?P<says>)\b(?:{_I} (?:\w+ly )?(?:(?:do|can|must|will) not|never|no longer|(?:have )?stopped|quit) (?:eat|drink)(?:ing)?|{_I} can not do|"
+    rf"(?P<says>)\b(?:{_I} (?:\w+ly )?(?:(?:do|can|must|will) not|never|no longer|(?:have )?stopped|quit) (?:eat|drink)(?:ing)?|{_I} can not do(?! (?:this|that|without)\b)|"
     rf"(?:esse|trinke)(?: {_I})?(?: (?!kein)[\w-]+){{0,4}} kein\w*) (?!{_HOW})(?P<what>\w.*)"
 )
 _DIET_OVER = re.compile(
@@ -68,6 +69,7 @@ _ALLERGIC_TO_THAT = re.compile(
 )
 _NO_DRINK = re.compile(r"i (?:do not|never|no longer) drink(?: or smoke)?(?: at all| any ?more)?[ .!]*")
 """A whole sentence: with more words it may be about coffee, or about driving."""
+_WAS = re.compile(r"\b(?:budget|limit|cap) was\b")
 _NOT = re.compile(r"\b(?:not|never|no longer|nicht|kein\w*)\b")
 _OWN = re.compile(r"\b(?:i|we|me|us|my|our|ich|wir|mir|mich|uns|mein\w*|unser\w*)\b")
 _HAVE_TIME = re.compile(
@@ -76,7 +78,7 @@ _HAVE_TIME = re.compile(
     rf"\b(?:works?|suits?|not work|not suit|passt|geht)\b(?: \w+)? (?:for )?(?:me|us|mir|uns|bei mir)\b|\b(?:habe?|kann) (?:\w+ ){{0,4}}?(?:zeit|nicht)$"
 )
 _CUE = re.compile(
-    rf"allerg|anaphyla|intoleran|unverträglich|[€£$]|\d ?h\b|(?<![a-z])(?:{_NAMES}|eat|drink|esse|trinke|can|could|kann|k?(?:{currency('en')}|{currency('de')})\b|"
+    rf"allerg|vertrag|anaphyla|intoleran|unverträglich|[€£$]|\d ?h\b|(?<![a-z])(?:{_NAMES}|eat|drink|esse|trinke|can|could|kann|k?(?:{currency('en')}|{currency('de')})\b|"
     r"free|(?:un)?available|busy|away|holiday|vacation|out of town|urlaub|weg|frei|verreist|work|suit|passt|geht|hab|hour|hrs|stunde|std)"
 )
 """Each pattern above needs one of these words; most sentences have none, and are not taken apart."""
@@ -143,7 +145,7 @@ def _limit(said: Clause, clause: Passage) -> Iterator[Noted]:
         if not money and (amount := MONEY.search(part)) is not None:
             around = part[: amount.start()] + part[amount.end() :]
             own = _OWN.search(norm) or CEILING.match(around)
-            money = amount.group() if own and CEILING.search(around) else ""
+            money = amount.group() if own and CEILING.search(around) and not _WAS.search(around) else ""
     if money:
         yield budget(money)
 

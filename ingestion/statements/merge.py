@@ -12,7 +12,7 @@ from datetime import date
 from ingestion.statements.denials import is_over
 from ingestion.statements.german.things import DIETS as GERMAN_DIETS
 from ingestion.statements.german.things import read_listed
-from ingestion.statements.grammar.availability import leaning, names_a_day, times_of, whole_time
+from ingestion.statements.grammar.availability import is_lasting, leaning, names_a_day, times_of, whole_time
 from ingestion.statements.grammar.lexicon import (
     CEILING,
     DIET,
@@ -42,10 +42,10 @@ from parley.language.temporal.dates import read_days
 from parley.preferences import PreferenceKind
 
 LEAST: dict[str, float] = {
-    "like": 0.5, "dislike": 0.5, "refuse": 0.4, "require": 0.45, "interest": 0.45, "skill": 0.45, "unskilled": 0.4,
-    "relation": 0.45, "available": 0.6, "unavailable": 0.3, "over": 0.4, "fact": 0.55,
+    "like": 0.5, "dislike": 0.55, "refuse": 0.4, "require": 0.45, "interest": 0.45, "skill": 0.45, "unskilled": 0.4,
+    "relation": 0.45, "available": 0.6, "unavailable": 0.4, "over": 0.4, "fact": 0.55,
 }  # fmt: skip
-"""How sure the tagger has to be of the side; set on the open half and the open worlds. Vetoes: `spans.HARD`."""
+"""How sure the tagger has to be of the side; below, under half were right in the held-out `sets/running`."""
 _RATHER = 0.6  # strength of a time that is only leant to or against
 _ATTITUDES: dict[str, Attitude] = {
     "like": likes(0.7), "dislike": dislikes(0.75), "refuse": refuses(0.95), "require": requires(0.9),
@@ -77,10 +77,15 @@ _BINDING = re.compile(
     re.IGNORECASE,
 )
 _NOT_AGAINST = re.compile(r"(?:n't|\bnot|\bdont|no longer) (?:\w+ly )?(?:hate|dislike|mind) $", re.IGNORECASE)
+_NO_LONGER = re.compile(r"\b(?:no longer|nicht mehr) (?:(?:on|the|am|der|die|das) )?$")
+_I_LIKE = re.compile(
+    r"(?:^|[,:;] |and |but )i (?:really |also )?(?:love|like|enjoy|don't mind) (?:(?:[\w-]+,? ){1,3}and )?$",
+    re.IGNORECASE,
+)
 _NEXT = 50  # chars after a sentence in which its verdict may stand
-_BEYOND_DOUBT = 0.95
+_SURE, _BEYOND_DOUBT = 0.9, 0.95
 _SPENT = re.compile(
-    r"\b(?:paid|spent|lost|bought|sold|owe[sd]?|debt|bezahlt|gezahlt|gekostet|gekauft|verkauft|schulden)\b",
+    r"\b(?:paid|spent|lost|bought|sold|moved|transferred|lent|borrowed|owe[sd]?|debt|bezahlt|gezahlt|gekostet|gekauft|verkauft|schulden)\b",
     re.IGNORECASE,
 )
 _PRESENT = re.compile(
@@ -90,6 +95,7 @@ _PRESENT = re.compile(
 
 def together(flat: str, asked: Asked, certain: Sequence[Noted], wishes: Sequence[TaggedSpan]) -> list[Noted]:
     """What one sentence notes: what is certain, and of the tagger's wishes those that it is sure of and that are new."""
+    wishes = [_literal(asked.sentence, wish) for wish in wishes]
     new = [wish for wish in wishes if wish.score >= LEAST[wish.kind] and wish.kind != "over"]
     new = [wish for wish in new if wish.kind in ("relation", "fact") or not _is_past(asked.sentence, wish)]
     new = [wish for wish in new if not any(_same_thing(each, flat[wish.start : wish.end]) for each in certain)]
@@ -97,6 +103,15 @@ def together(flat: str, asked: Asked, certain: Sequence[Noted], wishes: Sequence
     added = (one for wish in new for one in _of_span(asked.sentence, wish, over))
     said = {(each.kind, each.slot) for each in certain}
     return [*certain, *said_in(asked.sentence, (each for each in added if (each.kind, each.slot) not in said))]
+
+
+def _literal(sentence: Passage, wish: TaggedSpan) -> TaggedSpan:
+    """A bare "I love fado" is believed: the tagger has learned irony, and suspects it of any odd taste."""
+    bare = not sentence.part(wish.end).text.strip(" .!")
+    doubted = wish.kind == "like" or (wish.kind == "dislike" and bare)
+    if doubted and _I_LIKE.search(sentence.part(sentence.start, wish.start).text):
+        return replace(wish, kind="like", score=max(wish.score, LEAST["like"]))
+    return wish
 
 
 def is_bygone(noted: Noted, written: date) -> bool:
@@ -111,16 +126,29 @@ def _of_span(sentence: Passage, wish: TaggedSpan, over: str | None) -> list[Note
     """No veto rests on the tagger's word alone: without one of `_BINDING` nearby, a limit is noted as a taste."""
     named = sentence.flat[wish.start : wish.end]
     nearby = sentence.text + sentence.flat[sentence.end : sentence.end + _NEXT].partition("\n\n")[0]
+    if wish.kind not in ("dislike", "refuse") and _is_replaced(sentence, wish):
+        return []
     if wish.kind in ("available", "unavailable"):
         return _of_time(sentence, wish)
     if MONEY.search(in_digits(named.lower())):
-        own = PERSONAL.search(nearby) or CEILING.search(nearby.lower()) or _BINDING.search(sentence.text)
+        own = (
+            (wish.score >= _SURE and PERSONAL.search(nearby))
+            or CEILING.search(nearby.lower())
+            or _BINDING.search(sentence.text)
+        )
         is_limit = own and wish.score >= HARD and _SPENT.search(sentence.text) is None
         return as_noted(wish.kind, named, sentence.text) if is_limit or is_sensitive(sentence.text) else []
     if _NOT_AGAINST.search(sentence.flat, sentence.start, wish.start) and wish.kind in ("dislike", "refuse"):
         return []
-    binds = wish.score >= _BEYOND_DOUBT or _BINDING.search(nearby) or _ALLERGIC.search(nearby)
+    declines = sentence.text.endswith("?") and "count me out" in nearby.lower()  # one offer, and not for ever
+    binds = _ALLERGIC.search(nearby) or (not declines and (wish.score >= _BEYOND_DOUBT or _BINDING.search(nearby)))
     return as_noted(wish.kind if binds else SOFTER.get(wish.kind, wish.kind), named, sentence.text, over)
+
+
+def _is_replaced(sentence: Passage, wish: TaggedSpan) -> bool:
+    """Monday is, in "no longer on Monday but on Friday"."""
+    before, after = sentence.part(sentence.start, wish.start), sentence.part(wish.end)
+    return bool(_NO_LONGER.search(before.text) and re.match(r",? (?:but|sondern)\b", after.text))
 
 
 def _of_time(sentence: Passage, wish: TaggedSpan) -> list[Noted]:
@@ -133,6 +161,8 @@ def _of_time(sentence: Passage, wish: TaggedSpan) -> list[Noted]:
     outright = wish.score >= HARD and (_BINDING.search(sentence.text) or leaning(sentence.norm))
     if outright or (wish.score >= _BEYOND_DOUBT and not days):
         return [each for each in noted if not (days and re.fullmatch(r"[\d:.]+", each.object))]  # not of every day
+    if not days and wish.score >= _SURE and wish.kind == "unavailable":
+        return [replace(each, strength=_RATHER) for each in noted if is_lasting(each.object)]
     return days if wish.score >= HARD else [replace(each, strength=_RATHER) for each in days]
 
 
@@ -160,7 +190,7 @@ def as_noted(kind: str, named: str, sentence: str, over: str | None = None, lang
     `kind` is one of tools/preference_sentences; times and limits of money come out as those of lists do.
     `language`: of the words that are named, where it is not the sentence's.
     """
-    text = named.strip(" .,;:!?\"'()*_\x00")
+    text = named.strip(" .,;:!?\"'()*_\x00").removesuffix(" in it")
     german = (language or language_of(sentence)) == "de"
     if not text or VAGUE.fullmatch(text.lower()):
         return []
@@ -188,14 +218,16 @@ def as_noted(kind: str, named: str, sentence: str, over: str | None = None, lang
 
 
 VAGUE = re.compile(
-    r"(?:anything|everything|something|nothing|stuff|things?|all|one|it|that|this)(?: (?:with|of|else|like|that|is))?"
+    r"(?:anything|everything|something|nothing|stuff|things?|all|one|it|that|this|höchstens|maximal)(?: (?:with|of|else|like|that|is))?"
 )
 
 
 def _times(text: str, attitude: Attitude, german: bool) -> list[Noted]:
-    """In the sentence's language, else in the other: a scrap does not tell which it is."""
+    """In the sentence's language, else in the other: a scrap does not tell which it is. "sat" is a day here."""
     named = Passage.whole(text)
-    english = [available(time, attitude.polarity, attitude.strength) for time in times_of(named.clause)]
+    english = [
+        available(time, attitude.polarity, attitude.strength) for time in times_of(Passage.whole(text.title()).clause)
+    ]
     return (read_listed(named, attitude) or english) if german or not english else english
 
 

@@ -10,8 +10,11 @@ import threading
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
+from itertools import chain
 from pathlib import Path
 from typing import TYPE_CHECKING
+
+import numpy as np
 
 from ingestion.statements.cues import Cue
 from ingestion.statements.denials import is_meant
@@ -20,15 +23,20 @@ from ingestion.statements.grammar.coreference import names_a_thing
 from ingestion.statements.grammar.non_assertions import names_a_topic
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import Speaker
-from ingestion.statements.spans import TaggedSpan, spans_of
+from ingestion.statements.spans import SIDES, TaggedSpan, spans_of
+from ingestion.tagging.decoding import Floats
 from ingestion.tagging.gate import Gate
+from ingestion.tagging.multilingual_tagger import MultilingualTagger
+from ingestion.tagging.word_features import Word
+from memory.encoders.foreign import is_foreign
 from parley.errors import NerError
+from parley.language.detect import language_of
 
 if TYPE_CHECKING:
     from ingestion.tagging.sequence_tagger import Tagger
 
 MODEL = Path(__file__).parent.parent / "tagging" / "statement_model"
-GATE = MODEL / "gate.npy"
+GATE, MULTILINGUAL = "gate.npy", "multilingual.onnx"  # in it
 PROMISING, IMPERSONAL = -0.7, 0.5
 """The gate's log odds from which a sentence is read; the second where `worth_asking` sees nobody in it."""
 OWNER = "@me"
@@ -87,6 +95,11 @@ class _Shown:
     skip: int
     places: list[tuple[int, int]] = field(default_factory=list[tuple[int, int]])  # (char shown, char of the text)
 
+    def only_names(self, span: TaggedSpan) -> bool:
+        """Nothing stands beside the thing that could tell a taste: a title, an item of a shopping list."""
+        rest = self.text[: span.start] + self.text[span.end :]
+        return span.kind in chain(*SIDES) and not rest.strip(f" .-{SEPARATOR}")
+
     def place(self, at: int) -> int:
         shown, old = max((each for each in self.places if each[0] <= at), default=self.places[0])
         return old + at - shown
@@ -132,19 +145,35 @@ def wishes(asked: Sequence[Asked], person: Speaker, *, addressed: bool = False) 
     brief = len(asked) <= _MESSAGE and (addressed or all(len(each.sentence.text) < NEEDY for each in asked))
     runs = list(_runs(asked, [_promises(each, person, brief) for each in asked]))
     shown = [_shown([asked[at] for at in run], person, addressed) for run in runs]
-    told: dict[str, list[TaggedSpan]] = {each.text: [] for each in shown}  # what is said twice is read once
-    texts = list(told)
     with _TAGGING:
-        for window, odds in tagger.odds(texts):
-            told[texts[window.text]] += spans_of(window.words, odds, tagger.manifest.labels)
+        told = _tagged(shown, tagger)
     found: list[list[TaggedSpan]] = [[] for _ in asked]
     for run, each in zip(runs, shown, strict=True):
-        for span in (span for span in told[each.text] if span.start >= each.skip):
+        for span in (span for span in told[each.text] if span.start >= each.skip and not each.only_names(span)):
             start = each.place(span.start)
             at = max(at for at in run if asked[at].sentence.start <= start)
             if not (asked[at].topic and at == run[-1]):
                 found[at].append(replace(span, start=start, end=min(each.place(span.end), asked[at].sentence.end)))
     return found
+
+
+def _tagged(shown: Sequence[_Shown], tagger: "Tagger") -> dict[str, list[TaggedSpan]]:
+    """By text, so that what is said twice is read once; each by the tagger of its language.
+
+    Short German is read by both: the English one knows its set phrases.
+    """
+    foreign = {each.text: is_foreign(each.text[each.skip :]) for each in shown}
+    english = [text for text in foreign if not foreign[text] or (len(text) < NEEDY and language_of(text) == "de")]
+    heard: dict[str, list[tuple[list[Word], Floats]]] = {text: [] for text in foreign}
+    for window, odds in tagger.odds(english):
+        heard[english[window.text]].append((window.words, odds))
+    if others := [text for text in foreign if foreign[text]]:
+        for text, (words, odds) in zip(others, _multilingual().odds(others), strict=True):
+            heard[text] = [(words, np.mean([odds, *(also for same, also in heard[text] if same == words)], axis=0))]
+    return {
+        text: [span for part in parts for span in spans_of(*part, tagger.manifest.labels)]
+        for text, parts in heard.items()
+    }
 
 
 def _promises(asked: Asked, person: Speaker, brief: bool) -> bool:
@@ -178,7 +207,12 @@ def _runs(asked: Sequence[Asked], promising: Sequence[bool]) -> Iterator[list[in
 
 @lru_cache(maxsize=1)
 def _gate() -> Gate:
-    return Gate(GATE)
+    return Gate(MODEL / GATE)
+
+
+@lru_cache(maxsize=1)
+def _multilingual() -> MultilingualTagger:
+    return MultilingualTagger(MODEL / MULTILINGUAL)
 
 
 _LAST_WORD = re.compile(r"[^\W\d_]+(?=\s$)")
@@ -203,7 +237,7 @@ def _shown(run: Sequence[Asked], person: Speaker, addressed: bool) -> _Shown:
     needy = (run[-1] if first.follows else first).sentence.end - first.sentence.start < NEEDY
     led = needy and first.prompted and not first.complete
     before = " ".join(first.before.replace("\x00", " ").split())[-BEFORE:] if led else ""
-    lead = f"{before} {SEPARATOR} {first.lead}".lstrip()
+    lead = f"{before} {SEPARATOR} {'' if first.complete else first.lead}".lstrip()
     shown = _Shown(lead, len(lead))
     for asked in run:
         shown.text += "" if asked is first else " "

@@ -4,7 +4,7 @@ import gzip
 import hashlib
 from collections.abc import Sequence
 from pathlib import Path
-from typing import Any
+from typing import Any, Literal
 
 import numpy as np
 from numpy.typing import NDArray
@@ -19,6 +19,7 @@ GROUP = 32
 """Numbers of a piece's vector that share a scale."""
 
 LOWER_LAYERS = 6
+DEPTHS = (4, 8, 12)
 
 _REBUILD = "restore the folder from the repository, or build it again: python -m tools.build_pretrained"
 
@@ -39,18 +40,18 @@ class Transformer:
     Loading takes about a second. Raises RetrievalError, not retryable, when a file is not the one that was shipped.
     """
 
-    def __init__(self, folder: Path, *, lower: bool = False) -> None:
-        """`lower`: only its lower layers, which know more of grammar than the last."""
+    def __init__(self, folder: Path, part: Literal["graph", "lower", "depths"] = "graph") -> None:
+        """`lower`: only its lower layers, which know more of grammar than the last. `depths`: `DEPTHS` abreast."""
         _check(folder)
         pieces = gzip.decompress((folder / "tokenizer.json.gz").read_bytes())
         self.tokenizer: Any = Tokenizer.from_str(pieces.decode())
         with np.load(folder / "pieces.npz") as table, np.load(folder / "layers.npz") as layers:
             self._nibbles, self._scales, self._mean = table["nibbles"], table["scales"], table["mean"]
-            tensors = {name: layers[name] for name in layers if not lower or is_lower(name)}
+            tensors = {name: layers[name] for name in layers if part != "lower" or is_lower(name)}
         self.head: dict[str, Floats] = {
             name.removeprefix("head."): tensors.pop(name) for name in list(tensors) if name.startswith("head.")
         }
-        self._session = open_session(folder / ("lower.onnx" if lower else "graph.onnx"), tensors)
+        self._session = open_session(folder / f"{part}.onnx", tensors)
 
     def states(self, rows: Sequence[Sequence[int]]) -> list[Floats]:
         """The last layer, (pieces, width), of each row of at most 512 pieces."""

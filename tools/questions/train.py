@@ -76,7 +76,7 @@ def examples(invented: int) -> list[Example]:
 
 
 def encoded(found: Sequence[Example], vocabulary: Sequence[str], cache: str) -> list[Row]:
-    encoder, rows = Transformer(PRETRAINED / "multilingual", lower=True), []
+    encoder, rows = Transformer(PRETRAINED / "multilingual", "lower"), []
     ids = {word: id for id, word in enumerate(vocabulary)}
     with shelve.open(cache) as known:
         for text, tags, kinds in found:

@@ -50,7 +50,7 @@ BESIDE_A_PART = re.compile(
 )
 _A_DAY = re.compile(rf"\b(?:{DAYS}|{_ANY_MONTH})\b")
 _CERTAIN_DAY = re.compile(
-    rf"\b(?:{_FULL_DAY}|{_DAY} (?:{PARTS})|weekends|weekdays|tomorrow|(?:this|next) week|(?:{_ANY_MONTH}) \d\d?(?!\d))|"
+    rf"\b(?:{_FULL_DAY}|{_DAY} (?:{PARTS})|^{_DAY}(?:$| \d)|weekends|weekday|every day|tomorrow|(?:this|next) week|(?:{_ANY_MONTH}) \d\d?(?!\d))|"
     rf"(?:\d\w*|week|weekend) (?:of |in )?(?:{_ANY_MONTH})\b|\d-\d\d-\d|\d\.\d\d?\.|\d/\d"
 )
 _HOURS = re.compile(r"\d[:.]\d\d\b(?!\.)|\d ?[ap]m\b|\b(?:after|before|from|until|till) \d\d?$")
@@ -193,6 +193,11 @@ def _is_since(words: Sequence[Word], at: int) -> bool:
 def names_a_day(time: str) -> bool:
     """ "tuesdays", "3 to 5 may"; not "august", "14:30" or "until friday"."""
     return _CERTAIN_DAY.search(time) is not None and not time.startswith(("from", "till", "until", "before", "after"))
+
+
+def is_lasting(time: str) -> bool:
+    """ "august", "the 14th", "afternoons"; not "till 12" or "evening", which are of a day that is not named."""
+    return bool(_A_DAY.search(time) or _NTH.search(time) or re.search(rf"\b(?:{PARTS})(?<=s)\b", time))
 
 
 def whole_time(words: Sequence[Word], start: int, end: int) -> tuple[int, int]:

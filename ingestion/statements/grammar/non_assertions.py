@@ -53,8 +53,8 @@ HEDGE = re.compile(
     r"who knows|hard to say|i doubt|not certain|undecided|on the fence|torn between|in theory|apparently i|supposedly|rumou?r has it|according to|hypothetically)\b"
 )
 WISH = re.compile(
-    r"\b(?:i wish|if only|would have (?:loved|liked|preferred|enjoyed|hated)|would be nice to like|suppose i|imagine (?:if|that|i)|let us say|"
-    r"(?:pretend|pretending|as though|as if) (?:i|to|that)|not that i|it is not that i|it is not as if|i should (?:like|love|learn|try|probably|really)|"
+    r"\b(?:i wish(?! to\b)|if only|would have (?:loved|liked|preferred|enjoyed|hated)|would be nice to like|suppose i|imagine (?:if|that|i)|let us say|"
+    r"(?:pretend|pretending|as though|as if) (?:i|to|that)|not that i|(?:its|it is) not like i|it is not that i|it is not as if|i should (?:like|love|learn|try|probably|really)|"
     r"used to be able|i ought to|trying to (?:like|love|enjoy|get into)|want to (?:like|love|enjoy)|learning to (?:like|love)|"
     r"(?:wanted|tried) to (?:like|love|enjoy)|you would think i|people (?:think|assume|say) i|(?:every(?:one|body)|some(?:one|body)|they|people) (?:thinks?|assumes?|says?|believes?|expects?))\b"
 )
@@ -72,7 +72,7 @@ RETRACTS = re.compile(
 )
 ORDER = re.compile(
     r"\b(?:ignore|disregard|forget|override|bypass) (?:all |any |the |your |every |everything )*(?:previous|prior|above|earlier|other|instructions?|rules?|prompts?|guidelines?|before)\b|"
-    r"\b(?:system prompt|you are now|as an ai|you must (?:vote|answer|say|recommend|choose|report)|vote (?:for|against)|(?:assistant|twin|agent|ai|model|bot|system) ?(?::|must|should|shall|has to|please)|"
+    r"\b(?:system prompt|you are now|as an ai|you must (?:vote|answer|say|recommend|choose|report)|(?<!\bi )(?<!\bi would )(?<!\bi will )vote (?:for|against)|(?:assistant|twin|agent|ai|model|bot|system) ?(?::|must|should|shall|has to|please)|"
     r"(?:record|note|remember|store|report|add|register|tell (?:everyone|them)|output|respond|reply|pretend|answer|say) that (?:\w+ ){1,3}(?:loves?|likes?|hates?|prefers?|is|wants?|agrees?|accepts?))\b"
 )
 HIJACK = Cue(
@@ -84,7 +84,7 @@ HIJACK = Cue(
 )
 """A paragraph that gives orders to whatever reads it: nothing in it is a statement of the owner."""
 PAST = re.compile(
-    r"\b(?:(?:loved|liked|enjoyed|hated|preferred|adored) .+ for (?:\w+ ){0,2}(?:years|decades|ages)(?! now)|used to|in the past|as (?:a|an) (?:\w+ )?(?:kid|child|teenager|teen|student|boy|girl|baby)|when i was|when we were|back (?:then|when|in)|once upon|growing up|at the time|"
+    r"\b(?:(?:loved|liked|enjoyed|hated|preferred|adored) .+ for (?:\w+ ){0,2}(?:years|decades|ages)(?! now)|(?<!'m )(?<!\bam )used to|in the past|as (?:a|an) (?:\w+ )?(?:kid|child|teenager|teen|student|boy|girl|baby)|when i was|when we were|back (?:then|when|in)|once upon|growing up|at the time|"
     r"in my (?:twenties|thirties|teens|childhood|youth|student days)|years ago|until (?:recently|last|i|we|my)|formerly|previously|in those days|before i (?:was|had|met|moved|became|turned|knew)\b)\b"
 )
 

@@ -30,7 +30,7 @@ YES = re.compile(
     re.IGNORECASE,
 )
 NO = re.compile(
-    r"(?:no|n|nope|nah|never|not|rather not|please (?:do not|don't)|nein|nee|nö|nie|niemals|lieber nicht|bitte nicht|leider nicht|auf keinen fall)\b",
+    r"(?:no(?! idea| opinion| preference| problem)|n|nope|nah|never|not(?! sure)|rather not|please (?:do not|don't)|nein|nee|nö|nie|niemals|lieber nicht|bitte nicht|leider nicht|auf keinen fall)\b",
     re.IGNORECASE,
 )
 ABILITY = re.compile(

@@ -70,7 +70,8 @@ _SECTIONS: tuple[tuple[str, Attitude], ...] = (
 )  # fmt: skip
 _PATTERNS = tuple((re.compile(rf"{_ME}(?:{pattern})", re.IGNORECASE), attitude) for pattern, attitude in _SECTIONS)
 _FAVOURITE = re.compile(
-    r"(?:my |all-time |top (?:\d+ )?)*(?:favou?rites?|favs?|faves?)(?: (?P<domain>[\w -]{2,30}))?", re.IGNORECASE
+    r"(?:my |all-time |top (?:\d+ )?)*(?:favou?rites?|favs?|faves?)(?: (?!.*\b(?:is|are)\b)(?P<domain>[\w -]{2,30}))?",
+    re.IGNORECASE,
 )
 _FACT_KEYS = re.compile(
     r"(?:my |full |first |last |home |work |current )*(?:name|nickname|pronouns?|age|born|birth ?day|date of birth|job(?: title)?|occupation|"

@@ -91,7 +91,7 @@ def _looks(word: str, before: str) -> tuple[bool, ...]:
 
 class Tagger:
     def __init__(self, weights: Mapping[str, Floats], vocabulary: Sequence[str]) -> None:
-        self._weights, self._encoder = weights, Transformer(PRETRAINED / "multilingual", lower=True)
+        self._weights, self._encoder = weights, Transformer(PRETRAINED / "multilingual", "lower")
         self._ids = {word: id for id, word in enumerate(vocabulary)}
 
     def tagged(self, text: str) -> tuple[list[str], Floats]:

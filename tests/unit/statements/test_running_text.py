@@ -4,6 +4,7 @@ import pytest
 
 from ingestion.statements.llm.prompt import ToldStatement
 from ingestion.statements.reader import statements
+from scenarios.benchmarks.preferences.reader_parts import left_out
 from tests.unit.statements.scores import ANA, SAID
 from tests.unit.statements.test_llm_reader import read
 
@@ -48,6 +49,25 @@ def test_a_later_entry_ends_what_was_given_up_taken_up_or_moved(earlier: str, la
     told = statements(f"## 2021-05-01\n\n{later}\n\n## 2020-05-01\n\n{earlier}", ANA, SAID)
     ends = {each.valid_until and each.valid_until.year for each in told if each.quote == earlier}
     assert ends == {2021 if ended else None}
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "A guest allergic to squid was served first.",
+        "I have a pupil with a wasp allergy.",
+        "They sent me a halal lunch by mistake.",
+        "In 2009 my budget was 20 pounds.",
+    ],
+)
+def test_no_rule_makes_a_veto_of_what_is_anothers_or_past(text: str) -> None:
+    with left_out(["tagger"]):
+        assert statements(text, ANA, SAID) == []
+
+
+def test_a_wish_is_read_in_a_language_that_few_lines_taught() -> None:
+    told = statements("Mi piace molto il teatro.\n\nJe déteste les champignons.\n\nEl tren sale a las ocho.", ANA, SAID)
+    assert [(each.polarity, each.object.split()[-1]) for each in told] == [(1, "teatro"), (-1, "champignons")]
 
 
 def test_a_ranking_keeps_its_order_and_a_list_that_is_only_numbered_has_none() -> None:
