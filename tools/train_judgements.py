@@ -14,8 +14,11 @@ from numpy.typing import NDArray
 
 from actors.matching.judgements import FILE, PROBE, Vector, alone, beside
 from memory.encoders.embedding import ShippedEmbedder
+from scenarios.benchmarks.answers.people import read_people
+from scenarios.benchmarks.answers.scoring import PEOPLE
 
 SENTENCES = Path(__file__).parent / "judgement_sentences"
+EVERYDAY = ("german_everyday", "group_chats", "mixed", "notebooks")
 HELD_BACK = 6  # one form in so many is held back when a judgement is measured
 FAR_APART = 3  # unrelated sentences a form is put beside
 
@@ -31,6 +34,7 @@ class Example(NamedTuple):
 def main() -> None:
     embedder = ShippedEmbedder()
     sets = {"passing": _sentences("passing"), "forgetting": _sentences("forgetting"), "overtaken": _pairs()}
+    sets["trade"] = _sentences("trade") + _everyday()
     examples = (each for some in sets.values() for each in some)
     texts = list(dict.fromkeys([PROBE, *(text for each in examples for text in each.texts)]))
     vectors = np.asarray(asyncio.run(embedder.embed(texts)), dtype=np.float32)
@@ -39,6 +43,7 @@ def main() -> None:
         "passing": _fitted("passing", sets["passing"], lambda each: alone(known[each.texts[0]]), 3),
         "forgetting": _fitted("forgetting", sets["forgetting"], lambda each: alone(known[each.texts[0]]), 1),
         "overtaken": _fitted("overtaken", sets["overtaken"], lambda each: beside(*(known[t] for t in each.texts)), 30),
+        "trade": _fitted("trade", sets["trade"], lambda each: alone(known[each.texts[0]]), 10),
     }
     np.savez(FILE, probe=known[PROBE], **weights)  # pyright: ignore[reportArgumentType]
 
@@ -66,6 +71,13 @@ def _sentences(name: str) -> list[Example]:
             filled = [_filled(form, thing) for thing in _parts(things)] if "{x}" in form else [form]
             found += [Example((text,), line.startswith("+"), number) for text in filled]
     return found
+
+
+def _everyday() -> list[Example]:
+    """What people write all day, as examples of "no"."""
+    people = (person for style in EVERYDAY for person in read_people(PEOPLE / "open" / f"{style}.txt"))
+    said = (text for person in people for text in person.sentences.values())
+    return [Example((text,), False, number) for number, text in enumerate(said)]
 
 
 def _pairs() -> list[Example]:

@@ -4,14 +4,16 @@ What is not in the card or the evidence is not known, and is said so. The answer
 """
 
 import re
+from collections.abc import Sequence
 
 from actors.chat.answers.decisions import decided
 from actors.chat.answers.opinions import opinion, yes_or_no
 from actors.chat.answers.plain_facts import asked_for
-from actors.chat.answers.portrait import portrait
+from actors.chat.answers.portrait import Said, career, portrait, working_life
 from actors.chat.answers.preferences import budget, dealbreakers, meal, past, relations, skills, tastes
 from actors.chat.answers.time import about_time
 from actors.chat.finding import cascade
+from actors.chat.finding.aboutness import is_of_something_else
 from actors.chat.finding.telling import telling
 from actors.chat.question import asks_openly
 from actors.chat.question_context import DONT_KNOW, Asked, QuestionContext, Reply, unknown
@@ -26,10 +28,14 @@ _OF_FREE_TIME = re.compile(r"\b(?:free|availab\w+|busy|(?:have|got) time|suits?|
 async def read_and_compose(asked: Asked, meaning: Meaning, reader: Reader | None) -> Reply:
     """From the card, or from the place that answers; "I don't know" when neither does. Raises RetrievalError."""
     context = QuestionContext(asked, lambda _, __: 0.0)
-    by_card = await meaning.judge(lambda similarity: _by_card(QuestionContext(asked, similarity)))
+    work = await working_life(context, meaning)
+    by_card = await meaning.judge(lambda similarity: _by_card(QuestionContext(asked, similarity), work))
     if _settles(by_card, context) or (ranking := cascade.by_words(context)) is None:
         return _best(by_card)
     ranking = cascade.shortlist(ranking)
+    english = not any(each.sentence.foreign for each in ranking.places)
+    if english and all(is_of_something_else(ranking.question, each.in_context) for each in ranking.places):
+        return _best(by_card)  # whichever came first would not be told
     ranking = cascade.by_meaning(ranking, await meaning.vectors(ranking.texts))
     if reader is not None and (read := cascade.worth_reading(ranking)):
         scores = await reader.read(ranking.question, [ranking.places[at].labelled for at in read])
@@ -61,11 +67,11 @@ def _best(by_card: Reply | None, found: Reply | None = None) -> Reply:
     return found if found and found.known else by_card or found or unknown(DONT_KNOW)
 
 
-def _by_card(context: QuestionContext) -> Reply | None:
+def _by_card(context: QuestionContext, work: Sequence[Said] = ()) -> Reply | None:
     """What has to be worked out of typed values: free time, all that is ruled out, a portrait."""
     if context.reading.kind == "hello":
         return Reply(answer=f"Hello! I'm {context.card.name}'s twin. What would you like to know?")
-    return asked_for(context) or portrait(context) or _by_kind(context) or _past(context)
+    return asked_for(context) or career(context, work) or portrait(context, work) or _by_kind(context) or _past(context)
 
 
 def _past(context: QuestionContext) -> Reply | None:

@@ -22,15 +22,15 @@ _SAME = 0.98
 class Judgements:
     """Each score is above 0 for a yes, around 1 where it is plain. Vectors are the embedder's, of length 1."""
 
-    def __init__(self, passing: Vector, forgetting: Vector, overtaken: Vector) -> None:
-        self._passing, self._forgetting, self._overtaken = passing, forgetting, overtaken
+    def __init__(self, passing: Vector, forgetting: Vector, overtaken: Vector, trade: Vector) -> None:
+        self._passing, self._forgetting, self._overtaken, self._trade = passing, forgetting, overtaken, trade
 
     @classmethod
     @lru_cache(maxsize=1)
     def shipped(cls) -> tuple[Self, Vector]:
         """The judgements, and the vector that `PROBE` has where they may be used."""
         with np.load(FILE) as stored:
-            return cls(stored["passing"], stored["forgetting"], stored["overtaken"]), stored["probe"]
+            return cls(stored["passing"], stored["forgetting"], stored["overtaken"], stored["trade"]), stored["probe"]
 
     @classmethod
     def for_embedder(cls, probe: Vector) -> Self | None:
@@ -45,6 +45,10 @@ class Judgements:
     def forgetting(self, message: Vector) -> float:
         """Whether a message asks to forget something that was told."""
         return float(alone(message) @ self._forgetting)
+
+    def trade(self, sentence: Vector) -> float:
+        """Whether it tells what its writer does or did for a living: "Twenty years on the buses teach patience"."""
+        return float(alone(sentence) @ self._trade)
 
     def overtaken(self, said: Vector, later: Vector) -> float:
         """Whether what was said is no longer so after what was said later: "I live in London", "I moved to Lisbon"."""

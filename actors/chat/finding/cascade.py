@@ -23,7 +23,7 @@ from parley.language.temporal.written_dates import WRITTEN
 
 WEIGHTS = Path(__file__).parents[2] / "knowledge" / "cascade.npz"
 
-SHORTLIST, ACROSS = 24, 48
+SHORTLIST, ACROSS = 14, 48
 """Places that are embedded; and more in or for another language, of which the word vectors know nothing."""
 
 READ, CHARACTERS = 4, 320

@@ -14,10 +14,10 @@ from actors.chat.question_context import Reply
 from memory.encoders.foreign import is_foreign
 from parley.language.quotation import FIRST_PERSON, quoted
 
-SURE = 0.45
-"""Likelihood that an excerpt holds the answer, from which it is told as the answer (`bench answers`)."""
+SURE = 0.6
+"""Likelihood that an excerpt holds the answer, from which it is told as the answer (chosen on the open worlds)."""
 
-WORTH = 0.1
+WORTH = 0.05
 """The same, from which it is shown as what comes nearest."""
 
 ALONE = 0.75
@@ -26,7 +26,10 @@ ALONE = 0.75
 LONGEST = 260
 """Characters up to which a sentence is added to: a place, not a page."""
 
-_RIVAL = 0.35  # of the best one's likelihood
+SHOWN = 3
+"""Excerpts at most, of a twin that is not sure."""
+
+_RIVAL, _RUNNER_UP = 0.35, 0.05  # of the best one's likelihood
 _MOST_WORDS = 0.6
 _UNTOUCHED = 0.7  # what is left of a likelihood that no word bears out
 _POSSIBLE = 0.03
@@ -48,6 +51,7 @@ def telling(ranking: Ranking) -> Reply | None:
     found = _excerpts(ranking)
     if (likely := _confidence(found, ranking)) < WORTH:
         return None
+    found = found if likely >= SURE else _nearest(found, ranking)
     evidence = tuple({each.place.evidence.id: each.place.evidence for each in found}.values())
     if likely >= SURE:
         return Reply(answer=" Also: ".join(map(_attributed, found)), evidence=evidence)
@@ -74,18 +78,32 @@ def _confidence(found: list[Excerpt], ranking: Ranking) -> float:
 def _excerpts(ranking: Ranking) -> list[Excerpt]:
     """The likeliest, and the reply to it, or a second that is not far behind and says something else."""
     ranked = [ranking.places[at] for at in ranking.order[:4]]
-    best = _widened(ranking, ranked[0], LONGEST)
+    rivals = ranked[: (ranking.likely >= _RIVAL * ranking.likely.max()).sum()]
+    best = max((_widened(ranking, each, LONGEST) for each in rivals), key=lambda each: round(each.likely, 2))
     last = best.place.section[best.among[-1]]
     for place in ranking.places:
         if place.prompt and place.prompt.text == last.text and is_told_as_own(place.evidence):
             return [best, _widened(ranking, place, LONGEST // 2)]
-    for place in ranked[1:]:
+    for place in ranked:
         other = _widened(ranking, place, LONGEST // 2)
         if _repeats(best, other):
             best = best._replace(likely=best.likely + other.likely * (place.section is not best.place.section))
         elif other.likely >= _RIVAL * best.likely and len(best.text + other.text) <= 1.5 * LONGEST:
             return [best, other]
     return [best]
+
+
+def _nearest(found: list[Excerpt], ranking: Ranking) -> list[Excerpt]:
+    """Who is not sure shows the runners-up too: a person sees at a glance what no network here does."""
+    shown = list(found)
+    for at in ranking.order[: 3 * SHOWN]:
+        other = _widened(ranking, ranking.places[at], 2 * LONGEST // 3)
+        fits = len(shown) < SHOWN and sum(len(each.text) for each in (*shown, other)) <= 2 * LONGEST
+        akin = other.place.sentence.foreign or touches(ranking.question, other.text)
+        least = found[0].likely * (_RUNNER_UP if akin else _RIVAL)
+        if fits and other.likely >= least and not any(_repeats(each, other) for each in shown):
+            shown.append(other)
+    return shown
 
 
 def _repeats(best: Excerpt, other: Excerpt) -> bool:

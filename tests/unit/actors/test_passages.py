@@ -74,7 +74,8 @@ async def test_a_sentence_of_two_people_answers_with_the_owners_part() -> None:
 
 async def test_what_only_comes_near_is_shown_and_not_told_as_the_answer() -> None:
     note = NOTES.model_copy(update={"quote": "Lent the good tent to Priyanka till June. The stove leaks."})
-    assert (await ask("who has got my camping things?", card(), note)).answer.startswith("Lent the good tent")
+    assert (await ask("who did I lend the tent to?", card(), note)).answer.startswith("Lent the good tent")
+    assert "Priyanka" in (await ask("who has got my camping things?", card(), note)).answer
     reply = await ask("how old is the tent that I lent to Priyanka?", card(), note)
     assert reply.answer.startswith("I'm not sure. What comes nearest is this: \"Lent the good tent to Priyanka")
     assert (reply.known, [each.id for each in reply.evidence]) == (False, ["notes"])
@@ -179,6 +180,13 @@ async def test_yesterday_in_a_diary_counts_from_its_own_entry() -> None:
 async def test_a_portrait_begins_with_the_trade_that_a_form_names() -> None:
     form = NOTES.model_copy(update={"quote": "Shoe size: 41\nOccupation: tram driver"})
     assert (await ask("How would you introduce me?", card(), form)).answer == "Occupation: tram driver."
+
+
+async def test_a_career_is_told_by_its_stations_and_nobody_elses() -> None:
+    stations = ["I spent nine years as a customs officer.", "Now I work as a florist."]
+    notes = NOTES.model_copy(update={"quote": "\n\n".join([*stations, "My uncle is a judge.", "I was a bit late."])})
+    reply = await ask("What's my career been?", card(), notes)
+    assert reply.answer in (" ".join(stations), " ".join(reversed(stations)))
 
 
 async def test_a_table_can_be_shared_with_a_project() -> None:
