@@ -26,7 +26,8 @@ def contents_of(reading: Reading, about: Upload, items: Items, drafts: Sequence[
 
 
 def _has_own(passages: Sequence[dict[str, Any]]) -> bool:
-    return any(passage["own"] for passage in passages)
+    """Of a table nobody can tell; it answers for whoever handed it in."""
+    return any(passage.get("own", True) for passage in passages)
 
 
 def _times(reading: Reading, about: Upload) -> Iterator[datetime]:

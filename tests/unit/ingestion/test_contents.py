@@ -60,3 +60,8 @@ def test_a_file_of_which_nothing_is_ones_own_is_a_warning(name: str, data: bytes
 
 def test_what_is_not_read_yet_is_no_warning() -> None:
     assert Contents().warning is None
+
+
+def test_a_table_is_counted_though_nobody_can_tell_whose_it_is() -> None:
+    table = contents("pot.csv", b"item,price,who\nstrings,31,Ana\ndiesel,22,Ben\n")
+    assert (table.found, table.warning) == (1, None)
