@@ -1,7 +1,7 @@
 """Is the writer for or against a word of their sentence? Targeted sentiment by logistic regression (pure).
 
 The target itself is masked, so that nothing is held for "chocolate" as such; the words around it count by side and
-distance (Vo and Zhang 2015), hashed into one table. tools/train_sentiment.py fits it, in English and German.
+distance (Vo and Zhang 2015), hashed into one table. tools/encoders/train_sentiment.py fits it.
 """
 
 import re

@@ -1,4 +1,4 @@
-"""Fits actors/knowledge/sentiment.npz on tools/preference_sentences: `python -m tools.train_sentiment`, a minute.
+"""Fits actors/knowledge/sentiment.npz on tools/preference_sentences: `python -m tools.encoders.train_sentiment`.
 
 Every marked wish is an example of its side; a word of a line without marks is one of neither. Some files, each by a
 writer of its own, are kept out and measured on.
@@ -17,7 +17,7 @@ from actors.voting.cues.sentiment import FILE, ROWS, Target, features, tokens
 from parley.language.locale import WEEKDAYS
 from scenarios.benchmarks.preferences.marked_sentences import Line, read_lines
 
-_SENTENCES = Path(__file__).with_name("preference_sentences")
+_SENTENCES = Path(__file__).parents[1] / "preference_sentences"
 _KEPT_OUT = ("running_03", "running_09", "english_voices", "german_chats")
 _AGAINST, _NEITHER, _WANTED = range(3)
 _SIDES = dict.fromkeys(("dislike", "refuse", "unskilled", "unavailable", "over"), _AGAINST)
