@@ -180,16 +180,21 @@ def _site(rows: Positions, columns: Positions, votes: Votes) -> _Site:
 def _expected_derivatives(value: Floats, mean: Floats, variance: Floats, pass_odds: Floats) -> list[Floats]:
     """Of each vote: slope and negative curvature of the log likelihood in z, and the chance of a pass."""
     expected = np.zeros((3, len(value)), np.float32)
-    sided = (1 - PASS_WEIGHT) * np.abs(value)
     for node, weight in _NODES:
-        odds = np.exp(np.clip(mean + node * np.sqrt(variance), -30, 30) / 2)
-        either = odds + 1 / odds
-        leaning, takes_side = (odds - 1 / odds) / either, either / (either + pass_odds)
-        vote = leaning * takes_side
-        expected[0] += weight / 2 * (PASS_WEIGHT * (value - vote) + sided * (value - leaning))
-        expected[1] += weight / 4 * (PASS_WEIGHT * (takes_side - vote**2) + sided * (1 - leaning**2))
-        expected[2] += weight * (1 - takes_side)
+        expected += weight * _derivatives(value, mean + node * np.sqrt(variance), pass_odds)
     return list(expected)
+
+
+def _derivatives(value: Floats, affinity: Floats, pass_odds: Floats) -> Floats:
+    """(3, votes) at one z. Apart from its loop, in which pyright takes twice as long over numpy's overloads."""
+    sided = (1 - PASS_WEIGHT) * np.abs(value)
+    odds = np.exp(np.clip(affinity, -30, 30) / 2)
+    either = odds + 1 / odds
+    leaning, takes_side = (odds - 1 / odds) / either, either / (either + pass_odds)
+    vote = leaning * takes_side
+    slope = PASS_WEIGHT * (value - vote) + sided * (value - leaning)
+    curvature = PASS_WEIGHT * (takes_side - vote**2) + sided * (1 - leaning**2)
+    return np.array([slope / 2, curvature / 4, 1 - takes_side])
 
 
 class _StatementPrior:
