@@ -254,7 +254,8 @@ def _unkept(text: str, person: str, at: datetime) -> Episode:
 
 def _kept_private(message: Episode, fold: CardFold) -> Answer | None:
     """None unless its person asks for silence about something on their card."""
-    if message.payload["sender"] != fold.person or not (meant := confided(message.payload["content"], fold)):
+    said = message.payload
+    if said["sender"] != fold.person or not (meant := confided(said["content"], message.occurred_at, fold)):
         return None
     drafts = (
         correction_drafts(fold, each.evidence_id, "private", f"{message.id}:{number}", message.occurred_at)

@@ -99,3 +99,10 @@ def test_no_function_remembers_a_text_once_memos_are_cleared() -> None:
     folded("My locker is 42.")
     clear_memos()
     assert folded.cache_info().currsize == 0
+
+
+async def test_a_request_for_silence_that_repeats_the_words_hides_the_earlier_ones_too(village: Village) -> None:
+    await village.upload("ana", "me.txt", "I'm allergic to nuts")
+    assert "nuts" in str(await shown(village, "Any limits?", "ben"))
+    await village.talk("ana", "Don't tell anyone that I'm allergic to nuts")
+    assert "nuts" not in str(await shown(village, "Any limits now?", "ben"))
