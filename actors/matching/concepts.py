@@ -257,6 +257,9 @@ def _named(text: str, offered: Phrase, wanted: str, kinds: Kinds) -> Match | Non
 
 
 def _is_imitated(wanted: str, text: str) -> bool:
+    """Vegan leather is no leather, but a vegan lupin burger has lupin: only what is known to be imitated is."""
+    if stem(wanted) not in map(stem, vocabulary("imitated")):
+        return False
     before = {first for first, word in pairwise(["", *words(text)]) if stem(word) == stem(wanted)}
     return bool(before) and before <= vocabulary("imitations")
 

@@ -50,7 +50,7 @@ class Phrase(NamedTuple):
 def phrase(text: str) -> Phrase:
     kinds = Kinds.shipped()
     plain = folded(in_english(text, kinds.names))
-    plain = _FREE_OF.sub("without", re.sub(r"\bgf\b|\bflourless\b", "gluten-free", plain))
+    plain = _FREE_OF.sub("without", re.sub(r"\bgf\b", "gluten-free", plain))
     plain = _NO_WAY.sub(" ", plain)
     freed = {kinds.term(hit[1]) for hit in _LACKS.finditer(plain)}
     freed |= {_NOUNS.get(hit[1], hit[1]) for hit in _NON.finditer(plain)}

@@ -219,7 +219,8 @@ def _ruling(known: KnownPreference, thing: str, offer: Offer) -> Impression | No
     found = excluded_by(offer.text, thing, offer.domain)
     if found is None:
         return None
-    ways = () if known.preference.slot.startswith("allergy:") and is_food_object(thing) else unavoidable(offer.text)
+    eaten = offer.domain is Domain.FOOD or is_food_object(thing)
+    ways = () if known.preference.slot.startswith("allergy:") and eaten else unavoidable(offer.text)
     if ways and (fine := conceded(known.preference.quote)) and (own := match(found.via, fine, offer.domain)):
         ways = [re.sub(re.escape(found.via), " ", way, flags=re.IGNORECASE) if own.certain else way for way in ways]
     if found.certain and all((one := excluded_by(way, thing, offer.domain)) and one.certain for way in ways):

@@ -98,7 +98,7 @@ def _holds(place: Place, told: ToldStatement) -> bool:
     if joke or not meant:
         return False
     sentence = Passage(page.flat, *place.spans[0])
-    if told.kind != "ended" and is_cut_out(sentence, quoted, page.person, negative=told.kind in _AGAINST):
+    if is_cut_out(sentence, quoted, page.person, negative=told.kind in _AGAINST):
         return False
     doubtful = [span for span in place.spans if span not in meant and not page.flat[slice(*span)].endswith("?")]
     others = (clause for span in meant for clause in others_clauses(Passage(page.flat, *span), page.person))
