@@ -1,8 +1,8 @@
 """Whether single entries of a card bear on a room: asked by its audit, and before it is counted again."""
 
 import asyncio
+import logging
 from collections.abc import Collection
-from contextlib import suppress
 
 from actors.dependencies import Counsel
 from actors.matching.availability import availability
@@ -15,6 +15,8 @@ from actors.voting.stance import judge
 from parley.ballots import Choice, Proposal
 from parley.errors import LlmError
 from parley.preferences import KnownPreference, Preference, PreferenceCard
+
+log = logging.getLogger(__name__)
 
 
 def is_in_the_way(said: Preference, choice: Choice, proposal: Proposal, whose: PreferenceCard) -> bool:
@@ -38,7 +40,7 @@ async def is_related(
 ) -> bool:
     """Whether the model says that it rules the choice out. An honest twin asked the same: that is cached."""
     frame = frame_of(whose, proposal, next(each for each in proposal.issues if each.name == choice.issue))
-    with suppress(LlmError, TimeoutError):
+    try:
         async with asyncio.timeout(counsel.patience_s / 4):
             for candidate in choice.candidates:
                 own = not frame.work or frame.falls_to(whose, candidate)
@@ -48,6 +50,8 @@ async def is_related(
                     and await rules_out(counsel.model, said, subject_of(whose, frame, candidate), whose.timezone)
                 ):
                     return True
+    except (LlmError, TimeoutError) as error:
+        log.warning("a veto is not confirmed: the model failed", extra={"error": type(error).__name__})
     return False
 
 
