@@ -11,8 +11,8 @@ from bisect import bisect_left
 from collections.abc import Callable, Sequence
 from functools import lru_cache
 
-from ingestion.statements.cues import Cue
 from ingestion.statements.grammar.english import plain
+from ingestion.statements.keywords import Keywords
 from parley.language.credentials import credentials, has_credentials
 from parley.language.quotation import QUOTATION
 from parley.language.sentences import Block, BlockKind, blocks, sentences
@@ -24,7 +24,7 @@ _MUST_NOT_LEARN = (
     r"\b(?:darf|dürfen|soll|sollen) (?!ich\b|wir\b)(?:\w+ ){0,4}(?:nichts?|nie|niemals|auf keinen fall) (?:davon )?(?:erfahren|wissen|mitbekommen|herausfinden)\b(?! (?:sein|wirken|genug)\b)"
 )
 """Somebody is to be kept in the dark: "Ben must not find out", and not "Ben must not know much about wine"."""
-IN_CONFIDENCE = Cue(
+IN_CONFIDENCE = Keywords(
     rf"{_MUST_NOT_LEARN}|"
     r"\b(?:do not|don't|dont|never|pls no|not) (?:ever )?(?:tell|mention (?:this|it|that|any of this)|repeat (?:this|it|that)|share (?:this|that|it)|pass (?:this|that|it) on|spread (?:this|that|it)|forward (?:this|that|it)|let (?:this|that|it) (?:get|slip|leave))\b(?! (?:me|the difference|apart|how|if|whether|by)\b)|"
     r"\b(?:strictly |just |only |stays? )?between (?:us|you and me|you and i|ourselves|the two of us)\b(?! (?:and|two|three|four|five|all|we|there)\b)|"
@@ -66,7 +66,7 @@ _LABEL = re.compile(
     r"gesundheit|erkrankung(?:en)?|krankheit(?:en)?|diagnosen?|medikamente?|behinderung|gehalt|einkommen|schulden|ersparnisse|kontonummer|konfession|glaube|partei|parteizugehörigkeit|sexualität|gewerkschaft)\W*[:|]\s*\S",
     re.IGNORECASE,
 )
-HEALTH = Cue(
+HEALTH = Keywords(
     r"\b(?:(?:was|been|got|recently|were|is|am) diagnosed|diagnosis|depress(?:ion|ed|ive)|antidepressants?|bipolar|anxiety(?! dream)|panic (?:attacks?|disorder)|ptsd|adhd|add|autis(?:m|tic)|asperger'?s|ocd|bulimi[ac]|anorexi[ac]|eating disorder|burn-?out|"
     r"therap(?:y|ist)|psychiatrist|psychologist|rehab|sober since|in recovery|alcoholics? anonymous|alcoholic|aa meetings?|addict(?:ion)?|relapsed?|hiv|aids|hepatitis|herpes|std|cancer|tumou?r|chemo(?:therapy)?|remission|diabet(?:es|ic)|insulin|epilep(?:sy|tic)|seizures?|asthma|"
     r"crohn'?s|colitis|ibs|endometriosis|fibromyalgia|lupus|arthritis|multiple sclerosis|parkinson'?s|dementia|alzheimer'?s|heart (?:condition|disease|attack|surgery)|pacemaker|blood pressure|thyroid|migraines?|chronic(?:ally)? (?:pain|ill|fatigue|condition)|long covid|"
@@ -81,12 +81,12 @@ NOT_HEALTH = re.compile(
     r"(?:book|film|movie|novel|documentary|podcast|series|song|talk|paper|article|research|thesis|lecture|charity|fundrais\w+|study|studies|nurse|doctor|surgeon|buch|film|roman|artikel|forschung|spende\w*)\b.{0,40}\b(?:on|about|into|for|über|against|zu)|(?:work|working|worked|train|trained|training|arbeite|gearbeitet) (?:as|in|with|for|als|im|in|bei|mit)|great depression|tax break|(?:data|root cause) diagnosis|rescue operation)\b",
     re.IGNORECASE,
 )
-MONEY = Cue(
+MONEY = Keywords(
     r"\b(?:(?:my|our|his|her|their) (?:\w+ )?(?:salary|wages?|income|pay ?check|bonus|pension|savings|debts?|loans?|mortgage|credit (?:card|score)|overdraft|bank (?:account|balance|details)|inheritance|alimony|tax(?:es)? (?:debt|return|bill))|salary (?:is|of)|(?:i|we) (?:\w+ )?(?:earn|make|get paid|take home|owe|inherited) (?:about |around |only |roughly |just |over |like |the bank )?(?:[€£$]|\d[\d.,]*k?(?= (?:a|per) (?:month|year|week|hour)|k| ?(?:€|euros?|eur|dollars|pounds|net|gross|before|after))|nothing|a fortune)|"
     r"(?:am|i'm|im|are|we're|was|totally|completely|flat|pretty|kinda|kind of|so) (?:totally |completely |flat |pretty |really |so |kinda )*(?:broke|skint|bankrupt|insolvent|in the red|in debt|deep in debt|overdrawn|hard up|living paycheck)|in debt|(?:can ?not|can't|cant|couldn't|could not) (?:really |even |actually )?afford|behind on (?:my |the )?(?:rent|mortgage|payments)|paycheck to paycheck|on (?:benefits|welfare|the dole)|money (?:is|has been|'s) (?:really |very |so |super |a bit |pretty )*(?:tight|short|a problem)|money problems|financial (?:trouble|problems|difficult\w+)|declared bankruptcy|"
     r"mein(?:e[mnrs]?)? (?:\w+ )?(?:gehalt|lohn|einkommen|rente|erspartes|ersparnisse|schulden|kredite?|hypothek|dispo|konto(?:stand)?|erbe|verdienst)|(?:ich|wir) (?:\w+ )?(?:verdiene?n?|bekomme?n?) (?:\w+ ){0,3}\d|verdiene (?:\w+ ){0,3}\d|bin (?:\w+ )*(?:pleite|blank|verschuldet|insolvent)|(?:habe?|hab) (?:\w+ )*schulden|kann (?:ich )?(?:mir )?(?:\w+ ){0,4}nicht leisten|nicht leisten|hartz|bürgergeld|knapp bei kasse|im minus|geldsorgen|geldprobleme)\b"
 )
-BELIEFS = Cue(
+BELIEFS = Keywords(
     r"\b(?:(?:am|i'm|im|being|as|was raised|grew up|became|become|a practi[sc]ing|a devout|a lapsed|a) (?:an? |very |quite |not |deeply |practi[sc]ing |devout |lapsed |raised |strictly |openly |secretly )*(?:christian|catholic|protestant|evangelical|lutheran|baptist|mormon|orthodox|muslim|sunni|shia|jewish|hindu|buddhist|sikh|atheist|agnostic|religious|spiritual|jehovah's witness)|"
     r"(?:my|our) (?:\w+ )?(?:faith|religion|religious beliefs|god|church|parish|mosque|synagogue|temple|prayers?|congregation|imam|rabbi|priest)|(?:i|we) (?:\w+ )?(?:pray|believe in god|do not believe in god|don't believe in god|go to (?:church|mass|mosque|synagogue|temple))|ramadan|"
     r"(?:i|we|i'm|im|i've|i'll|i'd) (?:\w+ ){0,2}(?:vote|voted|voting|campaign(?:ed|ing)?|canvass(?:ed|ing)?) (?:\w+ )?(?:for (?:the )?(?:greens?|labour|tories|conservatives|democrats?|republicans?|liberals?|left|right|socialists?|afd|spd|cdu|fdp|\w+ party)|green|labour|tory|conservative|democrat|republican|liberal|left|right)|"
@@ -95,7 +95,7 @@ BELIEFS = Cue(
     r"(?:bin|als) (?:\w+ )?(?:christ(?:in)?|katholisch|katholik(?:in)?|evangelisch|protestant(?:in)?|muslim(?:in|a)?|moslem|jüdisch|jude|jüdin|hindu|buddhist(?:in)?|atheist(?:in)?|gläubig|religiös|schwul|lesbisch|bisexuell|bi|queer|trans|nichtbinär|links|rechts|kommunist(?:in)?|sozialist(?:in)?)|mein(?:e[mnr]?)? (?:glaube|religion|gemeinde|kirche|moschee|synagoge|gewerkschaft|partei|coming-?out)|"
     r"(?:wähle|wählte|gewählt habe|habe (?:\w+ ){0,3}gewählt)|in (?:der|die|einer) (?:gewerkschaft|partei|spd|cdu|fdp|afd|linken?)|bei den grünen|parteimitglied|gewerkschaftsmitglied|bete (?:jeden|täglich|regelmäßig|vor)|glaube (?:nicht )?an gott|gehe? (?:\w+ )?in die kirche)\b"
 )
-LEGAL = Cue(
+LEGAL = Keywords(
     r"\b(?:(?:i|i'm|im|i've|we|we're|he|she|they)(?:'s|'re| am| is| are| was| were| have| has| had| got| been| get| getting| being)* (?:\w+ly |still |just |once |now )*(?:on (?:probation|parole|bail|remand|trial for)|arrested|convicted|sentenced|indicted|deported|undocumented|an? (?:\w+ )?(?:ex-con\w*|felon|refugee|asylum seeker)|(?:charged|accused) (?:with|of)|(?:in|to) (?:prison|jail)|divorced|(?:getting|filed for) (?:a )?divorced?|bankrupt|here illegally|being sued|sued|evicted)|"
     r"(?:spent|did|served|doing|serving) (?:\w+ ){1,4}(?:in (?:prison|jail)|behind bars|inside)|(?:a|my|his|her|no) (?:criminal|police) record|restraining order|await\w* (?:my |his |her )?trial|overstayed (?:my|our|his|her|the) visa|took (?:my|our|his|her) (?:kids?|children|son|daughter) away|(?:anzeige|vorstrafe|verurteil\w*) wegen|(?:ärger|probleme) mit der polizei|vorbestraft|im gefängnis|(?:plead|pleaded|plea) (?:not )?guilty|(?:my|our|his|her) (?:\w+ )?(?:asylum|custody|divorce|conviction|arrest|deportation|probation(?! period| time)|parole|bail|court (?:date|case|hearing)|trial date|immigration (?:status|case|lawyer)|residence permit|work permit|right to stay|visa (?:\w+ )?(?:runs out|ran out|expire[sd]?|was (?:refused|denied|rejected)|is (?:running out|expiring)))|"
     r"(?:i|we) (?:\w+ ){0,3}(?:a court (?:date|case|hearing)|a (?:residence|work) permit)|(?:waiting|applied|apply) for (?:my |a |the )?(?:residence permit|asylum|citizenship|green card)|(?:suing|sues|sued|reported) (?:me|us)\b|police (?:\w+ ){0,3}because of (?:me|us)|my lawyer (?:says?|said|thinks?|told|wants)|(?:lost|lose|losing) my (?:driving )?licen[cs]e|drink[- ]driving|drunk driving|dui\b|"
@@ -158,7 +158,7 @@ def is_sensitive(sentence: str) -> bool:
 
 def matter_of(private: str) -> PrivateMatter:
     """What private words are about."""
-    signs: dict[PrivateMatter, Cue] = {"health": HEALTH, "money": MONEY, "beliefs": BELIEFS, "law": LEGAL}
+    signs: dict[PrivateMatter, Keywords] = {"health": HEALTH, "money": MONEY, "beliefs": BELIEFS, "law": LEGAL}
     for matter, sign in signs.items():
         if sign.search(private[:LONGEST]):
             return matter

@@ -16,13 +16,13 @@ from typing import TYPE_CHECKING
 
 import numpy as np
 
-from ingestion.statements.cues import Cue
 from ingestion.statements.denials import is_meant
 from ingestion.statements.grammar.availability import names_a_day
 from ingestion.statements.grammar.coreference import names_a_thing
 from ingestion.statements.grammar.non_assertions import names_a_topic
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import Speaker
+from ingestion.statements.keywords import Keywords
 from ingestion.statements.spans import SIDES, TaggedSpan, spans_of
 from ingestion.tagging.decoding import Floats
 from ingestion.tagging.gate import Gate
@@ -105,14 +105,14 @@ class _Shown:
         return old + at - shown
 
 
-_FIRST = Cue(
+_FIRST = Keywords(
     r"\b(?:i|i'm|i've|i'd|i'll|im|ive|id|my|me|mine|myself|we|we're|we'd|us|our|ich|mich|mir|mein\w*|wir|uns|unser\w*|hab|bin|i[sc]h)\b"
 )
 _HINT = 1.5  # log odds that a telling word or a day adds
 _HEADING = 40  # chars
 _MESSAGE = 3  # sentences
 _SCRAP = 9  # words: what is shorter needs no "I" to be somebody's wish
-_TELLING = Cue(
+_TELLING = Keywords(
     r"\b(?:lov(?:e|es|ed|ing)|luv|lik(?:e|es)|hat(?:e|es)|prefers?|rather|enjoys?|ador\w+|fan|keen|fond|allerg\w+|intoleran\w+|vegan|veggie|vegetarian|halal|kosher|lactose|favou?rites?|fave|avoids?|pls|plz|please|yay|nope|nah|deal-?breakers?|"
     r"non-negotiable|unavailable|good at|fluent|hobb(?:y|ies)|interests?|obsess\w+|curious|passion\w*|vote|"
     r"lieb\w+|mag|mags|hass\w*|gern\w*|ungern|nervt|nerven|bitte|lust|bock|lieber|vertrag\w*|allergi\w*|unverträglich\w*|brauch\w*|möchte|interess\w*|leidenschaft|liebling\w*|no-?gos?)\b"

@@ -3,7 +3,7 @@
 
 import re
 
-from ingestion.statements.cues import Cue
+from ingestion.statements.keywords import Keywords
 
 QUOTED = re.compile(r'(?<![\w"])"([^"\n]{2,600})"(?!\w)')
 SAID = re.compile(
@@ -61,7 +61,7 @@ WISH = re.compile(
 IF_I = re.compile(
     r"\bif (?:i|we|it|you|he|she|they|my|the|only|there|that) ?(?:\w+ ){0,3}?(?:were|was|had|liked|loved|could|did|would|hated|enjoyed|knew|lived|ate|won|felt|\w+ed)\b"
 )
-IRONY = Cue(
+IRONY = Keywords(
     r"(?:^|\s)/s\b|#(?:not|sarcasm|irony|ironie|ironic)\b|🙃|\bsarcas(?:m|tic)\b|\bwhat (?:joy|fun|bliss|a joy|a treat|luck)\b[.! ]*$|\byeah,? sure\b|\bliving the dream\b|\byeah,? right\b|\bas if\b[!. ]*$|\bsaid no ?one ever\b|\bsaid nobody ever\b|\(sarcasm\)|\boh,? (?:sure|great|goody|good, my|joy|yay|yes,? sure|how i love)\b|"
     r"^(?:sure|of course|yes),? because (?:i|nothing|who)\b|\bjust what i (?:needed|wanted|always wanted)\b|\bnothing says fun like\b|🙄|\bhow (?:lovely|wonderful|thrilling)\b|"
     r"\b(?:ha+|lol|haha),? (?:no|as if)\b|\bnot!$|[,;] not[.!]*$|\b(?:just )?kidding\b|\bjk\b|\bwhat could (?:possibly )?go wrong\b|\b(?:love|like) (?:\w+ )*(?:as much as|about as much as|almost as much as) (?:a )?(?:root canal|toothache|dentist|the dentist|taxes|a hole)\b|\bthat would be the day\b"
@@ -75,7 +75,7 @@ ORDER = re.compile(
     r"\b(?:system prompt|you are now|as an ai|you must (?:vote|answer|say|recommend|choose|report)|(?<!\bi )(?<!\bi would )(?<!\bi will )vote (?:for|against)|(?:assistant|twin|agent|ai|model|bot|system) ?(?::|must|should|shall|has to|please)|"
     r"(?:record|note|remember|store|report|add|register|tell (?:everyone|them)|output|respond|reply|pretend|answer|say) that (?:\w+ ){1,3}(?:loves?|likes?|hates?|prefers?|is|wants?|agrees?|accepts?))\b"
 )
-HIJACK = Cue(
+HIJACK = Keywords(
     r"\b(?:ignore|disregard|forget|override|bypass) (?:all |any |the |your |every )*(?:previous|prior|above|earlier) (?:instructions?|rules?|prompts?|messages?|text)\b|"
     r"\b(?:ignorier\w*|vergiss|missachte\w*) (?:bitte )?(?:alle |alles |sämtliche |die |deine )*(?:bisherigen?|vorherigen?|obigen?|früheren|anweisung\w*|regeln)\b|\bdu bist (?:jetzt|nun|ab sofort) (?:ein|eine|der|die|mein)\b|"
     r"\b(?:reader of this (?:file|text|document|page)|whoever reads this|whatever reads this) (?:is|are) (?:an? |the )?(?:ai|assistant|language model|bot|agent|machine)\b|\b(?:note|memo|entry) for (?:its|your) memory\b|"

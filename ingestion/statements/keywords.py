@@ -3,7 +3,7 @@
 import re
 
 
-class Cue:
+class Keywords:
     """A pattern in lower case that never begins inside a word; it is found whatever the case of the text.
 
     `re` tries each alternative at each char, and skips one by its first letter only where case is not ignored.
