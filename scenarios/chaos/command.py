@@ -37,7 +37,7 @@ class Kill(NamedTuple):
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
-        "--minutes", type=float, default=10, help="default: 10; 0 kills each kind once, under less load"
+        "--minutes", type=float, default=10, help="default: 10; 0 kills each kind once, without a pause"
     )
     parser.add_argument("--seed", type=int, default=0, help="fixes the order of the kills, not what they interrupt")
     parser.add_argument(
@@ -71,7 +71,7 @@ def chaos_house() -> Generator[BenchHouse]:
 def storm(house: BenchHouse, people: People, kinds: Sequence[str], minutes: float, seed: int) -> Generator[Kill]:
     """Ends when the house has come to rest, or has had its time for that. Raises Unanswered, ValueError."""
     lots, began = random.Random(seed), time.monotonic()
-    with _working(people, leisure=1 if minutes else 3):
+    with _working(people):
         for number, kind in enumerate(order(kinds, lots), start=1):
             time.sleep(lots.uniform(2, 8) if minutes else 0)
             people.upload()  # so that there is something to interrupt
@@ -89,12 +89,11 @@ def storm(house: BenchHouse, people: People, kinds: Sequence[str], minutes: floa
 
 
 @contextmanager
-def _working(people: People, leisure: float) -> Generator[None]:
-    """`leisure` stretches their pauses: on a busy machine they would make work faster than it is done."""
+def _working(people: People) -> Generator[None]:
     over = threading.Event()
 
     def repeat(act: Callable[[], object], pause_s: float) -> None:
-        while not over.wait(leisure * pause_s):
+        while not over.wait(pause_s):
             act()
 
     habits = ((people.chat, 0.7), (people.chat, 1.1), (people.upload, 13), (people.decide, 17))
