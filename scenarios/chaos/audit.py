@@ -75,6 +75,9 @@ def _rooms(api: Client, accepted: Accepted) -> Iterator[str]:
         state, votes = api.room_state(room), [each for each in accepted.votes if each.room == room]
         sealed = [ballot for ballot in state.ballots if ballot.round == "sealed"]
         yield from _differences(f"ballot in {room} of", state.participants, (each.person for each in sealed))
+        if len(sealed) < len(state.participants):
+            absences = (each.json for each in api.room_events(room) if each.kind == "absence")
+            yield from (f"absent in {room}: {each['person']}, {each['reason']}" for each in absences)
         counted = {(each.person, state.labels.get(each.choice or "")) for each in state.ballots if each.own}
         yield from _differences(f"counted vote in {room}", ((each.person, each.option) for each in votes), counted)
         events = [each.json for each in api.room_events(room) if each.kind == "submission"]
