@@ -8,8 +8,9 @@ from math import log
 
 from pydantic import AwareDatetime
 
-from actors.matching.words import content_words, stem
+from actors.matching.words import content_words
 from parley.language.locale import language
+from parley.language.stemming import stem
 from parley.language.temporal.time_words import PLANNED_TIME
 from parley.language.words import folded
 from parley.records import Value

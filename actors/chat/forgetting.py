@@ -12,11 +12,12 @@ from actors.card.memories import evidence_of
 from actors.chat.retrieval import Retrieval
 from actors.dependencies import Conversations, Person, TwinDependencies
 from actors.matching.similarity import Meaning
-from actors.matching.words import content_words, stem, stems, vocabulary
+from actors.matching.words import content_words, stems, vocabulary
 from actors.prediction.polarity import leanings
 from parley.errors import RetrievalError
 from parley.identity import owner_of, project_address
 from parley.language.quotation import QUOTATION, cut, quoted
+from parley.language.stemming import stem
 from parley.language.words import words
 from parley.preferences import PreferenceKind
 from parley.records import Draft, Episode, EpisodeKind, Memory, Value

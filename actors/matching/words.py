@@ -4,8 +4,7 @@ import re
 from functools import lru_cache
 from importlib.resources import files
 
-import snowballstemmer
-
+from parley.language.stemming import stem
 from parley.language.words import words
 
 
@@ -54,8 +53,3 @@ def shares_a_root(one: str, other: str) -> bool:
 def _roots(text: str) -> frozenset[str]:
     long = (word for word in content_words(text) if len(word) > 4 and word.isalpha() and not _SMALL.fullmatch(word))
     return frozenset(re.sub(r"(?<=\w{4})(?:en|e|n|t|s)$", "", word) for word in long)
-
-
-@lru_cache(maxsize=50_000)
-def stem(word: str) -> str:
-    return str(snowballstemmer.stemmer("english").stemWord(word))  # pyright: ignore

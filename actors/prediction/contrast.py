@@ -8,9 +8,10 @@ from collections.abc import Sequence
 from statistics import fmean
 
 from actors.matching.preference_match import Similarity
-from actors.matching.words import content_words, stem, stems
+from actors.matching.words import content_words, stems
 from actors.prediction.polarity import Leanings, members, offered, restriction
 from parley.ballots import NO_OPINION
+from parley.language.stemming import stem
 from parley.preferences import Decision
 
 _WORDS = 24  # of a text, that are compared one by one

@@ -4,12 +4,9 @@ import math
 import re
 from collections import Counter
 from collections.abc import Mapping
-from functools import lru_cache
-from typing import Any
-
-import snowballstemmer
 
 from parley.language import words as language
+from parley.language.stemming import stem
 
 K1, B = 0.9, 0.3
 """How fast repeated words stop counting, and how much long texts are held back. As measured on talk: short texts."""
@@ -35,20 +32,13 @@ def words(text: str) -> list[str]:
 
 def terms(text: str) -> list[str]:
     """What is indexed: stems of the words that are not English stop words. Words of other languages stay."""
-    return [_stem(word.replace("'", "")) for word in words(text) if not _stops(word)]
+    return [stem(word.replace("'", "")) for word in words(text) if not _stops(word)]
 
 
 def _stops(word: str) -> bool:
     """A function word, or one contracted: "we'll" is, "well" and "ill" are not."""
     head, apostrophe, _ = word.partition("'")
     return word in STOP_WORDS or (apostrophe != "" and (head in STOP_WORDS or word.endswith("n't")))
-
-
-@lru_cache(maxsize=50_000)
-def _stem(word: str) -> str:
-    # A stemmer keeps the word it works on in itself: one a call, so that threads never share one.
-    stemmer: Any = snowballstemmer.stemmer("english")  # pyright: ignore[reportUnknownMemberType]
-    return str(stemmer.stemWord(word))
 
 
 class KeywordIndex:

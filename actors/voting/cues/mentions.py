@@ -10,12 +10,13 @@ from collections.abc import Iterator, Sequence
 from actors.matching.offers import offered
 from actors.matching.taxonomy import Kinds
 from actors.matching.times import patterns
-from actors.matching.words import STOP_WORDS, stem, stems, vocabulary
+from actors.matching.words import STOP_WORDS, stems, vocabulary
 from actors.voting.cues.remarks import Remark
 from actors.voting.cues.sentiment import Target, sentiment, tokens
 from actors.voting.cues.subjects import Subject
 from memory.recall.word_vectors import content
 from parley.language.amounts import amounts
+from parley.language.stemming import stem
 from parley.language.words import words
 from parley.preferences import Cue
 

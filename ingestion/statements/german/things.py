@@ -4,9 +4,6 @@
 import re
 from collections.abc import Sequence
 from functools import lru_cache
-from typing import Any
-
-import snowballstemmer
 
 from ingestion.statements.german.times import MONEY, listed_times
 from ingestion.statements.grammar.english import WORD, Word
@@ -14,9 +11,9 @@ from ingestion.statements.grammar.lexicon import Attitude, refuses
 from ingestion.statements.grammar.noted import Noted, budget
 from ingestion.statements.grammar.passage import Passage
 from parley.language.locale import people
+from parley.language.stemming import stem
 from parley.preferences import PreferenceKind
 
-STEMMER: Any = snowballstemmer.stemmer("german")  # pyright: ignore[reportUnknownMemberType]
 DIETS: dict[str, tuple[str, str]] = {
     "vegetarier": ("vegetarian", "diet:animal"), "vegetarierin": ("vegetarian", "diet:animal"),
     "vegetarisch": ("vegetarian", "diet:animal"), "veggie": ("vegetarian", "diet:animal"),
@@ -133,7 +130,7 @@ def phrase(words: Sequence[Word]) -> str:
 
 @lru_cache(maxsize=4096)
 def german_slot(thing: str) -> str:
-    """Lower case, stemmed, without articles: "die gegrillten Pilze" and "gegrillter Pilz" are one."""
+    """Lower case, stem, without articles: "die gegrillten Pilze" and "gegrillter Pilz" are one."""
     parts = re.findall(r"[^\W_]+(?:[.'-][^\W_]+)*|[€£$]", thing.lower())
     kept = [part for part in parts if part not in EDGE] or parts
-    return " ".join(STEMMER.stemWords(kept))[:200] or "?"
+    return " ".join(stem(word, "german") for word in kept)[:200] or "?"

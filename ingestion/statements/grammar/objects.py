@@ -4,14 +4,11 @@
 import re
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
-from typing import Any
-
-import snowballstemmer
 
 from ingestion.statements.grammar.english import Word
 from parley.language.locale import SURE_MONTH
+from parley.language.stemming import stem
 
-STEMMER: Any = snowballstemmer.stemmer("english")  # pyright: ignore[reportUnknownMemberType]
 LONGEST = 14  # words; an object is a phrase, not a story
 
 LEADING = re.compile(
@@ -137,7 +134,7 @@ def _written(words: Sequence[Word]) -> str:
 
 @lru_cache(maxsize=4096)
 def slot_of(thing: str) -> str:
-    """Lower case, stemmed, without articles and degrees: "the Grilled Vegetables" and "grilled vegetable" are one."""
+    """Lower case, stem, without articles and degrees: "the Grilled Vegetables" and "grilled vegetable" are one."""
     parts = re.findall(r"[^\W_]+(?:[.'][^\W_]+)*|[€£$]", thing.lower())
     kept = [part for part in parts if part not in FILLERS or (part == "more" and "than" in parts)] or parts
-    return " ".join(STEMMER.stemWords(kept))[:200] or "?"
+    return " ".join(map(stem, kept))[:200] or "?"
