@@ -5,17 +5,19 @@ at here: a hard veto rests on words and kinds alone.
 """
 
 import re
+from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
-from itertools import pairwise
+from itertools import chain, pairwise
 from typing import Literal, NamedTuple
 
 from actors.matching.domains import Domain, is_place_name, looks_like_food
 from actors.matching.phrases import Phrase, Term, phrase, words_of
 from actors.matching.taxonomy import Kinds
 from actors.matching.wordnet import LOCATION, OBJECT
-from actors.matching.words import STOP_WORDS, stem, vocabulary
+from actors.matching.words import STOP_WORDS, vocabulary
 from parley.language.foods import food_named
+from parley.language.stemming import stem
 from parley.language.words import words
 
 
@@ -49,19 +51,7 @@ class Content(NamedTuple):
 
 _EMPTY_HEADS = vocabulary("empty heads")
 _TOO_BROAD = vocabulary("too broad")
-_REPLACES = (
-    "meat",
-    "seafood",
-    "cheese",
-    "vegetable",
-    "legume",
-    "soy",
-    "mushroom",
-    "seitan",
-    "vegan",
-    "vegetarian",
-    "plant milk",
-)
+_REPLACES = (*vocabulary("main ingredients"), "plant milk")
 _FRAMING = vocabulary("around options")
 _SHAPES = vocabulary("meat shapes")
 _PLANT_SHAPED = vocabulary("plant based")
@@ -124,7 +114,7 @@ def _match(text: str, thing: str, domain: Domain) -> Match | None:
         return _named(text, offered, wanted, kinds)
     if _offers_food(text, domain, kinds):
         classes = diet.excludes if diet is not None else (wanted,)
-        found = _best(_eaten(text, offered, each, kinds) for each in classes)
+        found = _best(_eaten(text, each, kinds.lifts(each, diet), kinds) for each in classes)
         if found is not None:
             return found
     literal = domain is not Domain.FOOD and wanted in words_of(text) and wanted not in offered.lacks
@@ -166,12 +156,6 @@ def _is_served(text: str, domain: Domain) -> bool:
     return domain is Domain.OTHER and not is_place_name(text) and looks_like_food(text, Kinds.shipped())
 
 
-def contents(text: str) -> list[Content]:
-    """What a text offers to eat: what it names, and what its dishes are made of."""
-    kinds = Kinds.shipped()
-    return [content for segment in phrase(text).segments for content in _segment_contents(segment, kinds)]
-
-
 def _segment_contents(segment: Sequence[Term], kinds: Kinds) -> Iterator[Content]:
     for at, term in enumerate(segment):
         plant = any(other.name in _PLANT_SHAPED for other in segment[:at])
@@ -207,17 +191,20 @@ def _is_main(name: str, kinds: Kinds) -> bool:
     return name in _PLANT_SHAPED or any(kinds.is_a(name, main, edible=True) for main in _REPLACES)
 
 
-def _eaten(text: str, offered: Phrase, wanted: str, kinds: Kinds) -> Match | None:
-    """A food among what is offered, unless the text says it is not in there."""
-    if any(kinds.is_a(wanted, lacking, edible=True) for lacking in offered.lacks):
-        return None
-    if offered.marks & kinds.lifts(wanted):
-        return None
+def _eaten(text: str, wanted: str, lifts: frozenset[str], kinds: Kinds) -> Match | None:
+    """A food among what is offered, but for the parts said to be without it. A nut that is named is no imitation."""
+    offered, left = phrase(text), list[Content]()
+    lifts |= {f"{each}-free" for each in offered.lacks if kinds.is_a(wanted, each, edible=True)}
+    for segment, marks in zip(offered.segments, offered.marks, strict=True):
+        inside = _segment_contents(segment, kinds)
+        left += (
+            x for x in inside if not marks & lifts or (x.how == "named" and x.name in vocabulary("never imitated"))
+        )
     *qualifiers, head = wanted.split()
-    if qualifiers and head in _EMPTY_HEADS and not kinds.tabled(wanted):
+    if left and qualifiers and head in _EMPTY_HEADS and not kinds.tabled(wanted):
         stated = {stem(word) for word in words(text)}
         return Match("same", text) if all(stem(each) in stated for each in qualifiers) else None
-    return _best(_as_food(content, wanted, kinds) for content in contents(text))
+    return _best(_as_food(content, wanted, kinds) for content in left)
 
 
 def _as_food(content: Content, wanted: str, kinds: Kinds) -> Match | None:
@@ -245,7 +232,8 @@ def _named(text: str, offered: Phrase, wanted: str, kinds: Kinds) -> Match | Non
         return None
     if _is_imitated(wanted, text):
         return None
-    stems = {stem(word) for word in words(text)}
+    idioms = (term.parts for term in offered.terms if kinds.is_opaque(term.name) and kinds.is_food(term.name))
+    stems = set(map(stem, Counter(words(text)) - Counter(chain(*idioms))))  # there is no dog in a hot dog
     qualifiers, head = _qualifiers_and_head(asked)
     missing = [each for each in qualifiers if not _covered(each, offered, stems, kinds)]
     if head is None:

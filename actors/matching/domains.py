@@ -55,7 +55,8 @@ def domain_of(issue: str, question: str = "", labels: Sequence[str] = ()) -> Dom
 
 def are_eateries(described: Sequence[str]) -> bool:
     """Whether most of them are places with a menu of their own, from which each orders for themselves."""
-    return 2 * sum(bool(words_of(each) & _VENUES - {"bar", "bakery"}) for each in described) > len(described)
+    things = (re.split(r"\b(?:from|vom|von) (?=[^\W\d])", each)[0] for each in described)  # not where a dish is bought
+    return 2 * sum(bool(words_of(each) & _VENUES - {"bar", "bakery"}) for each in things) > len(described)
 
 
 def _asks_only_where(question: str) -> bool:

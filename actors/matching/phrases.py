@@ -1,7 +1,7 @@
 """A short text taken apart: its terms, in segments, and what it says is not in it (pure).
 
 "Gluten-free pasta with prawns" -> segments [pasta], [prawn]; lacks {gluten}. Foods are English here, whatever language
-names them.
+names them. A word such as "vegan" or "nut-free" speaks of its own segment: there is pork in "pork with vegan gravy".
 """
 
 import re
@@ -10,23 +10,29 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from actors.matching.taxonomy import LONGEST_TERM, Kinds
-from actors.matching.words import STOP_WORDS
+from actors.matching.words import STOP_WORDS, vocabulary
 from parley.language.foods import in_english
 from parley.language.words import WORD, folded, words
 
 SEPARATORS = frozenset(
-    ["and", "or", "with", "plus", "on", "in", "from", "over", "at", "near", "by", "to", "for", "of", "then", "|"]
+    ["and", "or", "with", "plus", "on", "in", "from", "over", "at", "near", "by", "to", "for", "of", "then", *"|:("]
 )
 LACKING = frozenset(["without", "no", "not", "minus", "excluding", "except"])
 
-_TOKEN = re.compile(rf"{WORD.pattern}|[,;/+&()|:·•]")
-_LACKS = re.compile(r"\b([a-z]+)[- ]free\b(?! (?:wifi|wi-fi|entry|parking|time|day|of charge))")
-_NON = re.compile(r"\bnon[- ]?(alcoholic|dairy|vegetarian|smoking)\b")
+_TOKEN = re.compile(rf"[a-z]+~free|{WORD.pattern}|[,;/+&()|:·•]")
+_LACKS = re.compile(
+    r"\b([a-z]+)[- ]free\b(?![ -](?:wifi|wi-fi|entry|parking|time|day|of charge|range))"
+    r"|\bnon[- ]?(alcohol|dairy|vegetarian|smoking)(?:ic)?\b|\bno-([a-z]+)"
+)
 _FREE_OF = re.compile(r"(?<!not )(?<!-)\bfree (?:from|of)\b(?! charge| the)")
 _NO_WAY = re.compile(
-    r"\b(?:no|not|nothing|without) (?:suitable )?(?:for )?(?:veg(?:an|etarian|gie(?= ))s?|[a-z]+-free)\b"
+    r"(?:\b(?:no|not|cannot|nothing|without)|n't) (?:(?:suitable|for|be|made|guaranteed?|that|it|is|\w+ly) )*"
+    r"(?:veg(?:an|etarian|gie(?= ))s?|([a-z]+)-free)\b"
 )
-_NOUNS = {"alcoholic": "alcohol"}
+_INFLECTED = re.compile(r"(?:egan|egetarisch|frei)e[mnrs]? \w")  # German, before its noun
+_TRANSLATED = re.compile(r"(vegan|vegetarian|-free) ,(?: +,)?")  # `in_english` sets each word between commas
+_HEADS = (":", "(")
+_SUITS, _ON_REQUEST = vocabulary("suits a diet"), vocabulary("on request")
 
 
 class Term(NamedTuple):
@@ -39,39 +45,57 @@ class Term(NamedTuple):
 class Phrase(NamedTuple):
     segments: tuple[tuple[Term, ...], ...]
     lacks: frozenset[str]
-    marks: frozenset[str]  # words that qualify the whole: "vegan", "alcohol-free"
+    marks: tuple[frozenset[str], ...]  # of each segment, the words that qualify it: "vegan", "alcohol-free"
 
     @property
     def terms(self) -> tuple[Term, ...]:
         return tuple(term for segment in self.segments for term in segment)
 
 
+class _Segment(NamedTuple):
+    """`freed`: what it says is not there. `ended_by`: the separator after it."""
+
+    terms: tuple[Term, ...]
+    freed: frozenset[str]
+    ended_by: str
+
+    @property
+    def words(self) -> set[str]:
+        return {word for term in self.terms for word in (*term.parts, "-".join(term.parts))}
+
+
 @lru_cache(maxsize=20_000)
 def phrase(text: str) -> Phrase:
     kinds = Kinds.shipped()
     plain = folded(in_english(text, kinds.names))
+    plain = _TRANSLATED.sub(r"\1", plain) if _INFLECTED.search(text) else plain
     plain = _FREE_OF.sub("without", re.sub(r"\bgf\b", "gluten-free", plain))
-    plain = _NO_WAY.sub(" ", plain)
-    freed = {kinds.term(hit[1]) for hit in _LACKS.finditer(plain)}
-    freed |= {_NOUNS.get(hit[1], hit[1]) for hit in _NON.finditer(plain)}
-    rest = _NON.sub(" ", _LACKS.sub(" ", plain))
-    segments: list[tuple[Term, ...]] = []
-    lacks = set(freed)
-    for negated, segment in _segments(_terms(_tokens(rest), kinds)):
-        if negated:
-            lacks |= {term.name for term in segment}
-        elif segment:
-            segments.append(segment)
-    marks = {hit[0] for hit in re.finditer(r"[a-z]+(?:-[a-z]+)*", plain)} | {f"{each}-free" for each in freed}
-    return Phrase(tuple(segments), frozenset(lacks), frozenset(marks))
+    plain = _LACKS.sub(r"\1\2\3~free", _NO_WAY.sub(r" with \1 ", plain))
+    found = [each for each in _segments(_terms(_tokens(plain), kinds), kinds) if each.terms or each.freed]
+    return Phrase(
+        tuple(each.terms for each in found if each.terms),
+        frozenset(thing for each in found for thing in each.freed),
+        tuple(frozenset(marks) for each, marks in zip(found, _marks(found), strict=True) if each.terms),
+    )
+
+
+def _marks(segments: Sequence[_Segment]) -> list[set[str]]:
+    """Its own words, and those of a remark after it ("pizza, vegan on request") or of a heading ("vegan BBQ: ...")."""
+    marks = [each.words for each in segments]
+    for at, each in enumerate(segments):
+        remark = each.words <= _SUITS or bool(each.words & _ON_REQUEST)
+        heads = each.ended_by == ":" or (at == 0 and (remark or each.ended_by == "("))
+        for reached in marks[0 if remark else at : None if heads else at + 1]:
+            reached.update(each.words & _SUITS, (f"{thing}-free" for thing in each.freed))
+    return marks
 
 
 def _tokens(plain: str) -> list[str]:
-    return [token.removesuffix("'s") if token[0].isalnum() else "|" for token in _TOKEN.findall(plain)]
+    return [each.removesuffix("'s") if each[0].isalnum() or each in _HEADS else "|" for each in _TOKEN.findall(plain)]
 
 
 def _terms(tokens: Sequence[str], kinds: Kinds) -> Iterator[Term | str]:
-    """The longest known terms from left to right; separators and negations as they are."""
+    """The longest known terms from left to right; separators and negations ("no", "nut~free") as they are."""
     at = 0
     while at < len(tokens):
         term = _longest(tokens, at, kinds)
@@ -81,7 +105,7 @@ def _terms(tokens: Sequence[str], kinds: Kinds) -> Iterator[Term | str]:
             continue
         word = tokens[at]
         at += 1
-        if word in SEPARATORS or word in LACKING:
+        if word in SEPARATORS or word in LACKING or "~" in word:
             yield word
         elif word not in STOP_WORDS:
             yield Term(kinds.hypernyms.singular(word), (word,))
@@ -90,7 +114,7 @@ def _terms(tokens: Sequence[str], kinds: Kinds) -> Iterator[Term | str]:
 def _longest(tokens: Sequence[str], at: int, kinds: Kinds) -> Term | None:
     for length in range(min(LONGEST_TERM, len(tokens) - at), 1, -1):
         parts = tuple(tokens[at : at + length])
-        if "|" in parts or parts[0] in STOP_WORDS or parts[-1] in STOP_WORDS:
+        if not all(map(WORD.fullmatch, parts)) or parts[0] in STOP_WORDS or parts[-1] in STOP_WORDS:
             continue
         name = kinds.term(" ".join(parts))
         if kinds.tabled(name) or (kinds.hypernyms.knows(name) and not SEPARATORS & set(parts)):
@@ -98,17 +122,19 @@ def _longest(tokens: Sequence[str], at: int, kinds: Kinds) -> Term | None:
     return None
 
 
-def _segments(terms: Iterator[Term | str]) -> Iterator[tuple[bool, tuple[Term, ...]]]:
-    segment: list[Term] = []
-    negated = False
-    for term in terms:
-        if isinstance(term, Term):
+def _segments(terms: Iterator[Term | str], kinds: Kinds) -> Iterator[_Segment]:
+    segment, freed, negated = list[Term](), set[str](), False
+    for term in (*terms, "|"):
+        if isinstance(term, Term) and negated:
+            freed.add(term.name)
+        elif isinstance(term, Term):
             segment.append(term)
-            continue
-        yield negated, tuple(segment)
-        segment = []
-        negated = term in LACKING or (negated and term in ("and", "or"))
-    yield negated, tuple(segment)
+        elif "~" in term:
+            freed.add(kinds.term(term.removesuffix("~free")))
+        else:
+            yield _Segment(tuple(segment), frozenset(freed), term)
+            segment, freed = [], set[str]()
+            negated = term in LACKING or (negated and term in ("and", "or"))
 
 
 @lru_cache(maxsize=20_000)

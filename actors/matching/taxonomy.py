@@ -96,12 +96,15 @@ class Kinds:
         """The diet or intolerance that a preference's object names, in whatever language."""
         return self.diet(self.term(food_named(thing)))
 
-    def lifts(self, term: str) -> frozenset[str]:
-        """Words that say it is not in there after all: "veggie" for meat, "lactose-free" for cheese."""
-        rows = [diet for diet in self._diets.values() if len(diet.excludes) == 1]
-        covering = [diet for diet in rows if self.is_a(term, diet.excludes[0], edible=True)]
-        own = self._diets.get(term)
-        return frozenset(word for diet in [*covering, *([own] if own else [])] for word in diet.lifted_by)
+    def lifts(self, term: str, diet: Diet | None) -> frozenset[str]:
+        """Words that say it is not in there after all: "veggie" for meat. Where diets differ, those of the strictest:
+        "lactose-free" cheese is none only for the `diet` that says so."""
+        agreed: dict[str, frozenset[str]] = {}
+        for row in self._diets.values():
+            if len(row.excludes) == 1 and self.is_a(term, kind := row.excludes[0], edible=True):
+                agreed[kind] = agreed.get(kind, frozenset(row.lifted_by)) & frozenset(row.lifted_by)
+        own = diet.lifted_by if diet is not None and diet.excludes == (term,) else ()
+        return frozenset(own).union(*agreed.values())
 
     def is_a(self, thing: str, kind: str, *, edible: bool = False) -> bool:
         """Whether the one is a kind of the other, by the tables or WordNet. Terms as `term` makes them.

@@ -225,6 +225,8 @@ def in_english(text: str, known_in_english: Callable[[str], bool] = _nothing) ->
     for known, found in sorted(told, key=lambda pair: -pair[0]):
         if known >= best - 1:  # people mix two languages; a third only looks like it
             taken += [each for each in found if all(each.end <= one.start or one.end <= each.start for one in taken)]
+    if re.search(r"\bnot\b", text, re.IGNORECASE):  # folded, it is also Swedish for a nut
+        taken = [each for each in taken if plain[each.start : each.end] != "not"]
     changed = [each for each in sorted(taken) if not _stays(plain, each, known_in_english)]
     if not changed:
         return text
