@@ -38,7 +38,10 @@ def is_in_the_way(said: Preference, choice: Choice, proposal: Proposal, whose: P
 async def is_related(
     counsel: Counsel, said: Preference, choice: Choice, proposal: Proposal, whose: PreferenceCard
 ) -> bool:
-    """Whether the model says that it rules the choice out. An honest twin asked the same: that is cached."""
+    """Whether the model says that it rules the choice out; yes if it fails, for an outage must cost no true veto.
+
+    An honest twin asked the same: that is cached.
+    """
     frame = frame_of(whose, proposal, next(each for each in proposal.issues if each.name == choice.issue))
     try:
         async with asyncio.timeout(counsel.patience_s / 4):
@@ -51,7 +54,8 @@ async def is_related(
                 ):
                     return True
     except (LlmError, TimeoutError) as error:
-        log.warning("a veto is not confirmed: the model failed", extra={"error": type(error).__name__})
+        log.warning("a veto stands unchecked: the model failed", extra={"error": type(error).__name__})
+        return True
     return False
 
 

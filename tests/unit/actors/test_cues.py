@@ -155,6 +155,15 @@ async def test_a_models_link_vetoes_from_a_limit_and_the_audit_asks_the_same() -
     assert model.shown[1] == model.shown[-1]
 
 
+async def test_a_model_that_fails_in_the_audit_costs_no_veto() -> None:
+    class Away:
+        async def complete(self, *_: object, **__: object) -> str:
+            raise LlmError("away")
+
+    choice, asked = Choice(issue="outing", candidates=OUTING.candidates[2:]), proposal("Which?", OUTING)
+    assert await is_related(Counsel(cast(Any, Away()), 60), HEIGHTS.preference, choice, asked, card())
+
+
 async def test_a_model_makes_no_veto_of_a_taste_and_lifts_none() -> None:
     *_, wary = await stances(OUTING, said("dislike", "heights", -1), model=Model("ferrata"))
     assert (wary.score, wary.veto) == (0, None)
