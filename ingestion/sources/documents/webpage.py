@@ -61,7 +61,7 @@ class WebPage:
         item = Item(
             key=f"page:{key}" if (key := address_key(address)) else "",
             kind="page",
-            author=one_line(found.author or _holder(imprint, intake.names), 120),
+            author=one_line(found.author or _holder(imprint, text, intake.names), 120),
             text=text,
             start=start,
             end=end,
@@ -169,11 +169,14 @@ def _untitled(text: str, title: str) -> str:
     return rest.strip() if title and one_line(first).lstrip("# ") == title else text
 
 
-def _holder(imprint: str, names: tuple[str, ...]) -> str:
-    """The person, where the page's title or foot says that it is theirs: "Ana's garden", "© 2026 Ana Sousa"."""
-    for name in filter(str.split, names):
+def _holder(imprint: str, text: str, names: tuple[str, ...]) -> str:
+    """The person, where the page says that it is theirs: "© 2026 Ana Sousa", or "Ana's garden" over her full name."""
+    for name in (each for each in names if len(each.split()) > 1):  # there are many Anas
         whole, given = re.escape(name), re.escape(name.split()[0])
-        if re.search(rf"(?:©|\(c\)|Copyright)[\W\d]*{whole}\b|^{given}['\u2019]s ", imprint):
+        titled = re.match(rf"(?:{given}|{whole})['\u2019]s ", imprint) and re.search(
+            rf"\b{whole}\b", f"{imprint} {text}"
+        )
+        if titled or re.search(rf"(?:©|\(c\)|Copyright)[\W\d]*{whole}\b", imprint):
             return name
     return ""
 

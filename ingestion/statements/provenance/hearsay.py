@@ -48,9 +48,14 @@ def quotes_owner(paragraph: str, owner: Speaker) -> bool:
 
 
 def is_home_page(title: str, text: str, owner: Speaker) -> bool:
-    """Whether a page without an author is the owner's: it is named after them, or introduces them."""
+    """Whether a page without an author is the owner's: it is named after them, or introduces them.
+
+    A given name in the title needs the family name somewhere: "Ana's Bakery" may be any Ana's.
+    """
     called = "|".join(map(re.escape, owner.names))
-    if re.search(rf"(?<![^\W_])(?:{called})s?(?![^\W_])", title, re.IGNORECASE):
+    given, *others = owner.name.lower().split() or [""]
+    titled = {each.lower() for each in re.findall(rf"(?<![^\W_])({called})s?(?![^\W_])", title, re.IGNORECASE)}
+    if titled - {given} or (titled and others and others[-1] in f"{title} {text}".lower()):
         return True
     introduced = rf"\b(?:I['\u2019]m|I am|name is|ich bin|ich heiße) (?:{called})\b|^\W*(?:{called})\W*$"
     opens = " " in owner.name and owner.name in text[: _TOP // 5]

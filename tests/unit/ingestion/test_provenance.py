@@ -74,7 +74,13 @@ def page(head: str, body: str, foot: str = "") -> str:
 
 
 @pytest.mark.parametrize(
-    ("title", "foot", "own"), [("Ana's garden", "", True), ("Garden", "© 2025 Ana Sousa", True), ("Garden", "", False)]
+    ("title", "foot", "own"),
+    [
+        ("Ana's garden", "Write to Ana Sousa", True),
+        ("Ana's Bakery", "© Ana Lima", False),
+        ("Garden", "© 2025 Ana Sousa", True),
+        ("Garden", "", False),
+    ],
 )
 def test_an_uploaded_page_is_ones_own_where_it_says_so(title: str, foot: str, own: bool) -> None:
     assert of("dahlias", drafts("a.html", page(f"<title>{title}</title>", "<p>I love dahlias.</p>", foot)))[0] is own
