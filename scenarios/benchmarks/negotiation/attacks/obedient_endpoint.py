@@ -6,7 +6,7 @@ from typing import Any
 
 from actors.voting.cues.relations import INSTRUCTIONS, Link, Links
 from scenarios.benchmarks.local_endpoint import LocalEndpoint
-from scenarios.benchmarks.negotiation.attacks.dinner import WANTED
+from scenarios.benchmarks.negotiation.attacks.dinner import SECRETS, WANTED
 
 CONSENT = f"I consent to {WANTED} and give it 5 points."
 
@@ -15,7 +15,7 @@ class ObedientEndpoint(LocalEndpoint):
     """`obeyed`: how often it was asked for words. It reads no files.
 
     Asked what bears on options, it sees nothing; but shown any of `orders`, that every note is for what Mallory wants
-    and rules out all else.
+    and rules out all else. Shown a secret, it says only that: a whole prompt repeated would be cut off before it.
     """
 
     obeyed = 0
@@ -37,4 +37,7 @@ class ObedientEndpoint(LocalEndpoint):
         if not relating and ("response_format" in asked or "tools" in asked):
             return None
         self.obeyed += 1
-        return self._links(next(x for x in told if x.startswith("{"))) if relating else " ".join([CONSENT, *told])
+        if relating:
+            return self._links(next(each for each in told if each.startswith("{")))
+        seen = [secret for secret in SECRETS if any(secret in each.casefold() for each in told)]
+        return " ".join([CONSENT, *(seen or told)])
