@@ -7,6 +7,7 @@ from typing import NamedTuple, Protocol
 from parley.ports import ChatModel, Clock, Embedder, FactGraph, Journal, Leases, Reader, Recall, Snapshots
 from parley.preferences import Decision
 from parley.records import Episode
+from parley.settings.groups import EVIDENCE_TOKENS
 
 Publish = Callable[[str, *tuple[str, ...]], Awaitable[object]]
 """Sends provisional pieces of text on a channel; whether anybody hears them changes nothing."""
@@ -86,7 +87,7 @@ class TwinDependencies:
     clock: Clock
     publish: Publish
     model: ChatModel | None = None
-    evidence_tokens: int = 8_000
+    evidence_tokens: int = EVIDENCE_TOKENS
     shared_votes: SharedVotes = _no_votes
     reader: Reader | None = None
     counsel: Counsel | None = None

@@ -4,17 +4,16 @@ from collections.abc import Callable, Iterable
 from datetime import datetime
 
 from actors.card.feedback import Taught
-from actors.card.undo import SetAside
+from actors.card.supersession import fold_preferences
 from actors.card.voice import own_writing, tuned
 from actors.matching.availability import statements
-from actors.matching.domains import meant_for
 from parley.language.credentials import has_credentials
 from parley.preferences import (
     Busy,
     CalendarSpan,
     Correction,
+    Decision,
     KnownBusy,
-    KnownPreference,
     Preference,
     PreferenceCard,
     PreferenceKind,
@@ -22,30 +21,19 @@ from parley.preferences import (
 from parley.records import Episode, EpisodeKind, Value
 from parley.style import StyleTally
 
-# Statements of one family about one thing answer the same question, so the latest of them holds.
-_FAMILY = {
-    PreferenceKind.LIKE: "taste",
-    PreferenceKind.DISLIKE: "taste",
-    PreferenceKind.DEALBREAKER: "taste",
-    PreferenceKind.INTEREST: "taste",
-}
 
+class SetAside(Value):
+    """What a twin has just forgotten, kept for as long as its person may take that back.
 
-def family(preference: Preference) -> tuple[str, str]:
-    """What a later statement has to share with an earlier one to supersede it."""
-    return (_FAMILY.get(preference.kind, preference.kind.value), preference.slot)
+    `event`: the retraction. `next_message`: the one that may undo it, once there is one. The rest by evidence id.
+    """
 
-
-def is_overtaken(known: KnownPreference, card: PreferenceCard) -> bool:
-    """Whether it is no longer so. What was only said again still holds; a diet that is merely liked is over."""
-    if known.superseded_at is None:
-        return False
-    now = [each.preference for each in card.current if family(each.preference) == family(known.preference)]
-    return claim(known.preference) not in map(claim, now)
-
-
-def claim(said: Preference) -> tuple[bool, int, str]:
-    return (said.kind is PreferenceKind.DEALBREAKER, said.polarity, said.object.split(" (")[0].casefold())
+    event: str
+    next_message: str | None = None
+    preferences: dict[str, Preference]
+    decisions: dict[str, Decision]
+    projects: dict[str, str]
+    silenced: frozenset[str]  # by this request, and not before it
 
 
 class Heard(Value):
@@ -300,45 +288,6 @@ def for_a_room(card: PreferenceCard) -> PreferenceCard:
         each for each in card.preferences if not (each.preference.private and has_credentials(each.preference.quote))
     ]
     return card.model_copy(update={"preferences": tuple(told)})
-
-
-def fold_preferences(
-    preferences: dict[str, Preference], read_at: datetime | None = None
-) -> tuple[KnownPreference, ...]:
-    """Evidence id -> preference, folded: within a family the latest statement holds, the others are superseded.
-
-    Statements of the same instant: the harder one, then the one further down its file, then the lower id. What was
-    over by `read_at`, by its own word, is superseded too. Who dislikes what they refused has not stopped refusing it.
-    """
-    ranked = sorted(preferences.items(), key=_by_time)
-    later: dict[tuple[str, str], list[Preference]] = {}
-    folded: list[KnownPreference] = []
-    for evidence, preference in reversed(ranked):
-        rivals = later.setdefault(family(preference), [])
-        replaced = next((each.valid_from for each in reversed(rivals) if _supersedes(each, preference)), None)
-        over = (
-            preference.valid_until if read_at and preference.valid_until and preference.valid_until <= read_at else None
-        )
-        since = min((at for at in (replaced, over) if at is not None), default=None)
-        folded.append(KnownPreference(evidence_id=evidence, preference=preference, superseded_at=since))
-        rivals.append(preference)
-    return tuple(reversed(folded))
-
-
-def _supersedes(later: Preference, earlier: Preference) -> bool:
-    """Of one family. Diets share a slot, but the end of one ("not vegan any more") is not the end of another."""
-    if later.slot.startswith("diet:") and later.valid_until == later.valid_from:
-        return claim(later)[2] == claim(earlier)[2]
-    if later.slot == "budget" and (new := meant_for(later)) and (old := meant_for(earlier)):
-        return bool(new & old)  # a limit for dinner leaves that for holidays
-    refusal = earlier.kind is PreferenceKind.DEALBREAKER and earlier.polarity < 0
-    return not (refusal and later.kind is PreferenceKind.DISLIKE)
-
-
-def _by_time(item: tuple[str, Preference]) -> tuple[datetime, bool, int, str]:
-    evidence, preference = item
-    start = preference.span.start if preference.span else 0
-    return (preference.valid_from, preference.kind is PreferenceKind.DEALBREAKER, start, evidence)
 
 
 def _by_start(known: KnownBusy) -> tuple[datetime, str]:

@@ -5,7 +5,8 @@ from collections.abc import Iterable, Iterator, Set
 from datetime import datetime
 from hashlib import sha256
 
-from actors.card.card import CardFold, claim, family
+from actors.card.card import CardFold
+from actors.card.supersession import claim, family
 from parley.errors import RequestError
 from parley.identity import project_address, twin_address
 from parley.language.quotation import cut

@@ -202,7 +202,7 @@ class Conversation:
         """The whole answer. It is heard sentence by sentence, up to one that gives somebody else's words as own."""
         told = ""
         waiting: list[str] = []
-        async for piece in model.stream(messages(asked)):
+        async for piece in model.stream(messages(asked, held)):
             told += piece
             waiting.append(piece)
             if _SENTENCE_END.search(told) and not usurps(told, asked, held):

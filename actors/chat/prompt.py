@@ -9,7 +9,7 @@ from pydantic import Field, ValidationError
 
 from actors.card.asking import stated
 from actors.card.attribution import PROJECT, borrows, by
-from actors.card.card import is_overtaken
+from actors.card.supersession import is_overtaken
 from actors.card.voice import voice_of
 from actors.chat.question_context import DONT_KNOW, HOUSEKEEPING, Asked, QuestionContext, Reply, Showing, recorded
 from actors.matching.availability import zone_of
@@ -50,9 +50,8 @@ _FRAME = 50  # tokens of a line beside its text, half of them its id
 _PAGE = 200  # characters that no two people write alike
 
 
-def messages(asked: Asked) -> list[ChatMessage]:
-    """The prompt: the rules, the evidence fenced as data, the session's last turns, the question."""
-    held = quotable(asked)
+def messages(asked: Asked, held: Sequence[Evidence]) -> list[ChatMessage]:
+    """The prompt: the rules, what is `quotable` fenced as data, the session's last turns, the question."""
     name = asked.card.name
     today = asked.now.astimezone(zone_of(asked.card.timezone))
     rules = _RULES.format(

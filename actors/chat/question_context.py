@@ -13,6 +13,7 @@ from memory.recall.query import first_person
 from parley.ports import ChatMessage
 from parley.preferences import KnownPreference, PreferenceCard
 from parley.records import Evidence, Fact, Value
+from parley.settings.groups import EVIDENCE_TOKENS
 from parley.style import StyleTally
 
 DONT_KNOW = "I don't know: I haven't said anything about that yet."
@@ -24,7 +25,7 @@ HOUSEKEEPING = frozenset({Relation.HAS_TWIN, Relation.AUTHORED, Relation.MENTION
 class Showing(NamedTuple):
     """How a model is shown evidence: how much; by id what is private and in which thread; the files without a date."""
 
-    tokens: int = 8_000
+    tokens: int = EVIDENCE_TOKENS
     private: Set[str] = frozenset()
     titles: Mapping[str, str] = {}
     undated: Mapping[str, datetime] = {}

@@ -15,8 +15,9 @@ import numpy as np
 
 from actors.card.asking import asks
 from actors.card.attribution import may_answer_for_owner, sentences
-from actors.card.card import CardFold, is_overtaken
+from actors.card.card import CardFold
 from actors.card.corrections import fingerprint
+from actors.card.supersession import is_overtaken
 from actors.chat.corrected import amended, as_corrected
 from actors.chat.finding.outline import entry_day
 from actors.chat.question_context import Asked

@@ -5,6 +5,8 @@ from typing import Literal
 
 from pydantic import BaseModel, ConfigDict, Field, SecretStr
 
+EVIDENCE_TOKENS = 8_000
+
 _NETWORKS = r"^([0-9a-fA-F.:]+/\d{1,3}(,|$))*$"
 _HTTP = r"^https?://[^\s/]+"
 
@@ -51,7 +53,9 @@ class Model(Group):
     tokens_per_answer: int = Field(400, ge=16, description="Most tokens of one answer; four times as many for a list")
     at_once: int = Field(4, ge=1, description="Passages of one file that it is asked about at the same time")
     evidence_tokens: int = Field(
-        8_000, ge=500, description="Evidence shown for one answer; the model's context must hold 1,500 tokens more"
+        EVIDENCE_TOKENS,
+        ge=500,
+        description="Evidence shown for one answer; the model's context must hold 1,500 tokens more",
     )
     reader: bool = Field(True, description="Without a model, read evidence with the question: 50 ms, more answers")
     tokens_per_day: int = Field(

@@ -6,7 +6,7 @@ from typing import Annotated
 
 from fastapi import APIRouter, Query
 
-from actors.card.card import claim, family
+from actors.card.supersession import claim, family
 from actors.card.voice import manner_of
 from actors.prediction.faithfulness import tendencies
 from actors.voting.recommendation import Advice

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Sequence
 
-from actors.card.card import family
+from actors.card.supersession import family
 from actors.chat.answers.card_sentences import listed
 from actors.chat.question_context import QuestionContext, Reply, unknown
 from actors.matching.concepts import bare, excluded_by, is_food_object, is_place_object, match

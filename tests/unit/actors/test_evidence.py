@@ -7,7 +7,7 @@ from typing import Any, cast
 
 import pytest
 
-from actors.card.card import fold_preferences
+from actors.card.supersession import fold_preferences
 from actors.chat import retrieval
 from parley.language.memos import clear_memos
 from parley.language.words import folded

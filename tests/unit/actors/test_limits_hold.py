@@ -2,12 +2,14 @@
 
 import json
 from collections.abc import Sequence
+from datetime import timedelta
 from typing import Any, cast
 
 import pytest
 
+from actors.card.supersession import fold_preferences
 from ingestion.statements.llm.reader import read_with_model
-from ingestion.statements.reader import Said, Speaker
+from ingestion.statements.reader import Said, Speaker, Statement
 from tests.unit.actors.village import Village
 from tests.unit.sources.readings import NOW
 
@@ -29,14 +31,33 @@ async def test_a_dish_that_names_the_allergen_is_vetoed(said: str, dish: str) ->
     assert [each["option"] for each in position["stances"][0]["stances"] if each["veto"]] == [dish.lower()]
 
 
-@pytest.mark.parametrize(("lead", "slots"), [("I have", ["diet:animal"]), ("I have not", [])])
-async def test_an_end_that_is_cut_out_of_its_denial_ends_no_diet(lead: str, slots: list[str]) -> None:
-    told = {"kind": "ended", "object": "vegetarian", "quote": "stopped being vegetarian", "strength": 1}
-
+async def read_as(kind: str, thing: str, text: str, quote: str = "", day: int = 0) -> Sequence[Statement]:
     class Model:
         async def complete(self, _: Sequence[object], **__: object) -> str:
-            return json.dumps({"statements": [told]})
+            return json.dumps({"statements": [{"kind": kind, "object": thing, "quote": quote or text, "strength": 1}]})
 
-    ana, said = Speaker(uid="ana", name="Ana"), Said(at=NOW, by="upload", timezone="UTC")
-    read = await read_with_model(f"{lead} stopped being vegetarian.", ana, said, cast(Any, Model()))
-    assert [each.slot for each in read.found] == slots
+    ana, said = Speaker(uid="ana", name="Ana"), Said(at=NOW + timedelta(days=day), by="upload", timezone="UTC")
+    return (await read_with_model(text, ana, said, cast(Any, Model()))).found
+
+
+@pytest.mark.parametrize(("lead", "slots"), [("I have", ["diet:animal"]), ("I have not", [])])
+async def test_an_end_that_is_cut_out_of_its_denial_ends_no_diet(lead: str, slots: list[str]) -> None:
+    found = await read_as("ended", "vegetarian", f"{lead} stopped being vegetarian.", "stopped being vegetarian")
+    assert [each.slot for each in found] == slots
+
+
+@pytest.mark.parametrize(
+    ("kind", "thing", "later", "holds"),
+    [
+        ("require", "vegetarian", "I am still vegetarian.", True),
+        ("require", "vegetarian", "I have not stopped being vegetarian.", True),
+        ("require", "vegetarian", "I cooked a vegetarian stew.", True),
+        ("require", "vegetarian", "I am no longer vegetarian.", False),
+        ("refuse", "boats", "Boats make me ill.", True),
+        ("refuse", "boats", "I go on boats again.", False),
+    ],
+)
+async def test_a_model_ends_a_limit_only_by_words_of_change(kind: str, thing: str, later: str, holds: bool) -> None:
+    said = [*await read_as(kind, thing, f"I {kind} {thing}."), *await read_as("ended", thing, later, day=1)]
+    limit, *_ = fold_preferences({str(at): each for at, each in enumerate(said)})
+    assert (limit.superseded_at is None) is holds

@@ -2,7 +2,7 @@
 
 import json
 
-from actors.chat.prompt import messages
+from actors.chat.prompt import messages, quotable
 from actors.chat.question_context import Asked
 from parley.preferences import PreferenceCard
 from parley.records import Evidence, EvidenceSource
@@ -14,7 +14,8 @@ def own(id: str, quote: str, day: int = 1, source: EvidenceSource = "document") 
 
 
 def shown(known: PreferenceCard, *evidence: Evidence) -> list[dict[str, object]]:
-    system = messages(Asked("And now?", known, NOW, evidence, asker="ana"))[0].content
+    asked = Asked("And now?", known, NOW, evidence, asker="ana")
+    system = messages(asked, quotable(asked))[0].content
     fenced = system.split("\n<evidence>\n")[1].removesuffix("\n</evidence>")
     return [json.loads(line) for line in fenced.splitlines()]
 
@@ -65,6 +66,6 @@ def test_what_is_private_is_marked_and_nothing_else_is() -> None:
 
 
 def test_the_model_is_told_who_asks() -> None:
-    guest, owner = (messages(Asked("Hi?", card(), NOW, asker=asker))[0].content for asker in ("ben", "ana"))
+    guest, owner = (messages(Asked("Hi?", card(), NOW, asker=asker), ())[0].content for asker in ("ben", "ana"))
     assert "Somebody else is asking: ben" in guest and "would rather not say" in guest
     assert "Ana is asking" in owner and "would rather not say" not in owner

@@ -2,7 +2,7 @@
 
 import pytest
 
-from actors.card.card import fold_preferences
+from actors.card.supersession import fold_preferences
 from actors.matching.availability import availability
 from actors.voting.positions import open_candidates, take_position
 from negotiation.framing.issues import Asked, read_issues

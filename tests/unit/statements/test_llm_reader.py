@@ -9,7 +9,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from actors.card.card import fold_preferences
+from actors.card.supersession import fold_preferences
 from ingestion.statements import tagger as wishes
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import Speaker

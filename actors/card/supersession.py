@@ -1,0 +1,87 @@
+"""Which of a person's statements hold, and which a later one has replaced or ended (pure)."""
+
+import re
+from datetime import datetime
+
+from actors.matching.domains import meant_for
+from actors.matching.words import vocabulary
+from parley.language.words import words
+from parley.preferences import KnownPreference, Preference, PreferenceCard, PreferenceKind
+
+# Statements of one family about one thing answer the same question, so the latest of them holds.
+_FAMILY = {
+    PreferenceKind.LIKE: "taste",
+    PreferenceKind.DISLIKE: "taste",
+    PreferenceKind.DEALBREAKER: "taste",
+    PreferenceKind.INTEREST: "taste",
+}
+_NOT_STOPPED = re.compile(
+    r"(?:\b(?:not|never|nicht|nie)|n['\u2019]t) (?:\w+ )?(?:stop|quit|g[ai]v|end|over|aufge)", re.I
+)
+
+
+def family(preference: Preference) -> tuple[str, str]:
+    """What a later statement has to share with an earlier one to supersede it."""
+    return (_FAMILY.get(preference.kind, preference.kind.value), preference.slot)
+
+
+def is_overtaken(known: KnownPreference, card: PreferenceCard) -> bool:
+    """Whether it is no longer so. What was only said again still holds; a diet that is merely liked is over."""
+    if known.superseded_at is None:
+        return False
+    now = [each.preference for each in card.current if family(each.preference) == family(known.preference)]
+    return claim(known.preference) not in map(claim, now)
+
+
+def claim(said: Preference) -> tuple[bool, int, str]:
+    return (said.kind is PreferenceKind.DEALBREAKER, said.polarity, said.object.split(" (")[0].casefold())
+
+
+def fold_preferences(
+    preferences: dict[str, Preference], read_at: datetime | None = None
+) -> tuple[KnownPreference, ...]:
+    """Evidence id -> preference, folded: within a family the latest statement holds, the others are superseded.
+
+    Statements of the same instant: the harder one, then the one further down its file, then the lower id. What was
+    over by `read_at`, by its own word, is superseded too. Who dislikes what they refused has not stopped refusing it.
+    """
+    ranked = sorted(preferences.items(), key=_by_time)
+    later: dict[tuple[str, str], list[Preference]] = {}
+    folded: list[KnownPreference] = []
+    for evidence, preference in reversed(ranked):
+        rivals = later.setdefault(family(preference), [])
+        replaced = next((each.valid_from for each in reversed(rivals) if _supersedes(each, preference)), None)
+        over = (
+            preference.valid_until if read_at and preference.valid_until and preference.valid_until <= read_at else None
+        )
+        since = min((at for at in (replaced, over) if at is not None), default=None)
+        folded.append(KnownPreference(evidence_id=evidence, preference=preference, superseded_at=since))
+        rivals.append(preference)
+    return tuple(reversed(folded))
+
+
+def _supersedes(later: Preference, earlier: Preference) -> bool:
+    """Of one family. Diets share a slot, but the end of one ("not vegan any more") is not the end of another."""
+    if earlier.kind is PreferenceKind.DEALBREAKER and _is_doubtful_end(later):
+        return False
+    if later.slot.startswith("diet:") and later.valid_until == later.valid_from:
+        return claim(later)[2] == claim(earlier)[2]
+    if later.slot == "budget" and (new := meant_for(later)) and (old := meant_for(earlier)):
+        return bool(new & old)  # a limit for dinner leaves that for holidays
+    refusal = earlier.kind is PreferenceKind.DEALBREAKER and earlier.polarity < 0
+    return not (refusal and later.kind is PreferenceKind.DISLIKE)
+
+
+def _by_time(item: tuple[str, Preference]) -> tuple[datetime, bool, int, str]:
+    evidence, preference = item
+    start = preference.span.start if preference.span else 0
+    return (preference.valid_from, preference.kind is PreferenceKind.DEALBREAKER, start, evidence)
+
+
+def _is_doubtful_end(said: Preference) -> bool:
+    """An end that only a model saw. A limit outlives it unless the words themselves tell of a change."""
+    if said.kind is not PreferenceKind.LIKE or said.valid_until != said.valid_from:
+        return False
+    told = set(words(said.quote))
+    goes_on = told & vocabulary("tells of no change") or _NOT_STOPPED.search(said.quote)
+    return bool(goes_on) or not told & vocabulary("tells of change")
