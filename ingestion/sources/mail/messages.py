@@ -13,10 +13,10 @@ from email import message_from_bytes
 from email.errors import HeaderParseError
 from email.header import decode_header, make_header
 from email.message import Message as Mail
-from email.policy import compat32
+from email.policy import Compat32
 from email.utils import getaddresses, parsedate_to_datetime
 from pathlib import PurePosixPath
-from typing import NamedTuple, cast
+from typing import NamedTuple, cast, override
 
 from ingestion.sources.chats.conversations import FIRST, LAST, nothing_said, with_handle
 from ingestion.sources.documents.text import decode
@@ -168,9 +168,17 @@ def _uncounted(data: bytes) -> bytes:
     return data if counted is None else data[counted.end() : counted.end() + int(counted[1])]
 
 
+class _RawHeaders(Compat32):
+    """Headers may be plain UTF-8 (RFC 6532), of which the standard policy makes replacement characters."""
+
+    @override
+    def header_fetch_parse(self, name: str, value: str) -> str:
+        return value.encode("utf-8", "surrogateescape").decode("utf-8", "replace")
+
+
 def _letter(name: str, raw: bytes | Mail) -> _Letter | None:
     try:
-        mail = message_from_bytes(raw, policy=compat32) if isinstance(raw, bytes) else raw
+        mail = message_from_bytes(raw, policy=_RawHeaders()) if isinstance(raw, bytes) else raw
         parts = list(_parts(mail))
         text = "" if _is_notice(mail, parts) else new_part(clean(_text(name, parts)), _correspondence(mail))
         author, address = _writer(mail)

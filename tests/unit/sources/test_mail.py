@@ -294,3 +294,9 @@ def test_apple_mails_own_file_is_its_mail_without_what_the_program_notes() -> No
 def test_outlooks_file_without_unicode_is_read_by_its_code_page(words: str, codec: str, page: int) -> None:
     (item,) = read("a.msg", msg_without_unicode(words.encode(codec), page), intake()).items
     assert item.text == words
+
+
+def test_headers_may_be_plain_utf8() -> None:
+    mail = "From: Jürgen Groß <j@mail.example>\nTo: a@mail.example\nSubject: Grüße\n\nHallo.\n"
+    [item] = read("a.eml", mail.encode(), intake()).items
+    assert (item.author, item.thread) == ("Jürgen Groß (@j@mail.example)", "Grüße")
