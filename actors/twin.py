@@ -187,7 +187,7 @@ class Twin:
 
     async def _let_moods_pass(self, episodes: Sequence[Episode]) -> None:
         """Take back what was only a mood, before it is anywhere but in the journal."""
-        if moods := await passed(episodes, self._meaning):
+        if moods := await passed(episodes, self._meaning, of_files=self._ports.model is None):
             await self._ports.journal.append(moods, new_transaction(), fence=self.fence)
             await self._catch_up()
 

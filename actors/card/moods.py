@@ -9,9 +9,12 @@ from parley.records import Draft, Episode, EpisodeKind
 _TASTES = frozenset({PreferenceKind.LIKE, PreferenceKind.DISLIKE, PreferenceKind.INTEREST, PreferenceKind.DEALBREAKER})
 
 
-async def passed(episodes: Iterable[Episode], meaning: Meaning) -> list[Draft]:
-    """What takes back the wishes that were a mood; the words stay, with their date. Raises RetrievalError."""
-    wishes = [each for each in episodes if _may_pass(each)]
+async def passed(episodes: Iterable[Episode], meaning: Meaning, *, of_files: bool = True) -> list[Draft]:
+    """What takes back the wishes that were a mood; the words stay, with their date. Raises RetrievalError.
+
+    Not `of_files` where a model reads those: it has left the moods out.
+    """
+    wishes = [each for each in episodes if _may_pass(each) and (of_files or not each.payload.get("span"))]
     judgements = await meaning.judgements() if wishes else None
     if judgements is None:
         return []

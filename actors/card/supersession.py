@@ -4,6 +4,7 @@ import re
 from datetime import datetime
 
 from actors.matching.domains import meant_for
+from actors.matching.times import patterns
 from actors.matching.words import vocabulary
 from parley.language.words import words
 from parley.preferences import KnownPreference, Preference, PreferenceCard, PreferenceKind
@@ -48,13 +49,15 @@ def fold_preferences(
     ranked = sorted(preferences.items(), key=_by_time)
     later: dict[tuple[str, str], list[Preference]] = {}
     folded: list[KnownPreference] = []
+    freed = [each for _, each in ranked if each.kind is PreferenceKind.AVAILABILITY and _is_an_end(each)]
     for evidence, preference in reversed(ranked):
         rivals = later.setdefault(family(preference), [])
         replaced = next((each.valid_from for each in reversed(rivals) if _supersedes(each, preference)), None)
         over = (
             preference.valid_until if read_at and preference.valid_until and preference.valid_until <= read_at else None
         )
-        since = min((at for at in (replaced, over) if at is not None), default=None)
+        called_off = next((each.valid_from for each in freed if _calls_off(each, preference)), None)
+        since = min((at for at in (replaced, over, called_off) if at is not None), default=None)
         folded.append(KnownPreference(evidence_id=evidence, preference=preference, superseded_at=since))
         rivals.append(preference)
     return tuple(reversed(folded))
@@ -64,12 +67,30 @@ def _supersedes(later: Preference, earlier: Preference) -> bool:
     """Of one family. Diets share a slot, but the end of one ("not vegan any more") is not the end of another."""
     if earlier.kind is PreferenceKind.DEALBREAKER and _is_doubtful_end(later):
         return False
-    if later.slot.startswith("diet:") and later.valid_until == later.valid_from:
+    if later.slot.startswith("diet:") and _is_an_end(later):
         return claim(later)[2] == claim(earlier)[2]
     if later.slot == "budget" and (new := meant_for(later)) and (old := meant_for(earlier)):
         return bool(new & old)  # a limit for dinner leaves that for holidays
     refusal = earlier.kind is PreferenceKind.DEALBREAKER and earlier.polarity < 0
     return not (refusal and later.kind is PreferenceKind.DISLIKE)
+
+
+def _calls_off(end: Preference, earlier: Preference) -> bool:
+    """Whether "Mondays are over" means this appointment. Nobody repeats the hours, so the slots differ."""
+    if earlier.kind is not PreferenceKind.AVAILABILITY or earlier.polarity > 0 or earlier.valid_from >= end.valid_from:
+        return False
+    over, taken = (patterns(each.object, each.valid_from.date()) for each in (end, earlier))
+    return bool(taken) and all(
+        any(
+            (one.weekdays, one.dates) == (each.weekdays, each.dates) and one.touches(each._replace(dates=()))
+            for one in over
+        )
+        for each in taken
+    )
+
+
+def _is_an_end(said: Preference) -> bool:
+    return said.valid_until == said.valid_from
 
 
 def _by_time(item: tuple[str, Preference]) -> tuple[datetime, bool, int, str]:
@@ -80,8 +101,9 @@ def _by_time(item: tuple[str, Preference]) -> tuple[datetime, bool, int, str]:
 
 def _is_doubtful_end(said: Preference) -> bool:
     """An end that only a model saw. A limit outlives it unless the words themselves tell of a change."""
-    if said.kind is not PreferenceKind.LIKE or said.valid_until != said.valid_from:
+    if said.kind is not PreferenceKind.LIKE or not _is_an_end(said):
         return False
     told = set(words(said.quote))
     goes_on = told & vocabulary("tells of no change") or _NOT_STOPPED.search(said.quote)
-    return bool(goes_on) or not told & vocabulary("tells of change")
+    denied = re.search(rf"\b(?:not|nicht|keine?) (?:an? )?{re.escape(claim(said)[2])}", said.quote, re.IGNORECASE)
+    return bool(goes_on) or not (told & vocabulary("tells of change") or (denied and said.slot.startswith("diet:")))

@@ -19,6 +19,7 @@ from ingestion.statements.llm.prompt import ToldStatement
 
 _RUN_ON = 200  # chars of a sentence that is many: dictated, or typed without stops
 _REACH = 40  # chars around a quote that bear on it there
+_FULL_STOP = re.compile(r"\w\.[\s\"\u201c\u201d»«]+$")
 _AGAINST = ("dislike", "refuse", "unskilled", "unavailable")
 _ALIKE = ("'\u2018\u2019", '"\u201c\u201d\u201e', "-\u2013\u2014")  # marks that models copy as one another
 
@@ -40,8 +41,9 @@ def borne_out(passage: Sequence[Piece], told: ToldStatement) -> Place | None:
     if not named_in(told.object, shown(passage)):
         return None
     places = list(_places(passage, told.quote))
-    if not places and _pattern(told.quote).search("\n".join(each.page.text[each.start : each.end] for each in passage)):
-        parts = re.split(r"\n|(?<=[.!?:])\s", told.quote)
+    own = "\n".join(each.page.text[each.start : each.end] for each in passage)
+    if not places and (whole := _pattern(told.quote).search(own)):
+        parts = re.split(r"\n|(?<=[.!?:])\s", whole[0])
         parts.sort(key=lambda part: not named_in(told.object, part))
         places = [place for part in parts for place in _places(passage, part)]
     return next((place for place in places if _holds(place, told)), None)
@@ -67,11 +69,11 @@ def _places(passage: Sequence[Piece], quote: str) -> Iterator[Place]:
 
 
 def _bearing(sentence: tuple[int, int], quote: re.Match[str]) -> tuple[int, int]:
-    """What of a sentence bears on a quote. "No." may be short for number, so a sentence is taken to run on after it."""
+    """What of a sentence bears on a quote. Sentences are cut with caution, and run on after "No." or a quotation."""
     (left, right), (start, end) = sentence, quote.span()
     if right - left > _RUN_ON:
         left, right = max(left, start - _REACH), min(right, end + _REACH // 2)
-    if quote.string[left:start].rstrip().lower().endswith("no."):
+    if _FULL_STOP.search(quote.string, left, start):
         left = start
     return left, min(right, end) if quote[0].endswith(".") else right
 

@@ -144,7 +144,10 @@ def _strength(noted: Noted, told: ToldStatement) -> float:
 
 
 def _without_twice(found: Sequence[Statement]) -> tuple[Statement, ...]:
+    """Where one sentence ends a taste and states the new one, the new one stays."""
     kept: dict[tuple[int, PreferenceKind, str], Statement] = {}
+    lasting = {(one.start, one.slot) for one in found if one.valid_until != one.valid_from}
     for one in sorted(found, key=lambda one: one.start):
-        kept.setdefault((one.start, one.kind, one.slot), one)
+        if one.valid_until != one.valid_from or (one.start, one.slot) not in lasting:
+            kept.setdefault((one.start, one.kind, one.slot), one)
     return tuple(kept.values())

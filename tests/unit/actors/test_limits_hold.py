@@ -53,6 +53,7 @@ async def test_an_end_that_is_cut_out_of_its_denial_ends_no_diet(lead: str, slot
         ("require", "vegetarian", "I have not stopped being vegetarian.", True),
         ("require", "vegetarian", "I cooked a vegetarian stew.", True),
         ("require", "vegetarian", "I am no longer vegetarian.", False),
+        ("require", "vegetarian", "I am not vegetarian, Tom.", False),
         ("refuse", "boats", "Boats make me ill.", True),
         ("refuse", "boats", "I go on boats again.", False),
     ],

@@ -1,0 +1,69 @@
+"""What a model reads in a diary, folded into a card: faults that showed when a strong model was played by hand."""
+
+import pytest
+
+from actors.card.supersession import fold_preferences
+from ingestion.statements.llm.prompt import ToldStatement
+from tests.unit.statements.test_llm_reader import SAID, read, tells
+
+
+async def holding(*told: ToldStatement) -> list[tuple[str, str]]:
+    """Each quote is the entry of a day."""
+    quotes = enumerate(dict.fromkeys(each.quote for each in told), 1)
+    found = (await read("\n\n".join(f"## 2026-03-0{day}\n\n{quote}" for day, quote in quotes), *told)).found
+    card = fold_preferences({str(at): each.stored() for at, each in enumerate(found)}, SAID.at)
+    return [(each.preference.kind.value, each.preference.object) for each in card if each.superseded_at is None]
+
+
+@pytest.mark.parametrize("kind", ["like", "interest"])
+async def test_a_sentence_that_ends_a_taste_keeps_the_new_one(kind: str) -> None:
+    text = "Opera bored me for years and now it is my great joy."
+    told = tells(kind, "Opera", text), tells("ended", "Opera", text)
+    assert await holding(*told) == await holding(*reversed(told)) == [(kind, "Opera")]
+
+
+async def test_an_amount_in_a_fact_replaces_no_price_limit() -> None:
+    limit, fact = (
+        tells("require", "60 euros", "60 euros at most."),
+        tells("fact", "bike for 900 euros", "Got a bike for 900 euros."),
+    )
+    assert await holding(limit, fact) == [("dealbreaker", "more than 60 euros"), ("fact", "bike for 900 euros")]
+
+
+async def test_an_appointment_is_called_off_without_its_hours() -> None:
+    times = ("Mondays 19:00 to 21:00", "Mondays 8:00 to 9:00", "Fridays 19:00 to 21:00")
+    taken = (tells("unavailable", each, f"I teach {each}.") for each in times)
+    left = await holding(*taken, tells("ended", "Monday evenings", "The class on Monday evenings has folded."))
+    assert [time for _, time in left] == [each.lower() for each in times[1:]]
+
+
+@pytest.mark.parametrize(
+    ("time", "noted"),
+    [
+        ("Friday, 9 October 2026", "9 october 2026"),
+        ("Friday 12 to Sunday 14 June 2026", "12 to 14 june 2026"),
+        ("Saturday 13 and Sunday 14 June", "13 june, 14 june"),
+        ("Sunday mornings in June 2026", "sunday mornings in june 2026"),
+    ],
+)
+async def test_the_weekday_of_a_date_blocks_no_other_week(time: str, noted: str) -> None:
+    assert await holding(tells("unavailable", time, f"I am away {time}.")) == [
+        ("availability", each) for each in noted.split(", ")
+    ]
+
+
+@pytest.mark.parametrize(("thing", "parts"), [("loud, very crowded pubs", 1), ("olives, capers and dill", 3)])
+async def test_only_a_plain_list_is_taken_apart(thing: str, parts: int) -> None:
+    assert len(await holding(tells("dislike", thing, f"I hate {thing}."))) == parts
+
+
+async def test_a_price_limit_keeps_what_it_is_for() -> None:
+    limits = (("30 euros", "for dinner"), ("90 euros", "for a hotel"))
+    told = (tells("require", a, f"{a} at most.").model_copy(update={"english": f"{a} {b}"}) for a, b in limits)
+    assert [thing for _, thing in await holding(*told)] == [f"more than {a} ({b})" for a, b in limits]
+
+
+@pytest.mark.parametrize("before", ["You remember it, I don't.", 'The boss: "I need you here, and no excuses."'])
+async def test_a_quote_after_a_full_stop_is_judged_by_itself(before: str) -> None:
+    quote = "on Thursdays I am busy."
+    assert len((await read(f"{before} {quote}", tells("unavailable", "Thursdays", quote))).found) == 1
