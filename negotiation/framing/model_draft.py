@@ -13,6 +13,7 @@ from zoneinfo import ZoneInfo
 from negotiation.framing.asks import Ask, Item
 from negotiation.framing.given import LONGEST_TIME, YEARS, check_issues
 from negotiation.framing.issues import Asked, issue_of, named_apart
+from negotiation.framing.provisos import known_zone, zone_named
 from negotiation.framing.times import Span, with_months
 from negotiation.framing.wording import find, without
 from parley.ballots import Issue
@@ -44,9 +45,11 @@ that the question speaks of (a week is Monday to Sunday), and `words` copies wha
 - `label`: its short name, copied word for word, without the remarks on it. Keep the order of the question.
 - `facts`: all that is said about this option, anywhere in the question, each copied word for word: its price with \
 currency and "per person", "outdoors", "no lift", ingredients. People's limits are held against these.
-- `start`, `end`: where the option is or has a time, in the planner's local time: "2026-03-03T19:00", or for whole \
+- `start`, `end`: where the option is or has a time, by the clock as it is written: "2026-03-03T19:00", or for whole \
 days the first and the last, "2026-03-03". Give each option the month and hours that are said once for all. An evening \
 is 18:00 to 22:00; a beginning alone lasts two hours unless the question says otherwise. Else null.
+
+`timezone`: the IANA name of the place where it all happens, if the question names one and gives hours; else null.
 
 A price or a date that comes with an option is no issue of its own, and neither is background, what is already \
 settled or ruled out, a deadline for replies, or a closing "what do you think?". At most 8 issues."""
@@ -72,6 +75,7 @@ class DraftIssue(Value):
 
 class QuestionDraft(Value):
     issues: tuple[DraftIssue, ...]
+    timezone: str | None = None
 
 
 async def drafted_issues(asked: Asked, model: ChatModel) -> tuple[Issue, ...]:
@@ -100,6 +104,8 @@ async def drafted_issues(asked: Asked, model: ChatModel) -> tuple[Issue, ...]:
 
 def checked(draft: QuestionDraft, asked: Asked) -> tuple[Issue, ...]:
     """Raises ValueError or RequestError with what the model has to mend."""
+    if draft.timezone and zone_named(asked.question) is None:
+        asked = asked.model_copy(update={"timezone": known_zone(draft.timezone) or asked.timezone})
     issues = named_apart(_issue(each, asked) for each in draft.issues)
     check_issues(issues, tuple(asked.participants))
     return issues

@@ -30,6 +30,10 @@ def zone_named(question: str) -> str | None:
     return None
 
 
+def known_zone(name: str) -> str | None:
+    return name if name in _zones().values() else None
+
+
 @cache
 def _zones() -> dict[str, str]:
     """By city. Not the oceans' islands: Christmas, Easter and Reunion are times of another kind."""

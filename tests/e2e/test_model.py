@@ -49,7 +49,12 @@ class Model:
                 for label, facts in (("sushi", []), ("the curry", ["peanuts"]))
             ]
             unsaid = dict.fromkeys(("seats", "hours", "first_day", "last_day"))
-            return Says({"issues": [{"name": "dinner", "asks": "one", "words": "", **unsaid, "options": drafted}]})
+            return Says(
+                {
+                    "issues": [{"name": "dinner", "asks": "one", "words": "", **unsaid, "options": drafted}],
+                    "timezone": None,
+                }
+            )
         if request.shape == "Links":
             shown = json.loads(request.body["messages"][-1]["content"])
             pairs = product(*([int(n) for n in shown[of] if word in shown[of][n]] for of, word in KNOWN_TO_THE_MODEL))

@@ -1,7 +1,9 @@
 """A question alone becomes issues: by the tagger, and as a model's draft that code has checked."""
 
 import json
+from datetime import datetime
 from typing import Any, cast
+from zoneinfo import ZoneInfo
 
 import pytest
 
@@ -110,3 +112,10 @@ def test_options_that_are_given_by_name_get_what_the_question_says_about_them() 
 def test_a_time_is_read_as_people_jot_it(jotted: str, meant: str) -> None:
     [when] = spans_of([Item(jotted)], Setting("", WORKSHOP.asked.today, "UTC"))
     assert when is not None and f"{when.start:%m-%d %H:%M} {when.end:%H:%M}" == meant
+
+
+@pytest.mark.parametrize(("zone", "taken"), [("Asia/Tokyo", "Asia/Tokyo"), ("../nowhere", WORKSHOP.asked.timezone)])
+def test_hours_are_those_of_the_place_that_a_model_knows(zone: str, taken: str) -> None:
+    told = QuestionDraft.model_validate_json(draft(label="Pottery", start="2026-03-03T19:00"))
+    [issue] = checked(told.model_copy(update={"timezone": zone}), WORKSHOP.asked)
+    assert issue.candidates[0].start == datetime(2026, 3, 3, 19, tzinfo=ZoneInfo(taken))
