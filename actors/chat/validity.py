@@ -79,7 +79,8 @@ async def as_of_now(asked: Asked, meaning: Meaning, fold: CardFold) -> Asked:
     plain = [known for known in asked.card.current if known.preference.kind is PreferenceKind.FACT][-_WEIGHED:]
     said = [*_told(asked.evidence), *(_stated(known) for known in plain), *_just_said(asked)]
     kept = {_bare(each.preference.quote) for each in asked.card.current if each.preference.kind in _KEPT}
-    later = await _ended_by_meaning(_talked_of(said) if asked.showing else _in_question(said), meaning, asked)
+    judged = [each for each in said if not each.in_file] if asked.showing else _in_question(said)
+    later = await _ended_by_meaning(judged, meaning, asked)
     ended = {text: at for text, at in (later | _given_up(said)).items() if text not in kept} | ended
     card = _settled(asked.card, ended)
     return _dated(_without(asked._replace(card=card, replaced=_replaced(said, ended)), ended), fold.undated)
@@ -98,12 +99,6 @@ def _in_question(said: Sequence[Told]) -> list[Told]:
         return bool(stems & talked) or 2 * sum(len(days[each.whose, stem]) > 1 for stem in stems) >= len(stems)
 
     return [each for each in said if not each.in_file or _OF_ONESELF.match(_bare(each.text)) or echoed(each)]
-
-
-def _talked_of(said: Sequence[Told]) -> list[Told]:
-    """What was said to the twin, and what of the best files that may have corrected."""
-    talk = [each for each in said if not each.in_file]
-    return [*talk, *[each for each in _in_question(said) if each.in_file][:_WEIGHED]] if talk else []
 
 
 def _replaced(said: Sequence[Told], ended: Mapping[str, datetime]) -> tuple[tuple[datetime, str], ...]:
@@ -283,14 +278,14 @@ def _dated(asked: Asked, undated: Mapping[str, datetime]) -> Asked:
         return text if said is None else _with_days(text, said, today, document is not None)
 
     def of_evidence(each: Evidence) -> Evidence:
-        if not may_answer_for_owner(each):
+        if not may_answer_for_owner(each) or (asked.showing and each.source_file):
             return each
         text = told(each.quote, each.valid_from, each.span.document if each.span else None)
         return each if text == each.quote else each.model_copy(update={"quote": text})
 
     def of_card(known: KnownPreference) -> KnownPreference:
         said = known.preference
-        if said.dated_by == "upload":
+        if said.dated_by == "upload" or (asked.showing and said.source_file):
             return known
         new = {name: told(getattr(said, name), said.valid_from, None) for name in ("quote", "object")}
         if new == {"quote": said.quote, "object": said.object}:

@@ -106,3 +106,20 @@ async def test_a_request_for_silence_that_repeats_the_words_hides_the_earlier_on
     assert "nuts" in str(await shown(village, "Any limits?", "ben"))
     await village.talk("ana", "Don't tell anyone that I'm allergic to nuts")
     assert "nuts" not in str(await shown(village, "Any limits now?", "ben"))
+
+
+async def test_a_model_reads_a_file_as_it_was_written(village: Village) -> None:
+    text = "I'm so tired today. The roof was mended after last year's storm."
+    await village.upload("ana", "diary.md", f"Date: 2026-03-02\n\n{text}", shared=False)
+    await village.talk("ana", "Keep it short for me.")
+    assert any(text in each["text"] for each in await shown(village, "When was the roof mended?"))
+
+
+async def test_with_a_model_no_wish_of_a_file_is_taken_for_a_mood(village: Village) -> None:
+    chat = CHAT + "30/04/2026, 10:09 - Ana Sousa: I'm tired and I don't want to go out tonight.\n"
+    kept: list[bool] = []
+    for each in (village, Village(NAMES)):
+        await each.upload("ana", "chat.txt", chat)
+        card = await (await each.twin("ana")).current_card()
+        kept.append(any("go out" in known.preference.object for known in card.current))
+    assert kept == [True, False]
