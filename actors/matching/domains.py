@@ -42,7 +42,8 @@ def domain_of(issue: str, question: str = "", labels: Sequence[str] = ()) -> Dom
     asked = words_of(question).difference(*map(words_of, labels))  # "a ropes course" among them is none of a menu
     places = sum(looks_like_place(label) for label in labels)
     if named is Domain.PLACE:
-        return Domain.VENUE if asked & _EATING_OUT and 2 * places < len(labels) else named
+        lodging = occasions(question.partition("?")[0]) == {"travel"}  # though there be breakfast
+        return Domain.VENUE if asked & _EATING_OUT and not lodging and 2 * places < len(labels) else named
     kinds = Kinds.shipped()
     foods = sum(not looks_like_place(label) and looks_like_food(label, kinds) for label in labels)
     if labels and 2 * places >= len(labels):

@@ -29,7 +29,8 @@ def is_about(preference: Preference, offer: Offer, similarity: Similarity) -> bo
 
 def _is_spent_on(preference: Preference, offer: Offer) -> bool:
     meant = meant_for(preference)
-    asked = occasions(f"{offer.asked} {offer.text}") | _OF_DOMAIN.get(offer.domain, set[str]())
+    question = offer.asked.partition("?")[0]  # before the options: a hotel "with breakfast" is no meal
+    asked = (occasions(question) or occasions(f"{offer.asked} {offer.text}")) | _OF_DOMAIN.get(offer.domain, set[str]())
     asked = asked or {"travel", "outings", *(["meals"] if offer.domain is Domain.PLACE else [])}
     return not meant or bool(meant & asked) or ("outings" in meant and "meals" in asked)
 

@@ -5,6 +5,7 @@ calendar fact, never on a nearness in meaning or a guess. The order of entries i
 """
 
 from collections.abc import Iterable, Sequence
+from datetime import timedelta
 
 from actors.matching.availability import Availability, Statement, availability, span_of, statements, zone_of
 from actors.matching.domains import Domain
@@ -35,6 +36,7 @@ NEUTRAL = 2.5
 UNSURE = 0.1
 """Confidence of a stance that rests on nothing."""
 
+_OVERNIGHT = timedelta(hours=26)  # beyond this one is away, and cannot slip out to an appointment
 
 FAINT = 0.1
 """Weight below which an impression counts and is not worth a word."""
@@ -165,6 +167,8 @@ def time_impressions(card: PreferenceCard, at: Availability, candidate: Candidat
         kind = "dealbreaker" if ruled else "calendar"
         veto = Veto(kind=kind, evidence_id=first, reason="not free at that time")
         found += [Impression(-1.0, 0.95, each, reason, veto=veto if each == first else None) for each in at.evidence]
+    elif at.status == "partly" and candidate.start and candidate.end and candidate.end - candidate.start > _OVERNIGHT:
+        found.append(Impression(-0.3 - 0.6 * (1 - at.share), 0.8, first, "has something else on for a part of it"))
     elif at.status == "partly":
         found.append(Impression(-0.6 * (1 - at.share), 0.8, first, "has something else on for a part of it"))
         found.append(Impression(0.3 * at.share, 0.8, first, "has enough time left"))

@@ -61,11 +61,8 @@ class Briefing:
         if self._counsel is None:
             return brief
         notes = await self._meaning.judge(lambda similarity: notes_for(card, subjects, remarks, similarity))
-        private = {each.evidence for each in remarks if each.private}
-        for key, cues in (await Consultation(self._counsel, card, proposal, notes).held(subjects)).items():
-            unseen = (each for each in brief.get(key, Cues()).guessed if each.hinders and each.evidence in private)
-            brief[key] = Cues(guessed=tuple(unseen), related=tuple(cues))
-        return brief
+        related = await Consultation(self._counsel, card, proposal, notes).held(subjects)
+        return brief | {key: Cues(related=tuple(cues)) for key, cues in related.items()}
 
 
 def _guessed(card: PreferenceCard, subjects: Sequence[Subject], remarks: Sequence[Remark]) -> Brief:

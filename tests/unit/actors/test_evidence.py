@@ -116,10 +116,10 @@ async def test_a_model_reads_a_file_as_it_was_written(village: Village) -> None:
 
 
 async def test_with_a_model_no_wish_of_a_file_is_taken_for_a_mood(village: Village) -> None:
-    chat = CHAT + "30/04/2026, 10:09 - Ana Sousa: I'm tired and I don't want to go out tonight.\n"
+    chat = CHAT + "30/04/2026, 10:09 - Ana Sousa: I really want a pizza, I'm starving.\n"
     kept: list[bool] = []
     for each in (village, Village(NAMES)):
         await each.upload("ana", "chat.txt", chat)
         card = await (await each.twin("ana")).current_card()
-        kept.append(any("go out" in known.preference.object for known in card.current))
+        kept.append(any("pizza" in known.preference.object for known in card.current))
     assert kept == [True, False]

@@ -6,11 +6,13 @@ from actors.card.supersession import fold_preferences
 from actors.matching.availability import availability
 from actors.voting.positions import open_candidates, take_position
 from negotiation.framing.issues import Asked, read_issues
+from parley.ballots import Issue, IssueKind
 from parley.language.temporal.written_dates import header_date
 from tests.unit.actors.cards import NOW, at, candidate, card, issue, nothing_is_near, proposal, said
 
 WORKSHOP = "Which workshop? Pottery (indoors, €40, 3 hours), Climbing (outdoors, from €55, 5 hours)"
 HOLIDAY = "Where do we go on holiday: Crete (flight 5 hours, €600) or Tyrol (7 hours by car, many stairs, €900)?"
+BEDS = "Where do we stay? Hostel (€40) or Hotel (€90, with breakfast)"
 WEEKS = "Which week do we take, 4-11 July (€620) or 15-22 August (€780)?"
 
 
@@ -18,6 +20,8 @@ WEEKS = "Which week do we take, 4-11 July (€620) or 15-22 August (€780)?"
     ("need", "polarity", "quote", "question", "troubled"),
     [
         ("more than 15 euros", -1, "I won't spend more than 15 euros on lunch.", HOLIDAY, ""),
+        ("more than 15 euros", -1, "15 euros at most for lunch.", BEDS, ""),
+        ("more than 80 euros (for a hotel)", -1, "80 at most.", BEDS, "hotel"),
         ("more than 50 euros", -1, "No more than 50 euros for a team event.", WORKSHOP, "climbing"),
         ("more than 50 euros", -1, "My rent went up, so 50 euros at most.", WORKSHOP, "climbing"),
         ("more than 700 euros", -1, "700 euros at most for a holiday.", WEEKS, "2026-08-15"),
@@ -107,3 +111,11 @@ def test_what_a_diet_concedes_is_not_vetoed() -> None:
 
 def test_an_absence_in_the_first_line_does_not_date_its_file_a_year_back() -> None:
     assert header_date("I can't do the 12th of June.", NOW.date()) is None
+
+
+def test_an_appointment_speaks_against_a_weekend_away_but_not_against_its_day() -> None:
+    times = (candidate("weekend", at(12, 15), at(14, 18)), candidate("day", at(13, 0), at(14, 0)))
+    asked = proposal("When?", Issue(name="time", kind=IssueKind.DAY, candidates=times))
+    exam = said("availability", "13 june 9:00 to 11:00", -1)
+    weekend, day = take_position(card(exam), asked, nothing_is_near).stances[0].stances
+    assert 0 < weekend.score < 2.5 < day.score
