@@ -31,8 +31,8 @@ def _server(name: str, house: BenchHouse) -> list[int]:
     return [int(file.read_text().split()[0]) for file in (house.state / name).glob("*.pid")]
 
 
-def _reported(which: slice, house: BenchHouse) -> list[int]:
-    return [each["pid"] for each in json.loads((house.state / "house.driver").read_text())["processes"][which]]
+def _driver(house: BenchHouse) -> list[int]:
+    return [json.loads((house.state / "house.driver").read_text())["driver"]["pid"]]
 
 
 SUPERVISOR = "supervisor"
@@ -49,13 +49,13 @@ VICTIMS: dict[str, Callable[[BenchHouse], list[int]]] = {
     "controller": partial(_titled, "ray::ServeController"),
     "balancer": partial(_child, "haproxy.cfg"),
     "forks": partial(_child, "serving.house.fork_server"),
-    "driver": partial(_reported, slice(1)),
-    "ray": partial(_reported, slice(1, None)),
+    "driver": _driver,
+    "ray": lambda house: _child("/gcs/gcs_server", house) + _child("/raylet/raylet", house),
     SUPERVISOR: lambda house: [house.pid],
 }
 """Kind -> its processes, of which one is killed."""
 
-WITH_RAY = ("driver", "ray", SUPERVISOR)
+WITH_RAY = ("ray", SUPERVISOR)
 """All of Ray ends with these."""
 
 

@@ -1,7 +1,7 @@
 # pyright: basic
-"""Ray's driver in a house with a Ray of its own: it starts Ray and Serve, tells where they listen, and ends with them.
+"""Ray's driver in a house with a Ray of its own: it deploys the front door, and tells where Serve listens.
 
-It is a process apart from the supervisor, which holds the door meanwhile and starts the next one.
+It is a process apart from the supervisor, since a driver ends with its Ray. Nothing ends with the driver.
 """
 
 import inspect
@@ -16,11 +16,11 @@ from pathlib import Path
 from typing import Any, NoReturn
 from unittest.mock import patch
 
-from parley.processes import Identity, ServerFailed, bound_to_us, free_port, tree
+from parley.processes import Identity, ServerFailed, bound_to_us, free_port
 from parley.records import Value
 from parley.settings import Settings
 from serving.house import forked_worker
-from serving.house.ray_node import start_ray
+from serving.house.ray_node import join_ray
 
 type Build = Callable[[Settings], Any]
 """Makes the Serve application: `serve_app.build`, handed in because nobody imports the front door."""
@@ -32,9 +32,9 @@ log = logging.getLogger(__name__)
 
 
 class Report(Value):
-    """The driver, its GCS and raylet, the ports of Serve's proxy and replicas; or why there are none."""
+    """The driver, the ports of Serve's proxy and replicas; or why there are none."""
 
-    processes: tuple[Identity, ...] = ()
+    driver: Identity | None = None
     proxy: int = 0
     replicas: tuple[int, ...] = ()
     failure: str = ""
@@ -43,10 +43,10 @@ class Report(Value):
 class Driver:
     """From outside. It is forked like a worker: the next one has nothing to import."""
 
-    def __init__(self, settings: Settings, build: Build) -> None:
+    def __init__(self, settings: Settings, build: Build, ray_address: str) -> None:
         self._file = _report_file(settings)
         self._file.unlink(missing_ok=True)
-        script = (inspect.getfile(build), OPTION, "--language=PYTHON")
+        script = (inspect.getfile(build), OPTION, ray_address, "--language=PYTHON")
         self._asker = subprocess.Popen(bound_to_us(sys.executable, forked_worker.__file__, *script))
 
     def report(self) -> Report | None:
@@ -58,14 +58,9 @@ class Driver:
 
     @property
     def running(self) -> bool:
-        return self._asker.poll() is None and all(each.running for each in (self.report() or Report()).processes)
-
-    def pids(self) -> list[int]:
-        """Of itself and of all that it has started."""
-        return [pid for each in (self.report() or Report()).processes if each.running for pid in tree(each.pid)]
+        return self._asker.poll() is None
 
     def stop(self) -> None:
-        """Ray's processes end with it."""
         self._asker.kill()
         self._asker.wait()
 
@@ -73,12 +68,14 @@ class Driver:
 def drive(settings: Settings, build: Build) -> NoReturn:
     """From inside. Ends without a word to Ray: whatever would end in order waits for its answer."""
     try:
-        processes = tuple(filter(None, (Identity.of(os.getpid()), *start_ray(settings))))
-        deploy(settings, build, "127.0.0.1", proxy := free_port())
+        join_ray(settings, sys.argv[sys.argv.index(OPTION) + 1])
+        if not _is_deployed():
+            deploy(settings, build, "127.0.0.1", free_port())
+        proxy = _serve().http_config.port
         told = None
         while True:
             if (replicas := _replicas()) is not None and replicas != told:
-                _tell(settings, Report(processes=processes, proxy=proxy, replicas=replicas))
+                _tell(settings, Report(driver=Identity.of(os.getpid()), proxy=proxy, replicas=replicas))
                 told = replicas
             time.sleep(_WATCH_S)
     except Exception as error:
@@ -106,15 +103,27 @@ def deploy(settings: Settings, build: Build, host: str, port: int) -> None:
         raise ServerFailed(f"The front door did not open: {_last_line(said)}") from error
 
 
+def _serve() -> Any:
+    """Its client; None where it was not started."""
+    from ray.serve.context import _get_global_client
+
+    return _get_global_client(raise_if_no_controller_running=False)
+
+
+def _is_deployed() -> bool:
+    """By a driver before this one. To deploy again would replace the replicas."""
+    from ray import serve
+
+    return "parley" in serve.status().applications
+
+
 def _replicas() -> tuple[int, ...] | None:
     """Their ports. None while Serve's controller is away: they stay where they are."""
     import ray
     from ray.exceptions import RayError
-    from ray.serve.context import _get_global_client
 
-    client: Any = _get_global_client()
     with suppress(RayError):
-        groups: Any = ray.get(client._controller.get_target_groups.remote(), timeout=2)
+        groups: Any = ray.get(_serve()._controller.get_target_groups.remote(), timeout=2)
         return tuple(sorted(target.port for group in groups for target in group.targets))
     return None
 

@@ -18,7 +18,7 @@ from serving.house import fork_server
 from serving.house.driver import Build, Driver, deploy
 from serving.house.load_balancer import LoadBalancer
 from serving.house.packages import check_packages
-from serving.house.ray_node import clear_ray, prepare_ray, start_ray, stop_ray
+from serving.house.ray_node import RayHead, clear_ray, join_ray, prepare_ray
 
 _RESTARTS = 3  # in a row, without the door having opened
 
@@ -57,14 +57,15 @@ class OnUvicorn:
 
 
 class OnOwnRay:
-    """The door is the load balancer's. It, the fork server and Ray with its driver are started again when they die."""
+    """The door is the load balancer's. It, the fork server, Ray and its driver are started again when they die."""
 
     def __init__(self, settings: Settings, door: socket.socket, build: Build) -> None:
         self._settings, self._build = settings, build
         self._forks_at = prepare_ray(settings)
         self._forks = fork_server.start(self._forks_at)
-        self._driver = Driver(settings, build)
         self._balancer = LoadBalancer(settings, door)
+        self._head = RayHead(settings)
+        self._driver = Driver(settings, build, self._head.address)
         self._restarts_left = 0
 
     def open(self) -> None:
@@ -77,18 +78,25 @@ class OnOwnRay:
         if (self._forks.poll() or 0) < 0:  # one that ended by itself would again: Ray then starts its workers
             log.warning("the fork server was killed, and is started again")
             self._forks = fork_server.start(self._forks_at)
-        running, report = self._driver.running, self._driver.report()
+        running, report = self._driver.running and self._head.running, self._driver.report()
         if not running:
-            if not self._restarts_left:
-                raise ServerFailed((report and report.failure) or "Ray's driver ended while it started.")
-            log.warning("Ray has died, and is started again")
-            self._balancer.route_to((), None)
-            self._end_ray()
-            self._driver = Driver(self._settings, self._build)
-            self._restarts_left -= 1
+            self._start_again(report.failure if report else "")
         elif report and not report.failure:
             self._balancer.route_to(report.replicas, report.proxy)
             self._restarts_left = _RESTARTS
+
+    def _start_again(self, failure: str) -> None:
+        if not self._restarts_left:
+            raise ServerFailed(failure or "Ray or its driver ended while it started.")
+        self._restarts_left -= 1
+        if self._head.running and not failure:
+            log.warning("Ray's driver was killed, and is started again")
+        else:
+            log.warning("Ray has died, and is started again")
+            self._balancer.route_to((), None)
+            self._end_ray()
+            self._head = RayHead(self._settings)
+        self._driver = Driver(self._settings, self._build, self._head.address)
 
     def close(self) -> None:
         self._balancer.stop()
@@ -97,9 +105,10 @@ class OnOwnRay:
 
     def _end_ray(self) -> None:
         """They would end by themselves in a moment, in which a worker could start a store again."""
-        below = [*tree(self._forks.pid)[1:], *self._driver.pids()]
+        below = [*tree(self._forks.pid)[1:], *self._head.pids()]
         ending = [process for process in map(Identity.of, below) if process]
         self._driver.stop()
+        self._head.stop()
         for process in ending:
             with suppress(ProcessLookupError):
                 os.kill(process.pid, signal.SIGKILL)
@@ -112,7 +121,7 @@ class OnCluster:
 
     def __init__(self, settings: Settings, door: socket.socket, build: Build) -> None:
         self._settings, self._door, self._build = settings, door, build
-        start_ray(settings)
+        join_ray(settings, settings.ray.address)
 
     def open(self) -> None:
         import ray
@@ -134,7 +143,7 @@ class OnCluster:
         for name in sorted(list_named_actors()):  # the projector first, which would wake the others
             with suppress(ValueError):
                 ray.kill(ray.get_actor(name))
-        stop_ray(self._settings)
+        ray.shutdown()
 
 
 type Ingress = OnUvicorn | OnOwnRay | OnCluster

@@ -1,19 +1,19 @@
 # pyright: basic
-"""The Ray of this process: one of our own that answers only to the house's token, or a cluster that is joined."""
+"""A Ray of our own that answers only to the house's token; and joining it, or a cluster, as its driver."""
 
 import logging
 import os
 import secrets
 import shutil
 import tempfile
-from collections.abc import Callable, Generator, Sequence
+from collections.abc import Callable, Generator
 from contextlib import ExitStack, contextmanager, suppress
 from importlib import import_module
 from pathlib import Path
 from typing import Any
 from unittest.mock import patch
 
-from parley.processes import Identity, ServerFailed, keep_private, short_folder
+from parley.processes import ServerFailed, keep_private, short_folder, tree
 from parley.settings import Settings
 from serving.house import forked_worker
 
@@ -42,16 +42,69 @@ def _direct_ingress() -> dict[str, str]:
         # Without a dashboard nobody reads these, and every call of an actor would pay for them.
         "RAY_task_events_report_interval_ms": "0",
         "RAY_enable_metrics_collection": "0",
+        "RAY_SERVE_METRICS_EXPORT_INTERVAL_MS": "10000",
     }
 
 
-def start_ray(settings: Settings) -> Sequence[Identity]:
-    """Start or join Ray; returns those processes of our own without which it is dead. Raises ServerFailed.
+class RayHead:
+    """GCS and raylet as `ray start --head` starts them. They outlive every driver, and end with the calling thread.
 
     Whoever is heard by one of Ray's services can run code, and unless told otherwise they hear everybody: so every
-    Ray of ours is started here, where it gets the token.
+    Ray of ours is started here, where it gets the token. Raises ServerFailed.
     """
+
+    def __init__(self, settings: Settings) -> None:
+        from ray.experimental.internal_kv import _internal_kv_reset
+
+        self._settings = settings
+        _configure(settings)
+        node = _insisting(self._node)
+        _internal_kv_reset()  # its client would end this process a minute after the GCS
+        self.address: str = node.gcs_address
+        self._children = [node.all_processes[kind][0].process for kind in ("gcs_server", "raylet")]
+
+    def _node(self) -> Any:
+        from ray._private.node import Node
+        from ray._private.parameter import RayParams
+
+        options = RayParams(
+            node_ip_address="127.0.0.1",
+            num_cpus=self._settings.ray.cpus,
+            object_store_memory=self._settings.ray.object_store_mb * 1024 * 1024,
+            include_dashboard=False,
+            temp_dir=str(_temporary(self._settings)),
+            setup_worker_path=forked_worker.__file__,
+        )
+        with without_idlers():
+            return Node(options, head=True, shutdown_at_exit=False, spawn_reaper=True, ray_init_cluster=True)
+
+    @property
+    def running(self) -> bool:
+        return all(child.poll() is None for child in self._children)
+
+    def pids(self) -> list[int]:
+        """Of the two, and of all that they have started."""
+        return [pid for child in self._children if child.poll() is None for pid in tree(child.pid)]
+
+    def stop(self) -> None:
+        for child in self._children:
+            child.kill()
+            child.wait()
+
+
+def join_ray(settings: Settings, address: str) -> None:
+    """This process becomes a driver of the Ray at `address`. Raises ServerFailed."""
     import ray
+
+    def join() -> None:
+        ray.shutdown()  # what a try before has left
+        ray.init(address=address, namespace="parley", log_to_driver=False, logging_level=logging.ERROR)
+
+    _configure(settings)
+    _insisting(join)
+
+
+def _configure(settings: Settings) -> None:
     from ray._private import ray_constants
     from ray._raylet import Config  # pyright: ignore[reportAttributeAccessIssue]  in its compiled part
 
@@ -59,32 +112,17 @@ def start_ray(settings: Settings) -> Sequence[Identity]:
     Config.initialize("")  # this process read it when it imported Ray
     # Without it all of Ray binds 127.0.0.1; with it Ray takes that address to mean the machine's public one.
     ray_constants.ENABLE_RAY_CLUSTER = settings.ray.address.partition(":")[0] not in ("local", "127.0.0.1")
+
+
+def _insisting[T](start: Callable[[], T]) -> T:
     for left in reversed(range(_TRIES)):
         try:
-            with without_idlers(), patch.object(ray_constants, "SETUP_WORKER_FILENAME", forked_worker.__file__):
-                ray.init(
-                    address=settings.ray.address,
-                    namespace="parley",
-                    log_to_driver=False,
-                    logging_level=logging.ERROR,
-                    **(_local(settings) if settings.ray.address == "local" else {}),
-                )
-            return _vital()
+            return start()
         except Exception as error:  # on a busy machine Ray gives its own processes 30 s, and raises a bare Exception
-            ray.shutdown()
             if not left:
                 raise ServerFailed(f"Ray did not start: {error}") from error
             log.warning("Ray did not start, trying again", extra={"error": str(error)})
     raise AssertionError("the last try returns or raises")
-
-
-def stop_ray(settings: Settings) -> None:
-    """Leave Ray; one of our own ends, and its logs with it."""
-    import ray
-
-    ray.shutdown()
-    if settings.ray.address == "local":
-        clear_ray(settings)
 
 
 def clear_ray(settings: Settings) -> None:
@@ -112,15 +150,6 @@ def _token(folder: Path) -> Path:
             with suppress(FileExistsError):
                 os.link(fresh.name, file)
     return file
-
-
-def _local(settings: Settings) -> dict[str, Any]:
-    return {
-        "num_cpus": settings.ray.cpus,
-        "object_store_memory": settings.ray.object_store_mb * 1024 * 1024,
-        "include_dashboard": False,
-        "_temp_dir": str(_temporary(settings)),
-    }
 
 
 def _temporary(settings: Settings) -> Path:
@@ -164,11 +193,3 @@ def _without_dashboard_agent(start_raylet: Callable[..., None]) -> Callable[...,
             start_raylet(node, *arguments, **options)
 
     return start
-
-
-def _vital() -> Sequence[Identity]:
-    from ray._private.worker import _global_node
-
-    started = _global_node.all_processes if _global_node else {}  # of a cluster's node: none
-    found = [Identity.of(each.process.pid) for kind in ("gcs_server", "raylet") for each in started.get(kind, ())]
-    return [process for process in found if process is not None]

@@ -1,6 +1,5 @@
 """A house is found, shut to strangers, and brought back when its Ray has died."""
 
-import json
 import os
 import re
 import signal
@@ -15,7 +14,7 @@ import httpx
 import pytest
 from ray.core.generated.gcs_service_pb2 import GetAllNodeInfoReply
 
-from parley.processes import free_port
+from parley.processes import command_line, free_port, tree
 from tests.e2e.conftest import NAMELESS, SLEEPY
 from tests.e2e.house import House, Visitor, refused, running_house, started_house, wait_for
 
@@ -57,7 +56,9 @@ def start(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Start]:
 
 def ray_of(house: House) -> list[int]:
     """GCS and raylet."""
-    return [each["pid"] for each in json.loads((house.state / "house.driver").read_text())["processes"][1:]]
+    return [
+        pid for name in ("/gcs/gcs_server", "/raylet/raylet") for pid in tree(house.pid) if name in command_line(pid)
+    ]
 
 
 def told(pid: int, option: str) -> str:

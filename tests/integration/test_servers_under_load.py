@@ -32,11 +32,11 @@ import ray
 from graph import embedded_falkordb
 from memory import embedded_postgres
 from parley.processes import Identity
-from serving.house.ray_node import start_ray, stop_ray
+from serving.house.ray_node import RayHead, clear_ray, join_ray
 
 postgres, falkordb = Path(sys.argv[1]), Path(sys.argv[2])
 settings = load_settings(state=postgres.parent, ray={"cpus": 1, "object_store_mb": 80})
-start_ray(settings)
+join_ray(settings, (head := RayHead(settings)).address)
 
 @ray.remote
 class Worker:
@@ -50,7 +50,9 @@ process = Identity.of(ray.get(worker.start.remote()))
 ray.kill(worker)
 while process.running:
     time.sleep(0.05)
-stop_ray(settings)
+ray.shutdown()
+head.stop()
+clear_ray(settings)
 """
 
 
