@@ -4,6 +4,7 @@ It imports no reader: the hosts of twins and rooms start without the formats of 
 """
 
 import asyncio
+from contextlib import nullcontext
 from dataclasses import dataclass
 from functools import cached_property, partial
 from typing import TYPE_CHECKING
@@ -37,6 +38,7 @@ from parley.llm.openai_model import OpenAIModel
 from parley.log import configure
 from parley.ports import ChatModel, Clock, Embedder, Reader
 from parley.settings import Settings
+from parley.settings.vendors import imported_without
 from serving.house.embedded_servers import graph_folder, postgres_source
 
 if TYPE_CHECKING:  # 5 s of vendors, which only the stores' host pays for
@@ -147,7 +149,8 @@ def _recall(settings: Settings, embedder: Embedder) -> "Mem0Recall | Mem0Cloud":
 
 async def build_stores(settings: Settings) -> "tuple[Mem0Recall | Mem0Cloud, GraphitiGraph, Embedder, Reader]":
     """The vendors: Mem0, Graphiti and the embedder. Runs in the stores' host, which alone imports them."""
-    from graph.graphiti_graph import open_graph
+    with nullcontext() if settings.has_model else imported_without("openai", "types", "types.chat"):
+        from graph.graphiti_graph import open_graph  # with a model, another thread may be importing its client
     from memory.encoders.embedding import make_embedder
     from memory.encoders.reader import ShippedReader
 

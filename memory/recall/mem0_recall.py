@@ -16,13 +16,10 @@ Mem0 is used without a model: what is to be remembered is decided by our own cod
 import asyncio
 import hashlib
 import logging
-import sys
 import threading
-from collections.abc import Callable, Generator, Sequence
-from contextlib import contextmanager
+from collections.abc import Callable, Sequence
 from contextvars import ContextVar
 from datetime import UTC, date, datetime, time, timedelta
-from types import SimpleNamespace
 from typing import Any
 
 import psycopg
@@ -38,6 +35,7 @@ from parley.liveness import Pulse, Silent
 from parley.ports import Clock, Embedder, NewMemory
 from parley.records import Memory
 from parley.settings import quieten
+from parley.settings.vendors import imported_without
 
 COLLECTION = "memory"
 NEVER = datetime.max.replace(tzinfo=UTC)
@@ -240,24 +238,12 @@ def insert(store: Any, ids: list[str], vectors: list[list[float]], payloads: lis
                 insert(store, [id], [vector], [row])
 
 
-@contextmanager
-def _without_qdrant() -> Generator[None]:
-    """Mem0's import loads the client of its default store for one annotation: nine tenths of its second."""
-    stand_in: Any = SimpleNamespace(QdrantClient=object)
-    ours = sys.modules.setdefault("qdrant_client", stand_in) is stand_in
-    try:
-        yield
-    finally:
-        if ours:
-            del sys.modules["qdrant_client"]
-
-
 def make_mem0(pool: ConnectionPool, vectors: Vectors) -> Any:
     """Mem0 on our pool and our table, with our vectors, no model, no history file and nothing sent anywhere."""
     # Imported here: it reads MEM0_DIR and MEM0_TELEMETRY when imported, and the composition root
     # has set them by now.
     quieten()
-    with _without_qdrant():
+    with imported_without("qdrant_client"):  # for one annotation, and nine tenths of its second
         from mem0 import Memory as Mem0
     from mem0.configs.base import MemoryConfig
     from mem0.configs.llms.base import BaseLlmConfig
