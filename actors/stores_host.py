@@ -92,7 +92,7 @@ class RemoteRecall(_Remote):
     store = "recall"
 
     async def write(self, person: str, memories: Sequence[NewMemory]) -> list[str]:
-        return await self._call("write", person, memories)
+        return await self._call("write", person, memories) if memories else []
 
     async def search(self, person: str, query: str, *, limit: int = 60, advice: bool = False) -> list[Memory]:
         return await self._call("search", person, query, limit=limit, advice=advice)
@@ -114,10 +114,12 @@ class RemoteGraph(_Remote):
     store = "graph"
 
     async def put_facts(self, facts: Sequence[Fact]) -> None:
-        await self._call("put_facts", facts)
+        if facts:
+            await self._call("put_facts", facts)
 
     async def put_entities(self, group: str, entities: Sequence[Entity]) -> None:
-        await self._call("put_entities", group, entities)
+        if entities:
+            await self._call("put_entities", group, entities)
 
     async def retract(self, group: str, evidence_ids: Sequence[str]) -> int:
         return await self._call("retract", group, evidence_ids)

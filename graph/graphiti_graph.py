@@ -42,6 +42,7 @@ class GraphitiGraph:
         self._revive = Shared(revive) if revive else None
         self._pulse = Pulse(database.ping)
         self._vendor_embedder = GraphitiEmbedder(embedder)
+        self._as_sent: Callable[[list[float]], Any] = rows.VectorText if isinstance(database, FalkorGroups) else list
         self._readable: set[str] = set()  # groups whose vectors were found to be this embedder's
         self._writing: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
 
@@ -113,7 +114,7 @@ class GraphitiGraph:
             return []
         [vector] = await self._embedder.embed([query])
         held = {"at": at.astimezone(UTC), "since": at.astimezone(UTC) - timedelta(days=grace_days)}
-        params: dict[str, Any] = {"vector": rows.rounded(vector), "limit": limit, **held, **recipe.terms(query)}
+        params: dict[str, Any] = {"vector": self._as_sent(vector), "limit": limit, **held, **recipe.terms(query)}
         if anchor is not None:
             params["anchor"] = rows.entity_id(group, anchor)
         provider = self._database.driver(checked_group(group)).provider
@@ -294,11 +295,11 @@ class GraphitiGraph:
         texts = list(dict.fromkeys([*(node.name for node in nodes), *(edge.fact for edge in edges)]))
         if not texts:
             return
-        vectors = dict(zip(texts, map(rows.rounded, await self._embedder.embed(texts)), strict=True))
+        vectors = dict(zip(texts, map(self._as_sent, await self._embedder.embed(texts)), strict=True))
         for node in nodes:
-            node.name_embedding = vectors[node.name]
+            vars(node)["name_embedding"] = vectors[node.name]  # past its validation, which knows only lists
         for edge in edges:
-            edge.fact_embedding = vectors[edge.fact]
+            vars(edge)["fact_embedding"] = vectors[edge.fact]
 
     async def _save(self, group: str, nodes: list[EntityNode], edges: list[EntityEdge]) -> None:
         if nodes or edges:

@@ -45,7 +45,7 @@ _HARDEST = 1 << 40  # above any offset into a document
 def personal_facts(person: str, name: str, episodes: Iterable[Episode]) -> list[Fact]:
     """Facts for the group `person-<person>` from events of the stream `twin/<person>`, in their order."""
     episodes = list(episodes)
-    facts = [has_twin(person, name)] if episodes else []
+    facts = [] if all(map(_is_answer, episodes)) else [has_twin(person, name)]
     me = twin(person, name)
     for episode in episodes:
         match episode.kind:
@@ -62,11 +62,15 @@ def personal_facts(person: str, name: str, episodes: Iterable[Episode]) -> list[
                 facts.append(_authored(person_group(person), me, episode))
             case EpisodeKind.MENTIONS:
                 facts += mentioned(person_group(person), episode)
-            case EpisodeKind.CHAT_TURN if episode.payload["role"] != "twin":
+            case EpisodeKind.CHAT_TURN if not _is_answer(episode):
                 facts.append(_chatted(me, episode))
             case _:
                 pass
     return facts
+
+
+def _is_answer(episode: Episode) -> bool:
+    return episode.kind is EpisodeKind.CHAT_TURN and episode.payload["role"] == "twin"
 
 
 def has_twin(person: str, name: str) -> Fact:

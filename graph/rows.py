@@ -6,6 +6,7 @@ from datetime import UTC, datetime
 from typing import Any
 
 import numpy as np
+from pydantic_core import to_json
 
 from graph.ontology import LABELS
 from graph.timeline import Moment
@@ -88,9 +89,17 @@ def portable(value: object) -> object:
     return value
 
 
-def rounded(vector: list[float]) -> list[float]:
-    """FalkorDB is sent numbers as text: six places are a third of it, and move a cosine by less than 1e-5."""
-    return np.round(vector, 6).tolist()
+class VectorText:
+    """A vector as FalkorDB is sent it. A list would be walked number by number, twice by Graphiti, once by the client.
+
+    Six places are a third of the text, and move a cosine by less than 1e-5.
+    """
+
+    def __init__(self, vector: list[float]) -> None:
+        self._text = to_json(np.round(vector, 6).tolist()).decode()
+
+    def __str__(self) -> str:
+        return self._text
 
 
 def node_properties(entity: Entity) -> dict[str, Any]:
