@@ -2,6 +2,7 @@
 """What somebody only asks of their twin: it tells nothing of them, nor of how they write (pure)."""
 
 import re
+from functools import lru_cache
 
 from parley.language.sentences import sentences
 
@@ -20,6 +21,7 @@ def asks(sentence: str) -> bool:
     return sentence.rstrip().rstrip("!").endswith("?") or _ASKS.match(sentence.strip()) is not None
 
 
+@lru_cache(maxsize=20_000)
 def stated(message: str) -> str:
     """A message to the twin without its questions and requests."""
     said = [message[start:end] for start, end in sentences(message, 0, len(message))]

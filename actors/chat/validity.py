@@ -6,6 +6,7 @@ The card knows by its slots; of the rest the later sentence is judged beside the
 
 import logging
 import re
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date, datetime, timedelta, tzinfo
 from functools import lru_cache
@@ -87,16 +88,17 @@ async def as_of_now(asked: Asked, meaning: Meaning, fold: CardFold) -> Asked:
 
 
 def _in_question(said: Sequence[Told]) -> list[Told]:
-    """What is worth embedding. Most of a file is not about its person, and has no word in common with another day."""
-    days: dict[tuple[str, str], set[datetime]] = {}
+    """What is worth embedding. Most of a file is not about its person, and is like no sentence of another day."""
+    having: dict[tuple[str, str], list[Told]] = {}
     for each in said:
         for stem in _stems(each.text):
-            days.setdefault((each.whose, stem), set()).add(each.at)
+            having.setdefault((each.whose, stem), []).append(each)
     talked = {stem for each in said if not each.in_file for stem in _stems(each.text)}
 
     def echoed(each: Told) -> bool:
         stems = _stems(each.text)
-        return bool(stems & talked) or 2 * sum(len(days[each.whose, stem]) > 1 for stem in stems) >= len(stems)
+        shared = Counter(other.text for stem in stems for other in having[each.whose, stem] if other.at != each.at)
+        return bool(stems & talked) or 2 * max(shared.values(), default=0) >= len(stems)
 
     return [each for each in said if not each.in_file or _OF_ONESELF.match(_bare(each.text)) or echoed(each)]
 

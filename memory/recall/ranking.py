@@ -6,6 +6,8 @@ Preferences are ranked by meaning alone: people ask for them in other words than
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, datetime
+from functools import lru_cache
+from typing import NamedTuple
 
 from pydantic import Field
 
@@ -110,13 +112,25 @@ def expired(memory: Memory, at: datetime) -> bool:
     return last_day is not None and date.fromisoformat(last_day) < at.date()
 
 
+class _Wording(NamedTuple):
+    bare: str
+    terms: int
+    names_time: bool
+
+
+@lru_cache(maxsize=20_000)
+def _wording(text: str) -> _Wording:
+    bare = " ".join(word for word in words(text) if word not in _FILLERS)
+    return _Wording(bare, len(terms(text)), TIME_WORD.search(text) is not None)
+
+
 def _prior(memory: Memory, question: Question, recipe: Recipe) -> float:
     prior = 0.0
     if recipe.brevity:
-        prior += recipe.brevity * (1 - min(len(terms(memory.text)), LONG_ENOUGH) / LONG_ENOUGH)
+        prior += recipe.brevity * (1 - min(_wording(memory.text).terms, LONG_ENOUGH) / LONG_ENOUGH)
     if memory.text.rstrip().endswith("?"):
         prior += recipe.is_question
-    if question.asks_when and TIME_WORD.search(memory.text):
+    if question.asks_when and _wording(memory.text).names_time:
         prior += recipe.names_time
     return prior
 
@@ -133,9 +147,9 @@ def distinct(ranked: Iterable[Memory]) -> list[Memory]:
 
 def _gist(memory: Memory) -> tuple[object, ...]:
     """Who says which words. Not by cosine: "I eat pork" is next to "I don't". "Today" differs by the day."""
-    data, said = memory.metadata, (word for word in words(memory.text) if word not in _FILLERS)
-    day = data.get("created_at", "")[:10] if TIME_WORD.search(memory.text) else ""
-    return (data.get("whose"), data.get("speaker"), day, "?" in memory.text, *said)
+    data, said = memory.metadata, _wording(memory.text)
+    day = data.get("created_at", "")[:10] if said.names_time else ""
+    return (data.get("whose"), data.get("speaker"), day, "?" in memory.text, said.bare)
 
 
 def _recency(memory: Memory) -> tuple[str, bool]:
