@@ -24,7 +24,6 @@ from serving.access.tokens import KEY_FILE
 from serving.composition import move_originals, object_store
 from serving.house import lifecycle
 from serving.house.embedded_servers import postgres_folder
-from serving.rebuild import fill_views
 
 _DUMP = "postgres.dump"
 
@@ -62,6 +61,8 @@ def restore(settings: Settings, file: Path) -> int:
     folder = settings.folder
     if any(folder.glob("*")):
         raise ServerFailed(f"{folder} is not empty. Restore into another: PARLEY_STATE=/new/folder.")
+    from serving.rebuild import fill_views  # all of the house, which a backup does not need
+
     try:
         with _files(file):
             keep_private(folder)

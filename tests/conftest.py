@@ -13,7 +13,7 @@ import parley.settings  # noqa: F401  telemetry off before any vendor is importe
 pytest_plugins = ["tests.prerequisites", "tests.stores_fixtures", "tests.graph_fixtures"]
 
 
-HOUSES = ("house", "july_house", "library")
+HOUSES = ("house", "july_start", "library")
 """Fixtures of tests/e2e/conftest.py: a whole house each, which many files share."""
 
 

@@ -1,12 +1,16 @@
 """One house for the session, started when the first test needs it and ended with the last."""
 
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 
+import httpx
 import pytest
 
-from tests.e2e.house import JULY, House, Visitor, running_house
+from parley.processes import free_port
+from tests.e2e.house import JULY, House, Visitor, running_house, started_house, wait_for
 from tests.fakes.http_server import Answer, HttpServer, Request
 
 SLEEPY = {"PARLEY_RAY__TWIN_IDLE_S": "60"}
@@ -28,11 +32,43 @@ def visitor(house: House) -> Iterator[Visitor]:
     visitor.http.close()
 
 
+@dataclass(frozen=True)
+class Start:
+    """A house that two asked for at once, what each of them found, and what somebody heard who knocked meanwhile."""
+
+    house: House
+    other: House
+    heard: list[httpx.Response]
+
+
+def knocked(port: int) -> list[httpx.Response]:
+    """Every answer of a door that is just opening, up to the first that is none of "ask again"."""
+    heard: list[httpx.Response] = []
+
+    def knock() -> bool:
+        with suppress(httpx.TransportError):  # no door yet
+            heard.append(httpx.put(f"http://127.0.0.1:{port}/people/early", json={"name": "Early"}, timeout=90))
+        return bool(heard) and heard[-1].status_code != 503
+
+    wait_for(knock, "somebody opens", 300)
+    return heard
+
+
 @pytest.fixture(scope="session")
-def july_house(tmp_path_factory: pytest.TempPathFactory) -> Iterator[House]:
-    """A second house, under another clock."""
-    with running_house(tmp_path_factory.mktemp("july"), JULY, **SLEEPY, **NAMELESS) as house:
-        yield house
+def july_start(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Start]:
+    state, port = tmp_path_factory.mktemp("july"), free_port()
+    settings = {"PARLEY_SERVE__PORT": str(port), **SLEEPY, **NAMELESS}
+    with ThreadPoolExecutor(2) as pool:
+        knocking = pool.submit(knocked, port)
+        other = pool.submit(lambda: started_house(state, JULY, **settings))
+        with running_house(state, JULY, **settings) as house:
+            yield Start(house, other.result(), knocking.result())
+
+
+@pytest.fixture(scope="session")
+def july_house(july_start: Start) -> House:
+    """A second house, under another clock: the one that tests break."""
+    return july_start.house
 
 
 @pytest.fixture(scope="session")

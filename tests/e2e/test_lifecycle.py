@@ -1,57 +1,20 @@
 """A house is found, shut to strangers, and brought back when its Ray has died."""
 
+import json
 import os
 import re
 import signal
-from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
-from dataclasses import dataclass
 from pathlib import Path
 
 import grpc
-import httpx
-import pytest
 from ray.core.generated.gcs_service_pb2 import GetAllNodeInfoReply
 
-from parley.processes import command_line, free_port, tree
-from tests.e2e.conftest import NAMELESS, SLEEPY
-from tests.e2e.house import House, Visitor, refused, running_house, started_house, wait_for
+from parley.processes import command_line, tree
+from tests.e2e.conftest import NAMELESS, SLEEPY, Start
+from tests.e2e.house import House, Visitor, refused, started_house, wait_for
 
 GCS, RAYLET = "/ray.rpc.NodeInfoGcsService/GetAllNodeInfo", "/ray.rpc.NodeManagerService/GetSystemConfig"
-
-
-@dataclass(frozen=True)
-class Start:
-    """A house that two asked for at once, what each of them found, and what somebody heard who knocked meanwhile."""
-
-    house: House
-    other: House
-    heard: list[httpx.Response]
-
-
-def knocked(port: int) -> list[httpx.Response]:
-    """Every answer of a door that is just opening, up to the first that is none of "ask again"."""
-    heard: list[httpx.Response] = []
-
-    def knock() -> bool:
-        with suppress(httpx.TransportError):  # no door yet
-            heard.append(httpx.put(f"http://127.0.0.1:{port}/people/early", json={"name": "Early"}, timeout=90))
-        return bool(heard) and heard[-1].status_code != 503
-
-    wait_for(knock, "somebody opens", 300)
-    return heard
-
-
-@pytest.fixture(scope="module")
-def start(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Start]:
-    state, port = tmp_path_factory.mktemp("asked-twice"), free_port()
-    settings = {"PARLEY_SERVE__PORT": str(port), **SLEEPY, **NAMELESS}
-    with ThreadPoolExecutor(2) as pool:
-        knocking = pool.submit(knocked, port)
-        other = pool.submit(lambda: started_house(state, **settings))
-        with running_house(state, **settings) as house:
-            yield Start(house, other.result(), knocking.result())
 
 
 def ray_of(house: House) -> list[int]:
@@ -87,20 +50,20 @@ def shown(path: Path) -> bool:
         return False
 
 
-def test_two_who_start_a_house_at_once_find_the_same(start: Start) -> None:
-    assert start.house == start.other
+def test_two_who_start_a_house_at_once_find_the_same(july_start: Start) -> None:
+    assert july_start.house == july_start.other
 
 
-def test_whoever_asks_while_the_house_comes_up_is_told_to_ask_again(start: Start) -> None:
-    *early, last = start.heard
+def test_whoever_asks_while_the_house_comes_up_is_told_to_ask_again(july_start: Start) -> None:
+    *early, last = july_start.heard
     for answer in early:
         refused(answer, 503)
         assert answer.headers["retry-after"]
     assert last.json()["name"] == "Early"
 
 
-def test_ray_answers_on_this_machine_and_to_the_houses_token_only(start: Start) -> None:
-    house = start.house
+def test_ray_answers_on_this_machine_and_to_the_houses_token_only(july_start: Start) -> None:
+    house = july_start.house
     _, raylet = ray_of(house)
     gcs = told(raylet, "gcs-address")
     assert gcs.startswith("127.0.0.1:")
@@ -114,16 +77,34 @@ def test_ray_answers_on_this_machine_and_to_the_houses_token_only(start: Start) 
         assert [asked(address, method, wrong) for wrong in (None, "0" * 64)] == [None, None]
 
 
-def test_a_state_folder_that_was_lived_in_shows_nothing_to_others(start: Start) -> None:
-    house = start.house
+def test_a_state_folder_that_was_lived_in_shows_nothing_to_others(july_start: Start) -> None:
+    house = july_start.house
     visitor = Visitor.at(house.url)
     visitor.upload(visitor.person("ida"), {"a.md": "I like tea.\n"})
     visitor.ask("ida", "What do you like?")
     assert [path for path in (house.state, *house.state.rglob("*")) if shown(path)] == []
 
 
-def test_a_house_whose_ray_was_killed_is_brought_back_with_what_it_was_told(start: Start) -> None:
-    house = start.house
+def test_nothing_ends_with_rays_driver(july_start: Start) -> None:
+    house = july_start.house
+
+    def driver() -> int | None:
+        with suppress(FileNotFoundError):
+            return json.loads((house.state / "house.driver").read_text())["driver"]["pid"]
+
+    def serving() -> list[int]:
+        return sorted([*ray_of(house), *house.descendants("ray::ServeController"), *house.descendants("ray::Stores")])
+
+    before, first = serving(), wait_for(driver, "there is a driver")
+    os.kill(first, signal.SIGKILL)
+    wait_for(lambda: driver() not in (None, first), "another has taken its place")
+    with (visitor := Visitor.at(house.url)).http:
+        visitor.upload(visitor.person("dirk"), {"a.md": "I like tea.\n"})
+    assert serving() == before
+
+
+def test_a_house_whose_ray_was_killed_is_brought_back_with_what_it_was_told(july_start: Start) -> None:
+    house = july_start.house
     visitor = Visitor.at(house.url)
     message = {"session_id": "before", "message_id": "m1"}
     visitor.person("otto")
@@ -132,7 +113,7 @@ def test_a_house_whose_ray_was_killed_is_brought_back_with_what_it_was_told(star
     for pid in ray_of(house):
         os.kill(pid, signal.SIGKILL)
     wait_for(lambda: "Ray has died" in (house.state / "parley.log").read_text(), "the house notices")
-    again = started_house(house.state, **SLEEPY, **NAMELESS)
+    again = started_house(house.state, house.now, **SLEEPY, **NAMELESS)
     assert again == house, "it has come back by itself, at the same door"
     assert [house.server(name) for name in ("postgres", "graph")] == servers
     visitor = Visitor.at(again.url)

@@ -1,14 +1,11 @@
 """A process that runs one room on a real journal and kills itself, as `kill -9` would, once an event is written.
 
-    python -m tests.integration.room_process CONNINFO ROOM KEY
-
-`KEY` is that of the event after which it dies; `asking:<person>` dies while that person is asked to vote.
+`key` is that of the event after which it dies; `asking:<person>` dies while that person is asked to vote.
 """
 
 import asyncio
 import os
 import signal
-import sys
 from collections.abc import Sequence
 from dataclasses import dataclass
 
@@ -91,5 +88,5 @@ async def main(conninfo: str, room: str, key: str) -> None:
         await room_of(room, seated, journal, postgres, f"process {os.getpid()}").run()
 
 
-if __name__ == "__main__":
-    asyncio.run(main(*sys.argv[1:]))
+def run(conninfo: str, room: str, key: str) -> None:
+    asyncio.run(main(conninfo, room, key))

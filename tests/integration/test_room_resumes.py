@@ -1,10 +1,9 @@
 """`kill -9` of a room's process, wherever it stands: it resumes, and no ballot is lost or counted twice."""
 
 import asyncio
+import multiprocessing
 import signal
-import sys
 from collections import Counter
-from pathlib import Path
 
 import pytest
 
@@ -14,9 +13,8 @@ from memory.postgres import Postgres
 from parley.ballots import Verdict
 from parley.records import EpisodeKind
 from tests.fakes.room_people import Person
-from tests.integration.room_process import PEOPLE, people, room_of
+from tests.integration.room_process import PEOPLE, people, room_of, run
 
-REPOSITORY = Path(__file__).resolve().parents[2]
 DEATHS = [
     "charter",
     "candidates:ben",
@@ -33,16 +31,17 @@ DEATHS = [
 ]
 
 
-async def run_until_killed(conninfo: str, room: str, key: str) -> int:
+async def run_until_killed(conninfo: str, room: str, key: str) -> int | None:
     """The exit code of a process of its own; -9: it was killed."""
-    process = await asyncio.create_subprocess_exec(
-        *(sys.executable, "-m", "tests.integration.room_process", conninfo, room, key), cwd=REPOSITORY
-    )
+    forks = multiprocessing.get_context("forkserver")
+    forks.set_forkserver_preload([run.__module__])
+    process = forks.Process(target=run, args=(conninfo, room, key))
+    process.start()
     try:
-        return await asyncio.wait_for(process.wait(), 60)
+        await asyncio.to_thread(process.join, 60)
+        return process.exitcode
     finally:
-        if process.returncode is None:
-            process.kill()
+        process.kill()
 
 
 async def run_here(room: str, journal: PostgresJournal, postgres: Postgres) -> tuple[Verdict, list[Person]]:
