@@ -1,7 +1,7 @@
 """What the readers of files and of remote sources work with: built here, in the processes that read."""
 
 from collections.abc import Mapping
-from functools import lru_cache
+from functools import cache, lru_cache
 
 from ingestion.events.chunking import cached_encoding
 from ingestion.events.mentions import Extract
@@ -13,6 +13,8 @@ from parley.ports import ChatModel
 from parley.settings import Settings
 from serving.composition import Adapters
 
+_wordpieces = cache(Wordpieces)
+
 
 def ingestion_stores(adapters: Adapters, model: ChatModel | None = None) -> IngestionStores:
     """What the readers of files work with. They embed nothing: a tokenizer only."""
@@ -23,7 +25,7 @@ def ingestion_stores(adapters: Adapters, model: ChatModel | None = None) -> Inge
         registry=adapters.registry,
         journal=adapters.journal,
         clock=adapters.clock,
-        wordpieces=Wordpieces().offsets,
+        wordpieces=_wordpieces().offsets,
         limit_bytes=limit,
         model=model and CachedModel(model, adapters.ledger, adapters.settings.model.name),
         at_once=adapters.settings.model.at_once,

@@ -77,7 +77,7 @@ def _started(arguments: list[str]) -> "subprocess.Popen[bytes]":
     """A Python of its own: no environment, no path of ours, not a byte on our error stream."""
     try:
         return subprocess.Popen(
-            [sys.executable, "-I", "-B", "-X", "utf8", "-c", _BOOT, *arguments],
+            [sys.executable, "-I", "-X", "utf8", "-c", _BOOT, *arguments],
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
             stderr=subprocess.DEVNULL,

@@ -1,5 +1,6 @@
-"""What runs inside the child: limits first, then one function on one file, its answer as JSON."""
+"""What runs inside the child: its parser, its limits, and only then the file. The answer is JSON."""
 
+import gc
 import importlib
 import json
 import resource
@@ -9,11 +10,13 @@ from typing import Any
 
 def main(arguments: list[str]) -> None:
     """Arguments: seconds of processor time, bytes of address space. One JSON line and the file on standard input."""
-    _limit(*(int(each) for each in arguments))
     head = json.loads(sys.stdin.buffer.readline())
-    data = sys.stdin.buffer.read()
     module, _, name = head["function"].partition(":")
     function = getattr(importlib.import_module(f"ingestion.sources.{module}"), name)
+    sys.dont_write_bytecode = True  # not sooner: what only children import would be compiled for every file
+    _limit(*(int(each) for each in arguments))
+    data = sys.stdin.buffer.read()
+    gc.set_threshold(20_000)  # a parser keeps most of what it makes
     sys.stdout.buffer.write(b"ready\n")
     sys.stdout.buffer.flush()
     sys.stdout.buffer.write(json.dumps(_told(function, data, head["options"]), ensure_ascii=False).encode())

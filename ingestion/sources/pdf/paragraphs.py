@@ -34,8 +34,8 @@ def words_of(blocks: Iterable[Block]) -> set[str]:
         lines = [line.text for line in block.lines] if isinstance(block, Lines) else block.rows
         for text in lines:
             cut = _parted_word(text)
-            found.update(_WORD.findall((text[: cut.start()] if cut else text).lower()))
-    return found
+            found.update((text[: cut.start()] if cut else text).split())
+    return set(_WORD.findall(" ".join(found).lower()))
 
 
 def text_of(blocks: Sequence[Block], words: Container[str]) -> str:

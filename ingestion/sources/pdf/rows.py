@@ -51,6 +51,8 @@ Row = tuple[Piece, ...]
 
 def plain(text: str) -> str:
     """Letters as they are written today: no ligatures, no controls, nothing that utf-8 or Postgres refuses."""
+    if text.isascii() and text.isprintable():
+        return text
     text = text.translate(_LETTERS)
     return text.encode("utf-16", "surrogatepass").decode("utf-16", "replace")
 
