@@ -47,10 +47,11 @@ def knocked(port: int) -> list[httpx.Response]:
 
     def knock() -> bool:
         with suppress(httpx.TransportError):  # no door yet
-            heard.append(httpx.put(f"http://127.0.0.1:{port}/people/early", json={"name": "Early"}, timeout=90))
+            heard.append(door.put("/people/early", json={"name": "Early"}))
         return bool(heard) and heard[-1].status_code != 503
 
-    wait_for(knock, "somebody opens", 300)
+    with httpx.Client(base_url=f"http://127.0.0.1:{port}", timeout=90, trust_env=False) as door:
+        wait_for(knock, "somebody opens", 300)
     return heard
 
 
