@@ -26,8 +26,9 @@ _LACKS = re.compile(
 )
 _FREE_OF = re.compile(r"(?<!not )(?<!-)\bfree (?:from|of)\b(?! charge| the)")
 _NO_WAY = re.compile(
-    r"(?:\b(?:no|not|cannot|nothing|without)|n't) (?:(?:suitable|for|be|made|guaranteed?|that|it|is|\w+ly) )*"
+    r"(?:\b(?:no|not|cannot|nothing|without|nicht(?: +,)?)|n't) +(?:(?:suitable|for|be|made|guaranteed?|that|it|is|\w+ly) )*"
     r"(?:veg(?:an|etarian|gie(?= ))s?|([a-z]+)-free)\b"
+    r"|\b(?:vegan|vegetarian|veggie|[a-z]+-free) (?:\w+ ){0,2}not (?:available|possible)"
 )
 _INFLECTED = re.compile(r"(?:egan|egetarisch|frei)e[mnrs]? \w")  # German, before its noun
 _TRANSLATED = re.compile(r"(vegan|vegetarian|-free) ,(?: +,)?")  # `in_english` sets each word between commas
@@ -63,11 +64,19 @@ class _Segment(NamedTuple):
     def words(self) -> set[str]:
         return {word for term in self.terms for word in (*term.parts, "-".join(term.parts))}
 
+    @property
+    def is_remark(self) -> bool:
+        """It names nothing of its own, or a main dish to be had instead: "veggie burgers available"."""
+        said = {word for term in self.terms for word in term.name.split()}
+        instead = vocabulary("meat shapes") if said & _ON_REQUEST else ()
+        return not said.difference(_SUITS, _ON_REQUEST, instead, ("base", "dough") if "gluten" in self.freed else ())
+
 
 @lru_cache(maxsize=20_000)
 def phrase(text: str) -> Phrase:
     kinds = Kinds.shipped()
     plain = folded(in_english(text, kinds.names))
+    plain = re.sub(r", without (\w+) ,", r", \1-free ,", plain) if "frei" in text else plain
     plain = _TRANSLATED.sub(r"\1", plain) if _INFLECTED.search(text) else plain
     plain = _FREE_OF.sub("without", re.sub(r"\bgf\b", "gluten-free", plain))
     plain = _LACKS.sub(r"\1\2\3~free", _NO_WAY.sub(r" with \1 ", plain))
@@ -81,11 +90,12 @@ def phrase(text: str) -> Phrase:
 
 def _marks(segments: Sequence[_Segment]) -> list[set[str]]:
     """Its own words, and those of a remark after it ("pizza, vegan on request") or of a heading ("vegan BBQ: ...")."""
-    marks = [each.words for each in segments]
+    marks, first = [each.words for each in segments], 0
     for at, each in enumerate(segments):
-        remark = each.words <= _SUITS or bool(each.words & _ON_REQUEST)
-        heads = each.ended_by == ":" or (at == 0 and (remark or each.ended_by == "("))
-        for reached in marks[0 if remark else at : None if heads else at + 1]:
+        if each.terms:  # "cake and soup without nuts" says nothing of the cake
+            first = at if each.ended_by in LACKING else 0
+        heads = each.ended_by == ":" or (at == 0 and (each.is_remark or each.ended_by == "("))
+        for reached in marks[first if each.is_remark else at : None if heads else at + 1]:
             reached.update(each.words & _SUITS, (f"{thing}-free" for thing in each.freed))
     return marks
 

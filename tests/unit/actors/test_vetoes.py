@@ -1,4 +1,4 @@
-"""Allergies and diets against labels that are worded to mislead. vetoes.txt was written without sight of the rules."""
+"""Allergies and diets against labels that are worded to mislead."""
 
 from pathlib import Path
 
