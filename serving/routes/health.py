@@ -14,6 +14,7 @@ from serving.routes.people import TheReplica
 
 router = APIRouter(tags=["health"])
 
+_VERSION = version("parley")
 _BEHIND_S = 30.0  # a twin that is being woken on a busy machine takes some of it
 _ANSWERED_S = 3.0
 _NO_FILE = "0" * 64
@@ -53,7 +54,7 @@ async def health(replica: TheReplica) -> Health:
         lag=Lag(rows=lag.rows, oldest_s=lag.oldest_s),
         stores=answers,
         model=model,
-        version=version("parley"),
+        version=_VERSION,
         last_success={task: (succeeded or {}).get(task) for task in ROUTINES},
     )
 
