@@ -29,7 +29,7 @@ from ingestion.tagging.word_features import CONTINUED, SLOTS, Word, each_word, f
 from memory.encoders.embedding import FOLDER as BASE
 from memory.encoders.embedding import StoredTensor, in_bytes
 from memory.encoders.embedding import read_manifest as read_base
-from memory.encoders.sessions import open_session
+from memory.encoders.sessions import open_session, rounds
 from memory.encoders.tokenizer import Wordpieces
 from parley.errors import NerError, translate
 
@@ -40,7 +40,6 @@ JOINED = frozenset(("handle", "hashtag", "mixed", "letters and digits"))
 LONGEST = 100  # letters of a word that are looked up
 CACHED = 50_000  # words whose pieces are remembered
 UNKNOWN, FIRST, LAST = 100, 101, 102  # [UNK], [CLS], [SEP] of the vocabulary
-LEVEL = 512  # wordpieces in one run of the network
 DECODED = 512  # windows whose best paths are looked for together
 REBUILD = "restore the folder from the repository, or train it again: python -m tools.train_entities"
 
@@ -244,7 +243,7 @@ class Tagger:
         """What the network says of each word, (windows, words, labels), and how many words each window has."""
         counts = [len(window.words) for window in windows]
         found = np.zeros((len(windows), max(counts), len(self.manifest.labels)), np.float32)
-        for places in _levels(windows):
+        for places in rounds([len(window.ids) for window in windows]):
             emissions = self._emissions([windows[place] for place in places])
             for row, place in enumerate(places):
                 found[place, : counts[place]] = emissions[row, windows[place].firsts]
@@ -276,18 +275,6 @@ class Tagger:
                 score = float(scores[at:end].mean())
                 yield Tag(names[at][2:], window.words[at].start, window.words[end - 1].end, score)
             at = end
-
-
-def _levels(windows: Sequence[Window]) -> Iterator[Sequence[int]]:
-    """Places of windows of like length, about LEVEL pieces at a time, so that little is computed for padding."""
-    together: list[int] = []
-    for place in sorted(range(len(windows)), key=lambda place: len(windows[place].ids)):
-        if together and (len(together) + 1) * len(windows[place].ids) > LEVEL:
-            yield together
-            together = []
-        together.append(place)
-    if together:
-        yield together
 
 
 def read_manifest(folder: Path) -> TaggerManifest:

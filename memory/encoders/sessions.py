@@ -10,12 +10,16 @@ ROUND = 512
 """Wordpieces, padding included, that are computed at once: what they touch stays in the processor's cache. Measured on
 two cores of an EPYC without AVX-512, wordpieces a second: 2,800 in rounds of 512, 1,200 in rounds of 8,000."""
 
+PADDING = 12
+"""Wordpieces of padding in a round from which another round is cheaper: a third less for 14 sentences."""
+
 
 def rounds(lengths: Sequence[int]) -> Iterator[list[int]]:
     """Places of texts that are computed together: of like length, so that little is computed for padding."""
     places: list[int] = []
     for place in sorted(range(len(lengths)), key=lambda place: lengths[place]):
-        if places and lengths[place] * (len(places) + 1) > ROUND:
+        padding = sum(lengths[place] - lengths[each] for each in places)
+        if places and (lengths[place] * (len(places) + 1) > ROUND or padding > PADDING):
             yield places
             places = []
         places.append(place)
