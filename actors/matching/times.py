@@ -12,9 +12,17 @@ from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
 from actors.matching.words import vocabulary
-from parley.language.locale import locales, one_of
+from parley.language.locale import in_any
 from parley.language.temporal.dates import Days, read_days
-from parley.language.temporal.hours import DAY_MINUTES, compounds_apart, hours_in, without_hours
+from parley.language.temporal.hours import (
+    DAY_MINUTES,
+    NOON,
+    clock_times,
+    clocks_in_digits,
+    compounds_apart,
+    hours_in,
+    without_hours,
+)
 from parley.language.temporal.weekdays import weekdays_in, without_weekdays
 from parley.language.words import folded, words
 
@@ -108,7 +116,7 @@ def only_time(text: str, said: date) -> bool:
 
 def excepted(when: str, said: date) -> tuple[TimePattern, ...]:
     """Of "any evening except Monday": Monday evenings."""
-    parts = re.split(r"\b(?:except|but|apart from|ausser)\b", _plain(when), maxsplit=1)
+    parts = re.split(_EXCEPT, _plain(when), maxsplit=1)
     hours = next((each.minutes for each in patterns(parts[0], said)), None)
     return tuple(each._replace(minutes=each.minutes or hours) for part in parts[1:] for each in patterns(part, said))
 
@@ -127,28 +135,19 @@ def absence(when: str, sentence: str, said: date) -> tuple[TimePattern, ...]:
         return days
     if not standing or standing[0]._replace(minutes=None) != days[0]:
         return days
-    hours = hours_told(plain) if _FROM_TO.search(plain) or not _OUTRIGHT.search(plain) else None
+    from_to = any(each.kind == "span" and each.marked for each in clock_times(plain))
+    hours = hours_told(plain) if from_to or not _OUTRIGHT.search(plain) else None
     return (days[0]._replace(minutes=hours),)
 
 
 def hours_told(sentence: str) -> tuple[int, int] | None:
     """From the first to the last hour that it names, as people mean them: "nine to five", "at 7" in the evening."""
-    plain = _SPELLED.sub(lambda hit: str(_HOURS[hit[0]]), read_days(_plain(sentence), date(2000, 1, 1))[1])
-    exact = _EXACT.search(plain) is not None
-    if not exact and (span := _SPAN.search(plain)):
-        start, end = (int(hour) * 60 + int(minute or 0) for hour, minute in (span.group(1, 2), span.group(3, 4)))
-        start += _NOON * (start < _EARLY or (start < _NOON and _LATE.search(plain) is not None))
-        end += _NOON * (end <= start)
-        return (start, end if start < end < DAY_MINUTES else DAY_MINUTES) if start < DAY_MINUTES else None
-    if not (named := hours_in(plain)):
-        return None
-    start, end = named[0][0], max(end for _, end in named)
-    if not start:
-        return start, end + _NOON * (not exact and end < _NOON)
-    later = _NOON * (not exact and start < _NOON and (start < _EARLY or _LATE.search(plain) is not None))
-    if end - start == 60 and not _FROM_TO.search(plain):
-        return start + later, min(DAY_MINUTES, start + later + _APPOINTMENT)
-    return (start + later if end == DAY_MINUTES else start), end
+    plain = clocks_in_digits(read_days(_plain(sentence), date(2000, 1, 1))[1])
+    if told := next(iter(clock_times(plain)), None):
+        start, end = told.minutes(_APPOINTMENT)
+        return start, end + NOON * (told.kind == "before" and told.vague and end < NOON)  # "I work until 9"
+    parts = hours_in(plain)
+    return (parts[0][0], max(end for _, end in parts)) if parts else None
 
 
 def is_incidental(when: str, sentence: str, said: date) -> bool:
@@ -171,20 +170,13 @@ def is_of_a_habit(when: str, sentence: str) -> bool:
     return bool(found) and not vocabulary("habits").isdisjoint(words(before)[-1:]) and not weekdays_in(found)
 
 
-_FROM_TO = re.compile(r"\d ?(?:-|to|bis|till|until) ?[\d:.]+ ?(?:[ap]m|uhr)\b|\d\d:\d\d ?(?:-|to|bis) ?\d\d:\d\d")
-_SPAN = re.compile(
-    r"\b(\d\d?)(?:[:.](\d\d))? ?(?:-|to|bis|till|until) ?(\d\d?)(?:[:.](\d\d))?\b(?! ?(?:year|people|hour))"
-)
-_EXACT = re.compile(r"\d ?[ap]\.?m\b|\b0\d[:.]|\b(?:1[3-9]|2[0-3])(?:[:.]\d\d| uhr)|morning|morgens")
-_LATE = re.compile("evening|night|abend")
-_HOURS = {folded(name): hour for each in locales() for name, hour in each.numerals.items() if 1 < hour <= 12}
-_SPELLED = re.compile(rf"\b{one_of(_HOURS)}\b")
-_NOON, _EARLY, _APPOINTMENT = 12 * 60, 8 * 60, 4 * 60  # minutes; no day begins before the second unless it says so
+_APPOINTMENT = 4 * 60  # minutes
 _MOVED = re.compile(r"\b(?:mov|chang|switch|shift)\w+ from (.{3,25}?) to ([^,;]{3,40})")
 _OVER = re.compile(
     r"\b(?:instead of|statt|no longer|nicht mehr|(?<!the )last(?! \S+ (?:of|in)\b))"
     r" (?:on |am |der )?[a-z]+"
 )
+_EXCEPT = rf"\b(?:but|{in_any(lambda locale: locale.availability.get('except', ()))})\b"
 _OUTRIGHT = re.compile(r"n't\b|\b(?:no|not|never|cannot|out|away|gone|day|until next|nicht|nie|weg|tag)\b")
 _WEEKS = 26  # days
 _FRAME = vocabulary("around times")

@@ -1,17 +1,20 @@
 # ruff: noqa: E501, SIM905  forms and word lists are read as one line
 """Dates, times, money, percentages, quantities, ordinals and numbers, by their forms.
 
-English; of German the months, days, clock times and units. Earlier kinds win: "3 pm" is a time, its 3 no number.
+Dates, clock times and digits are those of `parley.language`; the rest follows what OntoNotes marks in English.
+Earlier kinds win: "3 pm" is a time, its 3 no number.
 """
 
 import re
 from collections.abc import Iterator
 
 from ingestion.entities.kinds import EntityType, Mention
-from parley.language.locale import MONTHS, locales
+from parley.language.amounts import DIGITS
+from parley.language.locale import MONTH, MONTHS, locales
 from parley.language.numerals import numerals
+from parley.language.temporal.date_forms import one_date
+from parley.language.temporal.hours import CLOCK
 
-_N = r"(?:\d{1,3}(?:[,.]\d{3}){1,5}(?!\d)|\d{1,15})(?:[.,]\d{1,6})?"
 _SMALL = "|".join(numerals("en", range(2, 100)))
 _TENS = "|".join(numerals("en", range(20, 100)))
 _GERMAN = "|".join(numerals("de", range(2, 7)))
@@ -19,7 +22,7 @@ _LARGE = "hundred|thousand|million|billion|trillion|dozen"
 _WORDS = (
     rf"(?:(?:(?:a|one|half a|several) )?(?:{_LARGE})s?|(?:{_SMALL}))(?:[ -](?:and )?(?:one|{_SMALL}|{_LARGE})){{0,6}}\b"
 )
-_NUMBER = rf"(?:{_N}|{_WORDS})"
+_NUMBER = rf"(?:{DIGITS}|{_WORDS})"
 _SCALE = r"(?: ?(?:k|m|mn|bn|million|billion|trillion|thousand|hundred|Millionen|Milliarden|Tausend)\b)?"
 _MONTHS = "|".join(sorted({name.capitalize() for name in MONTHS}, key=len, reverse=True))
 _MONTH = rf"(?:{_MONTHS})\b\.?"
@@ -28,7 +31,6 @@ _DAYS = "|".join(
 )
 _DAY = rf"(?:{_DAYS})s?\b"
 _SPAN = r"(?:day|week|weekend|fortnight|month|quarter|semester|year|decade|century|spring|summer|autumn|fall|winter)"
-_ON = r"\d{1,2}(?:st|nd|rd|th|\.)?"
 _YEAR = r"(?:1[6-9]|20)\d\d"
 _WHICH = "last|next|this|every|each|past|previous|coming"
 _UNITS = (
@@ -39,15 +41,12 @@ _UNITS = (
 _CURRENCY = r"(?:[€£$]|(?:(?:US |Canadian )?dollars?|euros?|cents?|bucks?|quid|francs|yen|rupees|EUR|USD|GBP|CHF)\b)"
 
 _TIME = (
-    r"[0-2]?\d[:.][0-5]\d(?::[0-5]\d)? ?(?:a\.?m\b\.?|p\.?m\b\.?|Uhr\b|o'clock\b)|[0-2]?\d:[0-5]\d(?::[0-5]\d)?\b"
-    r"|[0-2]?\d ?(?:a\.m\.|p\.m\.|[ap]m\b|Uhr\b|o'clock\b)|(?:noon|midnight|tonight)\b"
+    rf"{CLOCK}(?!\d)|(?:noon|midnight|tonight)\b"
     rf"|(?:this|yesterday|tomorrow|last|{_DAYS}) (?:morning|afternoon|evening|night)\b"
     rf"|(?:{_NUMBER}|an?|half an) ?(?:hours?|hrs?|minutes?|mins?|seconds?|secs?|Stunden?|Minuten?|Sekunden?)\b(?!-)"
 )
-_DATE = (
-    rf"{_YEAR}-\d\d-\d\d\b|\d{{1,2}}[./-]\d{{1,2}}[./-](?:\d{{4}}|\d\d)\b|(?:{_DAY},? )?{_MONTH} {_ON}(?:(?:,| ) ?{_YEAR})?\b"
-    rf"|(?:{_DAY},? )?(?:the )?{_ON} (?:of )?{_MONTH}(?:,? {_YEAR}\b)?|{_MONTH},? (?:of )?{_YEAR}\b"
-)
+_DATE = rf"(?:{_DAY},? )?(?:the (?=\d\d?\D))?{one_date(strict=True).replace(MONTH, f'(?:{_MONTHS})')}(?!\w)(?<!\.)|{_MONTH},? (?:of )?{_YEAR}\b"
+"""Months need their capital here: "3 may be enough"."""
 _DAYS_AND_SPANS = (
     rf"(?:(?:{_WHICH}) )?{_DAY}|(?:yesterday|today|tomorrow)\b|(?:{_WHICH}) (?:{_SPAN}|{_MONTH})\b"
     rf"|(?:the )?(?:early |late |mid-)?(?:1[6-9]|20)\d0s\b|(?:{_NUMBER}|an?|one) {_SPAN}s?\b(?: (?:ago|old|later)\b)?"
@@ -64,7 +63,7 @@ _FORMS: tuple[tuple[EntityType, str, int], ...] = (
     ("PERCENT", rf"{_NUMBER} ?(?:%|percent\b|per cent\b|Prozent\b)", re.IGNORECASE),
     (
         "MONEY",
-        rf"(?:US|A|C)?[$€£¥] ?{_N}{_SCALE}|{_NUMBER}{_SCALE} ?{_CURRENCY}|(?:EUR|USD|GBP|CHF) ?{_N}{_SCALE}",
+        rf"(?:US|A|C)?[$€£¥] ?{DIGITS}{_SCALE}|{_NUMBER}{_SCALE} ?{_CURRENCY}|(?:EUR|USD|GBP|CHF) ?{DIGITS}{_SCALE}",
         re.IGNORECASE,
     ),
     ("QUANTITY", rf"{_NUMBER}[ -]?{_UNITS}", re.IGNORECASE),
@@ -74,7 +73,7 @@ _FORMS: tuple[tuple[EntityType, str, int], ...] = (
         r"(?:first|second|third|fourth|fifth|sixth|seventh|eighth|ninth|tenth|eleventh|twelfth|thirteenth|twentieth|hundredth|thousandth)\b",
         re.IGNORECASE,
     ),
-    ("CARDINAL", rf"{_N}{_SCALE}(?!\w|[.,:/-]?\d)|{_WORDS}", re.IGNORECASE),
+    ("CARDINAL", rf"{DIGITS}{_SCALE}(?!\w|[.,:/-]?\d)|{_WORDS}", re.IGNORECASE),
 )
 _KINDS: list[tuple[EntityType, re.Pattern[str]]] = [(kind, re.compile(form, flags)) for kind, form, flags in _FORMS]
 _YEARS = re.compile(_SINCE, re.IGNORECASE)

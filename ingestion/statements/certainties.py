@@ -10,19 +10,21 @@ from dataclasses import replace
 from itertools import pairwise
 
 from ingestion.statements.denials import is_over, others_clauses
-from ingestion.statements.german import times as german_times
+from ingestion.statements.german.budgets import budget_of
 from ingestion.statements.german.things import DIETS as GERMAN_DIETS
-from ingestion.statements.grammar.availability import time_phrases
+from ingestion.statements.german.things import words_of
+from ingestion.statements.grammar.availability import timings, wording
 from ingestion.statements.grammar.coreference import as_owner
 from ingestion.statements.grammar.english import Clause
-from ingestion.statements.grammar.lexicon import CEILING, DIETS, MONEY, likes
-from ingestion.statements.grammar.noted import Noted, available, budget, said_in
+from ingestion.statements.grammar.lexicon import CEILING, DIETS, likes
+from ingestion.statements.grammar.noted import Noted, budget, said_in
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import Speaker
-from ingestion.statements.grammar.timings import timings
 from ingestion.statements.merge import as_noted
-from parley.language.locale import currency
+from parley.language.amounts import CURRENCY, PRICE
+from parley.language.locale import in_any, locales
 from parley.language.numerals import in_digits
+from parley.language.temporal.phrases import time_spans
 from parley.language.workload import spare_hours
 from parley.preferences import PreferenceKind
 
@@ -72,14 +74,9 @@ _NO_DRINK = re.compile(r"i (?:do not|never|no longer) drink(?: or smoke)?(?: at 
 _WAS = re.compile(r"\b(?:budget|limit|cap) was\b")
 _NOT = re.compile(r"\b(?:not|never|no longer|nicht|kein\w*)\b")
 _OWN = re.compile(r"\b(?:i|we|me|us|my|our|ich|wir|mir|mich|uns|mein\w*|unser\w*)\b")
-_HAVE_TIME = re.compile(
-    rf"\b{_I} (?:am|are|bin|sind) (?:(?:not|only|also|always|usually|nicht|nur|immer|\w+ly) )*(?:free|available|busy|away|unavailable|on holiday|on vacation|out of town|im urlaub|weg|frei|verreist)\b|"
-    rf"\b(?:am|bin|sind) {_I}\b.* (?:im urlaub|weg|frei|verreist)\b|\b{_I} (?:can|could) (?:not )?(?:do|make|come|meet)\b|"
-    rf"\b(?:works?|suits?|not work|not suit|passt|geht)\b(?: \w+)? (?:for )?(?:me|us|mir|uns|bei mir)\b|\b(?:habe?|kann) (?:\w+ ){{0,4}}?(?:zeit|nicht)$"
-)
 _CUE = re.compile(
-    rf"allerg|vertrag|anaphyla|intoleran|unverträglich|[€£$]|\d ?h\b|(?<![a-z])(?:{_NAMES}|eat|drink|esse|trinke|can|could|kann|k?(?:{currency('en')}|{currency('de')})\b|"
-    r"free|(?:un)?available|busy|away|holiday|vacation|out of town|urlaub|weg|frei|verreist|work|suit|passt|geht|hab|hour|hrs|stunde|std)"
+    rf"allerg|vertrag|anaphyla|intoleran|unverträglich|[€£$]|\d ?h\b|(?<![a-z])(?:{_NAMES}|eat|drink|esse|trinke|k?{CURRENCY}\b|"
+    rf"{in_any(lambda each: each.availability.get('cues', ()))}|hour|hrs|stunde|std)"
 )
 """Each pattern above needs one of these words; most sentences have none, and are not taken apart."""
 
@@ -103,11 +100,11 @@ def read_certain(sentence: Passage, person: Speaker, *, pronouns: bool) -> list[
 
 
 def _of_clause(clause: Passage, sentence: Passage, person: Speaker, pronouns: bool) -> list[Noted]:
-    words, _ = as_owner(clause.words, person, pronouns)
+    words, _ = as_owner(clause.words if clause.language in ("", "en") else words_of(clause), person, pronouns)
     while words and not any(map(str.isalnum, words[-1].raw)):
         words.pop()
     said = Clause(tuple(words), "")
-    return [*_harmful(said, sentence), *_limit(said, clause), *_times(said, clause), *_workload(said)]
+    return [*_harmful(said, sentence), *_limit(said, clause), *_times(said), *_workload(said)]
 
 
 def _implied(sentence: Passage) -> Iterator[Noted]:
@@ -128,7 +125,7 @@ def _harmful(said: Clause, sentence: Passage) -> Iterator[Noted]:
         if found is None:
             continue
         words = said.between(found.start("what"), found.end("what"))
-        if not words or time_phrases(words[:1]):  # "I can't do Fridays"
+        if not words or time_spans(words[0].raw):  # "I can't do Fridays"
             continue
         named = re.split(r" because | due to | wegen ", sentence.flat[words[0].start : words[-1].end])[0]
         named = named[: len(found["what"])] if len(words) == 1 else named  # "Nuss" of "Nussallergie"
@@ -140,9 +137,9 @@ def _harmful(said: Clause, sentence: Passage) -> Iterator[Noted]:
 def _limit(said: Clause, clause: Passage) -> Iterator[Noted]:
     """The most they pay: an amount beside "at most", "can't spend", "budget"."""
     norm = in_digits(said.norm)
-    money = german_times.budget_of(norm) if clause.language != "en" else ""
+    money = budget_of(norm) if clause.language != "en" else ""
     for part in norm.split(" , so "):  # a debt may be the reason for a limit, and is none
-        if not money and (amount := MONEY.search(part)) is not None:
+        if not money and (amount := PRICE.search(part)) is not None:
             around = part[: amount.start()] + part[amount.end() :]
             own = _OWN.search(norm) or CEILING.match(around)
             money = amount.group() if own and CEILING.search(around) and not _WAS.search(around) else ""
@@ -156,14 +153,10 @@ def _workload(said: Clause) -> Iterator[Noted]:
         yield Noted(PreferenceKind.FACT, 0, 0.5, f"can spare {hours:g} hours", "workload")
 
 
-def _times(said: Clause, clause: Passage) -> Iterator[Noted]:
+def _times(said: Clause) -> Iterator[Noted]:
     """When they have time and when not; what follows a comma is a reason, or has its own sign."""
     commas = [-1, *(at for at, word in enumerate(said.words) if word.norm == ","), len(said.words)]
     for before, after in pairwise(commas):
         part = Clause(said.words[before + 1 : after], "")
-        if _HAVE_TIME.search(part.norm) is None:
-            continue
-        if clause.language == "de":
-            yield from german_times.timings(part.words, part.norm)
-        else:
-            yield from (available(*timing) for timing in timings(part))
+        for code in (each.code for each in locales() if wording("plainly", each.code).search(part.norm)):
+            yield from timings(part, code)

@@ -12,12 +12,11 @@ from datetime import date
 from ingestion.statements.denials import is_over
 from ingestion.statements.german.things import DIETS as GERMAN_DIETS
 from ingestion.statements.german.things import read_listed
-from ingestion.statements.grammar.availability import is_lasting, leaning, names_a_day, times_of, whole_time
+from ingestion.statements.grammar.availability import leaning, listed_times
 from ingestion.statements.grammar.lexicon import (
     CEILING,
     DIET,
     DIETS,
-    MONEY,
     Attitude,
     dislikes,
     interests,
@@ -28,17 +27,19 @@ from ingestion.statements.grammar.lexicon import (
     unskilled,
 )
 from ingestion.statements.grammar.non_assertions import PERSONAL
-from ingestion.statements.grammar.noted import Noted, available, budget, objects, said_in
+from ingestion.statements.grammar.noted import Noted, budget, objects, said_in
 from ingestion.statements.grammar.objects import phrase, slot_of
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import KIN
 from ingestion.statements.privacy import is_sensitive
 from ingestion.statements.spans import HARD, SOFTER, TaggedSpan
 from ingestion.statements.tagger import Asked
+from parley.language.amounts import PRICE
 from parley.language.detect import language_of
 from parley.language.locale import in_any
 from parley.language.numerals import in_digits
 from parley.language.temporal.dates import read_days
+from parley.language.temporal.phrases import as_a_time, is_lasting, names_a_day, time_spans
 from parley.preferences import PreferenceKind
 
 LEAST: dict[str, float] = {
@@ -100,7 +101,7 @@ def together(flat: str, asked: Asked, certain: Sequence[Noted], wishes: Sequence
     new = [wish for wish in new if wish.kind in ("relation", "fact") or not _is_past(asked.sentence, wish)]
     new = [wish for wish in new if not any(_same_thing(each, flat[wish.start : wish.end]) for each in certain)]
     over = next((flat[wish.start : wish.end] for wish in wishes if wish.kind == "over"), None)
-    added = (one for wish in new for one in _of_span(asked.sentence, wish, over))
+    added = (one for wish in _with_whole_times(asked.sentence, new) for one in _of_span(asked.sentence, wish, over))
     said = {(each.kind, each.slot) for each in certain}
     return [*certain, *said_in(asked.sentence, (each for each in added if (each.kind, each.slot) not in said))]
 
@@ -130,7 +131,7 @@ def _of_span(sentence: Passage, wish: TaggedSpan, over: str | None) -> list[Note
         return []
     if wish.kind in ("available", "unavailable"):
         return _of_time(sentence, wish)
-    if MONEY.search(in_digits(named.lower())):
+    if PRICE.search(in_digits(named.lower())):
         own = (
             (wish.score >= _SURE and PERSONAL.search(nearby))
             or CEILING.search(nearby.lower())
@@ -151,14 +152,23 @@ def _is_replaced(sentence: Passage, wish: TaggedSpan) -> bool:
     return bool(_NO_LONGER.search(before.text) and re.match(r",? (?:but|sondern)\b", after.text))
 
 
+def _with_whole_times(sentence: Passage, wishes: Sequence[TaggedSpan]) -> list[TaggedSpan]:
+    """A span is widened to the whole of each time that it touches; of several in one time the surest holds."""
+    kept: dict[tuple[int, int], TaggedSpan] = {}
+    for wish in sorted(wishes, key=lambda each: each.score):
+        start, end = wish.start - sentence.start, wish.end - sentence.start
+        for first, last in time_spans(sentence.text) if wish.kind in ("available", "unavailable") else ():
+            if first < end and start < last:
+                start, end = min(start, first), max(end, last)
+        kept[start, end] = replace(wish, start=sentence.start + start, end=sentence.start + end)
+    return [kept[place] for place in sorted(kept)]
+
+
 def _of_time(sentence: Passage, wish: TaggedSpan) -> list[Noted]:
-    """A time is taken whole. A month or an hour that is only mentioned says nothing; in doubt nothing is ruled out."""
-    start, end = (
-        (wish.start, wish.end) if sentence.language == "de" else whole_time(sentence.words, wish.start, wish.end)
-    )
-    noted = as_noted(wish.kind, sentence.flat[start:end], sentence.text)
+    """A month or an hour that is only mentioned says nothing; in doubt nothing is ruled out."""
+    noted = as_noted(wish.kind, sentence.flat[wish.start : wish.end], sentence.text)
     days = [each for each in noted if names_a_day(each.object)]
-    outright = wish.score >= HARD and (_BINDING.search(sentence.text) or leaning(sentence.norm))
+    outright = wish.score >= HARD and (_BINDING.search(sentence.text) or leaning(sentence.norm, "en"))
     if outright or (wish.score >= _BEYOND_DOUBT and not days):
         return [each for each in noted if not (days and re.fullmatch(r"[\d:.]+", each.object))]  # not of every day
     if not days and wish.score >= _SURE and wish.kind == "unavailable":
@@ -198,13 +208,13 @@ def as_noted(kind: str, named: str, sentence: str, over: str | None = None, lang
         tied = text[:1].isupper() and _TIED.search(sentence) is not None
         return [Noted(PreferenceKind.RELATION, 0, 0.6, text, f"relation:{slot_of(text)}")] if tied else []
     limits = kind in ("refuse", "require") or (kind == "fact" and not is_sensitive(sentence))  # "I earn 4000 euros"
-    if limits and (money := MONEY.search(in_digits(text.lower()))) is not None:
+    if limits and (money := PRICE.search(in_digits(text.lower()))) is not None:
         return [budget(money.group())]
     if kind == "fact":
         return [Noted(PreferenceKind.FACT, 0, 0.5, text, f"fact:{slot_of(text)}")] if len(text) > 2 else []
     attitude = _ATTITUDES[kind]
     if attitude.axis == "availability":
-        return _times(text, attitude, german)
+        return listed_times(as_a_time(named.strip()), attitude.polarity, attitude.strength)
     if (diet := _diet(text)) is not None and kind in ("require", "like"):
         return [diet]
     if kind == "refuse" and _ALLERGIC.search(sentence):
@@ -220,15 +230,6 @@ def as_noted(kind: str, named: str, sentence: str, over: str | None = None, lang
 VAGUE = re.compile(
     r"(?:anything|everything|something|nothing|stuff|things?|all|one|it|that|this|höchstens|maximal)(?: (?:with|of|else|like|that|is))?"
 )
-
-
-def _times(text: str, attitude: Attitude, german: bool) -> list[Noted]:
-    """In the sentence's language, else in the other: a scrap does not tell which it is. "sat" is a day here."""
-    named = Passage.whole(text)
-    english = [
-        available(time, attitude.polarity, attitude.strength) for time in times_of(Passage.whole(text.title()).clause)
-    ]
-    return (read_listed(named, attitude) or english) if german or not english else english
 
 
 def _diet(text: str) -> Noted | None:

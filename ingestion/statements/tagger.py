@@ -17,7 +17,6 @@ from typing import TYPE_CHECKING
 import numpy as np
 
 from ingestion.statements.denials import is_meant
-from ingestion.statements.grammar.availability import names_a_day
 from ingestion.statements.grammar.coreference import names_a_thing
 from ingestion.statements.grammar.non_assertions import names_a_topic
 from ingestion.statements.grammar.passage import Passage
@@ -31,6 +30,7 @@ from ingestion.tagging.word_features import Word
 from memory.encoders.foreign import is_foreign
 from parley.errors import NerError
 from parley.language.detect import language_of
+from parley.language.temporal.phrases import names_a_day
 
 if TYPE_CHECKING:
     from ingestion.tagging.sequence_tagger import Tagger

@@ -3,7 +3,8 @@
 from dataclasses import dataclass, field
 from typing import Literal, NamedTuple
 
-from negotiation.framing.wording import count_of, find, pattern, split, without
+from negotiation.framing.wording import find, pattern, split, without
+from parley.language.numerals import count_of
 
 Wanted = Literal["one", "some", "time", "task", "tasks", "cost", "whether"]
 """`tasks`: its items are tasks, each an issue. `whether`: yes or no."""

@@ -16,7 +16,7 @@ from negotiation.framing.reader.names import stems
 from negotiation.framing.reader.outline import Outline
 from negotiation.framing.reader.tagger import marks_in
 from negotiation.framing.time_windows import Days, read_window
-from negotiation.framing.times import TIME_BEGINS, Setting, Span, hours_of, is_time, minutes_of, span, spans_of
+from negotiation.framing.times import TIME_BEGINS, Setting, Span, hours_of, is_time, span, spans_of
 from negotiation.framing.wording import find, pattern, without
 from negotiation.options.candidates import MOST_CANDIDATES, local_midnight
 from parley.ballots import Candidate, Issue, IssueKind
@@ -24,6 +24,7 @@ from parley.errors import RequestError
 from parley.language.locale import WEEKDAYS, day_word, unit
 from parley.language.temporal import date_forms
 from parley.language.temporal.hours import Minutes
+from parley.language.temporal.shorthand import minutes_of
 from parley.language.words import folded, words
 from parley.records import Value
 

@@ -4,8 +4,8 @@ from collections.abc import Mapping
 from functools import cache
 from zoneinfo import available_timezones
 
-from negotiation.framing.times import minutes_of
 from negotiation.framing.wording import find, pattern, sentences, split
+from parley.language.temporal.shorthand import minutes_of
 
 _CALLED = {
     "uk": "london",

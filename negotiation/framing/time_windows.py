@@ -6,8 +6,8 @@ Everything is read as whole local days, [first, after). A time without a year is
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from negotiation.framing.shorthand import written_out
 from parley.language.temporal.dates import coming_weekday, read_days
+from parley.language.temporal.shorthand import written_out
 
 _DAY = timedelta(days=1)
 _OPEN = timedelta(days=28)

@@ -10,24 +10,32 @@ from datetime import date, datetime, timedelta
 from typing import NamedTuple
 
 from negotiation.framing.asks import Item
-from negotiation.framing.shorthand import in_digits, time_written_out, written_out
 from negotiation.framing.time_windows import read_window
 from negotiation.framing.wording import find, pattern, without
 from negotiation.options.candidates import local_midnight
-from parley.language.amounts import amounts
 from parley.language.locale import WEEKDAYS, around, unit
-from parley.language.temporal.date_forms import Days
+from parley.language.temporal.date_forms import NUMBER, ORDINAL, Days
 from parley.language.temporal.dates import read_days
-from parley.language.temporal.hours import DAY_MINUTES, Minutes, compounds_apart, hours_in, without_hours
+from parley.language.temporal.hours import (
+    ANY_CLOCK,
+    CLOCK,
+    DAY_MINUTES,
+    Minutes,
+    clock_times,
+    compounds_apart,
+    hour_word,
+    hours_in,
+    is_late,
+    without_hours,
+)
+from parley.language.temporal.shorthand import minutes_of, time_written_out, written_out
 from parley.language.words import folded
 
-_NTH = r"\d\d?(?:st|nd|rd|th|[.·])?"
+_NTH = rf"{NUMBER}·?"  # `find` sees the dots and colons of dates as "·"
+_CLOCK = CLOCK.replace("[:.]", "[:.·]")
 _TO = r" ?(?:-|\u2013|<to>) ?"
-_HOUR = r"(?<![\d.:€£$])(?:[01]?\d|2[0-4])"
-_CLOCK = rf"{_HOUR}(?:(?:[:.·]\d\d)? ?(?:[ap][.·]?m\b\.?|uhr\b|o'clock)|:\d\d)"
-_ANY_CLOCK = rf"{_HOUR}(?:[:.]\d\d)?(?: ?(?:[ap]\.?m\b\.?|uhr\b))?"
 TIME_BEGINS = (
-    rf"(?:<preposition> )?(?:<article> )?(?:<time> of )?(?:(?:this |next |nächsten |diesen )?"
+    rf"(?:<preposition> )?(?:<article> )?(?:<time> of )?(?:(?:{around('this')} |{around('next')} )?"
     rf"<weekday>(?! (?!<month>)(?-i:[A-Z][a-z]))"
     rf"|<short_weekday>\W+\d|\b{_NTH}(?:{_TO}{_NTH})? ?(?:of )?<month>|<month> \d|\d{{4}}-\d\d-|\b\d\d?[.·]\d\d?[.·]"
     rf"|{_CLOCK}|\btomorrow|\btonight)"
@@ -36,6 +44,7 @@ BARE_DAY = rf"(?:<weekday>\W+)?(?:<article> )?(?<![\w:.·])(?:{_NTH}{_TO})?{_NTH
 """A day, or days, that leave their month to a neighbour."""
 
 _A_WEEK = rf"\b(?:{around('next')}|{around('coming')}) {unit('week')}\b"
+_AT = rf"\b{hour_word('at')} [\d·]+ *(?:$|[,;?()]|<preposition>)"  # not "at 12 Mill Lane"
 _MEALS = ("breakfast", "lunch")  # alone they are things to choose
 _WAKING = (9 * 60, 22 * 60)
 _EVENING = (18 * 60, 22 * 60)
@@ -62,13 +71,13 @@ def is_time(text: str) -> bool:
     small = (
         r"<weekday>|<short_weekday>|<preposition>|<article>|<to>|<all>|<time>|<occasion>|<and>|\b(?:ab|each)\b|[\W\d_]"
     )
-    return bool(named) and not without(small, without_hours(without(r"(?<=\d)(?:st|nd|rd|th)\b", rest)))
+    return bool(named) and not without(small, without_hours(without(rf"(?<=\d){ORDINAL}(?!\w)", rest)))
 
 
 def is_clock(text: str, *, alone: bool = True) -> bool:
     """Whether it names a clock time, and if `alone` no day."""
     dated = read_days(folded(text), date(2000, 1, 1))[0] or find("<weekday>|<short_weekday>", text)
-    return find(rf"{_CLOCK}|\b(?:at|um) \w", text) is not None and not (alone and dated)
+    return find(rf"{_CLOCK}|\b{hour_word('at')} \w", text) is not None and not (alone and dated)
 
 
 def with_months(items: Sequence[str], elsewhere: str = "") -> list[str]:
@@ -84,13 +93,13 @@ def with_months(items: Sequence[str], elsewhere: str = "") -> list[str]:
             item = f"{item.rstrip('.')}.{numbered[1]}" if item.endswith(".") else item  # "7. oder 14.3."
         if any(find(_CLOCK, each) for each in items[:at]) and item.isdecimal():
             day = None  # "5 March at 9:30 or 11"
-        sure = named if find(r"<weekday>|\d(?:st|nd|rd|th|[.·])", item) else None
+        sure = named if find(rf"<weekday>|\d(?:{ORDINAL}|·)", item) else None
         month = next(filter(None, [*months[at:], *reversed(months[:at]), sure]), None)
         if (
             day
             and month
             and not months[at]
-            and not find(rf"^(?:<weekday> |<preposition> )*{_ANY_CLOCK}{_TO}{_CLOCK}", item)
+            and not find(rf"^(?:<weekday> |<preposition> )*{ANY_CLOCK}{_TO}{_CLOCK}", item)
         ):
             item = f"{item[: day.end()]} {month[1] or month[2]}{item[day.end() :]}"
         completed.append(item)
@@ -104,7 +113,7 @@ def spans_of(items: Sequence[Item], setting: Setting) -> list[Span | None]:
     weeks = [hit[0] for each in texts if (hit := find(_A_WEEK, each))]
     setting = setting._replace(text="; ".join([written_out(setting.text, today), *weeks[:1]]))
     days = [_days(each, setting) for each in texts]
-    late = pattern("<late>").search(setting.text) or find(r"\b(?:[6-9]|1[01])(?::\d\d)? ?pm$", texts[-1])
+    late = is_late(setting.text) or find(r"\b(?:[6-9]|1[01])(?::\d\d)? ?pm$", texts[-1])
     hours = [
         hours_of(text, minutes_of(", ".join(item.facts)) or length, late=bool(late))
         for text, item in zip(texts, items, strict=True)
@@ -130,45 +139,23 @@ def span(days: Days, hours: Minutes | None, timezone: str) -> Span:
     return Span(first + timedelta(minutes=start), last + timedelta(minutes=end))
 
 
-def minutes_of(text: str) -> int | None:
-    """How long something is said to take."""
-    plain = text.replace("einhalb St", " einhalb St").replace("ein einhalb", "anderthalb").replace("couple of", "2")
-    for said, minutes in (("<hour_and_a_half>", 90), ("<half_an_hour>", 30), ("<an_hour>", 60)):
-        plain = pattern(said).sub(f"{minutes} min", plain)
-    plain = pattern(r"(?<=\d) ?(?:<and_a_half>|½)").sub(".5", in_digits(plain))
-    if both := re.search(r"\b(\d) ?h(?:ours?|rs?)? ?([1-5]\d)(?!\d)", plain):
-        return 60 * int(both[1]) + int(both[2])
-    return next((round(each.value * 60) for each in amounts(plain) if each.unit == "hours"), None) or None
-
-
 def hours_of(text: str, length: int | None, *, clocked: bool = False, late: bool = False) -> Minutes | None:
     """From and to, perhaps past midnight. A beginning alone lasts `length`, else an hour, two in the evening.
 
     "At 7" is in the evening; "at 9" too where the text says so, or is known to be about something `late`.
     """
     plain = read_days(compounds_apart(folded(text)), date(2000, 1, 1))[1]
-    earliest = 0 if find("<early>", plain) else 12 if late or find("<late>", plain) else 8
-    if both := pattern(rf"({_ANY_CLOCK}){_TO}({_CLOCK}|(?<=[.:]\d\d-){_HOUR}(?:\.\d\d)?\b)").search(plain):
-        start, end = (hours_in(f"at {each}")[0][0] for each in both.groups())
-        if _is_vague(both[2]) and _is_vague(both[1]) and (start < earliest * 60 or end < start <= 12 * 60):
-            return start + 12 * 60 * (start < end < 12 * 60), end + 12 * 60 * (end < 12 * 60)
-        read = hours_in(f"{both[1]}-{both[2]}")
-        return read[0] if read and read[0][1] == end else (start, end + DAY_MINUTES * (end <= start))
-    if one := pattern(rf"{_CLOCK}|(?:(?<=\bat )|(?<=\bum )){_ANY_CLOCK}(?= *(?:$|[,;?()]|<preposition>))").search(
-        plain
-    ):
-        start = hours_in(f"at {one[0]}")[0][0]
-        start += 12 * 60 * (start < earliest * 60 and _is_vague(one[0]))
-        return start, start + (length if length and length <= DAY_MINUTES else 120 if start >= 17 * 60 else 60)
+    for told in sorted(clock_times(plain, 12 if late else 8), key=lambda each: not each.marked):
+        if told.marked and told.kind == "span":
+            return told.start, told.end
+        if told.marked or (told.kind == "at" and find(_AT, plain)):
+            usual = 120 if told.start >= 17 * 60 else 60
+            return told.start, told.start + (length if length and length <= DAY_MINUTES else usual)
     parts = [] if clocked else hours_in(without(r"\d|(?:\ba|per|pro|\d) (?:nights?|nacht)|breakfast", plain))
     if not parts:
         return None
     start, end = parts[0]
     return _EVENING if start >= 17 * 60 else (max(start, _WAKING[0]) if end > _WAKING[0] else start, end)
-
-
-def _is_vague(clock: str) -> bool:
-    return re.fullmatch(r"(?:[1-9]|1[0-2])(?:[:.]\d\d)?(?: o'clock)?", clock) is not None
 
 
 def _days(text: str, setting: Setting) -> Days | None:

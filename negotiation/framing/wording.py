@@ -9,6 +9,7 @@ from functools import cache, lru_cache
 from pathlib import Path
 
 from parley.language.locale import MONTH, SHORT_WEEKDAYS, WEEKDAYS, around, locales, one_of
+from parley.language.sentences import sentences as sentence_spans
 
 _WHOLE = r"\((?:[^()]|\([^()]*\))*\)|\[[^\]]*\]|[\"“„][^\"“”„]*[\"“”]"  # brackets and quotations
 _JOINING = (
@@ -67,11 +68,9 @@ def without(written: str, text: str) -> str:
 
 
 def sentences(question: str) -> list[str]:
-    """A line is one too."""
-    return split(r"[.?!]+(?:\s+|$)|\n", question.replace("\u2019", "'"))
-
-
-def count_of(word: str) -> int | None:
-    """ "three", "3"; None for zero and for what is no number."""
-    numbers = {name: number for locale in locales() for name, number in locale.numbers.items()}
-    return (int(word) if word.isdecimal() else numbers.get(word.lower())) or None
+    """Without their last marks. A line is one too, and none ends inside brackets or a date."""
+    text = question.replace("\u2019", "'")
+    masked = _masked(text)
+    spans = (span for line in re.finditer(".+", masked) for span in sentence_spans(masked, *line.span()))
+    pieces = (text[start : start + len(masked[start:end].rstrip(".?!"))].strip(" ,;") for start, end in spans)
+    return [piece for piece in pieces if re.search(r"\w", piece)]

@@ -4,15 +4,25 @@ import re
 from functools import cache, lru_cache
 from typing import Literal, NamedTuple
 
-from parley.language.locale import locales, one_of
+from parley.language.locale import in_any, locales, one_of
+from parley.language.numerals import count_of
 from parley.language.words import folded
 
 CURRENCIES = frozenset(["eur", "usd", "gbp", "chf", "money"])
 _FACTORS = {"minutes": 1 / 60, "miles": 1.609, "weeks": 7.0}
 _SAME = {"minutes": "hours", "miles": "distance", "weeks": "days"}
 _BEFORE = {"eur": r"(?:€|\beur )", "usd": r"(?:\$|\busd )", "gbp": r"(?:£|\bgbp )", "chf": r"\bchf "}
-_NUMBER = r"(?<!\d)(\d{1,15}(?:[ .,]\d{3}){0,5}(?:[.,]\d{1,2})?|\d{1,15})\s?(k\b)?"
+DIGITS = r"\d{1,15}(?:[.,]\d{3}){0,5}(?:[.,]\d{1,6})?"
 """Longer ones are no amounts, and looking for a unit behind each of their digits would take minutes."""
+_NUMBER = rf"(?<!\d)((?:\d{{1,3}} (?=\d{{3}}\b)){{0,4}}{DIGITS})\s?(k\b)?"
+CURRENCY = in_any(lambda locale: (*locale.currencies, *locale.money_slang))
+PRICE = re.compile(
+    rf"(?:[€£$] ?\d[\d.,]*k?|(?<!\d)\d[\d.,]*k? ?{CURRENCY})"
+    rf"(?: {in_any(lambda locale: locale.bounds.get('per', ()))}\b)?"
+)
+"""A price as somebody writes it, in lower case: "40 euros a head"."""
+COUNTED = re.compile(rf" ?(?:{CURRENCY}|%|{in_any(lambda locale: locale.counted)})(?!\w)", re.IGNORECASE)
+"""What makes the number before it no hour and no day."""
 
 
 @cache
@@ -64,8 +74,7 @@ def price_like(limit: Amount, limit_said: str, offer: str, people: int) -> Amoun
         if re.search(_bound("for_all"), part) and not (shared(part) or re.search(_bound("for_all"), limit_said)):
             price /= people
         if nightly and (stay := re.search(rf"\b(?:for|fur) (\S+) {_bound('nights')}", part)):
-            numbers = {folded(name): number for each in locales() for name, number in each.numbers.items()}
-            price /= (int(stay[1]) if stay[1].isdecimal() else numbers.get(stay[1], 2)) or 1  # "the weekend"
+            price /= count_of(stay[1]) or 2  # "the weekend"
         prices.append(price)
     return Amount(max(prices), limit.unit)
 

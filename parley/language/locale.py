@@ -64,7 +64,7 @@ class Locale(BaseModel):
     ordinals: Mapping[str, int]  # from 0; -1 is the last
     numerals: Mapping[str, int]  # those that others are made of: "drei" and "zehn", not "dreizehn"
     around: Mapping[str, tuple[str, ...]]  # what stands before, between and after dates
-    hours: Mapping[str, tuple[str, ...]]  # what stands before and after clock times; `whole`: makes any number one
+    hours: Mapping[str, tuple[str, ...]]  # what stands before and after clock times; `whole`: of a 24-hour clock
     amounts: Mapping[str, tuple[str, ...]]  # unit -> its names; a currency, hours, people ...
     bounds: Mapping[str, tuple[str, ...]]  # above, below, at_most, at_least; each: for one person
     parts_of_day: Mapping[str, tuple[float, float]]  # from and to, in hours
@@ -73,9 +73,17 @@ class Locale(BaseModel):
     counts: Mapping[str, int] = {}  # other words that count: "couple"
     currencies: tuple[str, ...] = ()  # what makes a number a price in somebody's own words
     money_slang: tuple[str, ...] = ()  # the same, but only after digits: "drei Mäuse" are mice
-    unsure_months: tuple[str, ...] = ()  # short names that in running text may be other words
+    unsure_months: tuple[str, ...] = ()  # names that in small letters may be other words
     unsure_weekdays: tuple[str, ...] = ()
     short_weekdays: tuple[str, ...] = ()  # from Monday; a weekday only beside a date or a time: "so", "do"
+    numbers_that_are_words: tuple[str, ...] = ()  # "ein" is an article too
+    counted: tuple[str, ...] = ()  # beside currencies: a number before one of these is no time
+    fractions_of_hours: Mapping[str, int] = {}  # minutes from the hour that follows: "half past" 30, "halb" -30
+    gloss: Mapping[str, tuple[str, ...]] = {}  # English word of a time -> its own, where no other table tells
+    phrases: Mapping[str, str] = {}  # English only: the word classes of temporal/phrases.py
+    shorthand: Mapping[str, Mapping[str, str]] = {}  # times, durations: folded pattern (with groups) -> plain words
+    availability: Mapping[str, tuple[str, ...]] = {}  # how one says free and taken; en.toml explains each key
+    ordinal_endings: tuple[str, ...] = ()  # behind digits: "rd"
     dotted_ordinals: bool = False  # "3. Mai": that dot ends no sentence
     abbreviations: tuple[str, ...] = ()  # nor does theirs
     connectors: tuple[str, ...] = ()  # a line that ends in one goes on in the next
@@ -127,6 +135,7 @@ def one_of(choices: Iterable[str]) -> str:
     return f"(?:{'|'.join(sorted(both, key=lambda form: (-len(form), form))) or '(?!)'})"
 
 
+@cache
 def around(key: str) -> str:
     """What any language says for "to", "before", "next" ..."""
     return one_of(form for locale in locales() for form in locale.around[key])
@@ -205,11 +214,6 @@ def month_called(name: str) -> int | None:
 def people(code: str) -> str:
     """A pattern for the people in somebody's life, as one language calls them: "sister", "flatmate"."""
     return one_of(language(code).people)
-
-
-def currency(code: str) -> str:
-    """A pattern for what one language writes behind the digits of a price."""
-    return one_of((*language(code).currencies, *language(code).money_slang))
 
 
 def value_of[Value](table: Mapping[str, Value], text: str) -> Value:

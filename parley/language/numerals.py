@@ -2,7 +2,7 @@
 
 import re
 
-from parley.language.locale import around, in_any, language, locales
+from parley.language.locale import around, in_any, language, locales, named, one_of
 
 _VALUES = {name: value for locale in locales() for name, value in locale.numerals.items()}
 _NUMERAL = "|".join(sorted(_VALUES, key=len, reverse=True))
@@ -10,6 +10,18 @@ _CURRENCY = in_any(lambda locale: (name for name in locale.currencies if len(nam
 _AND = around("and")  # a word of its own only after a hundred or a thousand: elsewhere it parts two numbers
 _LARGE = "|".join(f"(?<={name})" for name, value in _VALUES.items() if value >= 100)
 _AMOUNT = re.compile(rf"\b(?:{_NUMERAL})(?:(?:[ -]|(?:{_LARGE}) {_AND} |{_AND})?(?:{_NUMERAL})){{0,7}}(?= {_CURRENCY})")
+_COUNTS = named({name: value for locale in locales() for name, value in locale.numbers.items()})
+_COUNT = re.compile(rf"\b(?!{in_any(lambda locale: locale.numbers_that_are_words)}\b){one_of(_COUNTS)}\b")
+
+
+def count_of(word: str) -> int | None:
+    """ "three", "3"; None for zero and for what is no number."""
+    return (int(word) if word.isdecimal() else _COUNTS.get(word.lower())) or None
+
+
+def counts_in_digits(lowered: str) -> str:
+    """The text with its numbers up to twelve in digits."""
+    return _COUNT.sub(lambda hit: str(_COUNTS[hit[0]]), lowered)
 
 
 def numerals(code: str, values: range) -> list[str]:

@@ -5,7 +5,9 @@ A trained model keeps its own tokenizer beside its weights.
 
 import re
 import unicodedata
+from collections.abc import Iterable
 from functools import lru_cache
+from typing import NamedTuple
 
 WORD = re.compile(r"[^\W_]+(?:'[^\W_]+)?")
 """One word of a folded text: letters and digits, perhaps with an apostrophe inside."""
@@ -19,7 +21,32 @@ PIECE = re.compile(r"\w+")
 LETTERS = re.compile(r"[^\W\d_]+")
 """A piece without digits."""
 
+TOKEN = re.compile(
+    r"[€£$]\s?\d[\d.,]*\d|[€£$]\s?\d+|\d{1,2}:\d{2}|\d+(?:[.,/-]\d+)*(?:st|nd|rd|th|am|pm|k|h|km|kg)?(?!\w)|[€£$%]|"
+    r"[^\W_]+(?:[-'&.+/#][^\W_]+)*[+#]*|\S"
+)
+"""What a grammar takes for one: a word, a price, a number with its ending, a mark."""
+
 _PLAIN = str.maketrans({"\u2019": "'", "\u2018": "'", "\u2013": "-", "\u2014": "-", "\u2011": "-"})
+
+
+class Word(NamedTuple):
+    """Chars [start, end) of a text: `raw` as written, `norm` for a grammar ("don't" is two on the same chars)."""
+
+    norm: str
+    raw: str
+    start: int
+    end: int
+
+
+def spelled(tokens: Iterable[Word]) -> str:
+    """As they were written, with one space wherever anything stood between them."""
+    text, end = "", -1
+    for token in tokens:
+        if token.end != end:
+            text += token.raw if token.start == end else f" {token.raw}"
+        end = token.end
+    return text.lstrip()
 
 
 @lru_cache(maxsize=20_000)

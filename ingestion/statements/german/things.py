@@ -5,13 +5,14 @@ import re
 from collections.abc import Sequence
 from functools import lru_cache
 
-from ingestion.statements.german.times import MONEY, listed_times
-from ingestion.statements.grammar.english import WORD, Word
+from ingestion.statements.grammar.availability import listed_times
 from ingestion.statements.grammar.lexicon import Attitude, refuses
 from ingestion.statements.grammar.noted import Noted, budget
 from ingestion.statements.grammar.passage import Passage
+from parley.language.amounts import PRICE
 from parley.language.locale import people
 from parley.language.stemming import stem
+from parley.language.words import TOKEN, Word, spelled
 from parley.preferences import PreferenceKind
 
 DIETS: dict[str, tuple[str, str]] = {
@@ -53,16 +54,16 @@ _ASIDE = re.compile(
 
 def words_of(passage: Passage) -> tuple[Word, ...]:
     """German words: nothing is contracted that would have to be undone."""
-    return passage.cut(WORD)
+    return passage.cut(TOKEN)
 
 
 def read_listed(item: Passage, attitude: Attitude) -> list[Noted]:
     """The things that a German list item or value names, each with its heading's attitude."""
     words = [word for word in words_of(_without_asides(item)) if word.norm != "\x00"]
     if attitude.axis == "availability":
-        return listed_times(words, attitude.polarity, attitude.strength)
+        return listed_times(spelled(words), attitude.polarity, attitude.strength)
     if attitude.axis == "budget":
-        money = MONEY.search(" ".join(word.norm for word in words))
+        money = PRICE.search(" ".join(word.norm for word in words))
         return [budget(money.group())] if money else []
     if attitude.axis == "diet":
         return _diets(words)

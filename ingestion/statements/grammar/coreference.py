@@ -4,9 +4,9 @@
 import re
 from collections.abc import Sequence
 
-from ingestion.statements.grammar.english import Word
 from ingestion.statements.grammar.speakers import Speaker
 from parley.language.locale import full_names, language
+from parley.language.words import Word
 
 
 def as_owner(words: Sequence[Word], owner: Speaker, pronouns: bool) -> tuple[list[Word], bool]:

@@ -9,6 +9,7 @@ from bisect import bisect_right
 from dataclasses import dataclass, field
 
 from parley.language.locale import MONTH
+from parley.language.words import TOKEN, Word
 
 ONE_TO_ONE = str.maketrans({
     "’": "'", "‘": "'", "´": "'", "`": " ", "“": '"', "”": '"', "„": '"', "«": '"', "»": '"',
@@ -18,10 +19,6 @@ COMMENT = re.compile(r"<!--.*?(?:-->|$)|</?[a-zA-Z][^<>\n]{0,80}>", re.DOTALL)
 DATE_RANGE = re.compile(rf"((?:\d|am|pm|\b{MONTH})) [-–] (?=\d)", re.IGNORECASE)
 EMPHASIS = re.compile(r"[*_~](?:(?<!\w.)[*_~]*(?=\S)|(?<=\S.)[*_~]*(?!\w))")
 LINK = re.compile(r"\]\([^)\s]*\)|\[(?<!\w.)(?=[^\]]*\]\()")
-WORD = re.compile(
-    r"[€£$]\s?\d[\d.,]*\d|[€£$]\s?\d+|\d{1,2}:\d{2}|\d+(?:[.,/-]\d+)*(?:st|nd|rd|th|am|pm|k|h|km|kg)?(?!\w)|[€£$%]|"
-    r"[^\W_]+(?:[-'&.+/#][^\W_]+)*[+#]*|\S"
-)
 CONTRACTIONS = {
     "can't": "can not", "cannot": "can not", "won't": "will not", "shan't": "shall not", "cant": "can not",
     "dont": "do not", "doesnt": "does not", "didnt": "did not", "wont": "will not", "isnt": "is not",
@@ -37,16 +34,6 @@ IS_BEFORE = re.compile(
     r"(?:not|an?|the|my|allergic|vegetarian|vegan|always|never|really|into|very|just|only|lactose|good|great|fond|"
     r"afraid|scared|keen|crazy|free|away|busy|available|gluten|on|out|off|fine|perfect|best|so|too)$"
 )
-
-
-@dataclass(frozen=True, slots=True)
-class Word:
-    """`norm` is lower case, contractions undone ("don't" is two words on the same chars); `raw` is as written."""
-
-    norm: str
-    raw: str
-    start: int
-    end: int
 
 
 @dataclass(frozen=True, slots=True)
@@ -95,7 +82,7 @@ def plain(text: str) -> str:
 
 def words(flat: str, start: int, end: int) -> list[Word]:
     """The words of a flattened text between two chars, contractions undone."""
-    found = list(WORD.finditer(flat, start, end))
+    found = list(TOKEN.finditer(flat, start, end))
     result: list[Word] = []
     for number, mark in enumerate(found):
         if "'" not in (word := mark.group().lower()) and word not in CONTRACTIONS:

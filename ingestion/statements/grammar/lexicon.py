@@ -4,7 +4,6 @@
 import re
 from dataclasses import dataclass
 
-from parley.language.locale import currency
 from parley.preferences import PreferenceKind
 
 LIKE, DISLIKE, DEALBREAKER = PreferenceKind.LIKE, PreferenceKind.DISLIKE, PreferenceKind.DEALBREAKER
@@ -68,10 +67,6 @@ DIET = re.compile(
     r"(?P<diet>"
     + "|".join(sorted(map(re.escape, DIETS), key=len, reverse=True))
     + r")s?(?: diet| disease| food| person| only)?(?= |$)"
-)
-MONEY = re.compile(
-    rf"(?:[€£$] ?\d[\d.,]*k?|\d[\d.,]*k? ?{currency('en')})"
-    r"(?: (?:per|a|each|p) ?(?:person|head|night|day|week|month|p)?(?= |$)| each| pp)?"
 )
 CEILING = re.compile(
     r"(?:can|could|will|would|do|does|must|should|may|want to|is|are) (?:not|never) (?:want to |like to |be able to |going to )?(?:spend|pay|go|cost|exceed|be|afford|budget|do)?(?: (?:any|anything))?(?: to)?(?: spend| pay)? ?"

@@ -5,11 +5,10 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from ingestion.statements.grammar.english import Word
 from ingestion.statements.grammar.lexicon import Attitude
 from ingestion.statements.grammar.objects import field_of, phrase, slot_of, split_list
 from ingestion.statements.grammar.passage import Passage
-from ingestion.statements.grammar.timings import slot_of_time
+from parley.language.words import Word
 from parley.preferences import PreferenceKind
 
 
@@ -116,7 +115,3 @@ def _without_clause(member: tuple[Word, ...]) -> tuple[Word, ...]:
 def budget(amount: str) -> Noted:
     """The dealbreaker that a limit is: whatever costs more than that."""
     return Noted(PreferenceKind.DEALBREAKER, -1, 1.0, f"more than {amount}", "budget")
-
-
-def available(text: str, polarity: int, strength: float) -> Noted:
-    return Noted(PreferenceKind.AVAILABILITY, polarity, strength, text, slot_of_time(text))

@@ -5,9 +5,9 @@ import re
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
 
-from ingestion.statements.grammar.english import Word
 from parley.language.locale import SURE_MONTH
 from parley.language.stemming import stem
+from parley.language.words import Word
 
 LONGEST = 14  # words; an object is a phrase, not a story
 

@@ -5,9 +5,10 @@ from collections.abc import Iterator
 from functools import cached_property
 from typing import Self
 
-from ingestion.statements.grammar.english import Clause, Word, words
+from ingestion.statements.grammar.english import Clause, words
 from parley.language.detect import Language, language_of
 from parley.language.sentences import Block, sentences
+from parley.language.words import Word
 
 _CONTRAST = re.compile(r"[;]|\b(?:but|although|though|aber|doch|sondern)\b|,(?= (?:i|ich)\b)", re.IGNORECASE)
 

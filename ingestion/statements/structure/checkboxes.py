@@ -2,9 +2,9 @@
 
 import re
 
-from ingestion.statements.grammar.availability import times_of
+from ingestion.statements.grammar.availability import listed_times
 from ingestion.statements.grammar.lexicon import Attitude, likes
-from ingestion.statements.grammar.noted import Noted, available, objects, said_in
+from ingestion.statements.grammar.noted import Noted, objects, said_in
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.structure.sections import FACTS, MIXED
 
@@ -54,9 +54,9 @@ def read_ticked(line: Passage, attitude: Attitude | None) -> list[Noted] | None:
         return None
     found: list[Noted] = []
     for label in labels:
-        if times := times_of(label.clause):
-            lean = attitude.polarity if attitude is not None and attitude.polarity else 1
-            found += said_in(label, (available(text, lean, 0.85) for text in times))
+        lean = attitude.polarity if attitude is not None and attitude.polarity else 1
+        if times := listed_times(label.text, lean, 0.85):
+            found += said_in(label, times)
         else:
             wanted = attitude if attitude not in (None, MIXED, FACTS) else likes(0.6)
             found += said_in(label, objects(label.words, wanted, whole=True))
@@ -68,5 +68,5 @@ def read_ticked_times(line: Passage) -> list[Noted]:
     found: list[Noted] = []
     for label in ticked(line.part(line.line)) or ():
         said = line.part(line.start, label.end)
-        found += said_in(said, (available(text, 1, 0.85) for text in times_of(label.clause)))
+        found += said_in(said, listed_times(label.text, 1, 0.85))
     return found

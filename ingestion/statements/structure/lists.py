@@ -5,16 +5,14 @@ import re
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
-from ingestion.statements.german.things import read_listed, words_of
-from ingestion.statements.german.times import listed_times
-from ingestion.statements.grammar.availability import times_of
-from ingestion.statements.grammar.english import Clause, Word
-from ingestion.statements.grammar.lexicon import CEILING, DIET, DIETS, FACT, MONEY, Attitude, dislikes, likes, requires
+from ingestion.statements.german.things import read_listed
+from ingestion.statements.grammar.availability import listed_times, timings
+from ingestion.statements.grammar.english import Clause
+from ingestion.statements.grammar.lexicon import CEILING, DIET, DIETS, FACT, Attitude, dislikes, likes, requires
 from ingestion.statements.grammar.non_assertions import is_question
-from ingestion.statements.grammar.noted import Noted, available, budget, objects, said_in
+from ingestion.statements.grammar.noted import Noted, budget, objects, said_in
 from ingestion.statements.grammar.objects import slot_of
 from ingestion.statements.grammar.passage import Passage
-from ingestion.statements.grammar.timings import timings
 from ingestion.statements.structure import german_sections
 from ingestion.statements.structure.checkboxes import BOX, is_ticked, read_ticked
 from ingestion.statements.structure.day_lines import read_day
@@ -23,7 +21,9 @@ from ingestion.statements.structure.resumes import read_career
 from ingestion.statements.structure.sections import CAREER, FACTS, MIXED, favourite_domain, is_career, section_of
 from ingestion.statements.structure.sections import DIET as DIET_SECTION
 from ingestion.statements.structure.sections import OTHERS as OTHERS_SECTION
+from parley.language.amounts import PRICE
 from parley.language.detect import language_of
+from parley.language.words import Word, spelled
 from parley.preferences import PreferenceKind
 
 SPLIT = re.compile(r"^(?P<what>[^:;=|]{2,60}?)\s*(?:[:=|]|;+|\.{3})\s*(?P<verdict>[^:;|]{1,40})$")
@@ -165,8 +165,8 @@ def forced(sentence: Sequence[Word], attitude: Attitude, domain: str) -> list[No
     norm = " ".join(word.norm for word in sentence)
     if attitude.axis == "availability":
         return _times(sentence, attitude)
-    if attitude.axis == "budget" or (CEILING.match(norm) and MONEY.search(norm)):
-        money = MONEY.search(norm)
+    if attitude.axis == "budget" or (CEILING.match(norm) and PRICE.search(norm)):
+        money = PRICE.search(norm)
         return [budget(money.group())] if money else []
     if attitude is DIET_SECTION:
         return _diets(norm)
@@ -182,7 +182,7 @@ def forced(sentence: Sequence[Word], attitude: Attitude, domain: str) -> list[No
     if attitude.kind is PreferenceKind.DEALBREAKER and attitude.polarity < 0 and (lack := LACK.match(norm)) is not None:
         return list(objects(kept[len(lack[0].split()) :], requires()))
     for noted in objects(kept, attitude):
-        if attitude.kind is PreferenceKind.DEALBREAKER and (money := MONEY.search(noted.object.lower())):
+        if attitude.kind is PreferenceKind.DEALBREAKER and (money := PRICE.search(noted.object.lower())):
             found.append(budget(money.group()))
         elif not NOTHING.match(noted.object):
             found.append(with_domain(noted, domain) if domain not in ("food", "thing", "dish", "dishe") else noted)
@@ -227,10 +227,8 @@ def _without_asides(sentence: Sequence[Word]) -> list[Word]:
 
 def _times(sentence: list[Word], attitude: Attitude) -> list[Noted]:
     clause = Clause(tuple(sentence), "")
-    if said := timings(clause):
-        return [available(*timing) for timing in said]
     polarity = -1 if re.match(r"(?:not|no|never|except|but not)\b", clause.norm) else attitude.polarity
-    return [available(text, polarity, attitude.strength) for text in times_of(clause)]
+    return timings(clause, "en") or listed_times(spelled(sentence), polarity, attitude.strength)
 
 
 def _relations(sentence: list[Word]) -> list[Noted]:
@@ -260,10 +258,8 @@ def _verdict(line: Passage) -> list[Noted] | None:
     if attitude is None or section_of(split["what"]) is not None:
         return None
     what = line.named(split, "what")
-    if days := listed_times(words_of(what), attitude.polarity, 0.9):
+    if days := listed_times(what.text, attitude.polarity, 0.9):
         return said_in(line, days)
-    if times := times_of(what.clause):
-        return said_in(line, (available(text, attitude.polarity, 0.9) for text in times))
     return things_in(line, what, attitude)
 
 

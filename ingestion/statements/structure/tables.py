@@ -3,15 +3,13 @@
 import re
 from collections.abc import Sequence
 
-from ingestion.statements.german.things import words_of
-from ingestion.statements.german.times import listed_times
-from ingestion.statements.grammar.availability import leaning, times_of
 from ingestion.statements.grammar.lexicon import FACT, Attitude, dislikes, unskilled
-from ingestion.statements.grammar.noted import Noted, available, said_in
+from ingestion.statements.grammar.noted import Noted, said_in
 from ingestion.statements.grammar.objects import slot_of
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.structure import german_sections
+from ingestion.statements.structure.day_lines import read_day
 from ingestion.statements.structure.lists import NOTHING, items_named, things_in
 from ingestion.statements.structure.one_word_opinions import verdict_of
 from ingestion.statements.structure.sections import FACTS, MIXED, section_of
@@ -19,9 +17,6 @@ from parley.preferences import PreferenceKind
 
 _CELL = re.compile(r"([^|]*)\|")
 _WHO = re.compile(r"(?:name|who|person|member|participant|wer|teilnehmer(?:in)?|mitglied)s?", re.IGNORECASE)
-_YES = re.compile(r"(?:yes|y|ok(?:ay)?|free|sure|x|✓|✔️?|✅|ja|frei|geht|passt)\b", re.IGNORECASE)
-_NO = re.compile(r"(?:no|n|busy|away|out|off|✗|✘|❌|nein|nee|weg|belegt|geht nicht|nicht)\b", re.IGNORECASE)
-
 _NOT = re.compile(
     r"(?:no|not|never|none|nope|barely|hardly|can't|cannot|zero|nein|nicht|nie|kaum|gar nicht|keine?)\b|0(?:/\d+)?$",
     re.IGNORECASE,
@@ -51,8 +46,8 @@ def read_row(row: Passage, section: Attitude | None, head: Sequence[Passage], pe
     if head and _WHO.fullmatch(head[0].text):
         return _of_person(row, cells, head) if cells[0].text.lower() in person.names else []
     value = cells[_column(head, person) if len(head) == len(cells) else 1]
-    if times := _times(cells[0], value.text):
-        return said_in(row, times)
+    if times := read_day(row, cells[0], value):
+        return times
     if (verdict := verdict_of(value.text)) is not None:
         return things_in(row, cells[0], verdict)
     return _field(row, cells[0].text, value) or _listed(row, cells[0], value, section)
@@ -73,18 +68,6 @@ def _listed(row: Passage, thing: Passage, value: Passage, section: Attitude | No
 def _column(head: Sequence[Passage], person: Speaker) -> int:
     """The column under the owner's name; the second where none is."""
     return next((at for at, cell in enumerate(head) if at and cell.text.lower() in person.names), 1)
-
-
-def _times(cell: Passage, told: str) -> list[Noted]:
-    """ "Mon | no": a time and whether they have it; what is said beside yes belongs to the time."""
-    yes, no = _YES.match(told), _NO.match(told)
-    lean = leaning(told.lower()) or ((1, 0.8) if yes else (-1, 0.9) if no else None)
-    if lean is None:
-        return []
-    if german := listed_times(words_of(cell), *lean):
-        return german
-    rest = told[yes.end() :].strip(" ,;:()") if yes else ""
-    return [available(f"{time} {rest.lower()}".strip(), *lean) for time in times_of(cell.clause)]
 
 
 def _of_person(row: Passage, cells: Sequence[Passage], head: Sequence[Passage]) -> list[Noted]:

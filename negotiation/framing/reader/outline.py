@@ -11,9 +11,10 @@ from negotiation.framing.reader.names import is_yes_or_no, name_lists, name_of_o
 from negotiation.framing.reader.punctuation import straightened
 from negotiation.framing.reader.tagger import KINDS, Mark
 from negotiation.framing.times import with_months
-from negotiation.framing.wording import count_of, find, pattern, sentences, split, without
+from negotiation.framing.wording import find, pattern, sentences, split, without
 from parley.language.amounts import amounts
 from parley.language.locale import around
+from parley.language.numerals import count_of
 
 
 @dataclass

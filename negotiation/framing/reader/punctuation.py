@@ -5,9 +5,10 @@ from collections.abc import Sequence
 
 from negotiation.framing.reader.names import stems
 from negotiation.framing.reader.tagger import Mark
-from negotiation.framing.times import is_clock, is_time, minutes_of
+from negotiation.framing.times import is_clock, is_time
 from negotiation.framing.wording import find, pattern
 from parley.language.amounts import amounts
+from parley.language.temporal.shorthand import minutes_of
 
 _ONE_MORE = r"^,? <or> (?:<article> )?(?!<not>|<asks>|<modal>|<we>|<all>|so\b|some)(\w+(?: \w+)?) ?(?:[^\w ]|$)"
 _NUMBERED = r"^ \d+(?= (?:for|at|für|zu) [€£$\d])"  # "XPS 13 for €999"

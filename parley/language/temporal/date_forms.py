@@ -6,7 +6,8 @@ from datetime import date, timedelta
 from functools import cache
 from typing import Literal, NamedTuple
 
-from parley.language.locale import MONTH, MONTHS, around
+from parley.language.locale import MONTH, MONTHS, around, in_any
+from parley.language.words import folded
 
 type MissingYear = Literal["next", "near", "latest"]
 """Of which year a date without one is: the next to come, the next or one at most NEAR gone, the latest that was."""
@@ -38,19 +39,26 @@ def suffixed(pattern: str, suffix: str) -> str:
     return re.sub(r"\?P<(\w+)>", rf"?P<\1{suffix}>", pattern)
 
 
-NUMBER = r"\d{1,2}(?:st|nd|rd|th|\.)?"
-YEAR = r"(?:,? ?(?P<{0}>\d{{4}})\b)?"
-ISO = r"\b(?P<iso>\d{4}-\d\d-\d\d)(?:t[\d:.+z]*)?"
+ORDINAL = rf"(?:{in_any(lambda locale: locale.ordinal_endings)}|\.)"
+NUMBER = rf"\d{{1,2}}{ORDINAL}?"
+YEAR = r"(?:(?:,? ?|-)(?P<{0}>\d{{4}})\b)?"
+_YEAR_FIRST = r"(?P<iso>\d{4}[-/.]\d\d?[-/.]\d\d?)"
+ISO = rf"\b{_YEAR_FIRST}(?:t[\d:.+z]*)?"
 
 
 @cache
-def one_date() -> str:
-    """One day: "2026-06-13", "13 June 2026", "June 13", "13.6.", "13/6/2026"."""
+def one_date(*, strict: bool = False) -> str:
+    """A pattern for one day, which `day_of` reads: "2026-06-13", "the 13th of June", "June 13", "13.6.", "13/6/26".
+
+    `strict`: for texts that may be about anything. No article is taken, and digits need a year: "1.2." is a section.
+    """
     article = rf"(?:{around('article')} )?"
+    iso, lead, gap, optional = (_YEAR_FIRST, "", " ?", "") if strict else (ISO, rf"\b{article}", "", "?")
     return (
-        rf"(?:{ISO}|\b{article}(?P<day>{NUMBER}) ?(?:{around('of')} )?(?P<month>{MONTH})\b\.?{YEAR.format('year')}"
-        rf"|\b(?P<month2>{MONTH})\.? {article}(?P<day2>{NUMBER})(?![:\d]){YEAR.format('year2')}"
-        rf"|\b{article}(?P<day3>\d{{1,2}})[./](?P<month3>\d{{1,2}})[./](?P<year3>\d{{4}}|\d\d)?(?!\d))"
+        rf"(?:{iso}|{lead}(?P<day>{NUMBER})[ -]?(?:{around('of')} )?(?P<month>{MONTH})\b\.?{YEAR.format('year')}"
+        rf"|\b(?P<month2>{MONTH})\.? {article}(?P<day2>{NUMBER})(?!:?\d){YEAR.format('year2')}"
+        rf"|{lead}(?P<day3>\d\d?)(?P<mark>[./]){gap}(?P<month3>\d\d?)[./]{gap}"
+        rf"(?P<year3>\d{{4}}|\d\d){optional}(?!\d))"
     )
 
 
@@ -75,13 +83,15 @@ class DayOfMonth(NamedTuple):
 def day_of(parts: Parts, suffix: str = "") -> DayOfMonth | None:
     """The day of the date with this suffix; None where there is none."""
     if iso := parts.get(f"iso{suffix}"):
-        year, month, day = map(int, iso.split("-"))
+        year, month, day = map(int, re.split(r"\D", iso))
         return DayOfMonth(month, day, year)
     for form in ("", "2", "3"):
         if day := parts.get(f"day{form}{suffix}"):
             month, year = parts[f"month{form}{suffix}"], parts.get(f"year{form}{suffix}")
-            number = int(month) if month.isdigit() else MONTHS[month]
-            return DayOfMonth(number, number_of(day), _full(int(year)) if year else None)
+            number, nth = int(month) if month.isdigit() else MONTHS[folded(month)], number_of(day)
+            if number > 12 and (year or "/" in parts[f"mark{suffix}"]):  # else the day is first, as nearly everywhere
+                number, nth = nth, number
+            return DayOfMonth(number, nth, _full(int(year)) if year else None)
     return None
 
 

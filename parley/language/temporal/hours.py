@@ -1,20 +1,85 @@
 """Clock times and parts of the day as people write them: "before 10 am", "18:00-20:30", "nach 18 Uhr", "evenings"."""
 
 import re
+from collections.abc import Iterator
 from functools import cache
+from typing import Literal, NamedTuple
 
-from parley.language.locale import MONTH, WEEKDAYS, locales, one_of, value_of
+from parley.language.amounts import COUNTED
+from parley.language.locale import MONTH, WEEKDAYS, around, day_word, in_any, locales, one_of, value_of
+from parley.language.numerals import counts_in_digits
 
 DAY_MINUTES = 24 * 60
+NOON = 12 * 60
+_NEAR = 18  # chars from a clock time within which "morning" is said of it
 
 type Minutes = tuple[int, int]
 """[from, to) since midnight."""
 
 
+@cache
+def hour_word(key: str) -> str:
+    """What any language has under this key of `[hours]`."""
+    return in_any(lambda locale: locale.hours.get(key, ()))
+
+
+_HOUR = r"(?<![\d.:€£$])(?:2[0-4]|[01]?\d)"
+CLOCK_WORD = rf"(?:[ap]\.m\b\.?|[ap]m\b|{hour_word('clock')}\b)"
+CLOCK = rf"{_HOUR}(?:(?:[:.][0-5]\d){{0,2}} ?{CLOCK_WORD}|(?::[0-5]\d){{1,2}})"
+"""A pattern for what can be nothing but a clock time: "6 pm", "18:30", "18.30 uhr"."""
+ANY_CLOCK = rf"{_HOUR}(?:[:.h][0-5]\d){{0,2}}(?: ?(?:{CLOCK_WORD}|h\b))?(?![\w%]|[.:]\d)"
+"""And for what may be one: "6", "18.30", "18h"."""
+_FRACTIONS = {name: minutes for locale in locales() for name, minutes in locale.fractions_of_hours.items()}
+_SPOKEN = re.compile(rf"\b({one_of(_FRACTIONS)}) ([1-9]\d?)\b")
+
+
+class ClockTime(NamedTuple):
+    """Minutes since midnight. Only a span has an `end` of its own, past DAY_MINUTES if it is on the next day.
+
+    `marked`: its digits cannot be another number. `is_sure`: or the word before them tells; "9 to 5" alone may be
+    days or children. `vague`: which half of the day it is in was guessed.
+    """
+
+    kind: Literal["span", "before", "after", "at"]
+    start: int
+    end: int
+    marked: bool
+    is_sure: bool
+    vague: bool
+
+    def minutes(self, length: int = 60) -> Minutes:
+        """Within its day. `length`: of what has only a beginning."""
+        end = {"after": DAY_MINUTES, "at": self.start + length}.get(self.kind, self.end)
+        return 0 if self.kind == "before" else self.start, min(end, DAY_MINUTES)
+
+
+def clock_times(text: str, earliest: int = 8) -> list[ClockTime]:
+    """The clock times of a folded text without dates: spans first, then bounds, then the others.
+
+    An hour below `earliest` is after noon unless the text says otherwise: "after 6", "nine to five".
+    """
+    return sorted(_clock_times(text, earliest), key=lambda each: ("span", "before", "after", "at").index(each.kind))
+
+
+def is_late(text: str) -> bool:
+    """Whether a folded text speaks of the evening, so that its "at 9" is 21:00."""
+    return re.search(rf"{hour_word('late')}\b", text) is not None
+
+
+def clocks_in_digits(text: str) -> str:
+    """ "half past seven" and "halb acht" -> "7:30". `text` folded; its other small numbers become digits too."""
+
+    def clock(hit: re.Match[str]) -> str:
+        hour, minute = divmod(int(hit[2]) * 60 + value_of(_FRACTIONS, hit[1]), 60)
+        return f"{hour or 12}:{minute:02}"
+
+    return _SPOKEN.sub(clock, counts_in_digits(text))
+
+
 def hours_in(text: str) -> list[Minutes]:
     """The times of day a text names, in order. A clock time outdoes a word for the part it is in. `text` folded."""
-    if (clocked := _clocked(text)) is not None:
-        return [clocked]
+    if clocked := [each.minutes() for each in clock_times(text) if each.is_sure]:
+        return clocked[:1]
     found: set[Minutes] = set()
     rest = text
     for part in _parts():
@@ -29,7 +94,7 @@ def without_hours(text: str) -> str:
     """The text without clock times and parts of the day."""
     for part in _parts():
         text = part.sub(" ", text)
-    return re.sub(_clock(), " ", text)
+    return re.sub(ANY_CLOCK, " ", text)
 
 
 def compounds_apart(text: str) -> str:
@@ -54,80 +119,57 @@ def _compound() -> re.Pattern[str]:
     return re.compile(rf"\b({one_of(name for name in WEEKDAYS if len(name) > 5)})(?={parts}s?\b)")
 
 
-def _said(key: str) -> str:
-    return one_of(form for locale in locales() for form in locale.hours.get(key, ()))
-
-
 @cache
-def _clock() -> str:
-    return rf"(\d{{1,2}})(?:[:.h](\d{{2}}))?\s*(a\.?m\.?|p\.?m\.?|{_said('clock')})?"
+def _told() -> re.Pattern[str]:
+    leads = "|".join(rf"(?P<{key}>{hour_word(key)})" for key in ("before", "after", "at"))
+    to = rf"\s*(?:-|{around('to')}|(?(between){around('and')}|-))\s*"
+    clock = rf"(?:{ANY_CLOCK}|\b{hour_word('noon')}\b)(?!\.? ?{MONTH}\b|\.(?:\)| ?-| \(| {around('to')}))"
+    leads += rf"|(?P<between>{around('between')})|{one_of(WEEKDAYS)}s?|{day_word('weekday')}"
+    return re.compile(rf"\b(?:(?:{leads})\)? )?(?P<a>{clock})(?:{to}(?P<b>{clock}))?")
 
 
-@cache
-def _between() -> re.Pattern[str]:
-    to = rf"\s*(?:-|{one_of(form for each in locales() for key in ('to', 'and') for form in each.around[key])})\s*"
-    return re.compile(rf"{_clock()}{to}{_clock()}(?!\w)")
+def _clock_times(text: str, earliest: int) -> Iterator[ClockTime]:
+    for hit in _told().finditer(text):
+        kind = "span" if hit["b"] else "before" if hit["before"] else "after" if hit["after"] else "at"
+        marked = re.search(CLOCK, hit[0]) is not None
+        if not marked and (
+            COUNTED.match(text, hit.end()) or (kind == "at" and not (hit["at"] and hit["a"][0].isdigit()))
+        ):
+            continue
+        start, end = _minute(hit["a"]), _minute(hit["b"] or hit["a"])
+        if vague := _is_vague(hit["a"]):
+            start += NOON * _is_after_noon(hit, earliest)
+        if hit["b"] and end <= start:
+            end += NOON if _is_vague(hit["b"]) and end + NOON > start else DAY_MINUTES
+        marked = marked or (kind == "span" and re.search(r"\d[.h]\d|(?:1[3-9]|2\d) ?h", hit[0]) is not None)
+        sure = marked or hit.start() < hit.start("a")
+        yield ClockTime(kind, start, end if hit["b"] else start, marked, sure, vague and not _is_early(hit))
 
 
-@cache
-def _bounds() -> tuple[tuple[re.Pattern[str], re.Pattern[str], bool], ...]:
-    """A clock time, or noon, after a word that makes it an end or a beginning."""
-    return tuple(
-        (
-            re.compile(rf"\b{_said(key)} {_clock()}(?![\w]|\.\d|\s*{MONTH}\b)"),
-            re.compile(rf"\b{_said(key)} {_said('noon')}\b"),
-            key == "before",
-        )
-        for key in ("before", "after")
-    )
+def _is_after_noon(hit: re.Match[str], earliest: int) -> bool:
+    """Of a beginning that does not say. "9-11 pm" is, "10 to 2 pm" is not; nor are "7 Uhr" and "before 7"."""
+    start = _minute(hit["a"])
+    if hit["b"] and not _is_vague(hit["b"]):
+        return "p" in hit["b"] and start + NOON < _minute(hit["b"])
+    if start >= NOON or _is_early(hit):
+        return False
+    if hit["b"] and _minute(hit["b"]) < start:  # "nine to five"
+        return False
+    literal = re.search(rf"{hour_word('whole')}|^{around('before')} ", hit[0])
+    return is_late(hit.string) or start < 60 * (6 if literal else earliest)
 
 
-@cache
-def _at() -> re.Pattern[str]:
-    return re.compile(
-        rf"\b{_said('at')} {_clock()}(?!\w)|\b(\d{{1,2}}):(\d{{2}})\b|\b(\d{{1,2}}) ?([ap])\.?m\b"
-        rf"|\b(\d{{1,2}}) ?{_said('whole')}\b"
-    )
+def _is_early(hit: re.Match[str]) -> bool:
+    near = hit.string[max(0, hit.start() - _NEAR) : hit.end() + _NEAR]
+    return re.search(rf"\b{hour_word('early')}\b", near) is not None
 
 
-def _clocked(text: str) -> Minutes | None:
-    between = _between().search(text)
-    if between and (between[2] or between[3] or between[5] or between[6]):
-        closing = _minute(between[4], between[5], between[6])
-        opening = _minute(between[1], between[2], between[3] or (between[6] if _same_half(between) else None))
-        return (opening, closing) if opening < closing else None
-    for clock, noon, is_end in _bounds():
-        if (found := clock.search(text)) and (found[2] or found[3] or int(found[1]) <= 23):
-            minute = _minute(found[1], found[2], found[3])
-            return (0, minute) if is_end else (minute, DAY_MINUTES)
-        if noon.search(text):
-            return (0, DAY_MINUTES // 2) if is_end else (DAY_MINUTES // 2, DAY_MINUTES)
-    return _one_hour(text)
+def _is_vague(clock: str) -> bool:
+    return re.match(r"(?:[1-9]|1[0-2])(?!\d|.*[ap]\.?m)", clock) is not None
 
 
-def _one_hour(text: str) -> Minutes | None:
-    """ "at 6", "18:30", "6 pm": the hour that begins then."""
-    found = _at().search(text)
-    if found is None:
-        return None
-    if found[1]:
-        minute = _minute(found[1], found[2], found[3])
-    elif found[4]:
-        minute = _minute(found[4], found[5], None)
-    else:
-        minute = _minute(found[6] or found[8], None, f"{found[7]}m" if found[7] else None)
-    return (minute, min(minute + 60, DAY_MINUTES))
-
-
-def _same_half(found: re.Match[str]) -> bool:
-    """ "9-11 pm" is in the evening, "10 to 2 pm" is not."""
-    return int(found[1]) < int(found[4])
-
-
-def _minute(hour: str, minutes: str | None, half: str | None) -> int:
-    value = int(hour) % 24 * 60 + int(minutes or 0) if int(hour) != 24 else DAY_MINUTES
-    if half and half.startswith("p") and int(hour) < 12:
-        value += 12 * 60
-    if half and half.startswith("a") and int(hour) == 12:
-        value -= 12 * 60
-    return min(value, DAY_MINUTES)
+def _minute(clock: str) -> int:
+    hour, minute, *_ = *map(int, re.findall(r"\d+", clock) or ["12"]), 0
+    if (half := re.search(r"\d ?([ap])\.?m", clock)) and hour <= 12:
+        hour = hour % 12 + 12 * (half[1] == "p")
+    return min(hour * 60 + minute, DAY_MINUTES)

@@ -2,31 +2,24 @@
 """Dates as people write them at the head of a note, above an entry, or after "since"."""
 
 import re
-from calendar import monthrange
 from collections.abc import Iterator
 from datetime import date, datetime, time, timedelta, timezone
 from zoneinfo import ZoneInfo
 
 from parley.language import locale
 from parley.language.locale import MONTHS, WEEKDAYS, in_any, one_of
+from parley.language.temporal.date_forms import DayOfMonth, Said, day_of, one_date, placed
+from parley.language.words import folded
 
 MONTH = rf"(?P<{{0}}>{locale.MONTH})\.?"
 TIME = (
     r"(?:[T ,]+(?:at )?(?P<hour>\d{1,2}):(?P<minute>\d{2})(?::\d{2}(?:\.\d+)?)?\s*(?P<zone>Z|[+-]\d{2}:?\d{2})?(?!\d))?"
 )
 WRITTEN = re.compile(
-    r"(?<![\w.])(?:"
-    r"(?P<y1>\d{4})[-/.](?P<m1>\d{1,2})[-/.](?P<d1>\d{1,2})"
-    r"|(?P<d2>\d{1,2})(?:st|nd|rd|th|\.)?(?: of)?[ -]" + MONTH.format("m2") + r",?[ -](?P<y2>\d{4})"
-    r"|" + MONTH.format("m3") + r" (?P<d3>\d{1,2})(?:st|nd|rd|th)?,? (?P<y3>\d{4})"
-    r"|(?P<a4>\d{1,2})[./] ?(?P<b4>\d{1,2})[./] ?(?P<y4>\d{4}|\d{2})"
-    r"|" + MONTH.format("m5") + r",? (?P<y5>\d{4})"
-    r"|(?P<y8>\d{4})-(?P<m8>0[1-9]|1[0-2])(?![-\d])"
-    r"|(?P<d6>\d{1,2})(?:st|nd|rd|th|\.)?(?: of)? " + MONTH.format("m6") + r""
-    r"|" + MONTH.format("m7") + r" (?P<d7>\d{1,2})(?:st|nd|rd|th)?(?![\d:])"
-    r")(?:(?=T\d)|(?!\w))" + TIME,
+    rf"(?<![\w.])(?:{one_date(strict=True)}|{MONTH.format('whole')},? (?P<of>\d{{4}})"
+    rf"|(?P<iso_month>\d{{4}}-(?:0[1-9]|1[0-2]))(?![-\d]))(?:(?=T\d)|(?!\w)){TIME}",
     re.IGNORECASE,
-)  # fmt: skip
+)
 WEEKDAY = rf"(?:(?:{one_of(WEEKDAYS)}|{in_any(lambda each: each.short_weekdays)}\b)\.?,? *)?"
 LABEL = rf"(?:{in_any(lambda each: each.notes.label)}\b *:? *)?"
 REVISED = re.compile(rf"\b{in_any(lambda each: each.notes.revised)}\b", re.IGNORECASE)
@@ -163,33 +156,13 @@ def at_midnight(when: Moment, zone: str) -> datetime:
 
 
 def _moment(found: re.Match[str], near: date) -> Moment | None:
-    year, month, day = _parts(found)
-    if year is None:
-        year = near.year
-        if (month, day) > (near.month, near.day):
-            year -= 1
-    if not (1 <= month <= 12 and 1 <= day <= monthrange(year, month)[1] and 1900 <= year <= 2199):
-        return None
-    return _timed(found, date(year, month, day))
-
-
-def _parts(found: re.Match[str]) -> tuple[int | None, int, int]:
-    group = found.groupdict()
-    if group["y1"]:
-        return int(group["y1"]), int(group["m1"]), int(group["d1"])
-    if group["a4"]:
-        first, second, year = int(group["a4"]), int(group["b4"]), int(group["y4"])
-        day, month = (second, first) if second > 12 else (first, second)  # day first, as nearly everywhere
-        return year + 2000 if year < 100 else year, month, day
-    if group["y8"]:
-        return int(group["y8"]), int(group["m8"]), 1
-    if group["y5"]:
-        return int(group["y5"]), MONTHS[group["m5"].lower()], 1
-    for case in ("2", "3"):
-        if group[f"y{case}"]:
-            return int(group[f"y{case}"]), MONTHS[group[f"m{case}"].lower()], int(group[f"d{case}"])
-    case = "6" if group["d6"] else "7"
-    return None, MONTHS[group[f"m{case}"].lower()], int(group[f"d{case}"])
+    """A month is its first day."""
+    if found["whole"]:
+        day = DayOfMonth(MONTHS[folded(found["whole"])], 1, int(found["of"]))
+    else:
+        day = day_of({"iso": f"{found['iso_month']}-01"} if found["iso_month"] else found.groupdict(""))
+    days = day and placed(day, day, Said(near, "latest"))
+    return _timed(found, days.first) if days else None
 
 
 def _timed(found: re.Match[str], day: date) -> Moment:

@@ -12,6 +12,7 @@ from parley.language.amounts import Amount, Limit, limit_of, shared
 from parley.language.locale import month_called
 from parley.language.temporal.dates import Days, MissingYear, read_days
 from parley.language.temporal.hours import compounds_apart, hours_in
+from parley.language.temporal.phrases import times_in
 from parley.language.temporal.weekdays import weekdays_in
 from parley.language.words import folded
 
@@ -118,10 +119,39 @@ def test_weekdays_are_read_in_every_language(text: str, expected: set[int]) -> N
         ("samstagabends", [(1050, 1410)]),
         ("morgens und abends", [(300, 720), (1050, 1410)]),
         ("two people", []),
+        ("after 6", [(1080, 1440)]),
+        ("before 7", [(0, 420)]),
+        ("ab 7 uhr", [(420, 1440)]),
+        ("9.30 uhr", [(570, 630)]),
+        ("sat 10-2", [(600, 840)]),
+        ("7 pm to 4 am", [(1140, 1440)]),
+        ("from 12 euros", []),
+        ("3 to 5", []),
     ],
 )
 def test_hours_are_read_in_every_language(text: str, expected: list[tuple[int, int]]) -> None:
     assert hours_in(compounds_apart(text)) == expected
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("Choir is on Monday and Friday evenings", ["monday evenings", "friday evenings"]),
+        ("Mondays and Friday evenings", ["mondays", "friday evenings"]),
+        ("Mo bis Mi, 17 bis 18 Uhr", ["monday until wednesday 17 until 18"]),
+        ("am 12. oder 13. März", ["12 march", "13 march"]),
+        ("Samstagmorgen oder morgen", ["saturday morning", "tomorrow"]),
+        ("next week I can't do Tuesday", ["tuesday"]),
+        ("So ist es seit Mai", []),
+        ("I sat through night shifts for up to 20 euros", []),
+    ],
+)
+def test_one_grammar_finds_the_times_in_a_text_of_any_language(text: str, expected: list[str]) -> None:
+    assert [each.english for each in times_in(text)] == expected
+
+
+def test_a_day_without_its_month_is_no_hour() -> None:
+    assert [hours_in(each.text) for each in times_in("vom 9. bis zum 22.")] == [[]]
 
 
 def test_a_month_is_known_by_the_letters_it_begins_with() -> None:

@@ -1,0 +1,227 @@
+"""Time expressions in running text: "saturdays", "12-19 june", "before 10 am", "unter der Woche abends".
+
+Here they are found; `dates`, `weekdays` and `hours` read what they mean. The grammar works on the English gloss of
+any language, with the word classes of `[phrases]` in `en.toml`.
+"""
+
+import re
+from collections.abc import Iterator, Sequence
+from functools import lru_cache
+from itertools import pairwise
+from typing import NamedTuple
+
+from parley.language.amounts import COUNTED
+from parley.language.detect import language_of
+from parley.language.locale import SHORT_WEEKDAYS, full_names, locales, one_of
+from parley.language.temporal.gloss import ENGLISH, glossed
+from parley.language.temporal.hours import clock_times
+from parley.language.words import Word, spelled
+
+_CLASS = {name: frozenset(words.split()) for name, words in ENGLISH.phrases.items()}
+_INSIDE = _CLASS["opening"] | _CLASS["linking"] | _CLASS["closing"]
+_TO = frozenset(ENGLISH.around["to"])
+_WHICH = (
+    "this",
+    "next",
+    *ENGLISH.ordinals.keys() - {"last"},
+)  # beside another time their week only says which is meant
+_MONTHS = frozenset(" ".join(ENGLISH.months).split())
+_MONTH, _PART = one_of(_MONTHS), one_of(_CLASS["parts"])
+_DAY, _FULL_DAY = one_of(" ".join(ENGLISH.weekdays).split()), one_of(full_names(ENGLISH.weekdays))
+_DAYS = rf"{_DAY}[a-z]*-{_DAY}[a-z]*|{_FULL_DAY}s?|{_DAY}|week-?ends?|weekdays?|workdays?"
+_NTH = rf"\d\d?{one_of(ENGLISH.ordinal_endings)}"
+_CORE = re.compile(
+    rf"{_DAYS}|(?:day after )?{_PART}|{_MONTH}|{_NTH}|\d{{4}}-\d\d-\d\d"
+    r"|\d\d?(?::\d\d|(?:[.-]\d\d?)*[ap]m|[./]\d\d?(?:[./]\d{2,4}|\.)?)"
+)
+_NUMBER = re.compile(rf"(?:19|20)\d\d|(?:{_NTH}|\d\d?)(?:-(?:{_NTH}|\d\d?))?")
+_A_DAY = re.compile(rf"\b(?:{_DAYS}|{_MONTH})\b")
+_A_THING = re.compile(rf"{_PART} {one_of(_CLASS['things'])}")
+_CERTAIN_DAY = re.compile(
+    rf"\b(?:{_FULL_DAY}|{_DAY} {_PART}|^{_DAY}(?:$| \d)|weekends|weekday|every day|tomorrow|(?:this|next) week"
+    rf"|{_MONTH} \d\d?(?!\d))|(?:\d\w*|week|weekend) (?:of |in )?{_MONTH}\b|\d-\d\d-\d|\d\.\d\d?\.|\d/\d"
+)
+_UNSURE = re.compile(rf"\b{one_of([*ENGLISH.unsure_weekdays, *ENGLISH.unsure_months])}\b")
+_SHORT_DAY = re.compile(rf"\b{one_of(SHORT_WEEKDAYS)}\b", re.IGNORECASE)
+_EDGE = [Word("", "", 0, 0)] * 2  # around a text's tokens, so that each has neighbours
+
+type _Run = slice[int, int, None]
+
+
+class TimePhrase(NamedTuple):
+    """In lower case, without a leading "on". `behind`: the word before that, in English: "not"."""
+
+    written: str
+    english: str
+    behind: str = ""
+
+    @property
+    def text(self) -> str:
+        """For people and for the readers of dates: "saturdays", "samstags (saturdays)"."""
+        return self.written if self.written == self.english else f"{self.written} ({self.english})"
+
+
+def times_in(text: str) -> list[TimePhrase]:
+    """The times that can be understood by themselves: not "those evenings", and not "since May".
+
+    An "only" anywhere goes with each: it excludes the rest.
+    """
+    tokens, runs, code = _parsed(text)
+    runs = [run for run in runs if tokens[run.start - 1].norm not in _CLASS["pointing"]]
+    only = [each for before, each in pairwise(tokens) if each.norm == "only" and before.norm != "not"][:1]
+    found: list[TimePhrase] = []
+    for first, phrase in _completed(tokens, runs).items():
+        while code == ENGLISH.code and (phrase[0].norm in _CLASS["left_out"] or _needs_no_from(phrase)):
+            phrase.pop(0)
+        phrase = phrase if phrase[0].norm == "only" else only + phrase
+        written = english = _words(phrase)
+        if code != ENGLISH.code:
+            written, english = spelled(phrase).lower(), _in_english(phrase)
+        behind = next(each.norm for each in reversed(tokens[:first]) if each.norm not in ("on", "in", "the"))
+        found.append(TimePhrase(written, english, behind))
+    return found
+
+
+def as_a_time(text: str) -> str:
+    """Words that are known to name a time, written so that `times_in` has no doubt: "sat" -> "Sat"."""
+    return _UNSURE.sub(lambda hit: hit[0].title(), text.replace("\u2013", "-"))
+
+
+def time_spans(text: str) -> list[tuple[int, int]]:
+    """Chars [start, end) of every time expression, with a "that" before it."""
+    tokens, runs, _ = _parsed(text)
+    firsts = (run.start - (tokens[run.start - 1].norm in _CLASS["pointing"]) for run in runs)
+    return [(tokens[first].start, tokens[run.stop - 1].end) for first, run in zip(firsts, runs, strict=True)]
+
+
+def begins_with_time(text: str) -> bool:
+    """Perhaps behind a preposition: "on Fridays, sadly"."""
+    tokens, runs, _ = _parsed(text)
+    return bool(runs) and all(each.norm in _CLASS["left_out"] for each in tokens[len(_EDGE) : runs[0].start])
+
+
+def names_a_day(time: str) -> bool:
+    """ "tuesdays", "3 to 5 may"; not "august", "14:30" or "until friday". In English, or with its gloss."""
+    return _CERTAIN_DAY.search(time) is not None and not time.startswith(("from", "till", "until", "before", "after"))
+
+
+def is_lasting(time: str) -> bool:
+    """ "august", "the 14th", "afternoons"; not "till 12" or "evening", which are of a day that is not named."""
+    return bool(_A_DAY.search(time) or re.search(rf"{_NTH}|\b{_PART}(?<=s)\b", time))
+
+
+@lru_cache(maxsize=256)
+def _parsed(text: str) -> tuple[list[Word], list[_Run], str]:
+    """In the language in which most of the text is a time: a scrap has no other words to tell which it is."""
+    codes = sorted((each.code for each in locales()), key=lambda code: code != ENGLISH.code)
+    if language_of(_SHORT_DAY.sub("", text)) == ENGLISH.code:  # where Mo and Mai are people
+        del codes[1:]
+    read = [(tokens := [*_EDGE, *glossed(text, code), *_EDGE], list(_runs(tokens, text)), code) for code in codes]
+    return max(read, key=lambda each: sum(len(token.raw.strip(".")) for run in each[1] for token in each[0][run]))
+
+
+def _runs(tokens: Sequence[Word], text: str) -> Iterator[_Run]:
+    """The longest runs of words that name a time; "and" joins only behind "between"."""
+    likely = (at for at, each in enumerate(tokens) if _may_name_time(each.norm))
+    cores = {at for at in likely if _names_time(tokens, at) and not _counts(tokens[at], text)}
+    cores = cores or {at for at, each in enumerate(tokens) if each.norm == "week" and tokens[at - 1].norm in _WHICH}
+    end = 0
+    for start in range(max(cores, default=-1) + 1):
+        word = tokens[start].norm
+        opens = word in _CLASS["opening"] and (word not in _CLASS["before_of"] or tokens[start + 1].norm == "of")
+        if start < end or not (opens or start in cores):
+            continue
+        end, between = start, False
+        while end in cores or tokens[end].norm in _INSIDE or (between and tokens[end].norm == "and"):
+            between = tokens[end].norm == "between" or (between and tokens[end].norm != "and")
+            end += 1
+        last = max(cores.intersection(range(start, end)), default=None)
+        while last is not None and end - 1 > last and tokens[end - 1].norm not in _CLASS["closing"]:
+            end -= 1
+        alone = cores.isdisjoint(range(start, end - 1))
+        if last is not None and not (alone and _A_THING.fullmatch(_words(tokens[end - 1 : end + 1]))):
+            yield slice(start, end)
+
+
+def _counts(token: Word, text: str) -> bool:
+    return token.norm[-1].isdigit() and COUNTED.match(text, token.end) is not None
+
+
+@lru_cache(maxsize=4096)
+def _may_name_time(word: str) -> bool:
+    return word == "week" or bool(_CORE.fullmatch(word) or _NUMBER.fullmatch(word))
+
+
+def _names_time(tokens: Sequence[Word], at: int) -> bool:
+    word, raw, *_ = tokens[at]
+    before, after = tokens[at - 1].norm, tokens[at + 1].norm
+    if raw in ENGLISH.unsure_weekdays:
+        return before in ("free", "busy") or after in _CLASS["after_a_day"]
+    if word != raw.lower() and raw.lower() in SHORT_WEEKDAYS:  # "So ist es" names no Sunday
+        return after != "?" or before not in ("", ".")
+    if raw in ENGLISH.unsure_months:
+        return before[:1].isdigit()
+    if _CORE.fullmatch(word):
+        return True
+    if not _NUMBER.fullmatch(word):
+        return word == "week" and (
+            after == "of" or (after in ("before", "after") and _may_name_time(tokens[at + 2].norm))
+        )
+    if after in _TO or "-" in word or (raw.endswith(".") and after in ("and", "or", ",", "/")):
+        near = _words(tokens[at - 1 : at + 4])  # "11 to 14 May", "4 to 5:30", "Sat 10-12"
+        hours = any(each.kind == "span" and each.is_sure for each in clock_times(near))
+        if hours or re.match(rf"\d\w* (?:of )?{_MONTH}\b", _words(tokens[at + 2 : at + 5])):
+            return True
+    led = before in _CLASS["before_a_number"] or _words(tokens[at - 2 : at]) in ("later than", "earlier than")
+    nth = raw.endswith(".") and (before in ("on", "the", "-") or after not in ("", "?"))
+    return led or nth or after in _CLASS["after_a_number"] or not _MONTHS.isdisjoint((before, after))
+
+
+def _completed(tokens: list[Word], runs: Sequence[_Run]) -> dict[int, list[Word]]:
+    """Phrases by their first token, with what they leave to a neighbour: alone they would hold on all days or none.
+
+    "Mondays, 6 to 8 pm", "3rd and 4th of May", "Monday and Friday evenings".
+    """
+    phrases: dict[int, list[Word]] = {}
+    last, end = list[Word](), 0
+    for run in runs:
+        own, between = tokens[run], {each.norm for each in tokens[end : run.start]}
+        text, earlier, end = _words(own), _words(last), run.stop
+        if between <= {",", "(", ":", ";", "at"} and _A_DAY.search(earlier) and _has_hours(text):
+            last += own
+            continue
+        if len(last) == 1 and _shares(last[0], own, listed=between - {"-"} in ({"and"}, {"or"})):
+            last += own[1:]
+        last = phrases[run.start] = own
+    return phrases
+
+
+def _shares(day: Word, following: Sequence[Word], *, listed: bool) -> bool:
+    """Whether what stands behind the next day holds for this one too."""
+    both, rest = (day, following[0]), _words(following[1:])
+    if all(re.fullmatch(rf"{_NTH}|\d\d?\.", each.raw.lower()) for each in both):
+        return True
+    alike = listed and re.fullmatch(rf"{_DAY}(s?) {_DAY}\1", _words(both)) is not None
+    return alike and (_has_hours(rest) or re.fullmatch(_PART, rest) is not None)
+
+
+def _needs_no_from(phrase: Sequence[Word]) -> bool:
+    """ "3 to 5 may" does not; "8 till 1" would be any two numbers."""
+    bare = any(each.kind == "span" and not each.marked for each in clock_times(_words(phrase)))
+    return phrase[0].norm == "from" and any(each.norm in _TO for each in phrase) and not bare
+
+
+def _in_english(phrase: Sequence[Word]) -> str:
+    """A day keeps its dot where no month tells it from an hour: "bis zum 19."."""
+    dated = any(each.norm in _MONTHS for each in phrase)
+    kept = (each for each in phrase if each.norm not in ("the", "on", "o'clock") and (dated or each.norm != "in"))
+    return " ".join(each.raw if each.norm.isdigit() and not dated else each.norm for each in kept)
+
+
+def _has_hours(words: str) -> bool:
+    """And no day."""
+    return not _A_DAY.search(words) and any(each.is_sure for each in clock_times(words))
+
+
+def _words(tokens: Sequence[Word]) -> str:
+    return " ".join(each.norm for each in tokens)
