@@ -12,6 +12,7 @@ from actors.runtime import Actor, actor_named
 from actors.tracing import traceparent
 from actors.twin import Advice, Answer
 from actors.twin_actor import OpenFactory, TwinActor
+from parley.backoff import Backoff
 from parley.ballots import Ballot, BallotRound, Move, Option, Position, Proposal
 from parley.errors import Fenced, RetrievalError, SyncError, TwinError, VoteError
 from parley.preferences import Change, PreferenceCard
@@ -24,8 +25,7 @@ log = logging.getLogger(__name__)
 Place = Callable[[str, Sequence[str]], Awaitable[str]]
 """(person, the hosts' names) -> the host of their twin: where it is awake, else the emptiest. Raises SyncError."""
 
-_TRIES = 6
-_PAUSE_S = 0.25
+_BACKOFF = Backoff(retries=5, first_s=0.25)
 
 
 def twin_hosts(settings: Settings, open_factory: OpenFactory) -> dict[str, Actor]:
@@ -77,7 +77,7 @@ class Directory:
     async def ask(self, person: str, broken: type[TwinError], method: str, *args: object) -> Any:
         """Raises `broken`, the caller's promise, when the twin cannot be reached; the twin's own errors pass."""
         last: Exception | None = None
-        for attempt in range(_TRIES):
+        for attempt in range(_BACKOFF.retries + 1):
             try:
                 return await (await self._host(person)).call("ask", person, method, args, traceparent())
             except (Gone, Fenced) as error:
@@ -89,7 +89,7 @@ class Directory:
                 if isinstance(error, Fenced) and not attempt:
                     continue  # it has moved
                 log.warning("twin is gone, waking it again", extra={"twin": person, "attempt": attempt})
-                await asyncio.sleep(_PAUSE_S * 2**attempt)
+                await asyncio.sleep(_BACKOFF.wait_s(attempt))
             except Failed as error:
                 raise broken(f"{person}'s twin failed: {error}", person=person) from error
         raise broken(f"{person}'s twin cannot be reached: {last}", retryable=True, person=person) from last

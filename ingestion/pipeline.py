@@ -7,6 +7,7 @@ already in the journal stays as it is.
 import asyncio
 import hashlib
 import logging
+import math
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from itertools import batched
@@ -32,6 +33,7 @@ from memory.journal.documents import Documents
 from memory.journal.events import About, PostgresJournal
 from memory.journal.registry import Person, Registry
 from memory.journal.uploads import FileJob, FilePlace
+from parley.backoff import Backoff
 from parley.clock import Clock
 from parley.errors import IngestionError, RequestError, SyncError
 from parley.identity import twin_address
@@ -118,7 +120,8 @@ class Pipeline:
             await self._stores.documents.set_aside(job, code, reason)
             return DONE
         await self._stores.documents.put_back(job, code, reason)
-        return Outcome(again=True, reason=reason, after_s=self._stores.retry_s * 2.0 ** (job.attempts - 1))
+        backoff = Backoff(first_s=self._stores.retry_s, longest_s=math.inf)
+        return Outcome(again=True, reason=reason, after_s=backoff.wait_s(job.attempts - 1))
 
 
 def looked_at(name: str, data: bytes, person: Person, stores: IngestionStores) -> tuple[str, Contents]:

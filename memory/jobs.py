@@ -171,7 +171,7 @@ class JobRunner:
             args.pop("timestamp", None)  # of a periodic one: when it was due
             await handler(Job(id=job.id, task=name, args=args, attempts=job.attempts))
 
-        task = self._app.task(name=name, queue=QUEUE, pass_context=True, retry=_Backoff())(run)
+        task = self._app.task(name=name, queue=QUEUE, pass_context=True, retry=_retry_strategy())(run)
         if cron is not None:
             self._app.periodic(cron=cron, periodic_id=name, queue=QUEUE)(task)  # pyright: ignore[reportArgumentType]
 
@@ -211,10 +211,10 @@ class JobRunner:
             await manager.retry_job_by_id_async(row["id"], retry_at=datetime.now(UTC))  # noqa: TID251  the queue's own time
 
 
-def _Backoff() -> Any:
+def _retry_strategy() -> Any:
     from procrastinate import BaseRetryStrategy, RetryDecision
 
-    class Backoff(BaseRetryStrategy):
+    class WhenAsked(BaseRetryStrategy):
         @override
         def get_retry_decision(self, *, exception: BaseException, job: Any) -> Any:
             if not isinstance(exception, RetryJob):
@@ -222,7 +222,7 @@ def _Backoff() -> Any:
             at = datetime.now(UTC) + timedelta(seconds=exception.after_s)  # noqa: TID251  the queue's own time
             return RetryDecision(retry_at=at)
 
-    return Backoff()
+    return WhenAsked()
 
 
 async def migrate_queue(connection: AsyncConnection[Any]) -> None:

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from negotiation.history import History
+from parley.backoff import Backoff
 from parley.clock import later_than
 from parley.errors import Fenced, SyncError
 from parley.identity import new_transaction, room_address
@@ -15,8 +16,7 @@ from parley.records import Draft, Episode, EpisodeKind, Fence
 log = logging.getLogger(__name__)
 
 BEAT_S = 5.0
-_TRIES = 4  # a server that went away is back in seconds; the room does not give up a decision for that
-_PAUSE_S = 0.2
+_BACKOFF = Backoff(retries=3, first_s=0.2)  # a server that went away is back in seconds
 
 
 class Minutes:
@@ -108,14 +108,14 @@ class Minutes:
                 log.warning("the room's heartbeat is late: %s", cause, extra={"room": self._address})
 
     async def _append(self, drafts: Sequence[Draft]) -> list[Episode]:
-        for attempt in range(_TRIES):
+        for attempt in range(_BACKOFF.retries + 1):
             try:
                 return await self._journal.append(drafts, self._transaction, fence=self._fence)
             except SyncError as cause:
-                if isinstance(cause, Fenced) or not cause.retryable or attempt == _TRIES - 1:
+                if isinstance(cause, Fenced) or not cause.retryable or attempt == _BACKOFF.retries:
                     raise
                 log.warning("the journal is away, trying again: %s", cause, extra={"room": self._address})
-                await asyncio.sleep(_PAUSE_S * 2**attempt)
+                await asyncio.sleep(_BACKOFF.wait_s(attempt))
         raise AssertionError("unreachable")
 
     async def _remember(self, written: Episode) -> None:

@@ -4,9 +4,11 @@ import asyncio
 import logging
 from collections.abc import Awaitable, Callable
 from contextlib import AbstractAsyncContextManager
+from itertools import count
 
 from negotiation.room import Room
 from negotiation.waiting import Adjourned
+from parley.backoff import Backoff
 from parley.errors import Fenced, TwinError
 from parley.processes import ServerFailed
 
@@ -15,8 +17,7 @@ log = logging.getLogger(__name__)
 Compose = Callable[[str], AbstractAsyncContextManager[Room]]
 """Builds the room with this id from its charter in the journal."""
 
-_FIRST_PAUSE_S = 2.0
-_LONGEST_PAUSE_S = 60.0
+_BACKOFF = Backoff(first_s=2.0, longest_s=60.0)
 
 
 class RoomHost:
@@ -45,8 +46,7 @@ class RoomHost:
 
     async def _insist(self, room: str) -> None:
         """Run until a verdict, a wait, another owner or a fault of ours; a store that is away is waited for."""
-        pause = _FIRST_PAUSE_S
-        while True:
+        for pause in map(_BACKOFF.wait_s, count()):
             try:
                 async with self._compose(room) as composed:
                     await composed.run()
@@ -63,4 +63,3 @@ class RoomHost:
                     return
                 log.warning("the room waits %.0f s for its stores: %s", pause, cause, extra={"room": room})
             await self._sleep(pause)
-            pause = min(2 * pause, _LONGEST_PAUSE_S)

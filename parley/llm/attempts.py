@@ -5,9 +5,9 @@ from collections.abc import AsyncGenerator, Sequence
 from dataclasses import dataclass, field
 from typing import Protocol
 
+from parley.backoff import Backoff, Timing
 from parley.breaker import CircuitBreaker
 from parley.errors import LlmError
-from parley.llm.backoff import Backoff, Timing
 from parley.ports import ChatMessage
 from parley.records import Value
 

@@ -13,6 +13,7 @@ from memory.journal.uploads import READ_FILE
 from memory.subscriptions.webhooks import Webhooks
 from memory.watch.clock_steps import ClockSteps
 from memory.watch.figures import Figures
+from parley.backoff import Backoff
 from parley.errors import SyncError
 from serving.background.nightly_jobs import RECONCILE, ROUTINES, SUMMARISE, TRIM
 from serving.background.watched_folder import Watch
@@ -96,8 +97,8 @@ class Scheduler:
         if job.task != READ_FILE and job.attempts + 1 >= options.tries:
             await self._give_up(job, outcome)
             return
-        pause = outcome.after_s or options.retry_s * 2.0**job.attempts
-        raise RetryJob(outcome.reason, min(pause, LONGEST_PAUSE_S))
+        backoff = Backoff(first_s=options.retry_s, longest_s=LONGEST_PAUSE_S)
+        raise RetryJob(outcome.reason, backoff.wait_s(job.attempts, outcome.after_s or None))
 
     async def _give_up(self, job: Job, outcome: Outcome) -> None:
         """A file keeps its own count and is set aside by its reader; any other job becomes a dead letter here."""

@@ -17,6 +17,7 @@ from ingestion.sources.reading import Refused
 from memory.journal.events import PostgresJournal
 from memory.subscriptions.webhooks import Delivery, Webhooks
 from parley import settings
+from parley.backoff import Backoff
 from parley.ballots import Choice, Verdict
 from parley.clock import SystemClock
 from parley.identity import derived_id, owner_of
@@ -98,7 +99,8 @@ class WebhookSender:
     async def _failed(self, delivery: Delivery, error: str, asked_s: float = 0.0) -> None:
         again_s = None
         if delivery.attempts < self._options.tries:
-            again_s = min(max(self._options.retry_s * _GROWTH ** (delivery.attempts - 1), asked_s), _LONGEST_PAUSE_S)
+            backoff = Backoff(first_s=self._options.retry_s, longest_s=_LONGEST_PAUSE_S, growth=_GROWTH)
+            again_s = max(backoff.wait_s(delivery.attempts - 1), min(asked_s, _LONGEST_PAUSE_S))
         await self._webhooks.settle(delivery, error, again_s)
 
 

@@ -6,8 +6,8 @@ from contextlib import asynccontextmanager
 import openai
 import pytest
 
+from parley.backoff import Timing
 from parley.errors import LlmError
-from parley.llm.backoff import Timing
 from parley.llm.openai_model import OpenAIModel
 from parley.ports import ChatMessage
 from parley.records import Value

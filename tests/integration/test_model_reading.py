@@ -11,7 +11,7 @@ import pytest
 from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.llm.reader import ModelReading, read_with_model
 from ingestion.statements.reader import Said
-from parley.llm.backoff import Timing
+from parley.backoff import Timing
 from parley.llm.openai_model import OpenAIModel
 from parley.settings import Model, Settings
 from scenarios.__main__ import main

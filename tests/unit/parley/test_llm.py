@@ -5,10 +5,10 @@ from collections.abc import AsyncGenerator, Sequence
 
 import pytest
 
+from parley.backoff import Backoff, Timing
 from parley.breaker import CircuitBreaker
 from parley.errors import LlmError
 from parley.llm.attempts import GuardedEndpoint
-from parley.llm.backoff import Backoff, Timing
 from parley.llm.openai_model import OpenAIModel
 from parley.llm.shapes import read, strict_schema
 from parley.ports import ChatMessage
