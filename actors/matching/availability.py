@@ -61,7 +61,7 @@ class Availability(NamedTuple):
     displaced: float = 0.0  # hours of busy entries this would displace
 
 
-class Statement(NamedTuple):
+class TimeRule(NamedTuple):
     """What a person said about their time, read. `only`: the times it does not name are ruled out."""
 
     known: KnownPreference
@@ -91,7 +91,7 @@ def zone_of(name: str) -> ZoneInfo:
         return ZoneInfo("UTC")
 
 
-def statements(card: PreferenceCard) -> list[Statement]:
+def statements(card: PreferenceCard) -> list[TimeRule]:
     """Everything current the person said about times and nothing but times, hardest first."""
     zone = zone_of(card.timezone)
     found = [statement for known in card.current if (statement := _statement(known, zone)) is not None]
@@ -104,7 +104,7 @@ def statements(card: PreferenceCard) -> list[Statement]:
     return sorted(found, key=lambda each: (not each.firm, each.known.evidence_id))
 
 
-def _statement(known: KnownPreference, zone: ZoneInfo) -> Statement | None:
+def _statement(known: KnownPreference, zone: ZoneInfo) -> TimeRule | None:
     preference = known.preference
     if preference.kind in (PreferenceKind.SKILL, PreferenceKind.RELATION, PreferenceKind.FACT):
         return None
@@ -118,12 +118,12 @@ def _statement(known: KnownPreference, zone: ZoneInfo) -> Statement | None:
     clauses = re.split(r"[,;.!?] | but ", preference.quote.lower())
     only = preference.polarity > 0 and any(_ONLY.search(each) and patterns(each, said) for each in clauses)
     if stated and preference.polarity > 0 and (left_out := excepted(preference.object, said)):
-        return Statement(known, left_out, False, -1)
+        return TimeRule(known, left_out, False, -1)
     if not stated or preference.polarity > 0:
-        return Statement(known, times, only, preference.polarity)
+        return TimeRule(known, times, only, preference.polarity)
     times = absence(preference.object, preference.quote, said)
     doubtful = is_incidental(preference.object, preference.quote, said)
-    return Statement(known, times, False, -1, doubtful) if times else None
+    return TimeRule(known, times, False, -1, doubtful) if times else None
 
 
 def _about_doing(text: str, said: date) -> bool:
@@ -170,7 +170,7 @@ def availability(card: PreferenceCard, candidate: Candidate, said: date) -> Avai
     )
 
 
-def _recurring(heard: Sequence[Statement], candidate: Candidate, said: date) -> Availability:
+def _recurring(heard: Sequence[TimeRule], candidate: Candidate, said: date) -> Availability:
     """A weekday without a date ("Fri evening"): what the person said of such days, not the calendar."""
     asked = patterns(candidate.label, said)
     if not asked:
@@ -197,7 +197,7 @@ def _covers(rule: TimePattern, asked: TimePattern) -> bool:
 
 
 def _in_span(
-    card: PreferenceCard, heard: Sequence[Statement], start: datetime, end: datetime, zone: ZoneInfo
+    card: PreferenceCard, heard: Sequence[TimeRule], start: datetime, end: datetime, zone: ZoneInfo
 ) -> Availability:
     windows = _windows(start, end, zone)
     entries = [(known, *_when(known.busy, zone)) for known in card.busy]
@@ -249,7 +249,7 @@ def _windows(start: datetime, end: datetime, zone: ZoneInfo) -> list[Stretch]:
 
 
 def _ruled_out(
-    statement: Statement, heard: Sequence[Statement], start: datetime, end: datetime, zone: ZoneInfo
+    statement: TimeRule, heard: Sequence[TimeRule], start: datetime, end: datetime, zone: ZoneInfo
 ) -> list[tuple[str, datetime, datetime]]:
     """The stretches a firm statement takes out of the span."""
     named = [stretch for pattern in statement.times for stretch in pattern.within(start, end, zone)]
@@ -264,12 +264,12 @@ def _ruled_out(
     return [(statement.known.evidence_id, a, b) for a, b in taken]
 
 
-def _widens(other: Statement, only: Statement) -> bool:
+def _widens(other: TimeRule, only: TimeRule) -> bool:
     """ "Only Tuesdays and Thursdays" are two statements, and neither rules the other out."""
     return other.sign > 0 and other.known.preference.quote == only.known.preference.quote
 
 
-def _reach(statement: Statement, start: datetime, end: datetime, zone: ZoneInfo) -> list[Stretch]:
+def _reach(statement: TimeRule, start: datetime, end: datetime, zone: ZoneInfo) -> list[Stretch]:
     """How far an "only" reaches: "only weekends in July" says nothing about August, "only 12 June" about every day."""
     framing = [TimePattern(dates=each.dates) for each in statement.times if each.dated and each.weekdays]
     if not framing:
@@ -277,7 +277,7 @@ def _reach(statement: Statement, start: datetime, end: datetime, zone: ZoneInfo)
     return [stretch for each in framing for stretch in each.within(start, end, zone)]
 
 
-def _excuses(later: Statement, rule: Statement) -> bool:
+def _excuses(later: TimeRule, rule: TimeRule) -> bool:
     """A date, or one weekday, that was said to work after the rule was stated is an exception to it."""
     said, ruled = later.known.preference.valid_from, rule.known.preference.valid_from
     one_day = later.firm and said > ruled and all(len(each.weekdays) == 1 for each in (*later.times, *rule.times))
@@ -286,7 +286,7 @@ def _excuses(later: Statement, rule: Statement) -> bool:
 
 def _known_free(
     spoken_for: Sequence[tuple[str, datetime, datetime]],
-    heard: Sequence[Statement],
+    heard: Sequence[TimeRule],
     windows: Sequence[Stretch],
     zone: ZoneInfo,
 ) -> tuple[str, ...]:
@@ -304,7 +304,7 @@ def _known_free(
 
 
 def _lean(
-    heard: Iterable[Statement],
+    heard: Iterable[TimeRule],
     start: datetime | None = None,
     end: datetime | None = None,
     zone: ZoneInfo | None = None,

@@ -17,7 +17,7 @@ SEVERAL = 2
 _TOSS_UP = 0.08  # around an even chance: in a runoff, such a guess would count as a whole vote
 
 
-class Statement(NamedTuple):
+class Proposition(NamedTuple):
     """What can be agreed with: one option of one question."""
 
     question: str
@@ -28,7 +28,7 @@ class Statement(NamedTuple):
         return f"{self.question} {self.label}"
 
 
-type Opinions = Mapping[Statement, int]
+type Opinions = Mapping[Proposition, int]
 """Disagree (-1), pass (0) or agree (1)."""
 
 
@@ -40,20 +40,20 @@ def question_of(proposal: Proposal, issue: Issue) -> str:
 def opinions_of(decisions: Iterable[Decision]) -> Opinions:
     """Of decisions in their order: the later holds."""
     held = (each for each in decisions if each.valid_until is None)
-    return {Statement(each.question, one.label): vote_of(one.score) for each in held for one in each.options}
+    return {Proposition(each.question, one.label): vote_of(one.score) for each in held for one in each.options}
 
 
 class Crowd:
     """Everybody's votes, fitted. `vectors` has the text of every statement that was voted on or will be asked about."""
 
-    def __init__(self, people: Mapping[str, Opinions], vectors: Mapping[Statement, Vector]) -> None:
+    def __init__(self, people: Mapping[str, Opinions], vectors: Mapping[Proposition, Vector]) -> None:
         self._people = people
         self._columns = {statement: column for column, statement in enumerate(sorted(vectors))}
         votes = self._votes([people[person] for person in sorted(people)])
         matrix = np.array([vectors[statement] for statement in self._columns], dtype=np.float32)
         self._model = _fitted(np.array(votes).tobytes(), tuple(each.text for each in self._columns), matrix.tobytes())
 
-    def chances(self, person: str, own: Opinions) -> dict[Statement, float]:
+    def chances(self, person: str, own: Opinions) -> dict[Proposition, float]:
         """That the person agrees, for what several others voted on. Nothing for somebody who never voted with them."""
         others = [opinions for who, opinions in self._people.items() if who != person]
         shared = {each for each in self._columns if sum(each in opinions for opinions in others) >= SEVERAL}
@@ -62,7 +62,7 @@ class Crowd:
         chance = self._model.agreement(self._placed(own), self._votes([own]))[0]
         return {each: float(chance[self._columns[each]]) for each in shared}
 
-    def worth(self, own: Opinions, stakes: Mapping[Statement, float]) -> dict[Statement, float]:
+    def worth(self, own: Opinions, stakes: Mapping[Proposition, float]) -> dict[Proposition, float]:
         """What the answer to each statement would tell about those at stake; 1 for the best."""
         weights = np.array([stakes.get(each, 0.0) for each in self._columns])
         gain = self._model.information(self._placed(own), weights)[0]

@@ -12,7 +12,7 @@ from actors.card.corrections import fingerprint, fingerprints
 from actors.card.memories import evidence_of
 from actors.dependencies import TwinDependencies
 from actors.matching.similarity import Meaning
-from actors.prediction.crowd import SEVERAL, Crowd, Opinions, Statement, opinions_of
+from actors.prediction.crowd import SEVERAL, Crowd, Opinions, Proposition, opinions_of
 from actors.prediction.polarity import leanings
 from actors.prediction.precedents import Wording, wordings_of
 from actors.prediction.questions import Pending, Question, first_questions, ranked, stakes_of
@@ -34,7 +34,7 @@ class Predictor:
     async def informed(self, card: PreferenceCard, project: str, room: str = "") -> PreferenceCard:
         """The card with what the project's votes predict, and without the person's own in this room. Never raises."""
         earlier = {id: each for id, each in card.decisions.items() if not each.subject.startswith(f"room/{room}#")}
-        chances: dict[Statement, float] = {}
+        chances: dict[Proposition, float] = {}
         try:
             if earlier and len(people := await self._opinions(project, room)) >= SEVERAL:
                 chances = (await self._crowd(people)).chances(self._person, opinions_of(earlier.values()))
@@ -46,7 +46,7 @@ class Predictor:
         """All that is worth asking, best first. Raises RetrievalError, SyncError."""
         own = opinions_of(card.decisions.values())
         stakes = {each: stake for each, stake in stakes_of(pending).items() if each not in own}
-        worth: dict[Statement, float] = {}
+        worth: dict[Proposition, float] = {}
         for project in await self._ports.people.projects_of(self._person):
             if len(people := await self._opinions(project.id)) >= SEVERAL:
                 unanswered = {each: 0.1 for opinions in people.values() for each in opinions if each not in own}

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from actors.prediction.crowd import Statement, is_open
+from actors.prediction.crowd import Proposition, is_open
 from parley.ballots import Stance
 from parley.identity import derived_id
 from parley.preferences import PreferenceCard, PreferenceKind
@@ -24,7 +24,7 @@ class Question(Value):
 
     id: str
     text: str
-    about: Statement | None = None
+    about: Proposition | None = None
     decisions: int = 0
 
 
@@ -35,22 +35,22 @@ class Pending(NamedTuple):
     stances: Mapping[str, Stance]
 
 
-def stakes_of(pending: Sequence[Pending]) -> dict[Statement, float]:
+def stakes_of(pending: Sequence[Pending]) -> dict[Proposition, float]:
     """Roughly how likely an answer changes what the twin puts first: unsure, and near the top."""
-    stakes: dict[Statement, float] = {}
+    stakes: dict[Proposition, float] = {}
     for question, stances in pending:
         top = max((each.score for each in stances.values()), default=0.0)
         for label, stance in stances.items():
             if is_open(stance) or (stance.unknowns and stance.veto is None):
-                stakes[Statement(question, label)] = (1 - stance.confidence) * (1 - (top - stance.score) / 5)
+                stakes[Proposition(question, label)] = (1 - stance.confidence) * (1 - (top - stance.score) / 5)
     return stakes
 
 
 def ranked(
-    pending: Sequence[Pending], stakes: Mapping[Statement, float], worth: Mapping[Statement, float]
+    pending: Sequence[Pending], stakes: Mapping[Proposition, float], worth: Mapping[Proposition, float]
 ) -> list[Question]:
     """Best first: by what an answer settles itself, and by its `worth` for the rest. Decisions take turns."""
-    offered = Counter(_matter(Statement(each.question, label)) for each in pending for label in each.stances)
+    offered = Counter(_matter(Proposition(each.question, label)) for each in pending for label in each.stances)
     value = {each: stakes.get(each, 0.0) * offered[_matter(each)] + worth.get(each, 0.0) for each in {*stakes, *worth}}
     turns, found = Counter[str](), dict[str, tuple[int, Question]]()
     for each in sorted(value, key=lambda each: (-round(value[each], 6), each)):
@@ -71,6 +71,6 @@ def first_questions(card: PreferenceCard) -> Iterator[Question]:
     return (Question(id=kind.value, text=text) for kind, text in _FIRST.items() if kind not in known)
 
 
-def _matter(statement: Statement) -> str:
+def _matter(statement: Proposition) -> str:
     """An option is the same in every decision that has it; a yes is not."""
     return (statement.text if statement.label.casefold() == "yes" else statement.label).casefold()

@@ -7,7 +7,7 @@ calendar fact, never on a nearness in meaning or a guess. The order of entries i
 from collections.abc import Iterable, Sequence
 from datetime import timedelta
 
-from actors.matching.availability import Availability, Statement, availability, span_of, statements, zone_of
+from actors.matching.availability import Availability, TimeRule, availability, span_of, statements, zone_of
 from actors.matching.domains import Domain
 from actors.matching.preference_match import Impression, Offer, Similarity, impression
 from actors.matching.times import patterns
@@ -184,7 +184,7 @@ def time_impressions(card: PreferenceCard, at: Availability, candidate: Candidat
     return found
 
 
-def _is_calendar_like(statement: Statement) -> bool:
+def _is_calendar_like(statement: TimeRule) -> bool:
     return statement.known.preference.kind.value == "availability"
 
 

@@ -2,7 +2,7 @@
 
 from fastapi import APIRouter
 
-from actors.prediction.crowd import Statement
+from actors.prediction.crowd import Proposition
 from actors.prediction.questions import AT_A_TIME, Question
 from actors.voting.recommendation import Shown, proposal_of
 from negotiation.history import History, Sheet
@@ -66,7 +66,7 @@ def _subject(question: str) -> str:
 async def _earlier(uid: str, question: str, replica: Replica) -> Question:
     for each in (await replica.twin(uid).card()).decisions.values():
         if each.subject == _subject(question):
-            return Question(id=question, text=each.question, about=Statement(each.question, each.best.label))
+            return Question(id=question, text=each.question, about=Proposition(each.question, each.best.label))
     raise RequestError(f"No question {question!r} is open.", 404, f"See GET /twin/{uid}/questions.")
 
 
