@@ -12,11 +12,11 @@ from actors.runtime import Actor, actor_named
 from actors.tracing import traceparent
 from actors.twin import Advice, Answer
 from actors.twin_actor import OpenFactory, TwinActor
-from parley.backoff import Backoff
 from parley.ballots import Ballot, BallotRound, Move, Option, Position, Proposal
 from parley.errors import Fenced, RetrievalError, SyncError, TwinError, VoteError
 from parley.preferences import Change, PreferenceCard
 from parley.records import Episode
+from parley.resilience.backoff import Backoff
 from parley.settings import Settings
 from parley.style import StyleTally
 

@@ -33,13 +33,13 @@ from memory.journal.documents import Documents
 from memory.journal.events import About, PostgresJournal
 from memory.journal.registry import Person, Registry
 from memory.journal.uploads import FileJob, FilePlace
-from parley.backoff import Backoff
 from parley.clock import Clock
 from parley.errors import IngestionError, RequestError, SyncError
 from parley.identity import twin_address
 from parley.log import bound
 from parley.ports import ChatModel
 from parley.records import Draft, Episode, EpisodeKind, Value
+from parley.resilience.backoff import Backoff
 
 log = logging.getLogger(__name__)
 

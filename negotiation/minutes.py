@@ -6,12 +6,12 @@ from collections.abc import Sequence
 from typing import Any
 
 from negotiation.history import History
-from parley.backoff import Backoff
 from parley.clock import later_than
 from parley.errors import Fenced, SyncError
 from parley.identity import new_transaction, room_address
 from parley.ports import Clock, Journal, Leases
 from parley.records import Draft, Episode, EpisodeKind, Fence
+from parley.resilience.backoff import Backoff
 
 log = logging.getLogger(__name__)
 

@@ -8,9 +8,9 @@ from itertools import count
 
 from negotiation.room import Room
 from negotiation.waiting import Adjourned
-from parley.backoff import Backoff
 from parley.errors import Fenced, TwinError
 from parley.processes import ServerFailed
+from parley.resilience.backoff import Backoff
 
 log = logging.getLogger(__name__)
 

@@ -11,8 +11,8 @@ from ingestion.entities.kinds import Extraction, Extractor, Mention
 from ingestion.entities.merging import merged
 from ingestion.entities.rules import by_rule
 from ingestion.entities.spacy_pipeline import SpacyExtractor
-from parley.breaker import CircuitBreaker
 from parley.errors import NerError
+from parley.resilience.breaker import CircuitBreaker
 from parley.settings import Settings
 
 FAILURES = 3  # in a row, until an extractor is left alone

@@ -8,8 +8,8 @@ from itertools import batched
 import numpy as np
 import openai
 
-from parley.breaker import CircuitBreaker
 from parley.errors import RetrievalError
+from parley.resilience.breaker import CircuitBreaker
 
 BATCH = 128  # texts in one request; endpoints accept between 96 and 2048
 QUESTION_S, TEXT_S = 10.0, 0.25  # the time for a call, and more for each text: an answer waits for a question's vector

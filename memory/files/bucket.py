@@ -7,8 +7,8 @@ from contextlib import contextmanager, suppress
 from functools import cached_property
 from typing import Any
 
-from parley.breaker import CircuitBreaker
 from parley.errors import SyncError
+from parley.resilience.breaker import CircuitBreaker
 from parley.settings import S3
 
 FAILURES, REST_S = 3, 2.0

@@ -20,10 +20,10 @@ from typing import Any, Self
 import httpx
 
 from memory.recall.mem0_recall import memory_id, payload
-from parley.breaker import CircuitBreaker
 from parley.errors import RetrievalError
 from parley.ports import Clock, NewMemory
 from parley.records import Memory
+from parley.resilience.breaker import CircuitBreaker
 from parley.settings import Mem0
 
 # The platform's limits: rows of a page, of a search, of a deletion.

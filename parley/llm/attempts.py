@@ -5,11 +5,11 @@ from collections.abc import AsyncGenerator, Sequence
 from dataclasses import dataclass, field
 from typing import Protocol
 
-from parley.backoff import Backoff, Timing
-from parley.breaker import CircuitBreaker
 from parley.errors import LlmError
 from parley.ports import ChatMessage
 from parley.records import Value
+from parley.resilience.backoff import Backoff, Timing
+from parley.resilience.breaker import CircuitBreaker
 
 log = logging.getLogger(__name__)
 

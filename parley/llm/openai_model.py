@@ -5,13 +5,13 @@ from collections.abc import AsyncIterator, Sequence
 from contextlib import aclosing
 from typing import Self
 
-from parley.backoff import Backoff, Timing
-from parley.breaker import CircuitBreaker
 from parley.errors import LlmError
 from parley.llm.attempts import Attempts, GuardedEndpoint
 from parley.llm.shapes import asked_again, read
 from parley.ports import ChatMessage
 from parley.records import Value
+from parley.resilience.backoff import Backoff, Timing
+from parley.resilience.breaker import CircuitBreaker
 from parley.settings import Settings
 
 log = logging.getLogger(__name__)

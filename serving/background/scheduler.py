@@ -13,8 +13,8 @@ from memory.journal.uploads import READ_FILE
 from memory.subscriptions.webhooks import Webhooks
 from memory.watch.clock_steps import ClockSteps
 from memory.watch.figures import Figures
-from parley.backoff import Backoff
 from parley.errors import SyncError
+from parley.resilience.backoff import Backoff
 from serving.background.nightly_jobs import RECONCILE, ROUTINES, SUMMARISE, TRIM
 from serving.background.watched_folder import Watch
 from serving.background.webhook_sender import WebhookSender

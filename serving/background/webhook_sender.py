@@ -17,12 +17,12 @@ from ingestion.sources.reading import Refused
 from memory.journal.events import PostgresJournal
 from memory.subscriptions.webhooks import Delivery, Webhooks
 from parley import settings
-from parley.backoff import Backoff
 from parley.ballots import Choice, Verdict
 from parley.clock import SystemClock
 from parley.identity import derived_id, owner_of
 from parley.outcomes import Outcome
 from parley.records import Episode, Value
+from parley.resilience.backoff import Backoff
 
 log = logging.getLogger(__name__)
 

@@ -6,11 +6,11 @@ from contextlib import asynccontextmanager
 import openai
 import pytest
 
-from parley.backoff import Timing
 from parley.errors import LlmError
 from parley.llm.openai_model import OpenAIModel
 from parley.ports import ChatMessage
 from parley.records import Value
+from parley.resilience.backoff import Timing
 from parley.settings import Model, Settings
 from tests.fakes.model_endpoint import ModelEndpoint, Refuses, Reply, Request, Says
 

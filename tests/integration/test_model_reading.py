@@ -11,8 +11,8 @@ import pytest
 from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.llm.reader import ModelReading, read_with_model
 from ingestion.statements.reader import Said
-from parley.backoff import Timing
 from parley.llm.openai_model import OpenAIModel
+from parley.resilience.backoff import Timing
 from parley.settings import Model, Settings
 from scenarios.__main__ import main
 from tests.fakes.model_endpoint import ModelEndpoint, Refuses, Reply, Request, Says

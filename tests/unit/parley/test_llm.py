@@ -5,14 +5,14 @@ from collections.abc import AsyncGenerator, Sequence
 
 import pytest
 
-from parley.backoff import Backoff, Timing
-from parley.breaker import CircuitBreaker
 from parley.errors import LlmError
 from parley.llm.attempts import GuardedEndpoint
 from parley.llm.openai_model import OpenAIModel
 from parley.llm.shapes import read, strict_schema
 from parley.ports import ChatMessage
 from parley.records import Value
+from parley.resilience.backoff import Backoff, Timing
+from parley.resilience.breaker import CircuitBreaker
 
 HELLO = [ChatMessage(role="user", content="hello")]
 DOWN = LlmError("down", retryable=True)
