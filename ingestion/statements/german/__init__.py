@@ -1,1 +1,1 @@
-"""What differs in German: how things and times are written, and what is said without being meant."""
+"""What differs in German: how things and budgets are written, and what is said without being meant."""

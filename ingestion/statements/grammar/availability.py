@@ -25,6 +25,7 @@ class Leaning(NamedTuple):
     strength: float
 
 
+_AHEAD = 60  # chars behind a turn that are looked at
 FREE, TAKEN = Leaning(1, 0.8), Leaning(-1, 0.9)
 
 
@@ -85,8 +86,8 @@ def _parts(clause: Clause, code: Language) -> Iterator[tuple[str, Clause]]:
     begin, turn = 0, ""
     turns = ((hit.span(), key) for key in ("not", "except", "only") for hit in wording(key, code).finditer(clause.norm))
     for (start, end), key in sorted(turns):
-        head, rest = clause.between(begin, start), spelled(clause.between(end))
-        if times_in(spelled(head)) and begins_with_time(rest):
+        timed = begins_with_time(spelled(clause.between(end, end + _AHEAD)))
+        if timed and times_in(spelled(head := clause.between(begin, start))):
             yield turn, Clause(head, "")
             begin, turn = start, key
     yield turn, Clause(clause.between(begin), "")

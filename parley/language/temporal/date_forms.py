@@ -88,11 +88,16 @@ def day_of(parts: Parts, suffix: str = "") -> DayOfMonth | None:
     for form in ("", "2", "3"):
         if day := parts.get(f"day{form}{suffix}"):
             month, year = parts[f"month{form}{suffix}"], parts.get(f"year{form}{suffix}")
-            number, nth = int(month) if month.isdigit() else MONTHS[folded(month)], number_of(day)
+            number, nth = int(month) if month.isdigit() else month_of(month), number_of(day)
             if number > 12 and (year or "/" in parts[f"mark{suffix}"]):  # else the day is first, as nearly everywhere
                 number, nth = nth, number
             return DayOfMonth(number, nth, _full(int(year)) if year else None)
     return None
+
+
+def month_of(name: str) -> int:
+    """Of a name that a pattern found in any letter case: to `re` a dotless i is an I too."""
+    return MONTHS[folded(name.upper())]
 
 
 def number_of(day: str) -> int:

@@ -81,12 +81,10 @@ def hours_in(text: str) -> list[Minutes]:
     if clocked := [each.minutes() for each in clock_times(text) if each.is_sure]:
         return clocked[:1]
     found: set[Minutes] = set()
-    rest = text
-    for part in _parts():
-        for hit in part.finditer(rest):
-            opening, closing = value_of(_hours(), hit["part"])
-            found.add((round(opening * 60), round(closing * 60)))
-        rest = part.sub(" ", rest)
+    for part, minutes in _parts().items():
+        text, named = part.subn(" ", text)
+        if named:
+            found.add(minutes)
     return sorted(found)
 
 
@@ -108,9 +106,10 @@ def _hours() -> dict[str, tuple[float, float]]:
 
 
 @cache
-def _parts() -> tuple[re.Pattern[str], ...]:
+def _parts() -> dict[re.Pattern[str], Minutes]:
     """One pattern a part, the longest first: "early morning" before "morning"."""
-    return tuple(re.compile(rf"\b(?P<part>{one_of([name])})s?\b") for name in sorted(_hours(), key=len, reverse=True))
+    parts = sorted(_hours().items(), key=lambda part: -len(part[0]))
+    return {re.compile(rf"\b{one_of([name])}s?\b"): (round(at * 60), round(to * 60)) for name, (at, to) in parts}
 
 
 @cache
@@ -153,7 +152,7 @@ def _is_after_noon(hit: re.Match[str], earliest: int) -> bool:
         return "p" in hit["b"] and start + NOON < _minute(hit["b"])
     if start >= NOON or _is_early(hit):
         return False
-    if hit["b"] and _minute(hit["b"]) < start:  # "nine to five"
+    if hit["b"] and not start <= _minute(hit["b"]) < NOON:  # "nine to five", "7 to 12"
         return False
     literal = re.search(rf"{hour_word('whole')}|^{around('before')} ", hit[0])
     return is_late(hit.string) or start < 60 * (6 if literal else earliest)

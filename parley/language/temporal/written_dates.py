@@ -7,9 +7,8 @@ from datetime import date, datetime, time, timedelta, timezone
 from zoneinfo import ZoneInfo
 
 from parley.language import locale
-from parley.language.locale import MONTHS, WEEKDAYS, in_any, one_of
-from parley.language.temporal.date_forms import DayOfMonth, Said, day_of, one_date, placed
-from parley.language.words import folded
+from parley.language.locale import WEEKDAYS, in_any, one_of
+from parley.language.temporal.date_forms import DayOfMonth, Said, day_of, month_of, one_date, placed
 
 MONTH = rf"(?P<{{0}}>{locale.MONTH})\.?"
 TIME = (
@@ -141,7 +140,7 @@ def since_date(text: str, near: date) -> Moment | None:
         if since["date_only"]:
             continue
         if month := BARE_MONTH.match(text, since.end()):
-            number = MONTHS[month["m"].lower()]
+            number = month_of(month["m"])
             return date(near.year if number <= near.month else near.year - 1, number, 1)
         if (year := BARE_YEAR.match(text, since.end())) and int(year["y"]) <= near.year:
             return date(int(year["y"]), 1, 1)
@@ -158,7 +157,7 @@ def at_midnight(when: Moment, zone: str) -> datetime:
 def _moment(found: re.Match[str], near: date) -> Moment | None:
     """A month is its first day."""
     if found["whole"]:
-        day = DayOfMonth(MONTHS[folded(found["whole"])], 1, int(found["of"]))
+        day = DayOfMonth(month_of(found["whole"]), 1, int(found["of"]))
     else:
         day = day_of({"iso": f"{found['iso_month']}-01"} if found["iso_month"] else found.groupdict(""))
     days = day and placed(day, day, Said(near, "latest"))

@@ -119,6 +119,7 @@ def test_weekdays_are_read_in_every_language(text: str, expected: set[int]) -> N
         ("samstagabends", [(1050, 1410)]),
         ("morgens und abends", [(300, 720), (1050, 1410)]),
         ("two people", []),
+        ("samstag morgen", [(300, 720)]),
         ("after 6", [(1080, 1440)]),
         ("before 7", [(0, 420)]),
         ("ab 7 uhr", [(420, 1440)]),

@@ -103,3 +103,16 @@ def test_a_box_that_was_left_empty_says_nothing_whatever_was_asked() -> None:
 def test_what_somebody_owns_is_a_fact_and_what_they_cannot_do_a_lack() -> None:
     text = "Do you have a driving licence? Yes\nIs there anything you cannot do? Lifting heavy boxes\n"
     assert said_of(text) == [("fact", 0, "driving licence: yes"), ("skill", -1, "Lifting heavy boxes")]
+
+
+@pytest.mark.parametrize(
+    ("text", "times"),
+    [
+        ("Availability: Fridays, never Mondays", [(1, "fridays"), (-1, "mondays")]),
+        ("Wed: busy until 3", [(-1, "wed until 3")]),
+        ("Fri: no, maybe the evening", [(-1, "fri")]),
+        ("| Day | Ana |\n|-|-|\n| Sat | yes, not before 10 |", [(-1, "sat before 10")]),
+    ],
+)
+def test_a_no_in_a_form_takes_the_time_that_it_is_said_of(text: str, times: list[tuple[int, str]]) -> None:
+    assert [(each.polarity, each.object) for each in statements(text, ANA, SAID)] == times
