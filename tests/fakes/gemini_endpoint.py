@@ -14,10 +14,9 @@ import threading
 import time
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from http.server import BaseHTTPRequestHandler
-from typing import Any, override
+from typing import Any
 
-from tests.fakes.http_server import LocalServer
+from tests.fakes.http_server import LocalServer, QuietHandler
 
 
 @dataclass(frozen=True)
@@ -93,13 +92,8 @@ class GeminiEndpoint(LocalServer):
         return Refuses(400, "INVALID_ARGUMENT")
 
 
-class _Handler(BaseHTTPRequestHandler):
+class _Handler(QuietHandler):
     endpoint: GeminiEndpoint
-    protocol_version = "HTTP/1.1"
-
-    @override
-    def log_message(self, format: str, *args: object) -> None:
-        pass  # a test prints what it asserts
 
     def do_POST(self) -> None:
         raw = self.rfile.read(int(self.headers.get("content-length", 0)))
@@ -111,14 +105,6 @@ class _Handler(BaseHTTPRequestHandler):
             error = {"code": reply.status, "message": "as scripted", "status": reply.name}
             return self._json(reply.status, {"error": error})
         return self._json(200, _answer(reply))
-
-    def _json(self, status: int, body: dict[str, Any]) -> None:
-        data = json.dumps(body).encode()
-        self.send_response(status)
-        self.send_header("content-type", "application/json; charset=UTF-8")
-        self.send_header("content-length", str(len(data)))
-        self.end_headers()
-        self.wfile.write(data)
 
 
 def _answer(reply: Names | Says) -> dict[str, Any]:

@@ -4,13 +4,14 @@ What it was asked is kept in `requests`. A request that `answer` does not know i
 error, and raised again on leaving.
 """
 
+import json
 import ssl
 import threading
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from types import TracebackType
-from typing import Self, override
+from typing import Any, Self, override
 from urllib.parse import parse_qsl, urlsplit
 
 
@@ -106,14 +107,26 @@ class HttpServer(LocalServer):
         return answer
 
 
-class _Handler(BaseHTTPRequestHandler):
-    endpoint: HttpServer
+class QuietHandler(BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
-    wbufsize = 1 << 16  # head and body leave together; else each answer waits 40 ms for an acknowledgement
 
     @override
     def log_message(self, format: str, *args: object) -> None:
         pass  # a test prints what it asserts
+
+    def _json(self, status: int, body: dict[str, Any], headers: dict[str, str] | None = None) -> None:
+        data = json.dumps(body).encode()
+        self.send_response(status)
+        for name, value in {"content-type": "application/json", **(headers or {})}.items():
+            self.send_header(name, value)
+        self.send_header("content-length", str(len(data)))
+        self.end_headers()
+        self.wfile.write(data)
+
+
+class _Handler(QuietHandler):
+    endpoint: HttpServer
+    wbufsize = 1 << 16  # head and body leave together; else each answer waits 40 ms for an acknowledgement
 
     def do_GET(self) -> None:
         length = int(self.headers.get("content-length", 0))

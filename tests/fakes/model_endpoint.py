@@ -18,12 +18,11 @@ import threading
 import time
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
-from http.server import BaseHTTPRequestHandler
-from typing import Any, override
+from typing import Any
 
 import jsonschema
 
-from tests.fakes.http_server import LocalServer
+from tests.fakes.http_server import LocalServer, QuietHandler
 
 
 @dataclass(frozen=True)
@@ -117,13 +116,8 @@ class ModelEndpoint(LocalServer):
         return Refuses(400, f"scripted endpoint: {problem}", code="invalid_request_error")
 
 
-class _Handler(BaseHTTPRequestHandler):
+class _Handler(QuietHandler):
     endpoint: ModelEndpoint
-    protocol_version = "HTTP/1.1"
-
-    @override
-    def log_message(self, format: str, *args: object) -> None:
-        pass  # a test prints what it asserts
 
     def do_GET(self) -> None:
         self._refuse(self.endpoint.fail(f"no such path: GET {self.path}"), status=404)
@@ -197,15 +191,6 @@ class _Handler(BaseHTTPRequestHandler):
         error = {"message": reply.message, "type": kind, "param": None, "code": reply.code}
         wait = {} if reply.retry_after is None else {"retry-after": f"{reply.retry_after:g}"}
         self._json(status or reply.status, {"error": error}, wait)
-
-    def _json(self, status: int, body: dict[str, Any], headers: dict[str, str] | None = None) -> None:
-        data = json.dumps(body).encode()
-        self.send_response(status)
-        for name, value in {"content-type": "application/json", **(headers or {})}.items():
-            self.send_header(name, value)
-        self.send_header("content-length", str(len(data)))
-        self.end_headers()
-        self.wfile.write(data)
 
     def _event(self, body: dict[str, Any]) -> None:
         self._chunk(f"data: {json.dumps(body)}\n\n".encode())

@@ -11,6 +11,7 @@ from ingestion.sources import Reading, Refused, Stated, read, source_of
 from ingestion.sources.profiles.linkedin_page import LinkedInPage
 from parley.preferences import PreferenceKind
 from tests.unit.sources.readings import intake
+from tests.unit.sources.test_linkedin import checked as with_true_ranges
 from tests.unit.sources.test_linkedin import mutated
 
 
@@ -62,13 +63,7 @@ GERMAN = """<html><head><meta property="og:url" content="https://de.linkedin.com
 
 
 def checked(page: str) -> Reading:
-    reading = read("profile.html", page.encode(), intake())
-    data = reading.text.encode()
-    for item in reading.items:
-        assert data[item.start : item.end].decode() == item.text
-    for stated in reading.stated:
-        assert stated.object in data[stated.start : stated.end].decode()
-    return reading
+    return with_true_ranges(read("profile.html", page.encode(), intake()))
 
 
 def roles(reading: Reading) -> dict[str, tuple[date | None, date | None]]:
