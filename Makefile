@@ -40,7 +40,7 @@ stop: .venv/.ready ## stop what `make serve` started
 
 lint: .venv/.ready ## format, lint, dead names, types, floors
 	@.venv/bin/ruff format --check . && .venv/bin/ruff check .
-	@.venv/bin/vulture
+	@$(PY) -m tests.architecture.dead_names
 	@.venv/bin/pyright
 	@.venv/bin/lint-imports --no-cache
 

@@ -519,7 +519,7 @@ SELECT DISTINCT f.sha256 FROM upload_file f JOIN upload u ON u.id = f.upload
 WHERE f.sha256 = ANY(%(files)s) AND f.size > 0 AND u.person IS DISTINCT FROM %(other_than)s;
 
 -- name: documents_of
-SELECT person, sha256, name, media_type, size, project, stored_at FROM document
+SELECT person, sha256, name, media_type, size, project FROM document
 WHERE person = %(person)s AND (%(sha256)s::text IS NULL OR sha256 = %(sha256)s)
 ORDER BY stored_at, sha256;
 

@@ -52,7 +52,6 @@ class Document(Value):
     media_type: str
     size: int
     project: ProjectId | None
-    stored_at: datetime
 
 
 class FilePlace(Value):

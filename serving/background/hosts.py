@@ -239,4 +239,4 @@ async def erase(settings: Settings, target: Target) -> Receipt:
 
 async def wake_projector(settings: Settings) -> None:
     """There is work for the projector's host. Losing this message loses nothing: it polls."""
-    await tell(_projector_host(settings), "poke")
+    await tell(_projector_host(settings), ProjectorHost.poke.__name__)

@@ -6,9 +6,11 @@ from collections import Counter
 from collections.abc import AsyncIterator, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import groupby
+from typing import override
 
 from prometheus_client import generate_latest
 from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, HistogramMetricFamily, Metric
+from prometheus_client.registry import Collector
 
 from memory.jobs import count_jobs
 from memory.watch.figures import Figures, RequestCount
@@ -21,9 +23,10 @@ _BOUNDS = {le: str(le).replace("inf", "+Inf") for le in BUCKETS_S}
 
 
 @dataclass
-class _Collected:
+class _Collected(Collector):
     families: list[Metric]
 
+    @override
     def collect(self) -> list[Metric]:
         return self.families
 

@@ -8,6 +8,7 @@ import pytest
 from parley.language.locale import MONTHS, SHORT_WEEKDAYS, WEEKDAYS, locales
 from parley.language.words import COMPOUND, LETTERS, PIECE, WORD
 from parley.settings import REPOSITORY
+from tests.architecture.dead_names import DeadNames
 from tests.architecture.test_repository import tracked
 
 VOCABULARIES: dict[str, set[str]] = {
@@ -71,3 +72,19 @@ def test_the_modules_and_folders_that_a_page_names_exist(page: str) -> None:
     named = set(re.findall(r"`((?!out/)\w[\w/]*(?:\.py|/))`", (REPOSITORY / page).read_text()))
     tree = "\n".join(f"/{file.relative_to(REPOSITORY)}" for file in tracked())
     assert named and {each for each in named if f"/{each}" not in tree} == set()
+
+
+def test_dead_names_are_found_and_a_librarys_option_is_none() -> None:
+    finder = DeadNames()
+    finder.scan("class Box:\n  lid: int\n  def shut(self, box, ort):\n    self.key = box.lid = ort.threads = 1")
+    assert {each.name for each in finder.get_unused_code()} == {"Box", "lid", "shut", "key"}
+
+
+def test_one_class_is_named_statement() -> None:
+    named = [name for name, text in product().items() if re.search(r"^class Statement\b", text, re.MULTILINE)]
+    assert named == ["ingestion/statements/statement.py"]
+
+
+def test_the_architecture_names_every_folder_of_the_product() -> None:
+    page = (REPOSITORY / "docs/architecture.md").read_text()
+    assert {folder for name in product() for folder in name.split("/")[:-1] if f"{folder}/" not in page} == set()

@@ -1,7 +1,6 @@
 """Writes what was trained as the folder that `ingestion.tagging.sequence_tagger.Tagger` reads.
 
 export(trained, folder, Provenance("likes", trained_on=("...",), figures={}))
-regraph(folder)     # graph.onnx again, of weights that are there: the network is written another way
 """
 
 import hashlib
@@ -130,14 +129,3 @@ def shipped(folder: Path) -> Trained:
     params["transitions"] = np.array(manifest.transitions, np.float32) - transitions
     params["starts"] = np.array(manifest.starts, np.float32) - starts
     return Trained(params, words, manifest.labels, manifest.cutting)
-
-
-def regraph(folder: Path) -> None:
-    """Write graph.onnx anew and its hash into the manifest; the weights stay."""
-    manifest = json.loads((folder / "manifest.json").read_text())
-    graph = build_graph(manifest["tensors"], len(manifest["labels"]))
-    manifest["files"]["graph.onnx"] = hashlib.sha256(graph).hexdigest()
-    (folder / "graph.onnx").write_bytes(graph)
-    (folder / "manifest.json").write_text(
-        json.dumps(manifest | {"arithmetic": "bytes"}, indent=1, sort_keys=True) + "\n"
-    )

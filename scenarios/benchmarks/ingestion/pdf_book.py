@@ -17,13 +17,6 @@ from scenarios.benchmarks.table import Figures
 SIZE, PAGES, LINES = 20 * 1024 * 1024 - 200_000, 600, 45
 _SIDE = 100  # of a picture, in dots
 
-READER = """
-import sys
-from pathlib import Path
-from scenarios.benchmarks.ingestion.pdf_book import read_whole
-print(read_whole(Path(sys.argv[1])))
-"""
-
 
 def measure(seed: int) -> Figures:
     """The whole reading (text, chunks, passages, preferences) in a process of its own, as in a house's reader."""
@@ -32,7 +25,7 @@ def measure(seed: int) -> Figures:
         book.write_bytes(made(seed))
         began = time.monotonic()
         reader = subprocess.Popen(
-            [sys.executable, "-c", READER, str(book)], cwd=REPOSITORY, stdout=subprocess.PIPE, text=True
+            [sys.executable, "-m", __name__, str(book)], cwd=REPOSITORY, stdout=subprocess.PIPE, text=True
         )
         with Footprint(reader.pid) as footprint:
             told, _ = reader.communicate()
@@ -117,3 +110,7 @@ def _page(prose: Prose) -> bytes:
         line = f"{line} {word}".strip()
     shown = b"".join(b"(%b) Tj 0 -16 Td\n" % line.encode("latin-1", "replace") for line in [*lines, line])
     return b"BT /F1 10 Tf 40 800 Td\n%b ET\nq 100 0 0 100 450 20 cm /P Do Q" % shown
+
+
+if __name__ == "__main__":
+    print(read_whole(Path(sys.argv[1])))

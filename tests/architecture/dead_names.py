@@ -1,0 +1,52 @@
+"""`python -m tests.architecture.dead_names`, of `make lint`: vulture, taught the uses that it cannot see by itself.
+
+Its paths and the remaining exceptions are `[tool.vulture]` in pyproject.toml.
+"""
+
+import ast
+import re
+import sys
+import tomllib
+from pathlib import Path
+from typing import override
+
+from vulture import Vulture
+
+
+class DeadNames(Vulture):
+    @override
+    def visit_Attribute(self, node: ast.Attribute) -> None:
+        """Setting another object's attribute defines no name: it is a library's, or is reported in its own class."""
+        if not isinstance(node.ctx, ast.Store) or ast.unparse(node.value) in ("self", "cls"):
+            super().visit_Attribute(node)
+
+    @override
+    def visit_FunctionDef(self, node: ast.FunctionDef) -> None:
+        """The parameters of an override are its base's."""
+        if "override" in map(ast.unparse, node.decorator_list):
+            self.used_names.update(each.arg for each in node.args.args)
+        super().visit_FunctionDef(node)
+
+
+def read_elsewhere() -> set[str]:
+    """What the generated client, a template, the web page or a query of payloads reads."""
+    places = (
+        (Path("parley/client").glob("models.py"), r"(?m)^    (\w+):"),
+        (Path("parley/client").glob("operations.py"), r"= ([A-Z_]+)\b"),
+        (Path("scenarios/demo").glob("*.html"), r"\{\{ \w+\.(\w+)"),
+        (Path("serving/page").rglob("*.js"), r"\b([a-z]+_[a-z_]+)\b"),
+        (Path("memory").rglob("*.sql"), r"->>? '(\w+)'"),
+    )
+    return {name for files, use in places for file in files for name in re.findall(use, file.read_text())}
+
+
+def main() -> int:
+    config = tomllib.loads(Path("pyproject.toml").read_text())["tool"]["vulture"]
+    finder = DeadNames(ignore_names=config["ignore_names"], ignore_decorators=config["ignore_decorators"])
+    finder.scavenge(config["paths"], exclude=config["exclude"])
+    finder.used_names.update(read_elsewhere())
+    return finder.report()
+
+
+if __name__ == "__main__":
+    sys.exit(main())
