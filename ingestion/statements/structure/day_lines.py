@@ -20,7 +20,9 @@ def read_day(line: Passage, key: Passage, value: Passage) -> list[Noted] | None:
         return None
     told = value.text.strip().lower()
     yes = _YES.match(told)
-    clause = re.split(r"[,;()]|\.(?!\d)", told[yes.end() if yes else 0 :].lstrip(" ,;:("))[0].strip()
+    said = leaning(told, "en") or (TAKEN if _NO.match(told) else None)
+    clauses = re.split(r"\s*(?:[,;()]|\.(?!\d))\s*", told[yes.end() if yes else 0 :].lstrip(" ,;:("))
+    clause = next(filter(_hours, clauses[:1] if said and said.polarity < 0 else clauses), "")  # "no, maybe evenings"
     hours = _hours(clause)
     if told == "x":
         lean = FREE if line.text.startswith("|") else TAKEN
@@ -28,7 +30,7 @@ def read_day(line: Passage, key: Passage, value: Passage) -> list[Noted] | None:
         lean = TAKEN
     else:
         offered = yes or (hours and (begins_with_time(clause) or len(clause.split()) <= _BRIEF))
-        lean = leaning(told, "en") or (TAKEN if _NO.match(told) else FREE if offered else None)
+        lean = said or (FREE if offered else None)
     return said_in(line, (available(day, lean, hours) for day in days)) if lean else []
 
 

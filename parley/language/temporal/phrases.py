@@ -13,6 +13,7 @@ from typing import NamedTuple
 from parley.language.amounts import COUNTED
 from parley.language.detect import language_of
 from parley.language.locale import SHORT_WEEKDAYS, full_names, locales, one_of
+from parley.language.temporal.date_forms import one_date
 from parley.language.temporal.gloss import ENGLISH, glossed
 from parley.language.temporal.hours import clock_times
 from parley.language.words import Word, spelled
@@ -36,6 +37,7 @@ _CORE = re.compile(
 )
 _NUMBER = re.compile(rf"(?:19|20)\d\d|(?:{_NTH}|\d\d?)(?:-(?:{_NTH}|\d\d?))?")
 _A_DAY = re.compile(rf"\b(?:{_DAYS}|{_MONTH})\b")
+_A_DATE = re.compile(one_date())
 _A_THING = re.compile(rf"{_PART} {one_of(_CLASS['things'])}")
 _CERTAIN_DAY = re.compile(
     rf"\b(?:{_FULL_DAY}|{_DAY} {_PART}|^{_DAY}(?:$| \d)|weekends|weekday|every day|tomorrow|(?:this|next) week"
@@ -71,7 +73,7 @@ def times_in(text: str) -> list[TimePhrase]:
     only = [each for before, each in pairwise(tokens) if each.norm == "only" and before.norm != "not"][:1]
     found: list[TimePhrase] = []
     for first, phrase in _completed(tokens, runs).items():
-        while code == ENGLISH.code and (phrase[0].norm in _CLASS["left_out"] or _needs_no_from(phrase)):
+        while (code == ENGLISH.code and phrase[0].norm in _CLASS["left_out"]) or _needs_no_from(phrase):
             phrase.pop(0)
         phrase = phrase if phrase[0].norm == "only" else only + phrase
         written = english = _words(phrase)
@@ -167,10 +169,10 @@ def _names_time(tokens: Sequence[Word], at: int) -> bool:
         return word == "week" and (
             after == "of" or (after in ("before", "after") and _may_name_time(tokens[at + 2].norm))
         )
-    if after in _TO or "-" in word or (raw.endswith(".") and after in ("and", "or", ",", "/")):
+    if after in _TO or "-" in word or after in ("and", "or") or (raw.endswith(".") and after in (",", "/")):
         near = _words(tokens[at - 1 : at + 4])  # "11 to 14 May", "4 to 5:30", "Sat 10-12"
         hours = any(each.kind == "span" and each.is_sure for each in clock_times(near))
-        if hours or re.match(rf"\d\w* (?:of )?{_MONTH}\b", _words(tokens[at + 2 : at + 5])):
+        if hours or _A_DATE.match(_words(tokens[at + 2 : at + 5])):
             return True
     led = before in _CLASS["before_a_number"] or _words(tokens[at - 2 : at]) in ("later than", "earlier than")
     nth = raw.endswith(".") and (before in ("on", "the", "-") or after not in ("", "?"))
@@ -180,14 +182,15 @@ def _names_time(tokens: Sequence[Word], at: int) -> bool:
 def _completed(tokens: list[Word], runs: Sequence[_Run]) -> dict[int, list[Word]]:
     """Phrases by their first token, with what they leave to a neighbour: alone they would hold on all days or none.
 
-    "Mondays, 6 to 8 pm", "3rd and 4th of May", "Monday and Friday evenings".
+    "Mondays, 6 to 8 pm", "Friday, 9 May", "3rd and 4th of May", "Monday and Friday evenings".
     """
     phrases: dict[int, list[Word]] = {}
     last, end = list[Word](), 0
     for run in runs:
         own, between = tokens[run], {each.norm for each in tokens[end : run.start]}
         text, earlier, end = _words(own), _words(last), run.stop
-        if between <= {",", "(", ":", ";", "at"} and _A_DAY.search(earlier) and _has_hours(text):
+        its_date = between - {"the"} == {","} and re.fullmatch(_DAY, earlier) and _A_DATE.match(text)
+        if its_date or (between <= {",", "(", ":", ";", "at"} and _A_DAY.search(earlier) and _has_hours(text)):
             last += own
             continue
         if len(last) == 1 and _shares(last[0], own, listed=between - {"-"} in ({"and"}, {"or"})):
@@ -199,7 +202,7 @@ def _completed(tokens: list[Word], runs: Sequence[_Run]) -> dict[int, list[Word]
 def _shares(day: Word, following: Sequence[Word], *, listed: bool) -> bool:
     """Whether what stands behind the next day holds for this one too."""
     both, rest = (day, following[0]), _words(following[1:])
-    if all(re.fullmatch(rf"{_NTH}|\d\d?\.", each.raw.lower()) for each in both):
+    if all(re.fullmatch(rf"{_NTH}|\d\d?\.?", each.raw.lower()) for each in both):
         return True
     alike = listed and re.fullmatch(rf"{_DAY}(s?) {_DAY}\1", _words(both)) is not None
     return alike and (_has_hours(rest) or re.fullmatch(_PART, rest) is not None)
@@ -207,8 +210,9 @@ def _shares(day: Word, following: Sequence[Word], *, listed: bool) -> bool:
 
 def _needs_no_from(phrase: Sequence[Word]) -> bool:
     """ "3 to 5 may" does not; "8 till 1" would be any two numbers."""
-    bare = any(each.kind == "span" and not each.marked for each in clock_times(_words(phrase)))
-    return phrase[0].norm == "from" and any(each.norm in _TO for each in phrase) and not bare
+    if phrase[0].norm != "from" or _TO.isdisjoint(each.norm for each in phrase):
+        return False
+    return not any(each.kind == "span" and not each.marked for each in clock_times(_words(phrase)))
 
 
 def _in_english(phrase: Sequence[Word]) -> str:

@@ -140,6 +140,7 @@ def test_hours_are_read_in_every_language(text: str, expected: list[tuple[int, i
         ("Choir is on Monday and Friday evenings", ["monday evenings", "friday evenings"]),
         ("Mondays and Friday evenings", ["mondays", "friday evenings"]),
         ("Mo bis Mi, 17 bis 18 Uhr", ["monday until wednesday 17 until 18"]),
+        ("Friday, 9 October or 13 and 14 June", ["friday 9 october", "13 june", "14 june"]),
         ("am 12. oder 13. März", ["12 march", "13 march"]),
         ("Samstagmorgen oder morgen", ["saturday morning", "tomorrow"]),
         ("next week I can't do Tuesday", ["tuesday"]),
