@@ -2,15 +2,16 @@
 
 import re
 
-from parley.language.locale import locales
+from parley.language.locale import in_any
+from parley.language.numerals import count_of
 from parley.language.words import folded
 
-_NUMBERS = {folded(name): float(value) for locale in locales() for name, value in locale.numbers.items()}
+_NUMBER = in_any(lambda locale: locale.numbers)
 _HEDGES = (
     r"(?:(?:only|just|about|around|maybe|roughly|up to|at most|no more than|max\w*\.?|a maximum of|"
     r"nur|etwa|bis zu|hochstens|dafur|pro woche) )*"
 )
-_HOURS = rf"{_HEDGES}(?P<number>\d{{1,3}}(?:[.,]\d)?|{'|'.join(_NUMBERS)}) ?(?:hours?|hrs?|h|stunden?|std)\b"
+_HOURS = rf"{_HEDGES}(?P<number>\d{{1,3}}(?:[.,]\d)?|{_NUMBER}) ?(?:hours?|hrs?|h|stunden?|std)\b"
 _GIVE = r"(?:spare|give|offer|do|help|help for|put in|commit|contribute|manage|work|take on|volunteer)"
 _A_WEEK = r"(?: (?:a|per|this|each|pro|die|in der) (?:week|month|woche|monat)|/week)?"
 _SPARE = r"(?:to spare|free|available|at most|max|tops|in all|in total|(?:for|to|on) (?:this|that|it|the|tasks|help))"
@@ -30,5 +31,5 @@ def spare_hours(sentence: str) -> float | None:
     """None also for hours of something else: a drive, sleep. "A week" is not multiplied: a room knows no period."""
     for form in _FORMS:
         if found := form.search(folded(sentence)):
-            return _NUMBERS.get(found["number"]) or float(found["number"].replace(",", "."))
+            return float(count_of(found["number"]) or found["number"].replace(",", "."))
     return None
