@@ -103,7 +103,7 @@ def _of_clause(clause: Passage, sentence: Passage, person: Speaker, pronouns: bo
     words, _ = as_owner(clause.words if clause.language in ("", "en") else words_of(clause), person, pronouns)
     while words and not any(map(str.isalnum, words[-1].raw)):
         words.pop()
-    said = Clause(tuple(words), "")
+    said = Clause(tuple(words))
     return [*_harmful(said, sentence), *_limit(said, clause), *_times(said), *_workload(said)]
 
 
@@ -157,6 +157,6 @@ def _times(said: Clause) -> Iterator[Noted]:
     """When they have time and when not; what follows a comma is a reason, or has its own sign."""
     commas = [-1, *(at for at, word in enumerate(said.words) if word.norm == ","), len(said.words)]
     for before, after in pairwise(commas):
-        part = Clause(said.words[before + 1 : after], "")
+        part = Clause(said.words[before + 1 : after])
         for code in (each.code for each in locales() if wording("plainly", each.code).search(part.norm)):
             yield from timings(part, code)

@@ -88,6 +88,6 @@ def _parts(clause: Clause, code: Language) -> Iterator[tuple[str, Clause]]:
     for (start, end), key in sorted(turns):
         timed = begins_with_time(spelled(clause.between(end, end + _AHEAD)))
         if timed and times_in(spelled(head := clause.between(begin, start))):
-            yield turn, Clause(head, "")
+            yield turn, Clause(head)
             begin, turn = start, key
-    yield turn, Clause(clause.between(begin), "")
+    yield turn, Clause(clause.between(begin))

@@ -38,10 +38,9 @@ IS_BEFORE = re.compile(
 
 @dataclass(frozen=True, slots=True)
 class Clause:
-    """Words between two borders. `link` is the word or mark that opened it: "", "but", "if", ",", ";" ..."""
+    """Words between two borders."""
 
     words: tuple[Word, ...]
-    link: str
     norm: str = field(init=False)
     _starts: tuple[int, ...] = field(init=False)
 

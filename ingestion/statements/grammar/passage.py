@@ -46,7 +46,7 @@ class Passage:
     @cached_property
     def clause(self) -> Clause:
         """All of it as one clause."""
-        return Clause(self.words, "")
+        return Clause(self.words)
 
     @cached_property
     def language(self) -> Language:

@@ -226,7 +226,7 @@ def _without_asides(sentence: Sequence[Word]) -> list[Word]:
 
 
 def _times(sentence: list[Word], attitude: Attitude) -> list[Noted]:
-    clause = Clause(tuple(sentence), "")
+    clause = Clause(tuple(sentence))
     polarity = -1 if re.match(r"(?:not|no|never|except|but not)\b", clause.norm) else attitude.polarity
     return timings(clause, "en") or listed_times(spelled(sentence), polarity, attitude.strength)
 
