@@ -26,7 +26,8 @@ _LACKS = re.compile(
 )
 _FREE_OF = re.compile(r"(?<!not )(?<!-)\bfree (?:from|of)\b(?! charge| the)")
 _NO_WAY = re.compile(
-    r"(?:\b(?:no|not|cannot|nothing|without|nicht(?: +,)?)|n't) +(?:(?:suitable|for|be|made|guaranteed?|that|it|is|\w+ly) )*"
+    r"(?:\b(?:no|not|cannot|nothing|without|nicht(?: +,)?)|n't) +"
+    r"(?:(?:suitable|for|be|made|guaranteed?|that|it|is|\w+ly) )*"
     r"(?:veg(?:an|etarian|gie(?= ))s?|([a-z]+)-free)\b"
     r"|\b(?:vegan|vegetarian|veggie|[a-z]+-free) (?:\w+ ){0,2}not (?:available|possible)"
 )
