@@ -27,6 +27,7 @@ class Word(NamedTuple):
         return 1.0 if self.row < 0 else math.log(2 + self.row / 30) / 7
 
 
+@lru_cache(maxsize=20_000)
 def content(text: str) -> tuple[Word, ...]:
     """Its words that are no stop words, each once."""
     return tuple(each for word in dict.fromkeys(words(text)) for each in _word(word))

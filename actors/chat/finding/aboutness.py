@@ -1,6 +1,7 @@
 """Sentences that are built like the question and are about something else, which every network here takes (pure)."""
 
 import re
+from functools import lru_cache
 
 from actors.chat.finding.answer_types import offered
 from actors.chat.finding.signs import YES_OR_NO, alike
@@ -8,7 +9,7 @@ from actors.matching.phrases import words_of
 from actors.matching.taxonomy import Kinds
 from memory.recall.word_vectors import content
 from parley.language.locale import language, people
-from parley.language.words import PIECE
+from parley.language.words import PIECE, words
 
 _THING = re.compile(r"(?:do|can) I (?:\w+ly |still )?(?:like|love|enjoy|hate|dislike|play|speak) (.+)", re.IGNORECASE)
 _HOUR = re.compile(r"\b(?:at|in the) (night|evening|morning)")
@@ -35,9 +36,17 @@ def _mentions(text: str, thing: str, least: float) -> bool:
     """By a word that is alike, or by a kind of it: cats are pets."""
     if not (asked := content(thing)) or (alike(content(text), asked) >= least).any():
         return True
-    said, wanted = ([word for word in words_of(each) if content(word)] for each in (text, thing))
-    return any(Kinds.shipped().is_a(word, kind) for kind in wanted[-1:] for word in said)
+    return any(_is_a(word, kind) for kind in _things(thing)[-1:] for word in _things(text))
 
 
-def _ties(words: list[str]) -> set[str]:
-    return {tie for tie in language("en").closest if not set(tie.split()).isdisjoint(words)}
+def _things(text: str) -> list[str]:
+    return [word for each in words(text) for word in words_of(each) if content(word)]
+
+
+@lru_cache(maxsize=20_000)
+def _is_a(word: str, kind: str) -> bool:
+    return Kinds.shipped().is_a(word, kind)
+
+
+def _ties(said: list[str]) -> set[str]:
+    return {tie for tie in language("en").closest if not set(tie.split()).isdisjoint(said)}
