@@ -30,20 +30,21 @@ IN_CONFIDENCE = Keywords(
     r"\b(?:strictly |just |only |stays? )?between (?:us|you and me|you and i|ourselves|the two of us)\b(?! (?:and|two|three|four|five|all|we|there)\b)|"
     r"\bkeep (?:this|it|that)(?: one| bit| part| info)? (?:please )?(?:to yourself|to yourselves|between|secret|private|quiet|confidential|under wraps|off the record)|"
     r"\b(?:is|it is|it's|this is|that's|stays|remains|treat this as) (?:a |an |my |strictly |totally |meant to be )*(?:secret|confidential|classified|hush-hush|for your (?:eyes|ears) only)\b|"
+    r"\btell no[ -]?(?:one|body)\b|\b(?:not|don't (?:say|breathe)) a word (?:of (?:this|it) )?to\b|\bkein wort (?:davon )?zu\b|\bverrate?(?:'?s| es| das) (?:bitte )?nicht\b|"
     r"\boff the record\b|\bin (?:strict |the strictest |total )?confidence\b(?! (?:in|that|about)\b)|\bconfidentially\b|\bfor your (?:eyes|ears) only\b|"
     r"\bno ?(?:one|body)(?: else| at \w+)? (?:should|must|can|has to|needs to|may|is (?:supposed|allowed) to|knows?|is to) (?:know|hear|find out|about)\b|\bnobody else knows\b|\bmum's the word\b|\bmy lips are sealed\b|"
     r"\b(?:i (?:have not|haven't|never) told (?:anyone|anybody|a soul|many people)|(?:only|just) (?:you|a few people) know)\b|"
     r"^\W*(?:strictly |please )?(?:private|confidential|secret|entre nous)\b(?! \w+ (?:is|are)\b)(?=\W*(?:$|[:,;.!|]))|\((?:private|confidential|secret|between us)\)|"
     r"\b(?:bleibt|nur|das|ganz|mal|jetzt|bitte|aber) (?:bitte |aber |jetzt |mal )*unter uns\b|^\W*(?:mal |ganz |jetzt mal |nur )?unter uns(?: gesagt)?\b|"
     r"\b(?:bitte |aber )*(?:nicht|nichts|nix|niemandem|keinem|niemand)(?: davon)? (?:weiter ?sagen|weiter ?erzählen|weitergeben|rumerzählen|herumerzählen|verraten|erzählen|sagen)\b|"
-    r"\b(?:sags?|sag es|sagt|sagts|erzähls?|erzähle|erzählt|verrats?|verrate|verratet) (?:\w+ ){0,3}(?:niemand(?:em|en)?|keinem|nicht(?:s)? weiter)\b|"
-    r"\b(?:behalts?|behalte|behaltet) (?:\w+ ){0,4}für (?:dich|euch)\b|\bim vertrauen\b|\bstreng(?:stens)? (?:geheim|vertraulich)\b|\bvertraulich\b|\bnur für (?:dich|deine ohren|deine augen)\b|"
+    r"\b(?:sag|erzähl|verrat)(?:e|e?t)?(?:'?s)? (?:\w+ ){0,3}(?:niemand(?:em|en)?|keinem|nicht(?:s)? weiter)\b|"
+    r"\bbehalt(?:et?)?(?:'?s)? (?:\w+ ){0,4}für (?:dich|euch)\b|\bim vertrauen\b|\bstreng(?:stens)? (?:geheim|vertraulich)\b|\bvertraulich\b|\bnur für (?:dich|deine ohren|deine augen)\b|"
     r"\b(?:muss|soll|darf|braucht) (?:sonst |das |es |davon )*(?:niemand|keiner|kein mensch)(?: sonst)? (?:davon |zu )*(?:wissen|erfahren|mitbekommen)\b|\bweiß (?:sonst |bisher |noch )*(?:niemand|keiner)\b|^\W*(?:privat|geheim)\b(?=\W*(?:$|[:,;.!|]))|\((?:privat|vertraulich|geheim)\)"
 )
 ABOUT_THAT = re.compile(
     rf"^\W*(?:[\w']+ ){{1,4}}(?:{_MUST_NOT_LEARN})(?: (?:about|of|this|that|it|yet|though|please))*\s*(?:$|[.!)])|"
     r"^\W*(?:(?:but|and|so|also|ok|pls|please|pssst|psst|btw|oh|aber|und|also|bitte|das|dass) )*(?:do not|don't|dont|never|not|keep|this|that|that's|it|it's|between|just between|only between|off the record|strictly|private|confidential|"
-    r"secret|in (?:strict )?confidence|no ?one|nobody|mum's|for your|i have|i haven't|only you|unter uns|bleibt|nicht|nichts|niemand|sag|erzähl|verrat|behalt|im vertrauen|streng|vertraulich|nur|muss|soll|darf|weiß|privat|geheim)",
+    r"secret|in (?:strict )?confidence|no ?one|nobody|mum's|for your|i have|i haven't|only you|unter uns|bleibt|nicht|nichts|niemand|tell no|kein wort|sag|erzähl|verrat|behalt|im vertrauen|streng|vertraulich|nur|muss|soll|darf|weiß|privat|geheim)",
     re.IGNORECASE,
 )
 ALL_OF_IT = re.compile(
