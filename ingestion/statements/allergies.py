@@ -32,6 +32,8 @@ _AFTER = re.compile(rf"[SPMX,]{{0,4}}?(?P<foods>{_FOODS})")
 _BEFORE = re.compile(rf"(?P<foods>{_FOODS})[SPM]{{0,3}}$")
 _MINE = re.compile(r"Y[SPF]*$")  # "my nut allergy", and not "my sister's"
 _DENIED = re.compile(r"N[SPMX]{0,2}$")
+_INSTEAD = re.compile(rf"N[SPF]{{0,6}}(?:A[SPF]{{0,8}}F|FA)(?P<but>,X|,?B(?=M*P))M*P*{_FOODS}(?=[.,]|$)")
+"""An allergy is denied, and the next clause leaves its word out: "not allergic to nuts, but I am to eggs"."""
 _I_AM = re.compile(r"M[SPMN]*$")
 
 
@@ -75,8 +77,11 @@ def beside[D](needs: Sequence[tuple[Noted, D]], noted: Sequence[tuple[Noted, D]]
 
 
 def _clauses(lexicon: Lexicon, plain: str) -> Iterator[_Clause]:
-    tokens = lexicon.read(plain)
+    tokens = list(lexicon.read(plain))
     roles = "".join(token.role for token in tokens)
+    if (instead := _INSTEAD.search(roles)) and _is_own(_Clause(tokens, roles), place := roles.index("A")):
+        tokens[slice(*instead.span("but"))] = [tokens[place]._replace(role="B"), tokens[place]]
+        roles = "".join(token.role for token in tokens)
     for part in re.finditer(r"[^.B]+", roles):
         yield _Clause(tokens[part.start() : part.end()], part.group())
 
