@@ -61,4 +61,5 @@ async def _context(endpoint: Examinee, tokens: int) -> str:
     answer = await endpoint.complete(_asked(f"The word is {_WORD}. {filler}Which word did I name first?"), None)
     if _WORD in answer.lower():
         return f"ok, {tokens:,} tokens"
-    return f"weak: the start of {tokens:,} tokens was lost; enlarge its context or lower PARLEY_MODEL__EVIDENCE_TOKENS"
+    advice = "enlarge its context or lower PARLEY_MODEL__EVIDENCE_TOKENS; a very small model loses it in any context"
+    return f"weak: the start of {tokens:,} tokens was lost; {advice}"
