@@ -170,6 +170,7 @@ class CardFold:
         if episode.kind is EpisodeKind.CORRECTION:
             corrected = Correction.model_validate(episode.payload).preferences
             self._preferences |= {id: said for id, said in corrected.items() if id in self._preferences}
+            self._read_at = max(self._read_at or episode.occurred_at, episode.occurred_at)  # chats outrun a set clock
 
     def _count_style(self, episode: Episode) -> None:
         if not (own := own_writing(episode)):

@@ -33,11 +33,11 @@ async def passed(episodes: Iterable[Episode], meaning: Meaning, *, of_files: boo
 
 
 def _may_pass(episode: Episode) -> bool:
-    """Tastes that stand in messages. Allergies and diets have slots of their own, and never pass by themselves;
+    """Tastes that stand in messages. Allergies, diets and budgets have their own slots, and never pass by themselves;
     nor does a limit that somebody wrote to other people."""
     if episode.kind is not EpisodeKind.PREFERENCE:
         return False
     said = episode.payload
-    if said["kind"] == PreferenceKind.DEALBREAKER and said.get("span"):
+    if said["kind"] == PreferenceKind.DEALBREAKER and (said.get("span") or said["slot"] == "budget"):
         return False
     return said["kind"] in _TASTES and said["dated_by"] == "message" and ":" not in said["slot"]

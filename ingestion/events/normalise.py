@@ -15,6 +15,7 @@ from ingestion.events.attribution import Provenance, attributed, provenance
 from ingestion.events.chunking import Chunk, Wordpieces, chunks, page_of
 from ingestion.events.drafts import Upload, draft_of, preference_payload, short, with_project
 from ingestion.events.findings import heard
+from ingestion.events.repairs import is_repair, repaired
 from ingestion.sources import Reading
 from ingestion.sources.documents.table import SOURCE as TABLE
 from ingestion.statements.grammar.speakers import Speaker
@@ -23,12 +24,15 @@ from ingestion.statements.reader import Said, Statement
 from parley.identity import chat_key, place_key
 from parley.language.sentences import ByteOffsets
 from parley.language.temporal.written_dates import at_midnight
-from parley.preferences import Preference
-from parley.records import Draft, EpisodeKind, Evidence, Span, Value
+from parley.preferences import Correction, Preference
+from parley.records import Draft, Episode, EpisodeKind, Evidence, Span, Value
 
 
 class Turn(Value):
-    """One message of a chat with a twin. `person` is whose twin it is; `sender` who wrote (a uid)."""
+    """One message of a chat with a twin. `person` is whose twin it is; `sender` who wrote (a uid).
+
+    `session`: the turns before it, oldest first; needed where it `is_repair`.
+    """
 
     person: Speaker
     session_id: str
@@ -42,6 +46,7 @@ class Turn(Value):
     project: str | None = None
     evidence: tuple[Evidence, ...] = ()
     missing_sources: tuple[str, ...] = ()
+    session: tuple[Episode, ...] = ()
 
 
 def document_drafts(
@@ -116,10 +121,31 @@ def chat_drafts(turn: Turn) -> list[Draft]:
     if turn.role == "person" and (others := provenance(turn.content, turn.person, said).others):
         payload["others"] = others
     drafts = [draft_of(turn.person, EpisodeKind.CHAT_TURN, key, turn.said_at, payload)]
-    if turn.role == "person":
-        origin = place_key(turn.session_id, turn.message_id)
-        for found in heard(turn.content, turn.person, said):
-            drafts += _preference(turn.person, origin, found, None, found.stored())
+    if turn.role != "person":
+        return drafts
+    if is_repair(turn.content):
+        return drafts + _repair_drafts(turn, said)
+    return drafts + _stated(turn, turn.message_id, heard(turn.content, turn.person, said))
+
+
+def _stated(turn: Turn, message_id: str, found: Sequence[Statement]) -> list[Draft]:
+    origin = place_key(turn.session_id, message_id)
+    return [draft for each in found for draft in _preference(turn.person, origin, each, None, each.stored())]
+
+
+def _repair_drafts(turn: Turn, said: Said) -> list[Draft]:
+    """What was meant, and the end of what the person's last message said instead."""
+    own = [each for each in turn.session if each.payload["role"] == "person"]
+    if not own:
+        return []
+    last = own[-1].payload
+    before = heard(last["content"], turn.person, said.model_copy(update={"at": own[-1].occurred_at}))
+    meant, slips = repaired(turn.content, before, turn.person, said)
+    drafts = _stated(turn, turn.message_id, meant)
+    for slip, event in zip(slips, _stated(turn, last["message_id"], slips), strict=True):
+        ended = {str(event.id): slip.stored().model_copy(update={"valid_until": turn.said_at})}
+        told = Correction(evidence=tuple(ended), change="not_any_more", preferences=ended).model_dump(mode="json")
+        drafts.append(draft_of(turn.person, EpisodeKind.CORRECTION, f"correction:{event.id}", turn.said_at, told))
     return drafts
 
 

@@ -13,11 +13,13 @@ from actors.chat.conversation import channel
 from actors.twin import Answer
 from actors.voting.recommendation import Recommending
 from ingestion.events.normalise import Turn
+from ingestion.events.repairs import is_repair
 from ingestion.statements.grammar.speakers import Speaker
 from parley.clock import later_than
 from parley.errors import RequestError, TwinError
 from parley.identity import chat_key, new_transaction, planned_by, twin_address
 from parley.log import bound
+from parley.records import Episode
 from serving.access.guard import TheAccess
 from serving.api.dependencies import Replica
 from serving.api.problems import Problem
@@ -89,9 +91,18 @@ async def _keep(uid: str, body: ChatIn, message_id: str, transaction: str, repli
         content=body.message,
         said_at=await adapters.documents.not_before(uid, later_than(adapters.clock, at)),
         project=body.project,
+        session=await _before_a_repair(uid, body, message_id, replica),
     )
     await adapters.journal.append_together(await replica.drafts(turn), transaction)
     await _refuse_another(uid, body, message_id, asker, replica)
+
+
+async def _before_a_repair(uid: str, body: ChatIn, message_id: str, replica: Replica) -> tuple[Episode, ...]:
+    """The session's last turns. None for a message that is sent again: it would repair a later one."""
+    journal, key = replica.adapters.journal, chat_key(body.session_id, message_id, "person")
+    if not is_repair(body.message) or await journal.find(twin_address(uid), key):
+        return ()
+    return tuple(await journal.turns(uid, body.session_id))
 
 
 async def _refuse_another(uid: str, body: ChatIn, message_id: str, sender: str, replica: Replica) -> None:

@@ -229,3 +229,10 @@ def test_recommendations_are_ordered_and_say_what_they_rest_on(visitor: Visitor,
     assert worst["score"] == 0 and worst["evidence"][0]["quote"] == "I can't eat peanuts, I am allergic to them."
     assert best["score"] > 2.5 and best["evidence"][0]["quote"] == "I love grilled sardines."
     assert middle["score"] == 2.5 and middle["evidence"] == []
+
+
+def test_a_slip_is_put_right_by_the_next_message_and_not_again_when_that_is_sent_twice(visitor: Visitor) -> None:
+    uid, repair = visitor.person("slipper"), ("2", "Sorry, I meant opera.")
+    for id, message in (("1", "I hate jazz."), repair, ("3", "I love rowing."), repair):
+        visitor.ask(uid, message, session_id="slips", message_id=id)
+    assert visitor.wishes(uid) == ["dislike opera", "like rowing"]

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Sequence
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
+from actors.card.supersession import is_overtaken
 from actors.chat.reported_speech import own_parts
 from actors.matching.availability import zone_of
 from actors.matching.words import stems
@@ -19,6 +20,7 @@ class Statements:
         self._owner = card.name
         zone = zone_of(card.timezone)
         self._known = {known.evidence_id: known for known in card.preferences}
+        self._card = card
         self._evidence = {key: _of_preference(key, known.preference) for key, known in self._known.items()}
         for known in card.busy:
             self._evidence[known.evidence_id] = Evidence(
@@ -55,12 +57,18 @@ class Statements:
         rest: dict[PreferenceKind, list[Preference]] = {}
         for known in entries:
             own = _own_sentence(known.preference, self._owner)
-            if own:
+            if own and not _is_partly_over(known, self._card):
                 sentences[own] = None
             else:
                 rest.setdefault(known.preference.kind, []).append(known.preference)
         composed = [sentence for kind, group in rest.items() for sentence in _composed(kind, group, self._owner)]
         return " ".join([*sentences, *composed])
+
+
+def _is_partly_over(known: KnownPreference, card: PreferenceCard) -> bool:
+    """It holds, and something else of its sentence does not: "I'm allergic to nuts and eggs"."""
+    beside = (each for each in card.preferences if each.preference.quote == known.preference.quote)
+    return known.superseded_at is None and any(is_overtaken(each, card) for each in beside)
 
 
 def listed(things: Sequence[str], word: str = "and") -> str:

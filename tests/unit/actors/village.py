@@ -201,6 +201,7 @@ class Village:
                 turn=1,
                 content=message,
                 said_at=at,
+                session=tuple(await self.journal.turns(uid, session, 6)),
             )
             await self.journal.append(chat_drafts(turn), id)
             answers.append((await twin.reply(session, id)).text)

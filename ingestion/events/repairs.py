@@ -1,0 +1,51 @@
+"""Self-repair in a chat: "Sorry, I meant shellfish" says what the message before it said, of another thing (pure)."""
+
+import re
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from ingestion.events.findings import heard
+from ingestion.statements.grammar.speakers import Speaker
+from ingestion.statements.statement import Said, Statement
+from parley.preferences import PreferenceKind
+
+_WORD = r"(?!(?:i|it|to|that|this|what|well|no|not|ich|es|das|dass|nicht)\b)[^\s,;!?]+?"
+_THING = rf"{_WORD}(?: {_WORD}){{0,4}}"
+_REPAIR = re.compile(
+    r"(?:(?:sorry|oops|no|wait|actually|entschuldigung|nein|ups)\W+)*(?:i meant|make that|ich meinte) "
+    rf"(?P<right>{_THING})(?:,? (?:not|nicht) (?P<wrong>{_THING}))?(?:, sorry)?[.!]*",
+    re.IGNORECASE,
+)
+_LONGEST = 80  # chars
+
+
+class Repair(NamedTuple):
+    """`meant`: statements of the repairing message. `slips`: those of the message before that it ends."""
+
+    meant: Sequence[Statement] = ()
+    slips: Sequence[Statement] = ()
+
+
+def is_repair(message: str) -> bool:
+    return len(message) <= _LONGEST and _REPAIR.fullmatch(message.strip()) is not None
+
+
+def repaired(message: str, before: Sequence[Statement], person: Speaker, said: Said) -> Repair:
+    """Nothing where the statements `before` leave open what is said of it. A refusal ends only where it is named."""
+    if (told := _REPAIR.fullmatch(message.strip())) is None:
+        return Repair()
+    slips = [each for each in before if (told["wrong"] or "").lower() in each.object.lower()]
+    if len({(each.kind, each.polarity) for each in slips}) != 1:
+        return Repair()
+    slip = slips[-1]
+    is_certain = len(slips) == 1 and (told["wrong"] or slip.kind is not PreferenceKind.DEALBREAKER)
+    wrong = told["wrong"] or slip.object.partition(" (")[0].removeprefix("more than ")
+    whole = re.sub(re.escape(wrong), lambda _: told["right"], slip.quote, count=1, flags=re.IGNORECASE)
+    as_said = {"quote": message, "start": 0, "end": len(message.encode())}
+    as_said |= {"private": True, "confided": slip.confided} if slip.private else {}
+    meant = [
+        each.model_copy(update=as_said)
+        for each in heard(whole, person, said)
+        if each.kind is slip.kind and each.object not in {old.object for old in before}
+    ]
+    return Repair(meant, slips if meant and is_certain else ())

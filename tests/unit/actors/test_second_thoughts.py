@@ -1,0 +1,59 @@
+"""People say it by halves, or put it right in the next message: what holds afterwards."""
+
+import pytest
+
+from parley.preferences import Preference
+from tests.unit.actors.village import Village
+
+
+async def holding(*messages: str) -> list[Preference]:
+    await (village := Village({"ana": "Ana"})).talk("ana", *messages)
+    return [each.preference for each in (await (await village.twin("ana")).current_card()).current]
+
+
+@pytest.mark.parametrize(
+    ("talk", "against"),
+    [
+        ("I'm allergic to peanuts. | Sorry, I meant shellfish, not peanuts.", "shellfish"),
+        ("I'm allergic to peanuts and eggs. | Oops, I meant milk not eggs", "milk, peanuts"),
+        ("I'm allergic to peanuts. | I meant walnuts.", "peanuts, walnuts"),
+        ("I'm allergic to peanuts and eggs. | Sorry, I meant milk.", "eggs, milk, peanuts"),
+        ("I'm allergic to peanuts. | I meant it.", "peanuts"),
+        ("I can't do Tuesday evenings. | Sorry, I meant Friday evenings.", "friday evenings"),
+        ("I hate jazz. | Make that opera.", "opera"),
+        ("Ich bin allergisch gegen Sesam. | Sorry, ich meinte Senf, nicht Sesam.", "Senf"),
+        ("Do I like fish? | Sorry, I meant shellfish.", ""),
+        ("My budget is €20. | Make that €30.", "more than €30"),
+        ("My budget is €20. | My budget is now €50.", "more than €50"),
+        ("I'm not allergic to peanuts, but I am to shrimp.", "shrimp"),
+        ("I'm not allergic to peanuts, just shrimp.", "shrimp"),
+        ("I'm not allergic to peanuts, only to eggs and milk.", "eggs, milk"),
+        ("Ich vertrage weder Gluten noch Eier.", "Eier, Gluten"),
+        ("Ich esse weder Fleisch noch Fisch.", "Fisch, Fleisch"),
+    ],
+)
+async def test_what_is_refused_is_what_was_meant_and_nothing_of_it_is_liked(talk: str, against: str) -> None:
+    held = await holding(*talk.split(" | "))
+    assert ", ".join(sorted(each.object for each in held if each.polarity < 0)) == against
+    assert [each.object for each in held if each.polarity > 0 and each.strength > 0.25] == []
+
+
+@pytest.mark.parametrize(
+    "talk",
+    [
+        "Between us, I hate jazz. | Sorry, I meant opera.",
+        "Sag's keinem, aber ich hasse Lasagne.",
+        "Behalt's für dich, ich hasse Lasagne.",
+        "Kein Wort zu Ben, ich hasse Lasagne.",
+        "Tell no one, but I hate lasagne.",
+    ],
+)
+async def test_a_confidence_stays_one(talk: str) -> None:
+    assert [each.private for each in await holding(*talk.split(" | "))] == [True]
+
+
+@pytest.mark.parametrize("later", ["I'm no longer allergic to sesame.", "Sorry, I meant celery, not sesame."])
+async def test_the_half_of_a_sentence_that_is_over_is_not_told_with_the_other(later: str) -> None:
+    talk = ("I'm allergic to peanuts and sesame.", later, "What am I allergic to?")
+    *_, answer = await Village({"ana": "Ana"}).talk("ana", *talk)
+    assert "peanuts" in answer and "sesame" not in answer
