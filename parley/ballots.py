@@ -23,7 +23,7 @@ class Candidate(Value):
     """One thing an issue can be decided to be. Times are half open, [start, end).
 
     `facts`: what was said about it beside its name, "outdoors", "from €55". Under a budget: its `price`; the `ceiling`
-    on all prices, where it is itself a budget to choose.
+    on all prices, where it is itself a budget to choose. A `fallback` is second choice, all else being equal.
     """
 
     id: str = Field(min_length=1, max_length=128)
@@ -33,6 +33,7 @@ class Candidate(Value):
     facts: tuple[str, ...] = Field(default=(), exclude_if=lambda facts: not facts)
     price: float | None = Field(default=None, exclude_if=lambda price: price is None)
     ceiling: float | None = Field(default=None, exclude_if=lambda ceiling: ceiling is None)
+    fallback: bool = Field(default=False, exclude_if=lambda fallback: not fallback)
 
     @property
     def described(self) -> str:

@@ -141,6 +141,7 @@ def _of_offer(card: PreferenceCard, candidate: Candidate, frame: Frame, similari
         at = availability(card, candidate, frame.said)
         cost = at.displaced if span_of(candidate, zone_of(card.timezone), frame.said) else None
         found += time_impressions(card, at, candidate)
+        found += [Impression(-0.1, 0.0, "", "")] if candidate.fallback else []
     only_when = frame.issue.kind is IssueKind.DAY and patterns(candidate.label, frame.said)
     if thing := ", ".join(candidate.facts) if only_when else candidate.described:
         asked = f"{frame.issue.name} {frame.question}"

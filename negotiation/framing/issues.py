@@ -31,6 +31,7 @@ from parley.records import Value
 DEFAULT_DAYS = 28
 _MOST_PARTS = 100  # each is compared with the others
 _WORKING_DAY = (9 * 60, 17 * 60)
+_AFTER_WORK = 19 * 60
 
 
 class Asked(Value):
@@ -199,10 +200,12 @@ def _open_time(name: str, text: str, asked: Asked) -> Issue:
         begins, more = (5, 1) if find(unit("weekend"), name) else (0, 6)
         times = [_time(day, more, None, asked) for day in days if day.weekday() == begins]
     else:
-        hours = _hours(name, text, len(days))
+        hours, fallbacks = _hours(name, text, len(days))
         wanted = _weekdays(name, text) or range(5 if len(hours) > 1 and len(days) > 2 and hours[0][0] < 17 * 60 else 7)
         listed = hours or ([None] if len(wanted) < 7 else [])
         times = [_time(day, 0, each, asked) for day in days if day.weekday() in wanted for each in listed]
+        late = (_time(day, 0, each, asked) for day in days if day.weekday() in wanted for each in fallbacks)
+        times += [each.model_copy(update={"fallback": True}) for each in late]
     if times:
         return Issue(name=name, kind=IssueKind.DAY, candidates=tuple(times[:MOST_CANDIDATES]))
     first, after = (local_midnight(day, asked.timezone) for day in (window.first, window.after))
@@ -220,14 +223,18 @@ def _weekdays(name: str, text: str) -> Sequence[int]:
     )
 
 
-def _hours(name: str, text: str, days: int) -> list[Minutes]:
-    """The hours that are named; for something short within a fortnight, every full hour at which it fits into them."""
+def _hours(name: str, text: str, days: int) -> tuple[list[Minutes], list[Minutes]]:
+    """The hours that are named; for something short within a fortnight, every full hour at which it fits into them.
+
+    Where none are named those of the working day, and second an evening to fall back on.
+    """
     length = minutes_of(text)
     hours = hours_of(text, length, clocked=True) or hours_of(name, length)
     if length is None or length > 4 * 60 or days > 14:
-        return [hours] if hours else []
+        return [hours] if hours else [], []
     start, end = hours or _WORKING_DAY
-    return [(at, at + length) for at in range(start, max(start, end - length) + 1, 60 if days <= 7 else 120)]
+    starts = range(start, max(start, end - length) + 1, 60 if days <= 7 else 120)
+    return [(at, at + length) for at in starts], [] if hours else [(_AFTER_WORK, _AFTER_WORK + length)]
 
 
 def _time(day: date, more: int, hours: Minutes | None, asked: Asked) -> Candidate:
