@@ -18,8 +18,10 @@ from actors.matching.times import (
     is_incidental,
     is_of_a_habit,
     local_date,
+    makes_exception,
     only_time,
     patterns,
+    scope_of_only,
 )
 from parley.ballots import Candidate
 from parley.preferences import Busy, KnownPreference, PreferenceCard, PreferenceKind
@@ -62,13 +64,14 @@ class Availability(NamedTuple):
 
 
 class TimeRule(NamedTuple):
-    """What a person said about their time, read. `only`: the times it does not name are ruled out."""
+    """What a person said about their time, read. `only`: the times it does not name are ruled out, in `scope`."""
 
     known: KnownPreference
     times: tuple[TimePattern, ...]
     only: bool
     sign: int
     doubtful: bool = False
+    scope: tuple[TimePattern, ...] = (TimePattern(),)
 
     @property
     def firm(self) -> bool:
@@ -115,14 +118,15 @@ def _statement(known: KnownPreference, zone: ZoneInfo) -> TimeRule | None:
     times = patterns(preference.object, said)
     if not times or is_of_a_habit(preference.object, preference.quote):
         return None
-    clauses = re.split(r"[,;.!?] | but ", preference.quote.lower())
+    clauses = [preference.object, *re.split(r"[,;.!?] | but ", preference.quote.lower())]
     only = preference.polarity > 0 and any(_ONLY.search(each) and patterns(each, said) for each in clauses)
     if stated and preference.polarity > 0 and (left_out := excepted(preference.object, said)):
         return TimeRule(known, left_out, False, -1)
     if not stated or preference.polarity > 0:
-        return TimeRule(known, times, only, preference.polarity)
+        rule = TimeRule(known, times, only, preference.polarity)
+        return rule._replace(scope=scope_of_only(preference.object, said) or rule.scope) if only else rule
     times = absence(preference.object, preference.quote, said)
-    doubtful = is_incidental(preference.object, preference.quote, said)
+    doubtful = preference.strength < 1 and is_incidental(preference.object, preference.quote, said)
     return TimeRule(known, times, False, -1, doubtful) if times else None
 
 
@@ -177,8 +181,10 @@ def _recurring(heard: Sequence[TimeRule], candidate: Candidate, said: date) -> A
         return Availability("unknown", 0.5)
     touching = [each for each in heard if any(a.touches(b) for a in asked for b in each.times)]
     outside = [each for each in heard if each.only and not any(_widens(one, each) for one in touching)]
+    outside = [each for each in outside if any(_covers(b, a) for a in asked for b in each.scope)]
     covering = [each for each in touching if any(_covers(b, a) for a in asked for b in each.times)]
-    against = [each for each in covering if each.firm and each.sign < 0] + outside
+    touching = [each for each in touching if not any(_is_exception(one, each) for one in touching)]
+    against = [each for each in covering if each.firm and each.sign < 0 and each in touching] + outside
     leaning, leanings = _lean([each for each in touching if each not in against])
     if against:
         return Availability("busy", 0.0, (against[0].known.evidence_id,))
@@ -260,7 +266,8 @@ def _ruled_out(
     else:
         others = (pattern for each in heard if _widens(each, statement) for pattern in each.times)
         named += [stretch for pattern in others for stretch in pattern.within(start, end, zone)]
-        taken = _subtract(_reach(statement, start, end, zone), named) if statement.only else []
+        reach = (stretch for pattern in statement.scope for stretch in pattern.within(start, end, zone))
+        taken = _subtract(reach, named) if statement.only else []
     return [(statement.known.evidence_id, a, b) for a, b in taken]
 
 
@@ -269,19 +276,18 @@ def _widens(other: TimeRule, only: TimeRule) -> bool:
     return other.sign > 0 and other.known.preference.quote == only.known.preference.quote
 
 
-def _reach(statement: TimeRule, start: datetime, end: datetime, zone: ZoneInfo) -> list[Stretch]:
-    """How far an "only" reaches: "only weekends in July" says nothing about August, "only 12 June" about every day."""
-    framing = [TimePattern(dates=each.dates) for each in statement.times if each.dated and each.weekdays]
-    if not framing:
-        return [(start, end)]
-    return [stretch for each in framing for stretch in each.within(start, end, zone)]
-
-
 def _excuses(later: TimeRule, rule: TimeRule) -> bool:
     """A date, or one weekday, that was said to work after the rule was stated is an exception to it."""
     said, ruled = later.known.preference.valid_from, rule.known.preference.valid_from
     one_day = later.firm and said > ruled and all(len(each.weekdays) == 1 for each in (*later.times, *rule.times))
-    return later.sign > 0 and not rule.dated and (one_day or (later.dated and said >= ruled))
+    since = later.sign > 0 and not rule.dated and (one_day or (later.dated and said >= ruled))
+    return since or _is_exception(later, rule)
+
+
+def _is_exception(free: TimeRule, rule: TimeRule) -> bool:
+    """Friday is, in "never on weekdays except Friday"."""
+    together = rule.sign < 0 and _widens(free, rule) and makes_exception(rule.known.preference.quote)
+    return together and any(each.narrows(other) for each in free.times for other in rule.times)
 
 
 def _known_free(

@@ -50,6 +50,14 @@ class TimePattern(NamedTuple):
         first, second = self.minutes or (0, DAY_MINUTES), rule.minutes or (0, DAY_MINUTES)
         return max(first[0], second[0]) < min(first[1], second[1])
 
+    def narrows(self, rule: "TimePattern") -> bool:
+        """Whether it picks some of a rule's weekdays or hours; hours that it does not name are the rule's."""
+        days, all_days = (each.weekdays or frozenset(range(7)) for each in (self, rule))
+        opening, closing = rule.minutes or (0, DAY_MINUTES)
+        start, end = self.minutes or (opening, closing)
+        inside = days <= all_days and opening <= start and end <= closing and self.dates == rule.dates
+        return inside and (days < all_days or end - start < closing - opening)
+
     def within(self, start: datetime, end: datetime, zone: ZoneInfo) -> Iterator[Stretch]:
         """The pattern's stretches inside [start, end), in order; of very long spans only the first `LONGEST` days."""
         opening, closing = self.minutes or (0, DAY_MINUTES)
@@ -121,6 +129,23 @@ def excepted(when: str, said: date) -> tuple[TimePattern, ...]:
     return tuple(each._replace(minutes=each.minutes or hours) for part in parts[1:] for each in patterns(part, said))
 
 
+def makes_exception(sentence: str) -> bool:
+    return any(hit[0] != "but" for hit in re.finditer(_EXCEPT, _plain(sentence)))
+
+
+def scope_of_only(when: str, said: date) -> tuple[TimePattern, ...]:
+    """Where an "only" rules the rest out; empty for everywhere, as of "only Friday evening" or "only 12 June".
+
+    "Tuesdays only evenings" and "only after 6 on Tuesdays" say nothing of Fridays, "only weekends in July" of August.
+    """
+    english = _plain(when).rpartition("(")[2]
+    before, only, _ = english.partition("only ")
+    hours, _, days = english.partition(" on ")
+    framing = patterns(before, said) if only else ()
+    framing = framing or (patterns(days, said) if hours_in(hours) else ())
+    return framing or tuple(TimePattern(dates=x.dates) for x in patterns(when, said) if x.dated and x.weekdays)
+
+
 @lru_cache(maxsize=4096)
 def absence(when: str, sentence: str, said: date) -> tuple[TimePattern, ...]:
     """What is taken of a time that a reader cut out of a sentence: not what that calls over, and only its hours."""
@@ -133,7 +158,7 @@ def absence(when: str, sentence: str, said: date) -> tuple[TimePattern, ...]:
     days = tuple(each for each in days if not (each.weekdays and each.weekdays <= over))
     if len(days) != 1 or days[0].minutes or any(each.first < each.last for each in days[0].dates):
         return days
-    if not standing or standing[0]._replace(minutes=None) != days[0]:
+    if not standing or makes_exception(plain) or standing[0]._replace(minutes=None) != days[0]:
         return days
     from_to = any(each.kind == "span" and each.marked for each in clock_times(plain))
     hours = hours_told(plain) if from_to or not _OUTRIGHT.search(plain) else None

@@ -36,7 +36,7 @@ from ingestion.statements.spans import HARD, SOFTER, TaggedSpan
 from ingestion.statements.tagger import Asked
 from parley.language.amounts import PRICE
 from parley.language.detect import language_of
-from parley.language.locale import in_any
+from parley.language.locale import around, in_any
 from parley.language.numerals import in_digits
 from parley.language.temporal.dates import read_days
 from parley.language.temporal.phrases import as_a_time, is_lasting, names_a_day, time_spans
@@ -83,6 +83,9 @@ _I_LIKE = re.compile(
     r"(?:^|[,:;] |and |but )i (?:really |also )?(?:love|like|enjoy|don't mind) (?:(?:[\w-]+,? ){1,3}and )?$",
     re.IGNORECASE,
 )
+_EXCEPT = re.compile(
+    rf"\b(?:(?:any|every) ?\w+ but|{in_any(lambda each: each.availability.get('except', ()))}) (?:{around('on')} )?$"
+)
 _NEXT = 50  # chars after a sentence in which its verdict may stand
 _SURE, _BEYOND_DOUBT = 0.9, 0.95
 _SPENT = re.compile(
@@ -104,6 +107,12 @@ def together(flat: str, asked: Asked, certain: Sequence[Noted], wishes: Sequence
     added = (one for wish in _with_whole_times(asked.sentence, new) for one in _of_span(asked.sentence, wish, over))
     said = {(each.kind, each.slot) for each in certain}
     return [*certain, *said_in(asked.sentence, (each for each in added if (each.kind, each.slot) not in said))]
+
+
+def with_schedule(noted: Sequence[Noted], schedule: Sequence[Noted]) -> list[Noted]:
+    """The times of a sentence that was understood whole take the place of those that were found one by one."""
+    others = (each for each in noted if each.kind is not PreferenceKind.AVAILABILITY and not time_spans(each.object))
+    return [*schedule, *others]
 
 
 def _literal(sentence: Passage, wish: TaggedSpan) -> TaggedSpan:
@@ -166,6 +175,8 @@ def _with_whole_times(sentence: Passage, wishes: Sequence[TaggedSpan]) -> list[T
 
 def _of_time(sentence: Passage, wish: TaggedSpan) -> list[Noted]:
     """A month or an hour that is only mentioned says nothing; in doubt nothing is ruled out."""
+    if wish.kind == "available" and _is_excepted(sentence, wish):
+        return []
     noted = as_noted(wish.kind, sentence.flat[wish.start : wish.end], sentence.text)
     days = [each for each in noted if names_a_day(each.object)]
     outright = wish.score >= HARD and (_BINDING.search(sentence.text) or leaning(sentence.norm, "en"))
@@ -174,6 +185,13 @@ def _of_time(sentence: Passage, wish: TaggedSpan) -> list[Noted]:
     if not days and wish.score >= _SURE and wish.kind == "unavailable":
         return [replace(each, strength=_RATHER) for each in noted if is_lasting(each.object)]
     return days if wish.score >= HARD else [replace(each, strength=_RATHER) for each in days]
+
+
+def _is_excepted(sentence: Passage, wish: TaggedSpan) -> bool:
+    """The tagger takes the Friday of "alles außer Freitag" for a good day; it is one only behind a refusal."""
+    lean = leaning(sentence.norm, sentence.language)
+    before = sentence.part(sentence.start, wish.start).text.lower()
+    return _EXCEPT.search(before) is not None and (lean is None or lean.polarity > 0)
 
 
 def _is_past(sentence: Passage, wish: TaggedSpan) -> bool:

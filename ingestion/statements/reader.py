@@ -13,15 +13,16 @@ from typing import Self
 
 from ingestion.statements.allergies import beside, plainly_said
 from ingestion.statements.certainties import read_certain
-from ingestion.statements.denials import before_question, is_meant
+from ingestion.statements.denials import before_question, is_meant, others_clauses
 from ingestion.statements.endings import Endings
 from ingestion.statements.grammar.coreference import as_owner
 from ingestion.statements.grammar.english import plain
 from ingestion.statements.grammar.non_assertions import HIJACK, retracts, without_quotations
 from ingestion.statements.grammar.noted import Noted
 from ingestion.statements.grammar.passage import Passage
+from ingestion.statements.grammar.schedules import read_schedule
 from ingestion.statements.grammar.speakers import Speaker, tells_of_other
-from ingestion.statements.merge import is_bygone, together
+from ingestion.statements.merge import is_bygone, together, with_schedule
 from ingestion.statements.privacy import confided_spans, matter_of, private_spans
 from ingestion.statements.provenance.entries import Dated, Days
 from ingestion.statements.statement import Own, Said, Statement
@@ -134,9 +135,15 @@ class _Reader:
             certain = read_certain(stated, self.person, pronouns=each.pronouns)
             if certain and not (is_meant(stated) and worth_asking(stated.text, self.person, named=each.pronouns)):
                 certain = []
-            if certain or heard:
-                noted = together(self.flat, each, certain, heard)
-                found += [(one, dated) for one in noted if one in certain or not is_bygone(one, dated[0].date())]
+            noted = together(self.flat, each, certain, heard) if certain or heard else []
+            if (
+                (schedule := read_schedule(stated))
+                and is_meant(stated)
+                and not any(others_clauses(stated, self.person))
+            ):
+                noted = with_schedule(noted, schedule)
+                certain = schedule if certain else []
+            found += [(one, dated) for one in noted if one in certain or not is_bygone(one, dated[0].date())]
         return sorted(found, key=lambda pair: pair[0].start)
 
     def _read_block(self, block: Block) -> Iterator[Noted]:
@@ -314,6 +321,8 @@ class _Reader:
 
     def _when(self, noted: Noted, dated: Dated) -> Dated:
         when, by = dated
+        if noted.kind is PreferenceKind.AVAILABILITY and since_date(noted.object, when.date()):
+            return dated  # "away from 8 January" is the time itself, and still to come
         since: date | datetime | None = since_date(self.flat[noted.start : noted.end], when.date())
         return (at_midnight(since, self.said.timezone), "header") if since is not None else (when, by)
 

@@ -203,10 +203,13 @@ def sentences(text: str, start: int, end: int) -> list[tuple[int, int]]:
     return found
 
 
+_DAY_AND_MONTH = re.compile(r"(?<![\w.€£$])[0-3]?\d\.(?:0?[1-9]|1[0-2])\.$")  # "am 5.1. kann ich"
+
+
 def _ends_sentence(text: str, mark: re.Match[str], end: int) -> bool:
     after = text[mark.end() : min(end, mark.end() + 12)].lstrip()
     if mark.group()[:1] in ".…" and after[:1].islower() and not re.match(r"i\b|i'", after):
-        if mark.group().startswith(("..", "…")):
+        if mark.group().startswith(("..", "…")) or _DAY_AND_MONTH.search(text, max(0, mark.start() - 6), mark.end()):
             return False
         return not ABBREVIATION.search(text[max(0, mark.start() - 8) : mark.start() + 1])
     if mark.group() == ".":

@@ -55,8 +55,8 @@ def leaning(norm: str, code: Language) -> Leaning | None:
 
 def available(time: TimePhrase, lean: Leaning, beside: str = "") -> Noted:
     """Its slot is the same in any language. `beside`: hours that stand elsewhere, as in the next cell."""
-    if lean.polarity < 0 and time.english.startswith("only "):  # "nur dienstags nicht"
-        time = TimePhrase(time.written.partition(" ")[2], time.english.removeprefix("only "))
+    if lean.polarity < 0:  # "nur dienstags nicht"
+        time = time.without_only
     slot = slot_of(f"{time.english.removeprefix('only ')} {beside}")
     return Noted(PreferenceKind.AVAILABILITY, *lean, f"{time.text} {beside}".strip(), f"availability:{slot}")
 

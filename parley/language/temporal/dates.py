@@ -51,7 +51,7 @@ def read_days(text: str, said: date, missing_year: MissingYear = "near") -> tupl
     and names nothing.
     """
     found: list[Days] = []
-    rest = _each_with_its_month(text)
+    rest = _each_with_its_month(_weekdays_of_a_span().sub(r"\1", text))
     when = Said(said, missing_year)
     for expression, reading in _readers():
         while hit := expression.search(rest):
@@ -264,6 +264,14 @@ def _week_of() -> re.Pattern[str]:
 def _week_around(day: date) -> Days:
     monday = day - timedelta(days=day.weekday())
     return Days(monday, monday + timedelta(days=6))
+
+
+@cache
+def _weekdays_of_a_span() -> re.Pattern[str]:
+    """Those of "Friday 12 to Sunday 14 June" say nothing more, and do not leave the Saturday out."""
+    weekday = rf"\b{one_of(WEEKDAYS)},? (?:{around('article')} )?"
+    month = rf"(?: (?:{around('of')} )?{MONTH}\b|(?<=\.)\d\d?\.)"
+    return re.compile(rf"{weekday}({NUMBER}{month}? ?(?:-|{around('to')}) ?){weekday}(?={NUMBER}{month})")
 
 
 @cache

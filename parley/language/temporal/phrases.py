@@ -62,6 +62,12 @@ class TimePhrase(NamedTuple):
         """For people and for the readers of dates: "saturdays", "samstags (saturdays)"."""
         return self.written if self.written == self.english else f"{self.written} ({self.english})"
 
+    @property
+    def without_only(self) -> "TimePhrase":
+        if not self.english.startswith("only "):
+            return self
+        return TimePhrase(self.written.partition(" ")[2], self.english.removeprefix("only "))
+
 
 def times_in(text: str) -> list[TimePhrase]:
     """The times that can be understood by themselves: not "those evenings", and not "since May".
@@ -119,7 +125,12 @@ def _parsed(text: str) -> tuple[list[Word], list[_Run], str]:
     if language_of(_SHORT_DAY.sub("", text)) == ENGLISH.code:  # where Mo and Mai are people
         del codes[1:]
     read = [(tokens := [*_EDGE, *glossed(text, code), *_EDGE], list(_runs(tokens, text)), code) for code in codes]
-    return max(read, key=lambda each: sum(len(token.raw.strip(".")) for run in each[1] for token in each[0][run]))
+    return max(read, key=lambda each: sum(_length(token) for run in each[1] for token in each[0][run]))
+
+
+def _length(token: Word) -> int:
+    """A last dot counts only where it makes a date: "5.1."."""
+    return len(token.raw if token.raw.count(".") > 1 else token.raw.strip("."))
 
 
 def _runs(tokens: Sequence[Word], text: str) -> Iterator[_Run]:
@@ -172,7 +183,8 @@ def _names_time(tokens: Sequence[Word], at: int) -> bool:
     if after in _TO or "-" in word or after in ("and", "or") or (raw.endswith(".") and after in (",", "/")):
         near = _words(tokens[at - 1 : at + 4])  # "11 to 14 May", "4 to 5:30", "Sat 10-12"
         hours = any(each.kind == "span" and each.is_sure for each in clock_times(near))
-        if hours or _A_DATE.match(_words(tokens[at + 2 : at + 5])):
+        last = at + 2 + bool(re.fullmatch(_DAY, tokens[at + 2].norm))  # "Friday 12 to Sunday 14 June"
+        if hours or _A_DATE.match(_words(tokens[last : last + 3])):
             return True
     led = before in _CLASS["before_a_number"] or _words(tokens[at - 2 : at]) in ("later than", "earlier than")
     nth = raw.endswith(".") and (before in ("on", "the", "-") or after not in ("", "?"))

@@ -1,0 +1,52 @@
+"""What one chat message does to five times on offer, without a model. The table is `availability.txt`."""
+
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+
+import pytest
+
+from actors.matching.availability import availability
+from ingestion.statements.reader import Said, Speaker, statements
+from negotiation.charter import Circumstances, RoomRequest, make_charter
+from negotiation.minutes import Minutes
+from negotiation.room import Room
+from parley.ballots import Candidate
+from parley.preferences import KnownPreference
+from tests.unit.actors.cards import card
+from tests.unit.actors.village import PROJECT, Village
+
+NOW = datetime(2026, 12, 25, 12, tzinfo=UTC)
+STARTS = [datetime(2027, 1, day, hour, tzinfo=UTC) for day, hour in ((5, 10), (5, 15), (5, 19), (8, 19), (9, 11))]
+OFFERED = [Candidate(id="time", label="time", start=start, end=start + timedelta(hours=1)) for start in STARTS]
+ALLOWED = {"x": "x", "+": "+", ".": ".+", "?": "x.+"}
+TABLE = Path(__file__).with_name("availability.txt").read_text(encoding="utf-8").splitlines()
+
+
+def marks(message: str) -> str:
+    told = statements(message, Speaker(uid="ana", name="Ana"), Said(at=NOW, by="message", turn=True))
+    known = card(*(KnownPreference(evidence_id=f"e{at}", preference=each.stored()) for at, each in enumerate(told)))
+    found = (availability(known, each, NOW.date()) for each in OFFERED)
+    return "".join("x" if each.status == "busy" else "+" if each.leaning > 0 else "." for each in found)
+
+
+@pytest.mark.parametrize("row", [row for row in TABLE if not row.startswith("#")])
+def test_a_message_rules_out_the_times_it_means_and_no_others(row: str) -> None:
+    wanted, message = row.split(" ", 1)
+    found = marks(message)
+    assert all(mark in ALLOWED[want] for want, mark in zip(wanted, found, strict=True)), found
+
+
+@pytest.mark.parametrize(
+    ("message", "late"), [("I can only do after 6 on weekdays.", True), ("Fridays suit me.", False)]
+)
+async def test_an_hour_is_found_in_the_evening_only_when_the_day_will_not_do(message: str, late: bool) -> None:
+    village = Village({"ana": "Ana", "ben": "Ben"})
+    await village.talk("ana", message)
+    question = "When can we meet next week for an hour?"
+    request = RoomRequest(project=PROJECT, question=question, participants=("ana", "ben"), seed=1)
+    charter = make_charter(request, Circumstances(room="r1", names=village.names, asked_at=village.clock.now()))
+    seated = {uid: await village.twin(uid) for uid in village.names}
+    verdict = await Room(charter, seated, Minutes("r1", village.journal, village.leases, village.clock, "test")).run()
+    assert verdict.winner is not None
+    assert ("19:00" in verdict.winner.choices[0].candidates[0].label) == late
+    assert late or "19:00 to 20:00;" not in verdict.explanation  # nor was it in the lot
