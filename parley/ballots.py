@@ -196,8 +196,7 @@ class Reservation(Value):
 class Position(Value):
     """What a twin brings into one room: candidates it adds to open issues, what it thinks of all, up to 3 options.
 
-    A room asks twice: first with open issues (the answer's `candidates` count), then with everybody's candidates
-    filled in (the answer's `stances` and `proposals` count).
+    A room asks twice: with open issues, for `candidates`; with everybody's filled in, for `stances` and `proposals`.
     """
 
     person: PersonId
