@@ -5,6 +5,7 @@ from functools import lru_cache
 from importlib.resources import files
 from typing import Literal, NamedTuple, cast
 
+from parley.language.locale import SURE_MONTH
 from parley.language.words import folded
 
 QuestionKind = Literal[
@@ -42,8 +43,21 @@ def _frames() -> tuple[tuple[QuestionKind, re.Pattern[str]], ...]:
     return tuple((cast(QuestionKind, kind), re.compile(expression)) for kind, _, expression in lines)
 
 
-_DAY_WORDS = re.compile(r"\b(?:\w+day|weekend|week|morning|evening|afternoon|tomorrow|today|tonight|\d)\w*\b")
-
+_A_TIME = re.compile(
+    rf"\b(?:when|\w*day|date|time|week|morning|evening|\w*noon|\w*night|tomorrow|{SURE_MONTH}|\d)", re.IGNORECASE
+)
+_BEING_FREE = re.compile(
+    r"(?:\b(?:am i|(?:are|will|would) (?:you|we|i)|(?:if|whether) (?:you are|you're|i am|i'm))|^you|^how|^)"
+    r" ?(?:(?:be|not|still|ever|all|next|most|\w+ly) )*(?:free|available|busy|around|away)\b|"
+    r"\bis \w+ (?:available|busy|away)\b|\bavailability\b|\b(?:have|got) (?:(?:any|some|free) )*time\b|"
+    r"\b(?:suits?|works? (?:best )?for) (?:you|me)\b"
+)
+_ARRANGING = re.compile(
+    r"\b(?:can|can't|cannot|could|would|should|shall) \w+ (?:not )?(?:meet|come|join|make|do|like)\b|"
+    r"\b(?:suits?|prefer|best|good|bad|ok|okay|fine|convenient|works|to meet|available|busy)\b|"
+    r"\b(?!(?:i|you|we|at|for|from|of|to|start|finish) )\w+ work\b|(?<!-)(?<!\ba )\bfree\b(?! time)"
+)
+"""With `_A_TIME` it asks for a time that is still to be found, not for when something happens."""
 
 _ADDRESSED = {"am i": "are you", "i": "you", "my": "your", "me": "you"}
 _OF_TASTE = ("dealbreakers", "likes", "dislikes", "skills", "judgement", "opinion")
@@ -71,7 +85,7 @@ def asks_openly(question: str) -> bool:
 def _framed(plain: str) -> Reading:
     for kind, expression in _frames():
         hit = expression.search(plain)
-        if hit is None or not _is_meant(kind, hit, plain):
+        if hit is None or not _is_meant(kind, plain):
             continue
         groups = hit.groupdict()
         subject = f"{groups.get('subject') or ''} {groups.get('more') or ''}"
@@ -79,27 +93,13 @@ def _framed(plain: str) -> Reading:
     return Reading("fact", re.sub(_TAIL, "", plain))
 
 
-def _is_meant(kind: QuestionKind, hit: re.Match[str], plain: str) -> bool:
+def _is_meant(kind: QuestionKind, plain: str) -> bool:
     """Frames that are wider than their meaning: "what days of school do you remember" is not about free time."""
     if kind != "availability":
         return kind != "judgement" or not asks_openly(plain)
-    if re.search(r"\bwhat (?:time|days?) (?:do|did|does) (?:you|your \w+) (?!prefer|have|want|like|suit|work)", plain):
+    if re.search(r"\bhow much (?!time)", plain):
         return False
-    if re.search(
-        r"\bhow much (?!time)|\bwhat (?:time|day) (?:do i|does my|do my|is (?!best|good|it|ok|fine|free))\b", plain
-    ):
-        return False  # an amount, or when something happens
-    if re.search(
-        r"\b(?:free|available|availability|busy|have time|got time|around|suit\w*|works? (?:best )?for you|away)\b",
-        plain,
-    ):
-        return not re.search(
-            r"\bfree (?:of|wifi|food|entry)\b|\bfree from (?!\d|\w+day|the|next|this)|gluten[- ]free|work for a living",
-            plain,
-        )
-    return bool(
-        re.search(r"\bwhen\b|\b(?:which|what) (?:day|date|time)", plain) or _DAY_WORDS.search(hit["subject"] or "")
-    )
+    return bool(_BEING_FREE.search(plain) or (_ARRANGING.search(plain) and _A_TIME.search(plain)))
 
 
 def _trimmed(subject: str) -> str:

@@ -12,6 +12,7 @@ from actors.matching.preference_match import sign_of, speaks_of_showing
 from actors.matching.taxonomy import Kinds
 from actors.matching.words import content_words, stems, vocabulary
 from parley.language.amounts import limit_of
+from parley.language.locale import people
 from parley.language.words import words
 from parley.preferences import KnownPreference, PreferenceKind
 
@@ -19,6 +20,7 @@ _LISTED = 6
 _NOTHING_REFUSED = "I don't know: I haven't ruled anything out."
 _HEALTH = re.compile(r"allergy:|diet:(?:gluten|lactos|dairy|sugar|fodmap)")
 _UNWELL = re.compile(r"\b(?:allerg|anaphyla|intoleran|coeliac|celiac)", re.IGNORECASE)
+_OF_KIN = re.compile(rf"\b(?:does|do|has|have|is|are|of) (?:my|your|our) (?:{people('en')})s?\b", re.IGNORECASE)
 _TASTES = (PreferenceKind.LIKE, PreferenceKind.INTEREST, PreferenceKind.DISLIKE)
 _EATING = vocabulary("eating")
 _PASTIMES = vocabulary("pastimes")
@@ -28,6 +30,8 @@ _NEAR = 0.5
 
 def dealbreakers(context: QuestionContext) -> Reply | None:
     """What the person rules out; only food and diets when the question is about eating."""
+    if _OF_KIN.search(context.question):
+        return None  # the card has only their own
     hard = [known for known in context.card.current if known.preference.kind is PreferenceKind.DEALBREAKER]
     if re.search(r"\b(?:allerg|intoleran)", context.question.lower()):
         return _allergies(context, hard)
@@ -88,13 +92,13 @@ def skills(context: QuestionContext) -> Reply | None:
 
 
 def relations(context: QuestionContext) -> Reply | None:
-    """Whom the question names, if the person spoke of them."""
+    """Whom the question names, by most of its words: my sister is not "my sister's dentist"."""
     asked = stems(context.reading.subject)
     found = [
         known
         for known in context.card.current
         if known.preference.kind is PreferenceKind.RELATION
-        and asked & (stems(known.preference.object) | stems(known.preference.quote))
+        and 2 * len(asked & (stems(known.preference.object) | stems(known.preference.quote))) > len(asked)
     ]
     return context.told(context.words.told(found[:2]), found[:2]) if found else None
 

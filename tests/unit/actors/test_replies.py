@@ -234,3 +234,19 @@ def test_what_was_decided_is_told_from_the_verdict_and_from_nothing_else() -> No
     reply = ask(question, ANA, verdict)
     assert (reply.answer, ids(reply)) == ("We decided on Risotto.", ["v1"])
     assert not ask(question).known
+
+
+@pytest.mark.parametrize(
+    "question",
+    [
+        "When is Ana free?",
+        "Which evenings do you have free?",
+        "Would 3pm work?",
+        "What day can you make it?",
+        "Does 14 June work?",
+        "When is a good time for a call?",
+        "Is Ana away next week?",
+    ],
+)
+def test_a_time_that_is_still_to_be_found_is_asked_of_the_calendar(question: str) -> None:
+    assert read(question).kind == "availability"
