@@ -2,7 +2,7 @@
 
     python -m tools.build_pretrained [NAME ...]
 
-Each folder holds what `memory.encoders.transformer.Transformer` reads:
+The reader's folder is made by tools/train_reader.py. Each holds what `memory.encoders.transformer.Transformer` reads:
     graph.onnx          the layers, without weights
     lower.onnx          of the multilingual one: the first six of them
     depths.onnx         of the same: all of them, telling the states after each of `DEPTHS`
@@ -18,7 +18,7 @@ import json
 import math
 import re
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 import numpy as np
 import safetensors.numpy
@@ -29,7 +29,6 @@ from memory.encoders.transformer import DEPTHS, GROUP, LOWER_LAYERS, PRETRAINED,
 from tools.build_embedder import Graph, digest, external
 
 MODELS = {
-    "reader": ("deepset/tinyroberta-squad2", "12b287c9df677e28b07f0a023850dba68c997dbf"),
     "multilingual": (
         "sentence-transformers/paraphrase-multilingual-MiniLM-L12-v2",
         "e8f8c211226b894fcb81acc59f3b34ba3efd5f42",
@@ -59,9 +58,9 @@ class Layers(Graph):
     def written(self, tensors: dict[str, Any], depths: tuple[int, ...] = ()) -> bytes:
         """(vectors (batch, pieces, width), mask (batch, pieces)) -> states (batch, pieces, width), a width a depth."""
         width, heads = self._config["hidden_size"], self._config["num_attention_heads"]
-        whole, floats = TensorProto.INT64, TensorProto.FLOAT
-        self.constant("heads", whole, [0, 0, heads, width // heads])
-        self.constant("joined", whole, [0, 0, width])
+        whole, floats, pruned = TensorProto.INT64, TensorProto.FLOAT, self._config.get("pruned")
+        self.constant("heads", whole, [0, 0, -1 if pruned else heads, width // heads])
+        self.constant("joined", whole, [0, 0, -1 if pruned else width])
         self.constant("temperature", floats, [1 / math.sqrt(width // heads)])
         count = self.node("Shape", "mask", start=1, end=2)
         places = self.node("Slice", "positions", self.constant("zero", whole, [0]), count, "zero")
@@ -115,11 +114,26 @@ def cut_to_scripts(tokenizer: dict[str, Any]) -> list[int]:
     return kept
 
 
-def build(model: str, revision: str, into: Path) -> None:
+class Checkpoint(NamedTuple):
+    """A model as the hub has it."""
+
+    model: str
+    revision: str
+    config: dict[str, Any]
+    tokenizer: dict[str, Any]
+    tensors: dict[str, Floats]
+
+
+def published(model: str, revision: str) -> Checkpoint:
     wanted = ["config.json", "tokenizer.json", "model.safetensors"]
     fetched = Path(snapshot_download(model, revision=revision, allow_patterns=wanted))
     config, tokenizer = (json.loads((fetched / name).read_bytes()) for name in wanted[:2])
     source = {name.removeprefix("roberta."): t for name, t in safetensors.numpy.load_file(fetched / wanted[2]).items()}
+    return Checkpoint(model, revision, config, tokenizer, source)
+
+
+def build(checkpoint: Checkpoint, into: Path) -> None:
+    model, revision, config, tokenizer, source = checkpoint
     kept = cut_to_scripts(tokenizer)
     tensors = layer_tensors(source, config)
     head = {f"head.{name}": source[name] for name in sorted(source) if name.startswith("qa_outputs.")}
@@ -143,7 +157,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description="Build memory/encoders/pretrained/ from the Hugging Face Hub.")
     parser.add_argument("names", nargs="*", help=f"of {', '.join(MODELS)}; all unless told")
     for name in parser.parse_args().names or MODELS:
-        build(*MODELS[name], PRETRAINED / name)
+        build(published(*MODELS[name]), PRETRAINED / name)
 
 
 if __name__ == "__main__":

@@ -38,7 +38,7 @@ async def read_and_compose(asked: Asked, meaning: Meaning, reader: Reader | None
         return _best(by_card)  # whichever came first would not be told
     ranking = cascade.by_meaning(ranking, await meaning.vectors(ranking.texts))
     if reader is not None and (read := cascade.worth_reading(ranking)):
-        scores = await reader.read(ranking.question, [ranking.places[at].labelled for at in read])
+        scores = await reader.read(ranking.question, cascade.as_read(ranking, read))
         ranking = cascade.by_reading(ranking, read, scores)
     return _best(by_card, telling(ranking))
 

@@ -13,8 +13,9 @@ from typing import Literal, NamedTuple
 import numpy as np
 
 from actors.card.attribution import PROJECT
+from actors.chat.finding.answer_types import expected
 from actors.chat.finding.places import LEANS_BACK, Place, places
-from actors.chat.finding.signs import YES_OR_NO, signs
+from actors.chat.finding.signs import VERBATIM, signs
 from actors.chat.question_context import QuestionContext
 from actors.matching.judgements import Vector
 from memory.encoders.foreign import is_foreign
@@ -26,14 +27,17 @@ WEIGHTS = Path(__file__).parents[2] / "knowledge" / "cascade.npz"
 SHORTLIST, ACROSS = 14, 48
 """Places that are embedded; and more in or for another language, of which the word vectors know nothing."""
 
-READ, CHARACTERS = 4, 320
-"""Places that are read at most, and their length: about 0.15 ms a character."""
+READ, CHARACTERS = 6, 400
+"""Places that are read at most, and their length: about 0.08 ms a character."""
 
-HOPELESS, SETTLED = 0.08, 0.7
-"""Likelihoods of the best place beyond which nothing is read."""
+HOPELESS, SETTLED, SETTLED_VERBATIM = 0.05, 0.9, 0.65
+"""Likelihoods of the best place beyond which nothing is read; the last, if it has every word of the question."""
 
 _OF_ONESELF = re.compile(r"\b(?:i|my|me|ich|mein\w*|mir|mich)\b", re.IGNORECASE)
 _ANOTHERS = 1.5  # log odds
+_BEHIND = 0.12  # of the best one's likelihood: what has less is not read
+_LOST = 4.0  # log odds behind the best one by words: not embedded
+_USUAL = 0.3  # the cosine of two places, for one that is alone
 _FAR = 0.1  # the cosine of a neighbour that was not embedded
 
 
@@ -109,15 +113,14 @@ def by_meaning(ranking: Ranking, vectors: Mapping[str, Vector]) -> Ranking:
 
 def by_reading(ranking: Ranking, read: Sequence[int], scores: Sequence[float]) -> Ranking:
     """`scores`: the reader's, of the places that were `read`."""
-    together = scorer("reading")(reading_features(ranking, read))
-    together[list(read)] += scores
-    return ranking._replace(scores=together)
+    return ranking._replace(scores=scorer("reading")(reading_features(ranking, read, scores)))
 
 
 def shortlist(ranking: Ranking) -> Ranking:
     order, foreign = ranking.order, is_foreign(ranking.question)
-    across = [at for at in order[SHORTLIST:] if foreign or ranking.places[at].sentence.foreign]
-    kept = sorted(order[:SHORTLIST] + across[:ACROSS])
+    near = [at for at in order[:SHORTLIST] if ranking.scores[at] >= ranking.scores[order[0]] - _LOST]
+    across = [at for at in order[len(near) :] if foreign or ranking.places[at].sentence.foreign]
+    kept = sorted(near + across[:ACROSS])
     return Ranking(ranking.question, [ranking.places[at] for at in kept], ranking.signs[kept], ranking.scores[kept])
 
 
@@ -133,26 +136,55 @@ def meaning_features(ranking: Ranking, vectors: Mapping[str, Vector]) -> Vector:
         section, leans = sections[id(place.section)], LEANS_BACK.match(place.sentence.text) is not None
         before, after = (section.get(place.at + step, min(_FAR, own)) for step in (-1, 1))
         rows.append([own, best - own, before, after, max(section.values()), before * leans, own * foreign])
-    return np.hstack([ranking.signs, np.array(rows, np.float32)])
+        rows[-1] += [own * (place.in_context != place.labelled), own * (len(place.sentence.words) < 3)]
+        rows[-1] += [own - sum(near) / len(near), place.sentence.foreign != foreign]
+    hubness = _hubness(np.array([vectors[place.in_context] for place in ranking.places]))
+    return np.column_stack([ranking.signs, np.array(rows, np.float32), hubness])
+
+
+def _hubness(vectors: Vector) -> Vector:
+    """Each one's mean cosine with the others. A title is near everything, and so near the question too."""
+    return ((vectors @ vectors.sum(axis=0) - 1 + _USUAL) / len(vectors)).astype(np.float32)
+
+
+def is_english(ranking: Ranking) -> bool:
+    """The question and its likeliest place: the reader knows no other language."""
+    return not (is_foreign(ranking.question) or ranking.places[ranking.order[0]].sentence.foreign)
 
 
 def worth_reading(ranking: Ranking) -> list[int]:
-    """In the order in which they stand. None where the matter is decided, or is not English, as the reader is."""
-    likely, order = ranking.likely, ranking.order
-    if is_foreign(ranking.question) or ranking.places[order[0]].sentence.foreign:
-        return []
-    if not HOPELESS <= likely.max() <= SETTLED or YES_OR_NO.match(ranking.question):  # no span answers those
-        return []
-    chosen, room = list[int](), CHARACTERS
-    for at in order[:READ]:
-        room -= len(ranking.places[at].labelled)
-        if not chosen or (room >= 0 and likely[at] >= likely.max() / 12):
+    """In the order in which they stand. None where the matter is decided."""
+    settled = SETTLED_VERBATIM if ranking.signs[ranking.order[0], VERBATIM] > 0.99 else SETTLED
+    return sorted(contenders(ranking)) if is_english(ranking) and HOPELESS <= ranking.likely.max() <= settled else []
+
+
+def contenders(ranking: Ranking) -> list[int]:
+    """The likeliest first."""
+    chosen, room, likely = list[int](), CHARACTERS, ranking.likely
+    for at in ranking.order[:READ]:
+        length = len(ranking.places[at].labelled)
+        if not chosen or (length <= room and likely[at] >= _BEHIND * likely.max()):
             chosen.append(at)
-    return sorted(chosen)
+            room -= length
+    return chosen
 
 
-def reading_features(ranking: Ranking, read: Sequence[int]) -> Vector:
-    """What is weighed beside the reader's own scores."""
-    was_read = np.isin(np.arange(len(ranking.places)), read)
+def as_read(ranking: Ranking, read: Sequence[int]) -> list[str]:
+    """As one text: a dash where it jumps, and an entry's date where one is asked for."""
+    some, when = [ranking.places[at] for at in read], expected(ranking.question) == "date"
+    texts: list[str] = []
+    for before, place in zip([None, *some], some, strict=False):
+        if before is not None and before.section is place.section and before.at == place.at - 1:
+            texts.append(place.sentence.text)
+        else:
+            dated = f"{place.sentence.dated}: " if when and place.sentence.dated else ""
+            texts.append(f"- {dated}{place.in_context}")
+    return texts
+
+
+def reading_features(ranking: Ranking, read: Sequence[int], scores: Sequence[float]) -> Vector:
+    """What was thought of each place before, and what the reader thinks."""
+    was_read, own = np.zeros((2, len(ranking.places)))
+    was_read[list(read)], own[list(read)] = 1, scores
     columns = [ranking.scores, np.log(ranking.likely), was_read, was_read * ranking.scores]
-    return np.array(columns, np.float32).T
+    return np.array([*columns, own, was_read * (own - max(scores))], np.float32).T

@@ -8,7 +8,7 @@ from actors.card.attribution import may_answer_for_owner, sentences
 from actors.chat.finding.outline import Sentence, outline, sentence
 from actors.chat.question_context import HOUSEKEEPING, Asked, QuestionContext, recorded
 from actors.chat.reported_speech import own_parts
-from memory.recall.word_vectors import content
+from memory.recall.word_vectors import Word, content
 from parley.language.locale import people
 from parley.language.quotation import FIRST_PERSON
 from parley.language.words import PIECE
@@ -44,6 +44,12 @@ class Place(NamedTuple):
         return self.section[self.at]
 
     @property
+    def words(self) -> tuple[Word, ...]:
+        """Its own, and those of the question before it on the same line: "Allergies? None." is one statement."""
+        inline = self.prompt if self.at and self.prompt and self.prompt.block == self.sentence.block else None
+        return self.sentence.words + (inline.words if inline else ())
+
+    @property
     def labelled(self) -> str:
         """As networks are given it: with what it is not understood without."""
         said = self.sentence
@@ -54,8 +60,9 @@ class Place(NamedTuple):
     @property
     def in_context(self) -> str:
         """As it is embedded: "It was awful" means what stands before it."""
-        leans = self.at and not self.prompt and (LEANS_BACK.match(self.sentence.text) or len(self.sentence.words) < 3)
-        return f"{self.section[self.at - 1].text} {self.labelled}" if leans else self.labelled
+        said, before = self.sentence, self.section[self.at - 1]
+        leans = LEANS_BACK.match(said.text) or (len(said.words) < 3 and said.block == before.block)
+        return f"{before.text} {self.labelled}" if leans and self.at and not self.prompt else self.labelled
 
 
 def places(context: QuestionContext) -> list[Place]:

@@ -47,7 +47,7 @@ def signs(question: str, places: Sequence[Place]) -> Vector:
     lacking = [((1 - each) * some).max(axis=1) for each in (own, around, wide) for some in (focus, names, 1)]
     crowding = max(1, max(each.rank for each in places) / (2 * _LAST))
     recalled = np.array([1 / (1 + min(_LAST, each.rank / crowding) / 2) for each in places])
-    news = np.log1p((np.array([len(each.sentence.words) for each in places]) - (own >= 0.9).sum(axis=1)).clip(0, 3))
+    news = np.log1p((np.array([len(each.words) for each in places]) - (own >= 0.9).sum(axis=1)).clip(0, 3))
     overall = [wide.max(axis=0) @ weights, wide.max(axis=0).min(), 1 / len(asked), focus.any(), names.any()]
     overall += [bool(YES_OR_NO.match(question)), is_foreign(question)]
     columns = [*held, *(each.max() - each for each in held), *lacking, own.max(axis=1), recalled, news]
@@ -69,7 +69,8 @@ def _matches(asked: Sequence[Word], places: Sequence[Place]) -> Vector:
     for place in places:
         row = [0, *parts[id(place.section)], 0]
         above = place.sentence.above + (place.prompt.words if place.prompt else ())
-        rows.append((row[place.at + 1], row[place.at], row[place.at + 2], texts.setdefault(above, len(texts))))
+        own = texts.setdefault(place.words, len(texts))
+        rows.append((own, row[place.at], row[place.at + 2], texts.setdefault(above, len(texts))))
     known: dict[Word, int] = {}
     said = [known.setdefault(word, len(known)) for text in texts for word in (Word("", -1), *text)]
     starts = np.cumsum([0, *(len(text) + 1 for text in texts)])[:-1]

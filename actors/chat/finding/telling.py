@@ -14,8 +14,8 @@ from actors.chat.question_context import Reply
 from memory.encoders.foreign import is_foreign
 from parley.language.quotation import FIRST_PERSON, quoted
 
-SURE = 0.6
-"""Likelihood that an excerpt holds the answer, from which it is told as the answer (chosen on the open worlds)."""
+SURE = 0.65
+"""Likelihood that an excerpt holds the answer, from which it is told as the answer (chosen by `bench answers`)."""
 
 WORTH = 0.05
 """The same, from which it is shown as what comes nearest."""
@@ -34,6 +34,7 @@ _MOST_WORDS = 0.6
 _UNTOUCHED = 0.7  # what is left of a likelihood that no word bears out
 _POSSIBLE = 0.03
 _STANDS_ALONE = re.compile(r"(?:I|My|We|Our)\b")
+_OF_THEM = re.compile(r"(?:\S+ ){1,2}(?:it|them|him)\b")
 _HALF_SENTENCE = 3  # words
 
 
@@ -110,7 +111,7 @@ def _repeats(best: Excerpt, other: Excerpt) -> bool:
     if other.place.section is best.place.section:
         return not set(best.among).isdisjoint(other.among)
     said, again = {word for at in best.among for word in best.place.section[at].words}, other.place.sentence.words
-    return len(said.intersection(again)) > 0.65 * len(again)
+    return best.text in other.text or len(said.intersection(again)) > 0.65 * len(again)
 
 
 def _widened(ranking: Ranking, place: Place, room: int) -> Excerpt:
@@ -125,7 +126,10 @@ def _widened(ranking: Ranking, place: Place, room: int) -> Excerpt:
             return True
         if other.heading == first.text:  # a title alone tells little
             return True
-        leans = LEANS_BACK.match(first.text) is not None or len(first.text.split()) <= _HALF_SENTENCE
+        leans = (
+            bool(LEANS_BACK.match(first.text) or _OF_THEM.match(first.text))
+            or len(first.text.split()) <= _HALF_SENTENCE
+        )
         lacking = kind in other.offers and not any(kind in section[each].offers for each in among)
         needed = leans if at < place.at else LEANS_BACK.match(other.text) is not None or "?" in section[at - 1].text
         goes_on = not _STANDS_ALONE.match(other.text) and (at > place.at or not _STANDS_ALONE.match(first.text))

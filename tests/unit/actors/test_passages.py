@@ -201,3 +201,27 @@ async def test_a_table_can_be_shared_with_a_project() -> None:
 )
 async def test_a_sentence_of_the_same_build_about_something_else_is_no_answer(text: str, question: str) -> None:
     assert (await ask(question, card(), NOTES.model_copy(update={"quote": text}))).answer == DONT_KNOW
+
+
+@pytest.mark.parametrize(
+    "question",
+    [
+        "What date is payday?",
+        "When did your aunt pass away?",
+        "Are touch-ups free?",
+        "Who is your sister's dentist?",
+        "Does your son have allergies?",
+    ],
+)
+async def test_a_question_that_only_shares_a_word_with_a_frame_is_not_answered_from_the_card(question: str) -> None:
+    known = card(
+        said("availability", "sundays", -1, quote="Sundays don't work for me.", id="sundays"),
+        said("relation", "Mia (sister)", 0, quote="My sister Mia lives in Braga.", id="mia"),
+        said("dealbreaker", "shellfish", -1, 1.0, quote="I'm allergic to shellfish.", id="allergy"),
+    )
+    assert not (await ask(question, known)).known
+
+
+async def test_a_sentence_that_speaks_of_them_is_told_with_what_it_means() -> None:
+    note = NOTES.model_copy(update={"quote": "I got six tulip bulbs. I planted them on Friday."})
+    assert "tulip" in (await ask("What did I plant on Friday?", card(), note)).answer
