@@ -25,10 +25,14 @@ from parley.processes import bound_to_us
 
 PRELOADED = (
     ("serving.composition", "ray.serve._private.controller", "ray.serve._private.replica"),
-    ("serving.front_door", "serving.background.hosts"),
+    ("ingestion.statements.reader",),
+    ("ingestion.sources",),
+    ("negotiation.room",),
+    ("serving.background.hosts",),
+    ("serving.front_door",),
     ("actors.warm_up:warm_up",),
 )
-"""In stages, as the house needs them: whoever waits is forked after each. `module:function` is also called."""
+"""In short stages, as the house needs them: whoever waits is forked after each. `module:function` is also called."""
 
 _READ_AT_IMPORT = {
     "OMP_NUM_THREADS": "1",
