@@ -10,6 +10,7 @@ from pydantic import Field
 from ingestion.statements.grammar.noted import Noted
 from ingestion.statements.grammar.objects import slot_of
 from ingestion.statements.merge import as_noted
+from parley.language.amounts import PRICE
 from parley.language.locale import MONTHS
 from parley.preferences import PreferenceKind, PrivateMatter
 from parley.records import Value
@@ -96,7 +97,7 @@ def noted_of(told: ToldStatement, quote: str, over: str | None) -> list[Noted]:
         return [*tastes, *as_kind("unavailable")]
     if told.kind == "relation":  # the model has seen the tie, in whatever language
         return [Noted(PreferenceKind.RELATION, 0, 0.6, told.object, f"relation:{slot_of(told.object)}")]
-    if told.kind == "fact":  # an amount in it is no limit, whatever the rules would make of it
+    if told.kind == "fact" and not PRICE.fullmatch(told.object.lower()):  # what a thing cost is no limit
         same = not told.english or told.english.lower() == told.object.lower()
         fact = told.object if same else f"{told.english} ({told.object})"[:300]
         return [Noted(PreferenceKind.FACT, 0, 0.5, fact, f"fact:{slot_of(told.english or told.object)}")]
