@@ -55,6 +55,8 @@ def blocks_of(rows: Sequence[Row], depth: int = 0) -> list[Block]:
     plain: list[Row] = []
     low = min((piece.x1 for row in rows for piece in row), default=0.0)  # what parts has text on either side
     high = max((piece.x0 for row in rows for piece in row), default=0.0)
+    if rows and high <= low:
+        return [Lines(tuple(map(_line, rows)))]
     at = 0
     while at < len(rows):
         end, gaps = _parted(rows, at, _Gap(low, high))
@@ -73,6 +75,8 @@ def blocks_of(rows: Sequence[Row], depth: int = 0) -> list[Block]:
 
 
 def _line(row: Row) -> Piece:
+    if len(row) == 1:
+        return row[0]
     text = " ".join(piece.text for piece in row)
     return Piece(text, row[0].x0, row[-1].x1, row[0].y, row[0].size, row[0].alone)
 

@@ -75,6 +75,8 @@ def rows_of(runs: Iterable[Shown], parted: Callable[[Piece, Piece], bool]) -> li
 
 def _joined(row: list[Piece], parted: Callable[[Piece, Piece], bool]) -> Row:
     """The pieces of one row, letters and words put together up to the wide gaps and to drawn lines."""
+    if len(row) == 1:
+        return (_piece(row[0].text, row[0], row[0]),)
     row.sort(key=lambda each: each.x0)
     done: list[Piece] = []
     text, first, last = "", row[0], row[0]

@@ -144,9 +144,12 @@ class _Words:
             return
         whole = self._run(text, start, end, size, abs(b) > abs(a) or a < 0)
         jumps = self._jumps(text, start, size) if len(text) == end - start and _is_loose(whole) else ()
+        if not jumps:
+            yield whole
+            return
         edges = [0, *(edge for jump in jumps for edge in jump), len(text)]
         for first, last in zip(edges[::2], edges[1::2], strict=True):
-            yield self._run(text[first:last], start + first, start + last, size, whole.turned) if jumps else whole
+            yield self._run(text[first:last], start + first, start + last, size, whole.turned)
 
     def _run(self, text: str, start: int, end: int, size: float, turned: bool) -> Run:
         x, y = self._begin(start)
