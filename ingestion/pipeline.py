@@ -8,13 +8,11 @@ import asyncio
 import hashlib
 import logging
 import math
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
 from itertools import batched
 
-from tiktoken import Encoding
-
-from ingestion.events.chunking import Wordpieces
+from ingestion.events.chunking import Borders, Wordpieces
 from ingestion.events.contents import contents_of
 from ingestion.events.drafts import Upload
 from ingestion.events.findings import heard, words_first
@@ -27,6 +25,7 @@ from ingestion.sources import Intake, Item, Reading, Refused, read
 from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.llm.reader import read_together
 from ingestion.statements.reader import Said, Statement
+from memory.encoders.bpe import token_count
 from memory.files.originals import Originals
 from memory.journal.contents import Contents
 from memory.journal.documents import Documents
@@ -64,8 +63,7 @@ DONE = Outcome()
 class IngestionStores:
     """Where a file comes from and where what it says goes.
 
-    `model` None: what it says of its person is read by rules and the shipped models. `encoding` None: a chunk's tokens
-    are estimated.
+    `model` None: what it says of its person is read by rules and the shipped models.
     """
 
     documents: Documents
@@ -77,7 +75,7 @@ class IngestionStores:
     limit_bytes: int
     model: ChatModel | None = None
     at_once: int = 4
-    encoding: Encoding | None = None
+    tokens: Callable[[str], int] = token_count
     tries: int = TRIES
     retry_s: float = 1.0
 
@@ -136,7 +134,7 @@ def looked_at(name: str, data: bytes, person: Person, stores: IngestionStores) -
         size=len(data),
         uploaded_at=now,
     )
-    drafts = document_drafts(reading, about, stores.wordpieces, stores.encoding)
+    drafts = document_drafts(reading, about, stores.wordpieces, Borders(stores.tokens))
     return reading.source, contents_of(reading, about, Items(reading, about, stores.wordpieces), drafts)
 
 
@@ -155,7 +153,8 @@ class _Reading:
         """Append what the file says; returns the version of its last event in the person's stream."""
         about, reading = await self._open()
         items = Items(reading, about, self.stores.wordpieces)  # refused before anything of it is in the journal
-        drafts = await asyncio.to_thread(document_drafts, reading, about, self.stores.wordpieces, self.stores.encoding)
+        borders = Borders(self.stores.tokens, await self._chunk_ends())
+        drafts = await asyncio.to_thread(document_drafts, reading, about, self.stores.wordpieces, borders)
         await self.stores.documents.tell(self.job, contents_of(reading, about, items, drafts))
         chunks = [draft for draft in drafts if draft.kind is EpisodeKind.CHUNK]
         self.source = reading.source
@@ -172,6 +171,13 @@ class _Reading:
         await self._versions(list(stated_versions(reading, about)), len(reading.stated))
         await self._calendar(reading, about)
         return self.last
+
+    async def _chunk_ends(self) -> list[int]:
+        """Of what an earlier reading of this file has left in the journal."""
+        stream, ends = twin_address(self.job.person), list[int]()
+        while chunk := await self.stores.journal.find(stream, f"chunk:{self.job.sha256}:{len(ends)}"):
+            ends.append(chunk.payload["end"])
+        return ends
 
     async def _statements(self, texts: Sequence[tuple[str, Said]], person: Speaker) -> list[Sequence[Statement]]:
         """What each text says of its person: by the model where there is one, which falls back on the rules itself."""

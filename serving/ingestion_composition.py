@@ -1,12 +1,12 @@
 """What the readers of files and of remote sources work with: built here, in the processes that read."""
 
 from collections.abc import Mapping
-from functools import cache, lru_cache
+from functools import cache, lru_cache, partial
 
-from ingestion.events.chunking import cached_encoding
 from ingestion.events.mentions import Extract
 from ingestion.pipeline import IngestionStores
 from ingestion.remotes.fetching import Remote
+from memory.encoders.bpe import token_count
 from memory.encoders.tokenizer import Wordpieces
 from parley.llm.metered import CachedModel
 from parley.ports import ChatModel
@@ -29,7 +29,7 @@ def ingestion_stores(adapters: Adapters, model: ChatModel | None = None) -> Inge
         limit_bytes=limit,
         model=model and CachedModel(model, adapters.ledger, adapters.settings.model.name),
         at_once=adapters.settings.model.at_once,
-        encoding=cached_encoding(adapters.settings.tiktoken_cache_dir),
+        tokens=partial(token_count, cache=adapters.settings.tiktoken_cache_dir),
         tries=adapters.settings.ingestion.tries,
         retry_s=adapters.settings.ingestion.retry_s,
     )

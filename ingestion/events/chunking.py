@@ -1,22 +1,21 @@
 """Texts cut into chunks for a prompt and passages for an embedder, with byte offsets that really point at them."""
 
-import math
+from bisect import bisect_left
 from collections.abc import Callable, Iterator, Sequence
-from functools import lru_cache
-from itertools import pairwise
-from pathlib import Path
+from itertools import groupby, pairwise
+from typing import NamedTuple
 
-import tiktoken
-import tiktoken.load
 from pydantic import Field
 
+from memory.encoders.bpe import token_count
 from parley.language.sentences import BlockKind, ByteOffsets, blocks, sentences
 from parley.records import Value
 
 CHUNK_TOKENS = 2_000
 PASSAGE_WORDPIECES = 254  # the embedder's 256 less [CLS] and [SEP]
-O200K_FILE = "fb374d419588a4632f3f557e76b4b70aebbca790"  # what tiktoken calls o200k_base in a cache folder
-LONGEST_UNIT = 1_500  # chars; a "sentence" beyond this is cut at spaces: even of four-byte chars it fits a chunk
+LONGEST_UNIT = 1_500  # chars; a "sentence" beyond this is cut at spaces
+_LONGEST_DENSE_UNIT = 290  # chars of one that has more bytes than a chunk has tokens: any byte may be a token
+_NEAR = 200  # chars that a cut is moved to meet a space
 
 Wordpieces = Callable[[str], Sequence[tuple[int, int]]]
 """The embedder's wordpieces of a text, as char offsets, without special tokens."""
@@ -41,48 +40,31 @@ class Chunk(Value):
     passages: tuple[Passage, ...] = Field(default=())
 
 
-def token_count(text: str, encoding: tiktoken.Encoding | None = None) -> int:
-    """Tokens of o200k_base when its `encoding` is given, else a careful estimate (never too low for prose)."""
-    if encoding is not None:
-        return len(encoding.encode(text, disallowed_special=()))
-    return math.ceil(max(len(text.encode()) / 4, len(text.split()) * 1.3) * 1.15)
-
-
-@lru_cache(maxsize=4)
-def cached_encoding(folder: Path | None) -> tiktoken.Encoding | None:
-    """o200k_base out of a tiktoken cache folder; None when it is not there. Never downloads."""
-    if folder is None or not (folder / O200K_FILE).is_file():
-        return None
-    ranks = tiktoken.load.load_tiktoken_bpe(str(folder / O200K_FILE))
-    return tiktoken.Encoding("o200k_base", pat_str=_O200K_PATTERN, mergeable_ranks=ranks, special_tokens={})
-
-
-_O200K_PATTERN = "|".join(
-    (
-        r"[^\r\n\p{L}\p{N}]?[\p{Lu}\p{Lt}\p{Lm}\p{Lo}\p{M}]*[\p{Ll}\p{Lm}\p{Lo}\p{M}]+(?i:'s|'t|'re|'ve|'m|'ll|'d)?",
-        r"[^\r\n\p{L}\p{N}]?[\p{Lu}\p{Lt}\p{Lm}\p{Lo}\p{M}]+[\p{Ll}\p{Lm}\p{Lo}\p{M}]*(?i:'s|'t|'re|'ve|'m|'ll|'d)?",
-        r"\p{N}{1,3}",
-        r" ?[^\s\p{L}\p{N}]+[\r\n/]*",
-        r"\s*[\r\n]+",
-        r"\s+(?!\S)",
-        r"\s+",
-    )
-)
-
 Unit = tuple[int, int, int]
 """Start, end (chars), and how good a place its start is to cut at: 3 heading, 2 block, 1 sentence, 0 inside one."""
 
 
+class Borders(NamedTuple):
+    """Where chunks end: first at the bytes where they ended `before`, then by their `tokens`.
+
+    Chunks are keyed by their number: a text that is read again, after an upgrade or with another tokenizer, would else
+    stand in the journal partly twice, or partly not at all.
+    """
+
+    tokens: Callable[[str], int] = token_count
+    before: Sequence[int] = ()
+
+
+NEW_TEXT = Borders()
+
+
 def chunks(
-    text: str,
-    wordpieces: Wordpieces,
-    pages: Sequence[tuple[int, int]] = (),
-    encoding: tiktoken.Encoding | None = None,
+    text: str, wordpieces: Wordpieces, pages: Sequence[tuple[int, int]] = (), borders: Borders = NEW_TEXT
 ) -> list[Chunk]:
     """Cut a stored text. `pages` are byte ranges, for a PDF. Same text, same chunks."""
     at = ByteOffsets(text)
     found: list[Chunk] = []
-    for number, units in enumerate(_packed(list(_units(text)), lambda a, b: token_count(text[a:b], encoding))):
+    for number, units in _numbered(text, at, borders):
         start, end = units[0][0], units[-1][1]
         found.append(
             Chunk(
@@ -109,6 +91,14 @@ def page_of(start: int, pages: Sequence[tuple[int, int]]) -> int | None:
     return earlier[-1] if earlier else None
 
 
+def _numbered(text: str, at: ByteOffsets, borders: Borders) -> Iterator[tuple[int, list[Unit]]]:
+    for number, units in groupby(_units(text), key=lambda unit: bisect_left(borders.before, at[unit[1]])):
+        if number < len(borders.before) or at[len(text)] <= CHUNK_TOKENS:  # a short text needs no table
+            yield number, list(units)
+        else:
+            yield from enumerate(_packed(list(units), lambda a, b: borders.tokens(text[a:b])), number)
+
+
 def _units(text: str) -> Iterator[Unit]:
     """Sentences, with how good a border each one's beginning is. The gaps between them are white space and markers."""
     for block in blocks(text):
@@ -116,7 +106,8 @@ def _units(text: str) -> Iterator[Unit]:
         spans = [(block.start, block.end)] if block.kind is BlockKind.CODE else sentences(text, block.start, block.end)
         for number, (start, end) in enumerate(spans):
             begin = min(block.line + _indent(text, block.line), start) if number == 0 else start
-            cuts = [*range(begin, end, LONGEST_UNIT), end] if end - begin > LONGEST_UNIT else [begin, end]
+            is_dense = not text[begin:end].isascii() and len(text[begin:end].encode(errors="replace")) >= CHUNK_TOKENS
+            cuts = [begin, *range(begin, end, _LONGEST_DENSE_UNIT if is_dense else LONGEST_UNIT)[1:], end]
             for piece, (left, right) in enumerate(pairwise(_at_spaces(text, cuts))):
                 yield left, right, 0 if piece else (1 if number else border)
 
@@ -134,7 +125,7 @@ def _at_spaces(text: str, cuts: list[int]) -> list[int]:
     moved = [cuts[0]]
     for cut in cuts[1:-1]:
         space = max(text.rfind(mark, moved[-1] + 1, cut) for mark in (" ", "\n", "\t"))
-        moved.append(space + 1 if space > cut - 200 else cut)
+        moved.append(space + 1 if space > cut - _NEAR else cut)
     return [*moved, cuts[-1]]
 
 
@@ -145,8 +136,8 @@ def _packed(units: list[Unit], size: Callable[[int, int], int]) -> Iterator[list
     """
     group: list[Unit] = []
     sizes: list[int] = []
-    for before, unit in zip([(0, 0, 0), *units], units, strict=False):
-        tokens = size(before[1], unit[1]) + 1
+    for after, unit in zip([units[0][0], *(end for _, end, _ in units)], units, strict=False):
+        tokens = size(after, unit[1]) + 1
         while group and sum(sizes) + tokens > CHUNK_TOKENS:
             cut = _best_cut(group, unit)
             yield group[:cut]

@@ -8,11 +8,10 @@ from collections.abc import Sequence
 from datetime import date, datetime
 from typing import Any, Literal
 
-import tiktoken
 from pydantic import AwareDatetime
 
 from ingestion.events.attribution import Provenance, attributed, provenance
-from ingestion.events.chunking import Chunk, Wordpieces, chunks, page_of
+from ingestion.events.chunking import NEW_TEXT, Borders, Chunk, Wordpieces, chunks, page_of
 from ingestion.events.drafts import Upload, draft_of, preference_payload, short, with_project
 from ingestion.events.findings import heard
 from ingestion.events.repairs import is_repair, repaired
@@ -49,9 +48,7 @@ class Turn(Value):
     session: tuple[Episode, ...] = ()
 
 
-def document_drafts(
-    reading: Reading, about: Upload, wordpieces: Wordpieces, encoding: tiktoken.Encoding | None = None
-) -> list[Draft]:
+def document_drafts(reading: Reading, about: Upload, wordpieces: Wordpieces, borders: Borders = NEW_TEXT) -> list[Draft]:
     """The document; if it is one text, its chunks; if it is a calendar, the span it speaks for.
 
     What it says of its person is made by `wish_drafts`, what changes on its own (items, events, fields) by
@@ -71,7 +68,7 @@ def document_drafts(
             said.at,
             _chunk(chunk, about, private, known) | of_calendar,
         )
-        for chunk in chunks(reading.text, wordpieces, reading.pages, encoding)
+        for chunk in chunks(reading.text, wordpieces, reading.pages, borders)
     ]
     if reading.calendar is not None:
         span = reading.calendar.model_dump(mode="json", include={"start", "end", "name"})

@@ -1,25 +1,20 @@
 """Chunks and passages fit their limits and point at what they say they do."""
 
 import base64
+from functools import partial
 from pathlib import Path
 
 import pytest
 
-from ingestion.events.chunking import (
-    CHUNK_TOKENS,
-    O200K_FILE,
-    PASSAGE_WORDPIECES,
-    cached_encoding,
-    chunks,
-    page_of,
-    token_count,
-)
+from ingestion.events.chunking import CHUNK_TOKENS, PASSAGE_WORDPIECES, Borders, chunks, page_of
+from memory.encoders.bpe import O200K_FILE, token_count
 from tests.unit.sources.readings import four_letter_pieces
 
 TEXTS = {
     "prose": "# Títle 🍣\n\n" + "Ünïcode words stand in this sentence. " * 1200 + "\n\n## End\n\nThe last: 終わり.\n",
     "one endless word": "é" * 9000,
     "one endless sentence": "word " * 4000,
+    "a script of several tokens a letter": "ᚠᛇᚻ ᛒᛦᚦ " * 400,
     "list": "\ufeff## Likes\r\n\r\n" + "".join(f"- thing number {n}, naïve\r\n" for n in range(900)),
     "rules and code": "a b c.\n\n---\n\n```\ncode = 1\n```\n\n| x | y |\n|---|---|\n\n> quoted\n" * 200,
 }
@@ -51,22 +46,30 @@ def test_a_chunk_prefers_to_end_before_a_heading() -> None:
     assert chunks(text, four_letter_pieces)[1].text.startswith("# Second part")
 
 
-def test_tokens_are_estimated_from_bytes_and_words_with_a_margin() -> None:
-    assert token_count("a b c d") == 6  # 4 words * 1.3 * 1.15
-    assert token_count("x" * 400) == 115  # 400 bytes / 4 * 1.15
+def test_tokens_are_counted_as_gpt2_counts_them() -> None:
+    assert [token_count(each) for each in ("hello world", "tiktoken is great!", "<|endoftext|>")] == [2, 6, 7]
 
 
-def test_tokens_are_counted_where_tiktokens_table_is_at_hand(tmp_path: Path) -> None:
-    assert cached_encoding(tmp_path / "empty") is None
+def test_tokens_are_counted_with_the_table_in_tiktokens_cache_where_there_is_one(tmp_path: Path) -> None:
+    assert token_count("sea seas", tmp_path / "empty") == 2
     table = [bytes([byte]) for byte in range(256)] + [b"se", b"sea"]
     lines = (b"%s %d\n" % (base64.b64encode(token), rank) for rank, token in enumerate(table))
     (tmp_path / O200K_FILE).write_bytes(b"".join(lines))
-    encoding = cached_encoding(tmp_path)
-    assert encoding is not None and token_count("sea seas", encoding) == 4
+    tokens = partial(token_count, cache=tmp_path)
+    assert tokens("sea seas") == 4
     text = "sea sea sea. " * 1_000
-    found = chunks(text, four_letter_pieces, encoding=encoding)
-    assert max(token_count(chunk.text, encoding) for chunk in found) <= CHUNK_TOKENS
+    found = chunks(text, four_letter_pieces, borders=Borders(tokens))
+    assert max(tokens(chunk.text) for chunk in found) <= CHUNK_TOKENS
     assert found != chunks(text, four_letter_pieces)
+
+
+@pytest.mark.parametrize("kept", [1, 2, 99])
+def test_a_text_is_cut_again_where_it_was_cut_before_and_goes_on_from_there(kept: int) -> None:
+    before = chunks(TEXTS["prose"], four_letter_pieces, borders=Borders(len))[:kept]
+    again = chunks(TEXTS["prose"], four_letter_pieces, borders=Borders(before=[chunk.end for chunk in before]))
+    assert again[:kept] == before
+    assert [chunk.number for chunk in again] == [*range(len(again))]
+    assert "".join(chunk.text for chunk in again).replace(" ", "").split() == TEXTS["prose"].replace(" ", "").split()
 
 
 def test_a_chunk_knows_the_page_it_begins_on() -> None:
