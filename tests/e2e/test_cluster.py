@@ -62,6 +62,8 @@ def cluster(monkeypatch: pytest.MonkeyPatch, stores: dict[str, str], tmp_path: P
     monkeypatch.setattr(ray_constants, "SETUP_WORKER_FILENAME", forked_worker.__file__)
     cluster = Cluster(shutdown_at_exit=False)
     with TemporaryDirectory() as folder, without_idlers(), ExitStack() as stack:
+        monkeypatch.setenv("RAY_TMPDIR", folder)  # there the head leaves its address, whatever its own folder is
+        Path(folder, "ray").mkdir()
         for name, own in (("head", {"include_dashboard": False, "temp_dir": folder}), ("second", {})):
             monkeypatch.setenv(forked_worker.SOCKET, f"{folder}/{name}")
             forks = stack.enter_context(fork_server.start(Path(folder, name)))  # a node imports once
