@@ -1,14 +1,14 @@
 """The group's own limit of money, held against the prices of its options. Pure.
 
 It is said ("we have €300 to spend") or is itself to be decided ("and what may it cost, €35 or €60?"). A budget that
-no option of an issue meets is taken to be about something else.
+no option of an issue meets is taken to be about something else, and the room says so.
 """
 
 from collections.abc import Sequence
 from typing import NamedTuple
 
 from negotiation.framing.wording import find, pattern, sentences, split
-from parley.ballots import Candidate, Issue
+from parley.ballots import Candidate, Issue, Proposal
 from parley.language.amounts import Amount, amounts, shared
 from parley.language.words import words
 
@@ -25,6 +25,19 @@ def with_budget(issues: Sequence[Issue], question: str, people: int) -> tuple[Is
     if budget is None:
         return tuple(issues)
     return tuple(_with_ceilings(each) if each is asking else _priced(each, budget, people) for each in issues)
+
+
+def unmet(proposal: Proposal) -> list[str]:
+    """Of each issue that has nothing within the budget of the question: "workshop (the cheapest costs 30, not 20)"."""
+    if (budget := _named(proposal.question, proposal.issues)) is None:
+        return []
+    least = {each.name: _cheapest(each, budget, len(proposal.participants)) for each in proposal.issues}
+    limit = budget.amount.value
+    return [f"{name} (the cheapest costs {low:.10g}, not {limit:.10g})" for name, low in least.items() if low > limit]
+
+
+def _cheapest(issue: Issue, budget: _Budget, people: int) -> float:
+    return min((_price(each, budget, people) or 0 for each in issue.candidates), default=0)
 
 
 def _money(text: str) -> list[Amount]:
@@ -61,8 +74,7 @@ def _named(question: str, issues: Sequence[Issue]) -> _Budget | None:
 
 def _priced(issue: Issue, budget: _Budget, people: int) -> Issue:
     priced = tuple(each.model_copy(update={"price": _price(each, budget, people)}) for each in issue.candidates)
-    prices = [each.price for each in priced if each.price is not None]
-    if not prices or (len(prices) == len(priced) and min(prices) > budget.amount.value):
+    if all(each.price is None for each in priced) or _cheapest(issue, budget, people) > budget.amount.value:
         return issue
     return issue.model_copy(update={"candidates": priced, "budget": budget.amount.value})
 

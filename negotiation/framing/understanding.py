@@ -4,6 +4,7 @@ from datetime import datetime, time, timedelta
 from typing import Literal
 from zoneinfo import ZoneInfo
 
+from negotiation.framing.budget import unmet
 from negotiation.options.candidates import too_dear
 from parley.ballots import Candidate, Issue, IssueKind, Proposal
 from parley.records import Value
@@ -26,6 +27,7 @@ def understanding_of(proposal: Proposal, read_by: ReadBy) -> Understanding:
     for issue in (each for each in proposal.issues if each.budget is not None):
         out = ", ".join(each.label for each in too_dear(issue))
         lines.append(f"{issue.name} may cost {issue.budget:.10g}" + (f", which rules out {out}" if out else ""))
+    lines += [f"the budget is left aside for {each}" for each in unmet(proposal)]
     if any(each.start for issue in proposal.issues for each in issue.candidates):
         lines.append(f"times are those of {proposal.timezone}")
     return Understanding(read_by=read_by, text="\n".join(lines), issues=proposal.issues)

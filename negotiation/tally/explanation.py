@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Mapping
 
 from negotiation.options.assignment import loads, tasks_of
+from negotiation.framing.budget import unmet
 from negotiation.options.candidates import left_open, too_dear
 from negotiation.options.opinions import Opinions
 from negotiation.tally.proceedings import Proceedings
@@ -202,7 +203,8 @@ def _predicted(held: Proceedings) -> list[str]:
 
 def _too_dear(held: Proceedings) -> list[str]:
     labels = [each.label for issue in held.charter.proposal.issues for each in too_dear(issue)]
-    return [f"Beyond the budget: {', '.join(labels)}."] if labels else []
+    aside = [f"The budget was left aside for {each}." for each in unmet(held.charter.proposal)]
+    return [f"Beyond the budget: {', '.join(labels)}.", *aside] if labels else aside
 
 
 def _still_open(held: Proceedings) -> list[str]:

@@ -45,6 +45,12 @@ async def test_everybodys_favourite_loses_to_the_budget_and_the_verdict_says_so(
     assert "Beyond the budget: Climbing" in told
 
 
+async def test_a_budget_that_nothing_meets_is_not_passed_over_in_silence() -> None:
+    told = (await verdict_on("Which one? At most €20.")).explanation
+    assert "The budget was left aside for workshop (the cheapest costs 30, not 20)." in told
+    assert "left aside" not in (await verdict_on("Which one? At most €30.")).explanation
+
+
 async def test_a_set_stays_within_the_budget_as_a_whole() -> None:
     winner = (await verdict_on("Which ones? We have €90 to spend.", "subset")).winner
     assert winner and winner.label == "Baking, €30 a head, Climbing, from €55 a head"
