@@ -298,7 +298,7 @@ class Twin:
         return self.me.uid
 
     async def take_position(self, proposal: Proposal) -> Position:
-        card = await self._card_for_a_room(proposal, anew=True)
+        card = await self._informed(await self._card_for_a_room(proposal, anew=True), proposal)
         if any(not issue.candidates for issue in proposal.issues):
             added = await self._judge(lambda similarity: open_candidates(card, proposal, similarity))
             return Position(person=self.me.uid, candidates=added)
@@ -315,6 +315,7 @@ class Twin:
         card = await self._card_for_a_room(proposal)
         if round == "revision" and cast is not None:
             return await self._judge(lambda _: revise(card, proposal, options, cast, heard))
+        card = await self._informed(card, proposal)
         stances = await self._judge(lambda similarity: take_stances(card, options, proposal, similarity))
         ballot = Ballot(person=self.me.uid, round="sealed", stances=stances)
         chosen = ballot.stance(ballot.choice)  # cast on what the twin could not ask its person about?
@@ -334,10 +335,13 @@ class Twin:
             confided = proposal.project in await self._ports.people.confided_to(self.me.uid)
             card = await self.current_card()
             card = for_a_room(card if confided else self._fold.open_card)
-            card = await self._briefing.briefed(card, proposal, anew=anew)
-            return await self._predictor.informed(card, proposal.project, proposal.room)
+            return await self._briefing.briefed(card, proposal, anew=anew)
         except TwinError as error:
             raise VoteError(f"{self.me.uid}'s journal cannot be read: {error}", retryable=error.retryable) from error
+
+    async def _informed(self, card: PreferenceCard, proposal: Proposal) -> PreferenceCard:
+        """Only for scoring: it reads all of the project's votes, and the talk goes by the ballot."""
+        return await self._predictor.informed(card, proposal.project, proposal.room)
 
     async def _judge[T](self, judgement: Callable[[Similarity], T]) -> T:
         try:
