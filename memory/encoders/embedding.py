@@ -13,7 +13,7 @@ from pydantic import BaseModel, ConfigDict, ValidationError
 
 from memory.encoders.foreign import is_foreign
 from memory.encoders.multilingual import Multilingual, unit
-from memory.encoders.sessions import open_session, rounds
+from memory.encoders.sessions import give_way, open_session, rounds
 from memory.encoders.tokenizer import Wordpieces
 from memory.encoders.transformer import Floats
 from parley.errors import RetrievalError, translate
@@ -110,11 +110,10 @@ class ShippedEmbedder:
             vectors[places] = self._run([rows[place] for place in places])
 
         batches = list(rounds([len(row) for row in rows]))
-        if len(batches) == 1 or self._threads == 1:
-            for places in batches:
-                compute(places)
+        if len(batches) == 1:
+            compute(batches[0])
         else:
-            with ThreadPoolExecutor(self._threads) as pool:
+            with ThreadPoolExecutor(self._threads, "embedder", give_way) as pool:
                 list(pool.map(compute, batches))
         return vectors
 

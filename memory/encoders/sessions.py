@@ -1,5 +1,6 @@
 """ONNX Runtime sessions for the encoders, and batching of texts by length."""
 
+import os
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
@@ -24,6 +25,11 @@ def rounds(lengths: Sequence[int]) -> Iterator[list[int]]:
             places = []
         places.append(place)
     yield places
+
+
+def give_way() -> None:
+    """For a thread of long arithmetic: short work of others comes first. On Linux niceness is a thread's own."""
+    os.nice(4)  # 40 % of another's share; Ray's workers have no more steps left
 
 
 def open_session(graph: Path, weights: dict[str, Any], threads: int = 1) -> Any:
