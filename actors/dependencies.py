@@ -29,7 +29,7 @@ class Conversations(Journal, Protocol):
 
 
 @dataclass
-class Person:
+class Principal:
     """Whom a twin stands for. Its parts share one, so that a new name reaches all of them."""
 
     uid: str

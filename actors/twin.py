@@ -15,7 +15,7 @@ from actors.card.moods import passed
 from actors.chat.conversation import Answer, Conversation
 from actors.chat.forgetting import restored, taken_back
 from actors.chat.retrieval import Retrieval
-from actors.dependencies import Person, TwinDependencies
+from actors.dependencies import Principal, TwinDependencies
 from actors.mailbox import Mailbox
 from actors.matching.similarity import Meaning, Similarity
 from actors.prediction.predictor import Predictor
@@ -62,7 +62,7 @@ class Twin:
     once: reading the journal is serialised by one lock, conversations by session.
     """
 
-    def __init__(self, me: Person, ports: TwinDependencies) -> None:
+    def __init__(self, me: Principal, ports: TwinDependencies) -> None:
         me = replace(me, name=called(me.name, me.uid))
         self.me, self._ports = me, ports
         self._stream = twin_address(me.uid)

@@ -16,7 +16,7 @@ from actors.tracing import span, start_tracing
 from actors.twin import Twin
 from actors.warm_up import warm_up
 from parley.errors import Fenced, TwinError
-from parley.language.memos import clear_memos
+from parley.language.caches import clear_caches
 from parley.liveness import Once
 from parley.log import bound
 from parley.settings import Settings
@@ -78,7 +78,7 @@ class TwinActor:
         """Hold nothing of this person any more; calls that are under way end by themselves."""
         if resident := self._residents.get(person):
             self._evict(person, resident)
-        clear_memos()
+        clear_caches()
 
     async def awake(self) -> int:
         """How many twins are."""

@@ -1,4 +1,4 @@
-"""Tables and patterns are loaded when they are first needed. Here they are needed before anybody waits for them."""
+"""Preloading: tables and patterns that are loaded lazily, before the first request waits for them."""
 
 from datetime import UTC, datetime
 from functools import cache

@@ -13,7 +13,7 @@ import argparse
 import sys
 from collections.abc import Callable, Sequence
 
-from ingestion.cli import Door, Trouble, connect, dead_letters, import_paths, night, redrive, status
+from ingestion.cli import HouseClient, Trouble, connect, dead_letters, import_paths, night, redrive, status
 
 
 def _parser() -> argparse.ArgumentParser:
@@ -26,7 +26,7 @@ def _parser() -> argparse.ArgumentParser:
     commands = parser.add_subparsers(dest="command", required=True)
 
     def command(
-        name: str, run: Callable[[Door, argparse.Namespace], int], person: bool | None
+        name: str, run: Callable[[HouseClient, argparse.Namespace], int], person: bool | None
     ) -> argparse.ArgumentParser:
         added = commands.add_parser(name)
         added.set_defaults(run=run)
@@ -55,7 +55,7 @@ def _parser() -> argparse.ArgumentParser:
 def main(arguments: Sequence[str] | None = None) -> int:
     parsed = _parser().parse_args(arguments)
     try:
-        return parsed.run(Door.at(parsed.url), parsed)
+        return parsed.run(HouseClient.at(parsed.url), parsed)
     except Trouble as trouble:
         print(trouble, file=sys.stderr)
         return 1

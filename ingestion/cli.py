@@ -33,7 +33,7 @@ class Trouble(Exception):
         self.refused = refused
 
 
-class Door:
+class HouseClient:
     """The front door of a house, as a client sees it."""
 
     def __init__(self, url: str) -> None:
@@ -83,7 +83,7 @@ Row = dict[str, Any]
 """How one file ended, as the front door tells it."""
 
 
-def import_paths(door: Door, arguments: argparse.Namespace) -> int:
+def import_paths(door: HouseClient, arguments: argparse.Namespace) -> int:
     """Upload files in batches and stay until each is ingested or set aside, with a bar. 1 when one is no success."""
     told: list[Row] = []
     files = list(_files([Path(path) for path in arguments.paths], told))
@@ -153,7 +153,7 @@ def _length(path: Path) -> int:
         return 0
 
 
-def _send(door: Door, arguments: argparse.Namespace, batch: Sequence[tuple[Path, str]]) -> list[str | Row]:
+def _send(door: HouseClient, arguments: argparse.Namespace, batch: Sequence[tuple[Path, str]]) -> list[str | Row]:
     """The ids of the uploads, and what is settled already: seen in a dry run, or set aside here.
 
     A batch that is refused at the door, or has a file that cannot be read, is sent file by file: each gets its reason.
@@ -183,7 +183,7 @@ def _settled(row: Row) -> Row:
     return {"files": [row], "left_out": []}
 
 
-def _followed(door: Door, uploads: Sequence[str], progress: Progress, bar: Any) -> list[Row]:
+def _followed(door: HouseClient, uploads: Sequence[str], progress: Progress, bar: Any) -> list[Row]:
     """How all uploads ended, once every one is dealt with. A zip may hold many files."""
     done: dict[str, Row] = {}
     while True:
@@ -231,7 +231,7 @@ def _found(title: str, files: Sequence[Row]) -> Table:
 # --- looking and driving
 
 
-def status(door: Door, arguments: argparse.Namespace) -> int:
+def status(door: HouseClient, arguments: argparse.Namespace) -> int:
     told = door.call("GET", f"/people/{arguments.person}/ingestion")
     table = Table(title=f"What is read of {arguments.person}")
     for name in ("source", "files", "queued", "reading", "ingested", "set aside", "items"):
@@ -251,7 +251,7 @@ def status(door: Door, arguments: argparse.Namespace) -> int:
     return 0
 
 
-def dead_letters(door: Door, arguments: argparse.Namespace) -> int:
+def dead_letters(door: HouseClient, arguments: argparse.Namespace) -> int:
     letters = door.call("GET", "/dead-letters", params={"person": arguments.person} if arguments.person else {})
     console = Console(highlight=False)
     for each in letters:
@@ -261,7 +261,7 @@ def dead_letters(door: Door, arguments: argparse.Namespace) -> int:
     return 0
 
 
-def redrive(door: Door, arguments: argparse.Namespace) -> int:
+def redrive(door: HouseClient, arguments: argparse.Namespace) -> int:
     if bool(arguments.ids) == arguments.all:
         raise Trouble("Name dead letters by id, or give --all.")
     if arguments.all:
@@ -273,7 +273,7 @@ def redrive(door: Door, arguments: argparse.Namespace) -> int:
     return 0
 
 
-def connect(door: Door, arguments: argparse.Namespace) -> int:
+def connect(door: HouseClient, arguments: argparse.Namespace) -> int:
     wanted = dict(_field(given) for given in arguments.fields)
     path = f"/people/{arguments.person}/sources/{arguments.kind}/{arguments.name}"
     door.call("PUT", path, json={"wanted": wanted, "every_s": arguments.every})
@@ -291,7 +291,7 @@ def _field(given: str) -> tuple[str, Any]:
         return name, value
 
 
-def night(door: Door, arguments: argparse.Namespace) -> int:
+def night(door: HouseClient, arguments: argparse.Namespace) -> int:
     for task in ("trim", "summarise", "find_names"):
         door.call("POST", f"/ingestion/{task}")
     print("Trim, summaries and the search for names are queued.")

@@ -15,7 +15,7 @@ from itertools import batched
 from ingestion.events.chunking import Borders, Wordpieces
 from ingestion.events.contents import contents_of
 from ingestion.events.drafts import Upload
-from ingestion.events.findings import heard, words_first
+from ingestion.events.fault_isolation import heard, words_first
 from ingestion.events.items import Items, event_versions, names_of, stated_versions
 from ingestion.events.normalise import document_drafts, said_in, wish_drafts
 from ingestion.events.removals import removed, series_of

@@ -13,7 +13,7 @@ from pydantic import Field
 
 from negotiation.framing.budget import with_budget
 from negotiation.framing.given import IssueRequest, OptionRequest, check_issues, given_issue, repeated
-from negotiation.framing.issues import Asked, read_issues
+from negotiation.framing.issues import OpenQuestion, read_issues
 from negotiation.framing.provisos import hours_named, zone_named
 from negotiation.framing.understanding import ReadBy
 from negotiation.talk.disclosure import DisclosureTier
@@ -150,7 +150,7 @@ def make_charter(request: RoomRequest, here: Circumstances, drafted: tuple[Issue
     return charter.model_copy(update={"seed": int(charter.hash[:12], 16)})
 
 
-def _proposal(request: RoomRequest, here: Circumstances, asked: Asked, issues: tuple[Issue, ...]) -> Proposal:
+def _proposal(request: RoomRequest, here: Circumstances, asked: OpenQuestion, issues: tuple[Issue, ...]) -> Proposal:
     has_tasks = any(issue.kind is IssueKind.ASSIGNMENT for issue in issues)
     return Proposal(
         id=derived_id("proposal", here.room).hex,
@@ -168,11 +168,11 @@ def _proposal(request: RoomRequest, here: Circumstances, asked: Asked, issues: t
     )
 
 
-def question_of(request: RoomRequest, here: Circumstances) -> Asked:
+def question_of(request: RoomRequest, here: Circumstances) -> OpenQuestion:
     """The question as it is read, with its lines. Raises RequestError where it cannot be put to these people."""
     _check_people(request, here)
     _check_terms(request)
-    asked = Asked(
+    asked = OpenQuestion(
         question=request.question.strip(),
         participants={uid: called(here.names[uid]) for uid in sorted(request.participants)},
         asked_at=here.asked_at,
@@ -184,20 +184,20 @@ def question_of(request: RoomRequest, here: Circumstances) -> Asked:
 
 def corrected_issues(charter: Charter, wanted: Sequence[IssueRequest]) -> tuple[Issue, ...]:
     """What a planner puts in place of a room's issues, free of any budget. Raises RequestError (400)."""
-    asked = Asked(
+    asked = OpenQuestion(
         participants=charter.names, **charter.proposal.model_dump(include={"question", "asked_at", "timezone"})
     )
     return _checked(_given(wanted, asked, charter), asked, charter)
 
 
-def _given(wanted: Sequence[IssueRequest], asked: Asked, terms: Terms) -> tuple[Issue, ...]:
+def _given(wanted: Sequence[IssueRequest], asked: OpenQuestion, terms: Terms) -> tuple[Issue, ...]:
     """An issue that is only named is what the mode is for: a task, a meeting."""
     kind = _KIND_OF_MODE.get(terms.mode)
     typed = (each if each.kind or each.options else each.model_copy(update={"kind": kind}) for each in wanted)
     return tuple(given_issue(each, asked) for each in typed)
 
 
-def _checked(issues: tuple[Issue, ...], asked: Asked, terms: Terms) -> tuple[Issue, ...]:
+def _checked(issues: tuple[Issue, ...], asked: OpenQuestion, terms: Terms) -> tuple[Issue, ...]:
     check_issues(issues, tuple(asked.participants))
     kind = _KIND_OF_MODE.get(terms.mode)
     if kind is not None and all(issue.kind is not kind for issue in issues):
@@ -272,7 +272,7 @@ def _check_people(request: RoomRequest, here: Circumstances) -> None:
         )
 
 
-def _check_question(asked: Asked, timezone: str) -> None:
+def _check_question(asked: OpenQuestion, timezone: str) -> None:
     if not asked.question:
         raise RequestError("there is no question", what_to_do="ask one, such as: Where should we go on vacation?")
     if len(asked.question) > LONGEST_QUESTION:

@@ -22,7 +22,7 @@ from negotiation.outcomes.questions import approval
 from negotiation.people.mandate import Mandate, implied_ballot
 from negotiation.talk.disclosure import disclosed_ballot, disclosed_move, disclosed_position
 from negotiation.talk.turns import Speak
-from negotiation.tally.bargain import Table, is_in_order, table_of
+from negotiation.tally.bargain import BargainingTable, is_in_order, table_of
 from negotiation.tally.proceedings import Proceedings
 from negotiation.validation import (
     examined_ballot,
@@ -169,7 +169,12 @@ class Count:
         return said
 
     def _speaker(
-        self, proposal: Proposal, options: Sequence[Option], cast: Ballot, table: Table | None, names: frozenset[str]
+        self,
+        proposal: Proposal,
+        options: Sequence[Option],
+        cast: Ballot,
+        table: BargainingTable | None,
+        names: frozenset[str],
     ) -> Speak:
         person = cast.person
 

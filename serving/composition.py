@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from functools import cached_property, partial
 from typing import TYPE_CHECKING
 
-from actors.dependencies import Counsel, Person, TwinDependencies
+from actors.dependencies import Counsel, Principal, TwinDependencies
 from actors.directory import Directory, host_names, twin_hosts
 from actors.stores_host import Stores
 from actors.tracing import TracedModel, start_tracing
@@ -32,7 +32,7 @@ from memory.model_ledger import ModelLedger
 from memory.postgres import Postgres
 from memory.streams import Streams
 from parley.errors import Fenced
-from parley.language.memos import sweep_memos
+from parley.language.caches import sweep_caches
 from parley.llm.metered import CachedModel, MeteredModel
 from parley.llm.openai_model import OpenAIModel
 from parley.log import configure
@@ -117,7 +117,7 @@ async def open_adapters(settings: Settings, connections: int | None = None) -> A
     """
     configure(settings)
     start_tracing(settings)
-    sweep_memos()
+    sweep_caches()
     stores, clock = settings.stores, settings.clock
     postgres = await Postgres(postgres_source(settings), connections=connections or stores.connections).open()
     redis = stores.redis_url or partial(embedded_falkordb.start_or_join, graph_folder(settings))
@@ -176,7 +176,7 @@ class Twins:
         known = await self.adapters.registry.person(person)
         if await self.adapters.leases.place(person, host_names(self.adapters.settings)) != self.host:
             raise Fenced(f"{person}'s twin lives in another host")
-        return await Twin(Person(known.uid, known.name, known.aliases, known.timezone), self.shared).wake(self.host)
+        return await Twin(Principal(known.uid, known.name, known.aliases, known.timezone), self.shared).wake(self.host)
 
     async def release(self, twin: Twin) -> None:
         await self.adapters.leases.release(twin.fence)

@@ -72,7 +72,7 @@ def _running_house(settings: Settings) -> Iterator[Finding]:
 
 async def _model(settings: Settings) -> list[Finding]:
     """What the endpoint can do, asked in three requests of its own."""
-    from parley.llm.examination import examined
+    from parley.llm.capabilities import examined
     from parley.llm.openai_endpoint import OpenAIEndpoint, doors
 
     endpoint = OpenAIEndpoint(doors(settings)[0])

@@ -25,7 +25,7 @@ import safetensors.numpy
 from huggingface_hub import snapshot_download
 from onnx import TensorProto, helper
 
-from memory.encoders.transformer import DEPTHS, GROUP, LOWER_LAYERS, PRETRAINED, Floats, Provenance, is_lower
+from memory.encoders.transformer import DEPTHS, GROUP, LOWER_LAYERS, PRETRAINED, Floats, ModelOrigin, is_lower
 from tools.build_embedder import Graph, digest, external
 
 MODELS = {
@@ -148,7 +148,7 @@ def build(checkpoint: Checkpoint, into: Path) -> None:
         (into / "lower.onnx").write_bytes(Layers(config | {"num_hidden_layers": LOWER_LAYERS}).written(lower))
         (into / "depths.onnx").write_bytes(Layers(config).written(tensors, DEPTHS))
         names += ("lower.onnx", "depths.onnx")
-    made = Provenance(model=model, revision=revision, files={n: digest((into / n).read_bytes()) for n in names})
+    made = ModelOrigin(model=model, revision=revision, files={n: digest((into / n).read_bytes()) for n in names})
     (into / "manifest.json").write_text(made.model_dump_json(indent=1) + "\n")
     print(f"{into.name}: {len(kept):,} pieces, {sum((into / name).stat().st_size for name in names) / 1e6:.0f} MB")
 

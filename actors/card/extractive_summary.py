@@ -46,7 +46,7 @@ _GERMAN = (*language("de").detect.words.split(), "da", "wo", "zusammen")
 _EMPTY = frozenset(folded(word) for word in (*_GERMAN, *PERSONAL, *SLANG))
 
 
-class Said(Value):
+class TurnSentence(Value):
     """One sentence of the person, verbatim; `id` is the journal's of its turn."""
 
     id: str
@@ -67,7 +67,7 @@ class Said(Value):
         return _ASKED.search(self.text[-20:]) is not None
 
 
-def extract(said: Sequence[Said]) -> list[Said]:
+def extract(said: Sequence[TurnSentence]) -> list[TurnSentence]:
     """At most `MOST` sentences, in the order they were said; none when the person stated nothing.
 
     Scored by how rare their content words are in the chat, by signs of a plan, a wish or a decision, a time, the first
@@ -91,7 +91,7 @@ def _stems(sentence: str) -> frozenset[str]:
     return frozenset(stem(word) for word in content_words(sentence[: 4 * LONGEST_QUOTE]) if word not in _EMPTY)
 
 
-def _scores(said: Sequence[Said], stems: Sequence[frozenset[str]]) -> list[float]:
+def _scores(said: Sequence[TurnSentence], stems: Sequence[frozenset[str]]) -> list[float]:
     """0 for what says too little to be quoted: fewer than two content words."""
     spread = Counter(word for each in stems for word in each)
     most = _TELLING * log(1 + len(said))
@@ -106,7 +106,7 @@ def _scores(said: Sequence[Said], stems: Sequence[frozenset[str]]) -> list[float
     return scores
 
 
-def _is_request(each: Said) -> bool:
+def _is_request(each: TurnSentence) -> bool:
     return each.asks or _TO_THE_TWIN.match(each.text) is not None
 
 

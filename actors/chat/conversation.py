@@ -24,7 +24,7 @@ from actors.chat.question_context import Asked, Reply, Showing
 from actors.chat.reply import compose, read_and_compose
 from actors.chat.retrieval import Hearing, Recalled, Retrieval, as_stored, may_be_told
 from actors.chat.validity import as_of_now
-from actors.dependencies import Person, TwinDependencies
+from actors.dependencies import Principal, TwinDependencies
 from actors.matching.similarity import Meaning
 from parley.errors import LlmError, RetrievalError
 from parley.identity import chat_key, new_transaction, place_key, planned_by, twin_address
@@ -92,7 +92,7 @@ def channel(person: str, session_id: str, message_id: str) -> str:
 class Conversation:
     """Answers one message at a time. Writes nothing: the twin commits what it returns."""
 
-    def __init__(self, me: Person, ports: TwinDependencies, retrieval: Retrieval, meaning: Meaning) -> None:
+    def __init__(self, me: Principal, ports: TwinDependencies, retrieval: Retrieval, meaning: Meaning) -> None:
         self._me, self._ports = me, ports
         self._retrieval, self._meaning = retrieval, meaning
         self._forgetting = Forgetting(me, ports, retrieval, meaning)

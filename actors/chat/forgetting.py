@@ -10,7 +10,7 @@ from actors.card.card import CardFold
 from actors.card.corrections import fingerprint
 from actors.card.memories import evidence_of
 from actors.chat.retrieval import Retrieval
-from actors.dependencies import Conversations, Person, TwinDependencies
+from actors.dependencies import Conversations, Principal, TwinDependencies
 from actors.matching.similarity import Meaning
 from actors.matching.words import content_words, stems, vocabulary
 from actors.prediction.polarity import leanings
@@ -60,7 +60,7 @@ class Forgotten(Value):
     restores: tuple[str, ...] = ()
 
 
-class Source(NamedTuple):
+class SourceEvent(NamedTuple):
     """One event that holds words of the person. `file`: where it still stands afterwards."""
 
     id: str
@@ -74,7 +74,7 @@ class Source(NamedTuple):
 class Forgetting:
     """Answers requests to forget; everything else is left to the conversation."""
 
-    def __init__(self, me: Person, ports: TwinDependencies, retrieval: Retrieval, meaning: Meaning) -> None:
+    def __init__(self, me: Principal, ports: TwinDependencies, retrieval: Retrieval, meaning: Meaning) -> None:
         self._me, self._ports, self._retrieval, self._meaning = me, ports, retrieval, meaning
 
     async def asked(self, message: Episode, fold: CardFold) -> Forgotten | None:
@@ -116,7 +116,7 @@ class Forgetting:
         )
 
     async def _found(
-        self, text: str, picked: frozenset[str], sources: Sequence[Source], earlier: Sequence[Episode]
+        self, text: str, picked: frozenset[str], sources: Sequence[SourceEvent], earlier: Sequence[Episode]
     ) -> Forgotten:
         """What says all of the topic goes. Where things only come near it, their person is asked which."""
         named = _named(text)
@@ -159,10 +159,10 @@ class Forgetting:
             return False
         return judgements is not None and judgements.forgetting(vector) >= SURE
 
-    async def _sources(self, fold: CardFold, earlier: Sequence[Episode]) -> list[Source]:
+    async def _sources(self, fold: CardFold, earlier: Sequence[Episode]) -> list[SourceEvent]:
         """Everything the person said, as the card, the memories and this session have it."""
         said = [
-            Source(
+            SourceEvent(
                 known.evidence_id,
                 known.preference.quote,
                 derived=True,
@@ -174,7 +174,7 @@ class Forgetting:
         with suppress(RetrievalError):  # what the card and the session have is forgotten all the same
             said += _of_memories(await self._retrieval.own_words())
         said += [
-            Source(str(turn.id), str(turn.payload["content"]), turn.occurred_at.isoformat())
+            SourceEvent(str(turn.id), str(turn.payload["content"]), turn.occurred_at.isoformat())
             for turn in earlier
             if turn.payload["role"] == "person"
         ]
@@ -211,7 +211,7 @@ def _named(request: str) -> list[str]:
     return [word for word in content_words(request) if word not in _FRAME]
 
 
-def _claimed(request: str, sources: Sequence[Source]) -> Callable[[str], bool]:
+def _claimed(request: str, sources: Sequence[SourceEvent]) -> Callable[[str], bool]:
     """Which sentences on its topic a request means: all, unless it names a claim ("that I love peanuts").
 
     Then only those that lean the same way, and a taste never takes a dealbreaker with it unless that is all it says.
@@ -258,7 +258,7 @@ def _asks(text: str) -> bool:
     return text.rstrip().endswith("?")
 
 
-def _forget(sources: Sequence[Source], is_meant: Callable[[str], bool]) -> Forgotten | None:
+def _forget(sources: Sequence[SourceEvent], is_meant: Callable[[str], bool]) -> Forgotten | None:
     """Take back every sentence that is meant; None when none that tells something is."""
     ids, told, silenced, files = dict[str, None](), dict[str, str](), dict[str, None](), dict[str, None]()
     left: list[Left] = []
@@ -323,7 +323,7 @@ def _bare(text: str) -> str:
     return " ".join(words(text))
 
 
-def _of_memories(memories: Iterable[Memory]) -> Iterator[Source]:
+def _of_memories(memories: Iterable[Memory]) -> Iterator[SourceEvent]:
     """Event by event: the parts of a file's piece belong together."""
     events: dict[str, list[Memory]] = {}
     for memory in memories:
@@ -332,4 +332,4 @@ def _of_memories(memories: Iterable[Memory]) -> Iterator[Source]:
         data: dict[str, Any] = parts[0].metadata
         text = "\n".join(each.text for each in sorted(parts, key=lambda each: each.metadata.get("part") or 0))
         derived = data["source"] == "preference" or data["domain"] == "summary"
-        yield Source(id, text, data["created_at"], data.get("source_file") or "", derived)
+        yield SourceEvent(id, text, data["created_at"], data.get("source_file") or "", derived)

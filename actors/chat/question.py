@@ -25,7 +25,7 @@ QuestionKind = Literal[
 ]
 
 
-class Reading(NamedTuple):
+class QuestionIntent(NamedTuple):
     """`subject` is what it is about, as said; "" when nothing narrows it. `verb` is what is asked of it."""
 
     kind: QuestionKind
@@ -64,7 +64,7 @@ _OF_TASTE = ("dealbreakers", "likes", "dislikes", "skills", "judgement", "opinio
 _OPEN = re.compile(r"(?:so |and |but )?(?:wh(?:at|en|ere|ich|o|y)|how)\b")
 
 
-def read(question: str, own: bool = False) -> Reading:
+def read(question: str, own: bool = False) -> QuestionIntent:
     """What kind of question it is, and about what; a plain fact when no frame fits.
 
     `own`: the twin's person asks, whose "do I like it?" is another's "do you like it?".
@@ -82,15 +82,15 @@ def asks_openly(question: str) -> bool:
     return _OPEN.match(question.lower()) is not None
 
 
-def _framed(plain: str) -> Reading:
+def _framed(plain: str) -> QuestionIntent:
     for kind, expression in _frames():
         hit = expression.search(plain)
         if hit is None or not _is_meant(kind, plain):
             continue
         groups = hit.groupdict()
         subject = f"{groups.get('subject') or ''} {groups.get('more') or ''}"
-        return Reading(kind, _trimmed(subject), (groups.get("verb") or "").strip())
-    return Reading("fact", re.sub(_TAIL, "", plain))
+        return QuestionIntent(kind, _trimmed(subject), (groups.get("verb") or "").strip())
+    return QuestionIntent("fact", re.sub(_TAIL, "", plain))
 
 
 def _is_meant(kind: QuestionKind, plain: str) -> bool:

@@ -5,7 +5,7 @@ from datetime import date, datetime
 from typing import NamedTuple
 
 from actors.chat.answers.card_sentences import Statements
-from actors.chat.question import Reading, read
+from actors.chat.question import QuestionIntent, read
 from actors.matching.availability import zone_of
 from actors.matching.preference_match import Similarity
 from graph.ontology import Relation
@@ -72,7 +72,7 @@ class QuestionContext:
         self.card: PreferenceCard = asked.card
         self.question: str = asked.question
         self.own_question: str = first_person(asked.question, [asked.card.name])
-        self.reading: Reading = read(asked.question, own=asked.asker == asked.card.person)
+        self.reading: QuestionIntent = read(asked.question, own=asked.asker == asked.card.person)
         self.said: date = asked.now.astimezone(zone_of(asked.card.timezone)).date()
         self.words = Statements(asked.card)
 

@@ -14,7 +14,7 @@ from actors.chat.answers.preferences import budget, dealbreakers, meal, past, re
 from actors.chat.answers.time import about_time
 from actors.chat.finding import cascade
 from actors.chat.finding.aboutness import is_of_something_else
-from actors.chat.finding.telling import telling
+from actors.chat.finding.excerpts import telling
 from actors.chat.question import asks_openly
 from actors.chat.question_context import DONT_KNOW, Asked, QuestionContext, Reply, unknown
 from actors.matching.preference_match import Similarity

@@ -14,10 +14,10 @@ from actors.card.asking import stated
 from actors.card.attribution import may_answer_for_owner
 from actors.card.memories import evidence_of
 from actors.chat.project_context import SharedContext
-from actors.dependencies import Person, TwinDependencies
+from actors.dependencies import Principal, TwinDependencies
 from graph.ontology import twin
 from memory.recall.namespace import Namespace, Search
-from memory.recall.query import Question, read_question
+from memory.recall.query import Query, read_question
 from memory.recall.surroundings import surroundings
 from parley.errors import RetrievalError
 from parley.identity import derived_id, person_group, project_group
@@ -89,7 +89,7 @@ class Recalled:
 class Retrieval:
     """Holds the keyword index over the person's namespace; asks the stores for the rest."""
 
-    def __init__(self, me: Person, ports: TwinDependencies) -> None:
+    def __init__(self, me: Principal, ports: TwinDependencies) -> None:
         self._me, self._ports = me, ports
         self._shared = SharedContext(me.uid, ports)
         self._namespace: Namespace | None = None
@@ -159,7 +159,7 @@ class Retrieval:
                 recalled.noted(each) for each in islice(around, _AROUND) if not has_credentials(each.text)
             ]
 
-    async def _facts(self, group: str, question: Question, recalled: Recalled, *, anchored: bool = True) -> None:
+    async def _facts(self, group: str, question: Query, recalled: Recalled, *, anchored: bool = True) -> None:
         anchor = twin(self._me.uid, self._me.name) if anchored else None
         try:
             recalled.facts += await self._ports.graph.search(
@@ -173,7 +173,7 @@ class Retrieval:
         except RetrievalError:
             recalled.missing.append("facts" if group.startswith("person-") else f"facts of {group}")
 
-    async def _of_projects(self, hearing: Hearing, question: Question, recalled: Recalled) -> None:
+    async def _of_projects(self, hearing: Hearing, question: Query, recalled: Recalled) -> None:
         for project in sorted(await self._projects(hearing)):
             await self._facts(project_group(project), question, recalled, anchored=hearing.projects is None)
             try:

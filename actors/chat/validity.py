@@ -59,7 +59,7 @@ _KEPT = (PreferenceKind.DEALBREAKER, PreferenceKind.AVAILABILITY)
 """Only a statement of the same slot ends these: they are vetoes, and no likeness may lift one."""
 
 
-class Told(NamedTuple):
+class DatedSentence(NamedTuple):
     """One sentence: whose, and when it was said. `turn`: its place in a message, whose later sentences correct it."""
 
     text: str
@@ -87,15 +87,15 @@ async def as_of_now(asked: Asked, meaning: Meaning, fold: CardFold) -> Asked:
     return _dated(_without(asked._replace(card=card, replaced=_replaced(said, ended)), ended), fold.undated)
 
 
-def _in_question(said: Sequence[Told]) -> list[Told]:
+def _in_question(said: Sequence[DatedSentence]) -> list[DatedSentence]:
     """What is worth embedding. Most of a file is not about its person, and is like no sentence of another day."""
-    having: dict[tuple[str, str], list[Told]] = {}
+    having: dict[tuple[str, str], list[DatedSentence]] = {}
     for each in said:
         for stem in _stems(each.text):
             having.setdefault((each.whose, stem), []).append(each)
     talked = {stem for each in said if not each.in_file for stem in _stems(each.text)}
 
-    def echoed(each: Told) -> bool:
+    def echoed(each: DatedSentence) -> bool:
         stems = _stems(each.text)
         shared = Counter(other.text for stem in stems for other in having[each.whose, stem] if other.at != each.at)
         return bool(stems & talked) or 2 * max(shared.values(), default=0) >= len(stems)
@@ -103,11 +103,11 @@ def _in_question(said: Sequence[Told]) -> list[Told]:
     return [each for each in said if not each.in_file or _OF_ONESELF.match(_bare(each.text)) or echoed(each)]
 
 
-def _replaced(said: Sequence[Told], ended: Mapping[str, datetime]) -> tuple[tuple[datetime, str], ...]:
+def _replaced(said: Sequence[DatedSentence], ended: Mapping[str, datetime]) -> tuple[tuple[datetime, str], ...]:
     return tuple((at, each.text) for each in said if (at := ended.get(_bare(each.text))) and at > each.at)
 
 
-def _given_up(said: Sequence[Told]) -> dict[str, datetime]:
+def _given_up(said: Sequence[DatedSentence]) -> dict[str, datetime]:
     """ "I left Siemens" ends "I work at Siemens", whatever else it goes on to say."""
     leaving = [(each, hit[1]) for each in said if (hit := _LEFT.match(each.text))]
     return {
@@ -141,7 +141,7 @@ def _remembered(asked: Asked, fold: CardFold) -> Asked:
     return asked._replace(evidence=list(_cut_out(evidence, dict.fromkeys(hushed, asked.now))), facts=facts)
 
 
-async def _ended_by_meaning(said: Sequence[Told], meaning: Meaning, asked: Asked) -> dict[str, datetime]:
+async def _ended_by_meaning(said: Sequence[DatedSentence], meaning: Meaning, asked: Asked) -> dict[str, datetime]:
     """Bare sentence -> when a later one of the same speaker ended it. Nothing without an embedder that is known."""
     try:
         if (judgements := await meaning.judgements()) is not None:
@@ -167,7 +167,7 @@ class _Question(NamedTuple):
 
 
 def _judged(
-    said: Sequence[Told], vectors: Mapping[str, Vector], judgements: Judgements, question: _Question
+    said: Sequence[DatedSentence], vectors: Mapping[str, Vector], judgements: Judgements, question: _Question
 ) -> dict[str, datetime]:
     """Who says a thing again means it: each sentence counts from the last time it was said. A mood ends by itself.
 
@@ -206,7 +206,7 @@ def _comparable(before: str, after: str, near: float) -> bool:
     return near >= (_ONE_TRAIT if own else _ONE_MATTER)
 
 
-def _told(found: Iterable[Evidence]) -> Iterable[Told]:
+def _told(found: Iterable[Evidence]) -> Iterable[DatedSentence]:
     """What was stated in the evidence, sentence by sentence; questions state nothing."""
     for evidence in found:
         if evidence.valid_from is None or evidence.whose == "record":
@@ -215,10 +215,10 @@ def _told(found: Iterable[Evidence]) -> Iterable[Told]:
         for number, sentence in enumerate(sentences(evidence)):
             if sentence.strip() and not asks(sentence):
                 turn = number if evidence.source == "chat" else 0
-                yield Told(sentence, whose, evidence.valid_from, turn, evidence.source_file is not None)
+                yield DatedSentence(sentence, whose, evidence.valid_from, turn, evidence.source_file is not None)
 
 
-def _just_said(asked: Asked) -> list[Told]:
+def _just_said(asked: Asked) -> list[DatedSentence]:
     """A message that states something is no evidence for its own answer, but it ends what was so before.
 
     The card tells whether it states anything: many ask without a question mark.
@@ -226,11 +226,13 @@ def _just_said(asked: Asked) -> list[Told]:
     message = _bare(asked.question)
     own = asked.asker == asked.card.person and not asked.question.rstrip().endswith("?")
     stated = own and any(_bare(known.preference.quote) in message for known in asked.card.current)
-    return [Told(asked.question, "", asked.now, 0)] if stated else []
+    return [DatedSentence(asked.question, "", asked.now, 0)] if stated else []
 
 
-def _stated(known: KnownPreference) -> Told:
-    return Told(known.preference.quote, "", known.preference.valid_from, 0, known.preference.source_file is not None)
+def _stated(known: KnownPreference) -> DatedSentence:
+    return DatedSentence(
+        known.preference.quote, "", known.preference.valid_from, 0, known.preference.source_file is not None
+    )
 
 
 def _settled(card: PreferenceCard, ended: dict[str, datetime]) -> PreferenceCard:

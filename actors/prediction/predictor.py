@@ -15,7 +15,7 @@ from actors.matching.similarity import Meaning
 from actors.prediction.crowd import SEVERAL, Crowd, Opinions, Proposition, opinions_of
 from actors.prediction.polarity import leanings
 from actors.prediction.precedents import Wording, wordings_of
-from actors.prediction.questions import Pending, Question, first_questions, ranked, stakes_of
+from actors.prediction.questions import OpenDecision, Question, first_questions, ranked, stakes_of
 from parley.errors import RetrievalError, SyncError
 from parley.language.quotation import cut
 from parley.preferences import PreferenceCard
@@ -42,7 +42,7 @@ class Predictor:
             log.warning("nothing is predicted: a store is away", extra={"code": error.code})
         return card.model_copy(update={"decisions": earlier, "chances": chances}) if card.decisions else card
 
-    async def questions(self, pending: Sequence[Pending], card: PreferenceCard) -> list[Question]:
+    async def questions(self, pending: Sequence[OpenDecision], card: PreferenceCard) -> list[Question]:
         """All that is worth asking, best first. Raises RetrievalError, SyncError."""
         own = opinions_of(card.decisions.values())
         stakes = {each: stake for each, stake in stakes_of(pending).items() if each not in own}

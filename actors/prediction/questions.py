@@ -28,14 +28,14 @@ class Question(Value):
     decisions: int = 0
 
 
-class Pending(NamedTuple):
+class OpenDecision(NamedTuple):
     """An open decision, and the twin's stance on each option by its label."""
 
     question: str
     stances: Mapping[str, Stance]
 
 
-def stakes_of(pending: Sequence[Pending]) -> dict[Proposition, float]:
+def stakes_of(pending: Sequence[OpenDecision]) -> dict[Proposition, float]:
     """Roughly how likely an answer changes what the twin puts first: unsure, and near the top."""
     stakes: dict[Proposition, float] = {}
     for question, stances in pending:
@@ -47,7 +47,7 @@ def stakes_of(pending: Sequence[Pending]) -> dict[Proposition, float]:
 
 
 def ranked(
-    pending: Sequence[Pending], stakes: Mapping[Proposition, float], worth: Mapping[Proposition, float]
+    pending: Sequence[OpenDecision], stakes: Mapping[Proposition, float], worth: Mapping[Proposition, float]
 ) -> list[Question]:
     """Best first: by what an answer settles itself, and by its `worth` for the rest. Decisions take turns."""
     offered = Counter(_matter(Proposition(each.question, label)) for each in pending for label in each.stances)

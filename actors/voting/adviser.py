@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from actors.card.card import CardFold
 from actors.matching.similarity import Meaning, Similarity
 from actors.prediction.predictor import Predictor
-from actors.prediction.questions import Pending, Question
+from actors.prediction.questions import OpenDecision, Question
 from actors.voting.frame import frame_of
 from actors.voting.recommendation import Recommending, Shown, advise
 from actors.voting.stance import issue_stance
@@ -33,12 +33,12 @@ class Adviser:
     async def questions(self, proposals: Sequence[Proposal]) -> list[Question]:
         card = self._fold.card
 
-        def pending(similarity: Similarity) -> list[Pending]:
-            found: list[Pending] = []
+        def pending(similarity: Similarity) -> list[OpenDecision]:
+            found: list[OpenDecision] = []
             for frame in (frame_of(card, proposal, issue) for proposal in proposals for issue in proposal.issues):
                 if frame.issue.concerns(card.person) and frame.issue.kind is not IssueKind.ASSIGNMENT:
                     judged = zip(frame.issue.candidates, issue_stance(card, frame, similarity).stances, strict=True)
-                    found.append(Pending(frame.matter, {each.label: stance for each, stance in judged}))
+                    found.append(OpenDecision(frame.matter, {each.label: stance for each, stance in judged}))
             return found
 
         return await self._predictor.questions(await self._meaning.judge(pending), card)

@@ -13,9 +13,20 @@ from actors.matching.taxonomy import Kinds
 from actors.matching.times import local_day, only_time
 from actors.matching.words import content_words, vocabulary
 from actors.voting.frame import frame_of
-from actors.voting.stance import NEUTRAL, importance, issue_stance, judge, take_stances
+from actors.voting.stance import importance, issue_stance, judge, take_stances
 from actors.voting.tasks import hours_for_tasks
-from parley.ballots import Candidate, Choice, Issue, IssueKind, IssueStance, Option, Position, Proposal, make_option
+from parley.ballots import (
+    NO_OPINION,
+    Candidate,
+    Choice,
+    Issue,
+    IssueKind,
+    IssueStance,
+    Option,
+    Position,
+    Proposal,
+    make_option,
+)
 from parley.language.amounts import limit_of
 from parley.language.foods import food_named
 from parley.language.words import words
@@ -96,7 +107,7 @@ def _wishes(card: PreferenceCard, proposal: Proposal, issue: Issue, similarity: 
         if not thing or candidate.id in seen:
             continue
         stance = judge(card, candidate, frame, similarity)
-        if stance.veto is None and stance.score > NEUTRAL:
+        if stance.veto is None and stance.score > NO_OPINION:
             seen.add(candidate.id)
             yield candidate
 
@@ -235,6 +246,6 @@ def _settlements(issue: Issue, judged: IssueStance) -> list[Choice]:
     allowed.sort(key=lambda each: (-by_id[each.id].score, -by_id[each.id].confidence, each.id))
     if issue.kind is not IssueKind.SUBSET:
         return [Choice(issue=issue.name, candidates=(each,)) for each in allowed[:3]]
-    good = [each for each in allowed if by_id[each.id].score > NEUTRAL] or allowed[:1]
+    good = [each for each in allowed if by_id[each.id].score > NO_OPINION] or allowed[:1]
     sizes = sorted({min(len(good), size) for size in (2, 3, MEMBERS)} - {0})
     return [Choice(issue=issue.name, candidates=tuple(good[:size])) for size in reversed(sizes)]

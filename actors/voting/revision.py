@@ -8,8 +8,7 @@ from collections.abc import Mapping, Sequence
 
 from actors.voting.moves.objections import objections
 from actors.voting.moves.phrasing import Speech
-from actors.voting.stance import NEUTRAL
-from parley.ballots import Ballot, Move, Option, Proposal, ScoreChange, Stance
+from parley.ballots import NO_OPINION, Ballot, Move, Option, Proposal, ScoreChange, Stance
 from parley.preferences import PreferenceCard
 
 CONCEDED = 1.0
@@ -33,7 +32,7 @@ def revise(
     changes: list[ScoreChange] = []
     for option, evidence in sorted(ruled_out.items()):
         stance = stances.get(option)
-        if stance is not None and stance.veto is None and stance.score > NEUTRAL:
+        if stance is not None and stance.veto is None and stance.score > NO_OPINION:
             changes.append(ScoreChange(option=option, before=stance.score, after=CONCEDED, because=evidence))
     second = _second_choice(cast, ruled_out)
     if second is not None and (after := _raised(second, cast, ruled_out)) > second.score:

@@ -19,6 +19,7 @@ from actors.voting.needs import is_about
 from actors.voting.tasks import asked_first, burdened, others_share, task_impressions
 from actors.voting.yes_no import declined, thing_asked
 from parley.ballots import (
+    NO_OPINION,
     Candidate,
     Choice,
     Issue,
@@ -32,7 +33,6 @@ from parley.ballots import (
 )
 from parley.preferences import PreferenceCard
 
-NEUTRAL = 2.5
 UNSURE = 0.1
 """Confidence of a stance that rests on nothing."""
 
@@ -111,7 +111,7 @@ def importance(judged: Iterable[IssueStance]) -> dict[str, float]:
     """How much each issue matters, summing to 1: how far and how surely the card moves from "no opinion" on it."""
     raw: dict[str, float] = {}
     for each in judged:
-        told = [abs(stance.score - NEUTRAL) / NEUTRAL * stance.confidence for stance in each.stances]
+        told = [abs(stance.score - NO_OPINION) / NO_OPINION * stance.confidence for stance in each.stances]
         raw[each.issue] = 0.2 + max(told, default=0.0)
     total = sum(raw[name] for name in sorted(raw))
     return {name: weight / total for name, weight in raw.items()} if total else {}
@@ -120,7 +120,7 @@ def importance(judged: Iterable[IssueStance]) -> dict[str, float]:
 def judge(card: PreferenceCard, candidate: Candidate, frame: Frame, similarity: Similarity) -> Stance:
     """What the person thinks of one candidate of one issue."""
     if not frame.issue.concerns(card.person):
-        return Stance(option=candidate.id, score=NEUTRAL, confidence=UNSURE)
+        return Stance(option=candidate.id, score=NO_OPINION, confidence=UNSURE)
     if frame.work:
         return _of_assignment(card, candidate, frame, similarity)
     answer = frame.answers.get(candidate.id)
@@ -209,7 +209,7 @@ def _stance(option: str, found: Sequence[Impression]) -> Stance:
     sure = _together(each.sure for each in ranked)
     return Stance(
         option=option,
-        score=0.0 if vetoes else round(NEUTRAL + NEUTRAL * max(-1.0, min(1.0, net)), 3),
+        score=0.0 if vetoes else round(NO_OPINION + NO_OPINION * max(-1.0, min(1.0, net)), 3),
         confidence=round(max(UNSURE, sure), 3),
         reasons=tuple(dict.fromkeys(each.reason for each in ranked if each.reason and abs(each.weight) >= FAINT))[:4],
         evidence=tuple(dict.fromkeys(each.evidence for each in ranked if each.evidence)),
@@ -239,7 +239,7 @@ def _of_choice(
         for candidate in choice.candidates
     ]
     if not members:
-        return Stance(option=choice.issue, score=NEUTRAL, confidence=UNSURE)
+        return Stance(option=choice.issue, score=NO_OPINION, confidence=UNSURE)
     merged = _merged(choice.issue, members)
     if merged.veto is not None:
         return merged
@@ -248,7 +248,7 @@ def _of_choice(
 
 def _combined(option: str, parts: Sequence[tuple[float, Stance]]) -> Stance:
     if not parts:
-        return Stance(option=option, score=NEUTRAL, confidence=UNSURE)
+        return Stance(option=option, score=NO_OPINION, confidence=UNSURE)
     merged = _merged(option, [stance for _, stance in parts])
     total = sum(weight for weight, _ in parts) or 1.0
     score = sum(weight * stance.score for weight, stance in parts) / total
@@ -259,7 +259,7 @@ def _combined(option: str, parts: Sequence[tuple[float, Stance]]) -> Stance:
 
 def _merged(option: str, stances: Sequence[Stance]) -> Stance:
     """Everything the parts say, in one stance that scores 0: whoever merges sets the score."""
-    ranked = sorted(stances, key=lambda each: (each.veto is None, -abs(each.score - NEUTRAL), each.option))
+    ranked = sorted(stances, key=lambda each: (each.veto is None, -abs(each.score - NO_OPINION), each.option))
     costs = [stance.cost for stance in stances if stance.cost is not None]
     return Stance(
         option=option,

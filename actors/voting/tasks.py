@@ -5,12 +5,11 @@ from collections.abc import Sequence
 from actors.matching.concepts import match, same_field
 from actors.matching.preference_match import Impression, Offer, Similarity, closest, named
 from actors.matching.words import overlap, vocabulary
-from parley.ballots import Stance
+from parley.ballots import NO_OPINION, Stance
 from parley.language.words import words
 from parley.language.workload import spare_hours
 from parley.preferences import KnownPreference, PreferenceCard, PreferenceKind
 
-_NEUTRAL = 2.5
 DREADED = vocabulary("dread")
 _SPILL = 0.4
 """How much of what one thinks of doing it oneself turns into a view on somebody else doing it, the other way round."""
@@ -80,11 +79,11 @@ def asked_first(told: Impression) -> Impression:
 
 def others_share(own: Stance, candidate: str, task: str) -> Stance:
     """The view on somebody else doing what one would like, or not like, to do oneself."""
-    moved = _NEUTRAL - _SPILL * ((own.score if own.veto is None else 0.0) - _NEUTRAL)
+    moved = NO_OPINION - _SPILL * ((own.score if own.veto is None else 0.0) - NO_OPINION)
     reasons: tuple[str, ...] = ()
-    if moved > _NEUTRAL + 0.2:
+    if moved > NO_OPINION + 0.2:
         reasons = (f"would rather leave this to somebody else: {task}",)
-    elif moved < _NEUTRAL - 0.2:
+    elif moved < NO_OPINION - 0.2:
         reasons = (f"would like to do this: {task}",)
     return Stance(
         option=candidate,

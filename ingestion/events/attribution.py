@@ -6,7 +6,7 @@ from datetime import datetime
 from itertools import pairwise
 from typing import Any, NamedTuple
 
-from ingestion.events.chunking import Passage
+from ingestion.events.chunking import EmbeddedPassage
 from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.reader import Said, others_and_entries
 from parley.language.quotation import own_and_others
@@ -33,7 +33,7 @@ def provenance(text: str, person: Speaker, said: Said, start: int = 0) -> Proven
     )
 
 
-def attributed(passages: Iterable[Passage], known: Provenance) -> list[dict[str, Any]]:
+def attributed(passages: Iterable[EmbeddedPassage], known: Provenance) -> list[dict[str, Any]]:
     """The passages for the journal, each of one entry, and all its person's own words or none of them."""
     return [
         {"text": part, "start": start, "end": end}
@@ -45,7 +45,9 @@ def attributed(passages: Iterable[Passage], known: Provenance) -> list[dict[str,
     ]
 
 
-def _by_entry(passage: Passage, entries: Sequence[tuple[int, datetime]]) -> Iterator[tuple[str, int, datetime | None]]:
+def _by_entry(
+    passage: EmbeddedPassage, entries: Sequence[tuple[int, datetime]]
+) -> Iterator[tuple[str, int, datetime | None]]:
     first = bisect_right(entries, passage.start, key=lambda entry: entry[0])
     last = bisect_left(entries, passage.end, key=lambda entry: entry[0])
     borders = [(passage.start, entries[first - 1][1] if first else None), *entries[first:last], (passage.end, None)]

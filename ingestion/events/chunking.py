@@ -21,7 +21,7 @@ Wordpieces = Callable[[str], Sequence[tuple[int, int]]]
 """The embedder's wordpieces of a text, as char offsets, without special tokens."""
 
 
-class Passage(Value):
+class EmbeddedPassage(Value):
     """What is embedded: at most 254 wordpieces. Offsets are bytes of the whole stored text."""
 
     text: str
@@ -37,7 +37,7 @@ class Chunk(Value):
     start: int
     end: int
     page: int | None = None
-    passages: tuple[Passage, ...] = Field(default=())
+    passages: tuple[EmbeddedPassage, ...] = Field(default=())
 
 
 Unit = tuple[int, int, int]
@@ -79,10 +79,10 @@ def chunks(
     return found
 
 
-def passages_of(text: str, wordpieces: Wordpieces, offset: int = 0) -> tuple[Passage, ...]:
+def passages_of(text: str, wordpieces: Wordpieces, offset: int = 0) -> tuple[EmbeddedPassage, ...]:
     """The passages of a short text that is an item of its own, `offset` bytes into the stored text."""
     passages = _passages(text, list(_units(text)), wordpieces, ByteOffsets(text))
-    return tuple(Passage(text=each.text, start=each.start + offset, end=each.end + offset) for each in passages)
+    return tuple(EmbeddedPassage(text=each.text, start=each.start + offset, end=each.end + offset) for each in passages)
 
 
 def page_of(start: int, pages: Sequence[tuple[int, int]]) -> int | None:
@@ -155,20 +155,20 @@ def _best_cut(group: list[Unit], following: Unit) -> int:
     return max(candidates, key=lambda cut: (borders[cut][2], cut))
 
 
-def _passages(text: str, units: list[Unit], wordpieces: Wordpieces, at: ByteOffsets) -> Iterator[Passage]:
+def _passages(text: str, units: list[Unit], wordpieces: Wordpieces, at: ByteOffsets) -> Iterator[EmbeddedPassage]:
     """Whole sentences as long as they fit; a sentence that alone is too long is cut between its words."""
     start = end = -1
     used = 0
     for left, right, count in _fitting(text, units, wordpieces):
         if used and (used + count > PASSAGE_WORDPIECES or text[end:left].strip()):
-            yield Passage(text=text[start:end], start=at[start], end=at[end])
+            yield EmbeddedPassage(text=text[start:end], start=at[start], end=at[end])
             used = 0
         if not used:
             start = left
         end = right
         used += count
     if used:
-        yield Passage(text=text[start:end], start=at[start], end=at[end])
+        yield EmbeddedPassage(text=text[start:end], start=at[start], end=at[end])
 
 
 def _fitting(text: str, units: list[Unit], wordpieces: Wordpieces) -> Iterator[tuple[int, int, int]]:

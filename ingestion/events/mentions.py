@@ -18,7 +18,7 @@ AT_ONCE = 60  # texts that one job looks through: other work comes in between
 _READ = 500  # events
 
 
-class Mention(Protocol):
+class MentionLike(Protocol):
     """What a text names: [start, end) are its chars."""
 
     @property
@@ -31,18 +31,18 @@ class Mention(Protocol):
     def end(self) -> int: ...
 
 
-class Extraction(Protocol):
+class ExtractionLike(Protocol):
     """What one text names, by whom that was found; `failed`: nobody could read it."""
 
     @property
-    def mentions(self) -> Sequence[Mention]: ...
+    def mentions(self) -> Sequence[MentionLike]: ...
     @property
     def extractor(self) -> str: ...
     @property
     def failed(self) -> bool: ...
 
 
-Extract = Callable[[Sequence[str]], Awaitable[Sequence[Extraction]]]
+Extract = Callable[[Sequence[str]], Awaitable[Sequence[ExtractionLike]]]
 """Texts in, what is named in each out; it never raises: what could not be tagged is marked so."""
 
 
@@ -101,7 +101,7 @@ async def mentions_of(sources: Sequence[Draft], extract: Extract) -> list[Draft]
 _KEPT = ("sha256", "name", "item", "revision", "project")
 
 
-def _event(source: Draft, extraction: Extraction) -> Draft:
+def _event(source: Draft, extraction: ExtractionLike) -> Draft:
     """Offsets are bytes of the stored document; `failed` marks what no extractor could read."""
     told = source.payload
     text, start = told["text"], told["start"]

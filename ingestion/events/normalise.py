@@ -13,7 +13,7 @@ from pydantic import AwareDatetime
 from ingestion.events.attribution import Provenance, attributed, provenance
 from ingestion.events.chunking import NEW_TEXT, Borders, Chunk, Wordpieces, chunks, page_of
 from ingestion.events.drafts import Upload, draft_of, preference_payload, short, with_project
-from ingestion.events.findings import heard
+from ingestion.events.fault_isolation import heard
 from ingestion.events.repairs import is_repair, repaired
 from ingestion.sources import Reading
 from ingestion.sources.documents.table import SOURCE as TABLE
@@ -48,7 +48,9 @@ class Turn(Value):
     session: tuple[Episode, ...] = ()
 
 
-def document_drafts(reading: Reading, about: Upload, wordpieces: Wordpieces, borders: Borders = NEW_TEXT) -> list[Draft]:
+def document_drafts(
+    reading: Reading, about: Upload, wordpieces: Wordpieces, borders: Borders = NEW_TEXT
+) -> list[Draft]:
     """The document; if it is one text, its chunks; if it is a calendar, the span it speaks for.
 
     What it says of its person is made by `wish_drafts`, what changes on its own (items, events, fields) by

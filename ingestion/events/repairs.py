@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from ingestion.events.findings import heard
+from ingestion.events.fault_isolation import heard
 from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.statement import Said, Statement
 from parley.preferences import PreferenceKind

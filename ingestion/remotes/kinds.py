@@ -30,7 +30,7 @@ KINDS: Mapping[str, Kind] = {
 
 
 @dataclass(frozen=True)
-class Asked:
+class ConnectionSpec:
     """A connection as it is kept."""
 
     wanted: dict[str, Any]
@@ -40,14 +40,14 @@ class Asked:
 
 def checked(
     remotes: Mapping[str, Remote], kind: str, name: str, given: Mapping[str, Any], every_s: int | None
-) -> Asked:
+) -> ConnectionSpec:
     """Raises RequestError (Refused) when the source cannot be asked for this."""
     if kind not in KINDS:
         raise RequestError(f"{kind!r} is no kind of source.", 404, f"Use one of {', '.join(sorted(KINDS))}.")
     known = KINDS[kind]
     wanted = {known.called: name, **given}
     remotes[kind].check(wanted)
-    return Asked(
+    return ConnectionSpec(
         wanted={key: value for key, value in wanted.items() if key not in known.secrets},
         secret={key: value for key, value in wanted.items() if key in known.secrets},
         every_s=every_s or known.every_s,

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from ingestion.remotes.fetching import Fetched, FetchedFile, later, wanted_as
-from ingestion.remotes.web.pages import Door, NoPage, Page, Pages
+from ingestion.remotes.web.pages import NoPage, Page, PageFetcher, Pages
 from ingestion.remotes.web.robots import REDIRECTS, Robots
 from ingestion.remotes.web.ssrf import AddressGuard, WebAddress, resolve
 from ingestion.remotes.website import WebsiteWanted
@@ -34,7 +34,7 @@ class LinkedInProfile:
 
     def __init__(self, settings: LinkedIn, web: Website) -> None:
         self._base_url, self._page_bytes = settings.base_url.rstrip("/"), int(web.page_mb * 1024 * 1024)
-        self._door = Door(AddressGuard.of(web.networks), resolve, web.user_agent, web.timeout_s)
+        self._door = PageFetcher(AddressGuard.of(web.networks), resolve, web.user_agent, web.timeout_s)
 
     def check(self, wanted: Mapping[str, Any]) -> None:
         self._address(wanted)

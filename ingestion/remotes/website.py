@@ -9,7 +9,7 @@ from pydantic import Field
 
 from ingestion.remotes.fetching import Fetched, Wanted, wanted_as, within
 from ingestion.remotes.web.crawl import Crawl, CrawlPolicy
-from ingestion.remotes.web.pages import Door, Pages
+from ingestion.remotes.web.pages import PageFetcher, Pages
 from ingestion.remotes.web.robots import Robots
 from ingestion.remotes.web.ssrf import AddressGuard, Resolver, WebAddress, resolve
 from ingestion.sources.reading import Refused
@@ -38,7 +38,7 @@ class PersonalWebsite:
     ) -> None:
         self._settings, self._pause = settings, pause
         guard = AddressGuard.of(settings.networks)
-        self._door = Door(guard, resolve, settings.user_agent, settings.timeout_s)
+        self._door = PageFetcher(guard, resolve, settings.user_agent, settings.timeout_s)
         self._ports = frozenset(int(port) for port in settings.ports.split(","))
 
     def check(self, wanted: Mapping[str, Any]) -> None:

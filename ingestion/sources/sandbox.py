@@ -32,7 +32,7 @@ main(sys.argv[2:])
 """
 
 
-class Limits(NamedTuple):
+class ResourceLimits(NamedTuple):
     """What a child may take: seconds of processor time, seconds on the clock, bytes of address space."""
 
     cpu_s: int
@@ -40,7 +40,7 @@ class Limits(NamedTuple):
     memory: int = 1024 * _MEBI
 
     @classmethod
-    def of(cls, size: int) -> "Limits":
+    def of(cls, size: int) -> "ResourceLimits":
         """For a file of `size` bytes: 20 s of a core and 15 more for each MiB; the clock allows for a busy machine."""
         cpu = 20 + 15 * size // _MEBI
         return cls(cpu_s=cpu, wall_s=30 + 5.0 * cpu)
@@ -51,7 +51,7 @@ def contained(
     function: str,
     data: bytes,
     options: Mapping[str, Any],
-    limits: Limits,
+    limits: ResourceLimits,
 ) -> Any:
     """What `function` ("module:name" in ingestion.sources) makes of (`data`, `options`), by way of JSON.
 

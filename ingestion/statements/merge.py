@@ -33,7 +33,7 @@ from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import KIN
 from ingestion.statements.privacy import is_sensitive
 from ingestion.statements.spans import HARD, SOFTER, TaggedSpan
-from ingestion.statements.tagger import Asked
+from ingestion.statements.tagger import SentenceInContext
 from parley.language.amounts import PRICE
 from parley.language.detect import language_of
 from parley.language.locale import around, in_any
@@ -97,11 +97,12 @@ _PRESENT = re.compile(
 )
 
 
-def together(flat: str, asked: Asked, certain: Sequence[Noted], wishes: Sequence[TaggedSpan]) -> list[Noted]:
+def together(asked: SentenceInContext, certain: Sequence[Noted], wishes: Sequence[TaggedSpan]) -> list[Noted]:
     """What one sentence notes: what is certain, and of the tagger's wishes those that it is sure of and that are new."""
     wishes = [_literal(asked.sentence, wish) for wish in wishes]
     new = [wish for wish in wishes if wish.score >= LEAST[wish.kind] and wish.kind != "over"]
     new = [wish for wish in new if wish.kind in ("relation", "fact") or not _is_past(asked.sentence, wish)]
+    flat = asked.sentence.flat
     new = [wish for wish in new if not any(_same_thing(each, flat[wish.start : wish.end]) for each in certain)]
     over = next((flat[wish.start : wish.end] for wish in wishes if wish.kind == "over"), None)
     added = (one for wish in _with_whole_times(asked.sentence, new) for one in _of_span(asked.sentence, wish, over))

@@ -24,7 +24,7 @@ from ingestion.statements.grammar.schedules import read_schedule
 from ingestion.statements.grammar.speakers import Speaker, tells_of_other
 from ingestion.statements.merge import is_bygone, together, with_schedule
 from ingestion.statements.privacy import confided_spans, matter_of, private_spans
-from ingestion.statements.provenance.entries import Dated, Days
+from ingestion.statements.provenance.entries import Dated, EntryDates
 from ingestion.statements.statement import Own, Said, Statement
 from ingestion.statements.structure.attribution import Authors
 from ingestion.statements.structure.interviews import read_answer
@@ -32,7 +32,7 @@ from ingestion.statements.structure.lists import DOES_NOT_APPLY, read_entry, rea
 from ingestion.statements.structure.sections import MIXED, section_of
 from ingestion.statements.structure.speaker_turns import is_about_owner, is_called
 from ingestion.statements.structure.tables import cells_of, read_row
-from ingestion.statements.tagger import LONGEST, Asked, wishes, worth_asking
+from ingestion.statements.tagger import LONGEST, SentenceInContext, wishes, worth_asking
 from parley.language.sentences import UNDER, Block, BlockKind, ByteOffsets, blocks
 from parley.language.temporal.written_dates import at_midnight, since_date
 from parley.preferences import PreferenceKind
@@ -89,12 +89,12 @@ class _Reader:
         self.said = said
         self.bytes = ByteOffsets(text)
         self.section = self.outer = _Section()
-        self.days = Days(text, said)
+        self.days = EntryDates(text, said)
         self.own: list[Own] = []
-        self.asked: list[tuple[Asked, Dated]] = []
+        self.asked: list[tuple[SentenceInContext, Dated]] = []
         self.needs: list[tuple[Noted, Dated]] = []  # allergies and diets, which rest on no tagger
         self.before = said.before  # the line before the block at hand, whoever wrote it
-        self.authors = Authors(text, person, letters=not said.turn, hearsay=said.hearsay)
+        self.authors = Authors(text, self.flat, person, letters=not said.turn, hearsay=said.hearsay)
         self.head: list[Passage] = []  # of the table at hand
         self.last = said.before  # the same for the next block
         self.endings = Endings()
@@ -135,7 +135,7 @@ class _Reader:
             certain = read_certain(stated, self.person, pronouns=each.pronouns)
             if certain and not (is_meant(stated) and worth_asking(stated.text, self.person, named=each.pronouns)):
                 certain = []
-            noted = together(self.flat, each, certain, heard) if certain or heard else []
+            noted = together(each, certain, heard) if certain or heard else []
             if (
                 (schedule := read_schedule(stated))
                 and is_meant(stated)
@@ -164,7 +164,7 @@ class _Reader:
             return None
         if block.kind is BlockKind.ITEM and UNDER + block.level <= self.section.level:
             self.section = self.outer  # the next item after one that had a list of its own
-        start, owned = self.authors.owns(block, self.flat)
+        start, owned = self.authors.owns(block)
         self.before, self.last = self.last, line[-200:]
         if not owned:
             return None
@@ -223,7 +223,7 @@ class _Reader:
             return
         context = self.before if before is None else before
         follows = before is not None and self._goes_on(sentence)
-        self.asked.append((Asked(sentence, context, lead, self.named, follows), self.dated))
+        self.asked.append((SentenceInContext(sentence, context, lead, self.named, follows), self.dated))
 
     def _goes_on(self, sentence: Passage) -> bool:
         """Whether it may be read together with the last one: a verdict in confidence colours nothing that is open."""

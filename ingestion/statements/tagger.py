@@ -24,9 +24,9 @@ from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.keywords import Keywords
 from ingestion.statements.spans import SIDES, TaggedSpan, spans_of
 from ingestion.tagging.decoding import Floats
-from ingestion.tagging.gate import Gate
+from ingestion.tagging.gate import SentenceGate
 from ingestion.tagging.multilingual_tagger import MultilingualTagger
-from ingestion.tagging.word_features import Word
+from ingestion.tagging.word_features import Token
 from memory.encoders.foreign import is_foreign
 from parley.errors import NerError
 from parley.language.detect import language_of
@@ -53,7 +53,7 @@ _TAGGING = threading.Lock()  # the tagger remembers words, and is not safe for t
 
 
 @dataclass(frozen=True, slots=True)
-class Asked:
+class SentenceInContext:
     """A sentence that may be its owner's own words.
 
     `before`: the sentence or heading before it. `lead`: the mark of a list's item. `pronouns`: "she" is the owner.
@@ -133,7 +133,9 @@ def worth_asking(sentence: str, person: Speaker, *, named: bool = False) -> bool
     return _owner(person.names, False).search(sentence) is not None
 
 
-def wishes(asked: Sequence[Asked], person: Speaker, *, addressed: bool = False) -> list[list[TaggedSpan]] | None:
+def wishes(
+    asked: Sequence[SentenceInContext], person: Speaker, *, addressed: bool = False
+) -> list[list[TaggedSpan]] | None:
     """The wishes in each sentence, in order; None when there is no tagger here. Deterministic.
 
     `addressed`: the text is a message to the owner's twin, so their name in it is a greeting.
@@ -164,7 +166,7 @@ def _tagged(shown: Sequence[_Shown], tagger: "Tagger") -> dict[str, list[TaggedS
     """
     foreign = {each.text: is_foreign(each.text[each.skip :]) for each in shown}
     english = [text for text in foreign if not foreign[text] or (len(text) < NEEDY and language_of(text) == "de")]
-    heard: dict[str, list[tuple[list[Word], Floats]]] = {text: [] for text in foreign}
+    heard: dict[str, list[tuple[list[Token], Floats]]] = {text: [] for text in foreign}
     for window, odds in tagger.odds(english):
         heard[english[window.text]].append((window.words, odds))
     if others := [text for text in foreign if foreign[text]]:
@@ -176,7 +178,7 @@ def _tagged(shown: Sequence[_Shown], tagger: "Tagger") -> dict[str, list[TaggedS
     }
 
 
-def _promises(asked: Asked, person: Speaker, brief: bool) -> bool:
+def _promises(asked: SentenceInContext, person: Speaker, brief: bool) -> bool:
     """`brief`: it is of a short text, where the gate would save little."""
     text = asked.sentence.text
     odds = _gate().log_odds(text) + _HINT * bool(_TELLING.search(text) or names_a_day(text.lower()))
@@ -187,7 +189,7 @@ def _promises(asked: Asked, person: Speaker, brief: bool) -> bool:
     return (odds >= PROMISING or brief or asked.before.endswith("?")) and worth_asking(text, person)
 
 
-def _runs(asked: Sequence[Asked], promising: Sequence[bool]) -> Iterator[list[int]]:
+def _runs(asked: Sequence[SentenceInContext], promising: Sequence[bool]) -> Iterator[list[int]]:
     """Places of sentences that are read together: those that promise something, and what a short one leans on."""
     heard = list(promising)
     tied = [each.follows and not (each.complete or asked[at - 1].complete) for at, each in enumerate(asked)]
@@ -206,8 +208,8 @@ def _runs(asked: Sequence[Asked], promising: Sequence[bool]) -> Iterator[list[in
 
 
 @lru_cache(maxsize=1)
-def _gate() -> Gate:
-    return Gate(MODEL / GATE)
+def _gate() -> SentenceGate:
+    return SentenceGate(MODEL / GATE)
 
 
 @lru_cache(maxsize=1)
@@ -232,7 +234,7 @@ def _tagger() -> "Tagger | None":
         return None
 
 
-def _shown(run: Sequence[Asked], person: Speaker, addressed: bool) -> _Shown:
+def _shown(run: Sequence[SentenceInContext], person: Speaker, addressed: bool) -> _Shown:
     first = run[0]
     needy = (run[-1] if first.follows else first).sentence.end - first.sentence.start < NEEDY
     led = needy and first.prompted and not first.complete
@@ -245,7 +247,7 @@ def _shown(run: Sequence[Asked], person: Speaker, addressed: bool) -> _Shown:
     return shown
 
 
-def _show(shown: _Shown, asked: Asked, person: Speaker, addressed: bool) -> None:
+def _show(shown: _Shown, asked: SentenceInContext, person: Speaker, addressed: bool) -> None:
     """Add a sentence, with `OWNER` for its owner."""
     start, sentence = asked.sentence.start, asked.sentence.text.replace("\x00", " ")
     at = 0

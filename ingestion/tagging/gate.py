@@ -22,7 +22,7 @@ def buckets(sentence: str) -> list[int]:
     return sorted(crc32(each.encode(errors="replace")) % BUCKETS for each in features)
 
 
-class Gate:
+class SentenceGate:
     def __init__(self, file: Path) -> None:
         self._weights = np.load(file).astype(np.float32)
 

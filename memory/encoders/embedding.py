@@ -38,7 +38,7 @@ class StoredTensor(_File):
     quantised: bool
 
 
-class Manifest(_File):
+class EmbedderManifest(_File):
     """What tools/build_embedder.py says of the files beside it. `in_bytes`: matrices that are multiplied in 8 bits."""
 
     model: str
@@ -127,17 +127,17 @@ class ShippedEmbedder:
         return cast(Floats, self._session.run(["vectors"], {"ids": ids, "mask": mask})[0])
 
 
-def read_manifest(folder: Path) -> Manifest:
+def read_manifest(folder: Path) -> EmbedderManifest:
     """The manifest, once every file it names has been found to be the one it names."""
     with translate(RetrievalError, f"The embedder in {folder} cannot be used ({REBUILD})", OSError, ValidationError):
-        manifest = Manifest.model_validate_json((folder / "manifest.json").read_bytes())
+        manifest = EmbedderManifest.model_validate_json((folder / "manifest.json").read_bytes())
         for name, expected in manifest.files.items():
             if hashlib.sha256((folder / name).read_bytes()).hexdigest() != expected:
                 raise RetrievalError(f"{folder / name} is not the file that was shipped: {REBUILD}")
     return manifest
 
 
-def read_tensors(file: Path, manifest: Manifest) -> Iterator[tuple[str, Floats]]:
+def read_tensors(file: Path, manifest: EmbedderManifest) -> Iterator[tuple[str, Floats]]:
     """Every tensor by name, in 32 bits. A quantised one is int8 values, then a float16 scale a group of them."""
     data = file.read_bytes()
     at = 0

@@ -6,7 +6,7 @@ from array import array
 from collections import OrderedDict
 from collections.abc import Sequence
 
-from parley.language.memos import clear_memos
+from parley.language.caches import clear_caches
 from parley.ports import Embedder
 
 type _Batch = asyncio.Task[list[array[float]]]
@@ -33,7 +33,7 @@ class RecentVectors:
     async def clear(self) -> None:
         """After an erasure: a vector says much of its text."""
         self._recent.clear()
-        clear_memos()
+        clear_caches()
 
     async def embed(self, texts: Sequence[str]) -> list[list[float]]:
         if len(texts) > self._largest_batch:

@@ -26,7 +26,7 @@ _REBUILD = "restore the folder from the repository, or build it again: python -m
 Floats = NDArray[np.float32]
 
 
-class Provenance(Value):
+class ModelOrigin(Value):
     """The model's name and commit on the Hugging Face Hub, and the sha256 of each file that was made of it."""
 
     model: str
@@ -79,6 +79,6 @@ def is_lower(tensor: str) -> bool:
 
 def _check(folder: Path) -> None:
     with translate(RetrievalError, f"The model in {folder} cannot be used ({_REBUILD})", OSError, ValueError):
-        for name, expected in Provenance.model_validate_json((folder / "manifest.json").read_bytes()).files.items():
+        for name, expected in ModelOrigin.model_validate_json((folder / "manifest.json").read_bytes()).files.items():
             if hashlib.sha256((folder / name).read_bytes()).hexdigest() != expected:
                 raise RetrievalError(f"{folder / name} is not the file that was shipped: {_REBUILD}")

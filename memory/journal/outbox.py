@@ -11,7 +11,7 @@ from parley.records import Episode, Value
 _EPISODE = ("stream", "version", "kind", "key", "occurred_at", "recorded_at", "transaction_id", "payload")
 
 
-class Pending(Value):
+class OutboxRow(Value):
     """An event that waits. `id` acknowledges it."""
 
     id: int
@@ -23,7 +23,7 @@ class Batch(Value):
     """What waits in one stream, in the stream's order."""
 
     stream: str
-    rows: tuple[Pending, ...]
+    rows: tuple[OutboxRow, ...]
 
     @property
     def episodes(self) -> tuple[Episode, ...]:
@@ -56,7 +56,7 @@ class Outbox:
         A stream whose next row failed waits as a whole: its order is never broken.
         """
         rows = [
-            Pending(id=id, attempts=attempts, episode=Episode.model_validate(dict(zip(_EPISODE, event, strict=True))))
+            OutboxRow(id=id, attempts=attempts, episode=Episode.model_validate(dict(zip(_EPISODE, event, strict=True))))
             for id, attempts, *event in await self._postgres.rows("pending", limit=limit, but=list(but))
         ]
         rows.sort(key=lambda row: (row.episode.stream, row.episode.version))

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date, datetime, timedelta
 from typing import NamedTuple
 
-from memory.recall.query import Question, speaks_of
+from memory.recall.query import Query, speaks_of
 from parley.language.temporal.dates import read_days
 from parley.language.temporal.time_words import TIME_WORD
 from parley.records import Memory
@@ -65,7 +65,7 @@ def in_order(messages: Iterable[Memory]) -> list[Memory]:
     return sorted(messages, key=lambda each: (each.metadata["created_at"][:19], each.metadata.get("start", 0), each.id))
 
 
-def dated(question: Question, days: Iterable[date], today: date) -> dict[date, float]:
+def dated(question: Query, days: Iterable[date], today: date) -> dict[date, float]:
     """Those near a time that the question names: 1 for its very day, less for its month, little for its year."""
     named, _ = read_days(question.asked.lower(), today, "latest")
     fits: dict[date, float] = {}
@@ -78,7 +78,7 @@ def dated(question: Question, days: Iterable[date], today: date) -> dict[date, f
     return fits
 
 
-def scored(session: Sequence[Memory], legs: Legs, question: Question, fits: float) -> Iterator[tuple[float, Memory]]:
+def scored(session: Sequence[Memory], legs: Legs, question: Query, fits: float) -> Iterator[tuple[float, Memory]]:
     """The messages of one session, in order, that a leg found or that stand near one; all, if its day `fits` well."""
     matches = [legs.match(each.id) for each in session]
     best = max(matches, default=0.0)
@@ -104,7 +104,7 @@ def scored(session: Sequence[Memory], legs: Legs, question: Question, fits: floa
         yield sum(weight * sign for weight, sign in zip(WEIGHTS, signs, strict=True)), message
 
 
-def is_of_subject(message: Memory, question: Question) -> bool:
+def is_of_subject(message: Memory, question: Query) -> bool:
     own = message.metadata.get("sender") == message.person
     wrote = question.about_self if own else message.metadata.get("speaker") in question.about
     return wrote or speaks_of(message.text, question.named)

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from memory.recall.conversations import Legs, Session, dated, in_order, scored, session_of
 from memory.recall.keyword_index import KeywordIndex
-from memory.recall.query import Question, among_speakers, read_question
+from memory.recall.query import Query, among_speakers, read_question
 from memory.recall.ranking import distinct, merge, rank, stretched
 from parley.ports import Recall
 from parley.records import Memory
@@ -73,7 +73,7 @@ class Namespace:
             for each, won in zip(ranked, places, strict=True)
         )
 
-    async def _messages(self, search: Search, plain: Question, dense: Sequence[Memory]) -> list[Memory]:
+    async def _messages(self, search: Search, plain: Query, dense: Sequence[Memory]) -> list[Memory]:
         question = among_speakers(search.text, search.names, sorted(self._speakers))
         if question.dense != plain.dense:
             dense = await self._recall.search(self._person, question.dense, limit=_POOL)

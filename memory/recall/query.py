@@ -45,7 +45,7 @@ WHEN = re.compile(
 )
 
 
-class Question(Value):
+class Query(Value):
     """`asked` as it was put; `dense` in the first person; `keywords` without names.
 
     `about_self`: it is about the person whose memory is asked. `asks_when`: the answer is a time.
@@ -62,13 +62,13 @@ class Question(Value):
     named: tuple[str, ...] = ()
 
 
-def read_question(asked: str, own: Sequence[str], others: Sequence[str] = ()) -> Question:
+def read_question(asked: str, own: Sequence[str], others: Sequence[str] = ()) -> Query:
     """`own` is the name and aliases of the person whose memory is asked, `others` of people known beside them.
 
     Asked of Melanie's twin, "When did Melanie run?" and "When did you run?" both become "When did I run?".
     """
     dense = first_person(asked, own)
-    return Question(
+    return Query(
         asked=asked,
         dense=dense,
         keywords=without_names(asked, [*own, *others]) or asked,
@@ -78,7 +78,7 @@ def read_question(asked: str, own: Sequence[str], others: Sequence[str] = ()) ->
     )
 
 
-def among_speakers(asked: str, own: Sequence[str], speakers: Sequence[str]) -> Question:
+def among_speakers(asked: str, own: Sequence[str], speakers: Sequence[str]) -> Query:
     """As `read_question`, in the first person of whoever it names first, unless it says "I" or "you"."""
     plain = asked.lower()
     places = {

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from pydantic import Field
 
 from memory.recall.keyword_index import terms, words
-from memory.recall.query import Question
+from memory.recall.query import Query
 from parley.language.temporal.time_words import TIME_WORD
 from parley.records import Memory, Value
 
@@ -20,7 +20,7 @@ _FILLERS = frozenset(["a", "an", "the", "really", "very", "just", "so", "also", 
 LONG_ENOUGH = 12  # content words from which on a text is not held back for being short
 
 
-class Recipe(Value):
+class RankingWeights(Value):
     """How much each sign counts. The two legs are in [0, 1] before they are weighed; the priors are added."""
 
     dense: float = 0.6
@@ -30,14 +30,14 @@ class Recipe(Value):
     names_time: float = 0.1  # a when-question, and the text names a time
 
 
-MEMORIES = Recipe()
+MEMORIES = RankingWeights()
 """A twin's namespace: turns, passages of documents, verdicts. What was said there, its own person said."""
 
-PREFERENCES = Recipe(dense=1.0, keyword=0.0, is_question=0.0, brevity=0.0, names_time=0.0)
+PREFERENCES = RankingWeights(dense=1.0, keyword=0.0, is_question=0.0, brevity=0.0, names_time=0.0)
 PREFERENCE_SOURCE = "preference"
 
 
-class Candidate(Value):
+class Hit(Value):
     """A memory that one leg or both have found. `dense` is its cosine, None when only the keyword leg found it."""
 
     memory: Memory
@@ -48,7 +48,7 @@ class Candidate(Value):
 
 def merge(
     dense: Sequence[Memory], keyword: Mapping[str, float], known: Mapping[str, Memory], *, at: datetime | None = None
-) -> list[Candidate]:
+) -> list[Hit]:
     """Both legs by id. `known` is the namespace by id: a keyword hit that it does not hold is left out.
 
     With `at`, so is what has expired by then: an index that lives for months still holds it.
@@ -56,19 +56,19 @@ def merge(
     hits = {id: known[id] for id in keyword if id in known} | {memory.id: memory for memory in dense}
     cosines = {memory.id: memory.score for memory in dense}
     return [
-        Candidate(memory=memory, dense=cosines.get(id), keyword=keyword.get(id, 0.0))
+        Hit(memory=memory, dense=cosines.get(id), keyword=keyword.get(id, 0.0))
         for id, memory in hits.items()
         if at is None or not expired(memory, at)
     ]
 
 
-def rank(candidates: Sequence[Candidate], question: Question, recipe: Recipe = MEMORIES) -> list[Candidate]:
+def rank(candidates: Sequence[Hit], question: Query, recipe: RankingWeights = MEMORIES) -> list[Hit]:
     """Every candidate with its score, best first. Preferences are scored by PREFERENCES whatever the recipe."""
     dense = stretched({found.memory.id: found.dense for found in candidates})
     keyword = stretched({found.memory.id: found.keyword for found in candidates}, floor=0.0)
     recipes = {found.memory.id: PREFERENCES if _as_wish(found.memory, question) else recipe for found in candidates}
     legs = {id: used.dense * dense[id] + used.keyword * keyword[id] for id, used in recipes.items()}
-    scored: list[Candidate] = []
+    scored: list[Hit] = []
     for found in candidates:
         id = found.memory.id
         score = legs[id] + _prior(found.memory, question, recipes[id])
@@ -76,7 +76,7 @@ def rank(candidates: Sequence[Candidate], question: Question, recipe: Recipe = M
     return top(scored, len(scored))
 
 
-def top(candidates: Iterable[Candidate], k: int) -> list[Candidate]:
+def top(candidates: Iterable[Hit], k: int) -> list[Hit]:
     """The `k` best; equal scores are put in the order of their ids, so the same candidates give the same list."""
     return sorted(candidates, key=lambda found: (-found.score, found.memory.id))[:k]
 
@@ -100,7 +100,7 @@ def is_preference(memory: Memory) -> bool:
     return memory.metadata.get("source") == PREFERENCE_SOURCE
 
 
-def _as_wish(memory: Memory, question: Question) -> bool:
+def _as_wish(memory: Memory, question: Query) -> bool:
     """Who asks for advice is after their wishes, also those that stand in a chat and were not read as one."""
     told = memory.metadata.get("source") == "chat" and not memory.text.rstrip().endswith("?")
     return is_preference(memory) or (told and question.asks_advice)
@@ -124,7 +124,7 @@ def _wording(text: str) -> _Wording:
     return _Wording(bare, len(terms(text)), TIME_WORD.search(text) is not None)
 
 
-def _prior(memory: Memory, question: Question, recipe: Recipe) -> float:
+def _prior(memory: Memory, question: Query, recipe: RankingWeights) -> float:
     prior = 0.0
     if recipe.brevity:
         prior += recipe.brevity * (1 - min(_wording(memory.text).terms, LONG_ENOUGH) / LONG_ENOUGH)

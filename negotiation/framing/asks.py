@@ -18,7 +18,7 @@ _SHARES_WORK = (
 _SETS = {"<eat>": "menu", "<drink>": "drinks"}
 
 
-class Item(NamedTuple):
+class ListItem(NamedTuple):
     label: str
     facts: tuple[str, ...] = ()
 
@@ -35,7 +35,7 @@ class Ask:
     wanted: Wanted
     clause: str = ""
     seats: int | None = None
-    items: list[Item] = field(default_factory=list[Item])
+    items: list[ListItem] = field(default_factory=list[ListItem])
 
 
 def _is_asking(text: str) -> bool:

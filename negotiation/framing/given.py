@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 
-from negotiation.framing.issues import Asked, open_issue, with_their_facts
+from negotiation.framing.issues import OpenQuestion, open_issue, with_their_facts
 from parley.ballots import Candidate, Issue, IssueKind
 from parley.errors import RequestError
 from parley.records import Value
@@ -37,7 +37,7 @@ class IssueRequest(Value):
     hours: float | None = None
 
 
-def given_issue(wanted: IssueRequest, asked: Asked) -> Issue:
+def given_issue(wanted: IssueRequest, asked: OpenQuestion) -> Issue:
     name = " ".join(wanted.name.split())
     if not 0 < len(name) <= 200:
         raise RequestError("an issue has no name that can be used", what_to_do="name it in 1 to 200 characters")
@@ -49,7 +49,7 @@ def given_issue(wanted: IssueRequest, asked: Asked) -> Issue:
     return Issue(name=name, kind=kind or _kind_of(candidates, asked), candidates=candidates, **terms)
 
 
-def _kind_of(candidates: Sequence[Candidate], asked: Asked) -> IssueKind:
+def _kind_of(candidates: Sequence[Candidate], asked: OpenQuestion) -> IssueKind:
     if all(candidate.id in asked.participants for candidate in candidates):
         return IssueKind.ASSIGNMENT
     return IssueKind.DAY if all(candidate.start is not None for candidate in candidates) else IssueKind.CHOICE

@@ -11,12 +11,12 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from negotiation.framing.asks import Ask, Item, Wanted, named
+from negotiation.framing.asks import Ask, ListItem, Wanted, named
 from negotiation.framing.reader.names import stems
 from negotiation.framing.reader.outline import Outline
 from negotiation.framing.reader.tagger import marks_in
-from negotiation.framing.time_windows import Days, read_window
-from negotiation.framing.times import TIME_BEGINS, Setting, Span, hours_of, is_time, span, spans_of
+from negotiation.framing.time_windows import DayWindow, read_window
+from negotiation.framing.times import TIME_BEGINS, Interval, Setting, hours_of, is_time, span, spans_of
 from negotiation.framing.wording import find, pattern, without
 from negotiation.options.candidates import MOST_CANDIDATES, local_midnight
 from parley.ballots import Candidate, Issue, IssueKind
@@ -34,7 +34,7 @@ _WORKING_DAY = (9 * 60, 17 * 60)
 _AFTER_WORK = 19 * 60
 
 
-class Asked(Value):
+class OpenQuestion(Value):
     """An open question, who it is put to (uid -> name), and where and when."""
 
     question: str
@@ -53,7 +53,7 @@ class Asked(Value):
         return self.asked_at.astimezone(ZoneInfo(self.timezone)).date()
 
 
-def read_issues(asked: Asked) -> tuple[Issue, ...]:
+def read_issues(asked: OpenQuestion) -> tuple[Issue, ...]:
     """The issues the question asks for, each name once; at least one.
 
     Raises RequestError when it asks who does what without saying what there is to do, or lists too much.
@@ -79,7 +79,7 @@ def read_issues(asked: Asked) -> tuple[Issue, ...]:
     return named_apart(issues) or (Issue(name="answer"),)
 
 
-def with_their_facts(given: Sequence[Candidate], asked: Asked) -> tuple[Candidate, ...]:
+def with_their_facts(given: Sequence[Candidate], asked: OpenQuestion) -> tuple[Candidate, ...]:
     """Options that the planner gave by name alone, each with what the question says about it."""
     question, said = asked.question, stems(asked.question)
     things = (each for each in given if not (each.facts or (each.start and is_time(each.label))))
@@ -95,7 +95,7 @@ def with_their_facts(given: Sequence[Candidate], asked: Asked) -> tuple[Candidat
     return tuple(each.model_copy(update={"facts": facts(bare[each.id])}) if each.id in bare else each for each in given)
 
 
-def open_issue(name: str, asked: Asked, kind: IssueKind | None = None) -> Issue:
+def open_issue(name: str, asked: OpenQuestion, kind: IssueKind | None = None) -> Issue:
     """An issue the planner named without options: its kind by its name, its window by the question."""
     ask = named(name, name)
     if kind is not None:
@@ -103,7 +103,7 @@ def open_issue(name: str, asked: Asked, kind: IssueKind | None = None) -> Issue:
     return issue_of(ask, asked).model_copy(update={"name": name})
 
 
-def issue_of(ask: Ask, asked: Asked, spans: Sequence[Span | None] = ()) -> Issue:
+def issue_of(ask: Ask, asked: OpenQuestion, spans: Sequence[Interval | None] = ()) -> Issue:
     """The issue of one ask. `spans`: the time of each of its items."""
     name = " ".join(ask.name.strip(" ?.!,").split())[:80] or "answer"
     people = _people(ask.items, asked)
@@ -148,7 +148,7 @@ _WANTED: Mapping[IssueKind, Wanted] = {
 }
 
 
-def _tasks(items: Sequence[Item]) -> list[Ask]:
+def _tasks(items: Sequence[ListItem]) -> list[Ask]:
     """An effort may be said once for "each", and its unit once: "four hours, the figures about ten"."""
     efforts = [item.text for item in items if minutes_of(item.text)]
     shared = next((each for each in efforts if find("<each>", each)), "")
@@ -157,9 +157,9 @@ def _tasks(items: Sequence[Item]) -> list[Ask]:
     return [Ask(item.label, "task", effort) for item, effort in zip(items, told, strict=True)]
 
 
-def _time_of(thing: Item) -> Item:
+def _time_of(thing: ListItem) -> ListItem:
     """Those of its words that may tell when it takes place."""
-    return thing if is_time(thing.label) else Item("", thing.facts if any(map(_is_dated, thing.facts)) else ())
+    return thing if is_time(thing.label) else ListItem("", thing.facts if any(map(_is_dated, thing.facts)) else ())
 
 
 def _is_dated(fact: str) -> bool:
@@ -167,14 +167,14 @@ def _is_dated(fact: str) -> bool:
     return find(f"^(?:<tells> (?:<offer> |free |frei )?)?(?:{TIME_BEGINS})", fact) is not None
 
 
-def _people(items: Sequence[Item], asked: Asked) -> tuple[Candidate, ...]:
+def _people(items: Sequence[ListItem], asked: OpenQuestion) -> tuple[Candidate, ...]:
     """Where each item begins with another participant, "Ana drives or Ben drives", a task is given away."""
     found = {asked.first_names.get(item.label.partition(" ")[0].casefold()): item for item in items}
     people = tuple(Candidate(id=uid, label=item.label[:300]) for uid, item in found.items() if uid)
     return people if len(people) == len(items) else ()
 
 
-def _candidates(items: Sequence[Item], spans: Sequence[Span | None]) -> tuple[Candidate, ...]:
+def _candidates(items: Sequence[ListItem], spans: Sequence[Interval | None]) -> tuple[Candidate, ...]:
     """Items of one name are called by all their words."""
     labels = Counter(item.label.casefold() for item in items)
     found: dict[str, Candidate] = {}
@@ -186,15 +186,15 @@ def _candidates(items: Sequence[Item], spans: Sequence[Span | None]) -> tuple[Ca
     return tuple(found.values())
 
 
-def _time_id(when: Span) -> str:
+def _time_id(when: Interval) -> str:
     return f"{when.start:%Y-%m-%d}" if when.start.time() == time() else f"{when.start:%Y-%m-%dT%H:%M}"
 
 
-def _open_time(name: str, text: str, asked: Asked) -> Issue:
+def _open_time(name: str, text: str, asked: OpenQuestion) -> Issue:
     """Whole days are the twins' to propose. Weekends, Saturdays, evenings and hours of a window are listed here."""
     tomorrow = asked.today + timedelta(days=1)
     window = read_window(without("<which> <time>", text), asked.today)
-    window = window or Days(tomorrow, tomorrow + timedelta(days=DEFAULT_DAYS))
+    window = window or DayWindow(tomorrow, tomorrow + timedelta(days=DEFAULT_DAYS))
     days = [window.first + timedelta(days=n) for n in range(min(window.count, 366))]
     if find(rf"\b(?:{unit('weekend')}|{unit('week')})s?$", name):
         begins, more = (5, 1) if find(unit("weekend"), name) else (0, 6)
@@ -237,7 +237,7 @@ def _hours(name: str, text: str, days: int) -> tuple[list[Minutes], list[Minutes
     return [(at, at + length) for at in starts], [] if hours else [(_AFTER_WORK, _AFTER_WORK + length)]
 
 
-def _time(day: date, more: int, hours: Minutes | None, asked: Asked) -> Candidate:
+def _time(day: date, more: int, hours: Minutes | None, asked: OpenQuestion) -> Candidate:
     last = day + timedelta(days=more)
     when = span(date_forms.Days(day, last), hours, asked.timezone)
     label = f"{day:%A} {day.day} {day:%B}" + (f" to {last:%A} {last.day} {last:%B}" if more else "") + f" {last:%Y}"

@@ -10,11 +10,11 @@ from datetime import date, datetime, timedelta
 from typing import Literal
 from zoneinfo import ZoneInfo
 
-from negotiation.framing.asks import Ask, Item
+from negotiation.framing.asks import Ask, ListItem
 from negotiation.framing.given import LONGEST_TIME, YEARS, check_issues
-from negotiation.framing.issues import Asked, issue_of, named_apart
+from negotiation.framing.issues import OpenQuestion, issue_of, named_apart
 from negotiation.framing.provisos import known_zone, zone_named
-from negotiation.framing.times import Span, with_months
+from negotiation.framing.times import Interval, with_months
 from negotiation.framing.wording import find, without
 from parley.ballots import Issue
 from parley.errors import LlmError, RequestError
@@ -78,7 +78,7 @@ class QuestionDraft(Value):
     timezone: str | None = None
 
 
-async def drafted_issues(asked: Asked, model: ChatModel) -> tuple[Issue, ...]:
+async def drafted_issues(asked: OpenQuestion, model: ChatModel) -> tuple[Issue, ...]:
     """The model's issues, checked; none where it fails."""
     told = {
         "today": f"{asked.today:%A %Y-%m-%d}",
@@ -102,7 +102,7 @@ async def drafted_issues(asked: Asked, model: ChatModel) -> tuple[Issue, ...]:
     return ()
 
 
-def checked(draft: QuestionDraft, asked: Asked) -> tuple[Issue, ...]:
+def checked(draft: QuestionDraft, asked: OpenQuestion) -> tuple[Issue, ...]:
     """Raises ValueError or RequestError with what the model has to mend."""
     if draft.timezone and zone_named(asked.question) is None:
         asked = asked.model_copy(update={"timezone": known_zone(draft.timezone) or asked.timezone})
@@ -111,7 +111,7 @@ def checked(draft: QuestionDraft, asked: Asked) -> tuple[Issue, ...]:
     return issues
 
 
-def _issue(draft: DraftIssue, asked: Asked) -> Issue:
+def _issue(draft: DraftIssue, asked: OpenQuestion) -> Issue:
     spans = [_span(option, asked) for option in draft.options]
     for option, when in zip(draft.options, spans, strict=True):
         _check_words(option.label, asked, in_a_row=when is None)
@@ -120,7 +120,7 @@ def _issue(draft: DraftIssue, asked: Asked) -> Issue:
     if draft.words:
         _check_words(draft.words, asked, in_a_row=False)
     labels = with_months([" ".join(option.label.split()) for option in draft.options])
-    items = [Item(label, o.facts) for label, o in zip(labels, draft.options, strict=True)]
+    items = [ListItem(label, o.facts) for label, o in zip(labels, draft.options, strict=True)]
     return issue_of(Ask(draft.name, draft.asks, _clause(draft), draft.seats, items), asked, spans)
 
 
@@ -138,7 +138,7 @@ def _clause(draft: DraftIssue) -> str:
     return draft.words
 
 
-def _check_words(copied: str, asked: Asked, *, in_a_row: bool = True) -> None:
+def _check_words(copied: str, asked: OpenQuestion, *, in_a_row: bool = True) -> None:
     """Letter case and punctuation aside. A time may be put together: "Tuesday 3" and "March"."""
     said, question = words(copied), words(asked.question)
     stands = f" {' '.join(said)} " in f" {' '.join(question)} " if in_a_row else set(said) <= set(question)
@@ -146,7 +146,7 @@ def _check_words(copied: str, asked: Asked, *, in_a_row: bool = True) -> None:
         raise ValueError(f"{copied!r} does not stand in the question; copy it word for word")
 
 
-def _span(option: DraftOption, asked: Asked) -> Span | None:
+def _span(option: DraftOption, asked: OpenQuestion) -> Interval | None:
     if option.start is None:
         return None
     last = option.end or option.start
@@ -158,10 +158,10 @@ def _span(option: DraftOption, asked: Asked) -> Span | None:
     if not timedelta() < end - start <= LONGEST_TIME:
         raise ValueError(f"{option.label!r} must end after its start, within a year")
     _check_day(option.label, start, asked)
-    return Span(start, end)
+    return Interval(start, end)
 
 
-def _check_day(label: str, start: datetime, asked: Asked) -> None:
+def _check_day(label: str, start: datetime, asked: OpenQuestion) -> None:
     """A date or a weekday that the label spells out is the one it begins on."""
     plain = folded(label)
     dates = read_days(without("<weekday>", plain), start.date())[0] if find(r"\d.*<month>|<month> \d", plain) else []

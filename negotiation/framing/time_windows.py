@@ -15,7 +15,7 @@ _OPEN = timedelta(days=28)
 
 
 @dataclass(frozen=True)
-class Days:
+class DayWindow:
     """Local days, [first, after)."""
 
     first: date
@@ -26,7 +26,7 @@ class Days:
         return (self.after - self.first).days
 
 
-def read_window(text: str, today: date) -> Days | None:
+def read_window(text: str, today: date) -> DayWindow | None:
     """The days a text speaks of, clipped so that none lies before tomorrow (today, if that is all there is).
 
     None when it names none, or only days that are gone.
@@ -42,8 +42,8 @@ def read_window(text: str, today: date) -> Days | None:
     return None
 
 
-def _to_come(first: date, last: date, today: date) -> Days | None:
+def _to_come(first: date, last: date, today: date) -> DayWindow | None:
     for earliest in (today + _DAY, today):
         if last >= earliest:
-            return Days(max(first, earliest), last + _DAY)
+            return DayWindow(max(first, earliest), last + _DAY)
     return None

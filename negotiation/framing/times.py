@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from datetime import date, datetime, timedelta
 from typing import NamedTuple
 
-from negotiation.framing.asks import Item
+from negotiation.framing.asks import ListItem
 from negotiation.framing.time_windows import read_window
 from negotiation.framing.wording import find, pattern, without
 from negotiation.options.candidates import local_midnight
@@ -50,7 +50,7 @@ _WAKING = (9 * 60, 22 * 60)
 _EVENING = (18 * 60, 22 * 60)
 
 
-class Span(NamedTuple):
+class Interval(NamedTuple):
     start: datetime
     end: datetime
 
@@ -106,7 +106,7 @@ def with_months(items: Sequence[str], elsewhere: str = "") -> list[str]:
     return completed
 
 
-def spans_of(items: Sequence[Item], setting: Setting) -> list[Span | None]:
+def spans_of(items: Sequence[ListItem], setting: Setting) -> list[Interval | None]:
     """The time of each item; None where it names none. A clock time alone is on the day named before it."""
     length, today = minutes_of(setting.text), setting.today
     texts = [", ".join([time_written_out(x.label, today), *(written_out(f, today) for f in x.facts)]) for x in items]
@@ -126,17 +126,17 @@ def spans_of(items: Sequence[Item], setting: Setting) -> list[Span | None]:
     usual = usual or hours_of(setting.text, length)
     day = _days(setting.text, setting)
     day = day if day and day.first == day.last else next(filter(None, days), None)
-    spans: list[Span | None] = []
+    spans: list[Interval | None] = []
     for named, clock in zip(days, hours, strict=True):
         day = named or day
         spans.append(span(day, clock or usual, setting.timezone) if day and (named or clock) else None)
     return spans
 
 
-def span(days: Days, hours: Minutes | None, timezone: str) -> Span:
+def span(days: Days, hours: Minutes | None, timezone: str) -> Interval:
     start, end = hours if hours and days.first == days.last else (0, DAY_MINUTES)
     first, last = (local_midnight(day, timezone) for day in days)
-    return Span(first + timedelta(minutes=start), last + timedelta(minutes=end))
+    return Interval(first + timedelta(minutes=start), last + timedelta(minutes=end))
 
 
 def hours_of(text: str, length: int | None, *, clocked: bool = False, late: bool = False) -> Minutes | None:

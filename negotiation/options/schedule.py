@@ -17,7 +17,7 @@ MOST_NODES = 400_000  # about two seconds; calendars of a working week need a fe
 
 
 @dataclass(frozen=True)
-class Table:
+class CostTable:
     """Per issue its choices, cheapest first, what each costs everybody, and which choices exclude each other."""
 
     choices: tuple[tuple[Choice, ...], ...]
@@ -47,12 +47,12 @@ class Schedules:
     exact: bool
 
 
-def cost_table(opinions: Opinions, choices: Sequence[Sequence[Choice]]) -> Table:
+def cost_table(opinions: Opinions, choices: Sequence[Sequence[Choice]]) -> CostTable:
     """The choices of every issue of the proposal, priced, cheapest first, equals as given."""
     priced = [
         sorted(((opinions.cost(each), each) for each in of_issue), key=lambda row: row[0]) for of_issue in choices
     ]
-    return Table(
+    return CostTable(
         choices=tuple(tuple(choice for _, choice in rows) for rows in priced),
         costs=tuple(tuple(cost for cost, _ in rows) for rows in priced),
         issues=opinions.proposal.issues,
@@ -60,7 +60,7 @@ def cost_table(opinions: Opinions, choices: Sequence[Sequence[Choice]]) -> Table
     )
 
 
-def cheapest(table: Table, keep: int = CHEAPEST, most_nodes: int = MOST_NODES) -> Schedules:
+def cheapest(table: CostTable, keep: int = CHEAPEST, most_nodes: int = MOST_NODES) -> Schedules:
     """The `keep` cheapest settlements; past `most_nodes`, the one-at-a-time settlement and `exact=False`."""
     search = _Search(table, keep, most_nodes)
     search.descend(0, 0.0, [(1 << len(of_issue)) - 1 for of_issue in table.choices])
@@ -71,7 +71,7 @@ def cheapest(table: Table, keep: int = CHEAPEST, most_nodes: int = MOST_NODES) -
     return Schedules(tuple(_settled(table, picks) for _, picks in ranked), exact=True)
 
 
-def one_at_a_time(table: Table) -> tuple[Choice, ...] | None:
+def one_at_a_time(table: CostTable) -> tuple[Choice, ...] | None:
     """Settle issue after issue, in the order asked, each by the least sum then left. None when one is left without."""
     picks: list[int] = []
     for j, of_issue in enumerate(table.choices):
@@ -85,7 +85,7 @@ def one_at_a_time(table: Table) -> tuple[Choice, ...] | None:
     return _settled(table, picks)
 
 
-def _settled(table: Table, picks: Sequence[int]) -> tuple[Choice, ...]:
+def _settled(table: CostTable, picks: Sequence[int]) -> tuple[Choice, ...]:
     return tuple(table.choices[i][pick] for i, pick in enumerate(picks))
 
 
@@ -93,7 +93,7 @@ def _settled(table: Table, picks: Sequence[int]) -> tuple[Choice, ...]:
 class _Search:
     """Depth first with a bound: what is paid, and for each issue left its cheapest choice that is still possible."""
 
-    table: Table
+    table: CostTable
     keep: int
     nodes_left: int
     best: list[tuple[float, tuple[int, ...]]] = field(default_factory=list[tuple[float, tuple[int, ...]]])

@@ -24,7 +24,7 @@ from parley.ballots import Move
 log = logging.getLogger(__name__)
 
 
-class Said(BaseModel):
+class MoveMessage(BaseModel):
     """A move as it travels in the chat: AutoGen wants a model of its own and a source that is an identifier."""
 
     name: str
@@ -49,12 +49,14 @@ async def converse(
     names = {person: f"twin_{at}" for at, person in enumerate(order)}
     team = _team(speakers, order, names, lambda: order[len(moves) % len(order)])
     thread: list[BaseChatMessage] = [_message(names[move.speaker], move) for move in moves]
-    thread = thread or [StructuredMessage[Said](content=_call_to_order(), source="user", format_string=_READS_AS)]
+    thread = thread or [
+        StructuredMessage[MoveMessage](content=_call_to_order(), source="user", format_string=_READS_AS)
+    ]
     while not is_over(moves, len(order), budget):
         result = await team.run(task=thread or None)
         thread = []
         last = result.messages[-1]
-        if not isinstance(last, StructuredMessage) or not isinstance(last.content, Said):
+        if not isinstance(last, StructuredMessage) or not isinstance(last.content, MoveMessage):
             raise RuntimeError(f"the group chat answered with a {type(last).__name__}")
         moves.append(last.content.move)
         yield moves[-1]
@@ -71,18 +73,18 @@ def _team(
         model_client=ReplayChatCompletionClient([]),
         selector_func=select,
         max_turns=1,
-        custom_message_types=[StructuredMessage[Said]],
+        custom_message_types=[StructuredMessage[MoveMessage]],
     )
 
 
-def _call_to_order() -> Said:
+def _call_to_order() -> MoveMessage:
     move = Move(speaker="room", kind="open", text="The ballots are open. Say what others should know.")
-    return Said(name="room", move=move, text=move.text)
+    return MoveMessage(name="room", move=move, text=move.text)
 
 
-def _message(source: str, move: Move) -> StructuredMessage[Said]:
-    content = Said(name=move.speaker, move=move, text=move.text or "(passes)")
-    return StructuredMessage[Said](content=content, source=source, format_string=_READS_AS)
+def _message(source: str, move: Move) -> StructuredMessage[MoveMessage]:
+    content = MoveMessage(name=move.speaker, move=move, text=move.text or "(passes)")
+    return StructuredMessage[MoveMessage](content=content, source=source, format_string=_READS_AS)
 
 
 class _Bridge(BaseChatAgent):
@@ -97,14 +99,16 @@ class _Bridge(BaseChatAgent):
     @property
     @override
     def produced_message_types(self) -> Sequence[type[BaseChatMessage]]:
-        return (StructuredMessage[Said],)
+        return (StructuredMessage[MoveMessage],)
 
     @override
     async def on_messages(self, messages: Sequence[BaseChatMessage], cancellation_token: CancellationToken) -> Response:
         self._heard += [
             message.content.move
             for message in messages
-            if isinstance(message, StructuredMessage) and isinstance(message.content, Said) and message.source != "user"
+            if isinstance(message, StructuredMessage)
+            and isinstance(message.content, MoveMessage)
+            and message.source != "user"
         ]
         try:
             move = await self._speak(tuple(self._heard))

@@ -10,12 +10,12 @@ from dataclasses import dataclass, replace
 from random import Random
 
 from negotiation.options.composition import frontier
-from negotiation.tally.voting_rules import Count, Lot, count
+from negotiation.tally.voting_rules import BallotMatrix, Lot, count
 from parley.ballots import Ballot, Move, Option
 
 
 @dataclass(frozen=True)
-class Table:
+class BargainingTable:
     """`order`: who speaks first and second. `options`: from the best for the first to the best for the second."""
 
     order: tuple[str, ...]
@@ -31,7 +31,7 @@ class Table:
         return next((move.option for move in said if move.kind == "accept" and move.option in self.options), None)
 
 
-def lay_table(counted: Count, lot: Lot) -> Table | None:
+def lay_table(counted: BallotMatrix, lot: Lot) -> BargainingTable | None:
     """None unless two have voted and an option stands.
 
     Of an even number of options the opener makes the last concession, so who loses less by it opens (Zeuthen's
@@ -42,24 +42,24 @@ def lay_table(counted: Count, lot: Lot) -> Table | None:
     by_lot = sorted(range(len(counted.options)), key=lambda at: lot.place(counted.options[at]))
     efficient = tuple(counted.options[by_lot[at]] for at in frontier(counted.scores[:, by_lot]))
 
-    def welfare(table: Table) -> tuple[float, float]:
+    def welfare(table: BargainingTable) -> tuple[float, float]:
         scores = counted.scores[:, counted.options.index(table.compromise)]
         return round(float(scores.prod()), 9), round(float(scores.sum()), 9)
 
-    ways = Table(counted.people, efficient), Table(counted.people[::-1], efficient[::-1])
+    ways = BargainingTable(counted.people, efficient), BargainingTable(counted.people[::-1], efficient[::-1])
     best = max(ways, key=lambda table: (welfare(table), -lot.place(table.compromise)))
     level = sorted({table.compromise for table in ways if welfare(table) == welfare(best)})
     return replace(best, drawn=tuple(level) if len(level) > 1 else ())
 
 
-def table_of(options: Sequence[Option], sealed: Sequence[Ballot], chance: Random) -> Table | None:
+def table_of(options: Sequence[Option], sealed: Sequence[Ballot], chance: Random) -> BargainingTable | None:
     """The table of these ballots; None also where neither has an opinion. `chance`: the charter's, for the lot."""
     ids = [option.id for option in options]
     at_stake = any(stance.is_opinion for ballot in sealed for stance in ballot.stances)
     return lay_table(count(ids, sealed), Lot(ids, chance)) if at_stake else None
 
 
-def is_in_order(move: Move, said: Sequence[Move], table: Table | None) -> bool:
+def is_in_order(move: Move, said: Sequence[Move], table: BargainingTable | None) -> bool:
     """At a table: a new offer, or the acceptance of the other's last one. Without one: anything else."""
     if table is None:
         return move.kind not in ("offer", "accept")

@@ -10,7 +10,7 @@ from negotiation.tally.explanation import explain
 from negotiation.tally.flips import flips
 from negotiation.tally.proceedings import Proceedings
 from negotiation.tally.voting_rules import (
-    Count,
+    BallotMatrix,
     Lot,
     Points,
     Result,
@@ -50,7 +50,7 @@ def pronounce(held: Proceedings) -> Verdict:
     return verdict.model_copy(update={"explanation": explain(held, verdict)})
 
 
-def _result(charter: Charter, counted: Count, lot: Lot, moves: Sequence[Move] = ()) -> Result:
+def _result(charter: Charter, counted: BallotMatrix, lot: Lot, moves: Sequence[Move] = ()) -> Result:
     """Of a count with a ballot and a standing option. A bargain has no margin."""
     if charter.mode == "bargain" and (table := lay_table(counted, lot)) is not None:
         deal = table.agreed(moves) or table.compromise
@@ -86,7 +86,7 @@ def set_aside(charter: Charter, failure: Failure, absences: Sequence[Absence], p
     return Verdict(outcome="set_aside", winner=None, explanation=explanation, certificate=certificate)
 
 
-def _outcome(held: Proceedings, counted: Count) -> Outcome:
+def _outcome(held: Proceedings, counted: BallotMatrix) -> Outcome:
     if held.overrun:
         return "all_vetoed"
     if not held.options:
@@ -96,7 +96,7 @@ def _outcome(held: Proceedings, counted: Count) -> Outcome:
     return "decided" if counted.options else "all_vetoed"
 
 
-def _certificate(held: Proceedings, counted: Count, result: Result | None, lot: Lot) -> Certificate:
+def _certificate(held: Proceedings, counted: BallotMatrix, result: Result | None, lot: Lot) -> Certificate:
     ballots = held.ballots
     witness = None if result is None else dominator(counted.options, counted.liking(held.charter.rule), result.winner)
     winners = _winners(counted, result, lot)
@@ -122,7 +122,7 @@ def _certificate(held: Proceedings, counted: Count, result: Result | None, lot: 
     )
 
 
-def _winners(counted: Count, result: Result | None, lot: Lot) -> Winners:
+def _winners(counted: BallotMatrix, result: Result | None, lot: Lot) -> Winners:
     """Under every rule; where a rule is level between the room's winner and others, it names the room's winner."""
     if result is None:
         return Winners(star=None, schulze=None, approval=None, condorcet=None)
@@ -184,7 +184,7 @@ def dominator(options: Sequence[str], liking: Points, winner: str) -> str | None
     return next((option for option, better in zip(options, dominates, strict=True) if better), None)
 
 
-def _regrets(charter: Charter, counted: Count, winner: str) -> tuple[Regret, ...]:
+def _regrets(charter: Charter, counted: BallotMatrix, winner: str) -> tuple[Regret, ...]:
     """How far the winner is from what each person could have had best among the options nobody vetoes."""
     liking = counted.liking(charter.rule)
     at = counted.options.index(winner)

@@ -3,8 +3,8 @@
 from collections import defaultdict
 from collections.abc import Mapping
 
-from negotiation.options.assignment import loads, tasks_of
 from negotiation.framing.budget import unmet
+from negotiation.options.assignment import loads, tasks_of
 from negotiation.options.candidates import left_open, too_dear
 from negotiation.options.opinions import Opinions
 from negotiation.tally.proceedings import Proceedings

@@ -6,10 +6,10 @@ from dataclasses import replace
 import numpy as np
 
 from negotiation.tally.proceedings import Proceedings
-from negotiation.tally.voting_rules import Count, Points, count
+from negotiation.tally.voting_rules import BallotMatrix, Points, count
 from parley.ballots import NO_OPINION, Ballot, Flip
 
-type Winner = Callable[[Count], str]
+type Winner = Callable[[BallotMatrix], str]
 """Who wins a count under the room's rule."""
 
 _RIVALS = 3
@@ -20,7 +20,7 @@ _TEXTS = {
 }
 
 
-def flips(held: Proceedings, counted: Count, winner: Winner) -> tuple[Flip, ...]:
+def flips(held: Proceedings, counted: BallotMatrix, winner: Winner) -> tuple[Flip, ...]:
     """The fewest changed minds that were found, each ballot the result hangs on, and each person's vetoes it does."""
     won = winner(counted)
     swaps = sorted(_swaps(counted, counted.liking(held.charter.rule), winner), key=lambda each: len(each[0]))[:1]
@@ -33,7 +33,7 @@ def _flip(held: Proceedings, by: str, people: Sequence[str], option: str) -> Fli
     return Flip.model_validate({"by": by, "people": people, "option": option, "text": text})
 
 
-def _swaps(counted: Count, liking: Points, winner: Winner) -> Iterator[tuple[Sequence[str], str]]:
+def _swaps(counted: BallotMatrix, liking: Points, winner: Winner) -> Iterator[tuple[Sequence[str], str]]:
     """For the nearest rivals: those who prefer the winner change sides one by one, the most decided first."""
     won = counted.options.index(winner(counted))
     rivals = [at for at in map(int, np.argsort(-liking.sum(axis=0).round(9), kind="stable")) if at != won]
@@ -49,12 +49,12 @@ def _swaps(counted: Count, liking: Points, winner: Winner) -> Iterator[tuple[Seq
                 break
 
 
-def _absences(counted: Count, winner: Winner) -> Iterator[tuple[Sequence[str], str]]:
+def _absences(counted: BallotMatrix, winner: Winner) -> Iterator[tuple[Sequence[str], str]]:
     """Their vetoes stay: who does not vote is still allergic."""
     for person in counted.people if len(counted.people) > 1 else ():
         rows = [row for row, each in enumerate(counted.people) if each != person]
         others = tuple(counted.people[row] for row in rows)
-        yield [person], winner(Count(others, counted.options, counted.scores[rows], counted.costs[rows]))
+        yield [person], winner(BallotMatrix(others, counted.options, counted.scores[rows], counted.costs[rows]))
 
 
 def _lifted_vetoes(held: Proceedings, winner: Winner) -> Iterator[tuple[Sequence[str], str]]:

@@ -20,7 +20,7 @@ Points = NDArray[np.float64]
 
 
 @dataclass(frozen=True)
-class Count:
+class BallotMatrix:
     """Ballots as a matrix: `scores[person, option]` in 0..5 and `costs`, people and options in the order of ids."""
 
     people: tuple[str, ...]
@@ -71,14 +71,14 @@ class Lot:
         return min(options, key=self.place)
 
 
-def count(options: Sequence[str], ballots: Sequence[Ballot]) -> Count:
+def count(options: Sequence[str], ballots: Sequence[Ballot]) -> BallotMatrix:
     """The standing options of these ballots. Every ballot has a stance on every option (see validation.py)."""
     people = sorted(ballots, key=lambda ballot: ballot.person)
     vetoed = {stance.option for ballot in people for stance in ballot.stances if stance.veto is not None}
     standing = sorted(set(options) - vetoed)
     stances = [_marks(ballot, standing) for ballot in people]
     shape = (len(people), len(standing))
-    return Count(
+    return BallotMatrix(
         people=tuple(ballot.person for ballot in people),
         options=tuple(standing),
         scores=np.array([[score for score, _ in row] for row in stances], dtype=np.float64).reshape(shape),
@@ -93,12 +93,12 @@ def _marks(ballot: Ballot, options: Sequence[str]) -> list[tuple[float, float]]:
     return [given[option] for option in options]
 
 
-def decide(counted: Count, rule: Rule, lot: Lot) -> Result | None:
+def decide(counted: BallotMatrix, rule: Rule, lot: Lot) -> Result | None:
     """The winner under the rule; None when no option stands or nobody voted."""
     return _RULES[rule](counted, lot) if counted.options and counted.people else None
 
 
-def star(counted: Count, lot: Lot) -> Result:
+def star(counted: BallotMatrix, lot: Lot) -> Result:
     """Score, then automatic runoff: of the two highest sums, the one more people prefer.
 
     A tie for a place in the runoff goes to who beats more of those it is tied with, then to the lot; a tied runoff
@@ -121,7 +121,7 @@ def star(counted: Count, lot: Lot) -> Result:
     return Result(name, tied if margin == 0.0 else (name,), margin, tied if len(tied) > 1 else ())
 
 
-def _finalists(counted: Count, among: Sequence[int]) -> list[int]:
+def _finalists(counted: BallotMatrix, among: Sequence[int]) -> list[int]:
     """Who may take a place in the runoff: the highest sum, of those who beats most of the others; several if level."""
     totals, preferring = counted.totals, counted.preferring
     top = max(totals[at] for at in among)
@@ -132,7 +132,7 @@ def _finalists(counted: Count, among: Sequence[int]) -> list[int]:
     return [tied[at] for at in np.flatnonzero(beats == beats.max())]
 
 
-def _possible(counted: Count, pair: tuple[int, int]) -> tuple[int, ...]:
+def _possible(counted: BallotMatrix, pair: tuple[int, int]) -> tuple[int, ...]:
     """Who can win this runoff: one, or both where only a lot can tell. The first has at least the other's sum."""
     first, second = pair
     totals, preferring = counted.totals, counted.preferring
@@ -142,14 +142,14 @@ def _possible(counted: Count, pair: tuple[int, int]) -> tuple[int, ...]:
     return (first,) if ahead >= behind else (second,)
 
 
-def _runoff(counted: Count, pair: tuple[int, int], lot: Lot) -> tuple[int, float]:
+def _runoff(counted: BallotMatrix, pair: tuple[int, int], lot: Lot) -> tuple[int, float]:
     """The winner, and by how many votes."""
     preferring = counted.preferring
     winner = min(_possible(counted, pair), key=lambda at: lot.place(counted.options[at]))
     return winner, float(abs(preferring[pair] - preferring[pair[::-1]]))
 
 
-def schulze(counted: Count, lot: Lot) -> Result:
+def schulze(counted: BallotMatrix, lot: Lot) -> Result:
     """Strongest paths of pairwise margins. The margin reported is the lead in the closest pairwise contest."""
     leads = counted.preferring - counted.preferring.T
     strength = np.where(leads > 0, leads, 0.0)
@@ -163,18 +163,18 @@ def schulze(counted: Count, lot: Lot) -> Result:
     return Result(winner.winner, winner.tied, min(rivals, default=float(len(counted.people))), winner.drawn)
 
 
-def approval(counted: Count, lot: Lot) -> Result:
+def approval(counted: BallotMatrix, lot: Lot) -> Result:
     """A score of 3 or more approves."""
     approvals = (counted.scores >= APPROVED_FROM).sum(axis=0).astype(np.float64)
     return _highest(counted, approvals, lot)
 
 
-def least_cost(counted: Count, lot: Lot) -> Result:
+def least_cost(counted: BallotMatrix, lot: Lot) -> Result:
     """The least sum of what people named; a cost nobody named is none."""
     return _highest(counted, -np.round(counted.costs.sum(axis=0), 9), lot)
 
 
-def condorcet(counted: Count) -> str | None:
+def condorcet(counted: BallotMatrix) -> str | None:
     """The option that beats every other one against one, if there is one."""
     leads = counted.preferring - counted.preferring.T
     for at, option in enumerate(counted.options):
@@ -183,7 +183,7 @@ def condorcet(counted: Count) -> str | None:
     return None
 
 
-def _highest(counted: Count, values: Points, lot: Lot) -> Result:
+def _highest(counted: BallotMatrix, values: Points, lot: Lot) -> Result:
     best = [at for at in range(len(values)) if values[at] == values.max()]
     result = _broken(counted, best, lot)
     at = counted.options.index(result.winner)
@@ -192,7 +192,7 @@ def _highest(counted: Count, values: Points, lot: Lot) -> Result:
     return Result(result.winner, result.tied, margin, result.drawn)
 
 
-def _broken(counted: Count, tied: Sequence[int], lot: Lot) -> Result:
+def _broken(counted: BallotMatrix, tied: Sequence[int], lot: Lot) -> Result:
     """A tie goes to the higher sum of points, then to the lot."""
     totals = counted.totals
     names = tuple(counted.options[at] for at in tied)
@@ -201,7 +201,7 @@ def _broken(counted: Count, tied: Sequence[int], lot: Lot) -> Result:
     return Result(lot.first(level), names, 0.0, level if len(level) > 1 else ())
 
 
-_RULES: dict[Rule, Callable[[Count, Lot], Result]] = {
+_RULES: dict[Rule, Callable[[BallotMatrix, Lot], Result]] = {
     "star": star,
     "schulze": schulze,
     "approval": approval,

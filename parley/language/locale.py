@@ -1,4 +1,4 @@
-"""The languages that are read, one file of data each: `locales/<code>.toml`. A new language is a new file.
+"""The languages that are read, one file of data each: `locales/<code>.toml`. What is still code: CONTRIBUTING.md.
 
 Every reader of dates, hours and people asks here, and reads all languages at once: people mix them. Names are given as
 written and folded (`parley.language.words.folded`), so that either text can be searched.

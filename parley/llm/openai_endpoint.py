@@ -33,7 +33,7 @@ _NO_KEY = "no-key"  # the client refuses to be built without one; local servers 
 
 
 @dataclass(frozen=True)
-class Door:
+class EndpointConfig:
     """Where a model is reached, and how much it may take."""
 
     model: str
@@ -43,11 +43,11 @@ class Door:
     tokens_per_answer: int
 
 
-def doors(settings: Settings) -> list[Door]:
+def doors(settings: Settings) -> list[EndpointConfig]:
     """The model of the settings and, where there is one, the smaller one that stands in for it."""
     model, key = settings.model, settings.openai_api_key
     return [
-        Door(
+        EndpointConfig(
             model=name,
             api_key=key.get_secret_value() if key else None,
             base_url=settings.openai_base_url,
@@ -79,7 +79,7 @@ class Dialect:
 class OpenAIEndpoint:
     """One model at one address. Every failure is an LlmError; `retry_after` is in its context when the server said."""
 
-    def __init__(self, door: Door) -> None:
+    def __init__(self, door: EndpointConfig) -> None:
         from autogen_core.models import ModelFamily, ModelInfo
         from autogen_ext.models.openai import OpenAIChatCompletionClient
 

@@ -90,7 +90,7 @@ class Settings(BaseSettings):
     tiktoken_cache_dir: Path | None = Field(
         None,
         validation_alias=AliasChoices("TIKTOKEN_CACHE_DIR"),
-        description="Folder with tiktoken's table o200k_base, which counts tokens; without it the shipped r50k_base does",
+        description="Folder with tiktoken's table o200k_base, to count tokens with; else the shipped one",
     )
     stores: Stores = Stores.model_validate({})
     s3: S3 = S3.model_validate({})

@@ -103,7 +103,7 @@ def preference_options(parser: argparse.ArgumentParser) -> None:
         type=Path,
         default=preferences.LABELS,
         metavar="FOLDER",
-        help="marked sentences that --without reads beside the open half (default: strangers', 13 styles)",
+        help="marked sentences that --without reads beside the open half (default: strangers', 41 styles)",
     )
 
 

@@ -19,34 +19,34 @@ type Named = Callable[[str], Awaitable[list[str]]]
 
 
 @dataclass(frozen=True)
-class Rule:
+class AccessRule:
     """`who` says it in words, for /docs and for refusals. `limit`: what a request counts as, besides a request."""
 
     who: str
     allows: "Callable[[Access, Named], Awaitable[bool]]"
     limit: Rate | Literal["streams"] | None = None
 
-    def __and__(self, other: "Rule") -> "Rule":
+    def __and__(self, other: "AccessRule") -> "AccessRule":
         async def both(access: "Access", named: Named) -> bool:
             return await self.allows(access, named) and await other.allows(access, named)
 
-        return Rule(f"{self.who}, and {other.who}", both, self.limit or other.limit)
+        return AccessRule(f"{self.who}, and {other.who}", both, self.limit or other.limit)
 
-    def __or__(self, other: "Rule") -> "Rule":
+    def __or__(self, other: "AccessRule") -> "AccessRule":
         async def either(access: "Access", named: Named) -> bool:
             return await self.allows(access, named) or await other.allows(access, named)
 
-        return Rule(f"{self.who}, or {other.who}", either, self.limit or other.limit)
+        return AccessRule(f"{self.who}, or {other.who}", either, self.limit or other.limit)
 
-    def counted(self, limit: Rate | Literal["streams"]) -> "Rule":
+    def counted(self, limit: Rate | Literal["streams"]) -> "AccessRule":
         return replace(self, limit=limit)
 
 
-def _by_token(who: str, holds: Callable[[Caller], bool]) -> Rule:
+def _by_token(who: str, holds: Callable[[Caller], bool]) -> AccessRule:
     async def allows(access: "Access", _: Named) -> bool:
         return holds(access.caller)
 
-    return Rule(who, allows)
+    return AccessRule(who, allows)
 
 
 ANYBODY = _by_token("anybody", lambda _: True)
@@ -56,26 +56,26 @@ OPERATOR = _by_token("an operator", lambda caller: caller.operator)
 LOCAL_OWNER = _by_token("the owner of a house without sign-in", lambda caller: caller.owner)
 
 
-def oneself(name: str) -> Rule:
+def oneself(name: str) -> AccessRule:
     async def allows(access: "Access", named: Named) -> bool:
         return await named(name) == [access.caller.person]
 
-    return Rule("the person themselves", allows)
+    return AccessRule("the person themselves", allows)
 
 
-def left_out(name: str) -> Rule:
+def left_out(name: str) -> AccessRule:
     async def allows(_: "Access", named: Named) -> bool:
         return not await named(name)
 
-    return Rule(f"without {name.rpartition('.')[2]}", allows)
+    return AccessRule(f"without {name.rpartition('.')[2]}", allows)
 
 
-def _reaching(thing: "Thing", who: str) -> Callable[[str], Rule]:
-    def rule(name: str) -> Rule:
+def _reaching(thing: "Thing", who: str) -> Callable[[str], AccessRule]:
+    def rule(name: str) -> AccessRule:
         async def allows(access: "Access", named: Named) -> bool:
             return await access.reaches(thing, await named(name))
 
-        return Rule(who, allows)
+        return AccessRule(who, allows)
 
     return rule
 
@@ -91,10 +91,10 @@ own_letter = _reaching("dead_letter", "the person whose job it was")
 fellows = _reaching("person", "whoever shares a project with those named")
 
 
-def asks_twin(name: str) -> Rule:
+def asks_twin(name: str) -> AccessRule:
     return (oneself(name) | fellows(name)).counted("streams")
 
 
-def if_named(rule: Callable[[str], Rule], name: str) -> Rule:
+def if_named(rule: Callable[[str], AccessRule], name: str) -> AccessRule:
     """For a field that may be left out."""
     return replace(left_out(name) | rule(name), who=f"{rule(name).who} if one is named")

@@ -9,7 +9,7 @@ from serving.access.rules import (
     LOCAL_OWNER,
     OPERATOR,
     SIGNED_IN,
-    Rule,
+    AccessRule,
     asks_twin,
     fellows,
     if_named,
@@ -24,7 +24,7 @@ from serving.access.rules import (
     own_upload,
 )
 
-WHO_MAY: dict[str, Rule] = {
+WHO_MAY: dict[str, AccessRule] = {
     # What holds nothing of anybody
     "GET /": ANYBODY,
     "GET /page/{name:path}": ANYBODY,

@@ -11,7 +11,7 @@ from typing import Literal
 
 from standardwebhooks import Webhook
 
-from ingestion.remotes.web.pages import Door, NoPage, Pages
+from ingestion.remotes.web.pages import NoPage, PageFetcher, Pages
 from ingestion.remotes.web.ssrf import AddressGuard, Resolver, WebAddress, resolve
 from ingestion.sources.reading import Refused
 from memory.journal.events import PostgresJournal
@@ -57,7 +57,7 @@ class WebhookSender:
         self, webhooks: Webhooks, journal: PostgresJournal, options: settings.Webhooks, resolve: Resolver = resolve
     ) -> None:
         self._webhooks, self._journal, self._options = webhooks, journal, options
-        self._door = Door(AddressGuard.of(options.networks), resolve, "Parley-Webhooks/1", options.timeout_s)
+        self._door = PageFetcher(AddressGuard.of(options.networks), resolve, "Parley-Webhooks/1", options.timeout_s)
         self.sending: dict[str, asyncio.Task[None]] = {}
 
     async def send_due(self) -> None:

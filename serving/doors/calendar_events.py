@@ -16,7 +16,7 @@ from serving.api.room_view import read_room
 
 
 @dataclass(frozen=True)
-class CalendarEvent:
+class FeedEvent:
     """Dates for whole days, which must not shift between zones; else times in UTC. `sequence` grows with a change."""
 
     uid: str
@@ -29,14 +29,14 @@ class CalendarEvent:
     sequence: int = field(default=0, compare=False)
 
 
-def calendar_events(episodes: Sequence[Episode], person: str | None = None) -> list[CalendarEvent]:
+def calendar_events(episodes: Sequence[Episode], person: str | None = None) -> list[FeedEvent]:
     """Every time the room ever decided, as it stands now: what holds no longer stays, cancelled.
 
     With `person`, only what they attend. Nobody's reasons are in it: calendars are kept on others' servers.
     """
     charter = read_charter(episodes[0].payload)
-    known: dict[str, CalendarEvent] = {}
-    decided, called_off = list[CalendarEvent](), False
+    known: dict[str, FeedEvent] = {}
+    decided, called_off = list[FeedEvent](), False
     changes = [each for each in episodes if each.kind in (EpisodeKind.VERDICT, EpisodeKind.ACTION)]
     for sequence, change in enumerate(changes):
         if change.kind is EpisodeKind.ACTION:
@@ -52,7 +52,7 @@ def calendar_events(episodes: Sequence[Episode], person: str | None = None) -> l
     return list(known.values())
 
 
-def _decided(state: RoomState, zone: ZoneInfo, at: datetime, person: str | None) -> Iterator[CalendarEvent]:
+def _decided(state: RoomState, zone: ZoneInfo, at: datetime, person: str | None) -> Iterator[FeedEvent]:
     """An event's UID is of its room and issue, not of its time: another day moves the event that is there."""
     places = Counter[str]()
     tied = state.verdict is not None and state.verdict.outcome == "tied"
@@ -63,7 +63,7 @@ def _decided(state: RoomState, zone: ZoneInfo, at: datetime, person: str | None)
         for issue, start, end in times:
             places[issue] += 1
             if start is not None and issue not in absent_from and person in (None, *people):
-                yield CalendarEvent(
+                yield FeedEvent(
                     str(derived_id("calendar", state.room_id, issue, places[issue])),
                     readable(issue if several else state.question, "Decision"),
                     readable(state.labels.get(option.id, option.label), ""),
@@ -92,7 +92,7 @@ def _span(start: datetime, end: datetime | None, zone: ZoneInfo) -> tuple[date, 
     return start.astimezone(UTC), end.astimezone(UTC)
 
 
-def icalendar_file(events: Iterable[CalendarEvent], feed_name: str | None = None) -> bytes:
+def icalendar_file(events: Iterable[FeedEvent], feed_name: str | None = None) -> bytes:
     """Only a feed has a name: of a file with one, some programs make a calendar of its own."""
     from icalendar import Calendar, Event  # a replica starts without it
 

@@ -9,7 +9,7 @@ from pydantic import Field
 from memory.subscriptions.calendar_feeds import CalendarFeeds
 from parley.errors import RequestError
 from serving.api.shapes import Shape
-from serving.doors.calendar_events import CalendarEvent, calendar_events, icalendar_file
+from serving.doors.calendar_events import FeedEvent, calendar_events, icalendar_file
 from serving.routes.people import TheReplica, Uid
 from serving.routes.rooms import room_episodes
 
@@ -55,7 +55,7 @@ async def calendar_feed(secret: Annotated[str, Path(max_length=100)], replica: T
     feeds = CalendarFeeds(replica.adapters.postgres)
     if (person := await feeds.owner(secret)) is None:
         raise RequestError("There is no such feed.", 404, "Make a new one: POST /people/{uid}/calendar-feed.")
-    events: list[CalendarEvent] = []
+    events: list[FeedEvent] = []
     for room in await feeds.rooms(person):
         events += calendar_events(await room_episodes(room, replica), person)
     return CalendarResponse(await asyncio.to_thread(icalendar_file, events, "Parley"))

@@ -20,7 +20,7 @@ from memory.erasure.compaction import compact
 from memory.erasure.rewrite import Rewrite
 from parley.errors import RequestError, SyncError, TwinError, translate
 from parley.identity import owner_of, person_group, twin_address
-from parley.language.memos import clear_memos
+from parley.language.caches import clear_caches
 from parley.language.quotation import called
 from parley.ports import FactGraph, Recall
 from parley.records import EpisodeKind
@@ -142,7 +142,7 @@ class Eraser:
                 await self.projector.share_anew(owner_of(project))
             await self._put_to_sleep(pending.twins)  # one that woke meanwhile has read the views as they were
         await self.clear_vectors()
-        clear_memos()
+        clear_caches()
         await self._committed(lambda rewrite: rewrite.run("nudge", stream=twin_address(pending.person or "")))
         return removed
 

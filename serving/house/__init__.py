@@ -1,1 +1,1 @@
-"""The house as processes: who is it, what it starts, how it comes up and ends."""
+"""Process management: starting, supervising and stopping Ray, Serve and the embedded servers."""

@@ -1,4 +1,4 @@
-"""Who is the house of a state folder: the process that claimed it, where its door is, why it did not come up."""
+"""The record of a running house: its process, its address, the error of its start."""
 
 import fcntl
 import json

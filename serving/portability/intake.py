@@ -38,7 +38,7 @@ _ID = re.compile(r"[0-9a-f]{64}|[0-9a-f]{32}|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9
 _BROKEN = (BadZipFile, zlib.error, EOFError, RuntimeError, ValueError, LookupError, TypeError, AttributeError)
 
 
-class Intake:
+class CheckedExport:
     """One export, checked. Ids derive from their stream: under another uid, all of them are others."""
 
     def __init__(self, file: IO[bytes], uid: str, adapters: Adapters) -> None:

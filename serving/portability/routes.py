@@ -16,7 +16,7 @@ from parley.identity import twin_address
 from serving.api.bodies import PIECE
 from serving.api.shapes import Shape
 from serving.portability.export import write_export
-from serving.portability.intake import Intake
+from serving.portability.intake import CheckedExport
 from serving.routes.people import TheReplica, Uid
 
 router = APIRouter(tags=["export and erasure"])
@@ -61,7 +61,7 @@ async def import_person(uid: Uid, file: Annotated[UploadFile, File()], replica: 
     """
     adapters, stream = replica.adapters, twin_address(uid)
     before = await adapters.journal.head(stream)
-    files = await (await asyncio.to_thread(Intake, file.file, uid, adapters)).take_in()
+    files = await (await asyncio.to_thread(CheckedExport, file.file, uid, adapters)).take_in()
     head = await adapters.journal.head(stream)
     with suppress(TimeoutError):
         async with asyncio.timeout(_PATIENCE_S):

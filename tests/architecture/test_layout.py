@@ -1,7 +1,9 @@
 """A stranger finds things: one vocabulary a language, short files, the trade's names, pages that name what exists."""
 
 import re
+from collections import Counter
 from functools import cache
+from itertools import chain
 
 import pytest
 
@@ -88,3 +90,13 @@ def test_one_class_is_named_statement() -> None:
 def test_the_architecture_names_every_folder_of_the_product() -> None:
     page = (REPOSITORY / "docs/architecture.md").read_text()
     assert {folder for name in product() for folder in name.split("/")[:-1] if f"{folder}/" not in page} == set()
+
+
+def test_a_class_name_means_one_thing() -> None:
+    """But for a value beside its shape on the wire or its group of settings, and the few that are listed."""
+    mirrors = ("parley/client/", "parley/settings/", "serving/api/", "serving/browser/", "deploy/")
+    classes = (
+        re.findall(r"(?m)^class ([A-Z]\w*)", text) for at, text in product().items() if not at.startswith(mirrors)
+    )
+    twice = {name for name, count in Counter(chain.from_iterable(classes)).items() if count > 1}
+    assert twice == {"Decision", "Named", "NoModel", "Question"}  # schemas that others see, and two stand-ins

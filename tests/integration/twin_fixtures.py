@@ -6,7 +6,7 @@ from contextlib import asynccontextmanager
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
-from actors.dependencies import Person, TwinDependencies
+from actors.dependencies import Principal, TwinDependencies
 from actors.twin import Twin
 from graph.graphiti_graph import GraphitiGraph
 from ingestion.events.normalise import Turn, chat_drafts
@@ -70,7 +70,7 @@ class Workshop:
 
     async def wake(self, uid: str, **instead: object) -> Twin:
         """Another incarnation of this person's twin; the projector knows it from now on."""
-        self.twins[uid] = await Twin(Person(uid, uid.title(), (), "UTC"), self.means(**instead)).wake("test")
+        self.twins[uid] = await Twin(Principal(uid, uid.title(), (), "UTC"), self.means(**instead)).wake("test")
         return self.twins[uid]
 
     async def upload(

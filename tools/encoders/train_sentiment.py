@@ -13,7 +13,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from actors.matching.words import STOP_WORDS
-from actors.voting.cues.sentiment import FILE, ROWS, Target, features, tokens
+from actors.voting.cues.sentiment import FILE, ROWS, SentimentTarget, features, tokens
 from parley.language.locale import WEEKDAYS
 from scenarios.benchmarks.preferences.marked_sentences import Line, read_lines
 
@@ -34,21 +34,21 @@ def examples(lines: Sequence[Line], chance: Random) -> Iterator[Example]:
         for target, side in _targets(line, chance):
             before, after = (chance.choice(idle) if chance.random() < 0.3 else [] for _ in range(2))
             left = [*(tokens(line.before) or before), *target.left]
-            yield np.array(features(Target(left, [*target.right, *after], target.aspect))), side
+            yield np.array(features(SentimentTarget(left, [*target.right, *after], target.aspect))), side
 
 
-def _targets(line: Line, chance: Random) -> Iterator[tuple[Target, int]]:
+def _targets(line: Line, chance: Random) -> Iterator[tuple[SentimentTarget, int]]:
     """An option seldom has all the words of a wish: of a thing, one is the target."""
     for start, end, kind in line.spans:
         left, named, right = map(tokens, (line.text[:start], line.text[start:end], line.text[end:]))
         if kind.endswith("available"):
-            yield Target(left, right, "time"), _SIDES[kind]
+            yield SentimentTarget(left, right, "time"), _SIDES[kind]
         elif kind in _SIDES and (at := _a_word(named, chance)) is not None:
-            yield Target(left + named[:at], named[at + 1 :] + right, "thing"), _SIDES[kind]
+            yield SentimentTarget(left + named[:at], named[at + 1 :] + right, "thing"), _SIDES[kind]
     said = [] if line.spans else tokens(line.text)
     day = next((at for at, word in enumerate(said) if len(word) > 5 and word.removesuffix("s") in WEEKDAYS), None)
     if (at := _a_word(said, chance) if day is None else day) is not None:
-        yield Target(said[:at], said[at + 1 :], "thing" if day is None else "time"), _NEITHER
+        yield SentimentTarget(said[:at], said[at + 1 :], "thing" if day is None else "time"), _NEITHER
 
 
 def _a_word(said: Sequence[str], chance: Random) -> int | None:

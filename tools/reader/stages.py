@@ -7,9 +7,9 @@ from typing import Literal, NamedTuple
 import numpy as np
 
 from actors.chat.finding import cascade
+from actors.chat.finding.candidates import places
 from actors.chat.finding.cascade import Ranking, Scorer
-from actors.chat.finding.places import places
-from actors.chat.finding.signs import signs
+from actors.chat.finding.features import signs
 from actors.chat.question_context import Asked, QuestionContext
 from actors.matching.similarity import Meaning
 from memory.encoders import reader

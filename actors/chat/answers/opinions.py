@@ -11,8 +11,8 @@ from actors.matching.taxonomy import Kinds
 from actors.matching.times import only_time
 from actors.matching.words import overlap, stems, vocabulary
 from actors.voting.frame import Frame
-from actors.voting.stance import NEUTRAL, UNSURE, judge
-from parley.ballots import Candidate, Issue
+from actors.voting.stance import UNSURE, judge
+from parley.ballots import NO_OPINION, Candidate, Issue
 from parley.language.amounts import amounts, limit_of
 from parley.language.locale import WEEKDAY
 from parley.preferences import KnownPreference, PreferenceKind
@@ -63,8 +63,8 @@ def opinion(context: QuestionContext) -> Reply | None:
     if not stance.evidence or stance.confidence <= max(UNSURE, _SLIGHT):
         return None
     view = "I could go either way"
-    if abs(stance.score - NEUTRAL) > 0.25:
-        view = "I like the idea" if stance.score > NEUTRAL else "I'm not so keen"
+    if abs(stance.score - NO_OPINION) > 0.25:
+        view = "I like the idea" if stance.score > NO_OPINION else "I'm not so keen"
     told = context.words.of(stance.evidence[:1])
     why = f" {_view(context, told[0])}" if told else ""
     return context.reply(f"{view}.{why}", stance.evidence[:1])

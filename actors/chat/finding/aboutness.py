@@ -1,10 +1,10 @@
-"""Sentences that are built like the question and are about something else, which every network here takes (pure)."""
+"""A filter of false matches: sentences that are built like the question, about another subject (pure)."""
 
 import re
 from functools import lru_cache
 
 from actors.chat.finding.answer_types import offered
-from actors.chat.finding.signs import YES_OR_NO, alike
+from actors.chat.finding.features import YES_OR_NO, alike
 from actors.matching.phrases import words_of
 from actors.matching.taxonomy import Kinds
 from memory.recall.word_vectors import content

@@ -14,8 +14,8 @@ import numpy as np
 
 from actors.card.attribution import PROJECT
 from actors.chat.finding.answer_types import expected
-from actors.chat.finding.places import LEANS_BACK, Place, places
-from actors.chat.finding.signs import VERBATIM, signs
+from actors.chat.finding.candidates import LEANS_BACK, Place, places
+from actors.chat.finding.features import VERBATIM, signs
 from actors.chat.question_context import QuestionContext
 from actors.matching.judgements import Vector
 from memory.encoders.foreign import is_foreign

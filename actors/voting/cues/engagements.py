@@ -14,7 +14,7 @@ from actors.matching.availability import WEEKEND
 from actors.matching.times import TimePattern, hours_told, local_date, patterns
 from actors.matching.words import vocabulary
 from actors.voting.cues.remarks import Remark
-from actors.voting.cues.sentiment import Target, sentiment, tokens
+from actors.voting.cues.sentiment import SentimentTarget, sentiment, tokens
 from actors.voting.cues.subjects import Subject
 from parley.language.locale import MONTH, WEEKDAYS, one_of
 from parley.language.temporal.hours import compounds_apart
@@ -93,6 +93,6 @@ def _weight(remark: Remark, cut: Sequence[str], at: int, *, dated: bool) -> floa
     end = at + 1
     while end < len(cut) and (cut[end] in _AROUND or cut[end][0].isdigit() or patterns(cut[end], remark.at.date())):
         end += 1
-    felt = sentiment(Target(cut[:at], [*cut[end:], *tokens(remark.after)], "time"))
+    felt = sentiment(SentimentTarget(cut[:at], [*cut[end:], *tokens(remark.after)], "time"))
     free = 0.0 if dated and vocabulary("free then").isdisjoint(cut) else felt.wanted
     return free - felt.against - _UNSAID[dated] * (1 - free - felt.against)

@@ -12,7 +12,7 @@ from actors.matching.taxonomy import Kinds
 from actors.matching.times import patterns
 from actors.matching.words import STOP_WORDS, stems, vocabulary
 from actors.voting.cues.remarks import Remark
-from actors.voting.cues.sentiment import Target, sentiment, tokens
+from actors.voting.cues.sentiment import SentimentTarget, sentiment, tokens
 from actors.voting.cues.subjects import Subject
 from memory.recall.word_vectors import content
 from parley.language.amounts import amounts
@@ -69,6 +69,8 @@ def _judged(remark: Remark, telling: dict[str, float]) -> Iterator[Cue]:
     shares = [telling.get(stem(word.removesuffix("'s")), 0.0) for word in said]
     start = shares.index(max(shares))
     end = next((at for at in range(start, len(said)) if not shares[at]), len(said))
-    felt = sentiment(Target([*tokens(remark.before), *said[:start]], [*said[end:], *tokens(remark.after)], "thing"))
+    felt = sentiment(
+        SentimentTarget([*tokens(remark.before), *said[:start]], [*said[end:], *tokens(remark.after)], "thing")
+    )
     if abs(side := felt.wanted - felt.against) >= _CLEAR and not _UNTRIED.search(remark.text):
         yield Cue(evidence=remark.evidence, weight=side * shares[start], said_at=remark.at)

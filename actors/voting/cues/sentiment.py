@@ -27,7 +27,7 @@ _REACH, _STEM = 25, 6  # tokens to each side; letters of a word
 type Aspect = Literal["thing", "time"]
 
 
-class Target(NamedTuple):
+class SentimentTarget(NamedTuple):
     """The tokens to its left and right, those of the neighbouring sentences too."""
 
     left: Sequence[str]
@@ -46,13 +46,13 @@ def tokens(text: str) -> list[str]:
     return _TOKEN.findall(folded(text))
 
 
-def sentiment(target: Target) -> Sentiment:
+def sentiment(target: SentimentTarget) -> Sentiment:
     rows = features(target)
     odds = np.exp(_weights()[rows].sum(axis=0, dtype=np.float64) / len(rows) ** 0.25)
     return Sentiment(*(odds / odds.sum())[::2].tolist())
 
 
-def features(target: Target) -> list[int]:
+def features(target: SentimentTarget) -> list[int]:
     """Rows of the table. A time has each feature twice, shared and as its own (Daumé 2007)."""
     left, right = ["^", *target.left][-_REACH:], [*target.right, "$"][:_REACH]
     named = ["bias", f"{left[-1]}_{right[0]}", *_of_side("<", left[::-1]), *_of_side(">", right)]

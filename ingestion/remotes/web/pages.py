@@ -49,7 +49,7 @@ class Page:
 
 
 @dataclass(frozen=True)
-class Door:
+class PageFetcher:
     """Through which pages are asked for: who may be reached, as whom we ask, how long one page may take."""
 
     guard: AddressGuard
@@ -61,7 +61,7 @@ class Door:
 class Pages:
     """Redirects are the caller's to follow, so that it can look at each. For `async with`."""
 
-    def __init__(self, door: Door) -> None:
+    def __init__(self, door: PageFetcher) -> None:
         self._door = door
         self._pool = httpcore.AsyncConnectionPool(
             max_connections=2,
@@ -135,7 +135,7 @@ async def _body(chunks: AsyncIterator[bytes], encoding: str, limit: int) -> tupl
 class _Guarded(httpcore.AsyncNetworkBackend):
     """Resolves a name once, looks at every address, and connects to one of these. TLS still asks for the name."""
 
-    def __init__(self, door: Door) -> None:
+    def __init__(self, door: PageFetcher) -> None:
         self._door = door
         self._inner: Any = httpcore.AnyIOBackend()
 

@@ -8,7 +8,7 @@ from itertools import accumulate
 from typing import Any, NamedTuple
 from zoneinfo import ZoneInfo
 
-from ingestion.sources.calendars.occurrences import Told, on_one_line, recurrence_of, written
+from ingestion.sources.calendars.occurrences import CalendarContext, on_one_line, recurrence_of, written
 from ingestion.sources.calendars.presence import is_invitation, owner_of
 from ingestion.sources.calendars.recurrence import Component
 from ingestion.sources.reading import Intake
@@ -28,7 +28,7 @@ class Agenda(NamedTuple):
     notes_from: int
 
 
-def agenda(events: Sequence[Component], about: Told, intake: Intake) -> Agenda:
+def agenda(events: Sequence[Component], about: CalendarContext, intake: Intake) -> Agenda:
     """The person's own events, those they were invited to, and last what they noted on their own."""
     home, owner = ZoneInfo(intake.timezone), owner_of(f"{about.title} {about.name}", events, intake.names)
     own = [event for event in events if not is_invitation(event, owner)]

@@ -11,7 +11,7 @@ from datetime import UTC, date, datetime
 from typing import Any, cast
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
-from ingestion.sources.calendars.ics import Frame, read_text
+from ingestion.sources.calendars.ics import CalendarIdentity, read_text
 from ingestion.sources.reading import Intake, Reading, Refused
 
 _KIND = re.compile(rb'"kind"\s*:\s*"calendar#events"')
@@ -43,7 +43,7 @@ class GoogleCalendarFile:
         if len(items) > _MOST_ITEMS:
             raise Refused("too_large", f"{name!r} has more than {_MOST_ITEMS:,} events.", "Ask for a shorter period.")
         title = _line(whole.get("summary"))
-        frame = Frame(
+        frame = CalendarIdentity(
             id=_id(about, title),
             whole=about.get("whole") is True,
             media_type="application/json",

@@ -16,12 +16,12 @@ from icalendar import Calendar
 
 from ingestion.sources.calendars.agenda import agenda
 from ingestion.sources.calendars.limits import weight
-from ingestion.sources.calendars.occurrences import Told, named, unrolled
+from ingestion.sources.calendars.occurrences import CalendarContext, named, unrolled
 from ingestion.sources.calendars.parsing import parsed
 from ingestion.sources.calendars.zones import Zones
 from ingestion.sources.documents.text import decode
 from ingestion.sources.reading import CalendarEvent, CalendarWindow, Intake, Reading, Refused
-from ingestion.sources.sandbox import Limits, contained
+from ingestion.sources.sandbox import ResourceLimits, contained
 
 FREE_AHEAD = timedelta(days=60)
 _LIGHT = 200_000  # steps of unrolling, a second or two
@@ -29,7 +29,7 @@ _SMALL = 1 << 20  # bytes
 _MESSAGES = frozenset({"REQUEST", "REPLY", "ADD", "CANCEL", "REFRESH", "COUNTER", "DECLINECOUNTER"})
 
 
-class Frame(NamedTuple):
+class CalendarIdentity(NamedTuple):
     """Which calendar a text is of: its own name for machines, whether it is all there is, how it came."""
 
     id: str = ""
@@ -51,10 +51,10 @@ class CalendarFile:
         """The busy times inside the intake's window, and the span the calendar speaks for."""
         self.check(name, data)
         text, _ = decode(name, data)
-        return read_text(name, text, intake, Frame())
+        return read_text(name, text, intake, CalendarIdentity())
 
 
-def read_text(name: str, text: str, intake: Intake, frame: Frame) -> Reading:
+def read_text(name: str, text: str, intake: Intake, frame: CalendarIdentity) -> Reading:
     """An iCalendar text, here or in a child, as heavy as it is. Raises Refused."""
     text = re.sub(r"\r\n?", "\n", text)
     steps = weight(name, text, intake.window[1].year)
@@ -62,20 +62,20 @@ def read_text(name: str, text: str, intake: Intake, frame: Frame) -> Reading:
         return _read(name, text, intake, frame)
     data = text.encode("utf-8", "replace")
     options = {"name": name, "intake": intake.model_dump(mode="json"), "frame": list(frame)}
-    return Reading.model_validate(contained(name, "calendars.ics:inside", data, options, Limits.of(len(data))))
+    return Reading.model_validate(contained(name, "calendars.ics:inside", data, options, ResourceLimits.of(len(data))))
 
 
 def inside(data: bytes, options: dict[str, Any]) -> dict[str, Any]:
     """The same in the child."""
     intake = Intake.model_validate(options["intake"])
-    return _read(options["name"], data.decode(), intake, Frame(*options["frame"])).model_dump(mode="json")
+    return _read(options["name"], data.decode(), intake, CalendarIdentity(*options["frame"])).model_dump(mode="json")
 
 
 def _begins(data: bytes) -> bool:
     return b"BEGIN:VCALENDAR" in data[:2048].replace(b"\x00", b"").upper()
 
 
-def _read(name: str, text: str, intake: Intake, frame: Frame) -> Reading:
+def _read(name: str, text: str, intake: Intake, frame: CalendarIdentity) -> Reading:
     calendar, left_out = parsed(text, intake.now.year)
     title = _header(calendar, "X-WR-CALNAME")
     elsewhere = _header(calendar, "X-WR-TIMEZONE")
@@ -84,7 +84,7 @@ def _read(name: str, text: str, intake: Intake, frame: Frame) -> Reading:
     if not events and (left_out or "END:VCALENDAR" not in text.upper()):
         raise Refused("malformed", f"{name!r} holds no event that can be read.", "Export the calendar again.")
     whole = frame.whole and _is_whole(calendar, events, frame)
-    told = Told(name=name, title=title, zone=zone)
+    told = CalendarContext(name=name, title=title, zone=zone)
     written = agenda(events, told, intake)
     signed = whole and not frame.id  # of a message, and by Google's API, it is not known who wrote what
     found = unrolled(calendar, told, written.lines, intake)
@@ -109,7 +109,7 @@ def _header(calendar: Calendar, name: str) -> str:
     return " ".join(str(calendar.get(name, "")).split())
 
 
-def _is_whole(calendar: Calendar, events: Sequence[Any], frame: Frame) -> bool:
+def _is_whole(calendar: Calendar, events: Sequence[Any], frame: CalendarIdentity) -> bool:
     """Whether it is somebody's calendar: not a message, and not one event that was sent or downloaded by itself."""
     if _header(calendar, "METHOD").upper() in _MESSAGES:
         return False

@@ -19,7 +19,7 @@ _LONGEST_UID = 500
 _UNREADABLE = (ValueError, TypeError, KeyError, AttributeError, OverflowError, IndexError)
 
 
-class Told(NamedTuple):
+class CalendarContext(NamedTuple):
     """A calendar's file and title, and the zone in which times without one are meant."""
 
     name: str
@@ -51,7 +51,7 @@ def named(calendar: Calendar) -> list[Component]:
 
 
 def unrolled(
-    calendar: Calendar, about: Told, lines: dict[tuple[str, str], tuple[int, int]], intake: Intake
+    calendar: Calendar, about: CalendarContext, lines: dict[tuple[str, str], tuple[int, int]], intake: Intake
 ) -> Unrolled:
     """Everything inside the intake's window. `lines`: where in the reading's text each event stands.
 

@@ -9,7 +9,7 @@ from typing import Any
 
 import pypdfium2_raw as pdfium
 
-from ingestion.sources.pdf.rows import Piece, Row, plain
+from ingestion.sources.pdf.rows import Row, WordGroup, plain
 from ingestion.sources.pdf.runs import Matrix, Run
 
 TICKED, UNTICKED = "☑", "☐"
@@ -27,7 +27,7 @@ _UNNAMED = re.compile(  # what programs call a field or a choice when its maker 
 
 
 @dataclass(frozen=True, slots=True)
-class Answer:
+class FieldValue:
     """What a field holds, where it stands; `name` is the label that the form's maker gave it.
 
     `choice`: what a button of several stands for ("vegan" of "diet").
@@ -46,15 +46,15 @@ class Answer:
         return self.text in (TICKED, UNTICKED)
 
 
-def answers_on(page: Any, form: Any, place: Matrix) -> list[Answer]:
+def answers_on(page: Any, form: Any, place: Matrix) -> list[FieldValue]:
     """`form`: the document's, None where it has none. Empty fields are left out, and so are boxes if none is ticked."""
-    found: list[Answer] = []
+    found: list[FieldValue] = []
     for number in range(pdfium.FPDFPage_GetAnnotCount(page)):
         note = pdfium.FPDFPage_GetAnnot(page, number)
         if note and not pdfium.FPDFAnnot_GetFlags(note) & _UNSEEN:
             text, name, choice = _told(form, note)
             if text:
-                found.append(Answer(text, name, choice, *_corners(note, place)))
+                found.append(FieldValue(text, name, choice, *_corners(note, place)))
         pdfium.FPDFPage_CloseAnnot(note)
     ticked = any(answer.text == TICKED for answer in found)
     return [answer for answer in found if ticked or not answer.is_box]
@@ -112,7 +112,7 @@ def _corners(note: Any, place: Matrix) -> tuple[float, float, float, float]:
     return min(x0, x1), max(x0, x1), min(y0, y1), max(y0, y1)
 
 
-def with_answers(rows: Sequence[Row], runs: Sequence[Run], answers: Sequence[Answer]) -> list[Row]:
+def with_answers(rows: Sequence[Row], runs: Sequence[Run], answers: Sequence[FieldValue]) -> list[Row]:
     """The page's rows with each answer beside what is printed for it: a line "Name: Ana", a box "☑ vegan".
 
     Where nothing is printed there, the field's own name is its label. What the page itself shows in a field is not
@@ -134,12 +134,12 @@ def with_answers(rows: Sequence[Row], runs: Sequence[Run], answers: Sequence[Ans
     return sorted([*(tuple(row) for row in printed if row), *lines.values()], key=lambda row: -row[0].y)
 
 
-def _is_shown(answer: Answer, runs: Sequence[Run]) -> bool:
+def _is_shown(answer: FieldValue, runs: Sequence[Run]) -> bool:
     inside = [run for run in runs if answer.x0 - 2 <= run.x0 <= answer.x1 and answer.bottom <= run.y <= answer.top]
     return "".join(answer.text.split()) in "".join("".join(run.text.split()) for run in inside)
 
 
-def _printed_for(answer: Answer, rows: Sequence[list[Piece]]) -> tuple[list[Piece], Piece | None]:
+def _printed_for(answer: FieldValue, rows: Sequence[list[WordGroup]]) -> tuple[list[WordGroup], WordGroup | None]:
     """The nearest words at the answer's height: before a field, on either side of a box."""
     for row in rows:
         level = [piece for piece in row if answer.bottom - 2 <= piece.y + 0.3 * piece.size <= answer.top + 2]
@@ -149,7 +149,7 @@ def _printed_for(answer: Answer, rows: Sequence[list[Piece]]) -> tuple[list[Piec
     return [], None
 
 
-def _off(piece: Piece, answer: Answer) -> float | None:
+def _off(piece: WordGroup, answer: FieldValue) -> float | None:
     """How far the words are from the field; None where they cannot be its label."""
     if not answer.is_box:
         return answer.x0 - piece.x0 if piece.x0 < answer.x0 else None
@@ -162,13 +162,13 @@ def _is_label(text: str) -> bool:
     return len(text) <= _LONGEST_LABEL and any(map(str.isalpha, text)) and not re.search(r"_{2}|…|\.{3}", text)
 
 
-def _with_box(label: Piece, answer: Answer) -> Piece:
+def _with_box(label: WordGroup, answer: FieldValue) -> WordGroup:
     before = answer.x0 < label.x0
     text = f"{answer.text} {label.text}" if before else f"{label.text} {answer.text}"
     return replace(label, text=text, x0=min(label.x0, answer.x0), x1=max(label.x1, answer.x1))
 
 
-def _line(answer: Answer, label: Piece | None) -> Piece:
+def _line(answer: FieldValue, label: WordGroup | None) -> WordGroup:
     """A line of its own."""
     name = label.text.strip(_RULED) if label else answer.name
     if answer.is_box and not answer.choice:
@@ -176,4 +176,4 @@ def _line(answer: Answer, label: Piece | None) -> Piece:
     else:
         text = (" " if name.endswith("?") else ": ").join(filter(None, (name, answer.choice or answer.text)))
     y = label.y if label else answer.top - min(answer.top - answer.bottom, _SIZE)
-    return Piece(text, label.x0 if label else answer.x0, answer.x1, y, label.size if label else _SIZE, alone=True)
+    return WordGroup(text, label.x0 if label else answer.x0, answer.x1, y, label.size if label else _SIZE, alone=True)

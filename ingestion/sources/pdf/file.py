@@ -6,7 +6,7 @@ Strangers build PDFs to hurt whoever opens them, so a file is opened in a child 
 from ingestion.sources.pdf.lock import is_locked
 from ingestion.sources.reading import Intake, Item, Reading, Refused
 from ingestion.sources.rendering import one_line
-from ingestion.sources.sandbox import Limits, contained
+from ingestion.sources.sandbox import ResourceLimits, contained
 from parley.language.temporal.written_dates import header_date
 
 _PROFILE = (b"/Subject (Resume generated from profile)", b"<dc:description>Resume generated from profile<")
@@ -29,7 +29,7 @@ class PdfFile:
     def read(self, name: str, data: bytes, intake: Intake) -> Reading:
         """Column after column, tables row by row (" | " between cells), without headers, footers and page numbers."""
         options = {"name": name, "limit_pages": intake.limit_pages, "limit_chars": intake.limit_chars}
-        found = contained(name, "pdf.document:pages", data, options, Limits.of(len(data)))
+        found = contained(name, "pdf.document:pages", data, options, ResourceLimits.of(len(data)))
         text = str(found["text"])
         whose = one_line(str(found["title"]), 120) if any(mark in data for mark in _PROFILE) else ""
         key = f"linkedin:pdf:{whose.lower()}"

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from itertools import pairwise
 from statistics import median
 
-from ingestion.sources.pdf.rows import Piece, Row
+from ingestion.sources.pdf.rows import Row, WordGroup
 
 _EDGE_ROWS = 3
 _SAME_HEIGHT = 6.0  # points
@@ -69,7 +69,7 @@ def _loose(rows: list[Row], seen: _Seen, number: int, count: int, usual: float) 
     return off
 
 
-def _is_furniture(piece: Piece, seen: _Seen, number: int, count: int) -> bool:
+def _is_furniture(piece: WordGroup, seen: _Seen, number: int, count: int) -> bool:
     if len(piece.text) > _LONGEST:
         return False
     alike = {page for page, y in seen.get(_numberless(piece.text), ()) if abs(y - piece.y) <= _SAME_HEIGHT}

@@ -5,14 +5,14 @@ from collections import defaultdict
 from collections.abc import Sequence
 from typing import NamedTuple, Protocol
 
-from ingestion.sources.pdf.rows import Piece, Row
+from ingestion.sources.pdf.rows import Row, WordGroup
 
 CELL = " | "
 _CLOSE = 2.0  # points that ends of lines may miss each other by
 
 
 class Drawn(Protocol):
-    """A straight line on the page (runs.Rule)."""
+    """A straight line on the page (runs.RuledLine)."""
 
     @property
     def x0(self) -> float: ...
@@ -39,7 +39,7 @@ class Grid:
         level = [(rule.y0, rule.x0, rule.x1) for rule in rules if rule.x1 - rule.x0 >= 1]
         self._upright, self._level = sorted(set(upright)), sorted(set(level))
 
-    def parts(self, left: Piece, right: Piece) -> bool:
+    def parts(self, left: WordGroup, right: WordGroup) -> bool:
         """Whether an upright line stands between two pieces of a row."""
         low = bisect_left(self._upright, (left.x1 - _CLOSE,))
         high = bisect_right(self._upright, (right.x0 + _CLOSE,))
@@ -49,10 +49,10 @@ class Grid:
 
     def rows(self, rows: Sequence[Row]) -> list[Row]:
         """The rows, those of drawn tables as one line each ("Monday | swimming"), where their first line stands."""
-        boxes: dict[_Box, list[Piece]] = defaultdict(list)
+        boxes: dict[_Box, list[WordGroup]] = defaultdict(list)
         loose: list[Row] = []
         for row in rows:
-            rest: list[Piece] = []
+            rest: list[WordGroup] = []
             for piece in row:
                 box = self._box(piece) if self._upright and self._level else None
                 (rest if box is None else boxes[box]).append(piece)
@@ -66,7 +66,7 @@ class Grid:
             told += _line(sorted(row_boxes), boxes) if len(row_boxes) > 1 else _single(boxes[row_boxes[0]])
         return _merged(loose, told)
 
-    def _box(self, piece: Piece) -> _Box | None:
+    def _box(self, piece: WordGroup) -> _Box | None:
         """The nearest lines around a piece, where there are four."""
         x, y = (piece.x0 + piece.x1) / 2, piece.y + 0.3 * piece.size
         left, right = _around(self._upright, x, y)
@@ -90,15 +90,15 @@ def _reaches(line: tuple[float, float, float], across: float) -> bool:
     return line[1] - _CLOSE <= across <= line[2] + _CLOSE
 
 
-def _line(row: list[_Box], boxes: dict[_Box, list[Piece]]) -> list[Row]:
+def _line(row: list[_Box], boxes: dict[_Box, list[WordGroup]]) -> list[Row]:
     cells = [" ".join(piece.text for piece in boxes[box]) for box in row]
     first = max((boxes[box][0] for box in row), key=lambda piece: piece.y)
-    return [(Piece(told(cells), row[0].left, row[-1].right, first.y, first.size, alone=True),)]
+    return [(WordGroup(told(cells), row[0].left, row[-1].right, first.y, first.size, alone=True),)]
 
 
-def _single(pieces: list[Piece]) -> list[Row]:
+def _single(pieces: list[WordGroup]) -> list[Row]:
     """A box with nothing beside it is a frame: what stands in it is read as if there were none."""
-    rows: dict[float, list[Piece]] = defaultdict(list)
+    rows: dict[float, list[WordGroup]] = defaultdict(list)
     for piece in pieces:
         rows[round(piece.y)].append(piece)
     return [tuple(sorted(row, key=lambda piece: piece.x0)) for row in rows.values()]

@@ -6,7 +6,7 @@ from itertools import groupby, pairwise
 from statistics import median
 
 from ingestion.sources.pdf.grid import told
-from ingestion.sources.pdf.rows import Piece, Row
+from ingestion.sources.pdf.rows import Row, WordGroup
 
 _GUTTER = 0.8  # of the letters' size: the least width of what parts two columns
 _MOST_ROWS = 400  # beyond that a page is read line by line
@@ -20,17 +20,17 @@ _SAME_LINE = 0.35  # of the letters' size: smaller letters beside larger ones st
 class Lines:
     """Running text, line by line, all of one column."""
 
-    lines: tuple[Piece, ...]
+    lines: tuple[WordGroup, ...]
 
 
 @dataclass(frozen=True, slots=True)
-class Table:
+class TableRows:
     """Rows of a table, each as one line; `y` of the first."""
 
     rows: tuple[str, ...]
 
 
-Block = Lines | Table
+Block = Lines | TableRows
 
 
 @dataclass(slots=True)
@@ -74,11 +74,11 @@ def blocks_of(rows: Sequence[Row], depth: int = 0) -> list[Block]:
     return blocks
 
 
-def _line(row: Row) -> Piece:
+def _line(row: Row) -> WordGroup:
     if len(row) == 1:
         return row[0]
     text = " ".join(piece.text for piece in row)
-    return Piece(text, row[0].x0, row[-1].x1, row[0].y, row[0].size, row[0].alone)
+    return WordGroup(text, row[0].x0, row[-1].x1, row[0].y, row[0].size, row[0].alone)
 
 
 def _parted(rows: Sequence[Row], at: int, whole: _Gap) -> tuple[int, list[_Gap]]:
@@ -126,7 +126,7 @@ def _parts(rows: Sequence[Row], gaps: list[_Gap], depth: int) -> list[Block]:
     )
     if shared * 5 < len(rows) * 2 or beside:
         return [block for column in columns for block in blocks_of(column, depth + 1)]
-    return [Table(tuple(_table(grid)))]
+    return [TableRows(tuple(_table(grid)))]
 
 
 def _belongs_to_rows(grid: Sequence[Sequence[Row]], column: int) -> bool:
@@ -141,13 +141,13 @@ def _with_their_dates(grid: Sequence[Sequence[Row]], depth: int) -> Iterator[Blo
     """Each line that has something beside it as a row of a table, between them what is written below."""
     for is_shared, some in groupby(grid, lambda cells: sum(map(bool, cells)) > 1):
         if is_shared:
-            yield Table(tuple(told([_line(cell).text if cell else "" for cell in cells]) for cells in some))
+            yield TableRows(tuple(told([_line(cell).text if cell else "" for cell in cells]) for cells in some))
         else:
             yield from blocks_of([next(filter(None, cells)) for cells in some], depth + 1)
 
 
 def _cells(row: Row, cuts: Sequence[float]) -> list[Row]:
-    cells: list[list[Piece]] = [[] for _ in range(len(cuts) + 1)]
+    cells: list[list[WordGroup]] = [[] for _ in range(len(cuts) + 1)]
     for piece in row:
         middle = (piece.x0 + piece.x1) / 2
         cells[sum(middle > cut for cut in cuts)].append(piece)
@@ -173,7 +173,7 @@ def _runs_on(grid: Sequence[Sequence[Row]], column: int) -> bool:
     return len(met) > 3 and 5 * full >= 4 * len(met) and 4 * small >= len(met)
 
 
-def is_full(above: Piece, below: Piece, right: float) -> bool:
+def is_full(above: WordGroup, below: WordGroup, right: float) -> bool:
     """Whether the first word below had no room at the end of the line above."""
     letter = (below.x1 - below.x0) / max(len(below.text), 1)
     return right - above.x1 <= letter * (len(below.text.split(" ", 1)[0]) + 1.5)

@@ -6,7 +6,7 @@ from itertools import pairwise
 from statistics import median
 
 from ingestion.sources.pdf.layout import Block, Lines, is_full
-from ingestion.sources.pdf.rows import MARKER, Piece
+from ingestion.sources.pdf.rows import MARKER, WordGroup
 
 _HYPHEN = re.compile(r"(?P<head>[^\W\d_][\w'\u2019]*(?:-[\w'\u2019]+)*)[-\u2010\u2011]$")
 _TAIL = re.compile(r"[^\W_][\w'\u2019]*")
@@ -65,7 +65,7 @@ def _parted_word(text: str) -> re.Match[str] | None:
     return _HYPHEN.search(text) if text.endswith(_HYPHENS) else None
 
 
-def _paragraphs(lines: Sequence[Piece], words: Container[str]) -> str:
+def _paragraphs(lines: Sequence[WordGroup], words: Container[str]) -> str:
     right = max(line.x1 for line in lines)
     steps = [above.y - below.y for above, below in pairwise(lines) if above.y > below.y]
     usual = median(steps) if len(steps) > 2 else 0.0
@@ -84,7 +84,7 @@ def _paragraphs(lines: Sequence[Piece], words: Container[str]) -> str:
     return text
 
 
-def _is_apart(above: Piece, below: Piece, step: float, usual: float) -> bool:
+def _is_apart(above: WordGroup, below: WordGroup, step: float, usual: float) -> bool:
     """More room than usual between the lines, or letters of another size: a paragraph of its own."""
     size = max(above.size, below.size)
     if min(above.size, below.size) < 0.85 * size or step < 0:
@@ -92,7 +92,7 @@ def _is_apart(above: Piece, below: Piece, step: float, usual: float) -> bool:
     return step > (min(max(1.35 * usual, 1.3 * size), 2.2 * size) if usual else 1.7 * size)
 
 
-def _is_new_line(above: Piece, below: Piece, right: float) -> bool:
+def _is_new_line(above: WordGroup, below: WordGroup, right: float) -> bool:
     """Whether somebody ended the line above: the next word had fitted, or the line below is an item or set in.
 
     Setters leave room where a word would just have fitted, so a sentence that goes on small goes on.
@@ -106,7 +106,7 @@ def _is_new_line(above: Piece, below: Piece, right: float) -> bool:
     return below.x0 - above.x0 > 0.8 * below.size and not _MARKED.match(above.text)
 
 
-def _is_entry(above: Piece, below: Piece) -> bool:
+def _is_entry(above: WordGroup, below: WordGroup) -> bool:
     """Whether the line above is an entry of a list by itself, as long as it fills a narrow column."""
     goes_on = below.text[0].islower() or above.text.endswith((",", *_HYPHENS))
     return not goes_on and len(above.text.split()) < 2 * _SENTENCE

@@ -17,7 +17,7 @@ _LETTERS = str.maketrans(
 MARKER = re.compile(r"(?:[•◦▪▫‣\u2043∙●○■□➢➤✓✔☐☑☒\u2013\u2014*·-]|\(?(?:\d{1,3}|[a-zA-Z]|[ivxIVX]{1,4})[.)])")
 
 
-class Shown(Protocol):
+class PlacedText(Protocol):
     """What a page shows at one place (runs.Run)."""
 
     @property
@@ -35,7 +35,7 @@ class Shown(Protocol):
 
 
 @dataclass(frozen=True, slots=True)
-class Piece:
+class WordGroup:
     """Words that stand together. Points; `y` is the baseline, upwards. `alone`: a whole line that nothing joins."""
 
     text: str
@@ -46,7 +46,7 @@ class Piece:
     alone: bool = False
 
 
-Row = tuple[Piece, ...]
+Row = tuple[WordGroup, ...]
 
 
 def plain(text: str) -> str:
@@ -57,11 +57,11 @@ def plain(text: str) -> str:
     return text.encode("utf-16", "surrogatepass").decode("utf-16", "replace")
 
 
-def rows_of(runs: Iterable[Shown], parted: Callable[[Piece, Piece], bool]) -> list[Row]:
+def rows_of(runs: Iterable[PlacedText], parted: Callable[[WordGroup, WordGroup], bool]) -> list[Row]:
     """Rows from top to bottom, their pieces from left to right. `parted`: whether a line is drawn between two."""
-    pieces = [Piece(plain(run.text), run.x0, run.x1, run.y, run.size) for run in runs if not run.turned]
+    pieces = [WordGroup(plain(run.text), run.x0, run.x1, run.y, run.size) for run in runs if not run.turned]
     pieces = sorted((each for each in pieces if each.text.strip()), key=lambda each: -each.y)
-    rows: list[list[Piece]] = []
+    rows: list[list[WordGroup]] = []
     top, tallest = 0.0, 0.0
     for piece in pieces:
         if rows and top - piece.y <= 0.4 * max(tallest, piece.size):
@@ -73,12 +73,12 @@ def rows_of(runs: Iterable[Shown], parted: Callable[[Piece, Piece], bool]) -> li
     return [_joined(row, parted) for row in rows]
 
 
-def _joined(row: list[Piece], parted: Callable[[Piece, Piece], bool]) -> Row:
+def _joined(row: list[WordGroup], parted: Callable[[WordGroup, WordGroup], bool]) -> Row:
     """The pieces of one row, letters and words put together up to the wide gaps and to drawn lines."""
     if len(row) == 1:
         return (_piece(row[0].text, row[0], row[0]),)
     row.sort(key=lambda each: each.x0)
-    done: list[Piece] = []
+    done: list[WordGroup] = []
     text, first, last = "", row[0], row[0]
     for piece in row:
         gap, size = piece.x0 - last.x1, max(piece.size, last.size)
@@ -97,11 +97,11 @@ def _joined(row: list[Piece], parted: Callable[[Piece, Piece], bool]) -> Row:
     return (*done, _piece(text, first, last))
 
 
-def _piece(text: str, first: Piece, last: Piece) -> Piece:
-    return Piece(" ".join(text.split()), first.x0, max(first.x1, last.x1), first.y, first.size)
+def _piece(text: str, first: WordGroup, last: WordGroup) -> WordGroup:
+    return WordGroup(" ".join(text.split()), first.x0, max(first.x1, last.x1), first.y, first.size)
 
 
-def turned_text(runs: Iterable[Shown]) -> str:
+def turned_text(runs: Iterable[PlacedText]) -> str:
     """What runs upwards or upside down, in the order it is shown: it has no place among the lines."""
     texts = [plain(run.text) for run in runs if run.turned]
     parts = [text if len(text) < 2 or text.endswith(" ") else text + " " for text in texts]

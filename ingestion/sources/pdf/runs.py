@@ -63,7 +63,7 @@ class Run:
 
 
 @dataclass(frozen=True, slots=True)
-class Rule:
+class RuledLine:
     """A straight line that was drawn, upright (x0 = x1) or level (y0 = y1): perhaps the edge of a table's cell."""
 
     x0: float
@@ -90,7 +90,7 @@ def upright(page: Any) -> Matrix:
     return Matrix(cos, sin, -sin, cos)
 
 
-def shown_by(page: Any, letters: Letters) -> tuple[list[Run], list[Rule]]:
+def shown_by(page: Any, letters: Letters) -> tuple[list[Run], list[RuledLine]]:
     """Everything a page shows, in the order it shows it; and its rules, none where it is a drawing of many."""
     words = pdfium.FPDFText_LoadPage(page)
     if not words:
@@ -179,8 +179,8 @@ def _is_loose(run: Run) -> bool:
     return not run.turned and run.x1 - run.x0 > _LOOSE * run.size * len(run.text)
 
 
-def _drawn(page: Any, place: Matrix) -> list[Rule]:
-    rules, points = list[Rule](), 0
+def _drawn(page: Any, place: Matrix) -> list[RuledLine]:
+    rules, points = list[RuledLine](), 0
     for path, inner in _paths(page, place):
         count = pdfium.FPDFPath_CountSegments(path)
         points += count
@@ -206,7 +206,7 @@ def _within(item: Any, place: Matrix) -> Iterator[tuple[Any, Matrix]]:
             yield from _within(pdfium.FPDFFormObj_GetObject(item, number), inner)
 
 
-def _rules(path: Any, count: int, place: Matrix) -> Iterator[Rule]:
+def _rules(path: Any, count: int, place: Matrix) -> Iterator[RuledLine]:
     x, y = c_float(), c_float()
     points: list[tuple[int, tuple[float, float]]] = []
     for number in range(count):
@@ -215,7 +215,7 @@ def _rules(path: Any, count: int, place: Matrix) -> Iterator[Rule]:
         points.append((pdfium.FPDFPathSegment_GetType(segment), place.placed(x.value, y.value)))
     for (_, start), (kind, end) in pairwise(points):
         if kind == pdfium.FPDF_SEGMENT_LINETO and (abs(start[0] - end[0]) < 1) != (abs(start[1] - end[1]) < 1):
-            yield Rule(*min(start, end), *max(start, end))
+            yield RuledLine(*min(start, end), *max(start, end))
 
 
 def _matrix(item: Any) -> Matrix:

@@ -21,7 +21,7 @@ _FLUENCY = (
 
 
 @dataclass(frozen=True, slots=True)
-class Post:
+class CareerEntry:
     """A role or a course: what, where, when. `period` None: its dates cannot be read, so it is told but not stated."""
 
     what: str
@@ -66,13 +66,13 @@ class Career:
         if words:
             self._say(f"linkedin:about:{self._author.lower()}", words)
 
-    def roles(self, posts: Iterable[Post]) -> None:
+    def roles(self, posts: Iterable[CareerEntry]) -> None:
         self._posts("Experience", "role", posts)
 
-    def schooling(self, posts: Iterable[Post]) -> None:
+    def schooling(self, posts: Iterable[CareerEntry]) -> None:
         self._posts("Education", "education", posts)
 
-    def certificates(self, posts: Iterable[Post]) -> None:
+    def certificates(self, posts: Iterable[CareerEntry]) -> None:
         self._posts("Certificates", "certificate", posts)
 
     def skills(self, names: Iterable[str]) -> None:
@@ -82,7 +82,7 @@ class Career:
         """(language, proficiency as LinkedIn words it)."""
         self._list("Languages", ((name, _fluency(level)) for name, level in spoken))
 
-    def _posts(self, heading: str, kind: str, posts: Iterable[Post]) -> None:
+    def _posts(self, heading: str, kind: str, posts: Iterable[CareerEntry]) -> None:
         """The oldest first: of two stints of one name it is the later one that gets a slot of its own."""
         ordered = sorted((post for post in posts if post.title), key=_begun)
         if ordered:
@@ -133,7 +133,7 @@ class Career:
         )
 
 
-def _begun(post: Post) -> str:
+def _begun(post: CareerEntry) -> str:
     return str(post.period.since or "") if post.period else ""
 
 

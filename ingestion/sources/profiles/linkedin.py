@@ -13,7 +13,7 @@ from ingestion.sources.archives import Archive, is_zip
 from ingestion.sources.documents.csv_tables import Row, csv_text, header_of, rows_of
 from ingestion.sources.json_fields import iso_second
 from ingestion.sources.mail.quotes import Correspondence, new_part_of_line
-from ingestion.sources.profiles.careers import Career, Post
+from ingestion.sources.profiles.careers import Career, CareerEntry
 from ingestion.sources.profiles.periods import period_of
 from ingestion.sources.reading import Intake, Item, ItemKind, Reading, Refused
 from ingestion.sources.rendering import Rendering, clean, one_line
@@ -182,10 +182,10 @@ def _career(career: Career, tables: Tables, profile: Row) -> None:
     career.languages((row.get("Name", ""), row.get("Proficiency", "")) for row in tables["languages"])
 
 
-def _posts(rows: list[Row], what: str, where: str, dates: tuple[str, str], words: str) -> Iterator[Post]:
+def _posts(rows: list[Row], what: str, where: str, dates: tuple[str, str], words: str) -> Iterator[CareerEntry]:
     for row in rows:
         began, ended = (row.get(column, "") for column in dates)
-        yield Post(row.get(what, ""), row.get(where, ""), period_of(began, ended), row.get(words, ""))
+        yield CareerEntry(row.get(what, ""), row.get(where, ""), period_of(began, ended), row.get(words, ""))
 
 
 # --- what was written

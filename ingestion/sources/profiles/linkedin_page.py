@@ -7,7 +7,7 @@ from typing import Any
 
 from ingestion.sources.documents.markup import is_html, json_ld, meta, pruned, tree_of
 from ingestion.sources.json_fields import text_at
-from ingestion.sources.profiles.careers import Career, Post
+from ingestion.sources.profiles.careers import Career, CareerEntry
 from ingestion.sources.profiles.periods import Period, period_in, year_in
 from ingestion.sources.reading import Intake, Reading, Refused
 from ingestion.sources.rendering import Rendering, clean, one_line
@@ -143,39 +143,39 @@ def _about(found: dict[str, Any]) -> Iterator[str]:
             yield line
 
 
-def _roles(section: Any) -> Iterator[Post]:
+def _roles(section: Any) -> Iterator[CareerEntry]:
     """Title, company, dates; or a company with several titles below it, each with its dates."""
     for entry in _members(section):
         lines = _told(entry)
         below = [inner for each in entry.iter("li") if each is not entry and any(map(period_in, inner := _told(each)))]
         if below and lines:
             yield from (
-                Post(inner[0], _company(lines[0]), next(filter(None, map(period_in, inner)))) for inner in below
+                CareerEntry(inner[0], _company(lines[0]), next(filter(None, map(period_in, inner)))) for inner in below
             )
             continue
         dated = next((number for number, line in enumerate(lines) if period_in(line)), None)
         above = lines[:dated]
         if dated != 0 and above:
             where = _company(above[1]) if len(above) > 1 else ""
-            yield Post(above[0], where, period_in(lines[dated]) if dated is not None else None)
+            yield CareerEntry(above[0], where, period_in(lines[dated]) if dated is not None else None)
     if section is not None and next(section.iter("li"), None) is None:
         yield from _loose(lines_of(section))
 
 
-def _loose(lines: list[str]) -> Iterator[Post]:
+def _loose(lines: list[str]) -> Iterator[CareerEntry]:
     """Without a list, the two lines above each range of dates are the title and the company."""
     for number, line in enumerate(lines):
         period = period_in(line)
         if period is not None and number >= 2 and not period_in(lines[number - 1]):
-            yield Post(lines[number - 2], _company(lines[number - 1]), period)
+            yield CareerEntry(lines[number - 2], _company(lines[number - 1]), period)
 
 
-def _schooling(section: Any) -> Iterator[Post]:
+def _schooling(section: Any) -> Iterator[CareerEntry]:
     """School, perhaps a degree, perhaps dates. A degree without dates is still one."""
     for lines in _entries(section):
         dates = [(period_in(line) or year_in(line)) for line in lines]
         degree = lines[1] if len(lines) > 1 and dates[1] is None else ""
-        yield Post(degree, lines[0], next((period for period in dates if period is not None), Period()))
+        yield CareerEntry(degree, lines[0], next((period for period in dates if period is not None), Period()))
 
 
 def _entries(section: Any) -> Iterator[list[str]]:

@@ -14,7 +14,7 @@ from ingestion.statements.grammar.non_assertions import IRONY, retracts
 from ingestion.statements.grammar.objects import slot_of
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import tells_of_other
-from ingestion.statements.llm.passages import Page, Piece, shown
+from ingestion.statements.llm.passages import Piece, SourceText, shown
 from ingestion.statements.llm.prompt import ToldStatement
 
 _RUN_ON = 200  # chars of a sentence that is many: dictated, or typed without stops
@@ -25,7 +25,7 @@ _ALIKE = ("'\u2018\u2019", '"\u201c\u201d\u201e', "-\u2013\u2014")  # marks that
 
 
 @dataclass(frozen=True, slots=True)
-class Place:
+class QuotePlace:
     """Where a quote stands: chars [start, end), and the whole sentences `spans` that it is of, between two others."""
 
     piece: Piece
@@ -36,14 +36,15 @@ class Place:
     after: tuple[int, int]
 
 
-def borne_out(passage: Sequence[Piece], told: ToldStatement) -> Place | None:
+def borne_out(passage: Sequence[Piece], told: ToldStatement) -> QuotePlace | None:
     """The first place that says it. Of a quote that runs over several blocks: the part that names the thing."""
     if not named_in(told.object, shown(passage)):
         return None
     places = list(_places(passage, told.quote))
     own = "\n".join(each.page.text[each.start : each.end] for each in passage)
     if not places and (whole := _pattern(told.quote).search(own)):
-        parts = re.split(r"\n|(?<=[.!?:])\s", whole[0])
+        lines = map(Passage.whole, re.split(r"\n|(?<=:)\s", whole[0]))
+        parts = [sentence.text for line in lines for sentence in line.sentences()]
         parts.sort(key=lambda part: not named_in(told.object, part))
         places = [place for part in parts for place in _places(passage, part)]
     return next((place for place in places if _holds(place, told)), None)
@@ -56,7 +57,7 @@ def _pattern(quote: str) -> re.Pattern[str]:
     return re.compile(r"[\s*]+".join(map(r"\**".join, spelled)) or "(?!)", re.IGNORECASE)
 
 
-def _places(passage: Sequence[Piece], quote: str) -> Iterator[Place]:
+def _places(passage: Sequence[Piece], quote: str) -> Iterator[QuotePlace]:
     pattern = _pattern(quote)
     for piece in passage:
         for found in pattern.finditer(piece.page.text, piece.start, piece.end):
@@ -65,7 +66,7 @@ def _places(passage: Sequence[Piece], quote: str) -> Iterator[Place]:
             last = max(first + 1, bisect_left(all_of, end, key=lambda span: span[0]))
             spans = [_bearing(span, found) for span in all_of[first:last] or [(start, end)]]
             before = all_of[first - 1] if first else (start, start)
-            yield Place(piece, start, end, spans, before, all_of[last] if last < len(all_of) else (end, end))
+            yield QuotePlace(piece, start, end, spans, before, all_of[last] if last < len(all_of) else (end, end))
 
 
 def _bearing(sentence: tuple[int, int], quote: re.Match[str]) -> tuple[int, int]:
@@ -78,7 +79,7 @@ def _bearing(sentence: tuple[int, int], quote: re.Match[str]) -> tuple[int, int]
     return left, min(right, end) if quote[0].endswith(".") else right
 
 
-def evidence_start(place: Place, told: ToldStatement) -> int:
+def evidence_start(place: QuotePlace, told: ToldStatement) -> int:
     """Where the evidence begins: one sentence earlier where only that one names what "lovely" is said of."""
     page, (start, end) = place.piece.page, place.before
     named = named_in(told.object, page.text[start:end]) and not named_in(
@@ -87,7 +88,7 @@ def evidence_start(place: Place, told: ToldStatement) -> int:
     return start if named and _is_meant(page, place.before) else place.start
 
 
-def _holds(place: Place, told: ToldStatement) -> bool:
+def _holds(place: QuotePlace, told: ToldStatement) -> bool:
     """Whether the sentences of the quote mean it. Praise that is a joke tells a dislike, and nothing harder."""
     page = place.piece.page
     quoted = Passage(page.flat, place.start, place.end)
@@ -112,12 +113,12 @@ def _holds(place: Place, told: ToldStatement) -> bool:
     return "\x00" not in left or own_verdict or named_in(told.object, left)
 
 
-def _is_left(left: str, place: Place, span: tuple[int, int]) -> bool:
+def _is_left(left: str, place: QuotePlace, span: tuple[int, int]) -> bool:
     """Whether a sentence after the first is all the owner's: "Tom says I should try golf. Never."."""
     return span[0] > place.start and "\x00" not in left[span[0] - place.start :]
 
 
-def _is_meant(page: Page, span: tuple[int, int]) -> bool:
+def _is_meant(page: SourceText, span: tuple[int, int]) -> bool:
     sentence = before_question(Passage(page.flat, *span))
     return is_meant(sentence) and not tells_of_other(sentence.text, page.person)
 

@@ -27,7 +27,7 @@ _TITLE = 120  # chars
 _MARK = re.compile(r"<(?=\s*/?\s*(?:text|before)\b)", re.IGNORECASE)
 
 
-class Page:
+class SourceText:
     """One text. `flat`: it, char for char, in plain letters, with what others are quoted saying blanked."""
 
     def __init__(self, text: str, person: Speaker, said: Said) -> None:
@@ -53,7 +53,7 @@ def _only_quoted(paragraph: str) -> str:
 class Piece:
     """Chars [start, end) of a block, as much as is shown at once, with all `sentences` of the block by chars."""
 
-    page: Page
+    page: SourceText
     own: Own
     start: int
     end: int
@@ -65,7 +65,7 @@ class Piece:
         return self.own.valid_from.astimezone(ZoneInfo(self.page.said.timezone)).date() if known else None
 
 
-def passages(pages: Sequence[Page]) -> list[list[Piece]]:
+def passages(pages: Sequence[SourceText]) -> list[list[Piece]]:
     """The owner's blocks together while there is room, and so their messages of one day: a later export repeats it."""
     found: list[list[Piece]] = []
     size = 0
@@ -81,7 +81,7 @@ def passages(pages: Sequence[Page]) -> list[list[Piece]]:
     return found
 
 
-def _pieces(page: Page, own: Own) -> Iterator[Piece]:
+def _pieces(page: SourceText, own: Own) -> Iterator[Piece]:
     """A block cut between sentences, and a sentence that is longer than PASSAGE between words."""
     flat, start = page.flat, own.start
     spans = sentences(flat, own.start, own.end)

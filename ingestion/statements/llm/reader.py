@@ -11,8 +11,8 @@ from datetime import date, datetime, timedelta
 
 from ingestion.statements.grammar.noted import Noted
 from ingestion.statements.grammar.speakers import Speaker
-from ingestion.statements.llm.checks import Place, borne_out, evidence_start, named_in
-from ingestion.statements.llm.passages import BEFORE, Page, Piece, passages, shown
+from ingestion.statements.llm.checks import QuotePlace, borne_out, evidence_start, named_in
+from ingestion.statements.llm.passages import BEFORE, Piece, SourceText, passages, shown
 from ingestion.statements.llm.prompt import ORDERS, StatementsTold, ToldStatement, day_of, noted_of
 from ingestion.statements.privacy import matter_of
 from ingestion.statements.reader import Said, Statement, statements
@@ -42,7 +42,7 @@ async def read_together(
     texts: Sequence[tuple[str, Said]], person: Speaker, model: ChatModel, at_once: int = 4
 ) -> list[ModelReading]:
     """The same for each of a file's texts, with `at_once` requests under way. Messages share a passage."""
-    pages = await asyncio.to_thread(lambda: [Page(text, person, said) for text, said in texts])
+    pages = await asyncio.to_thread(lambda: [SourceText(text, person, said) for text, said in texts])
     cut, gate = await asyncio.to_thread(passages, pages), asyncio.Semaphore(at_once)
 
     async def ask(passage: Sequence[Piece]) -> StatementsTold | None:
@@ -66,7 +66,7 @@ async def _asked(passage: Sequence[Piece], person: Speaker, model: ChatModel) ->
 
 
 def _readings(
-    pages: Sequence[Page], answered: Sequence[tuple[Sequence[Piece], StatementsTold | None]]
+    pages: Sequence[SourceText], answered: Sequence[tuple[Sequence[Piece], StatementsTold | None]]
 ) -> list[ModelReading]:
     found = {page: list[Statement]() for page in pages}
     failed = {page: list[range]() for page in pages}  # bytes
@@ -89,7 +89,7 @@ def _readings(
     ]
 
 
-def _statements(place: Place, told: ToldStatement) -> list[Statement]:
+def _statements(place: QuotePlace, told: ToldStatement) -> list[Statement]:
     page, own, start, end = place.piece.page, place.piece.own, evidence_start(place, told), place.end
     quote = page.text[place.start : end]
     around = page.text[max(own.start, start - BEFORE) : max(end, place.spans[-1][1])]

@@ -1,14 +1,12 @@
 """When each part of a text was written: the entries of a diary, the lines of a log, the posts of a thread (pure)."""
 
 import re
-from contextlib import suppress
 from datetime import date, datetime
 
 from ingestion.statements.provenance.posts import Post
 from ingestion.statements.statement import Said
-from parley.language.locale import MONTHS
 from parley.language.sentences import Block, BlockKind
-from parley.language.temporal.month_names import month_in
+from parley.language.temporal.month_names import foreign_date
 from parley.language.temporal.written_dates import BRANDED, Moment, at_midnight, dates_in, entry_head, leading_date
 from parley.preferences import DatedBy
 
@@ -18,15 +16,11 @@ _HALF_YEAR = 183  # days; a date without a year that would be older may as well 
 _FIRST_LINE = re.compile(r"(?:\A|\n[ \t\r]*\n)([^\n]{6,90}+)(?=\n\S)")
 _APART = re.compile(r"[\])]?\s*[:;|]|\s*[)\]]|\.\s")
 _COLUMN = re.compile(r"\s\s|\t")
-_FOREIGN = re.compile(
-    r"(?:[\w ]{3,14}, |\w{3,10} (?=\d))?"
-    r"(?:(?P<day>\d\d?)(?:er| de)? )?(?P<month>[^\W\d]{3,10})\.?(?: de)? (?P<year>20\d\d)"
-)
 _YEAR = re.compile(r"[\s#*=-]*((?:19|20)\d\d)[\s*=:-]*")
 _TOLD = re.compile(r"\b(?:on|since|until|till|by|from|to|in|due|born|am|seit|bis|ab|im)\W*$", re.IGNORECASE)
 
 
-class Days:
+class EntryDates:
     """Follows the dates through a text's blocks. `dated`: of the block at hand. `entries`: (char, date) so far."""
 
     def __init__(self, text: str, said: Said) -> None:
@@ -54,7 +48,7 @@ class Days:
         if not (listed or lists_times) and (headed := entry_head(line, self._near)) is not None:
             self._begin(block.line, headed)
             return True
-        if (when := self._leading(block, line, listed) or self._captions.get(block.line) or _foreign(line)) is not None:
+        if when := self._leading(block, line, listed) or self._captions.get(block.line) or foreign_date(line):
             self._begin(block.line, when)
         return False
 
@@ -90,18 +84,6 @@ def _of_caption(line: str, today: date) -> Moment | None:
     start, end, when = written[0]
     goes_on = re.match(r" [a-z]| ?[-\u2013] ?(?i:present|now|heute|today)", line[end:])
     return None if goes_on or _TOLD.search(line[:start]) or not _is_over(when, today) else when
-
-
-def _foreign(line: str) -> date | None:
-    """Of a line that is a date in a neighbour's language: "15 settembre 2025", "un mardi, octobre 2023"."""
-    found = _FOREIGN.fullmatch(line.strip(" *#.:;"))
-    month = (
-        month_in(found["month"].casefold(), "es fr it pt nl")
-        if found and found["month"].lower() not in MONTHS
-        else None
-    )
-    with suppress(ValueError):
-        return date(int(found["year"]), month, int(found["day"] or 1)) if found and month else None
 
 
 def _is_over(when: Moment, today: date) -> bool:

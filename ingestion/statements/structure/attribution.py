@@ -58,10 +58,11 @@ LONGEST_FENCE = 6_000  # chars between two rules that are looked at together
 class Authors:
     """Follows who is speaking through a text's blocks. A text is its owner's until something says otherwise."""
 
-    def __init__(self, text: str, owner: Speaker, *, letters: bool, hearsay: bool = False) -> None:
+    def __init__(self, text: str, flat: str, owner: Speaker, *, letters: bool, hearsay: bool = False) -> None:
+        """`flat`: the text, char for char, in plain letters and with quotations blanked."""
         self._owner = owner
         self._letters = letters
-        self._text = text
+        self._text, self._flat = text, flat
         self._turns = Turns(text, owner)
         self._mail = True  # the mail or letter at hand is the owner's
         self._turn = True  # the speaker of the chat log at hand is the owner
@@ -104,25 +105,25 @@ class Authors:
             self.quoted(block)
         return self._owned and not (self._hearsay or self._quoting or block.start < self._silent)
 
-    def owns(self, block: Block, flat: str) -> tuple[int, bool]:
+    def owns(self, block: Block) -> tuple[int, bool]:
         """Where the block's own words begin (after "Ana: "), and whether they are the owner's."""
-        start, owned = self._owns(block, flat)
-        end = block.end if not owned else start if UNQUOTED.search(flat, block.start, start) else block.start
+        start, owned = self._owns(block)
+        end = block.end if not owned else start if UNQUOTED.search(self._flat, block.start, start) else block.start
         if end > block.start and not (self._mail and end <= self._head_end):
             self._disown(block, end)
         return start, owned
 
-    def _owns(self, block: Block, flat: str) -> tuple[int, bool]:
-        line = flat[block.start : block.end]
+    def _owns(self, block: Block) -> tuple[int, bool]:
+        line = self._flat[block.start : block.end]
         first, self._first = self._first, False
-        if self._gives_orders(block, flat):
+        if self._gives_orders(block):
             return block.start, False
         if self.heads_post(block):
-            rest = flat[self._head_end : block.end].lstrip()
+            rest = self._flat[self._head_end : block.end].lstrip()
             return block.end - len(rest), bool(rest) and self._owned
         if self._changes_mail(block, self._text[block.start : block.end].replace("’", "'")):
             return block.start, False
-        if (start := self._after_quotation(block, flat)) > block.start:
+        if (start := self._after_quotation(block)) > block.start:
             return start, start < block.end and self._owned
         if self._letters and (greeted := self._greeted(line, first)) is not None:
             return block.end if GREETING.match(line) else block.start, greeted
@@ -189,24 +190,24 @@ class Authors:
         value = self._text[block.start : block.end].partition(":")[2]
         return len(keys) > 1 or "@" in value
 
-    def _after_quotation(self, block: Block, flat: str) -> int:
+    def _after_quotation(self, block: Block) -> int:
         """Where the block's own words begin, after what it quotes with [quote] marks."""
-        line = flat[block.start : block.end]
+        line = self._flat[block.start : block.end]
         opened, closed = list(QUOTED.finditer(line)), list(UNQUOTED.finditer(line))
         if not (self._quoting or opened):
             return block.start
         if closed and (not opened or closed[-1].start() > opened[-1].start()):
             self._quoting = False
-            rest = flat[block.start + closed[-1].end() : block.end]
+            rest = self._flat[block.start + closed[-1].end() : block.end]
             return block.end - len(rest.lstrip())
         self._quoting = True
         return block.end
 
-    def _gives_orders(self, block: Block, flat: str) -> bool:
+    def _gives_orders(self, block: Block) -> bool:
         """A paragraph that gives orders to a machine, its list, and what stands with it between two rules."""
         if block.start < self._silent:
             return True
-        if HIJACK.search(flat, block.start, block.end) is None:
+        if HIJACK.search(self._flat, block.start, block.end) is None:
             follows = self._ordered and (block.kind is BlockKind.ITEM or not self._parted(block))
             self._ordered = follows
             return follows

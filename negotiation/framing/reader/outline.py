@@ -6,10 +6,10 @@ from dataclasses import dataclass, field
 
 import numpy as np
 
-from negotiation.framing.asks import Ask, Item, Wanted, asks_in
+from negotiation.framing.asks import Ask, ListItem, Wanted, asks_in
 from negotiation.framing.reader.names import is_yes_or_no, name_lists, name_of_open, stems
 from negotiation.framing.reader.punctuation import straightened
-from negotiation.framing.reader.tagger import KINDS, Mark
+from negotiation.framing.reader.tagger import KINDS, MarkedSpan
 from negotiation.framing.times import with_months
 from negotiation.framing.wording import find, pattern, sentences, split, without
 from parley.language.amounts import amounts
@@ -19,14 +19,14 @@ from parley.language.numerals import count_of
 
 @dataclass
 class _Listed:
-    mark: Mark
-    facts: list[Mark] = field(default_factory=list[Mark])
+    mark: MarkedSpan
+    facts: list[MarkedSpan] = field(default_factory=list[MarkedSpan])
 
 
 class Outline:
     """A question taken apart: its `asks` in order, and the `rest` of its words, which hold for all."""
 
-    def __init__(self, question: str, marks: Sequence[Mark]) -> None:
+    def __init__(self, question: str, marks: Sequence[MarkedSpan]) -> None:
         self._question = question
         self._marks = straightened(question, marks)
         found = self._lists()
@@ -52,7 +52,7 @@ class Outline:
             plain = plain or [name_of_open(each, "whether") for each in said if is_yes_or_no(each)]
             self.asks = [ask for ask in plain if ask.wanted == "tasks"] or self.asks or plain
 
-    def _words(self, mark: Mark) -> str:
+    def _words(self, mark: MarkedSpan) -> str:
         return mark.words(self._question)
 
     def _without(self, kept: Sequence[str]) -> str:
@@ -94,7 +94,7 @@ class Outline:
     def _items(self) -> list[_Listed]:
         items: list[_Listed] = []
         about: list[_Listed] = []
-        ahead: list[Mark] = []
+        ahead: list[MarkedSpan] = []
         for mark in self._marks:
             if mark.is_item:
                 about, ahead = [_Listed(mark, ahead)], []
@@ -120,17 +120,17 @@ class Outline:
         if kind != "task" and find("<article> $", self._question[: listed[-1].mark.start]):
             labels[0] = without(r"^(?-i:[a-z])\w+ <article> ", labels[0])  # "rent a boat or a car"
         labels = with_months(labels, self.rest) if kind == "time" else _with_units(labels)
-        items: list[Item] = []
+        items: list[ListItem] = []
         for label, each in zip(labels, listed, strict=True):
             facts = [fact for mark in each.facts for fact in _facts(self._words(mark))]
-            items.append(Item(label, tuple(facts)))
+            items.append(ListItem(label, tuple(facts)))
         joints = self._question[listed[0].mark.end : listed[-1].mark.start]
         if (
             len(items) > 2
             and set(joints) & set(",;\n") == {","}
             and not (find("<or>|<and>", joints) or items[-1].facts)
         ):
-            items[-1:] = map(Item, split("<and>", items[-1].label))  # "a, b, c and d" are four
+            items[-1:] = map(ListItem, split("<and>", items[-1].label))  # "a, b, c and d" are four
         return Ask("", "tasks" if kind == "task" else kind, items=items)
 
     def _count_seats(self, lists: Sequence[Ask]) -> None:

@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 
 from negotiation.framing.reader.names import stems
-from negotiation.framing.reader.tagger import Mark
+from negotiation.framing.reader.tagger import MarkedSpan
 from negotiation.framing.times import is_clock, is_time
 from negotiation.framing.wording import find, pattern
 from parley.language.amounts import amounts
@@ -15,8 +15,8 @@ _NUMBERED = r"^ \d+(?= (?:for|at|für|zu) [€£$\d])"  # "XPS 13 for €999"
 _BULLET = re.compile(r"\n\W*(?:\w[.):] )?\W*$")
 
 
-def straightened(question: str, marks: Sequence[Mark]) -> list[Mark]:
-    kept: list[Mark] = []
+def straightened(question: str, marks: Sequence[MarkedSpan]) -> list[MarkedSpan]:
+    kept: list[MarkedSpan] = []
     for mark in (each for each in _with_the_skipped(question, marks) if re.search(r"[\w€£$]", each.words(question))):
         items = [each for each in kept if each.is_item]
         if kept and _is_stray(question, kept[-1], mark, items):
@@ -43,7 +43,7 @@ def straightened(question: str, marks: Sequence[Mark]) -> list[Mark]:
     return [each for mark, end in zip(kept, ends, strict=False) for each in _with_leftover(question, mark, end)]
 
 
-def _with_the_skipped(question: str, marks: Sequence[Mark]) -> list[Mark]:
+def _with_the_skipped(question: str, marks: Sequence[MarkedSpan]) -> list[MarkedSpan]:
     """In "a (…), b (…)" b is an item like a, and its brackets hold its facts."""
     found = list(marks)
     for hit in pattern(r"(?<=\))(?:,|,? <and>|,? <or>) (?:<article> )?(\w+(?: \w+)?) \(([^()]+)\)").finditer(question):
@@ -54,25 +54,25 @@ def _with_the_skipped(question: str, marks: Sequence[Mark]) -> list[Mark]:
             and not find("<asks>", hit[1])
         ):
             found = [each._replace(end=min(each.end, hit.start())) for each in found if each.start < hit.start()] + [
-                Mark("next", *hit.span(1), before[-1].kinds),
-                Mark("fact", *hit.span(2), before[-1].kinds),
+                MarkedSpan("next", *hit.span(1), before[-1].kinds),
+                MarkedSpan("fact", *hit.span(2), before[-1].kinds),
                 *(each for each in found if each.start >= hit.end()),
             ]
     return found
 
 
-def _begins_prices(question: str, before: Mark, mark: Mark) -> bool:
+def _begins_prices(question: str, before: MarkedSpan, mark: MarkedSpan) -> bool:
     """The "€30" of "; €30, €50 or €70"."""
     alike = re.sub(r"\d+", "0", before.words(question)) == re.sub(r"\d+", "0", mark.words(question))
     return before.tag == "fact" and alike and question[before.end : mark.start] == ", "
 
 
-def _is_second(question: str, before: Mark, mark: Mark) -> bool:
+def _is_second(question: str, before: MarkedSpan, mark: MarkedSpan) -> bool:
     """ "a) one b) another", or the line below."""
     return before.tag == "first" and find(r"\n|\b[b2][.)] ", question[before.end : mark.start]) is not None
 
 
-def _is_stray(question: str, before: Mark, mark: Mark, items: Sequence[Mark]) -> bool:
+def _is_stray(question: str, before: MarkedSpan, mark: MarkedSpan, items: Sequence[MarkedSpan]) -> bool:
     """An item that only a preposition parts from a list's last; a fact from the middle of another sentence."""
     between = question[before.end : mark.start]
     if mark.tag == "fact":
@@ -82,7 +82,7 @@ def _is_stray(question: str, before: Mark, mark: Mark, items: Sequence[Mark]) ->
     return closed and adjunct and (mark.tag == "next" or (mark.is_item and mark.kind == "task"))
 
 
-def _goes_on(question: str, before: Mark, mark: Mark) -> bool:
+def _goes_on(question: str, before: MarkedSpan, mark: MarkedSpan) -> bool:
     """Inside one pair of quotation marks; or the hours of the day before the comma."""
     said = before.words(question)
     if said[0] in '"“„' and not re.search('["“”]', question[before.start + 1 : mark.start]):
@@ -91,7 +91,7 @@ def _goes_on(question: str, before: Mark, mark: Mark) -> bool:
     return between in (",", "") and is_clock(mark.words(question)) and is_time(said) and not is_clock(said, alone=False)
 
 
-def _tag_of_next(question: str, items: Sequence[Mark], mark: Mark) -> str:
+def _tag_of_next(question: str, items: Sequence[MarkedSpan], mark: MarkedSpan) -> str:
     before, between = items[-1], question[items[-1].end : mark.start]
     bulleted = _BULLET.search(question[: before.start]) and len(re.findall(r"\n(?:[-*•]|\w[.)]) ", question)) > 1
     line = question[before.start :].partition("\n")[0]
@@ -108,14 +108,14 @@ def _tag_of_next(question: str, items: Sequence[Mark], mark: Mark) -> str:
     return "again" if repeats and mark.kind != "time" and not find("<or>", between) else "next"
 
 
-def _from_its_beginning(question: str, mark: Mark) -> Mark:
+def _from_its_beginning(question: str, mark: MarkedSpan) -> MarkedSpan:
     """ "The Anchor" is a name, and "no radio" is not "radio"."""
     leads = "no|kein\\w*|ohne|without" + ("|The" if question[mark.start].isupper() else "")
     lead = re.search(rf"\b(?:{leads}) $", question[: mark.start])
     return mark._replace(start=lead.start()) if lead else mark
 
 
-def _with_leftover(question: str, mark: Mark, end: int) -> list[Mark]:
+def _with_leftover(question: str, mark: MarkedSpan, end: int) -> list[MarkedSpan]:
     """A price, an effort or a "with nuts" in the same clause is a fact; one that is in brackets ends with them."""
     rest = question[mark.end : end]
     if mark.tag == "fact":

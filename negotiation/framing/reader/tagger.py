@@ -30,7 +30,7 @@ _WINDOW = 500  # pieces
 _loading = threading.Lock()
 
 
-class Mark(NamedTuple):
+class MarkedSpan(NamedTuple):
     """Characters [start, end). `kinds`: how likely each of KINDS is, summed over its words."""
 
     tag: str
@@ -50,20 +50,20 @@ class Mark(NamedTuple):
         return " ".join(question[self.start : self.end].split())
 
 
-def marks_in(question: str) -> list[Mark]:
+def marks_in(question: str) -> list[MarkedSpan]:
     """In order. The first call loads the network, which takes a second. Raises RetrievalError for damaged files."""
     words = list(WORD.finditer(question))
     if not words:
         return []
     with _loading:
         tagger = _shipped()
-    marks: list[Mark] = []
+    marks: list[MarkedSpan] = []
     before = "other"
     for word, tag, kinds in zip(words, *tagger.tagged(question), strict=True):
         if marks and (tag in GOES_ON or (tag == before and tag not in ("other", "first", "next", "ask"))):
             marks[-1] = marks[-1]._replace(end=word.end(), kinds=marks[-1].kinds + kinds)
         elif tag != "other":
-            marks.append(Mark(tag, *word.span(), kinds))
+            marks.append(MarkedSpan(tag, *word.span(), kinds))
         before = tag
     return marks
 
@@ -89,7 +89,7 @@ def _looks(word: str, before: str) -> tuple[bool, ...]:
     return word[0].isupper(), word[0].isdigit(), word.isalnum(), before.endswith(" "), in_brackets, repeated
 
 
-class Tagger:
+class QuestionTagger:
     def __init__(self, weights: Mapping[str, Floats], vocabulary: Sequence[str]) -> None:
         self._weights, self._encoder = weights, Transformer(PRETRAINED / "multilingual", "lower")
         self._ids = {word: id for id, word in enumerate(vocabulary)}
@@ -136,7 +136,7 @@ class Tagger:
 
 
 @cache
-def _shipped() -> Tagger:
+def _shipped() -> QuestionTagger:
     with np.load(WEIGHTS) as stored:
         weights = {name: stored[name].astype(np.float32) for name in stored if name != "vocabulary"}
-        return Tagger(weights, stored["vocabulary"].tolist())
+        return QuestionTagger(weights, stored["vocabulary"].tolist())

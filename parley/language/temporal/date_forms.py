@@ -24,7 +24,7 @@ class Days(NamedTuple):
     last: date
 
 
-class Said(NamedTuple):
+class DateContext(NamedTuple):
     """When something was said, and how its dates are to be taken."""
 
     on: date
@@ -108,7 +108,7 @@ def _full(year: int) -> int:
     return year + 2000 if year < 100 else year
 
 
-def placed(first: DayOfMonth, last: DayOfMonth, said: Said) -> Days | None:
+def placed(first: DayOfMonth, last: DayOfMonth, said: DateContext) -> Days | None:
     """Both in their years: the last one's is told or follows from when it was said, the first is the one before it."""
     for year in [last.year] if last.year else years(said):
         end = last.of(year)
@@ -122,12 +122,12 @@ def placed(first: DayOfMonth, last: DayOfMonth, said: Said) -> Days | None:
     return None
 
 
-def years(said: Said) -> tuple[int, int]:
+def years(said: DateContext) -> tuple[int, int]:
     now = said.on.year
     return (now, now - 1) if said.missing_year == "latest" else (now, now + 1)
 
 
-def fits(first: date, last: date, said: Said) -> bool:
+def fits(first: date, last: date, said: DateContext) -> bool:
     match said.missing_year:
         case "next":
             return last >= said.on

@@ -26,11 +26,11 @@ from parley.language.temporal.date_forms import (
     NUMBER,
     YEAR,
     YEARS,
+    DateContext,
     DayOfMonth,
     Days,
     MissingYear,
     Parts,
-    Said,
     day_of,
     fits,
     number_of,
@@ -52,7 +52,7 @@ def read_days(text: str, said: date, missing_year: MissingYear = "near") -> tupl
     """
     found: list[Days] = []
     rest = _each_with_its_month(_weekdays_of_a_span().sub(r"\1", text))
-    when = Said(said, missing_year)
+    when = DateContext(said, missing_year)
     for expression, reading in _readers():
         while hit := expression.search(rest):
             parts = {name: part for name, part in hit.groupdict().items() if part}
@@ -67,7 +67,7 @@ def read_days(text: str, said: date, missing_year: MissingYear = "near") -> tupl
 def coming_weekday(text: str, said: date) -> Days | None:
     """The next day that "on Saturday" or "am Samstag" names."""
     hit = re.search(rf"\b{around('on')} (?P<weekday>{one_of(WEEKDAYS)})\b", text)
-    return None if hit is None else _coming_weekday(hit.groupdict(), Said(said, "next"))
+    return None if hit is None else _coming_weekday(hit.groupdict(), DateContext(said, "next"))
 
 
 def month_end(day: date) -> date:
@@ -75,17 +75,17 @@ def month_end(day: date) -> date:
     return (day.replace(day=28) + timedelta(days=4)).replace(day=1) - _DAY
 
 
-def _single(parts: Parts, said: Said) -> Days | None:
+def _single(parts: Parts, said: DateContext) -> Days | None:
     day = day_of(parts)
     return None if day is None else placed(day, day, said)
 
 
-def _two_dates(parts: Parts, said: Said) -> Days | None:
+def _two_dates(parts: Parts, said: DateContext) -> Days | None:
     first, last = day_of(parts, "_a"), day_of(parts, "_b")
     return None if first is None or last is None else placed(first, last, said)
 
 
-def _days_of_one_month(parts: Parts, said: Said) -> Days | None:
+def _days_of_one_month(parts: Parts, said: DateContext) -> Days | None:
     """ "5 to 12 June", "June 5 to 12": the month once."""
     last = day_of(parts, "_b")
     if last is None:
@@ -95,7 +95,7 @@ def _days_of_one_month(parts: Parts, said: Said) -> Days | None:
     return placed(first, last, said) if first.day <= last.day else None
 
 
-def _bound(parts: Parts, said: Said) -> Days | None:
+def _bound(parts: Parts, said: DateContext) -> Days | None:
     days = _single(parts, said)
     if days is None:
         return None
@@ -106,7 +106,7 @@ def _bound(parts: Parts, said: Said) -> Days | None:
     return Days(days.first + _DAY if parts.get("after") else days.first, date.max)
 
 
-def _month(parts: Parts, said: Said) -> Days | None:
+def _month(parts: Parts, said: DateContext) -> Days | None:
     """The whole month that is named."""
     month, year = MONTHS[parts["month"]], parts.get("year")
     for each in [int(year)] if year else years(said):
@@ -118,7 +118,7 @@ def _month(parts: Parts, said: Said) -> Days | None:
     return None
 
 
-def _part_of_month(parts: Parts, said: Said) -> Days | None:
+def _part_of_month(parts: Parts, said: DateContext) -> Days | None:
     if (whole := _month(parts, said)) is None:
         return None
     first, last = whole
@@ -129,7 +129,7 @@ def _part_of_month(parts: Parts, said: Said) -> Days | None:
     return Days(first.replace(day=20), last) if parts.get("late") else whole
 
 
-def _nth_of_month(parts: Parts, said: Said) -> Days | None:
+def _nth_of_month(parts: Parts, said: DateContext) -> Days | None:
     """ "the first weekend of July", "last Friday in August", "second week of June"."""
     if (month := _month(parts, said)) is None:
         return None
@@ -146,7 +146,7 @@ def _nth_of_month(parts: Parts, said: Said) -> Days | None:
     return Days(starts[nth], starts[nth] + (timedelta() if parts.get("weekday") else _DAY))
 
 
-def _season(parts: Parts, said: Said) -> Days | None:
+def _season(parts: Parts, said: DateContext) -> Days | None:
     first, last = value_of(_seasons(), parts["season"])
     year = parts.get("year")
     for each in [int(year)] if year else (said.on.year - 1, *years(said)):  # the winter we are in began last year
@@ -158,12 +158,12 @@ def _season(parts: Parts, said: Said) -> Days | None:
     return None
 
 
-def _near(parts: Parts, said: Said) -> Days | None:
+def _near(parts: Parts, said: DateContext) -> Days | None:
     day = said.on + timedelta(days=0 if parts.get("today") else 1 if parts.get("tomorrow") else 2)
     return Days(day, day)
 
 
-def _this_or_next(parts: Parts, said: Said) -> Days | None:
+def _this_or_next(parts: Parts, said: DateContext) -> Days | None:
     """ "this weekend", "next week", "next month"."""
     further = parts.get("this") is None and parts.get("coming") is None
     monday = said.monday + (_WEEK if further or (parts.get("coming") and parts.get("week")) else timedelta())
@@ -178,7 +178,7 @@ def _this_or_next(parts: Parts, said: Said) -> Days | None:
     return Days(first, month_end(first))
 
 
-def _within(parts: Parts, said: Said) -> Days | None:
+def _within(parts: Parts, said: DateContext) -> Days | None:
     """ "within the next two weeks": from tomorrow on."""
     number = parts["number"]
     many = int(number) if number.isdigit() else value_of(_numbers(), number)
@@ -186,7 +186,7 @@ def _within(parts: Parts, said: Said) -> Days | None:
     return Days(said.on + _DAY, said.on + timedelta(days=many * length))
 
 
-def _coming_weekday(parts: Parts, said: Said) -> Days | None:
+def _coming_weekday(parts: Parts, said: DateContext) -> Days | None:
     weekday = WEEKDAYS[parts["weekday"]]
     ahead = (weekday - said.on.weekday()) % 7
     if parts.get("next"):
@@ -214,7 +214,7 @@ def _seasons() -> dict[str, tuple[int, int]]:
     return {name: months for locale in locales() for name, months in locale.seasons.items()}
 
 
-type _Reader = tuple[re.Pattern[str], Callable[[Parts, Said], Days | None]]
+type _Reader = tuple[re.Pattern[str], Callable[[Parts, DateContext], Days | None]]
 
 
 @cache
@@ -231,7 +231,7 @@ def _readers() -> tuple[_Reader, ...]:
     weekday = rf"(?P<weekday>{one_of(WEEKDAYS)})"
     nth, numbers = one_of(_ordinals()), one_of(_numbers())
     bound = "|".join(rf"(?P<{name}>{around(name)})" for name in ("before", "until", "after", "from"))
-    forms: tuple[tuple[str, Callable[[Parts, Said], Days | None]], ...] = (
+    forms: tuple[tuple[str, Callable[[Parts, DateContext], Days | None]], ...] = (
         (rf"{between}{date_a}{and_}{date_b}", _two_dates),
         (rf"{suffixed(ISO, '_a')}/{suffixed(ISO, '_b')}", _two_dates),
         (rf"{date_a}{to}{date_b}", _two_dates),

@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 
 from parley.language import locale
 from parley.language.locale import WEEKDAYS, in_any, one_of
-from parley.language.temporal.date_forms import DayOfMonth, Said, day_of, month_of, one_date, placed
+from parley.language.temporal.date_forms import DateContext, DayOfMonth, day_of, month_of, one_date, placed
 
 MONTH = rf"(?P<{{0}}>{locale.MONTH})\.?"
 TIME = (
@@ -160,7 +160,7 @@ def _moment(found: re.Match[str], near: date) -> Moment | None:
         day = DayOfMonth(month_of(found["whole"]), 1, int(found["of"]))
     else:
         day = day_of({"iso": f"{found['iso_month']}-01"} if found["iso_month"] else found.groupdict(""))
-    days = day and placed(day, day, Said(near, "latest"))
+    days = day and placed(day, day, DateContext(near, "latest"))
     return _timed(found, days.first) if days else None
 
 

@@ -9,7 +9,7 @@ import numpy as np
 
 from actors.card.golden import GoldenFact
 from actors.chat.retrieval import Hearing, Retrieval, as_stored
-from actors.dependencies import Person, TwinDependencies
+from actors.dependencies import Principal, TwinDependencies
 from actors.matching.judgements import Vector
 from actors.twin import Twin
 from actors.voting.recommendation import Recommending, Shown, decided
@@ -77,10 +77,10 @@ class _Journal(VolatileJournal):
 class _Alone:
     """Graph, snapshots and registry of somebody who has no facts kept and no project."""
 
-    def __init__(self, me: Person) -> None:
+    def __init__(self, me: Principal) -> None:
         self._me = me
 
-    async def person(self, uid: str) -> Person:
+    async def person(self, uid: str) -> Principal:
         return self._me
 
     async def search(self, *_: object, **__: object) -> tuple[()]:
@@ -99,7 +99,7 @@ class VolatileTwin:
     def __init__(
         self, embedder: CachedEmbedder, name: str = "Ana", now: datetime = NOW, reader: Reader | None = None
     ) -> None:
-        me, leases, clock = Person("me", name, (), "UTC"), VolatileLeases(), SetClock(now)
+        me, leases, clock = Principal("me", name, (), "UTC"), VolatileLeases(), SetClock(now)
         alone = cast(Any, _Alone(me))
         self.speaker, self._now, self._requests = Speaker(uid=me.uid, name=name), now, 0
         self._journal = _Journal(clock, leases)

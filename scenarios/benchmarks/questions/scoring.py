@@ -13,7 +13,7 @@ from typing import Literal
 
 import yaml
 
-from negotiation.framing.issues import Asked, read_issues
+from negotiation.framing.issues import OpenQuestion, read_issues
 from negotiation.framing.model_draft import drafted_issues
 from parley.ballots import Candidate, Issue, IssueKind
 from parley.errors import RequestError
@@ -55,10 +55,10 @@ class Case(Value):
     issues: tuple[Meant, ...]
 
     @property
-    def asked(self) -> Asked:
+    def asked(self) -> OpenQuestion:
         people = {name.lower(): name for name in ("Ana", "Ben", "Cleo")}
         now = datetime.fromisoformat("2026-02-10T09:00+01:00")
-        return Asked(question=self.text, participants=people, asked_at=now, timezone="Europe/Berlin")
+        return OpenQuestion(question=self.text, participants=people, asked_at=now, timezone="Europe/Berlin")
 
 
 def read_cases(file: Path) -> list[Case]:

@@ -5,7 +5,7 @@ from typing import Any, cast
 
 import pytest
 
-from actors.dependencies import Person, TwinDependencies
+from actors.dependencies import Principal, TwinDependencies
 from actors.twin import Twin
 from actors.voting.positions import take_position
 from actors.voting.recommendation import Recommending
@@ -50,8 +50,8 @@ class Tools:
     async def load(self, address: str, shape: str) -> None:
         return None
 
-    async def person(self, uid: str) -> Person:
-        return Person(uid, "Ana", (), "Europe/Lisbon")
+    async def person(self, uid: str) -> Principal:
+        return Principal(uid, "Ana", (), "Europe/Lisbon")
 
     async def everything(self, person: str) -> list[Any]:
         return []
@@ -78,7 +78,7 @@ async def twin(*known: Any, allowed: Sequence[str] = ()) -> Twin:
     ]
     await journal.append(drafts, "t")
     ports = TwinDependencies(cast(Any, journal), leases, tools, tools, tools, tools, tools, clock, tools)
-    return await Twin(Person("ana", "Ana", (), "Europe/Lisbon"), ports).wake("test")
+    return await Twin(Principal("ana", "Ana", (), "Europe/Lisbon"), ports).wake("test")
 
 
 def whole_options() -> list[Option]:

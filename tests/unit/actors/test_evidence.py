@@ -9,7 +9,7 @@ import pytest
 
 from actors.card.supersession import fold_preferences
 from actors.chat import retrieval
-from parley.language.memos import clear_memos
+from parley.language.caches import clear_caches
 from parley.language.words import folded
 from parley.ports import ChatMessage
 from tests.unit.actors.cards import at, said
@@ -97,7 +97,7 @@ def test_a_refusal_outlasts_a_dislike_but_not_a_liking(kind: str, polarity: int,
 
 def test_no_function_remembers_a_text_once_memos_are_cleared() -> None:
     folded("My locker is 42.")
-    clear_memos()
+    clear_caches()
     assert folded.cache_info().currsize == 0
 
 

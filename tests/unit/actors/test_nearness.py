@@ -4,7 +4,8 @@ import pytest
 
 from actors.matching.similarity import Meaning
 from actors.voting.frame import frame_of
-from actors.voting.stance import NEUTRAL, issue_stance
+from actors.voting.stance import issue_stance
+from parley.ballots import NO_OPINION
 from parley.preferences import KnownPreference
 from tests.encoders import shipped_embedder
 from tests.unit.actors.cards import card, issue, proposal, said
@@ -38,4 +39,4 @@ async def test_two_things_are_not_alike_for_being_german(meaning: Meaning) -> No
     ana, asked = card(said("like", "Nähen", 1)), issue("Was", "Wir backen eine Torte", "Besuch bei der Feuerwehr")
     frame = frame_of(ana, proposal("Was machen wir?", asked), asked)
     judged = await meaning.judge(lambda near: issue_stance(ana, frame, near))
-    assert [each.score for each in judged.stances] == [NEUTRAL, NEUTRAL]
+    assert [each.score for each in judged.stances] == [NO_OPINION, NO_OPINION]

@@ -5,7 +5,7 @@ import pytest
 from actors.card.supersession import fold_preferences
 from actors.matching.availability import availability
 from actors.voting.positions import open_candidates, take_position
-from negotiation.framing.issues import Asked, read_issues
+from negotiation.framing.issues import OpenQuestion, read_issues
 from parley.ballots import Issue, IssueKind
 from parley.language.temporal.written_dates import header_date
 from tests.unit.actors.cards import NOW, at, candidate, card, issue, nothing_is_near, proposal, said
@@ -35,7 +35,7 @@ WEEKS = "Which week do we take, 4-11 July (€620) or 15-22 August (€780)?"
 def test_a_need_troubles_only_what_it_is_about(
     need: str, polarity: int, quote: str, question: str, troubled: str
 ) -> None:
-    asked = proposal(question, *read_issues(Asked(question=question, asked_at=NOW)))
+    asked = proposal(question, *read_issues(OpenQuestion(question=question, asked_at=NOW)))
     [judged] = take_position(card(said("dealbreaker", need, polarity, quote=quote)), asked, nothing_is_near).stances
     assert [each.option + "?" * (not each.veto) for each in judged.stances if each.score < 2.5] == troubled.split()
 

@@ -7,7 +7,7 @@ import pytest
 from actors.chat.question_context import DONT_KNOW, Asked, Reply
 from actors.chat.reply import read_and_compose
 from actors.chat.retrieval import Hearing, Retrieval
-from actors.dependencies import Person
+from actors.dependencies import Principal
 from actors.matching.similarity import Meaning
 from memory.encoders.reader import ShippedReader
 from parley.preferences import PreferenceCard
@@ -116,7 +116,7 @@ async def test_more_than_a_dozen_memories_are_gathered() -> None:
     village = Village({"nora": "Nora"})
     for number in range(14):  # the village tells files apart by their length
         await village.upload("nora", f"{number}.txt", f"The tent number {10**number} is green.", shared=False)
-    me = Person("nora", "Nora", (), "UTC")
+    me = Principal("nora", "Nora", (), "UTC")
     await village.twin("nora")
     recalled = await Retrieval(me, village.ports).gather(Hearing("Which colour is the tent?", "s", "asked", "nora"))
     assert len(recalled.evidence) == 14

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any, cast
 
-from actors.dependencies import Person, TwinDependencies
+from actors.dependencies import Principal, TwinDependencies
 from actors.twin import Twin
 from graph.projection import shared_facts
 from ingestion.events.drafts import Upload
@@ -129,8 +129,8 @@ class Village:
     async def _publish(self, _: str, *pieces: str) -> None:
         self.heard += pieces
 
-    async def person(self, uid: str) -> Person:
-        return Person(uid, self.names[uid], (), "UTC")
+    async def person(self, uid: str) -> Principal:
+        return Principal(uid, self.names[uid], (), "UTC")
 
     async def confided_to(self, person: str) -> frozenset[str]:
         return frozenset()
@@ -143,7 +143,7 @@ class Village:
 
     async def twin(self, uid: str) -> Twin:
         """Awake, with both views up to date."""
-        twin = await Twin(Person(uid, self.names[uid], (), "UTC"), self.ports).wake("test")
+        twin = await Twin(Principal(uid, self.names[uid], (), "UTC"), self.ports).wake("test")
         await twin.observe([])
         return twin
 

@@ -7,11 +7,11 @@ from typing import Any
 
 import pytest
 
-from ingestion.cli import Door, Trouble, import_paths
+from ingestion.cli import HouseClient, Trouble, import_paths
 from ingestion.folders import called, files_in
 
 
-class Counter(Door):
+class Counter(HouseClient):
     """A front door that takes everything in and reads it at once."""
 
     def __init__(self) -> None:
@@ -50,7 +50,7 @@ def put(folder: Path, *names: str | bytes) -> Path:
     return folder
 
 
-def imported(door: Door, *paths: Path, dry_run: bool = False) -> int:
+def imported(door: HouseClient, *paths: Path, dry_run: bool = False) -> int:
     given = Namespace(person="ana", project=None, dry_run=dry_run, paths=[str(path) for path in paths])
     return import_paths(door, given)
 

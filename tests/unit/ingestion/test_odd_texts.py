@@ -8,8 +8,8 @@ import pytest
 
 from actors.matching.availability import availability
 from actors.matching.times import only_time, patterns
-from ingestion.events import findings
-from ingestion.events.findings import heard
+from ingestion.events import fault_isolation
+from ingestion.events.fault_isolation import heard
 from ingestion.events.items import Items
 from ingestion.events.normalise import chat_drafts
 from ingestion.sources import Item, Reading
@@ -83,7 +83,7 @@ def test_a_reader_that_fails_is_logged_by_its_place_and_the_message_is_kept(
     def broken(*_: object) -> None:
         raise ValueError("I love fado")
 
-    monkeypatch.setattr(findings, "statements", broken)
+    monkeypatch.setattr(fault_isolation, "statements", broken)
     (kept,) = chat_drafts(turn("person", "I love fado"))
     assert kept.payload["content"] == "I love fado"
     (line,) = caplog.records
@@ -126,5 +126,5 @@ def test_an_amount_of_a_hundred_digits_is_none_and_a_common_one_is_read() -> Non
 
 
 def test_a_reader_finds_what_it_found_before() -> None:
-    (found,) = heard("I love fado", ANA, findings.Said(at=NOW, by="message"))
+    (found,) = heard("I love fado", ANA, fault_isolation.Said(at=NOW, by="message"))
     assert found.object == "fado"

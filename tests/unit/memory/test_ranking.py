@@ -9,8 +9,8 @@ import pytest
 from memory.recall.keyword_index import KeywordIndex, terms
 from memory.recall.query import first_person, read_question, without_names
 from memory.recall.ranking import (
-    Candidate,
-    Recipe,
+    Hit,
+    RankingWeights,
     distinct,
     expired,
     merge,
@@ -20,14 +20,14 @@ from memory.recall.ranking import (
 )
 from parley.records import Memory
 
-LEGS_ONLY = Recipe(is_question=0, brevity=0, names_time=0)
+LEGS_ONLY = RankingWeights(is_question=0, brevity=0, names_time=0)
 
 
 def memory(id: str, text: str = "", score: float = 0.0, **metadata: Any) -> Memory:
     return Memory(id=id, person="mel", text=text, metadata=metadata, score=score)
 
 
-def order(found: list[Candidate]) -> list[str]:
+def order(found: list[Hit]) -> list[str]:
     return [candidate.memory.id for candidate in found]
 
 
@@ -155,7 +155,7 @@ def test_the_two_legs_are_stretched_and_mixed_six_to_four() -> None:
 
 
 def test_equal_scores_are_ordered_by_id_whatever_order_they_came_in() -> None:
-    found = [Candidate(memory=memory(id), score=1.0) for id in "cadb"]
+    found = [Hit(memory=memory(id), score=1.0) for id in "cadb"]
 
     assert order(top(found, 3)) == order(top(found[::-1], 3)) == ["a", "b", "c"]
 

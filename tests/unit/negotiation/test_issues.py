@@ -7,16 +7,16 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from negotiation.framing.issues import Asked, open_issue, read_issues
-from negotiation.framing.time_windows import Days, read_window
+from negotiation.framing.issues import OpenQuestion, open_issue, read_issues
+from negotiation.framing.time_windows import DayWindow, read_window
 from parley.ballots import Issue, IssueKind
 from parley.errors import RequestError
 
 MONDAY = date(2026, 6, 1)
 
 
-def asked(question: str, timezone: str = "UTC") -> Asked:
-    return Asked(
+def asked(question: str, timezone: str = "UTC") -> OpenQuestion:
+    return OpenQuestion(
         question=question,
         participants={"ana": "Ana Sol", "ben": "Ben"},
         asked_at=datetime(2026, 6, 1, 9, tzinfo=UTC),
@@ -190,7 +190,7 @@ def test_an_issue_that_is_only_named_gets_its_window_from_the_question() -> None
 def test_a_window_is_read_as_people_write_it(
     text: str, first: tuple[int, int, int], after: tuple[int, int, int]
 ) -> None:
-    assert read_window(f"When shall we meet {text}?", MONDAY) == Days(date(*first), date(*after))
+    assert read_window(f"When shall we meet {text}?", MONDAY) == DayWindow(date(*first), date(*after))
 
 
 @pytest.mark.parametrize("text", ["When may we meet?", "at Ana's house", "with 3 marketing people", "on 31 February"])
@@ -200,7 +200,7 @@ def test_what_is_no_window_is_not_read_as_one(text: str) -> None:
 
 def test_on_its_last_day_this_week_is_that_day() -> None:
     sunday = date(2026, 6, 7)
-    assert read_window("this week", sunday) == Days(sunday, date(2026, 6, 8))
+    assert read_window("this week", sunday) == DayWindow(sunday, date(2026, 6, 8))
 
 
 WORDS = [

@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from negotiation.framing.asks import Item
+from negotiation.framing.asks import ListItem
 from negotiation.framing.issues import read_issues
 from negotiation.framing.model_draft import QuestionDraft, checked, drafted_issues
 from negotiation.framing.times import Setting, spans_of
@@ -110,7 +110,7 @@ def test_options_that_are_given_by_name_get_what_the_question_says_about_them() 
     ],
 )
 def test_a_time_is_read_as_people_jot_it(jotted: str, meant: str) -> None:
-    [when] = spans_of([Item(jotted)], Setting("", WORKSHOP.asked.today, "UTC"))
+    [when] = spans_of([ListItem(jotted)], Setting("", WORKSHOP.asked.today, "UTC"))
     assert when is not None and f"{when.start:%m-%d %H:%M} {when.end:%H:%M}" == meant
 
 

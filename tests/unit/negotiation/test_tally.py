@@ -8,7 +8,17 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from negotiation.tally.voting_rules import Count, Lot, approval, condorcet, count, decide, least_cost, schulze, star
+from negotiation.tally.voting_rules import (
+    BallotMatrix,
+    Lot,
+    approval,
+    condorcet,
+    count,
+    decide,
+    least_cost,
+    schulze,
+    star,
+)
 from parley.ballots import Ballot, Rule, Stance
 from tests.fakes.room_people import veto
 
@@ -37,7 +47,7 @@ def ballots(scores: Scores, costs: Scores = ()) -> list[Ballot]:
     ]
 
 
-def counted(scores: Scores, costs: Scores = ()) -> Count:
+def counted(scores: Scores, costs: Scores = ()) -> BallotMatrix:
     return count(tuple(scores[0]), ballots(scores, costs))
 
 

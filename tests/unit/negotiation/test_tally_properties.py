@@ -11,7 +11,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from negotiation.tally.voting_rules import Count, Lot, Result, condorcet, decide
+from negotiation.tally.voting_rules import BallotMatrix, Lot, Result, condorcet, decide
 from parley.ballots import Rule
 
 type Rows = Sequence[Sequence[int]]
@@ -22,10 +22,10 @@ every_rule = pytest.mark.parametrize("rule", get_args(Rule))
 briefly = settings(max_examples=60, deadline=None)
 
 
-def counted(rows: Rows) -> Count:
+def counted(rows: Rows) -> BallotMatrix:
     scores = np.array(rows, dtype=np.float64)
     people, options = (tuple(map(str, range(size))) for size in scores.shape)
-    return Count(people, options, scores, 5 - scores)
+    return BallotMatrix(people, options, scores, 5 - scores)
 
 
 def result(rows: Rows, rule: Rule) -> Result:

@@ -17,7 +17,7 @@ from ingestion.statements.llm.passages import PASSAGE
 from ingestion.statements.llm.prompt import StatementsTold, ToldStatement
 from ingestion.statements.llm.reader import ModelReading, read_with_model
 from ingestion.statements.reader import Said
-from ingestion.statements.tagger import Asked
+from ingestion.statements.tagger import SentenceInContext
 from parley.errors import LlmError
 from parley.ports import ChatMessage
 from parley.records import Value
@@ -236,7 +236,7 @@ def test_one_thread_at_a_time_is_in_the_tagger_of_wishes(monkeypatch: pytest.Mon
 
     def ask(_: int) -> None:
         gate.wait(10)
-        wishes.wishes([Asked(Passage.whole("I like tea."))], ANA)
+        wishes.wishes([SentenceInContext(Passage.whole("I like tea."))], ANA)
 
     with ThreadPoolExecutor(4) as threads:
         list(threads.map(ask, range(4)))

@@ -15,7 +15,7 @@ from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.merge import as_noted, together
 from ingestion.statements.reader import statements
 from ingestion.statements.spans import spans_of
-from ingestion.statements.tagger import Asked, TaggedSpan, worth_asking
+from ingestion.statements.tagger import SentenceInContext, TaggedSpan, worth_asking
 from ingestion.tagging.decoding import best_paths, certainties
 from ingestion.tagging.sequence_tagger import Tag, Window
 from ingestion.tagging.word_features import words_of
@@ -52,7 +52,7 @@ def odds(*words: dict[str, float]) -> np.ndarray:
     return np.array([[1 - sum(word.values()), *(word.get(label, 0) for label in LABELS[1:])] for word in words])
 
 
-def shown(monkeypatch: pytest.MonkeyPatch, text: str, asked: Asked, person: Speaker = ANA) -> str:
+def shown(monkeypatch: pytest.MonkeyPatch, text: str, asked: SentenceInContext, person: Speaker = ANA) -> str:
     listener = Listener()
     monkeypatch.setattr(wishes, "_tagger", lambda: listener)
     wishes.wishes([asked], person)
@@ -61,16 +61,21 @@ def shown(monkeypatch: pytest.MonkeyPatch, text: str, asked: Asked, person: Spea
 
 def test_the_owners_name_is_hidden_from_the_tagger_and_others_are_not(monkeypatch: pytest.MonkeyPatch) -> None:
     text = "Ana Sousa loves tea, Tom loves gin."
-    assert shown(monkeypatch, text, Asked(Passage.whole(text))) == "| @me loves tea, Tom loves gin."
+    assert shown(monkeypatch, text, SentenceInContext(Passage.whole(text))) == "| @me loves tea, Tom loves gin."
 
 
 def test_a_short_sentence_is_shown_with_the_one_before_it_and_a_long_one_without(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     text = "thai pls"
-    assert shown(monkeypatch, text, Asked(Passage.whole(text), before="pizza or thai?")) == "pizza or thai? | thai pls"
+    assert (
+        shown(monkeypatch, text, SentenceInContext(Passage.whole(text), before="pizza or thai?"))
+        == "pizza or thai? | thai pls"
+    )
     long = "I think that " + "really " * 10 + "is enough."
-    assert shown(monkeypatch, long, Asked(Passage.whole(long), before="pizza or thai?")).startswith("| I think")
+    assert shown(monkeypatch, long, SentenceInContext(Passage.whole(long), before="pizza or thai?")).startswith(
+        "| I think"
+    )
 
 
 def test_a_tag_is_told_by_its_place_in_the_text_whatever_was_shown(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -79,7 +84,7 @@ def test_a_tag_is_told_by_its_place_in_the_text_whatever_was_shown(monkeypatch: 
     start = shown_as.index("green")
     listener = Listener(Tag("like", 0, 3, 0.9), Tag("like", start, start + 9, 0.9))
     monkeypatch.setattr(wishes, "_tagger", lambda: listener)
-    told = wishes.wishes([Asked(Passage(text, 4, len(text)), before="why?")], ANA)
+    told = wishes.wishes([SentenceInContext(Passage(text, 4, len(text)), before="why?")], ANA)
     assert told is not None
     assert listener.shown == [shown_as]
     assert [text[wish.start : wish.end] for wish in told[0]] == ["green tea"]
@@ -87,7 +92,7 @@ def test_a_tag_is_told_by_its_place_in_the_text_whatever_was_shown(monkeypatch: 
 
 def test_without_a_tagger_nothing_is_told(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(wishes, "_tagger", lambda: None)
-    assert wishes.wishes([Asked(Passage.whole("I love tea."))], ANA) is None
+    assert wishes.wishes([SentenceInContext(Passage.whole("I love tea."))], ANA) is None
 
 
 def test_a_long_sentence_about_nobody_is_not_worth_asking() -> None:
@@ -98,7 +103,7 @@ def test_a_long_sentence_about_nobody_is_not_worth_asking() -> None:
 
 def read(text: str, *told: tuple[str, str, float]) -> list[tuple[str, int, str]]:
     heard = [TaggedSpan(kind, text.index(words), text.index(words) + len(words), score) for kind, words, score in told]
-    noted = together(plain(text), Asked(Passage.whole(plain(text))), [], heard)
+    noted = together(SentenceInContext(Passage.whole(plain(text))), [], heard)
     return [(each.kind.value, each.polarity, each.object) for each in noted]
 
 
@@ -111,7 +116,10 @@ def test_what_is_certain_stays_whatever_the_tagger_hears() -> None:
     text = "I'm allergic to nuts."
     certain = said_in(Passage.whole(text), as_noted("refuse", "nuts", text))
     start = text.index("nuts")
-    assert together(text, Asked(Passage.whole(text)), certain, [TaggedSpan("like", start, start + 4, 0.99)]) == certain
+    assert (
+        together(SentenceInContext(Passage.whole(text)), certain, [TaggedSpan("like", start, start + 4, 0.99)])
+        == certain
+    )
 
 
 @pytest.mark.parametrize(

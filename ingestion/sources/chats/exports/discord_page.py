@@ -14,7 +14,7 @@ from ingestion.sources.chats.conversations import (
     with_handle,
 )
 from ingestion.sources.chats.discord import TAG, channel_called
-from ingestion.sources.chats.exports.page_blocks import Block, blocks, page_of, words_of
+from ingestion.sources.chats.exports.page_blocks import HtmlBlock, blocks, page_of, words_of
 from ingestion.sources.chats.exports.written_times import moments
 from ingestion.sources.reading import Intake, ItemKind, Reading
 
@@ -78,7 +78,7 @@ def _messages(name: str, page: str) -> Iterator[_Found]:
             yield _Found(int(opening["id"]), message, written, _title(edited))
 
 
-def _words(block: Block) -> tuple[str, ItemKind]:
+def _words(block: HtmlBlock) -> tuple[str, ItemKind]:
     """The text, and whether it is a reply or somebody else's message that was forwarded."""
     for mark in block.all("chatlog__edited-timestamp"):
         mark.drop_tree()
@@ -87,12 +87,12 @@ def _words(block: Block) -> tuple[str, ItemKind]:
     return words_of(block.first("chatlog__forwarded-content"), as_laid_out=True), "repost"
 
 
-def _thread(preamble: Block) -> str:
+def _thread(preamble: HtmlBlock) -> str:
     entries = [one_line(words_of(entry)) for entry in preamble.all("preamble__entry")]
     return channel_called(entries[0], entries[1].rsplit(" / ", 1)[-1]) if len(entries) > 1 else "".join(entries)
 
 
-def _head(block: Block) -> _Head | None:
+def _head(block: HtmlBlock) -> _Head | None:
     author = block.first("chatlog__author", "chatlog__author-name")
     if author is None:
         return None

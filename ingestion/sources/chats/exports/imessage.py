@@ -6,7 +6,7 @@ from pathlib import PurePosixPath
 from typing import NamedTuple
 
 from ingestion.sources.chats.conversations import ME, Message, Written, conversation, one_line
-from ingestion.sources.chats.exports.page_blocks import Block, blocks, page_of, words_of
+from ingestion.sources.chats.exports.page_blocks import HtmlBlock, blocks, page_of, words_of
 from ingestion.sources.chats.exports.written_times import moments
 from ingestion.sources.documents.text import decode
 from ingestion.sources.reading import Intake, Reading
@@ -56,7 +56,7 @@ class IMessagePage:
         return _reading(name, "text/html", list(dict.fromkeys(each for each in said if each.text)), intake)
 
 
-def _bubbles(block: Block) -> "_Said":
+def _bubbles(block: HtmlBlock) -> "_Said":
     date = READ.sub("", f" {words_of(block.first('timestamp'))}").strip()
     edited = block.first("edited")  # a table of all versions, the last below
     cells = block.all("bubble") if edited is None else list(edited.iter("td"))[-1:]

@@ -18,7 +18,7 @@ _LONGEST = 200_000  # characters of one message with its tags
 _BLANKS = re.compile(r"[ \t\r\n]+")
 
 
-class Block:
+class HtmlBlock:
     """A part of a page, whose elements are asked for by their classes."""
 
     def __init__(self, tree: Any) -> None:
@@ -36,7 +36,7 @@ class Block:
         return next((self._elements[name][0] for name in names if name in self._elements), None)
 
 
-def blocks(name: str, page: str, opening: re.Pattern[str]) -> Iterator[tuple[re.Match[str], Block]]:
+def blocks(name: str, page: str, opening: re.Pattern[str]) -> Iterator[tuple[re.Match[str], HtmlBlock]]:
     """What stands from each match of `opening` to the next one, beside that match; nothing for one with no more."""
     found = list(opening.finditer(page))
     for here, following in pairwise([*found, None]):
@@ -47,7 +47,7 @@ def blocks(name: str, page: str, opening: re.Pattern[str]) -> Iterator[tuple[re.
             continue
         plain = rewritten(name, page[here.start() : min(end, here.start() + _LONGEST)], SHOWN_AS)
         try:
-            yield here, Block(fragment_fromstring(plain, create_parent=True, parser=HTMLParser(encoding="utf-8")))
+            yield here, HtmlBlock(fragment_fromstring(plain, create_parent=True, parser=HTMLParser(encoding="utf-8")))
         except (etree.LxmlError, ValueError, AssertionError):
             continue
 

@@ -7,7 +7,7 @@ from typing import Any
 from zoneinfo import ZoneInfo
 
 from ingestion.sources.chats.conversations import Message, Written, conversation, one_line, written_moment
-from ingestion.sources.chats.exports.page_blocks import Block, blocks, page_of, words_of
+from ingestion.sources.chats.exports.page_blocks import HtmlBlock, blocks, page_of, words_of
 from ingestion.sources.reading import Intake, ItemKind, Reading
 
 MESSAGE = re.compile(r'<div\b(?=[^<>]{0,300}\bclass="(?:message (?P<kind>default|service)|page_header)\b)[^<>]*>')
@@ -38,7 +38,7 @@ class TelegramPage:
         return conversation(name, "text/html", "telegram", written, intake)
 
 
-def _signature(block: Block) -> str:
+def _signature(block: HtmlBlock) -> str:
     """Who sent it, perhaps "Ana via @gif"; a name inside what was forwarded is its first author's."""
     for element in block.all("from_name"):
         if "forwarded" not in element.getparent().get("class", ""):
@@ -46,7 +46,7 @@ def _signature(block: Block) -> str:
     return ""
 
 
-def _message(block: Block, text: str, signed: str, thread: str, zone: ZoneInfo) -> Message | None:
+def _message(block: HtmlBlock, text: str, signed: str, thread: str, zone: ZoneInfo) -> Message | None:
     """None without a date. Of a page that begins in the middle of what somebody says, nobody knows who it is."""
     at = _moment(block.first("date"), zone)
     author = one_line(VIA.sub("", signed))
@@ -56,7 +56,7 @@ def _message(block: Block, text: str, signed: str, thread: str, zone: ZoneInfo) 
     return Message(author, text, at, kind=kind, own=None if author else False, thread=thread)
 
 
-def _kind(block: Block, signed: str) -> ItemKind:
+def _kind(block: HtmlBlock, signed: str) -> ItemKind:
     if block.first("forwarded") is not None or VIA.search(signed):
         return "repost"
     return "message" if block.first("reply_to") is None else "reply"

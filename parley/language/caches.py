@@ -1,4 +1,4 @@
-"""What functions remember of the texts that they were given, dropped: erased words must leave processes too."""
+"""Clearing the caches that hold text, so that erased words leave the processes too."""
 
 import sys
 import threading
@@ -11,7 +11,7 @@ _MEMO = type(lru_cache(len))
 _LOADED = 4  # a cache of so few entries, like one without a bound, holds models and tables, not people's words
 
 
-def clear_memos() -> None:
+def clear_caches() -> None:
     """Empty every bounded `lru_cache` of Parley's modules in this process. None has to be registered for it."""
     for module in [module for name, module in sys.modules.copy().items() if name.startswith(_OURS)]:
         for memo in [each for each in vars(module).copy().values() if type(each) is _MEMO]:
@@ -20,12 +20,12 @@ def clear_memos() -> None:
 
 
 @cache
-def sweep_memos() -> None:
+def sweep_caches() -> None:
     """From now on every ten minutes, for the processes that no erasure is told to: replicas, workers, rooms' hosts."""
 
     def sweep() -> None:
         while True:
             time.sleep(SWEPT_EVERY_S)
-            clear_memos()
+            clear_caches()
 
     threading.Thread(target=sweep, name="memos", daemon=True).start()

@@ -3,7 +3,7 @@
 from collections.abc import AsyncGenerator, Sequence
 
 from parley.errors import LlmError
-from parley.llm.examination import examined
+from parley.llm.capabilities import examined
 from parley.ports import ChatMessage
 from parley.records import Value
 

@@ -6,10 +6,10 @@ from typing import NamedTuple
 from actors.card.attribution import is_told_as_own, told
 from actors.chat.finding.aboutness import is_of_something_else, touches
 from actors.chat.finding.answer_types import STRICT, AnswerType, expected, offered
+from actors.chat.finding.candidates import LEANS_BACK, Place
 from actors.chat.finding.cascade import Ranking
+from actors.chat.finding.features import VERBATIM, YES_OR_NO
 from actors.chat.finding.outline import APPOINTMENT
-from actors.chat.finding.places import LEANS_BACK, Place
-from actors.chat.finding.signs import VERBATIM, YES_OR_NO
 from actors.chat.question_context import Reply
 from memory.encoders.foreign import is_foreign
 from parley.language.quotation import FIRST_PERSON, quoted
@@ -38,7 +38,7 @@ _OF_THEM = re.compile(r"(?:\S+ ){1,2}(?:it|them|him)\b")
 _HALF_SENTENCE = 3  # words
 
 
-class Excerpt(NamedTuple):
+class AnswerSpan(NamedTuple):
     """The sentences `among` those of a place's section, and how likely one of them answers."""
 
     place: Place
@@ -61,7 +61,7 @@ def telling(ranking: Ranking) -> Reply | None:
     return Reply(answer=answer, evidence=evidence, known=False)
 
 
-def _confidence(found: list[Excerpt], ranking: Ranking) -> float:
+def _confidence(found: list[AnswerSpan], ranking: Ranking) -> float:
     """The likelihood that one of them answers, held against their words."""
     likely, question, place = sum(each.likely for each in found), ranking.question, found[0].place
     if not (place.sentence.foreign or is_foreign(question)):
@@ -76,7 +76,7 @@ def _confidence(found: list[Excerpt], ranking: Ranking) -> float:
     return max(likely, WORTH) if verbatim >= _MOST_WORDS else likely  # "I haven't said anything" would be untrue
 
 
-def _excerpts(ranking: Ranking) -> list[Excerpt]:
+def _excerpts(ranking: Ranking) -> list[AnswerSpan]:
     """The likeliest, and the reply to it, or a second that is not far behind and says something else."""
     ranked = [ranking.places[at] for at in ranking.order[:4]]
     rivals = ranked[: (ranking.likely >= _RIVAL * ranking.likely.max()).sum()]
@@ -94,7 +94,7 @@ def _excerpts(ranking: Ranking) -> list[Excerpt]:
     return [best]
 
 
-def _nearest(found: list[Excerpt], ranking: Ranking) -> list[Excerpt]:
+def _nearest(found: list[AnswerSpan], ranking: Ranking) -> list[AnswerSpan]:
     """Who is not sure shows the runners-up too: a person sees at a glance what no network here does."""
     shown = list(found)
     for at in ranking.order[: 3 * SHOWN]:
@@ -107,14 +107,14 @@ def _nearest(found: list[Excerpt], ranking: Ranking) -> list[Excerpt]:
     return shown
 
 
-def _repeats(best: Excerpt, other: Excerpt) -> bool:
+def _repeats(best: AnswerSpan, other: AnswerSpan) -> bool:
     if other.place.section is best.place.section:
         return not set(best.among).isdisjoint(other.among)
     said, again = {word for at in best.among for word in best.place.section[at].words}, other.place.sentence.words
     return best.text in other.text or len(said.intersection(again)) > 0.65 * len(again)
 
 
-def _widened(ranking: Ranking, place: Place, room: int) -> Excerpt:
+def _widened(ranking: Ranking, place: Place, room: int) -> AnswerSpan:
     """With each neighbour that may hold the answer instead, or without which the sentence is not understood."""
     both = zip(ranking.places, ranking.likely.tolist(), strict=True)
     likely = {each.at: own for each, own in both if each.section is place.section}
@@ -147,7 +147,7 @@ def _widened(ranking: Ranking, place: Place, room: int) -> Excerpt:
     dated = place.sentence.dated if kind == "date" else ""
     untyped = kind in STRICT and not dated and not any(kind in section[at].offers for at in among)
     held = sum(likely.get(at, 0) for at in among)
-    return Excerpt(place, among, _written(place, among, dated, kind), held / 3 if untyped else held)
+    return AnswerSpan(place, among, _written(place, among, dated, kind), held / 3 if untyped else held)
 
 
 def _written(place: Place, among: range, dated: str, kind: AnswerType | None) -> str:
@@ -159,7 +159,7 @@ def _written(place: Place, among: range, dated: str, kind: AnswerType | None) ->
     return ": ".join(filter(None, ("" if dated in heading + text else dated, heading, text)))
 
 
-def _attributed(excerpt: Excerpt) -> str:
+def _attributed(excerpt: AnswerSpan) -> str:
     evidence = excerpt.place.evidence
     if evidence.speaker is None and evidence.source == "document" and APPOINTMENT.search(evidence.quote):
         return f"My calendar says: {quoted(excerpt.text)}"
