@@ -169,7 +169,10 @@ class CardFold:
         self._taught = self._taught.after(episode)
         if episode.kind is EpisodeKind.CORRECTION:
             corrected = Correction.model_validate(episode.payload).preferences
+            confided = [id for id in corrected if self._is_confided(id) and episode.payload["change"] == "not_any_more"]
             self._preferences |= {id: said for id, said in corrected.items() if id in self._preferences}
+            for id in confided:  # a slip is read from its message again, where no request for silence stands
+                self._hush(id)
             self._read_at = max(self._read_at or episode.occurred_at, episode.occurred_at)  # chats outrun a set clock
 
     def _count_style(self, episode: Episode) -> None:
@@ -192,12 +195,17 @@ class CardFold:
         for evidence in before.stated if hushes and before is not None else ():
             self._hush(evidence)
         waits = before is None or (before.waits and not before.stated)
+        repairs = episode.payload.get("repairs") and before is not None and any(map(self._is_confided, before.stated))
         self._heard = Heard(
             session=session,
             transaction=episode.transaction_id,
-            hushed=not hushes and before is not None and waits,
+            hushed=bool(repairs) or (not hushes and before is not None and waits),
             waits=hushes and waits,
         )
+
+    def _is_confided(self, evidence: str) -> bool:
+        said = self._preferences.get(evidence)
+        return said is not None and said.private and bool(said.confided)
 
     def _hush(self, evidence: str) -> None:
         if (said := self._preferences.get(evidence)) is not None:

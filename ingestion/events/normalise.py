@@ -14,7 +14,7 @@ from ingestion.events.attribution import Provenance, attributed, provenance
 from ingestion.events.chunking import NEW_TEXT, Borders, Chunk, Wordpieces, chunks, page_of
 from ingestion.events.drafts import Upload, draft_of, preference_payload, short, with_project
 from ingestion.events.fault_isolation import heard
-from ingestion.events.repairs import is_repair, repaired
+from ingestion.events.repairs import Before, is_repair, repaired
 from ingestion.sources import Reading
 from ingestion.sources.documents.table import SOURCE as TABLE
 from ingestion.statements.grammar.speakers import Speaker
@@ -113,6 +113,8 @@ def chat_drafts(turn: Turn) -> list[Draft]:
     payload = with_project(payload, turn.project)
     if turn.role == "person" and opens_with_asking(turn.content):
         payload["hushes"] = True
+    if turn.role == "person" and is_repair(turn.content):
+        payload["repairs"] = True
     if turn.role == "twin":
         payload["evidence"] = [evidence.model_dump(mode="json") for evidence in turn.evidence]
         payload["missing_sources"] = list(turn.missing_sources)
@@ -122,7 +124,7 @@ def chat_drafts(turn: Turn) -> list[Draft]:
     drafts = [draft_of(turn.person, EpisodeKind.CHAT_TURN, key, turn.said_at, payload)]
     if turn.role != "person":
         return drafts
-    if is_repair(turn.content):
+    if "repairs" in payload:
         return drafts + _repair_drafts(turn, said)
     return drafts + _stated(turn, turn.message_id, heard(turn.content, turn.person, said))
 
@@ -133,13 +135,11 @@ def _stated(turn: Turn, message_id: str, found: Sequence[Statement]) -> list[Dra
 
 
 def _repair_drafts(turn: Turn, said: Said) -> list[Draft]:
-    """What was meant, and the end of what the person's last message said instead."""
-    own = [each for each in turn.session if each.payload["role"] == "person"]
-    if not own:
-        return []
-    last = own[-1].payload
-    before = heard(last["content"], turn.person, said.model_copy(update={"at": own[-1].occurred_at}))
-    meant, slips = repaired(turn.content, before, turn.person, said)
+    """What was meant, and the end of what the person's last message that was no repair said instead."""
+    own = [each for each in turn.session if each.payload["role"] == "person" and not is_repair(each.payload["content"])]
+    last = own[-1].payload if own else {"content": "", "message_id": ""}
+    then = said.model_copy(update={"at": own[-1].occurred_at}) if own else said
+    meant, slips = repaired(turn.content, Before(last["content"], then), turn.person, said)
     drafts = _stated(turn, turn.message_id, meant)
     for slip, event in zip(slips, _stated(turn, last["message_id"], slips), strict=True):
         ended = {str(event.id): slip.stored().model_copy(update={"valid_until": turn.said_at})}

@@ -7,6 +7,7 @@ from typing import NamedTuple
 from ingestion.events.fault_isolation import heard
 from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.statement import Said, Statement
+from parley.language.words import words
 from parley.preferences import PreferenceKind
 
 _WORD = r"(?!(?:i|it|to|that|this|what|well|no|not|ich|es|das|dass|nicht)\b)[^\s,;!?]+?"
@@ -17,6 +18,13 @@ _REPAIR = re.compile(
     re.IGNORECASE,
 )
 _LONGEST = 80  # chars
+
+
+class Before(NamedTuple):
+    """The message that is put right."""
+
+    text: str
+    said: Said
 
 
 class Repair(NamedTuple):
@@ -30,11 +38,21 @@ def is_repair(message: str) -> bool:
     return len(message) <= _LONGEST and _REPAIR.fullmatch(message.strip()) is not None
 
 
-def repaired(message: str, before: Sequence[Statement], person: Speaker, said: Said) -> Repair:
-    """Nothing where the statements `before` leave open what is said of it. A refusal ends only where it is named."""
-    if (told := _REPAIR.fullmatch(message.strip())) is None:
-        return Repair()
-    slips = [each for each in before if (told["wrong"] or "").lower() in each.object.lower()]
+def repaired(message: str, before: Before, person: Speaker, said: Said) -> Repair:
+    """Where nothing `before` is put right by it, the message still counts for the limits that it states by itself."""
+    told = _REPAIR.fullmatch(message.strip())
+    if told and (repair := _substituted(told, before, person, said)).meant:
+        return repair
+    return Repair([each for each in heard(message, person, said) if each.kind is PreferenceKind.DEALBREAKER])
+
+
+def _substituted(told: re.Match[str], earlier: Before, person: Speaker, said: Said) -> Repair:
+    """What is not named is what was said last. A refusal ends only where it is named."""
+    message, before = told[0], heard(earlier.text, person, earlier.said)
+    if told["wrong"]:
+        slips = [each for each in before if told["wrong"].lower() in each.object.lower()]
+    else:
+        slips = [each for each in before if not words(earlier.text.encode()[each.end :].decode())]
     if len({(each.kind, each.polarity) for each in slips}) != 1:
         return Repair()
     slip = slips[-1]

@@ -22,12 +22,16 @@ async def holding(*messages: str) -> list[Preference]:
         ("I can't do Tuesday evenings. | Sorry, I meant Friday evenings.", "friday evenings"),
         ("I hate jazz. | Make that opera.", "opera"),
         ("Ich bin allergisch gegen Sesam. | Sorry, ich meinte Senf, nicht Sesam.", "Senf"),
+        ("I don't like peanuts. | Sorry, I meant allergic to peanuts.", "peanuts, peanuts"),  # both hold
+        ("I'm allergic to peanuts. | I meant walnuts. | Sorry, I meant hazelnuts.", "hazelnuts, peanuts, walnuts"),
+        ("I hate jazz. What's on in Porto? | Sorry, I meant Lisbon.", "jazz"),
         ("Do I like fish? | Sorry, I meant shellfish.", ""),
         ("My budget is €20. | Make that €30.", "more than €30"),
         ("My budget is €20. | My budget is now €50.", "more than €50"),
         ("I'm not allergic to peanuts, but I am to shrimp.", "shrimp"),
         ("I'm not allergic to peanuts, just shrimp.", "shrimp"),
         ("I'm not allergic to peanuts, only to eggs and milk.", "eggs, milk"),
+        ("I'm allergic to milk but my son is not allergic to nuts, just eggs.", "milk"),
         ("Ich vertrage weder Gluten noch Eier.", "Eier, Gluten"),
         ("Ich esse weder Fleisch noch Fisch.", "Fisch, Fleisch"),
     ],
@@ -42,6 +46,7 @@ async def test_what_is_refused_is_what_was_meant_and_nothing_of_it_is_liked(talk
     "talk",
     [
         "Between us, I hate jazz. | Sorry, I meant opera.",
+        "Don't tell anyone. | I hate jazz. | Sorry, I meant opera.",
         "Sag's keinem, aber ich hasse Lasagne.",
         "Behalt's für dich, ich hasse Lasagne.",
         "Kein Wort zu Ben, ich hasse Lasagne.",
@@ -49,7 +54,10 @@ async def test_what_is_refused_is_what_was_meant_and_nothing_of_it_is_liked(talk
     ],
 )
 async def test_a_confidence_stays_one(talk: str) -> None:
-    assert [each.private for each in await holding(*talk.split(" | "))] == [True]
+    await (village := Village({"ana": "Ana"})).talk("ana", *talk.split(" | "))
+    card = await (await village.twin("ana")).current_card()
+    assert len(card.current) == 1
+    assert all(each.preference.private for each in card.preferences)
 
 
 @pytest.mark.parametrize("later", ["I'm no longer allergic to sesame.", "Sorry, I meant celery, not sesame."])
