@@ -79,7 +79,9 @@ def beside[D](needs: Sequence[tuple[Noted, D]], noted: Sequence[tuple[Noted, D]]
 def _clauses(lexicon: Lexicon, plain: str) -> Iterator[_Clause]:
     tokens = list(lexicon.read(plain))
     roles = "".join(token.role for token in tokens)
-    if (instead := _INSTEAD.search(roles)) and _is_own(_Clause(tokens, roles), place := roles.index("A")):
+    instead = _INSTEAD.search(roles)
+    turns = instead and plain[(turn := tokens[instead.end("but") - 1]).start : turn.end] in lexicon.instead
+    if instead and turns and _is_own(_Clause(tokens, roles), place := roles.index("A", instead.start())):
         tokens[slice(*instead.span("but"))] = [tokens[place]._replace(role="B"), tokens[place]]
         roles = "".join(token.role for token in tokens)
     for part in re.finditer(r"[^.B]+", roles):

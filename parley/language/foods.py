@@ -65,8 +65,9 @@ class Lexicon:
         foods: Mapping[str, str],
         diets: Mapping[str, str],
         adjectives_follow: bool = False,  # "una cocinera vegana"
+        instead: str = "",  # "not allergic to nuts, just eggs"
     ) -> None:
-        self.adjectives_follow = adjectives_follow
+        self.adjectives_follow, self.instead = adjectives_follow, frozenset(folded(instead).split(", "))
         self._starting: dict[str, list[_Entry]] = defaultdict(list)  # by their first letters
         self._ending: dict[str, list[_Entry]] = defaultdict(list)  # by their last
         onto = [f"{word}$" for word in folded(words.get("free", "")).split(", ") if word]
