@@ -15,7 +15,7 @@ from parley.language.foods import in_english
 from parley.language.words import WORD, folded, words
 
 SEPARATORS = frozenset(
-    ["and", "or", "with", "plus", "on", "in", "from", "over", "at", "near", "by", "to", "for", "of", "then", *"|:("]
+    ["and", "or", "with", "plus", "on", "in", "from", "over", "at", "near", "by", "to", "for", "of", "then", *"|:()"]
 )
 LACKING = frozenset(["without", "no", "not", "minus", "excluding", "except"])
 
@@ -33,7 +33,7 @@ _NO_WAY = re.compile(
 )
 _INFLECTED = re.compile(r"(?:egan|egetarisch|frei)e[mnrs]? \w")  # German, before its noun
 _TRANSLATED = re.compile(r"(vegan|vegetarian|-free) ,(?: +,)?")  # `in_english` sets each word between commas
-_HEADS = (":", "(")
+_HEADS = (":", "(", ")")
 _SUITS, _ON_REQUEST = vocabulary("suits a diet"), vocabulary("on request")
 
 
@@ -81,7 +81,11 @@ def phrase(text: str) -> Phrase:
     plain = _TRANSLATED.sub(r"\1", plain) if _INFLECTED.search(text) else plain
     plain = _FREE_OF.sub("without", re.sub(r"\bgf\b", "gluten-free", plain))
     plain = _LACKS.sub(r"\1\2\3~free", _NO_WAY.sub(r" with \1 ", plain))
-    found = [each for each in _segments(_terms(_tokens(plain), kinds), kinds) if each.terms or each.freed]
+    found = [
+        each
+        for each in _segments(_terms(_tokens(plain), kinds), kinds)
+        if each.terms or each.freed or each.ended_by == ")"
+    ]
     return Phrase(
         tuple(each.terms for each in found if each.terms),
         frozenset(thing for each in found for thing in each.freed),
@@ -95,10 +99,20 @@ def _marks(segments: Sequence[_Segment]) -> list[set[str]]:
     for at, each in enumerate(segments):
         if each.terms:  # "cake and soup without nuts" says nothing of the cake
             first = at if each.ended_by in LACKING else 0
-        heads = each.ended_by == ":" or (at == 0 and (each.is_remark or each.ended_by == "("))
-        for reached in marks[first if each.is_remark else at : None if heads else at + 1]:
+        for reached in marks[first if each.is_remark else at : _end_of_reach(segments, at)]:
             reached.update(each.words & _SUITS, (f"{thing}-free" for thing in each.freed))
     return marks
+
+
+def _end_of_reach(segments: Sequence[_Segment], at: int) -> int:
+    """A heading speaks of its brackets, or up to the next heading; "vegetarian and seafood paella" has none."""
+    each, later = segments[at], range(at + 1, len(segments))
+    if each.ended_by == ":":
+        return next((end for end in later if segments[end].ended_by == ":"), len(segments))
+    if at == 0 and each.ended_by == "(":
+        return next((end + 1 for end in later if segments[end].ended_by == ")"), len(segments))
+    is_a_dish = each.ended_by in ("and", "or") and not any(one.freed or one.words & _SUITS for one in segments[1:2])
+    return len(segments) if at == 0 and each.is_remark and not is_a_dish else at + 1
 
 
 def _tokens(plain: str) -> list[str]:
