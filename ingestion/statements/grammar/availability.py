@@ -35,12 +35,22 @@ def wording(key: str, code: Language) -> re.Pattern[str]:
     return re.compile(rf"\b{one_of(language(code or 'en').availability.get(key, ()))}\b")
 
 
+@cache
+def _denied_absence(code: Language) -> re.Pattern[str]:
+    """ "I will not be away", "nie unterwegs"."""
+    return re.compile(
+        f"{wording('not', code).pattern} (?:{wording('being', code).pattern} )?{wording('taken', code).pattern}"
+    )
+
+
 def leaning(norm: str, code: Language) -> Leaning | None:
     """What a statement about a time says of it; None when it says neither free nor taken."""
 
     def says(key: str) -> bool:
         return wording(key, code).search(norm) is not None
 
+    if not says("free") and len(wording("not", code).findall(norm)) == 1 and _denied_absence(code).search(norm):
+        return Leaning(1, 0.5)
     if says("cannot"):
         return Leaning(-1, 1.0)
     if says("engaged"):

@@ -8,8 +8,10 @@ from ingestion.statements.grammar.passage import Passage
 from parley.language.locale import in_any
 from parley.language.temporal.hours import clock_times, hours_in, without_hours
 from parley.language.temporal.phrases import begins_with_time, names_a_day, times_in
+from parley.language.words import words
 
-_BRIEF = 4  # words: "erst ab 15 Uhr"
+_OFFERING = ("offering", "only", "best", "hedge", "free", "small", "listing", "bound")
+_NO_EVENT = re.compile(rf"\b{in_any(lambda each: [x for key in _OFFERING for x in each.availability.get(key, ())])}\b")
 _YES = re.compile(rf"[✓✔✅]|{in_any(lambda each: each.availability.get('yes', ()))}\b")
 _NO = re.compile(rf"[✗✘❌]|{in_any(lambda each: each.availability.get('no', ()))}\b")
 
@@ -29,9 +31,14 @@ def read_day(line: Passage, key: Passage, value: Passage) -> list[Noted] | None:
     elif hours and _NO.match(clause):  # "yes, not before 10"
         lean = TAKEN
     else:
-        offered = yes or (hours and (begins_with_time(clause) or len(clause.split()) <= _BRIEF))
+        offered = yes or (hours and (begins_with_time(clause) or _only_offers(clause, hours)))
         lean = said or (FREE if offered else None)
     return said_in(line, (available(day, lean, hours) for day in days)) if lean else []
+
+
+def _only_offers(clause: str, hours: str) -> bool:
+    """Nothing is named that happens then: "erst ab 15 Uhr", but not "choir at 19:00"."""
+    return not words(_NO_EVENT.sub("", clause.partition(hours)[0]))
 
 
 def _hours(clause: str) -> str:

@@ -116,3 +116,8 @@ def test_what_somebody_owns_is_a_fact_and_what_they_cannot_do_a_lack() -> None:
 )
 def test_a_no_in_a_form_takes_the_time_that_it_is_said_of(text: str, times: list[tuple[int, str]]) -> None:
     assert [(each.polarity, each.object) for each in statements(text, ANA, SAID)] == times
+
+
+@pytest.mark.parametrize("line", ["Tuesday: choir at 19:00", "| Day | Plan |\n|---|---|\n| Tuesday | Dentist 15:00 |"])
+def test_an_appointment_in_a_weekly_plan_is_no_free_time(line: str) -> None:
+    assert [each.object for each in statements(line, ANA, SAID) if each.polarity > 0] == []
