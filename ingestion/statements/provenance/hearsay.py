@@ -4,6 +4,7 @@ import re
 
 from ingestion.statements.grammar.speakers import Speaker
 from parley.language.quotation import unquoted
+from parley.language.words import words
 
 _TOP = 500  # chars in which a text says whose it is
 _NAME = r"(?P<name>[A-Z][\w'.-]+(?: [A-Z][\w'-]+){1,2})"
@@ -55,7 +56,7 @@ def is_home_page(title: str, text: str, owner: Speaker) -> bool:
     called = "|".join(map(re.escape, owner.names))
     given, *others = owner.name.lower().split() or [""]
     titled = {each.lower() for each in re.findall(rf"(?<![^\W_])({called})s?(?![^\W_])", title, re.IGNORECASE)}
-    if titled - {given} or (titled and others and others[-1] in f"{title} {text}".lower()):
+    if titled - {given} or (titled and others and set(words(others[-1])) <= set(words(f"{title} {text}"))):
         return True
     introduced = rf"\b(?:I['\u2019]m|I am|name is|ich bin|ich heiße) (?:{called})\b|^\W*(?:{called})\W*$"
     opens = " " in owner.name and owner.name in text[: _TOP // 5]

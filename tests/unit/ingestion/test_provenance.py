@@ -78,6 +78,7 @@ def page(head: str, body: str, foot: str = "") -> str:
     [
         ("Ana's garden", "Write to Ana Sousa", True),
         ("Ana's Bakery", "© Ana Lima", False),
+        ("Ana's Bakery", "Sousaphone lessons", False),
         ("Garden", "© 2025 Ana Sousa", True),
         ("Garden", "", False),
     ],
