@@ -11,7 +11,7 @@ from itertools import groupby, pairwise
 import numpy as np
 
 from ingestion.tagging.decoding import Floats
-from ingestion.tagging.word_features import Token
+from ingestion.tagging.word_features import WordSpan
 
 SIDES = (("like", "interest", "require"), ("dislike", "refuse"))
 """Kinds that differ only in how hard they are."""
@@ -31,7 +31,7 @@ class TaggedSpan:
     score: float
 
 
-def spans_of(words: Sequence[Token], odds: Floats, labels: Sequence[str]) -> Iterator[TaggedSpan]:
+def spans_of(words: Sequence[WordSpan], odds: Floats, labels: Sequence[str]) -> Iterator[TaggedSpan]:
     """`odds`: (words, labels). `labels`: "O", then "B-" and "I-" of each kind."""
     kinds = [label[2:] for label in labels[1::2]]
     begins, inside, marked = odds[:, 1::2], odds[:, 2::2], 1 - odds[:, 0]

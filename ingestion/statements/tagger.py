@@ -26,7 +26,7 @@ from ingestion.statements.spans import SIDES, TaggedSpan, spans_of
 from ingestion.tagging.decoding import Floats
 from ingestion.tagging.gate import SentenceGate
 from ingestion.tagging.multilingual_tagger import MultilingualTagger
-from ingestion.tagging.word_features import Token
+from ingestion.tagging.word_features import WordSpan
 from memory.encoders.foreign import is_foreign
 from parley.errors import NerError
 from parley.language.detect import language_of
@@ -166,7 +166,7 @@ def _tagged(shown: Sequence[_Shown], tagger: "Tagger") -> dict[str, list[TaggedS
     """
     foreign = {each.text: is_foreign(each.text[each.skip :]) for each in shown}
     english = [text for text in foreign if not foreign[text] or (len(text) < NEEDY and language_of(text) == "de")]
-    heard: dict[str, list[tuple[list[Token], Floats]]] = {text: [] for text in foreign}
+    heard: dict[str, list[tuple[list[WordSpan], Floats]]] = {text: [] for text in foreign}
     for window, odds in tagger.odds(english):
         heard[english[window.text]].append((window.words, odds))
     if others := [text for text in foreign if foreign[text]]:

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import numpy as np
 
-from ingestion.tagging.word_features import CONTINUED, Token, features_of, words_of
+from ingestion.tagging.word_features import CONTINUED, WordSpan, features_of, words_of
 from memory.encoders.sessions import open_session
 from memory.encoders.tokenizer import whole
 from memory.encoders.transformer import PRETRAINED, Floats, Transformer
@@ -26,7 +26,7 @@ class WordStates:
         self._encoder = Transformer(PRETRAINED / "multilingual", "depths")
         self._encoder.tokenizer.enable_truncation(_LONGEST)
 
-    def of(self, texts: Sequence[str]) -> Iterator[tuple[list[Token], Floats]]:
+    def of(self, texts: Sequence[str]) -> Iterator[tuple[list[WordSpan], Floats]]:
         """The words of each text (it has some), and a row for each: the mean of its pieces, and how it is written."""
         for some in batched(texts, _TOGETHER):
             cut = [self._encoder.tokenizer.encode(whole(text)) for text in some]
@@ -43,7 +43,7 @@ class MultilingualTagger:
     def __init__(self, network: Path) -> None:
         self._states, self._session = WordStates(), open_session(network, {})
 
-    def odds(self, texts: Sequence[str]) -> Iterator[tuple[list[Token], Floats]]:
+    def odds(self, texts: Sequence[str]) -> Iterator[tuple[list[WordSpan], Floats]]:
         """The words of each text, with how likely each label is for each of them: (words, labels)."""
         for words, states in self._states.of(texts):
             yield words, self._session.run(["odds"], {"states": states[:, None]})[0][:, 0]

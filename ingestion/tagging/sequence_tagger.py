@@ -25,7 +25,7 @@ from pydantic import BaseModel, ConfigDict, ValidationError
 
 from ingestion.tagging.decoding import Floats, Ints, best_paths, certainties, marginals
 from ingestion.tagging.gazetteer import NameList
-from ingestion.tagging.word_features import CONTINUED, SLOTS, Token, each_word, features_of, shape_of
+from ingestion.tagging.word_features import CONTINUED, SLOTS, WordSpan, each_word, features_of, shape_of
 from memory.encoders.embedding import FOLDER as BASE
 from memory.encoders.embedding import StoredTensor, in_bytes
 from memory.encoders.embedding import read_manifest as read_base
@@ -96,7 +96,7 @@ class Window:
     """Words that are read together: some of text number `text`. `ids` and `rows` are by piece, `firsts` by word."""
 
     text: int
-    words: list[Token]
+    words: list[WordSpan]
     ids: list[int]
     rows: list[tuple[int, ...]]
     firsts: list[int]
@@ -135,7 +135,7 @@ class Cutter:
             for words in self._together(text):
                 yield self.window(number, words)
 
-    def window(self, number: int, words: list[Token]) -> Window:
+    def window(self, number: int, words: list[WordSpan]) -> Window:
         """The words as the network reads them, however many they are."""
         known = self._learn(words)
         ids, rows, firsts = [FIRST], [(0,) * SLOTS], list[int]()
@@ -147,7 +147,7 @@ class Cutter:
             rows += [(features[0], CONTINUED, *features[2:])] * (len(pieces) - 1)
         return Window(number, words, [*ids, LAST], [*rows, (0,) * SLOTS], firsts)
 
-    def _learn(self, words: Sequence[Token]) -> dict[str, list[int]]:
+    def _learn(self, words: Sequence[WordSpan]) -> dict[str, list[int]]:
         """The pieces of these words, and of others. No word ever leaves the table: another thread may be reading it."""
         if len(self._known) > CACHED:
             self._known = {}
@@ -163,9 +163,9 @@ class Cutter:
         word = word[:LONGEST]
         return CAMEL.sub(" ", word) if self._cutting.camel and shape_of(word) in JOINED else word
 
-    def _together(self, text: str) -> Iterator[list[Token]]:
+    def _together(self, text: str) -> Iterator[list[WordSpan]]:
         """The words of each window: sentences of a paragraph are put together until the next one does not fit."""
-        together, room = list[Token](), self._window
+        together, room = list[WordSpan](), self._window
         for sentence, new_paragraph in _sentences(text):
             known = self._learn(sentence)
             size = sum(len(known[word.text]) for word in sentence)
@@ -183,9 +183,9 @@ class Cutter:
             yield together
 
 
-def _sentences(text: str) -> Iterator[tuple[list[Token], bool]]:
+def _sentences(text: str) -> Iterator[tuple[list[WordSpan], bool]]:
     """Sentences as words, each with whether a new paragraph begins with it. Long ones are cut somewhere."""
-    sentence, begins = list[Token](), True
+    sentence, begins = list[WordSpan](), True
     for word in each_word(text):
         if sentence:
             before = sentence[-1]
@@ -199,7 +199,7 @@ def _sentences(text: str) -> Iterator[tuple[list[Token], bool]]:
         yield sentence, begins
 
 
-def _new_paragraph(text: str, before: Token, word: Token) -> bool:
+def _new_paragraph(text: str, before: WordSpan, word: WordSpan) -> bool:
     lines = text.count("\n", before.end, word.start)
     return lines > 1 or (lines == 1 and word.text[0] in "#-*+>|")
 

@@ -55,7 +55,7 @@ _CASED = frozenset(("lower", "title", "upper", "mixed"))
 
 
 @dataclass(frozen=True, slots=True)
-class Token:
+class WordSpan:
     """Characters [start, end) of the text."""
 
     text: str
@@ -63,15 +63,15 @@ class Token:
     end: int
 
 
-def words_of(text: str) -> list[Token]:
+def words_of(text: str) -> list[WordSpan]:
     """Runs of letters and digits, single marks; web and mail addresses, handles and hashtags whole."""
     return list(each_word(text))
 
 
-def each_word(text: str) -> Iterator[Token]:
+def each_word(text: str) -> Iterator[WordSpan]:
     """The same, one after the other."""
     for found in _WORD.finditer(text):
-        yield Token(found.group(), found.start(), found.end())
+        yield WordSpan(found.group(), found.start(), found.end())
 
 
 @lru_cache(maxsize=20_000)
@@ -107,7 +107,7 @@ def _letter_shape(word: str) -> str:
     return "mixed" if word.lower() != word else "no case"
 
 
-def features_of(words: Sequence[Token], names: NameList | None = None) -> list[tuple[int, int, int, int, int]]:
+def features_of(words: Sequence[WordSpan], names: NameList | None = None) -> list[tuple[int, int, int, int, int]]:
     """A row of the table for each slot of each word. The words are those of one sentence, or of a few."""
     marks = names.marks_of([word.text.lower() for word in words]) if names else [0] * len(words)
     shapes = [shape_of(word.text) for word in words]
@@ -124,7 +124,7 @@ def features_of(words: Sequence[Token], names: NameList | None = None) -> list[t
     return rows
 
 
-def _place(before: Token, shape: str, word: Token) -> str:
+def _place(before: WordSpan, shape: str, word: WordSpan) -> str:
     if before.end < word.start:
         return "after a space"
     return "glued to a mark" if shape in ("mark", "end mark") else "glued to a word"

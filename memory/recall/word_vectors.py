@@ -15,7 +15,7 @@ TABLE = Path(__file__).with_name("word_vectors.npz")
 _ENDINGS = ("", "s", "es", "d", "ed", "ing", "ly")
 
 
-class Term(NamedTuple):
+class StemmedWord(NamedTuple):
     """`row`: in the table, the commonest words first; -1 for one that is not there."""
 
     stem: str
@@ -28,17 +28,17 @@ class Term(NamedTuple):
 
 
 @lru_cache(maxsize=20_000)
-def content(text: str) -> tuple[Term, ...]:
+def content(text: str) -> tuple[StemmedWord, ...]:
     """Its words that are no stop words, each once."""
     return tuple(each for word in dict.fromkeys(words(text)) for each in _word(word))
 
 
 @lru_cache(maxsize=50_000)
-def _word(word: str) -> tuple[Term, ...]:
-    return tuple(Term(stem, _row(word)) for stem in terms(word))
+def _word(word: str) -> tuple[StemmedWord, ...]:
+    return tuple(StemmedWord(stem, _row(word)) for stem in terms(word))
 
 
-def vectors(some: Sequence[Term]) -> NDArray[np.float32]:
+def vectors(some: Sequence[StemmedWord]) -> NDArray[np.float32]:
     """Unit vectors, (words, axes); zeros for a word that the table lacks."""
     rows = np.array([each.row for each in some], np.intp)
     found = _table()[1][rows].astype(np.float32)

@@ -8,7 +8,7 @@ from actors.card.attribution import may_answer_for_owner, sentences
 from actors.chat.finding.outline import Sentence, outline, sentence
 from actors.chat.question_context import HOUSEKEEPING, Asked, QuestionContext, recorded
 from actors.chat.reported_speech import own_parts
-from memory.recall.word_vectors import Term, content
+from memory.recall.word_vectors import StemmedWord, content
 from parley.language.locale import people
 from parley.language.quotation import FIRST_PERSON
 from parley.language.words import PIECE
@@ -44,7 +44,7 @@ class Place(NamedTuple):
         return self.section[self.at]
 
     @property
-    def words(self) -> tuple[Term, ...]:
+    def words(self) -> tuple[StemmedWord, ...]:
         """Its own, and those of the question before it on the same line: "Allergies? None." is one statement."""
         inline = self.prompt if self.at and self.prompt and self.prompt.block == self.sentence.block else None
         return self.sentence.words + (inline.words if inline else ())

@@ -10,7 +10,7 @@ from actors.chat.finding.answer_types import STRICT, expected
 from actors.chat.finding.candidates import LEANS_BACK, Place
 from actors.matching.judgements import Vector
 from memory.encoders.foreign import is_foreign
-from memory.recall.word_vectors import Term, content, vectors
+from memory.recall.word_vectors import StemmedWord, content, vectors
 from parley.language.quotation import FIRST_PERSON
 
 YES_OR_NO = re.compile(
@@ -34,7 +34,7 @@ _MOST = 24  # words of a question
 
 def signs(question: str, places: Sequence[Place]) -> Vector:
     """(places, features). Each word of the question counts by its best match, as in ColBERT."""
-    asked = [word for word in content(question) if word not in _ASKING][-_MOST:] or [Term("?", -1)]
+    asked = [word for word in content(question) if word not in _ASKING][-_MOST:] or [StemmedWord("?", -1)]
     own, before, after, above, section = _matches(asked, places)
     weights = np.array([word.rarity for word in asked]) / np.log2(2 + (own == 1).sum(axis=0)).clip(1.5)
     weights /= weights.sum()
@@ -55,14 +55,14 @@ def signs(question: str, places: Sequence[Place]) -> Vector:
     return rows.astype(np.float32)
 
 
-def _among(asked: Sequence[Term], some: Sequence[str]) -> Vector:
+def _among(asked: Sequence[StemmedWord], some: Sequence[str]) -> Vector:
     found = content(" ".join(some))
     return np.array([word in found for word in asked], np.float32)
 
 
-def _matches(asked: Sequence[Term], places: Sequence[Place]) -> Vector:
+def _matches(asked: Sequence[StemmedWord], places: Sequence[Place]) -> Vector:
     """(5, places, asked): each word's best match in the sentence, before it, after it, above it, in its section."""
-    texts: dict[tuple[Term, ...], int] = {(): 0}
+    texts: dict[tuple[StemmedWord, ...], int] = {(): 0}
     sections = {id(place.section): place.section for place in places}
     parts = {key: [texts.setdefault(each.words, len(texts)) for each in said] for key, said in sections.items()}
     rows: list[tuple[int, ...]] = []
@@ -71,15 +71,15 @@ def _matches(asked: Sequence[Term], places: Sequence[Place]) -> Vector:
         above = place.sentence.above + (place.prompt.words if place.prompt else ())
         own = texts.setdefault(place.words, len(texts))
         rows.append((own, row[place.at], row[place.at + 2], texts.setdefault(above, len(texts))))
-    known: dict[Term, int] = {}
-    said = [known.setdefault(word, len(known)) for text in texts for word in (Term("", -1), *text)]
+    known: dict[StemmedWord, int] = {}
+    said = [known.setdefault(word, len(known)) for text in texts for word in (StemmedWord("", -1), *text)]
     starts = np.cumsum([0, *(len(text) + 1 for text in texts)])[:-1]
     best = np.maximum.reduceat(alike(list(known), asked)[said], starts)
     whole = {key: best[numbers].max(axis=0) for key, numbers in parts.items()}
     return np.array([*best[np.array(rows).T], [whole[id(place.section)] for place in places]])
 
 
-def alike(said: Sequence[Term], asked: Sequence[Term]) -> Vector:
+def alike(said: Sequence[StemmedWord], asked: Sequence[StemmedWord]) -> Vector:
     """(said, asked), 0..1; 1 is the same stem."""
     found = ((vectors(said) @ vectors(asked).T - _UNRELATED) / (_ALIKE - _UNRELATED)).clip(0, 0.9)
     for column, (stem, _) in enumerate(asked):

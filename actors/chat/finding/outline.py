@@ -9,7 +9,7 @@ from typing import NamedTuple
 from actors.chat.finding.answer_types import AnswerType, offered
 from actors.chat.reported_speech import speaks
 from memory.encoders.foreign import is_foreign
-from memory.recall.word_vectors import Term, content
+from memory.recall.word_vectors import StemmedWord, content
 from parley.language.quotation import FIRST_PERSON, QUOTATION
 from parley.language.sentences import Block, BlockKind, blocks, sentences
 from parley.language.temporal.written_dates import LONGEST_HEAD, WRITTEN, entry_head, leading_date
@@ -37,8 +37,8 @@ class Sentence(NamedTuple):
     heading: str
     dated: str
     bare: str
-    words: tuple[Term, ...]
-    above: tuple[Term, ...]
+    words: tuple[StemmedWord, ...]
+    above: tuple[StemmedWord, ...]
     offers: frozenset[AnswerType]
     states: bool
     foreign: bool
