@@ -148,6 +148,8 @@ class Operations:
     def put_confidences(self, uid: str, *, projects: Sequence[str]) -> models.ConfidencesIn:
         """Let what a person told in confidence count in the rooms of these projects, and of no others. At first:
         none.
+
+        Rooms in which that changes their twin's word are counted again.
         """
 
     @operation("GET", "/people/{uid}/usage")

@@ -81,11 +81,18 @@ class Recounts:
         last, person = learned[-1], owner_of(learned[-1].stream)
         rooms = await self.journal.rooms_of(person, LATEST_ROOMS)
         tastes = await self._tastes(person, news) if rooms else None
+        await self._tell(rooms, person, last.id.hex, tastes)
+
+    async def review(self, person: str, occasion: str) -> None:
+        """The same for a change that is no event of theirs. Safe to repeat; raises what may pass."""
+        await self._tell(await self.journal.rooms_of(person, LATEST_ROOMS), person, occasion, None)
+
+    async def _tell(self, rooms: Sequence[str], person: str, occasion: str, tastes: _Tastes | None) -> None:
         for room in rooms:
             history = History(await whole_stream(self.journal, room))
             try:
                 if not _is_past(history, self.clock.now()) and await self._is_touched(history, person, tastes):
-                    told = handed_in(Submission(kind="memory", person=person), last.id.hex, history, self.clock)
+                    told = handed_in(Submission(kind="memory", person=person), occasion, history, self.clock)
                     await self.journal.append([told], new_transaction())
             except VoteError as error:
                 if error.retryable:

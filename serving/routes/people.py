@@ -16,6 +16,7 @@ from parley.records import Draft, EpisodeKind
 from serving.access.guard import TheAccess
 from serving.api.dependencies import Replica, the_replica
 from serving.api.shapes import ConfidencesIn, ContextIn, ContextOut, PersonIn, PersonOut, ProjectIn, ProjectOut, Shape
+from serving.background.recounts import Recounts
 
 router = APIRouter(tags=["people and projects"])
 
@@ -43,9 +44,14 @@ async def put_person(uid: Uid, body: PersonIn, replica: TheReplica) -> PersonOut
 
 @router.put("/people/{uid}/confidences", responses={404: {}})
 async def put_confidences(uid: Uid, body: ConfidencesIn, replica: TheReplica) -> ConfidencesIn:
-    """Let what a person told in confidence count in the rooms of these projects, and of no others. At first: none."""
-    await replica.adapters.registry.person(uid)
-    await replica.adapters.registry.confide(uid, body.projects, new_transaction())
+    """Let what a person told in confidence count in the rooms of these projects, and of no others. At first: none.
+
+    Rooms in which that changes their twin's word are counted again.
+    """
+    adapters, transaction = replica.adapters, new_transaction()
+    await adapters.registry.person(uid)
+    await adapters.registry.confide(uid, body.projects, transaction)
+    await Recounts(adapters.journal, adapters.clock, replica.twin, replica.stores.embedder).review(uid, transaction)
     return body
 
 

@@ -115,3 +115,13 @@ def test_a_changed_taste_reopens_a_room_and_a_vote_or_a_taste_elsewhere_does_not
     assert "submission" not in [event.kind for event in visitor.events(earlier)]
     visitor.ask(ana, "I hate sushi.")
     assert "on sushi: from" in reached(visitor, earlier, verdicts=2)["verdict"]["changed"]
+
+
+def test_a_room_is_counted_again_when_a_confidence_is_allowed_there_and_when_that_ends(visitor: Visitor) -> None:
+    ana, _ = people = group(visitor, "hush", ana="Between us, I never eat sushi.", ben="I love sushi.\nI like pizza.")
+    room = visitor.decide("hush", DINNER, people)
+    winners = [room["winner"]]
+    for projects in (["hush"], []):
+        visitor.api.put_confidences(ana, projects=projects)
+        winners.append(reached(visitor, room["room_id"], verdicts=len(winners) + 1)["winner"])
+    assert winners == ["sushi", "pizza", "sushi"]
