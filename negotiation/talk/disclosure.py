@@ -49,12 +49,15 @@ def disclosed_stance(stance: Stance, tier: DisclosureTier, names: Collection[str
     def lines(texts: tuple[str, ...]) -> tuple[str, ...]:
         return tuple(line for text in texts if (line := one_line(text, names)) is not None)
 
+    def veto(cast: Veto | None) -> Veto | None:
+        return cast and disclosed_veto(cast if tier == "reasons" else cast.model_copy(update={"reason": ""}), names)
+
     return stance.model_copy(
         update={
             "reasons": lines(stance.reasons) if tier == "reasons" else (),
             "unknowns": lines(stance.unknowns) if tier == "reasons" else _GENERIC_UNKNOWN[: len(stance.unknowns)],
-            "veto": None if stance.veto is None else disclosed_veto(stance.veto, names),
-            "struck": None if stance.struck is None else disclosed_veto(stance.struck, names),
+            "veto": veto(stance.veto),
+            "struck": veto(stance.struck),
         }
     )
 

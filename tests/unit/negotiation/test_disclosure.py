@@ -36,6 +36,12 @@ def test_the_scores_tier_leaves_out_reasons_and_keeps_scores_and_evidence() -> N
     assert (told.reasons, told.unknowns, told.evidence, told.score) == ((), ("whether it is possible",), ("e1",), 4)
 
 
+def test_the_scores_tier_does_not_tell_what_a_veto_is_about() -> None:
+    stance = Stance(option="o", score=0, confidence=1, veto=veto("e1", "a dealbreaker about food"))
+    (told,) = disclosed_ballot(Ballot(person="ana", round="sealed", stances=(stance,)), "scores").stances
+    assert told.veto == veto("e1", "it meets a dealbreaker")
+
+
 def test_a_move_says_what_it_is_when_its_words_may_not_pass() -> None:
     said = Move(speaker="ana", kind="concede", text="Fine. I can come later.")
     assert disclosed_move(said, "reasons") == said
