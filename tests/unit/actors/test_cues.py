@@ -106,6 +106,11 @@ async def test_a_trouble_speaks_against_what_brings_it(text: str, avoided: list[
     assert [each.option for each in await stances(OUTING, wrote(text)) if each.score < 1 and each.unknowns] == avoided
 
 
+async def test_what_is_said_not_to_be_accessible_is_asked_about() -> None:
+    places = issue("outing", "Cinema (not wheelchair accessible)", "Museum (stairs, but accessible)")
+    assert [bool(each.unknowns) for each in await stances(places, wrote("I use a wheelchair."))] == [True, False]
+
+
 @pytest.mark.parametrize(
     ("refused", "asked", "vetoed"),
     [
