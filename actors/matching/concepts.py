@@ -158,6 +158,8 @@ def _is_served(text: str, domain: Domain) -> bool:
 
 def _segment_contents(segment: Sequence[Term], kinds: Kinds) -> Iterator[Content]:
     for at, term in enumerate(segment):
+        if term.parts[-1] == "games":  # the meat has no plural
+            continue
         plant = any(other.name in _PLANT_SHAPED for other in segment[:at])
         if term.name in _SHAPES and plant:
             yield Content(term.name, "maybe", term.name)
@@ -180,7 +182,7 @@ def _made_with(dish: str, through: str, replaced: bool, kinds: Kinds, deep: int 
 
 def _inside(term: Term, kinds: Kinds) -> Iterator[Content]:
     """The words inside a compound, unless the compound means something else: pork is in pork sausage."""
-    if len(term.parts) == 1 or kinds.is_opaque(term.name):
+    if len(term.parts) == 1 or kinds.is_opaque(term.name) or kinds.is_pastime(term.name):
         return
     for part in term.parts:
         if part not in STOP_WORDS:

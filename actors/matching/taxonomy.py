@@ -9,7 +9,7 @@ from functools import lru_cache
 from importlib.resources import files
 from typing import Literal, NamedTuple
 
-from actors.matching.wordnet import ANIMAL, FOOD, PLANT, Hypernyms
+from actors.matching.wordnet import ANIMAL, EDIBLE, FOOD, PLANT, Hypernyms
 from actors.matching.words import stems, vocabulary
 from parley.language.foods import food_named
 from parley.language.words import folded, words
@@ -129,6 +129,10 @@ class Kinds:
         return any(
             above in self._dishes or self._is_food_noun(above) for above in self._closure(term, up=True) - {term}
         )
+
+    def is_pastime(self, term: str) -> bool:
+        """Whether it is known only as something that is played: there is no meat in a board game."""
+        return all(each.category not in EDIBLE for each in self.hypernyms.senses(term)) and self.is_a(term, "game")
 
     def _is_food_noun(self, term: str) -> bool:
         senses = self.hypernyms.senses(term)
