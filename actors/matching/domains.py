@@ -12,7 +12,8 @@ from parley.language.amounts import amounts
 from parley.language.words import PIECE
 from parley.preferences import Preference
 
-_OCCASIONS = {name: vocabulary(f"spent on {name}") for name in ("meals", "travel", "outings", "presents", "living")}
+_SPENT_ON = ("meals", "travel", "outings", "presents", "living", "a sale")
+_OCCASIONS = {name: vocabulary(f"spent on {name}") for name in _SPENT_ON}
 _VENUES = vocabulary("venues")
 _FOODS = vocabulary("food issues")
 _PLACES = vocabulary("place issues")

@@ -4,11 +4,11 @@ import re
 from collections.abc import Callable
 from typing import NamedTuple
 
-from actors.matching.concepts import Match, among, excluded_by, is_food_object, match, serves_only
+from actors.matching.concepts import Match, among, bare, excluded_by, is_food_object, match, serves_only
 from actors.matching.domains import Domain
 from actors.matching.offers import aspects, chosen, conceded, offered, unavoidable
 from actors.matching.phrases import SEPARATORS, phrase, words_of
-from actors.matching.taxonomy import Kinds
+from actors.matching.taxonomy import Diet, Kinds
 from actors.matching.words import overlap, shares_a_root, vocabulary
 from memory.encoders.foreign import is_foreign
 from parley.ballots import Veto
@@ -118,6 +118,10 @@ def _of_taste(known: KnownPreference, offer: Offer, similarity: Similarity) -> I
         return None
     if limit_of(preference.object, sign > 0) is not None:
         return _of_limit(known, offer, sign > 0)
+    if (diet := _cuisine(preference.object)) is not None:  # `match` would find what the diet leaves out
+        named_diets = filter(None, map(Kinds.shipped().diet, words_of(offer.text).intersection(diet.lifted_by)))
+        is_offered = any(set(each.excludes) >= set(diet.excludes) for each in named_diets)
+        return of_wish(known, sign * strength * 0.9, 0.7) if is_offered else None
     found = match(offer.text, _object(preference, offer), offer.domain)
     if found is not None and found.how == "maybe":
         return None
@@ -132,6 +136,12 @@ def _of_taste(known: KnownPreference, offer: Offer, similarity: Similarity) -> I
         return None
     told = of_wish(known, sign * strength * near, 0.5 * near)
     return told._replace(reason=f"{told.reason} (loosely related)") if near < _SOFT and named(preference) else told
+
+
+def _cuisine(thing: str) -> Diet | None:
+    """The way of eating that a taste is for: "vegetarian food", but not "gluten", after which a diet is called."""
+    diet = Kinds.shipped().diet_of(bare(thing))
+    return diet if diet is not None and diet.name in diet.lifted_by else None
 
 
 def of_wish(known: KnownPreference, weight: float, sure: float) -> Impression:

@@ -15,6 +15,7 @@ from parley.preferences import Preference
 
 _OF_DOMAIN = {Domain.FOOD: {"meals"}, Domain.VENUE: {"meals", "outings"}}
 _OF_MEASURE = vocabulary("measuring")
+_PAY = vocabulary("paid to somebody")
 _EXTENTS = ("hours", "distance")
 _ALIKE = 0.45
 
@@ -23,8 +24,14 @@ def is_about(preference: Preference, offer: Offer, similarity: Similarity) -> bo
     """False for a limit of money, hours or distance that was set for something else than what is on offer."""
     limit = limit_of(preference.object, wanted=preference.polarity > 0)
     if limit is not None and limit.amount.is_money:
-        return _is_spent_on(preference, offer)
+        return _is_spent_on(preference, offer) if limit.side == "at most" else _is_a_price_to_get(offer)
     return limit is None or limit.amount.unit not in _EXTENTS or _is_measured(preference, offer, similarity)
+
+
+def _is_a_price_to_get(offer: Offer) -> bool:
+    """Who takes no less than 150 euros has nothing against a cheap hotel."""
+    is_a_sum = all(amounts(f"1 {word}") for word in _measured(offer.text).split())
+    return is_a_sum or "a sale" in occasions(offer.asked) or bool(words_of(offer.issue) & _PAY)
 
 
 def _is_spent_on(preference: Preference, offer: Offer) -> bool:

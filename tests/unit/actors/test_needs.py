@@ -13,6 +13,7 @@ from tests.unit.actors.cards import NOW, at, candidate, card, issue, nothing_is_
 WORKSHOP = "Which workshop? Pottery (indoors, €40, 3 hours), Climbing (outdoors, from €55, 5 hours)"
 HOLIDAY = "Where do we go on holiday: Crete (flight 5 hours, €600) or Tyrol (7 hours by car, many stairs, €900)?"
 BEDS = "Where do we stay? Hostel (€40) or Hotel (€90, with breakfast)"
+SALE = "Tom sells his bike. Which price, 100 euros or 200 euros?"
 WEEKS = "Which week do we take, 4-11 July (€620) or 15-22 August (€780)?"
 
 
@@ -27,6 +28,9 @@ WEEKS = "Which week do we take, 4-11 July (€620) or 15-22 August (€780)?"
         ("more than 700 euros", -1, "700 euros at most for a holiday.", WEEKS, "2026-08-15"),
         ("flights longer than 4 hours", -1, "", HOLIDAY, "crete"),
         ("flights longer than 4 hours", -1, "", WORKSHOP, ""),
+        ("more than 30 euros", -1, "I can't spend more than 30 euros on an event.", SALE, ""),
+        ("less than 150 euros", -1, "", SALE, "100-euros"),
+        ("less than 150 euros", -1, "", BEDS, ""),
         ("dark mode", 1, "", HOLIDAY, ""),
         ("indoors", 1, "", WORKSHOP, "climbing"),
         ("step-free access", 1, "", HOLIDAY, "crete? tyrol"),
@@ -119,3 +123,13 @@ def test_an_appointment_speaks_against_a_weekend_away_but_not_against_its_day() 
     exam = said("availability", "13 june 9:00 to 11:00", -1)
     weekend, day = take_position(card(exam), asked, nothing_is_near).stances[0].stances
     assert 0 < weekend.score < 2.5 < day.score
+
+
+@pytest.mark.parametrize(
+    ("taste", "liked"),
+    [("vegetarian food", ["vegan-curry", "veggie-pie"]), ("vegan food", ["vegan-curry"]), ("halal food", [])],
+)
+def test_a_taste_for_a_diets_food_is_none_for_what_the_diet_leaves_out(taste: str, liked: list[str]) -> None:
+    asked = proposal("What do we eat?", issue("dinner", "Pork chops", "Vegan curry", "Veggie pie"))
+    [judged] = take_position(card(said("like", taste, 1)), asked, nothing_is_near).stances
+    assert [each.option for each in judged.stances if each.score > 2.5] == liked
