@@ -13,7 +13,7 @@ from tests.unit.actors.cards import NOW, at, candidate, card, issue, nothing_is_
 WORKSHOP = "Which workshop? Pottery (indoors, €40, 3 hours), Climbing (outdoors, from €55, 5 hours)"
 HOLIDAY = "Where do we go on holiday: Crete (flight 5 hours, €600) or Tyrol (7 hours by car, many stairs, €900)?"
 BEDS = "Where do we stay? Hostel (€40) or Hotel (€90, with breakfast)"
-SALE = "Tom sells his bike. Which price, 100 euros or 200 euros?"
+SALE = "Tom sells his bike. Which price, €100 or €200?"
 WEEKS = "Which week do we take, 4-11 July (€620) or 15-22 August (€780)?"
 
 
@@ -29,7 +29,7 @@ WEEKS = "Which week do we take, 4-11 July (€620) or 15-22 August (€780)?"
         ("flights longer than 4 hours", -1, "", HOLIDAY, "crete"),
         ("flights longer than 4 hours", -1, "", WORKSHOP, ""),
         ("more than 30 euros", -1, "I can't spend more than 30 euros on an event.", SALE, ""),
-        ("less than 150 euros", -1, "", SALE, "100-euros"),
+        ("less than 150 euros", -1, "", SALE, "€100"),
         ("less than 150 euros", -1, "", BEDS, ""),
         ("dark mode", 1, "", HOLIDAY, ""),
         ("indoors", 1, "", WORKSHOP, "climbing"),
