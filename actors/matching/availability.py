@@ -15,6 +15,7 @@ from actors.matching.times import (
     TimePattern,
     absence,
     excepted,
+    is_aside,
     is_incidental,
     is_of_a_habit,
     local_date,
@@ -40,9 +41,6 @@ WEEKEND = timedelta(days=3)
 
 LONGEST = timedelta(days=366)
 """What names more days than this is no time to meet, and its days are not looked at one by one."""
-
-_ASIDE = re.compile(r"[\d:.]+|(?:till|until) [a-z ]+(?<!day)")
-"""Beside a weekday this tells its hour or how long it goes on, and is no time of its own: "Sundays, till March"."""
 
 _ONLY = re.compile(r"(?<!not )(?<!if )\b(?:only|nothing but) ")
 
@@ -98,12 +96,10 @@ def statements(card: PreferenceCard) -> list[TimeRule]:
     """Everything current the person said about times and nothing but times, hardest first."""
     zone = zone_of(card.timezone)
     found = [statement for known in card.current if (statement := _statement(known, zone)) is not None]
-    weekly = {each.known.preference.quote for each in found if any(pattern.weekdays for pattern in each.times)}
-    found = [
-        each
-        for each in found
-        if not ((said := each.known.preference).quote in weekly and _ASIDE.fullmatch(said.object))
-    ]
+    named: dict[str, list[TimePattern]] = {}
+    for each in found:
+        named.setdefault(each.known.preference.quote, []).extend(each.times)
+    found = [each for each in found if not is_aside((said := each.known.preference).object, named[said.quote])]
     return sorted(found, key=lambda each: (not each.firm, each.known.evidence_id))
 
 

@@ -5,7 +5,7 @@ A `TimePattern` says when; `within` gives its stretches inside a span, in the pe
 """
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from datetime import date, datetime, time
 from functools import lru_cache
 from typing import NamedTuple
@@ -189,12 +189,25 @@ def is_incidental(when: str, sentence: str, said: date) -> bool:
     return wide and not any(word.endswith("n't") or word in vocabulary("bounds of time") for word in told)
 
 
+def is_aside(when: str, beside: Sequence[TimePattern]) -> bool:
+    """Whether a time only tells more of another that its sentence names, and is no rule of its own.
+
+    Of a weekday, its hour or how long it goes on: "Sundays, till March". Of a date, when on that day: "I fly on the
+    8th, at six in the morning".
+    """
+    if any(each.weekdays for each in beside) and _OF_A_WEEKDAY.fullmatch(when):
+        return True
+    return any(each.dated for each in beside) and _OF_A_DATE.fullmatch(when) is not None
+
+
 def is_of_a_habit(when: str, sentence: str) -> bool:
     """ "No coffee after 3 pm" keeps nobody from coming."""
     before, found, _ = _plain(sentence).partition(_plain(when))
     return bool(found) and not vocabulary("habits").isdisjoint(words(before)[-1:]) and not weekdays_in(found)
 
 
+_OF_A_WEEKDAY = re.compile(r"[\d:.]+|(?:till|until) [a-z ]+(?<!day)")
+_OF_A_DATE = re.compile(r"(?:in )?(?:the )?(?:morning|afternoon|evening|night)")
 _APPOINTMENT = 4 * 60  # minutes
 _MOVED = re.compile(r"\b(?:mov|chang|switch|shift)\w+ from (.{3,25}?) to ([^,;]{3,40})")
 _OVER = re.compile(

@@ -107,6 +107,14 @@ def test_a_firm_statement_rules_out_its_weekdays_only() -> None:
     assert availability(known, day(13), MONDAY).status == "free"
 
 
+def test_the_part_of_one_day_is_no_rule_for_the_others() -> None:
+    quote = "I fly out on 14 June at six in the morning."
+    told = [said("availability", when, -1, id=when, quote=quote) for when in ("14 june", "morning")]
+    mornings = [candidate("meeting", at(number, 9), at(number, 10)) for number in (14, 15)]
+    assert [availability(card(*told), each, MONDAY).status for each in mornings] == ["busy", "unknown"]
+    assert availability(card(said("availability", "morning", -1)), mornings[1], MONDAY).status == "busy"
+
+
 def test_a_statement_makes_a_day_free_without_a_calendar_and_the_calendar_outdoes_it() -> None:
     free = said("availability", "saturdays", 1, id="yes")
     assert availability(card(free), day(13), MONDAY).status == "free"
