@@ -1,0 +1,51 @@
+"""Kinds of questions that were misread, each with the near misses that have to stay as they are."""
+
+from datetime import UTC, datetime
+
+import pytest
+
+from negotiation.framing.asks import Ask, ListItem
+from negotiation.framing.reader.prices import share_currency
+from parley.ballots import Proposal
+from tests.fakes.room_people import charter_for
+
+NOW = datetime(2026, 12, 25, 12, tzinfo=UTC)
+
+
+def read(question: str) -> Proposal:
+    return charter_for(
+        ("priya", "tom", "kasia"), {"question": question}, asked_at=NOW, timezone="Europe/Berlin"
+    ).proposal
+
+
+def options(question: str) -> dict[str, tuple[str, ...]]:
+    return {each.label: each.facts for issue in read(question).issues for each in issue.candidates}
+
+
+def test_a_currency_said_once_holds_for_the_list() -> None:
+    found = options(
+        "Which house? Skerry Cottage on Arran, over by ferry, dogs welcome, is 320 pounds each; "
+        "Beck Barn in the Dales, dogs welcome, 410 each; Rose Villa in Whitby, no pets, 350 each."
+    )
+    assert [facts[-1] for facts in found.values()] == ["320 pounds each", "410 pounds each", "350 pounds each"]
+
+
+@pytest.mark.parametrize(
+    ("priced", "bare", "meant"),
+    [
+        ("at £30 a head", "a grill at 28", "a grill at £28"),
+        ("90 pounds", "120", "120 pounds"),
+        ("18 € pro Person", "14 pro Person", "14 € pro Person"),
+        ("at £12", "opens at 9", None),
+        ("at £30", "dinner at 7", None),
+        ("pasta for £12", "a table for 8", None),
+        ("£12", "sleeps 8", None),
+        ("£12", "10 minutes away", None),
+        ("£120", "1920", None),
+        ("£12 or €14", "13", None),
+    ],
+)
+def test_only_a_price_is_given_the_currency(priced: str, bare: str, meant: str | None) -> None:
+    ask = Ask("place", "one", items=[ListItem("A", (priced,)), ListItem("B", (bare,))])
+    share_currency([ask])
+    assert ask.items[1].facts == (meant or bare,)
