@@ -49,3 +49,18 @@ def test_only_a_price_is_given_the_currency(priced: str, bare: str, meant: str |
     ask = Ask("place", "one", items=[ListItem("A", (priced,)), ListItem("B", (bare,))])
     share_currency([ask])
     assert ask.items[1].facts == (meant or bare,)
+
+
+def test_names_that_head_clauses_are_the_options() -> None:
+    assert options(
+        "Where do we eat for Mum's birthday? The Lobster Pot is a shellfish bar at 30 pounds a head, Brasa does a "
+        "meat-only grill menu at 28, and Casa Lina does pasta with meat or vegetarian mains at 32."
+    ) == {
+        "The Lobster Pot": ("a shellfish bar at 30 pounds a head",),
+        "Brasa": ("does a meat-only grill menu at 28 pounds",),
+        "Casa Lina": ("does pasta with meat or vegetarian mains at 32 pounds",),
+    }
+
+
+def test_an_option_behind_the_clauses_stays_one() -> None:
+    assert len(options("Where do we eat? Brasa does a grill at £28, Casa Lina does pasta at £32, or a picnic.")) == 3
