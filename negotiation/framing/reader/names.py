@@ -52,7 +52,17 @@ def stems(text: str) -> set[str]:
 def _asked(text: str) -> list[Ask]:
     """Not "what do you think?", which names nothing."""
     asks = (ask for sentence in sentences(text) for part in re.split("[;:]", sentence) for ask in asks_in(part.strip()))
-    return [ask for ask in asks if not find("<idle>", ask.clause) and _is_a_name(ask.name)]
+    meant = (ask for ask in asks if not find("<idle>", ask.clause))
+    return [ask if _is_a_name(ask.name) else _task(ask) for ask in meant if _is_a_name(ask.name) or _is_a_task(ask)]
+
+
+def _is_a_task(ask: Ask) -> bool:
+    """Its name may be long: people's skills are held against it. Not "who should we invite"."""
+    return ask.wanted == "task" and len(ask.name.split()) > _LONGEST and not find("^<we>", ask.name)
+
+
+def _task(ask: Ask) -> Ask:
+    return Ask(without("^<takes> (?:<article> )?", ask.name), "task", ask.clause)
 
 
 def _answers(listed: Ask) -> Sequence[Wanted]:

@@ -64,3 +64,15 @@ def test_names_that_head_clauses_are_the_options() -> None:
 
 def test_an_option_behind_the_clauses_stays_one() -> None:
     assert len(options("Where do we eat? Brasa does a grill at £28, Casa Lina does pasta at £32, or a picnic.")) == 3
+
+
+@pytest.mark.parametrize(
+    ("asks", "name"),
+    [
+        ("Who takes the database migration for the launch", "database migration for the launch"),
+        ("Who writes the release notes for the launch", "writes the release notes for the launch"),
+    ],
+)
+def test_a_long_task_keeps_its_name(asks: str, name: str) -> None:
+    (issue,) = read(f"{asks}: Priya, Tom or Kasia?").issues
+    assert (issue.name, issue.kind.value) == (name, "assignment")
