@@ -8,6 +8,7 @@ import numpy as np
 
 from negotiation.framing.asks import Ask, ListItem, Wanted, asks_in
 from negotiation.framing.reader.clauses import with_whole_clauses
+from negotiation.framing.reader.exclusions import without_excluded
 from negotiation.framing.reader.names import is_yes_or_no, name_lists, name_of_open, stems
 from negotiation.framing.reader.prices import share_currency
 from negotiation.framing.reader.punctuation import straightened
@@ -41,6 +42,7 @@ class Outline:
         opened = {each.start: name_of_open(self._words(each), each.kind) for each in self._marks if each.tag == "ask"}
         self.asks = [ask for _, ask in sorted((lists | opened).items())]
         self._heed_plain_words(list(lists.values()))
+        self.asks = without_excluded(self.asks, question)
         share_currency(self.asks)
 
     def _heed_plain_words(self, lists: Sequence[Ask]) -> None:

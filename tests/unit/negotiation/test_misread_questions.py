@@ -76,3 +76,21 @@ def test_an_option_behind_the_clauses_stays_one() -> None:
 def test_a_long_task_keeps_its_name(asks: str, name: str) -> None:
     (issue,) = read(f"{asks}: Priya, Tom or Kasia?").issues
     assert (issue.name, issue.kind.value) == (name, "assignment")
+
+
+@pytest.mark.parametrize(
+    ("question", "left"),
+    [
+        ("Steak or ramen or salad? Anything but steak please.", ["ramen", "salad"]),
+        ("Pizza or falafel, but not sushi?", ["Pizza", "falafel"]),
+        ("Pizza, sushi or falafel? No sushi please.", ["Pizza", "falafel"]),
+        ("Pizza oder Falafel, aber kein Sushi?", ["Pizza", "Falafel"]),
+        ("Pizza, sushi or falafel? No sushi for Tom.", ["Pizza", "sushi", "falafel"]),
+        ("Pizza, sushi or falafel? Why not sushi?", ["Pizza", "sushi", "falafel"]),
+        ("Pizza or sushi? Tom eats anything but sushi.", ["Pizza", "sushi"]),
+        ("Pizza or sushi? Tom likes pizza but not sushi.", ["Pizza", "sushi"]),
+        ("Radio or no radio?", ["Radio", "no radio"]),
+    ],
+)
+def test_what_the_question_rules_out_is_no_option(question: str, left: list[str]) -> None:
+    assert list(options(question)) == left
