@@ -8,6 +8,7 @@ from negotiation.framing.reader.tagger import MarkedSpan
 from negotiation.framing.times import is_clock, is_time
 from negotiation.framing.wording import find, pattern
 from parley.language.amounts import amounts
+from parley.language.temporal.date_forms import ORDINAL
 from parley.language.temporal.shorthand import minutes_of
 
 _ONE_MORE = r"^,? <or> (?:<article> )?(?!<not>|<asks>|<modal>|<we>|<all>|so\b|some)(\w+(?: \w+)?) ?(?:[^\w ]|$)"
@@ -109,9 +110,12 @@ def _tag_of_next(question: str, items: Sequence[MarkedSpan], mark: MarkedSpan) -
 
 
 def _from_its_beginning(question: str, mark: MarkedSpan) -> MarkedSpan:
-    """ "The Anchor" is a name, and "no radio" is not "radio"."""
+    """ "The Anchor" is a name, and "no radio" is not "radio", nor "1 May" "May"."""
     leads = "no|kein\\w*|ohne|without" + ("|The" if question[mark.start].isupper() else "")
     lead = re.search(rf"\b(?:{leads}) $", question[: mark.start])
+    if mark.kind == "time" and find(r"^<month>(?: \d{4}|(?! \d))", mark.words(question)):
+        dot = "" if "\n" in question else r"|\."  # lines are numbered so
+        lead = re.search(rf"(?<![\w:.])[0-3]?\d(?:{ORDINAL}{dot})? (?:of )?$", question[: mark.start]) or lead
     return mark._replace(start=lead.start()) if lead else mark
 
 

@@ -94,3 +94,8 @@ def test_a_long_task_keeps_its_name(asks: str, name: str) -> None:
 )
 def test_what_the_question_rules_out_is_no_option(question: str, left: list[str]) -> None:
     assert list(options(question)) == left
+
+
+def test_a_date_keeps_its_day() -> None:
+    assert list(options("1 December 2025 or 2 December 2025?")) == ["1 December 2025", "2 December 2025"]
+    assert list(options("March 2027 or April 2027?")) == ["March 2027", "April 2027"]
