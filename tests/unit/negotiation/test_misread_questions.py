@@ -6,6 +6,7 @@ import pytest
 
 from negotiation.framing.asks import Ask, ListItem
 from negotiation.framing.reader.prices import share_currency
+from negotiation.framing.understanding import understanding_of
 from parley.ballots import Proposal
 from tests.fakes.room_people import charter_for
 
@@ -99,3 +100,17 @@ def test_what_the_question_rules_out_is_no_option(question: str, left: list[str]
 def test_a_date_keeps_its_day() -> None:
     assert list(options("1 December 2025 or 2 December 2025?")) == ["1 December 2025", "2 December 2025"]
     assert list(options("March 2027 or April 2027?")) == ["March 2027", "April 2027"]
+
+
+@pytest.mark.parametrize(
+    ("question", "warned"),
+    [
+        ("Monday 12 January or Wednesday 13 January?", ["the date of Monday 12 January is a Tuesday"]),
+        ("Montag, 12. Januar oder Mittwoch, 13. Januar?", ["the date of Montag, 12. Januar is a Tuesday"]),
+        ("1 December 2026 or 25 December 2026?", ["1 December 2026 is past"]),
+        ("Friday 8 to Sunday 10 January or Friday 15 to Sunday 17 January?", []),
+    ],
+)
+def test_the_understanding_warns_of_doubtful_times(question: str, warned: list[str]) -> None:
+    lines = understanding_of(read(question), "rules").text.splitlines()
+    assert [line.removeprefix("check: ") for line in lines if line.startswith("check: ")] == warned
