@@ -23,11 +23,17 @@ _CALLED = {
 
 def zone_named(question: str) -> str | None:
     """The IANA name of "London time" or "CET"."""
+    return next(iter(zones_named(question).values()), None)
+
+
+def zones_named(question: str) -> dict[int, str]:
+    """By where their names end, in order."""
+    found: dict[int, str] = {}
     for hit in pattern(r"\b(?:(\w+) )?(\w+) (?:time|zeit)\b|\b(utc|gmt|bst|ces?t|mez)\b(?![+-])").finditer(question):
         for name in (f"{hit[1]} {hit[2]}".lower(), (hit[2] or hit[3]).lower()):
             if zone := _zones().get(_CALLED.get(name, name)):
-                return zone
-    return None
+                found.setdefault(hit.end(), zone)
+    return found
 
 
 def known_zone(name: str) -> str | None:

@@ -10,6 +10,7 @@ from datetime import date, datetime, timedelta
 from typing import NamedTuple
 
 from negotiation.framing.asks import ListItem
+from negotiation.framing.provisos import zone_named
 from negotiation.framing.time_windows import read_window
 from negotiation.framing.wording import find, pattern, without
 from negotiation.options.candidates import local_midnight
@@ -127,9 +128,9 @@ def spans_of(items: Sequence[ListItem], setting: Setting) -> list[Interval | Non
     day = _days(setting.text, setting)
     day = day if day and day.first == day.last else next(filter(None, days), None)
     spans: list[Interval | None] = []
-    for named, clock in zip(days, hours, strict=True):
-        day = named or day
-        spans.append(span(day, clock or usual, setting.timezone) if day and (named or clock) else None)
+    for item, named, clock in zip(items, days, hours, strict=True):
+        day, zone = named or day, zone_named(item.text) or setting.timezone
+        spans.append(span(day, clock or usual, zone) if day and (named or clock) else None)
     return spans
 
 

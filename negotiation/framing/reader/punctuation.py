@@ -3,6 +3,7 @@
 import re
 from collections.abc import Sequence
 
+from negotiation.framing.provisos import zones_named
 from negotiation.framing.reader.names import stems
 from negotiation.framing.reader.tagger import MarkedSpan
 from negotiation.framing.times import is_clock, is_time
@@ -41,7 +42,15 @@ def straightened(question: str, marks: Sequence[MarkedSpan]) -> list[MarkedSpan]
             kept[-1], mark = kept[-1]._replace(end=end), mark._replace(start=end)
         kept.append(_from_its_beginning(question, mark) if mark.is_item else mark)
     ends = [*(each.start for each in kept[1:]), len(question)]
+    kept = [_with_its_zone(question, mark, end) for mark, end in zip(kept, ends, strict=False)]
     return [each for mark, end in zip(kept, ends, strict=False) for each in _with_leftover(question, mark, end)]
+
+
+def _with_its_zone(question: str, mark: MarkedSpan, end: int) -> MarkedSpan:
+    """Where several zones are named, a time goes on to the end of its own."""
+    zones = zones_named(question) if mark.kind == "time" else {}
+    own = (at for at in zones if mark.end < at <= end and re.fullmatch(r"(?: \w+){1,3}", question[mark.end : at]))
+    return mark._replace(end=next(own, mark.end)) if len(set(zones.values())) > 1 else mark
 
 
 def _with_the_skipped(question: str, marks: Sequence[MarkedSpan]) -> list[MarkedSpan]:

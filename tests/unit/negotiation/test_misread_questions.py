@@ -114,3 +114,16 @@ def test_a_date_keeps_its_day() -> None:
 def test_the_understanding_warns_of_doubtful_times(question: str, warned: list[str]) -> None:
     lines = understanding_of(read(question), "rules").text.splitlines()
     assert [line.removeprefix("check: ") for line in lines if line.startswith("check: ")] == warned
+
+
+@pytest.mark.parametrize(
+    ("question", "hours"),
+    [
+        ("Call on 12 January 3pm New York time or 13 January 9am UTC?", [20, 9]),
+        ("Call on 12 January 9am UTC or 13 January 3pm New York time?", [9, 20]),
+        ("Call on 12 January 3pm or 13 January 9am, New York time?", [20, 14]),
+    ],
+)
+def test_each_time_is_in_its_own_zone(question: str, hours: list[int]) -> None:
+    (issue,) = read(question).issues
+    assert [each.start and each.start.astimezone(UTC).hour for each in issue.candidates] == hours
