@@ -51,6 +51,8 @@ class Outline:
         plain = [ask for sentence in said for ask in asks_in(sentence)]
         if len(lists) == 1 and any(ask.wanted == "tasks" for ask in plain) and not find("<or>", self.rest):
             lists[0].wanted = "tasks"
+        if len(lists) == 1 and lists[0].wanted == "time" and not lists[0].clause and self.asks[-1] is lists[0]:
+            self.asks = [ask for ask in self.asks if ask.items or not _only_announces(ask, said)]
         if not lists:
             if self.asks and all(ask.wanted != "time" for ask in self.asks):
                 self.asks += [ask for ask in plain if find("^<when>$", ask.clause)]
@@ -161,6 +163,11 @@ class Outline:
                 len(lists) == 1 and ask.wanted != "tasks" and 1 < (seats or 0) < len(ask.items)
             ):
                 ask.wanted, ask.seats = "some", seats
+
+
+def _only_announces(ask: Ask, said: Sequence[str]) -> bool:
+    """ "We need a Saturday." before a list of days is that list's ask, unless an "and" or "also" opens another."""
+    return ask.wanted == "time" and not find("<asks>", ask.clause) and not any(find("^<filler>", x) for x in said[1:])
 
 
 def _kind(listed: Sequence[_Listed]) -> Wanted:

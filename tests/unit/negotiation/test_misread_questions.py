@@ -127,3 +127,11 @@ def test_the_understanding_warns_of_doubtful_times(question: str, warned: list[s
 def test_each_time_is_in_its_own_zone(question: str, hours: list[int]) -> None:
     (issue,) = read(question).issues
     assert [each.start and each.start.astimezone(UTC).hour for each in issue.candidates] == hours
+
+
+def test_a_day_that_is_needed_and_then_listed_is_one_issue() -> None:
+    (issue,) = read(
+        "We need a Saturday for the workshop, 10:00 to 16:00, with all three of us there. "
+        "The conductor offers 17 April, 24 April, 8 May or 15 May."
+    ).issues
+    assert len(issue.candidates) == 4
