@@ -30,12 +30,12 @@ def _with_currency(item: ListItem, prices: Sequence[re.Match[str]], listed: Sequ
     """Of two numbers that could be its price, neither is taken."""
     if any(each.is_money for each in amounts(item.text)):
         return item
-    neighbours = _prices([fact for each in listed for fact in each.facts])
+    own = _prices([fact for each in listed for fact in each.facts])
     found = [
         (at, bare, price)
         for at, fact in enumerate(item.facts)
         if (bare := pattern(_BARE).search(fact)) and not find("<no_price> (?:<priced> )?$", fact[: bare.start(2)])
-        if (price := next((each for each in neighbours or bare["each"] and prices or () if _alike(bare, each)), None))
+        if (price := next((each for each in (prices if bare["each"] else own) if _alike(bare, each)), None))
     ]
     if len(found) != 1:
         return item
