@@ -8,7 +8,8 @@ from negotiation.framing.wording import find
 _OPENS = r"(?:^|[.?!:;,] |\n|<and> |<or> )(?:<article> )?$"
 _NAME = r"^(?:<article> )?(?-i:[A-ZÄÖÜ])\S*(?:(?: \S+)* (?-i:[A-ZÄÖÜ])\S*)?$"
 _ANOTHER = r"(?:<article>|<we>|<asks>|<modal>|(?-i:[A-ZÄÖÜ]))"
-_ENDS = rf"[.?!;](?:\s|$)|\n|, <or>|(?:,|,? <and>| <or>) {_ANOTHER}|(?<=\d)(?= <or>)|$"
+_ENDS = rf"[.?!;](?:\s|$)|\n|, <or>|(?:,|,? <and>) {_ANOTHER}|(?<=\d)(?= <or>)|$"
+_LAST_ENDS = rf"{_ENDS}| <or> {_ANOTHER}"  # the list's own "or"
 
 
 def with_whole_clauses(question: str, marks: Sequence[MarkedSpan]) -> list[MarkedSpan]:
@@ -16,7 +17,7 @@ def with_whole_clauses(question: str, marks: Sequence[MarkedSpan]) -> list[Marke
     heads = [each for each in marks if _is_head(question, each)]
     found = list(marks)
     for head in heads if len(heads) > 1 else ():
-        ends = find(_ENDS, question[head.end :])
+        ends = find(_LAST_ENDS if head is heads[-1] else _ENDS, question[head.end :])
         end = min([head.end + (ends.start() if ends else 0), *(x.start for x in marks if _tells(question, x, head))])
         inside = [each for each in found if head.end <= each.start < end]
         if any(each.is_item for each in inside):

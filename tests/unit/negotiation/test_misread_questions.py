@@ -135,3 +135,11 @@ def test_a_day_that_is_needed_and_then_listed_is_one_issue() -> None:
         "The conductor offers 17 April, 24 April, 8 May or 15 May."
     ).issues
     assert len(issue.candidates) == 4
+
+
+def test_an_or_inside_a_clause_parts_no_options() -> None:
+    found = options(
+        "Which film? Dune is a long epic at £12, Wicked is a musical or a fairy tale at 11, "
+        "and Paddington is for kids or families at 9."
+    )
+    assert list(found) == ["Dune", "Wicked", "Paddington"]
