@@ -166,8 +166,9 @@ class Outline:
 
 
 def _only_announces(ask: Ask, said: Sequence[str]) -> bool:
-    """ "We need a Saturday." before a list of days is that list's ask, unless an "and" or "also" opens another."""
-    return ask.wanted == "time" and not find("<asks>", ask.clause) and not any(find("^<filler>", x) for x in said[1:])
+    """ "We need a Saturday." before a list of days is its ask where they are on offer, not "also" asked."""
+    offered = any(find("<offer>|<offers>", each) and not find("^<filler>", each) for each in said[1:])
+    return ask.wanted == "time" and offered and not find("<asks>", ask.clause)
 
 
 def _kind(listed: Sequence[_Listed]) -> Wanted:

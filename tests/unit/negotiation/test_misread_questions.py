@@ -143,3 +143,7 @@ def test_an_or_inside_a_clause_parts_no_options() -> None:
         "and Paddington is for kids or families at 9."
     )
     assert list(found) == ["Dune", "Wicked", "Paddington"]
+
+
+def test_days_for_something_else_are_another_issue() -> None:
+    assert len(read("We need a day for the party. Rehearsal on Monday or Tuesday?").issues) == 2
