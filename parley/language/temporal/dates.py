@@ -24,6 +24,7 @@ from parley.language.locale import (
 from parley.language.temporal.date_forms import (
     ISO,
     NUMBER,
+    ORDINAL,
     YEAR,
     YEARS,
     DateContext,
@@ -42,6 +43,7 @@ from parley.language.temporal.date_forms import (
 
 _DAY = timedelta(days=1)
 _WEEK = timedelta(days=7)
+_CYCLE = 610  # days within which each day of a month falls on each weekday
 
 
 def read_days(text: str, said: date, missing_year: MissingYear = "near") -> tuple[list[Days], str]:
@@ -196,6 +198,16 @@ def _coming_weekday(parts: Parts, said: DateContext) -> Days | None:
     return Days(day, day)
 
 
+def _weekday_and_day(parts: Parts, said: DateContext) -> Days | None:
+    """ "Thursday the 8th": the nearest day that is both, of those that fit. "To Sunday the 11th" counts from there."""
+    around_it = (said.on + timedelta(days=ahead) for ahead in sorted(range(-_CYCLE, _CYCLE), key=abs))
+    both = (day for day in around_it if (day.weekday(), day.day) == (WEEKDAYS[parts["weekday"]], int(parts["day"])))
+    if (first := next((day for day in both if fits(day, day, said)), None)) is None:
+        return None
+    following = (first + timedelta(days=ahead) for ahead in range(31))
+    return Days(first, next((day for day in following if day.day == int(parts.get("day_b", first.day))), first))
+
+
 # --- what the languages say
 
 
@@ -229,6 +241,7 @@ def _readers() -> tuple[_Reader, ...]:
     which = rf"(?:(?P<this>{around('this')})|(?P<next>{around('next')})|(?P<coming>{around('coming')}))"
     units = "|".join(rf"(?P<{name}>{unit(name)})" for name in ("weekend", "week", "month", "year"))
     weekday = rf"(?P<weekday>{one_of(WEEKDAYS)})"
+    counted = rf"(?:{around('article')} |(?=\d+[a-z]))(?P<day>\d\d?){ORDINAL}"  # "Monday 8." may be an hour
     nth, numbers = one_of(_ordinals()), one_of(_numbers())
     bound = "|".join(rf"(?P<{name}>{around(name)})" for name in ("before", "until", "after", "from"))
     forms: tuple[tuple[str, Callable[[Parts, DateContext], Days | None]], ...] = (
@@ -242,6 +255,7 @@ def _readers() -> tuple[_Reader, ...]:
         (rf"\b(?P<nth>{nth}) (?:(?P<week>{unit('week')})|{unit('weekend')}|{weekday}) {around('of')} {month}{year}",
          _nth_of_month),
         (one_date(), _single),
+        (rf"\b{weekday},? {counted}(?:{to}{suffixed(f'{weekday},? {counted}', '_b')})?(?!\w)", _weekday_and_day),
         (rf"\b(?:{early}|{mid}|{late})[ -]?(?:{around('article')} )?{month}{year}", _part_of_month),
         (rf"\b(?:{around('inside')}) (?:{around('article')} )?{month}{year}", _month),
         (rf"\b(?P<month>{SURE_MONTH})\b{year}", _month),

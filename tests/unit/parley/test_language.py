@@ -43,6 +43,9 @@ def days(first: str, last: str = "") -> Days:
         ("in den nächsten 10 tagen", days("2026-06-02", "2026-06-11")),
         ("am ersten wochenende im juli", days("2026-07-04", "2026-07-05")),
         ("the last friday in august", days("2026-08-28")),
+        ("thursday the 11th", days("2026-06-11")),
+        ("samstag, den 11.", days("2026-07-11")),
+        ("friday 31st to sunday 2nd", days("2026-07-31", "2026-08-02")),
         ("im winter", days("2026-12-01", "2027-02-28")),
         ("the week of 17 june", days("2026-06-15", "2026-06-21")),
         ("vor dem 20. juni", Days(date.min, date(2026, 6, 19))),
@@ -71,7 +74,9 @@ def test_a_date_that_is_still_to_come_was_last_year_for_a_note_about_the_past() 
     assert read_days("3 december", MONDAY, "latest")[0] == [days("2025-12-03")]
 
 
-@pytest.mark.parametrize("text", ["when may we meet?", "31 february", "3 marketing people", "june 99", "0000-13-45"])
+@pytest.mark.parametrize(
+    "text", ["when may we meet?", "31 february", "3 marketing people", "june 99", "monday 8.30", "0000-13-45"]
+)
 def test_what_is_no_date_names_none(text: str) -> None:
     assert read_days(text, MONDAY)[0] == []
 
