@@ -57,7 +57,7 @@ def _substituted(told: re.Match[str], earlier: Before, person: Speaker, said: Sa
         return Repair()
     slip = slips[-1]
     is_certain = len(slips) == 1 and (told["wrong"] or slip.kind is not PreferenceKind.DEALBREAKER)
-    wrong = told["wrong"] or slip.object.partition(" (")[0].removeprefix("more than ")
+    wrong = told["wrong"] or re.sub("^(?:more|less) than ", "", slip.object.partition(" (")[0])
     whole = re.sub(re.escape(wrong), lambda _: told["right"], slip.quote, count=1, flags=re.IGNORECASE)
     as_said = {"quote": message, "start": 0, "end": len(message.encode())}
     as_said |= {"private": True, "confided": slip.confided} if slip.private else {}

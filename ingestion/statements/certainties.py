@@ -144,7 +144,7 @@ def _limit(said: Clause, clause: Passage) -> Iterator[Noted]:
             own = _OWN.search(norm) or CEILING.match(around)
             money = amount.group() if own and CEILING.search(around) and not _WAS.search(around) else ""
     if money:
-        yield budget(money)
+        yield budget(money, norm)
 
 
 def _workload(said: Clause) -> Iterator[Noted]:

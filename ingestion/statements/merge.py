@@ -228,7 +228,7 @@ def as_noted(kind: str, named: str, sentence: str, over: str | None = None, lang
         return [Noted(PreferenceKind.RELATION, 0, 0.6, text, f"relation:{slot_of(text)}")] if tied else []
     limits = kind in ("refuse", "require") or (kind == "fact" and not is_sensitive(sentence))  # "I earn 4000 euros"
     if limits and (money := PRICE.search(in_digits(text.lower()))) is not None:
-        return [budget(money.group())]
+        return [budget(money.group(), in_digits(sentence.lower()))]
     if kind == "fact":
         return [Noted(PreferenceKind.FACT, 0, 0.5, text, f"fact:{slot_of(text)}")] if len(text) > 2 else []
     attitude = _ATTITUDES[kind]

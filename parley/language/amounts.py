@@ -58,6 +58,11 @@ def shared(text: str) -> bool:
     return re.search(rf"{_bound('each')}", folded(text)) is not None
 
 
+def is_floor(price: str, said: str) -> bool:
+    """Whether a price is the least that somebody takes: "I won't sell below 150 euros". Both in lower case."""
+    return re.search(_bound("floor"), said.replace(price, "¤")) is not None
+
+
 def price_like(limit: Amount, limit_said: str, offer: str, people: int) -> Amount:
     """What an offer with a price in the limit's currency comes to, counted as the limit is: a head, a night.
 

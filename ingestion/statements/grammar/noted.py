@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from ingestion.statements.grammar.lexicon import Attitude
 from ingestion.statements.grammar.objects import field_of, phrase, slot_of, split_list
 from ingestion.statements.grammar.passage import Passage
+from parley.language.amounts import is_floor
 from parley.language.words import Word
 from parley.preferences import PreferenceKind
 
@@ -112,6 +113,8 @@ def _without_clause(member: tuple[Word, ...]) -> tuple[Word, ...]:
     return member
 
 
-def budget(amount: str) -> Noted:
-    """The dealbreaker that a limit is: whatever costs more than that."""
+def budget(amount: str, said: str = "") -> Noted:
+    """The dealbreaker that a limit is: whatever costs more than that; or less, where it is `said` as a floor."""
+    if is_floor(amount, said):
+        return Noted(PreferenceKind.DEALBREAKER, -1, 1.0, f"less than {amount}", "budget:floor")
     return Noted(PreferenceKind.DEALBREAKER, -1, 1.0, f"more than {amount}", "budget")
