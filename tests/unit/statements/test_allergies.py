@@ -47,6 +47,8 @@ PLAINLY = [
     ("nie jem mięsa", "meat"),
     ("Io non mangio carne", "meat"),
     ("No como carne de cerdo", "pork"),
+    ("I have coeliac disease.", "diet:gluten"),
+    ("I was diagnosed with celiac disease.", "diet:gluten"),
     ("sono celiaca", "diet:gluten"),
     ("Sou vegetariana há dez anos", "diet:animal"),
     ("Vejetaryenim", "diet:animal"),
@@ -137,6 +139,9 @@ def test_a_food_that_harms_is_not_noted_as_liked() -> None:
         "I have a friend who is allergic to nuts, what should I cook?",
         "I don't drink?",
         "Ben doesn't drink.",
+        "I don't have coeliac disease.",
+        "My sister has coeliac disease.",
+        "I am researching coeliac disease.",
     ],
 )
 def test_what_only_looks_like_such_a_veto_is_none(text: str) -> None:
