@@ -16,7 +16,7 @@ from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import Speaker, tells_of_other
 from parley.language.detect import language_of
 from parley.language.foods import ENGLISH, Lexicon, Token, lexicons, spoken
-from parley.language.locale import locales
+from parley.language.locale import locales, one_of
 from parley.language.words import folded
 from parley.preferences import PreferenceKind
 
@@ -48,18 +48,19 @@ def plainly_said(block: Passage, person: Speaker) -> Iterator[Noted]:
     """The allergies, intolerances and diets that the sentences of the owner's own words state of them."""
     told = list(block.sentences())
     for number, sentence in enumerate(told):
-        unsaid = any(retracts(after.text) for after in told[number + 1 : number + 2])
-        stated = _stated(sentence.text)
-        if stated and not unsaid and is_meant(sentence) and not tells_of_other(sentence.text, person):
+        after = "".join(each.text for each in told[number + 1 : number + 2])
+        stated = _stated(sentence.text, after)
+        if stated and not retracts(after) and is_meant(sentence) and not tells_of_other(sentence.text, person):
             yield from said_in(sentence, stated)
 
 
-def _stated(sentence: str) -> list[Noted]:
+def _stated(sentence: str, after: str) -> list[Noted]:
     """What a sentence states, in the likeliest of the languages in which it states any."""
     plain = folded(sentence)
     for code in spoken(plain):
         lexicon = lexicons()[code]
-        found = [noted for clause in _clauses(lexicon, plain) for noted in _needs(clause, lexicon, sentence, code)]
+        clauses = (each for each in _clauses(lexicon, plain) if not _is_outgrown(each, lexicon, plain, after))
+        found = [noted for clause in clauses for noted in _needs(clause, lexicon, sentence, code)]
         if found:
             return list(dict.fromkeys(found))
     return []
@@ -86,6 +87,17 @@ def _clauses(lexicon: Lexicon, plain: str) -> Iterator[_Clause]:
         roles = "".join(token.role for token in tokens)
     for part in re.finditer(r"[^.B]+", roles):
         yield _Clause(tokens[part.start() : part.end()], part.group())
+
+
+def _is_outgrown(clause: _Clause, lexicon: Lexicon, plain: str, after: str) -> bool:
+    """ "I used to be allergic to eggs": all it tells is past, and neither its sentence nor the next says "still"."""
+    needs = [token for token in clause.tokens if token.role in "ARD"]
+    if len(needs) != 1 or not lexicon.once:
+        return False
+    once = re.compile(rf"\b{one_of(lexicon.once)}\b").search(plain, clause.tokens[0].start, needs[0].start)
+    if once is None or re.search(rf"\b{one_of(lexicon.still)}\b", f"{plain} {folded(after)}"):
+        return False
+    return all(each.role in "SPF" for each in clause.tokens if once.end() <= each.start < needs[0].start)
 
 
 def _needs(clause: _Clause, lexicon: Lexicon, text: str, code: str) -> Iterator[Noted]:

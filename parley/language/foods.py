@@ -66,7 +66,10 @@ class Lexicon:
         diets: Mapping[str, str],
         adjectives_follow: bool = False,  # "una cocinera vegana"
         instead: str = "",  # "not allergic to nuts, just eggs"
+        once: str = "",  # what tells of an allergy as past: "used to be"
+        still: str = "",  # what leaves it in force all the same
     ) -> None:
+        self.once, self.still = (tuple(filter(None, folded(each).split(", "))) for each in (once, still))
         self.adjectives_follow, self.instead = adjectives_follow, frozenset(folded(instead).split(", "))
         self._starting: dict[str, list[_Entry]] = defaultdict(list)  # by their first letters
         self._ending: dict[str, list[_Entry]] = defaultdict(list)  # by their last
