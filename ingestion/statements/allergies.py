@@ -156,7 +156,7 @@ def _foods(clause: _Clause, place: int) -> Sequence[Token]:
 def _noted(food: Token, text: str, code: str, *, allergic: bool, denied: bool) -> Noted:
     slot = f"allergy:{slot_of(food.names[0])}" if allergic else slot_of(food.names[0])
     if denied:
-        return Noted(PreferenceKind.LIKE, 1, _OVER, _object(food, text, code), slot)
+        return Noted(PreferenceKind.LIKE, 0, _OVER, _object(food, text, code), slot)
     return Noted(PreferenceKind.DEALBREAKER, -1, 1.0 if allergic else 0.95, _object(food, text, code), slot)
 
 

@@ -131,7 +131,8 @@ def _harmful(said: Clause, sentence: Passage) -> Iterator[Noted]:
         named = named[: len(found["what"])] if len(words) == 1 else named  # "Nuss" of "Nussallergie"
         ended = _NOT.search(found["says"]) is not None
         for noted in as_noted(kind, named, sentence.text):
-            yield replace(noted, kind=likes(0).kind, polarity=int(kind == "refuse"), strength=0.25) if ended else noted
+            is_taste = kind == "refuse" and not noted.slot.startswith("allergy:")
+            yield replace(noted, kind=likes(0).kind, polarity=int(is_taste), strength=0.25) if ended else noted
 
 
 def _limit(said: Clause, clause: Passage) -> Iterator[Noted]:

@@ -2,7 +2,9 @@
 
 import pytest
 
-from parley.preferences import Preference
+from actors.matching.domains import Domain
+from actors.matching.preference_match import Offer, impression
+from parley.preferences import KnownPreference, Preference
 from tests.unit.actors.village import Village
 
 
@@ -65,3 +67,10 @@ async def test_the_half_of_a_sentence_that_is_over_is_not_told_with_the_other(la
     talk = ("I'm allergic to peanuts and sesame.", later, "What am I allergic to?")
     *_, answer = await Village({"ana": "Ana"}).talk("ana", *talk)
     assert "peanuts" in answer and "sesame" not in answer
+
+
+async def test_an_allergy_that_is_over_is_no_wish() -> None:
+    held = await holding("I'm allergic to eggs.", "I'm not allergic to eggs any more.")
+    assert [(each.slot, each.polarity) for each in held] == [("allergy:egg", 0)]
+    known = KnownPreference(evidence_id="e", preference=held[0])
+    assert impression(known, Offer("eggs", Domain.FOOD), lambda _, __: 0.0) is None
