@@ -237,6 +237,9 @@ _TELLING = re.compile(
     r"(?:my|our|meine?|unsere?)\b.*(?:[.!]$| (?:is|are|ist|sind) )|the .* (?:is|are) .*\.$)",
     re.IGNORECASE,
 )
+_HUSH = re.compile(
+    r"^(?:please )?(?:tell no[ -]?(?:one|body)|(?:do not|don.?t) tell any(?:one|body))\W+(?:but )?", re.I
+)
 _ASKING = re.compile(
     r"\?|\b(?:wh(?:at|en|ere|ich|o|y|ether)s?|how|wonder|know|forg[eo]t|(?<!don.t )tell|remind|"
     r"need|wann|wo|wie|ob|wissen)\b",
@@ -270,7 +273,8 @@ def _kept_private(message: Episode, fold: CardFold) -> Answer | None:
 
 def _only_tells(message: str) -> bool:
     """ "I live in Leipzig." wants no answer; "my locker number" and "I wonder where I parked." do."""
-    return _TELLING.match(message.strip()) is not None and _ASKING.search(message) is None
+    message = _HUSH.sub("", message.strip())
+    return _TELLING.match(message) is not None and _ASKING.search(message) is None
 
 
 def _stated(message: str, card: PreferenceCard) -> list[Preference]:

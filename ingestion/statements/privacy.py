@@ -28,7 +28,7 @@ IN_CONFIDENCE = Keywords(
     rf"{_MUST_NOT_LEARN}|"
     r"\b(?:do not|don't|dont|never|pls no|not) (?:ever )?(?:tell|mention (?:this|it|that|any of this)|repeat (?:this|it|that)|share (?:this|that|it)|pass (?:this|that|it) on|spread (?:this|that|it)|forward (?:this|that|it)|let (?:this|that|it) (?:get|slip|leave))\b(?! (?:me|the difference|apart|how|if|whether|by)\b)|"
     r"\b(?:strictly |just |only |stays? )?between (?:us|you and me|you and i|ourselves|the two of us)\b(?! (?:and|two|three|four|five|all|we|there)\b)|"
-    r"\bkeep (?:this|it|that)(?: one| bit| part| info)? (?:please )?(?:to yourself|to yourselves|between|secret|private|quiet|confidential|under wraps|off the record)|"
+    r"\bkeep (?:this|it|that|what i(?:'ve| have)? (?:just )?(?:said|told you|wrote))(?: one| bit| part| info)? (?:please )?(?:to yourself|to yourselves|between|secret|private|quiet|confidential|under wraps|off the record)|"
     r"\b(?:is|it is|it's|this is|that's|stays|remains|treat this as) (?:a |an |my |strictly |totally |meant to be )*(?:secret|confidential|classified|hush-hush|for your (?:eyes|ears) only)\b|"
     r"\btell no[ -]?(?:one|body)\b|\b(?:not|don't (?:say|breathe)) a word (?:of (?:this|it) )?to\b|\bkein wort (?:davon )?zu\b|\bverrate?(?:'?s| es| das) (?:bitte )?nicht\b|"
     r"\boff the record\b|\bin (?:strict |the strictest |total )?confidence\b(?! (?:in|that|about)\b)|\bconfidentially\b|\bfor your (?:eyes|ears) only\b|"

@@ -53,6 +53,7 @@ async def test_what_is_refused_is_what_was_meant_and_nothing_of_it_is_liked(talk
         "Behalt's für dich, ich hasse Lasagne.",
         "Kein Wort zu Ben, ich hasse Lasagne.",
         "Tell no one, but I hate lasagne.",
+        "I love opera. | Please keep what I just said private.",
     ],
 )
 async def test_a_confidence_stays_one(talk: str) -> None:
@@ -74,3 +75,16 @@ async def test_an_allergy_that_is_over_is_no_wish() -> None:
     assert [(each.slot, each.polarity) for each in held] == [("allergy:egg", 0)]
     known = KnownPreference(evidence_id="e", preference=held[0])
     assert impression(known, Offer("eggs", Domain.FOOD), lambda _, __: 0.0) is None
+
+
+@pytest.mark.parametrize(
+    ("message", "noted"),
+    [
+        ("Tell nobody: I am allergic to celery.", True),
+        ("Please don't tell anyone, but I'm pregnant, so no wine for me.", True),
+        ("Tell nobody: where do I live?", False),
+    ],
+)
+async def test_what_is_told_behind_a_request_for_silence_is_no_question(message: str, noted: bool) -> None:
+    (answer,) = await Village({"ana": "Ana"}).talk("ana", message)
+    assert answer.startswith("Noted.") is noted
