@@ -21,7 +21,9 @@ from ingestion.statements.grammar.noted import Noted, budget, said_in
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.merge import as_noted
+from ingestion.statements.privacy import is_sensitive, matter_of
 from parley.language.amounts import CURRENCY, PRICE
+from parley.language.foods import ENGLISH, FOOD, lexicons
 from parley.language.locale import in_any, locales
 from parley.language.numerals import in_digits
 from parley.language.temporal.phrases import time_spans
@@ -71,11 +73,13 @@ _ALLERGIC_TO_THAT = re.compile(
 )
 _NO_DRINK = re.compile(r"i (?:do not|never|no longer) drink(?: or smoke)?(?: at all| any ?more)?[ .!]*")
 """A whole sentence: with more words it may be about coffee, or about driving."""
+_NONE_FOR_ME = re.compile(r", so no (?P<what>\w+(?: \w+)?) for me[.!]*$", re.IGNORECASE)
+"""Lasts where its reason is one of health or belief; not after "they ran out"."""
 _WAS = re.compile(r"\b(?:budget|limit|cap) was\b")
 _NOT = re.compile(r"\b(?:not|never|no longer|nicht|kein\w*)\b")
 _OWN = re.compile(r"\b(?:i|we|me|us|my|our|ich|wir|mir|mich|uns|mein\w*|unser\w*)\b")
 _CUE = re.compile(
-    rf"allerg|vertrag|anaphyla|intoleran|unverträglich|[€£$]|\d ?h\b|(?<![a-z])(?:{_NAMES}|eat|drink|esse|trinke|k?{CURRENCY}\b|"
+    rf"allerg|vertrag|anaphyla|intoleran|unverträglich|[€£$]|\d ?h\b|(?<![a-z])(?:{_NAMES}|for me\b|eat|drink|esse|trinke|k?{CURRENCY}\b|"
     rf"{in_any(lambda each: each.availability.get('cues', ()))}|hour|hrs|stunde|std)"
 )
 """Each pattern above needs one of these words; most sentences have none, and are not taken apart."""
@@ -111,6 +115,10 @@ def _implied(sentence: Passage) -> Iterator[Noted]:
     """What is refused by a clause that does not name it: "I love shrimp but I'm allergic", "I don't drink"."""
     if _NO_DRINK.fullmatch(sentence.norm):
         yield from as_noted("refuse", "alcohol", sentence.text)
+    none = _NONE_FOR_ME.search(sentence.text)
+    if none and is_sensitive(sentence.text) and matter_of(sentence.text) in ("health", "beliefs"):
+        foods = all(token.role == FOOD for token in lexicons()[ENGLISH].read(none["what"].lower()))
+        yield from as_noted("refuse", none["what"], sentence.text) if foods else ()
     for before, clause in pairwise(sentence.clauses()):
         liked, allergic = _LIKED.fullmatch(before.clause.norm), _ALLERGIC_TO_THAT.fullmatch(clause.norm)
         if liked and allergic and (allergic["to"] or not liked["what"].endswith("ing")):  # not to "gardening"
