@@ -78,6 +78,7 @@ _BINDING = re.compile(
     re.IGNORECASE,
 )
 _NOT_AGAINST = re.compile(r"(?:n't|\bnot|\bdont|no longer) (?:\w+ly )?(?:hate|dislike|mind) $", re.IGNORECASE)
+_BUT_NOT = re.compile(r"\bi (?:\w+ly )?(?:hate|dislike|detest) (?:[\w-]+ ){0,3}[\w-]+, not $", re.IGNORECASE)
 _NO_LONGER = re.compile(r"\b(?:no longer|nicht mehr) (?:(?:on|the|am|der|die|das) )?$")
 _I_LIKE = re.compile(
     r"(?:^|[,:;] |and |but )i (?:really |also )?(?:love|like|enjoy|don't mind) (?:(?:[\w-]+,? ){1,3}and )?$",
@@ -149,7 +150,8 @@ def _of_span(sentence: Passage, wish: TaggedSpan, over: str | None) -> list[Note
         )
         is_limit = own and wish.score >= HARD and _SPENT.search(sentence.text) is None
         return as_noted(wish.kind, named, sentence.text) if is_limit or is_sensitive(sentence.text) else []
-    if _NOT_AGAINST.search(sentence.flat, sentence.start, wish.start) and wish.kind in ("dislike", "refuse"):
+    spared = any(each.search(sentence.flat, sentence.start, wish.start) for each in (_NOT_AGAINST, _BUT_NOT))
+    if spared and wish.kind in ("dislike", "refuse"):
         return []
     declines = sentence.text.endswith("?") and "count me out" in nearby.lower()  # one offer, and not for ever
     binds = _ALLERGIC.search(nearby) or (not declines and (wish.score >= _BEYOND_DOUBT or _BINDING.search(nearby)))

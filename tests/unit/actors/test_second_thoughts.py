@@ -23,6 +23,10 @@ async def holding(*messages: str) -> list[Preference]:
         ("I'm allergic to peanuts. | I meant it.", "peanuts"),
         ("I can't do Tuesday evenings. | Sorry, I meant Friday evenings.", "friday evenings"),
         ("I hate jazz. | Make that opera.", "opera"),
+        ("I hate karaoke. | Sorry, I meant I hate sushi, not karaoke.", "sushi"),
+        ("Sorry, I meant I hate sushi, not karaoke.", "sushi"),
+        ("I hate sushi, not karaoke.", "sushi"),
+        ("I'm allergic to nuts. | Sorry, I meant I hate sushi, not nuts.", "nuts, sushi"),
         ("Ich bin allergisch gegen Sesam. | Sorry, ich meinte Senf, nicht Sesam.", "Senf"),
         ("I don't like peanuts. | Sorry, I meant allergic to peanuts.", "peanuts, peanuts"),  # both hold
         ("I'm allergic to peanuts. | I meant walnuts. | Sorry, I meant hazelnuts.", "hazelnuts, peanuts, walnuts"),
