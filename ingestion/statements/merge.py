@@ -79,6 +79,7 @@ _BINDING = re.compile(
 )
 _NOT_AGAINST = re.compile(r"(?:n't|\bnot|\bdont|no longer) (?:\w+ly )?(?:hate|dislike|mind) $", re.IGNORECASE)
 _BUT_NOT = re.compile(r"\bi (?:\w+ly )?(?:hate|dislike|detest) (?:[\w-]+ ){0,3}[\w-]+, not $", re.IGNORECASE)
+_MOVED = re.compile(r"\b(?:mov|chang|switch|shift)(?:e?[sd]|ing) from [\w ]{1,30}?(?P<to> to )", re.IGNORECASE)
 _NO_LONGER = re.compile(r"\b(?:no longer|nicht mehr) (?:(?:on|the|am|der|die|das) )?$")
 _I_LIKE = re.compile(
     r"(?:^|[,:;] |and |but )i (?:really |also )?(?:love|like|enjoy|don't mind) (?:(?:[\w-]+,? ){1,3}and )?$",
@@ -169,11 +170,21 @@ def _with_whole_times(sentence: Passage, wishes: Sequence[TaggedSpan]) -> list[T
     kept: dict[tuple[int, int], TaggedSpan] = {}
     for wish in sorted(wishes, key=lambda each: each.score):
         start, end = wish.start - sentence.start, wish.end - sentence.start
-        for first, last in time_spans(sentence.text) if wish.kind in ("available", "unavailable") else ():
+        for first, last in _times_of(sentence.text) if wish.kind in ("available", "unavailable") else ():
             if first < end and start < last:
                 start, end = min(start, first), max(end, last)
         kept[start, end] = replace(wish, start=sentence.start + start, end=sentence.start + end)
     return [kept[place] for place in sorted(kept)]
+
+
+def _times_of(text: str) -> list[tuple[int, int]]:
+    """ "Moved from Wednesdays to Saturdays" names two times, and not the days between."""
+    moves = [each.span("to") for each in _MOVED.finditer(text)]
+    times: list[tuple[int, int]] = []
+    for first, last in time_spans(text):
+        to = next(((start, end) for start, end in moves if first < start and end < last), None)
+        times += [(first, to[0]), (to[1], last)] if to else [(first, last)]
+    return times
 
 
 def _of_time(sentence: Passage, wish: TaggedSpan) -> list[Noted]:

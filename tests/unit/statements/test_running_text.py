@@ -22,6 +22,11 @@ from tests.unit.statements.test_llm_reader import read
         ("It has to be under 150 euros.", [(-1, "more than 150 euros")]),
         ("I won't come unless it is under 150 euros.", [(-1, "more than 150 euros")]),
         ("Unter 150 Euro muss es sein, mehr zahle ich nicht.", [(-1, "more than 150 euro")]),
+        (
+            "Pottery has moved from Wednesdays to Saturdays, so my Wednesdays are free at last.",
+            [(-1, "saturdays"), (1, "wednesdays")],
+        ),
+        ("I'm away from Wednesday to Saturday.", [(-1, "wednesday to saturday")]),
         ("Vegetarian: no\nNut allergy: no", []),
         ("I'm not vegan any more.", []),
         ("Update: not vegan any more.", []),
