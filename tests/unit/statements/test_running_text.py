@@ -27,6 +27,7 @@ from tests.unit.statements.test_llm_reader import read
             [(-1, "saturdays"), (1, "wednesdays")],
         ),
         ("I'm away from Wednesday to Saturday.", [(-1, "wednesday to saturday")]),
+        ("I fly out Thursday 8th at six in the morning.", [(-1, "thursday 8th")]),
         ("Vegetarian: no\nNut allergy: no", []),
         ("I'm not vegan any more.", []),
         ("Update: not vegan any more.", []),
