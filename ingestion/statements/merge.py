@@ -82,6 +82,7 @@ _BUT_NOT = re.compile(r"\bi (?:\w+ly )?(?:hate|dislike|detest) (?:[\w-]+ ){0,3}[
 _MOVED = re.compile(r"\b(?:mov|chang|switch|shift)(?:e?[sd]|ing) from [\w ]{1,30}?(?P<to> to )", re.IGNORECASE)
 _AT_AN_HOUR = re.compile(r"\bat (?:half |quarter )?(?:past |to )?[a-z]+ in the [a-z]+$", re.IGNORECASE)
 """The morning of "Thursday at six in the morning" is that day's alone."""
+_OTHERWISE = re.compile(r"\s*(?:otherwise|sonst)\b", re.IGNORECASE)
 _NO_LONGER = re.compile(r"\b(?:no longer|nicht mehr) (?:(?:on|the|am|der|die|das) )?$")
 _I_LIKE = re.compile(
     r"(?:^|[,:;] |and |but )i (?:really |also )?(?:love|like|enjoy|don't mind) (?:(?:[\w-]+,? ){1,3}and )?$",
@@ -140,7 +141,7 @@ def is_bygone(noted: Noted, written: date) -> bool:
 def _of_span(sentence: Passage, wish: TaggedSpan, over: str | None) -> list[Noted]:
     """No veto rests on the tagger's word alone: without one of `_BINDING` nearby, a limit is noted as a taste."""
     named = sentence.flat[wish.start : wish.end]
-    nearby = sentence.text + sentence.flat[sentence.end : sentence.end + _NEXT].partition("\n\n")[0]
+    nearby = sentence.text + _verdict(sentence)
     if wish.kind not in ("dislike", "refuse") and _is_replaced(sentence, wish):
         return []
     if wish.kind in ("available", "unavailable"):
@@ -159,6 +160,14 @@ def _of_span(sentence: Passage, wish: TaggedSpan, over: str | None) -> list[Note
     declines = sentence.text.endswith("?") and "count me out" in nearby.lower()  # one offer, and not for ever
     binds = _ALLERGIC.search(nearby) or (not declines and (wish.score >= _BEYOND_DOUBT or _BINDING.search(nearby)))
     return as_noted(wish.kind if binds else SOFTER.get(wish.kind, wish.kind), named, sentence.text, over)
+
+
+def _verdict(sentence: Passage) -> str:
+    """What follows a sentence and may bind it; "Otherwise I'm home" is about the other days."""
+    after = sentence.flat[sentence.end : sentence.end + _NEXT].partition("\n\n")[0]
+    if _OTHERWISE.match(after) and (lean := leaning(Passage.whole(after).norm, sentence.language)):
+        return "" if lean.polarity > 0 else after
+    return after
 
 
 def _is_replaced(sentence: Passage, wish: TaggedSpan) -> bool:

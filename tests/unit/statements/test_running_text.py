@@ -104,3 +104,11 @@ async def test_a_model_tells_rank_and_matter() -> None:
     )
     (found,) = (await read(quote, told)).found
     assert (found.ranked, found.private_about) == (1, "health")
+
+
+def test_being_free_otherwise_makes_no_condition() -> None:
+    text = (
+        "For your fridge door: I am at Auntie Jean's in Whitby from Friday 17 April to Monday 20 April, "
+        "train booked and paid. Otherwise I'm home all spring."
+    )
+    assert [each.object for each in statements(text, ANA, SAID) if each.kind == "dealbreaker"] == []
