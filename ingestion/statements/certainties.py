@@ -59,7 +59,7 @@ _HOW = r"(?:and|or|when|while|if|unless|before|after|at|in|on|out|with|during|al
 """After "I don't drink" these tell how or when, and name no thing: "I don't drink and drive"."""
 NEVER = re.compile(
     rf"(?P<says>)\b(?:{_I} (?:\w+ly )?(?:(?:do|can|must|will) not|never|no longer|(?:have )?stopped|quit) (?:eat|drink)(?:ing)?|{_I} can not do(?! (?:this|that|without)\b)|"
-    rf"(?:esse|trinke)(?: {_I})?(?: (?!kein)[\w-]+){{0,4}} kein\w*) (?!{_HOW})(?P<what>\w.*)"
+    rf"(?:esse|trinke)(?: {_I})?(?: (?!kein)[\w-]+){{0,4}} (?:kein\w*|weder)) (?!{_HOW})(?P<what>\w.*)"
 )
 _DIET_OVER = re.compile(
     rf"(?:^|: )(?P<says>no longer|not(?= (?:an? )?\w+ any ?more))(?: an?)? (?P<what>{_NAMES})(?: any ?more)?(?:$| \W)"

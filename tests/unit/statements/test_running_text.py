@@ -28,6 +28,7 @@ from tests.unit.statements.test_llm_reader import read
         ),
         ("I'm away from Wednesday to Saturday.", [(-1, "wednesday to saturday")]),
         ("I fly out Thursday 8th at six in the morning.", [(-1, "thursday 8th")]),
+        ("Ich esse seit zwanzig Jahren weder Fleisch noch Fisch.", [(-1, "Fleisch"), (-1, "Fisch")]),
         ("Vegetarian: no\nNut allergy: no", []),
         ("I'm not vegan any more.", []),
         ("Update: not vegan any more.", []),
