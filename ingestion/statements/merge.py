@@ -34,7 +34,7 @@ from ingestion.statements.grammar.speakers import KIN
 from ingestion.statements.privacy import is_sensitive
 from ingestion.statements.spans import HARD, SOFTER, TaggedSpan
 from ingestion.statements.tagger import SentenceInContext
-from parley.language.amounts import PRICE
+from parley.language.amounts import PRICE, is_bare_budget
 from parley.language.detect import language_of
 from parley.language.locale import around, in_any
 from parley.language.numerals import in_digits
@@ -146,6 +146,8 @@ def _of_span(sentence: Passage, wish: TaggedSpan, over: str | None) -> list[Note
         return []
     if wish.kind in ("available", "unavailable"):
         return _of_time(sentence, wish)
+    if PERSONAL.search(sentence.text) and is_bare_budget(named, sentence.text.lower()):
+        return [budget(named)]
     if PRICE.search(in_digits(named.lower())):
         own = (
             (wish.score >= _SURE and PERSONAL.search(nearby))

@@ -63,6 +63,11 @@ def is_floor(price: str, said: str) -> bool:
     return re.search(_bound("floor"), said.replace(price, "¤")) is not None
 
 
+def is_bare_budget(number: str, said: str) -> bool:
+    """Whether a number without a currency is called a budget: "my budget is 300". `said`: in lower case."""
+    return bool(re.fullmatch(DIGITS, number) and re.search(_bound("bare"), said.replace(number, "¤")))
+
+
 def price_like(limit: Amount, limit_said: str, offer: str, people: int) -> Amount:
     """What an offer with a price in the limit's currency comes to, counted as the limit is: a head, a night.
 

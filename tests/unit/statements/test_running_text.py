@@ -29,6 +29,11 @@ from tests.unit.statements.test_llm_reader import read
         ("I'm away from Wednesday to Saturday.", [(-1, "wednesday to saturday")]),
         ("I fly out Thursday 8th at six in the morning.", [(-1, "thursday 8th")]),
         ("Ich esse seit zwanzig Jahren weder Fleisch noch Fisch.", [(-1, "Fleisch"), (-1, "Fisch")]),
+        ("My budget is 300.", [(-1, "more than 300")]),
+        (
+            "we have 300 for the workshop hall and that is the ceiling, I won't sign for a penny more",
+            [(-1, "more than 300")],
+        ),
         ("Vegetarian: no\nNut allergy: no", []),
         ("I'm not vegan any more.", []),
         ("Update: not vegan any more.", []),
