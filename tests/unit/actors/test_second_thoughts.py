@@ -78,7 +78,7 @@ async def test_an_allergy_that_is_over_is_no_wish() -> None:
     held = await holding("I'm allergic to eggs.", "I'm not allergic to eggs any more.")
     assert [(each.slot, each.polarity) for each in held] == [("allergy:egg", 0)]
     known = KnownPreference(evidence_id="e", preference=held[0])
-    assert impression(known, Offer("eggs", Domain.FOOD), lambda _, __: 0.0) is None
+    assert impression(known, Offer("eggs", Domain.FOOD, "menu"), lambda _, __: 0.0) is None
 
 
 @pytest.mark.parametrize(
