@@ -92,3 +92,8 @@ async def test_an_allergy_that_is_over_is_no_wish() -> None:
 async def test_what_is_told_behind_a_request_for_silence_is_no_question(message: str, noted: bool) -> None:
     (answer,) = await Village({"ana": "Ana"}).talk("ana", message)
     assert answer.startswith("Noted.") is noted
+
+
+async def test_an_allergy_that_is_over_is_not_told_as_a_taste() -> None:
+    *_, answer = await Village({"ana": "Ana"}).talk("ana", "I'm not allergic to eggs any more.", "What do I like?")
+    assert "like eggs" not in answer
