@@ -114,13 +114,14 @@ class Conversation:
         said = (as_stored(self._me.uid, each) for each in memories_of(self._me.uid, fresh[-_FRESH:]))
         recalled.add(evidence_of(each) for each in said if may_be_told(each, hearing))
         asked = self._asked(message, hearing, recalled, fold)
+        hushes = bool(message.payload.get("hushes"))
         reply = await self._spoken(message, asked, recalled, fold)
         if reply is None:
             asked = await as_of_now(asked, self._meaning, fold)
-            reply = _voiced(await self._composed(asked, recalled), asked, fold)
+            reply = _voiced(await self._composed(asked, recalled), asked, fold, hushes)
         await self._publish_whole(message, reply)
         caveat = ""
-        if _confides_a_limit(asked, fold, hushes=bool(message.payload.get("hushes"))):
+        if _confides_a_limit(asked, fold, hushes):
             caveat = f" {VETOES_NOTHING.format(uid=self._me.uid)}"
             await self._publish_all(message, [caveat if self._ports.model else caveat.lstrip()])
         return Answer(
@@ -303,8 +304,9 @@ def _confides_a_limit(asked: Asked, fold: CardFold, hushes: bool) -> bool:
     )
 
 
-def _voiced(reply: Reply, asked: Asked, fold: CardFold) -> Reply:
-    if asked.asker == asked.card.person and (_only_tells(asked.question) or _only_states(asked, reply)):
+def _voiced(reply: Reply, asked: Asked, fold: CardFold, hushes: bool) -> Reply:
+    only_hushes = hushes and "?" not in asked.question and len(list(cut(asked.question.strip()))) == 1
+    if asked.asker == asked.card.person and (only_hushes or _only_tells(asked.question) or _only_states(asked, reply)):
         return reply.model_copy(update={"answer": "Noted.", "evidence": ()})
     told = in_voice(reply.answer, reply.evidence, asked.card, fold.style, opening=not asked.turns)
     return reply.model_copy(update={"answer": told}) if reply.known else reply

@@ -86,6 +86,7 @@ async def test_an_allergy_that_is_over_is_no_wish() -> None:
     [
         ("Tell nobody: I am allergic to celery.", True),
         ("Please don't tell anyone, but I'm pregnant, so no wine for me.", True),
+        ("Please keep what I just said private.", True),
         ("Tell nobody: where do I live?", False),
     ],
 )
