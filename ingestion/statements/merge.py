@@ -80,8 +80,6 @@ _BINDING = re.compile(
 _NOT_AGAINST = re.compile(r"(?:n't|\bnot|\bdont|no longer) (?:\w+ly )?(?:hate|dislike|mind) $", re.IGNORECASE)
 _BUT_NOT = re.compile(r"\bi (?:\w+ly )?(?:hate|dislike|detest) (?:[\w-]+ ){0,3}[\w-]+, not $", re.IGNORECASE)
 _MOVED = re.compile(r"\b(?:mov|chang|switch|shift)(?:e?[sd]|ing) from [\w ]{1,30}?(?P<to> to )", re.IGNORECASE)
-_AT_AN_HOUR = re.compile(r"\bat (?:half |quarter )?(?:past |to )?[a-z]+ in the [a-z]+$", re.IGNORECASE)
-"""The morning of "Thursday at six in the morning" is that day's alone."""
 _OTHERWISE = re.compile(r"\s*(?:otherwise|sonst)\b", re.IGNORECASE)
 _NO_LONGER = re.compile(r"\b(?:no longer|nicht mehr) (?:(?:on|the|am|der|die|das) )?$")
 _I_LIKE = re.compile(
@@ -207,8 +205,6 @@ def _of_time(sentence: Passage, wish: TaggedSpan) -> list[Noted]:
     noted = as_noted(wish.kind, sentence.flat[wish.start : wish.end], sentence.text)
     days = [each for each in noted if names_a_day(each.object)]
     outright = wish.score >= HARD and (_BINDING.search(sentence.text) or leaning(sentence.norm, "en"))
-    if days and _AT_AN_HOUR.search(sentence.flat, wish.start, wish.end):
-        noted = days
     if outright or (wish.score >= _BEYOND_DOUBT and not days):
         return [each for each in noted if not (days and re.fullmatch(r"[\d:.]+", each.object))]  # not of every day
     if not days and wish.score >= _SURE and wish.kind == "unavailable":

@@ -27,7 +27,6 @@ from tests.unit.statements.test_llm_reader import read
             [(-1, "saturdays"), (1, "wednesdays")],
         ),
         ("I'm away from Wednesday to Saturday.", [(-1, "wednesday to saturday")]),
-        ("I fly out Thursday 8th at six in the morning.", [(-1, "thursday 8th")]),
         ("Ich esse seit zwanzig Jahren weder Fleisch noch Fisch.", [(-1, "Fleisch"), (-1, "Fisch")]),
         ("My budget is 300.", [(-1, "more than 300")]),
         (
