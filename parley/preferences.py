@@ -58,6 +58,11 @@ class Preference(Value):
     private_about: PrivateMatter | None = Field(default=None, exclude_if=lambda matter: matter is None)
     ranked: int | None = Field(default=None, ge=1, exclude_if=lambda place: place is None)
 
+    @property
+    def is_an_ending(self) -> bool:
+        """It says that a diet or an allergy is over: that supersedes it, and is no taste."""
+        return self.slot.startswith(("diet:", "allergy:")) and not self.polarity
+
 
 class Busy(Value):
     """A time the person is taken, [start, end). Opaque and not cancelled; the title stays with its twin.

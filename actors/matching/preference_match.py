@@ -112,8 +112,8 @@ def _of_taste(known: KnownPreference, offer: Offer, similarity: Similarity) -> I
     preference = known.preference
     sign = sign_of(preference)
     strength = max(0.2, preference.strength)
-    if preference.slot.startswith(("diet:", "allergy:")) and not preference.polarity:
-        return None  # it is over
+    if preference.is_an_ending:
+        return None
     if offer.domain is Domain.PROFILE and (not speaks_of_showing(preference) or is_food_object(preference.object)):
         return None
     if limit_of(preference.object, sign > 0) is not None:

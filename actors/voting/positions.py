@@ -121,7 +121,7 @@ def _offered(thing: str) -> str:
 def _fit(known: KnownPreference, issue: Issue, question: str, domain: Domain, similarity: Similarity) -> float:
     """How much a preference answers an issue, 0 when not at all."""
     preference = known.preference
-    if preference.kind not in _PROPOSING or sign_of(preference) < 0 or preference.private:
+    if preference.kind not in _PROPOSING or sign_of(preference) < 0 or preference.private or preference.is_an_ending:
         return 0.0
     if preference.kind is PreferenceKind.DEALBREAKER and issue.kind is not IssueKind.SUBSET:
         return 0.0  # what has to be there can be part of a set, but is no answer by itself

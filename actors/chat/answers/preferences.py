@@ -134,8 +134,8 @@ def past(context: QuestionContext) -> Reply | None:
 
 def _is_taste(known: KnownPreference, sign: int) -> bool:
     preference = known.preference
-    if preference.slot.startswith(("diet:", "allergy:")) and not preference.polarity:
-        return False  # it is over
+    if preference.is_an_ending:
+        return False
     return preference.kind in _TASTES and sign_of(preference) == sign and not speaks_of_showing(preference)
 
 

@@ -53,6 +53,14 @@ def test_like_wishes_are_one_candidate(wishes: tuple[str, ...], things: int) -> 
     assert len({each.id for each in proposed}) == things
 
 
+@pytest.mark.parametrize(("slot", "polarity", "proposed"), [("egg", 1, ["Eggs"]), ("allergy:egg", 0, [])])
+def test_an_allergy_that_is_over_proposes_no_dish(slot: str, polarity: int, proposed: list[str]) -> None:
+    known = said("like", "eggs", polarity)
+    known = known.model_copy(update={"preference": known.preference.model_copy(update={"slot": slot})})
+    asked = proposal("What do we eat?", issue("menu", kind="subset"))
+    assert [each.label for each in open_candidates(card(known), asked, nothing_is_near).get("menu", ())] == proposed
+
+
 def test_a_limit_supersedes_only_one_for_the_same_occasion() -> None:
     told = [f"more than {each}" for each in ("500 euros for a holiday", "20 euros for dinner", "30 euros for dinner")]
     limits = (said("dealbreaker", each, -1).preference.model_copy(update={"slot": "budget"}) for each in told)
