@@ -223,20 +223,26 @@ def _chatted(me: Entity, episode: Episode) -> Fact:
     )
 
 
-def shared_facts(project: str, episodes: Iterable[Episode], names: Mapping[str, str] | None = None) -> list[Fact]:
+def shared_facts(
+    project: str, episodes: Iterable[Episode], names: Mapping[str, str] | None = None, since: int = 0
+) -> list[Fact]:
     """Facts for the group `project-<project>` from events of its own stream and of its rooms' streams.
 
     Of a room give the whole stream so far: sealed ballots stay out until their `unsealed` is among the events, and
-    options are called by the labels of the room's `pool`. `names`: person -> what they are called.
+    options are called by the labels of the room's `pool`. `names`: person -> what they are called. Ballots that were
+    open before the version `since` are left out.
     """
     episodes = list(episodes)
+    shared = {each.id for each in _open_ballots([each for each in episodes if each.version < since])}
+    ballots = [each for each in _open_ballots(episodes) if each.id not in shared]
+    labels = {room: _labels(room, episodes) for room in {each.stream for each in ballots}}
     return [
         *(
             _authored(project_group(project), _named(str(episode.payload["person"]), names), episode)
             for episode in episodes
             if episode.kind is EpisodeKind.DOCUMENT and "person" in episode.payload
         ),
-        *(fact for ballot in _open_ballots(episodes) for fact in _vote_facts(project, ballot, episodes, names)),
+        *(fact for ballot in ballots for fact in _vote_facts(project, ballot, labels[ballot.stream], names)),
     ]
 
 
@@ -276,14 +282,14 @@ def _open_ballots(episodes: Sequence[Episode]) -> list[Episode]:
 
 
 def _vote_facts(
-    project: str, episode: Episode, episodes: Sequence[Episode], names: Mapping[str, str] | None
+    project: str, episode: Episode, labels: Mapping[str, str], names: Mapping[str, str] | None
 ) -> list[Fact]:
     ballot = _read(Ballot, episode.payload)
     asked = str(episode.payload["proposal"])
     node = _vote_node(ballot, asked)
     if count := episode.key.rpartition("/")[0]:  # a later count's vote is another node: the earlier stays as it was
         node = node.model_copy(update={"key": f"{node.key}:{count}"})
-    choice = _labels(episode.stream, episodes).get(ballot.choice, ballot.choice) or "none of the options"
+    choice = labels.get(ballot.choice, ballot.choice) or "none of the options"
     when: dict[BallotRound, str] = {"sealed": "in the sealed ballot", "revision": "after the talk"}
     voter = _named(ballot.person, names)
     group, evidence = project_group(project), str(episode.id)

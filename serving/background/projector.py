@@ -131,7 +131,7 @@ class Projector:
             elif kind == "project":
                 await self._share(owner_of(batch.stream), list(batch.episodes))
             else:
-                await self._share_room(batch.stream)
+                await self._share_room(batch.stream, batch.episodes[0].version)
         except Exception as error:  # one stream that cannot be projected must not stop the others
             told = f"{error.code}: {error}" if isinstance(error, TwinError) else f"SYNC_ERROR: {type(error).__name__}"
             log.warning("not projected, it stays in the outbox", extra={"stream": batch.stream}, exc_info=error)
@@ -140,20 +140,23 @@ class Projector:
         await self._sources.outbox.done(batch.ids)
         return len(batch.ids)
 
-    async def _share_room(self, stream: str) -> None:
+    async def _share_room(self, stream: str, since: int = 0) -> None:
         """A room's facts rest on its whole stream: which ballots are unsealed, what its options are called."""
         episodes = await whole_stream(self._sources.journal, stream)
         charter = next((episode for episode in episodes if episode.kind is EpisodeKind.CHARTER), None)
         if charter is None:
             raise SyncError(f"{stream} has no charter")
-        await self._share(charter.payload["proposal"]["project"], episodes, charter.payload["proposal"]["participants"])
+        asked = charter.payload["proposal"]
+        await self._share(asked["project"], episodes, asked["participants"], since)
 
-    async def _share(self, project: str, episodes: list[Episode], people: list[str] | None = None) -> None:
+    async def _share(
+        self, project: str, episodes: list[Episode], people: list[str] | None = None, since: int = 0
+    ) -> None:
         """`people`: those whom the events may name; None: anybody."""
         names = {person.uid: called(person.name, person.uid) for person in await self._sources.registry.people(people)}
         try:
             await self._sources.graph.put_entities(project_group(project), shared_entities(project, episodes))
-            await self._sources.graph.put_facts(shared_facts(project, episodes, names))
+            await self._sources.graph.put_facts(shared_facts(project, episodes, names, since))
         except TwinError as error:
             raise SyncError(f"{project}'s facts cannot be written: {error}", retryable=True) from error
 

@@ -184,6 +184,12 @@ def test_the_revision_shares_the_slot_of_the_sealed_ballot() -> None:
     assert votes[0].valid_at < votes[1].valid_at
 
 
+def test_a_ballot_is_shared_once_when_it_is_opened() -> None:
+    room = [POOL, SEALED, UNSEALED, REVISED]
+    told = [{fact.evidence_id for fact in shared_facts("trip", room, since=each.version)} for each in room[2:]]
+    assert told == [{str(SEALED.id), str(REVISED.id)}, {str(REVISED.id)}]
+
+
 def test_a_twin_that_accepts_nothing_votes_for_none() -> None:
     veto = {"kind": "dealbreaker", "evidence_id": "e", "reason": "no sea"}
     refused = ballot("ana", "revision", 5, {**stance("o1", 0), "veto": veto})
