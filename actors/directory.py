@@ -123,8 +123,8 @@ class TwinHandle:
         """Whether its views agree with the journal afterwards."""
         return await self._ask(SyncError, "mend")
 
-    async def take_position(self, proposal: Proposal) -> Position:
-        return await self._ask(VoteError, "take_position", proposal)
+    async def take_position(self, proposal: Proposal, stood: Position | None = None) -> Position:
+        return await self._ask(VoteError, "take_position", proposal, stood)
 
     async def vote(
         self,

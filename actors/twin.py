@@ -297,8 +297,10 @@ class Twin:
     def person(self) -> str:
         return self.me.uid
 
-    async def take_position(self, proposal: Proposal) -> Position:
-        card = await self._informed(await self._card_for_a_room(proposal, anew=True), proposal)
+    async def take_position(self, proposal: Proposal, stood: Position | None = None) -> Position:
+        """`stood`: the one that it took there before. Then later rooms teach and predict nothing."""
+        card = await self._card_for_a_room(proposal, anew=True)
+        card = await self._predictor.informed(card, proposal.project, proposal.room, stood)
         if any(not issue.candidates for issue in proposal.issues):
             added = await self._judge(lambda similarity: open_candidates(card, proposal, similarity))
             return Position(person=self.me.uid, candidates=added)
@@ -315,7 +317,7 @@ class Twin:
         card = await self._card_for_a_room(proposal)
         if round == "revision" and cast is not None:
             return await self._judge(lambda _: revise(card, proposal, options, cast, heard))
-        card = await self._informed(card, proposal)
+        card = await self._predictor.informed(card, proposal.project, proposal.room)
         stances = await self._judge(lambda similarity: take_stances(card, options, proposal, similarity))
         ballot = Ballot(person=self.me.uid, round="sealed", stances=stances)
         chosen = ballot.stance(ballot.choice)  # cast on what the twin could not ask its person about?
@@ -338,10 +340,6 @@ class Twin:
             return await self._briefing.briefed(card, proposal, anew=anew)
         except TwinError as error:
             raise VoteError(f"{self.me.uid}'s journal cannot be read: {error}", retryable=error.retryable) from error
-
-    async def _informed(self, card: PreferenceCard, proposal: Proposal) -> PreferenceCard:
-        """Only for scoring: it reads all of the project's votes, and the talk goes by the ballot."""
-        return await self._predictor.informed(card, proposal.project, proposal.room)
 
     async def _judge[T](self, judgement: Callable[[Similarity], T]) -> T:
         try:

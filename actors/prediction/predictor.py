@@ -16,9 +16,10 @@ from actors.prediction.crowd import SEVERAL, Crowd, Opinions, Proposition, opini
 from actors.prediction.polarity import leanings
 from actors.prediction.precedents import Wording, wordings_of
 from actors.prediction.questions import OpenDecision, Question, first_questions, ranked, stakes_of
+from parley.ballots import Position
 from parley.errors import RetrievalError, SyncError
 from parley.language.quotation import cut
-from parley.preferences import PreferenceCard
+from parley.preferences import Decision, PreferenceCard
 
 log = logging.getLogger(__name__)
 
@@ -31,9 +32,16 @@ class Predictor:
     def __init__(self, person: str, ports: TwinDependencies, meaning: Meaning) -> None:
         self._person, self._ports, self._meaning = person, ports, meaning
 
-    async def informed(self, card: PreferenceCard, project: str, room: str = "") -> PreferenceCard:
-        """The card with what the project's votes predict, and without the person's own in this room. Never raises."""
+    async def informed(
+        self, card: PreferenceCard, project: str, room: str = "", stood: Position | None = None
+    ) -> PreferenceCard:
+        """The card with what the project's votes predict, and without the person's own in this room. Never raises.
+
+        To be held against the position that `stood` there: without predictions, and without votes in later rooms.
+        """
         earlier = {id: each for id, each in card.decisions.items() if not each.subject.startswith(f"room/{room}#")}
+        if stood is not None:
+            return card.model_copy(update={"decisions": _without_later_votes(earlier, stood)})
         chances: dict[Proposition, float] = {}
         try:
             if earlier and len(people := await self._opinions(project, room)) >= SEVERAL:
@@ -88,6 +96,14 @@ class Predictor:
         ]
         vectors = await self._meaning.vectors(each.text for each in statements)
         return await asyncio.to_thread(Crowd, people, {each: vectors[each.text] for each in statements})
+
+
+def _without_later_votes(decisions: Mapping[str, Decision], stood: Position) -> dict[str, Decision]:
+    """A stance cites the latest decision that moved it; a vote after all that are cited did not."""
+    cited = {id for issue in stood.stances for stance in issue.stances for id in stance.evidence}
+    last = max((place for place, id in enumerate(decisions) if id in cited), default=-1)
+    held = enumerate(decisions.items())
+    return {id: each for place, (id, each) in held if place <= last or not each.subject.startswith("room/")}
 
 
 def _wishes(sentence: str) -> bool:

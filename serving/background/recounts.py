@@ -116,7 +116,7 @@ class Recounts:
         if tastes and stood and not proposed and not await tastes.may_move(stood, history.proposal(sheet)):
             return False
         if stood is not None:
-            now = await self.twin(person).take_position(history.proposal(sheet))
+            now = await self.twin(person).take_position(history.proposal(sheet), None if was_asked else stood)
             if is_touched(stood, now, was_asked=was_asked):
                 return True
         if proposed is None or not was_asked:

@@ -107,10 +107,12 @@ def test_an_absence_told_in_confidence_moves_the_meeting_and_its_reason_stays_se
 
 def test_a_changed_taste_reopens_a_room_and_a_vote_or_a_taste_elsewhere_does_not(visitor: Visitor) -> None:
     ana, _ = people = group(visitor, "weekly", ana="I love sushi.", ben="I like sushi.")
+    visitor.api.cast_vote(visitor.decide("weekly", DINNER, people)["room_id"], ana, option="sushi")
     earlier, later = (visitor.decide("weekly", DINNER, people)["room_id"] for _ in range(2))
     visitor.api.cast_vote(later, ana, option="burgers")
     reached(visitor, later, verdicts=2)
     visitor.ask(ana, "I love chess.")
+    visitor.ask(ana, "I like pizza.")  # one more wish: it brings the room up, but not her later vote into it
     visitor.caught_up()
     assert "submission" not in [event.kind for event in visitor.events(earlier)]
     visitor.ask(ana, "I hate sushi.")
