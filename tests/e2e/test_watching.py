@@ -47,10 +47,10 @@ def test_requests_are_counted_by_route_and_code_and_no_path_is_told(visitor: Vis
         return feeds, sample(visitor, "errors_total", code="REQUEST_ERROR")
 
     feeds, errors = counted()
-    for path in ("/calendar/hush.ics", "/calendar/hush.ics", "/hush/hush"):
+    for path in ("/calendar/canary7.ics", "/calendar/canary7.ics", "/canary7/canary7"):
         visitor.http.get(path)
     wait_for(lambda: counted() == (feeds + 2, errors + 3), "every replica has told its counts")
-    assert "hush" not in visitor.api.metrics()
+    assert "canary7" not in visitor.api.metrics()
     visitor.api.publish_evaluation(measure="entity_f1", values={"place": 0.75})
     assert sample(visitor, "entity_f1", type="place") == 0.75
 
