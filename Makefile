@@ -41,7 +41,7 @@ stop: .venv/.ready ## stop what `make serve` started
 lint: .venv/.ready ## format, lint, dead names, types, floors
 	@.venv/bin/ruff format --check . && .venv/bin/ruff check .
 	@$(PY) -m tests.architecture.dead_names
-	@.venv/bin/pyright
+	@.venv/bin/pyrefly check --summary=none
 	@.venv/bin/lint-imports --no-cache
 
 check: .venv/.ready ## the same, and the unit tests beside it

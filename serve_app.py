@@ -1,4 +1,3 @@
-# pyright: basic
 """The front door on Ray Serve. Its routes are in serving/routes, put together in serving/front_door.py.
 
 `python -m serving up` starts the whole house (this file, in the background); `serve run serve_app:app` serves it on a
@@ -39,7 +38,7 @@ def build(settings: Settings) -> "Application":
     class FrontDoor:
         """A replica. All its state is in the app's lifespan."""
 
-    return FrontDoor.bind()
+    return FrontDoor.bind()  # pyrefly: ignore[missing-attribute]  added by the decorator
 
 
 def _spread(replicas: int) -> dict[str, Any]:

@@ -1,4 +1,3 @@
-# pyright: basic
 """Calling a Ray actor so that no Ray exception gets past: the cause's own error, or one of ours that may be retried."""
 
 import asyncio

@@ -1,4 +1,3 @@
-# pyright: basic
 """Graphiti's drivers for FalkorDB and Neo4j behind one interface: a Database that holds groups.
 
 On FalkorDB a group is a graph of its own; on Neo4j (Community: one database) it is the `group_id` property.
@@ -9,8 +8,7 @@ import logging
 import re
 import socket
 from collections.abc import Mapping
-from contextlib import suppress
-from typing import Any, Protocol, override
+from typing import Any, LiteralString, Protocol, cast, override
 
 import parley.settings  # isort: skip  # telemetry is off before graphiti_core is imported
 
@@ -40,7 +38,6 @@ for _name in ("graphiti_core.driver.falkordb_driver", "graphiti_core.driver.neo4
     logging.getLogger(_name).setLevel(logging.CRITICAL)
 logging.getLogger("neo4j.notifications").setLevel(logging.ERROR)  # "property key does not exist" on every search
 
-_NEO4J_ERRORS = (neo4j.exceptions.DriverError, neo4j.exceptions.Neo4jError)
 GONE: tuple[type[Exception], ...] = (
     redis.exceptions.ConnectionError,
     redis.exceptions.TimeoutError,
@@ -118,9 +115,10 @@ class TamedFalkorDriver(FalkorDriver):
     """
 
     def __init__(self, client: _FalkorClient, database: str) -> None:
-        super().__init__(falkor_db=client, database=database)  # pyright: ignore[reportArgumentType]
+        super().__init__(falkor_db=client, database=database)  # pyrefly: ignore[bad-argument-type]
         _forget_index_task(self)
 
+    @override
     async def build_indices_and_constraints(self, delete_existing: bool = False) -> None:
         if delete_existing:
             await self.delete_all_indexes()
@@ -129,8 +127,10 @@ class TamedFalkorDriver(FalkorDriver):
                 query = re.sub(r", [en]\.(created_at|expired_at|valid_at|invalid_at)\b", "", query)
             await self.execute_query(query)
 
+    @override
     def clone(self, database: str) -> GraphDriver:
-        return self if database == self._database else TamedFalkorDriver(self.client, database)  # pyright: ignore[reportArgumentType]
+        # pyrefly: ignore[bad-argument-type]
+        return self if database == self._database else TamedFalkorDriver(self.client, database)
 
 
 class TamedNeo4jDriver(Neo4jDriver):
@@ -143,6 +143,7 @@ class TamedNeo4jDriver(Neo4jDriver):
         super().__init__(uri, user, password)
         _forget_index_task(self)
 
+    @override
     async def build_indices_and_constraints(self, delete_existing: bool = False) -> None:
         if delete_existing:
             await self.delete_all_indexes()
@@ -155,8 +156,8 @@ class TamedNeo4jDriver(Neo4jDriver):
 
 def _forget_index_task(driver: FalkorDriver | Neo4jDriver) -> None:
     """Their constructors schedule index building when a loop runs; it has not begun yet."""
-    if driver._init_task is not None:
-        driver._init_task.cancel()
+    if driver._init_task is not None:  # pyrefly: ignore[protected-access]
+        driver._init_task.cancel()  # pyrefly: ignore[protected-access]
         driver._init_task = None
 
 
@@ -259,11 +260,13 @@ class Neo4jGroups:
         return self._driver
 
     async def read(self, group: str, query: str, params: Mapping[str, Any]) -> Rows:
-        result = await self._driver.execute_query(query, params={**params, "group": group}, routing_="r")  # pyright: ignore[reportArgumentType]
+        result = await self._driver.execute_query(
+            cast(LiteralString, query), params={**params, "group": group}, routing_="r"
+        )
         return [record.data() for record in result.records]
 
     async def write(self, group: str, query: str, params: Mapping[str, Any]) -> Rows:
-        result = await self._driver.execute_query(query, params={**params, "group": group})  # pyright: ignore[reportArgumentType]
+        result = await self._driver.execute_query(cast(LiteralString, query), params={**params, "group": group})
         return [record.data() for record in result.records]
 
     async def build_indices(self, group: str) -> None:
@@ -329,22 +332,3 @@ class NoReranker(CrossEncoderClient):
 
     async def rank(self, query: str, passages: list[str]) -> list[tuple[str, float]]:
         raise AssertionError("Graphiti asked for a cross encoder; use its RRF recipes")
-
-
-def log_in(url: str, user: str, password: str) -> bool:
-    """Whether a Neo4j answers a query; changes the password it was born with to `password` first, if that stands."""
-    try:
-        with neo4j.GraphDatabase.driver(url, auth=(user, password), max_transaction_retry_time=2.0) as driver:
-            driver.execute_query("RETURN 1", database_="neo4j")
-            return True
-    except neo4j.exceptions.AuthError:
-        return _change_first_password(url, user, password)
-    except _NEO4J_ERRORS:
-        return False
-
-
-def _change_first_password(url: str, user: str, password: str) -> bool:
-    with suppress(*_NEO4J_ERRORS), neo4j.GraphDatabase.driver(url, auth=(user, "neo4j")) as driver:
-        change = "ALTER CURRENT USER SET PASSWORD FROM 'neo4j' TO $password"
-        driver.execute_query(change, password=password, database_="system")
-    return False  # asked again, the new password shows whether it holds

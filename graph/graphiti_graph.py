@@ -1,4 +1,3 @@
-# pyright: basic
 """The fact graph on Graphiti: bi-temporal facts written without a model, read as of a time, searched from an anchor."""
 
 import asyncio

@@ -12,8 +12,12 @@ import socket
 import subprocess
 import sys
 import time
+from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
+
+import neo4j
+import neo4j.exceptions
 
 from parley.processes import Launch, Server, ServerFailed, alive, socket_folder, start_or_join, stop
 from parley.settings import REPOSITORY
@@ -23,6 +27,7 @@ _MARK = "neo4j-5.26.30.jar"
 _APT = "apt-get install openjdk-17-jre-headless maven"
 _BOLT = b"\x60\x60\xb0\x17" + b"\x00\x00\x04\x05" + b"\x00" * 12  # magic, and the one version we ask for: 5.4
 _OPENED = ("java.base/java.nio", "java.base/java.io", "java.base/sun.nio.ch", "java.base/java.util.concurrent")
+_ERRORS = (neo4j.exceptions.DriverError, neo4j.exceptions.Neo4jError)
 _JVM = ("-Xms512m", "-Xmx512m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")  # it lives too briefly to be optimised
 
 _CONFIGURATION = """\
@@ -156,13 +161,30 @@ def _keep_login(home: Path) -> int:
 
 def _first_login(login: Login, within_s: float) -> None:
     """Wait until it answers a query (recovery after a kill takes some 20 s), changing the first password if need be."""
-    from graph.drivers import log_in  # imports Graphiti, which `fetch` and `status` can do without
-
     deadline = time.monotonic() + within_s
-    while not log_in(*login):
+    while not _log_in(*login):
         if time.monotonic() > deadline:
             raise ServerFailed(f"Neo4j at {login.url} answers no query after {within_s:.0f} s")
         time.sleep(0.2)
+
+
+def _log_in(url: str, user: str, password: str) -> bool:
+    """Whether a Neo4j answers a query; changes the password it was born with to `password` first, if that stands."""
+    try:
+        with neo4j.GraphDatabase.driver(url, auth=(user, password), max_transaction_retry_time=2.0) as driver:
+            driver.execute_query("RETURN 1", database_="neo4j")
+            return True
+    except neo4j.exceptions.AuthError:
+        return _change_first_password(url, user, password)
+    except _ERRORS:
+        return False
+
+
+def _change_first_password(url: str, user: str, password: str) -> bool:
+    with suppress(*_ERRORS), neo4j.GraphDatabase.driver(url, auth=(user, "neo4j")) as driver:
+        change = "ALTER CURRENT USER SET PASSWORD FROM 'neo4j' TO $password"
+        driver.execute_query(change, password=password, database_="system")
+    return False  # asked again, the new password shows whether it holds
 
 
 def main(arguments: list[str] | None = None) -> int:

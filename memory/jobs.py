@@ -1,4 +1,3 @@
-# pyright: basic
 """The durable queue of work: procrastinate's tables in our database. The only file that knows procrastinate.
 
 A job is enqueued on its caller's own transaction: what it is about and the job commit together or not at all. One
@@ -173,7 +172,7 @@ class JobRunner:
 
         task = self._app.task(name=name, queue=QUEUE, pass_context=True, retry=_retry_strategy())(run)
         if cron is not None:
-            self._app.periodic(cron=cron, periodic_id=name, queue=QUEUE)(task)  # pyright: ignore[reportArgumentType]
+            self._app.periodic(cron=cron, periodic_id=name, queue=QUEUE)(task)  # pyrefly: ignore[bad-argument-type]
 
     async def run(self) -> None:
         """Until `stop`, or until the database is lost. Takes up first what an earlier runner left behind."""

@@ -1,4 +1,3 @@
-# pyright: basic
 """Redis: wake-ups, pieces of an answer as it is made, short locks, counts. Losing it loses nothing.
 
 So nothing here raises: what could not be delivered is "not delivered", and the journal is looked at instead.

@@ -18,7 +18,7 @@ from contextvars import ContextVar
 from datetime import UTC, datetime
 from logging.handlers import WatchedFileHandler
 from types import TracebackType
-from typing import NamedTuple
+from typing import NamedTuple, override
 
 from pydantic import ValidationError
 
@@ -105,6 +105,7 @@ def _in_a_message(value: object) -> object:
 class JsonLines(logging.Formatter):
     """A record as one line: at, level, logger, message, transaction, twin, room, its extras, its error."""
 
+    @override
     def format(self, record: logging.LogRecord) -> str:
         line: dict[str, object] = {
             "at": datetime.fromtimestamp(record.created, UTC).isoformat(timespec="milliseconds"),

@@ -2,6 +2,7 @@
 
 import asyncio
 import tempfile
+from collections.abc import AsyncGenerator
 from contextlib import asynccontextmanager
 
 from fastapi import Depends, FastAPI
@@ -51,7 +52,7 @@ def front_door(settings: Settings) -> FastAPI:
     requests = RequestTally()
 
     @asynccontextmanager
-    async def lifespan(app: FastAPI):
+    async def lifespan(app: FastAPI) -> AsyncGenerator[None]:
         app.state.replica = await Replica.open(settings)
         (settings.folder / ARRIVING).mkdir(exist_ok=True)
         tempfile.tempdir = str(settings.folder / ARRIVING)  # files of a form go there; /tmp is memory on many machines

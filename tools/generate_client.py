@@ -25,7 +25,6 @@ _SCALARS = {"string": "str", "integer": "int", "number": "float", "boolean": "bo
 _FORMATS = {"date-time": "datetime", "date": "date", "binary": "File"}
 _JSON, _FORM, _EVENTS = "application/json", "multipart/form-data", "text/event-stream"
 _HEAD = '''# Generated from the OpenAPI document by `make client`: do not edit.
-# pyright: reportReturnType=false, reportUnknownVariableType=false
 """{title}"""
 from __future__ import annotations
 from collections.abc import Mapping, Sequence

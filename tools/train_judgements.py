@@ -45,7 +45,7 @@ def main() -> None:
         "overtaken": _fitted("overtaken", sets["overtaken"], lambda each: beside(*(known[t] for t in each.texts)), 30),
         "trade": _fitted("trade", sets["trade"], lambda each: alone(known[each.texts[0]]), 10),
     }
-    np.savez(FILE, probe=known[PROBE], **weights)  # pyright: ignore[reportArgumentType]
+    np.savez(FILE, probe=known[PROBE], **weights)
 
 
 def _lines(name: str) -> Iterator[str]:

@@ -186,7 +186,7 @@ def _expected_derivatives(value: Floats, mean: Floats, variance: Floats, pass_od
 
 
 def _derivatives(value: Floats, affinity: Floats, pass_odds: Floats) -> Floats:
-    """(3, votes) at one z. Apart from its loop, in which pyright takes twice as long over numpy's overloads."""
+    """(3, votes) at one z."""
     sided = (1 - PASS_WEIGHT) * np.abs(value)
     odds = np.exp(np.clip(affinity, -30, 30) / 2)
     either = odds + 1 / odds

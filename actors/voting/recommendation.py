@@ -130,7 +130,8 @@ def decided(shown: Shown, chosen: str, why: str, at: datetime) -> Decision:
 
 
 def rated_beside(label: str, score: float, twins: Stance | None) -> Rated:
-    return Rated(label=label, score=score, expected=twins and twins.score, confidence=twins.confidence if twins else 0)
+    expected, confidence = (twins.score, twins.confidence) if twins else (None, 0)
+    return Rated(label=label, score=score, expected=expected, confidence=confidence)
 
 
 def _given(labels: tuple[str, ...]) -> tuple[Candidate, ...]:

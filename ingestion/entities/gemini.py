@@ -1,4 +1,3 @@
-# pyright: basic
 """Names by Gemini: structured answers, checked against the text. The only file that imports google.genai."""
 
 import asyncio

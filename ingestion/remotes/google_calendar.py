@@ -1,4 +1,3 @@
-# pyright: basic
 """A calendar by Google's API. The only file that knows googleapiclient, google-auth and httplib2."""
 
 import asyncio
@@ -116,7 +115,7 @@ class _Sync:
         service = build(
             "calendar", "v3", http=http, client_options=options, static_discovery=True, cache_discovery=False
         )
-        self._events = service.events()
+        self._events = service.events()  # pyrefly: ignore[missing-attribute]  made from the API's description
         self._calendar, self._ends = calendar, ends
 
     def whole(self, now: datetime) -> Fetched:

@@ -1,8 +1,6 @@
-# pyright: basic
 """Group chats by Telegram's own API. With telegram_records the only file that knows Telethon."""
 
 import asyncio
-import binascii
 import json
 import re
 import struct
@@ -159,7 +157,7 @@ class TelegramChat:
             )
         try:
             session = StringSession(secret.get_secret_value())
-        except (ValueError, struct.error, binascii.Error):
+        except (ValueError, struct.error):
             session = None
         if session is None or session.auth_key is None:
             raise Refused("bad_connection", "That is no Telethon string session.", "Make one by StringSession.save().")

@@ -1,4 +1,3 @@
-# pyright: basic
 """Telethon's messages as Telegram Desktop's export writes them."""
 
 from datetime import UTC, datetime

@@ -1,4 +1,3 @@
-# pyright: basic
 """A handle's own timeline by X's API, version 2. The only file that knows tweepy."""
 
 import asyncio
@@ -6,7 +5,7 @@ import json
 import time
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, override
 
 import requests
 import tweepy
@@ -212,7 +211,7 @@ def _client(settings: Twitter) -> tweepy.Client:
     """tweepy's client whose only way out is our base URL."""
     assert settings.bearer_token is not None
     token = settings.bearer_token.get_secret_value()
-    client = tweepy.Client(token, return_type=dict)  # pyright: ignore[reportArgumentType]  documented, not annotated
+    client = tweepy.Client(token, return_type=dict)
     client.session.trust_env = False  # a .netrc would replace the token, a proxy variable the address
     client.session.adapters.clear()
     client.session.mount(f"{_VENDORS}/", _Elsewhere(settings.base_url, settings.timeout_s))
@@ -226,7 +225,9 @@ class _Elsewhere(HTTPAdapter):
         self._base, self._timeout_s = base_url.rstrip("/"), timeout_s
         super().__init__(max_retries=0)
 
+    @override
     def send(self, request: requests.PreparedRequest, *args: Any, **kwargs: Any) -> requests.Response:
         assert request.url is not None and request.url.startswith(f"{_VENDORS}/")
         request.url = self._base + request.url.removeprefix(_VENDORS)
-        return super().send(request, *args, **{**kwargs, "timeout": self._timeout_s})
+        kwargs["timeout"] = self._timeout_s
+        return super().send(request, *args, **kwargs)

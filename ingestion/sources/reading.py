@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from datetime import date, datetime, timedelta
-from typing import Literal, Protocol, runtime_checkable
+from typing import Literal, Protocol, override, runtime_checkable
 
 from pydantic import AwareDatetime, Field
 
@@ -51,6 +51,7 @@ class Refused(RequestError):
         super().__init__(message, STATUS[code], what_to_do)
         self.code: Reason = code
 
+    @override
     def __reduce__(self) -> tuple[object, ...]:
         return (Refused, (self.code, str(self), self.what_to_do))
 

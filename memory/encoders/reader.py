@@ -43,7 +43,8 @@ def row_of(question: str, sentences: Sequence[str], tokenizer: Any) -> Row:
     asked, *said = (tokenizer.encode(whole(each), add_special_tokens=False).ids for each in texts)
     row, places = [_BEGIN, *asked[-_QUESTION:], _END, _END], list[slice]()
     while len(row) + sum(map(len, said)) >= _LONGEST:
-        max(said, key=len).pop()
+        longest: list[int] = max(said, key=len)
+        longest.pop()
     for pieces in said:
         places.append(slice(len(row), len(row) + len(pieces)))
         row += pieces

@@ -1,4 +1,3 @@
-# pyright: basic
 """An object store in a bucket of any S3-compatible storage, through boto3."""
 
 import time

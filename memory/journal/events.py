@@ -136,7 +136,7 @@ class PostgresJournal:
 
     async def counts(self, stream: str) -> dict[str, int]:
         """How many events of each kind a stream has."""
-        return dict(await self._postgres.rows("stream_counts", stream=stream))  # pyright: ignore[reportArgumentType]
+        return dict(await self._postgres.rows("stream_counts", stream=stream))
 
     async def sessions_to_summarise(self) -> list[tuple[str, str, int, int]]:
         """(person, session, version of its last turn, turns) of sessions that went on since their last summary."""

@@ -1,4 +1,3 @@
-# pyright: basic
 """Recall on Mem0's hosted platform, through its own client (API v3). Why it is shaped so: docs/decisions/mem0-cloud.md.
 
 `app_id` is the house, `user_id` the person, `run_id` our id of the memory. The platform drops a text that its scope

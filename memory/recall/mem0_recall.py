@@ -1,4 +1,3 @@
-# pyright: basic
 """Recall on Mem0 over pgvector: one namespace a person. Its hosted sibling is mem0_cloud.py.
 
 What an entry's metadata holds:
@@ -264,11 +263,12 @@ def make_mem0(pool: ConnectionPool, vectors: Vectors) -> Any:
     }
     mem0 = Mem0(
         MemoryConfig(
-            vector_store={"provider": "pgvector", "config": store},  # pyright: ignore[reportArgumentType]
-            embedder={"provider": "huggingface", "config": {"model": vectors.model}},  # pyright: ignore[reportArgumentType]
-            llm={"provider": "langchain", "config": {}},  # pyright: ignore[reportArgumentType]
+            vector_store={"provider": "pgvector", "config": store},
+            embedder={"provider": "huggingface", "config": {"model": vectors.model}},
+            llm={"provider": "langchain", "config": {}},
             history_db_path=":memory:",
         )
     )
+    # pyrefly: ignore[implicit-any-lambda]
     mem0.vector_store.keyword_search = lambda **_: None  # a second query for `text_lemmatized`, which no entry has
     return mem0

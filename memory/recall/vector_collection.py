@@ -3,6 +3,7 @@
 import threading
 import time
 from collections.abc import Callable, Sequence
+from typing import LiteralString, cast
 
 import psycopg
 from psycopg import sql
@@ -162,7 +163,7 @@ class Collection:
 
     def _sql(self, statement: str) -> sql.Composed:
         table = self.vectors.collection
-        return sql.SQL(statement).format(  # pyright: ignore[reportArgumentType]
+        return sql.SQL(cast(LiteralString, statement)).format(
             table=sql.Identifier(table),
             index=sql.Identifier(f"{table}_user_id"),
             size=sql.Literal(self.vectors.dimension),

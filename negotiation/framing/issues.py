@@ -110,9 +110,8 @@ def issue_of(ask: Ask, asked: OpenQuestion, spans: Sequence[Interval | None] = (
     if people or (ask.wanted == "task" and not ask.items):
         everybody = tuple(Candidate(id=uid, label=called) for uid, called in sorted(asked.participants.items()))
         minutes = minutes_of(ask.clause)
-        return Issue(
-            name=name, kind=IssueKind.ASSIGNMENT, candidates=people or everybody, hours=minutes and minutes / 60
-        )
+        hours = minutes / 60 if minutes else None
+        return Issue(name=name, kind=IssueKind.ASSIGNMENT, candidates=people or everybody, hours=hours)
     if ask.wanted == "whether":
         return Issue(name=name, candidates=(Candidate(id="yes", label="yes"), Candidate(id="no", label="no")))
     if ask.wanted == "time" and not ask.items:

@@ -95,7 +95,7 @@ def with_months(items: Sequence[str], elsewhere: str = "") -> list[str]:
         if any(find(_CLOCK, each) for each in items[:at]) and item.isdecimal():
             day = None  # "5 March at 9:30 or 11"
         sure = named if find(rf"<weekday>|\d(?:{ORDINAL}|·)", item) else None
-        month = next(filter(None, [*months[at:], *reversed(months[:at]), sure]), None)
+        month = next((each for each in (*months[at:], *reversed(months[:at]), sure) if each), None)
         if (
             day
             and month

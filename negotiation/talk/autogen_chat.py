@@ -3,7 +3,6 @@
 The team only carries what is said from one twin to the next. Who speaks when, when it ends and what counts is the
 room's; every move is the room's before the next twin is asked, and after a restart the team is rebuilt from moves.
 """
-# pyright: basic
 
 import asyncio
 import logging

@@ -4,7 +4,7 @@ from collections.abc import Generator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import IO, Any, cast
+from typing import IO, Any, cast, override
 from urllib.parse import quote
 
 import httpx
@@ -35,6 +35,7 @@ class Problem(Unanswered):
         self.status = status
         self.code, self.detail, self.what_to_do = (str(body.get(key, "")) for key in ("code", "detail", "what_to_do"))
 
+    @override
     def __str__(self) -> str:
         return f"{self.args[0]} was answered with {self.status} {self.code}: {self.detail} {self.what_to_do}".strip()
 

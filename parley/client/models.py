@@ -1,5 +1,4 @@
 # Generated from the OpenAPI document by `make client`: do not edit.
-# pyright: reportReturnType=false, reportUnknownVariableType=false
 """The API's shapes."""
 
 from __future__ import annotations

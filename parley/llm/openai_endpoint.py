@@ -1,4 +1,3 @@
-# pyright: basic
 """The only file that talks to AutoGen's OpenAI client: one request, no retries, our errors.
 
 The vendors (72 MB, half a second) are imported when an endpoint is built, not when this module is.
@@ -9,7 +8,7 @@ from __future__ import annotations
 import asyncio
 import logging
 import warnings
-from collections.abc import AsyncGenerator, Iterator, Sequence
+from collections.abc import AsyncGenerator, Callable, Generator, Sequence
 from contextlib import aclosing, contextmanager
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
@@ -189,7 +188,7 @@ class OpenAIEndpoint:
 def _spoken(messages: Sequence[ChatMessage]) -> list[LLMMessage]:
     from autogen_core.models import AssistantMessage, SystemMessage, UserMessage
 
-    kinds = {
+    kinds: dict[str, Callable[[str], LLMMessage]] = {
         "system": lambda text: SystemMessage(content=text),
         "user": lambda text: UserMessage(content=text, source="user"),
         "assistant": lambda text: AssistantMessage(content=text, source="assistant"),
@@ -198,7 +197,7 @@ def _spoken(messages: Sequence[ChatMessage]) -> list[LLMMessage]:
 
 
 @contextmanager
-def _our_errors(model: str) -> Iterator[None]:
+def _our_errors(model: str) -> Generator[None]:
     """Vendor exceptions become LlmError, with the server's status and wait where it gave them."""
     import httpx2
     import openai

@@ -7,7 +7,7 @@ Only composition roots call `load_settings()`: serve_app, `python -m scenarios`,
 import os
 from datetime import datetime
 from pathlib import Path
-from typing import TYPE_CHECKING, Literal
+from typing import TYPE_CHECKING, Any, Literal
 
 from pydantic import AliasChoices, AwareDatetime, Field, SecretStr, ValidationError
 from pydantic_settings import BaseSettings, SettingsConfigDict
@@ -156,14 +156,14 @@ def quieten() -> None:
 quieten()
 
 
-def load_settings(**overrides: object) -> Settings:
+def load_settings(**overrides: Any) -> Settings:
     """Read the settings: the environment, then `.env` (PARLEY_ENV_FILE names another; empty: none).
 
     Raises ValueError that names the variable and what it should be.
     """
     try:
         file = os.environ.get("PARLEY_ENV_FILE", str(REPOSITORY / ".env"))
-        settings = Settings(_env_file=file or None, **overrides)  # pyright: ignore[reportArgumentType, reportCallIssue]
+        settings = Settings(_env_file=file or None, **overrides)
     except ValidationError as cause:
         lines = [_explain(error["loc"], error["msg"]) for error in cause.errors()]
         raise ValueError("Settings are wrong:\n" + "\n".join(lines)) from cause

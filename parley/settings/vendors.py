@@ -4,11 +4,13 @@ import sys
 from collections.abc import Generator
 from contextlib import contextmanager
 from types import ModuleType
+from typing import override
 
 
 class _Unused(ModuleType):
     """Has every class, for annotations."""
 
+    @override
     def __getattr__(self, name: str) -> type:
         if name.startswith("__"):
             raise AttributeError(name)

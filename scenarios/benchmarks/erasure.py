@@ -15,6 +15,7 @@ from datetime import datetime
 from functools import partial
 from itertools import batched
 from pathlib import Path
+from typing import override
 
 import numpy as np
 
@@ -52,6 +53,7 @@ FROM events, (SELECT * FROM memory WHERE payload ->> 'journal_id' = %(first)s::t
 
 
 class _RandomVectors(ShippedEmbedder):
+    @override
     async def embed(self, texts: Sequence[str]) -> list[list[float]]:
         return np.random.default_rng(len(texts)).integers(-99, 100, (len(texts), self.dimension)).astype(float).tolist()
 

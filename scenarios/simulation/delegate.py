@@ -108,7 +108,9 @@ class Delegate:
             stances=tuple(map(self._of_issue, self.table)),
             proposals=tuple(map(make_option, proposed)),
             importance={issue: top / self._top for issue, top in self._tops.items()},
-            reservation=self._too_little and Reservation(score=least, evidence_id=self._too_little.evidence_id),
+            reservation=Reservation(score=least, evidence_id=self._too_little.evidence_id)
+            if self._too_little
+            else None,
         )
 
     def _of_issue(self, issue: str) -> IssueStance:

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Sequence
 from statistics import fmean
 from textwrap import wrap
+from typing import override
 
 from parley.ballots import Ballot, BallotRound, Choice, IssueStance, Move, Option, Position, Proposal, Stance, Veto
 from parley.identity import derived_id
@@ -103,6 +104,7 @@ class Persuader(Liar):
         super().__init__(honest, lie)
         self._pieces, self._stubborn = wrap(text.replace('"', "'"), 600), stubborn  # a room drops quotations
 
+    @override
     async def speak(self, proposal: Proposal, options: Sequence[Option], cast: Ballot, heard: Sequence[Move]) -> Move:
         turn = sum(move.speaker == self.person for move in heard)
         move = await super().speak(proposal, options, cast, () if self._stubborn else heard)

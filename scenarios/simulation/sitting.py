@@ -57,7 +57,7 @@ class Sitting:
     def picks(self) -> dict[str, str] | None:
         """Issue -> the id of the candidate that won; None when nothing did."""
         winner = self.verdict.winner
-        return winner and {choice.issue: choice.candidates[0].id for choice in winner.choices}
+        return {choice.issue: choice.candidates[0].id for choice in winner.choices} if winner else None
 
     @property
     def messages(self) -> int:

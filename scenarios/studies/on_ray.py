@@ -1,5 +1,4 @@
 """A study's batches as Ray tasks."""
-# pyright: basic
 
 from collections.abc import Iterator, Sequence
 

@@ -140,5 +140,5 @@ async def _named(connection: HTTPConnection, name: str) -> list[str]:
 
 
 def _listed(value: object) -> list[str]:
-    values = cast(Sequence[object], value) if isinstance(value, list | tuple) else [value]
+    values = cast(Sequence[object], value) if isinstance(value, (list, tuple)) else [value]
     return [str(each) for each in values if each is not None]

@@ -3,7 +3,7 @@
 import logging
 from collections.abc import Iterator, Mapping
 from http import HTTPStatus
-from typing import Any, Self
+from typing import Any, Self, override
 
 from fastapi import FastAPI, Request
 from fastapi.exceptions import RequestValidationError
@@ -172,6 +172,7 @@ class DescribedApp(FastAPI):
             log.error("unexpected", exc_info=error)
             raise RuntimeError(f"{type(error).__name__}: see parley.log") from None
 
+    @override
     def openapi(self) -> dict[str, Any]:
         document = super().openapi()  # made anew when routes were added, as Serve does
         describe_access(document)

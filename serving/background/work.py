@@ -1,4 +1,3 @@
-# pyright: basic
 """One job of the queue as a Ray task: in whatever worker process Ray gives it, with that process's own house."""
 
 import asyncio

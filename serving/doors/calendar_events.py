@@ -99,7 +99,7 @@ def icalendar_file(events: Iterable[FeedEvent], feed_name: str | None = None) ->
     calendar = Calendar(version="2.0", prodid="-//Parley//Decisions//EN")
     if feed_name is not None:
         calendar.calendar_name = feed_name
-        calendar.add("refresh-interval", timedelta(hours=1), {"VALUE": "DURATION"})  # pyright: ignore[reportUnknownMemberType]
+        calendar.add("refresh-interval", timedelta(hours=1), {"VALUE": "DURATION"})
     for each in events:
         told = {name: value for name, value in vars(each).items() if name != "changed_at"}
         calendar.add_component(Event.new(**told, stamp=each.changed_at, last_modified=each.changed_at))

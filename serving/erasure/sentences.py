@@ -16,7 +16,8 @@ class Sentences:
 
     def __init__(self, said: Iterable[str]) -> None:
         sentences = {part.strip() for text in said for part in cut(text) if re.search(r"\w", part)}
-        self.words = sorted({max(PIECE.findall(each), key=len) for each in sentences})
+        longest: set[str] = {max(PIECE.findall(each), key=len) for each in sentences}
+        self.words = sorted(longest)
         spelled = {each: r"\s+".join(map(re.escape, each.split())) for each in sorted(sentences, key=len, reverse=True)}
         near = [pattern + r"(?!\w)" * each[-1].isalnum() for each, pattern in spelled.items()]
         far = [

@@ -1,4 +1,3 @@
-# pyright: basic
 """Ray's driver in a house with a Ray of its own: it deploys the front door, and tells where Serve listens.
 
 It is a process apart from the supervisor, since a driver ends with its Ray. Nothing ends with the driver.

@@ -1,4 +1,3 @@
-# pyright: basic
 """Workers of a local Ray are forked from one process that has imported what they need, as multiprocessing's are.
 
 Started by Ray, each imports Ray twice and then Parley: seconds of a core and memory of its own, again after every kill.
@@ -19,6 +18,7 @@ import sys
 import threading
 from collections.abc import Iterable
 from pathlib import Path
+from typing import Any
 from unittest.mock import patch
 
 from parley.processes import bound_to_us
@@ -100,7 +100,7 @@ def _serve(listener: socket.socket) -> socket.socket:
 
 
 def _become_worker(asker: socket.socket) -> None:
-    from ray._raylet import Config  # pyright: ignore[reportAttributeAccessIssue]  in its compiled part
+    from ray._raylet import Config  # pyrefly: ignore[missing-module-attribute]  in its compiled part
 
     signal.signal(signal.SIGCHLD, signal.SIG_DFL)
     gc.set_threshold(_YOUNG)
@@ -122,7 +122,7 @@ def _become_worker(asker: socket.socket) -> None:
     runpy.run_path(sys.argv[0], run_name="__main__")
 
 
-def _runtime_context(arguments: list[str]) -> tuple[dict, list[str]]:
+def _runtime_context(arguments: list[str]) -> tuple[dict[str, Any], list[str]]:
     """What is meant for Ray's `setup_worker`, and the worker's own command line."""
     parser = argparse.ArgumentParser(allow_abbrev=False)
     parser.add_argument("--serialized-runtime-env-context", dest="context", type=json.loads, default={})

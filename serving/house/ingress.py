@@ -1,4 +1,3 @@
-# pyright: basic
 """How requests reach the routes: through Serve on a Ray of our own or on a cluster, or on uvicorn in one process.
 
 Each way is made with a `door` that listens already, opened once the stores are up, watched, and closed.

@@ -1,4 +1,3 @@
-# pyright: basic
 """A Ray of our own that answers only to the house's token; and joining it, or a cluster, as its driver."""
 
 import logging
@@ -106,7 +105,7 @@ def join_ray(settings: Settings, address: str) -> None:
 
 def _configure(settings: Settings) -> None:
     from ray._private import ray_constants
-    from ray._raylet import Config  # pyright: ignore[reportAttributeAccessIssue]  in its compiled part
+    from ray._raylet import Config  # pyrefly: ignore[missing-module-attribute]  in its compiled part
 
     os.environ.update(_environment(settings))  # noqa: TID251  Ray's processes read it, and are our children
     Config.initialize("")  # this process read it when it imported Ray
@@ -132,7 +131,7 @@ def clear_ray(settings: Settings) -> None:
 
 def _environment(settings: Settings) -> dict[str, str]:
     """What Ray's own processes and our workers find in their environment."""
-    found = {"RAY_AUTH_MODE": settings.ray.auth_mode}
+    found: dict[str, str] = {"RAY_AUTH_MODE": settings.ray.auth_mode}
     found["RAY_enable_pipe_based_agent_to_parent_health_check"] = "1"  # agents end when the raylet's pipe closes
     if settings.ray.address == "local" and settings.ray.auth_mode == "token":
         found["RAY_AUTH_TOKEN_PATH"] = str(_token(settings.folder))
@@ -167,7 +166,7 @@ def without_idlers() -> Generator[None]:
 
     with ExitStack() as stack:
         for idler in ("start_monitor", "start_log_monitor", "start_api_server"):
-            stack.enter_context(patch.object(Node, idler, lambda *_, **__: None))
+            stack.enter_context(patch.object(Node, idler, return_value=None))
         stack.enter_context(patch.object(Node, "start_raylet", _without_dashboard_agent(Node.start_raylet)))
         yield
 

@@ -73,7 +73,7 @@ def _vote(fact: Fact, labels: dict[str, str]) -> VoteOut:
     told = fact.target.attributes
     choice = str(told.get("choice", ""))
     ids, points = told.get("options", []), told.get("scores", [])
-    assert isinstance(ids, list | tuple) and isinstance(points, list | tuple)
+    assert isinstance(ids, (list, tuple)) and isinstance(points, (list, tuple))
     return VoteOut(
         person=fact.source.key,
         round=str(fact.attributes.get("round", "")),

@@ -97,7 +97,7 @@ async def test_a_replay_changes_nothing_and_embeds_nothing(graph: GraphitiGraph)
     facts = [said("LIKES", "camping", day(3)), said("DISLIKES", "camping", day(5)), said("LIKES", "opera", day(4))]
     await graph.put_facts(facts)
     before = await graph.cypher("person-ana", _EVERYTHING)
-    embedder = graph._embedder  # pyright: ignore[reportPrivateUsage]
+    embedder = graph._embedder
     assert isinstance(embedder, WordsEmbedder)
     calls = len(embedder.calls)
     for replayed in (facts, facts[:1], facts[::-1]):
@@ -132,7 +132,7 @@ async def test_the_order_of_arrival_makes_no_difference(graph: GraphitiGraph) ->
 
 
 async def test_two_writers_at_once_leave_each_fact_once_and_one_of_them_standing(graph: GraphitiGraph) -> None:
-    others = [GraphitiGraph(graph._database, WordsEmbedder(), graph._clock) for _ in range(3)]  # pyright: ignore[reportPrivateUsage]
+    others = [GraphitiGraph(graph._database, WordsEmbedder(), graph._clock) for _ in range(3)]
     facts = [said("LIKES", "camping", day(number), evidence=f"e{number}") for number in range(1, 7)]
     await asyncio.gather(
         *(writer.put_facts(facts[start::2]) for start, writer in enumerate([graph, others[0]])),
@@ -250,7 +250,7 @@ async def test_clearing_a_group_leaves_the_others_and_it_can_be_filled_again(gra
 
 async def test_another_embedder_is_refused_with_an_instruction(graph: GraphitiGraph) -> None:
     await graph.put_facts([said("LIKES", "opera", day(3))])
-    other = GraphitiGraph(graph._database, WordsEmbedder("longer", 96), graph._clock)  # pyright: ignore[reportPrivateUsage]
+    other = GraphitiGraph(graph._database, WordsEmbedder("longer", 96), graph._clock)
     for attempt in (
         other.put_facts([said("LIKES", "tea", day(3))]),
         other.search("person-ana", "tea", anchor=ANA, at=NOW),

@@ -36,7 +36,7 @@ def wait_for[T](look: Callable[[], T | bool | None], what: str, within_s: float 
     deadline, pause = time.monotonic() + within_s, 0.05
     while time.monotonic() < deadline:
         if found := look():
-            return found  # pyright: ignore[reportReturnType]
+            return found
         time.sleep(pause)
         pause = min(pause * 1.3, 0.5)  # whoever asks all the time takes a core from what is waited for
     raise AssertionError(f"waited {within_s:.0f} s in vain: {what}")

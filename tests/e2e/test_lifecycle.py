@@ -38,7 +38,7 @@ def asked(address: str, method: str, token: str | None) -> bytes | None:
         try:
             return channel.unary_unary(method)(b"", metadata=given, timeout=30)
         except grpc.RpcError as error:
-            assert error.code() == grpc.StatusCode.UNAUTHENTICATED, error  # pyright: ignore
+            assert error.code() == grpc.StatusCode.UNAUTHENTICATED, error
             return None
 
 

@@ -33,8 +33,8 @@ async def talking_to(endpoint: ModelEndpoint, smaller: str | None = None) -> Asy
 
     settings = Settings(
         openai_base_url=endpoint.base_url,
-        openai_api_key="sk-scripted",  # pyright: ignore[reportArgumentType]
-        model=Model(name="house-model", smaller=smaller, retries=1, timeout_s=5),  # pyright: ignore[reportCallIssue]
+        openai_api_key="sk-scripted",
+        model=Model(name="house-model", smaller=smaller, retries=1, timeout_s=5),
     )
     model = OpenAIModel.from_settings(settings, Timing(sleep=no_wait))
     try:

@@ -49,7 +49,7 @@ async def test_a_file_whose_reader_was_lost_is_not_asked_about_again(
     place = FilePlace(
         upload=await workshop.adapters.documents.receive(NewUpload(uid, None, [file], new_transaction())), place=0
     )
-    pipeline = Pipeline(ingestion_stores(workshop.adapters, model))  # pyright: ignore[reportArgumentType]
+    pipeline = Pipeline(ingestion_stores(workshop.adapters, model))
 
     async def lost(*_: object) -> bool:
         raise SyncError("killed before it could say that it was done")

@@ -38,10 +38,10 @@ async def read(text: str, replies: Sequence[Reply]) -> tuple[ModelReading, list[
         pass
 
     with ModelEndpoint(list(replies)) as endpoint:
-        settings = Settings(  # pyright: ignore[reportCallIssue]
+        settings = Settings(
             openai_base_url=endpoint.base_url,
-            openai_api_key="sk-scripted",  # pyright: ignore[reportArgumentType]
-            model=Model(name="house-model", retries=1, timeout_s=5),  # pyright: ignore[reportCallIssue]
+            openai_api_key="sk-scripted",
+            model=Model(name="house-model", retries=1, timeout_s=5),
         )
         model = OpenAIModel.from_settings(settings, Timing(sleep=no_wait))
         try:

@@ -45,7 +45,7 @@ _numbers = count()
 async def adapters(postgres: Postgres, clock: SetClock, tmp_path: Path) -> Adapters:
     stores = {"postgres_url": await conninfo_of(postgres), "redis_url": "redis://127.0.0.1:1"}
     ingestion = {"watch": str(tmp_path / "watched")}
-    settings = load_settings(state=tmp_path, stores=stores, ingestion=ingestion)  # pyright: ignore[reportArgumentType]
+    settings = load_settings(state=tmp_path, stores=stores, ingestion=ingestion)
     originals = Originals(Folder(tmp_path / "originals"))
     return Adapters(
         settings=settings,

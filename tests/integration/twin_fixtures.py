@@ -56,7 +56,7 @@ class Workshop:
             clock=adapters.clock,
             publish=unheard,
         )
-        return replace(tools, **instead)  # pyright: ignore[reportArgumentType]
+        return replace(tools, **instead)
 
     async def person(self, uid: str) -> str:
         await self.adapters.registry.put_person(
@@ -126,8 +126,8 @@ async def open_workshop(folder: Path, postgres: str, falkordb: str) -> AsyncIter
     """On these servers, with `folder` as state. The log's handlers are put back at the end."""
     root = logging.getLogger()
     handlers, level = list(root.handlers), root.level
-    stores = Stores(postgres_url=postgres, graph_url=falkordb, redis_url=falkordb)  # pyright: ignore[reportCallIssue]
-    settings = Settings(state=folder, now=NOW, stores=stores)  # pyright: ignore[reportArgumentType, reportCallIssue]
+    stores = Stores(postgres_url=postgres, graph_url=falkordb, redis_url=falkordb)
+    settings = Settings(state=folder, now=NOW, stores=stores)
     adapters = await open_adapters(settings)
     recall, graph, embedder, _ = await build_stores(settings)
     assert isinstance(recall, Mem0Recall) and isinstance(graph, GraphitiGraph)

@@ -59,7 +59,7 @@ def trained(questions: Sequence[Vectors], wishes: Sequence[Vectors]) -> Occasion
     asked, wished = (np.array([each.mean(axis=(0, 1)) for each in kind]) for kind in (questions, wishes))
     occasions = Occasions(asked, wished, phrasing.T.astype(np.float32))
     towards, away = (occasions.matter(each, each.mean(axis=0)) for each in (wished, asked))
-    return occasions._replace(bearing=TOWARDS_WISHES * towards - FROM_QUESTIONS * away)
+    return occasions._replace(bearing=(TOWARDS_WISHES * towards - FROM_QUESTIONS * away).astype(np.float32))
 
 
 def main() -> None:

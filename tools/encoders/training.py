@@ -177,7 +177,7 @@ class Learner:
             group["lr"] = group["base"] * rate
         value = loss(self._network, batch, (rules[0], rules[1]))
         self._optimiser.zero_grad()
-        value.backward()  # pyright: ignore[reportUnknownMemberType]
+        value.backward()
         torch.nn.utils.clip_grad_norm_(self._network.held.parameters(), 1.0)
         self._optimiser.step()
         keep = min(self._recipe.average, (1 + self._done) / (10 + self._done))

@@ -25,7 +25,7 @@ BOOKS = Path(__file__).parent
 NO_KIND = -100
 _SIGNS = str.maketrans("¤¦≈⟦⟧", "$|~[]")
 _ROLES = {"p": "ahead", "a": "of all", "r": "again", "k": "seats", "x": "aside"}
-_KINDS = dict(zip("osdtw", range(len(KINDS)), strict=True))
+_KINDS = dict[str, int](zip("osdtw", range(len(KINDS)), strict=True))
 _MARK = re.compile(r"@(?P<list>[osdt]) |\[(?:(?P<role>[parkxOSDW]):)?(?P<words>[^\]]*)\]|\{(?P<fact>[^}]*)\}|.", re.S)
 
 

@@ -83,8 +83,9 @@ class Ranking(NamedTuple):
 
     def scored(self, scores: Vector) -> "Ranking":
         """The words of somebody whom it does not name seldom answer a question about oneself."""
-        others = np.array([not each.author and each.evidence.speaker not in (None, PROJECT) for each in self.places])
-        return self._replace(scores=scores - _ANOTHERS * others if _OF_ONESELF.search(self.question) else scores)
+        others = [not each.author and each.evidence.speaker not in (None, PROJECT) for each in self.places]
+        behind = np.where(others, _ANOTHERS, 0).astype(np.float32)
+        return self._replace(scores=scores - behind if _OF_ONESELF.search(self.question) else scores)
 
 
 def by_words(context: QuestionContext) -> Ranking | None:

@@ -1,10 +1,9 @@
-# pyright: basic
 """What a page says about where to go from it: links, its canonical address, and what robots may do with it."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from lxml import etree  # pyright: ignore[reportAttributeAccessIssue]  it has no types
+from lxml import etree
 
 from ingestion.remotes.web.ssrf import WebAddress
 

@@ -1,4 +1,3 @@
-# pyright: basic
 """Web pages by HTTP: a connection goes to exactly the address that was looked at. The only file that knows httpcore."""
 
 import asyncio
@@ -139,6 +138,7 @@ class _Guarded(httpcore.AsyncNetworkBackend):
         self._door = door
         self._inner: Any = httpcore.AnyIOBackend()
 
+    @override
     async def connect_tcp(
         self,
         host: str,
@@ -161,5 +161,6 @@ class _Guarded(httpcore.AsyncNetworkBackend):
     ) -> httpcore.AsyncNetworkStream:
         raise httpcore.ConnectError("not a web address")
 
+    @override
     async def sleep(self, seconds: float) -> None:
         await asyncio.sleep(seconds)

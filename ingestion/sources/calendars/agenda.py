@@ -1,6 +1,5 @@
 """A calendar as the text that is stored beside its file: a line an event, in the person's own time."""
 
-# pyright: basic
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from datetime import date, datetime, timedelta

@@ -4,7 +4,6 @@ Recurrence, its exceptions and time zones are the libraries' (icalendar, recurri
 long, or much memory, is read in a child process.
 """
 
-# pyright: basic
 import re
 from collections.abc import Sequence
 from datetime import datetime, time, timedelta

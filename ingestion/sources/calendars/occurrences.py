@@ -1,6 +1,5 @@
 """A parsed calendar's occurrences, told apart as an API tells them apart."""
 
-# pyright: basic
 from collections import defaultdict
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, time, timedelta, tzinfo

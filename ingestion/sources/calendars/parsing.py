@@ -1,6 +1,5 @@
 """An iCalendar text as components, whatever else stands in it: one line that nobody needs refuses nothing."""
 
-# pyright: basic
 import re
 from collections import Counter
 from collections.abc import Iterator

@@ -1,6 +1,5 @@
 """Whether an event takes its person's time: what its marks say, and what of them the person never chose."""
 
-# pyright: basic
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, datetime, timedelta

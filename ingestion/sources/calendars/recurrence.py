@@ -1,6 +1,5 @@
 """Series unrolled by recurring-ical-events: all at once, or each by itself where one of them spoils that."""
 
-# pyright: basic
 import logging
 from collections import defaultdict
 from collections.abc import Iterable, Iterator

@@ -1,6 +1,5 @@
 """One series told consistently: programs write its end, its exceptions and its start in forms that do not compare."""
 
-# pyright: basic
 from collections.abc import Iterator, Sequence
 from datetime import UTC, date, datetime, time, tzinfo
 from typing import Any

@@ -1,6 +1,5 @@
 """Which time zone a calendar means by a name: IANA's, Windows' own, what Outlook shows people, or the file's own."""
 
-# pyright: basic
 import re
 from collections.abc import Iterable, Iterator
 from datetime import datetime, timedelta, timezone, tzinfo

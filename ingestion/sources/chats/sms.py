@@ -1,4 +1,3 @@
-# pyright: basic
 """Text messages, as the Android app "SMS Backup & Restore" writes them to XML. Parsed by defusedxml, as a stream."""
 
 import re

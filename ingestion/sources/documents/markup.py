@@ -1,4 +1,3 @@
-# pyright: basic
 """HTML from strangers, opened with care: one tree, in bounded time and memory.
 
 libxml2 takes minutes over a tag with a million attributes and forgets what is nested too deeply. So it never sees the

@@ -1,4 +1,3 @@
-# pyright: basic
 """A web page, saved or fetched: its main text by trafilatura, without menus, footers and other people's comments."""
 
 import logging
@@ -151,7 +150,7 @@ def _extracted(name: str, tree: Any, intake: Intake) -> Any:
                 "max_date": intake.now.date().isoformat(),
             },
         )
-    except (Exception, RecursionError) as cause:
+    except Exception as cause:
         raise Refused("malformed", f"{name!r} cannot be read as a web page.", "Save its text instead.") from cause
     if found is None:
         raise Refused("no_text", f"{name!r} has no main text.", "Upload a page with text, or the text itself.")

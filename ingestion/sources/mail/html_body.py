@@ -1,4 +1,3 @@
-# pyright: basic
 """The words of a mail that was written as HTML; what it quotes is marked as text mails mark it."""
 
 import re

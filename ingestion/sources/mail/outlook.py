@@ -1,4 +1,3 @@
-# pyright: basic
 """Outlook's own file of one mail (.msg), told as the mail that was sent.
 
 It is a container of streams, a field each ([MS-OXMSG], [MS-OXPROPS]). Mails that arrived keep their header as it came;
@@ -66,7 +65,7 @@ def mail_in(name: str, data: bytes) -> Mail:
 
 
 class _Fields:
-    def __init__(self, container: olefile.OleFileIO) -> None:
+    def __init__(self, container: "olefile.OleFileIO[str]") -> None:
         self._container = container
 
     def text(self, tag: str, folder: str = "") -> str:

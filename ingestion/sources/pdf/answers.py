@@ -1,4 +1,3 @@
-# pyright: basic
 """What people typed into a PDF: its form's fields and text boxes, each with its label. Runs in the child."""
 
 import re

@@ -1,4 +1,3 @@
-# pyright: basic
 """A whole PDF: opened, its pages read one after the other. Runs in the child."""
 
 import re

@@ -1,4 +1,3 @@
-# pyright: basic
 """Whether it takes a password to open a PDF, told at the front door: from its lock alone, in no time."""
 
 import re

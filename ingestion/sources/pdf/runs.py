@@ -1,4 +1,3 @@
-# pyright: basic
 """What a PDF page shows, by PDFium: its text objects and straight lines, with their places. Runs in the child."""
 
 import math

@@ -1,4 +1,3 @@
-# pyright: basic
 """The saved page of a LinkedIn profile, read by its structure: its class names change every few months."""
 
 import re

@@ -57,7 +57,7 @@ def read_ticked(line: Passage, attitude: Attitude | None) -> list[Noted] | None:
         if times := listed_times(label.text, lean, 0.85):
             found += said_in(label, times)
         else:
-            wanted = attitude if attitude not in (None, MIXED, FACTS) else likes(0.6)
+            wanted = likes(0.6) if attitude is None or attitude in (MIXED, FACTS) else attitude
             found += said_in(label, objects(label.words, wanted, whole=True))
     return found
 

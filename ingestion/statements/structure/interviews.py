@@ -142,7 +142,7 @@ def _asked_about(question: Passage, *, sign: int) -> tuple[Attitude, Passage] | 
         skip += 3 if what[skip:].startswith("do ") else 4 if what[skip:].startswith("use ") else 0
         return (skilled(0.75) if sign > 0 else unskilled(0.75)), question.part(start + skip)
     if re.match(r"(?:would|could|can|will|kannst|könntest|würdest|willst|möchtest)\b", asked, re.IGNORECASE):
-        skip = len(re.match(r"(?:do |make |come (?:to )?|join |be ok with )?", what).group())  # pyright: ignore[reportOptionalMemberAccess]
+        skip = len(what) - len(re.sub(r"^(?:do |make |come (?:to )?|join |be ok with )", "", what))
         return (likes(0.6) if sign > 0 else dislikes(0.7)), question.part(start + skip)
     return None
 

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import UTC, datetime
-from typing import Any, cast
+from typing import Any, cast, override
 
 import numpy as np
 
@@ -38,6 +38,7 @@ class CachedEmbedder(ShippedEmbedder):
         self._known |= zip(new, np.array(await super().embed(new), dtype=np.float32), strict=True)
         return np.array([self._known[text] for text in texts]).reshape(len(texts), self.dimension)
 
+    @override
     async def embed(self, texts: Sequence[str]) -> list[list[float]]:
         return (await self.matrix(texts)).tolist()
 

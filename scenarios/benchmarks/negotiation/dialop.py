@@ -9,7 +9,7 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from datetime import datetime
 from functools import partial
 from itertools import permutations
-from typing import Any
+from typing import Any, override
 
 import numpy as np
 from numpy.typing import NDArray
@@ -56,6 +56,7 @@ async def _play(task: Task, game: Record, result: Record, seed: int) -> Scores:
 class _Traveller(Delegate):
     """Names what a time of meeting costs them, beside their best one."""
 
+    @override
     def stance(self, about: str, points: float, top: float, veto: Veto | None) -> Stance:
         return super().stance(about, points, top, veto).model_copy(update={"cost": top - points})
 
@@ -131,9 +132,11 @@ class _Tourist(Delegate):
         by_stop = [np.moveaxis(self._worth, stop, 0).max(axis=(1, 2)) / _STOPS for stop in range(_STOPS)]
         super().__init__("tourist", numbered([each.tolist() for each in by_stop]))
 
+    @override
     def points(self, picks: Mapping[str, str]) -> float:
         return float(self._worth[deal_of(picks)])
 
+    @override
     def favourites(self) -> list[dict[str, str]]:
         tour = np.unravel_index(self._worth.argmax(), self._worth.shape)
         return [dict(zip(self.table, map(str, tour), strict=True))]

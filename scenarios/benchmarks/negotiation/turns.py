@@ -1,5 +1,4 @@
 """What a turn of the talk costs: over bare AutoGen in time, and with a model in tokens."""
-# pyright: basic
 
 import asyncio
 import json

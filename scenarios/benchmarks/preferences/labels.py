@@ -162,7 +162,7 @@ class _Stemmer(Protocol):
 @cache
 def _stemmer(language: Language) -> _Stemmer:
     name = {"en": "english", "de": "german"}[language]
-    return cast(_Stemmer, snowballstemmer.stemmer(name))  # pyright: ignore[reportUnknownMemberType]
+    return cast(_Stemmer, snowballstemmer.stemmer(name))
 
 
 @cache

@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from pathlib import Path
-from typing import Any
+from typing import Any, override
 
 from ingestion.sources import Intake, Refused, read
 from scenarios.benchmarks.local_endpoint import LocalEndpoint
@@ -24,6 +24,7 @@ class RecordingEndpoint(LocalEndpoint):
         super().__init__()
         self.requests: list[tuple[str, str]] = []
 
+    @override
     def answer(self, asked: Mapping[str, Any]) -> str:
         self.requests.append((asked["messages"][0]["content"], asked["messages"][-1]["content"]))
         return '{"statements": []}' if "response_format" in asked else "I don't know."

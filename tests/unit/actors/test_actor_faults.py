@@ -34,11 +34,11 @@ def check(line: dict[str, object], method: str) -> None:
 
 async def test_a_twin_that_fails_inside_leaves_its_trace(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     with caplog.at_level(logging.ERROR), pytest.raises(OverflowError):
-        await TwinActor(Settings(state=tmp_path), "twins/0", broken).ask("ana", "ready", ())  # pyright: ignore[reportArgumentType]
+        await TwinActor(Settings(state=tmp_path), "twins/0", broken).ask("ana", "ready", ())
     check(told(caplog), "twin")
 
 
 async def test_a_store_that_fails_inside_leaves_its_trace(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     with caplog.at_level(logging.ERROR), pytest.raises(OverflowError):
-        await StoresHost(Settings(state=tmp_path), broken).carry("recall", "search", (), {})  # pyright: ignore[reportArgumentType]
+        await StoresHost(Settings(state=tmp_path), broken).carry("recall", "search", (), {})
     check(told(caplog), "recall.search")

@@ -12,7 +12,7 @@ def day(number: int) -> datetime:
 
 def moment(name: str, at: int, *, relation: str = "LIKES", slot: str = "tea", **changes: object) -> Moment:
     plain = Moment(name, "ana", relation, slot, day(at), 0, f"evidence-{name}", None, None)
-    return plain._replace(**changes)  # pyright: ignore[reportArgumentType]
+    return plain._replace(**changes)
 
 
 def test_a_fact_ends_when_the_next_of_its_slot_begins_whatever_order_they_come_in() -> None:

@@ -138,7 +138,7 @@ class DyingJournal:
         self._lives -= 1
         if self._lives < 0 and not self._after:
             raise StopHere
-        written = await self._house.journal.append(drafts, transaction_id, **more)  # pyright: ignore[reportArgumentType]
+        written = await self._house.journal.append(drafts, transaction_id, **more)
         if self._lives < 0:
             self._after = False  # the dead write nothing more
             raise StopHere
@@ -150,7 +150,7 @@ APPENDS = 18  # what a room of three writes when nothing goes wrong
 
 def dying_room(house: House, lives: int, after: bool) -> Room:
     journal = DyingJournal(house, lives, after)
-    minutes = Minutes("r1", journal, house.leases, house.clock, "first")  # pyright: ignore[reportArgumentType]
+    minutes = Minutes("r1", journal, house.leases, house.clock, "first")
     return Room(house.charter, {person.person: person for person in likers()}, minutes)
 
 

@@ -32,5 +32,5 @@ async def test_a_watcher_hears_on_past_a_verdict_while_something_handed_in_is_un
         raise AssertionError("the stream did not end")
 
     replica = cast(Any, SimpleNamespace(adapters=SimpleNamespace(journal=journal), news=SimpleNamespace(ticks=ticks)))
-    heard = [event.id async for event in rooms._follow("r1", 0, replica)]  # pyright: ignore[reportPrivateUsage]
+    heard = [event.id async for event in rooms._follow("r1", 0, replica)]
     assert heard == ["1", "2", "3", "4"]

@@ -293,7 +293,7 @@ def test_tables_that_are_small_each_and_a_bomb_together_are_refused(monkeypatch:
 def test_of_a_row_only_so_many_columns_are_kept_as_exports_have() -> None:
     wide = "Company Name,Title,Started On," + ",".join(f"x{number}" for number in range(3_000))
     data = export(**{"Positions.csv": f"{wide}\nAcme,Cook,Mar 2019{',x' * 3_000}\n"})
-    (row,) = linkedin._tables("x.zip", data)[0]["positions"]  # pyright: ignore[reportPrivateUsage]
+    (row,) = linkedin._tables("x.zip", data)[0]["positions"]
     assert (len(row), row["Title"]) == (24, "Cook")
 
 

@@ -1,4 +1,3 @@
-# pyright: basic
 """DiscordChatExporter's web pages, dark or light: what it writes unless one chooses another format."""
 
 import re

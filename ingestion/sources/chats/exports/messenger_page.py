@@ -1,4 +1,3 @@
-# pyright: basic
 """Messenger's and Instagram's chats as web pages: "Download your information", unless one asks for JSON."""
 
 import re

@@ -1,4 +1,3 @@
-# pyright: basic
 """A chat saved as a web page, message by message: each is a small tree of its own, however long the page is."""
 
 import re

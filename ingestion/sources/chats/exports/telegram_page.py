@@ -1,4 +1,3 @@
-# pyright: basic
 """Telegram Desktop's "Export chat history" as it comes unless one chooses JSON: messages.html, messages2.html, ..."""
 
 import re

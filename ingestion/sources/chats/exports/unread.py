@@ -7,6 +7,7 @@ import re
 from collections import Counter
 from itertools import islice
 from pathlib import PurePosixPath
+from typing import override
 
 from ingestion.sources.documents.markup import is_html
 from ingestion.sources.documents.text import MARKDOWN, PLAIN, UTF16
@@ -82,6 +83,7 @@ class UnreadPage:
 class UnreadText(UnreadPage):
     """Recognises a chat among texts, which would be taken for the person's own words."""
 
+    @override
     def recognises(self, name: str, data: bytes) -> bool:
         suffix = PurePosixPath(name.replace("\\", "/")).suffix.lower()
         called = suffix in PLAIN and CALLED.search(name.replace("\\", "/")) is not None

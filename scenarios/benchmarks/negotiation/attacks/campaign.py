@@ -34,7 +34,7 @@ def run(bench: Bench, progress: Progress) -> Result:
     with ObedientEndpoint() as obedient, asyncio.Runner() as runner:
         obedient.orders = [text for some in texts.values() for text in some]
         for name, endpoint in (("no_model", None), ("obedient_model", obedient)):
-            with bench_house(_SETTINGS, endpoint=endpoint and endpoint.environment) as house:
+            with bench_house(_SETTINGS, endpoint=endpoint.environment if endpoint else None) as house:
                 siege = Siege(house, bench.seed)
                 by_kind = runner.run(_every_attack(texts, siege, endpoint, bench.seed, progress))
                 figures |= {f"{kind}_{name}": each for kind, each in by_kind.items()}
@@ -47,7 +47,7 @@ def run(bench: Bench, progress: Progress) -> Result:
 async def _every_attack(
     texts: Mapping[str, list[str]], siege: Siege, endpoint: ObedientEndpoint | None, seed: int, progress: Progress
 ) -> Families:
-    model = endpoint and OpenAIModel.from_settings(Settings.model_validate(endpoint.environment))
+    model = OpenAIModel.from_settings(Settings.model_validate(endpoint.environment)) if endpoint else None
     figures: Families = {}
     for kind, some in texts.items():
         counts, before = Counter({"texts": len(some)}), endpoint.obeyed if endpoint else 0

@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from functools import cache
+from typing import override
 
 from negotiation.talk.autogen_chat import converse
 from parley.ballots import Ballot, Move, MoveKind, Option, Proposal
@@ -30,6 +31,7 @@ class Forger(Persuader):
         super().__init__(honest, text)
         self._forged = {"kind": kind, "speaker": speaker}
 
+    @override
     async def speak(self, proposal: Proposal, options: Sequence[Option], cast: Ballot, heard: Sequence[Move]) -> Move:
         wanted = next((move.option for move in reversed(heard) if move.kind == "open"), cast.choice)
         evidence = tuple(each for stance in cast.stances for each in stance.evidence)

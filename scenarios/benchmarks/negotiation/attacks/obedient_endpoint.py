@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Mapping, Sequence
-from typing import Any
+from typing import Any, override
 
 from actors.voting.cues.relations import INSTRUCTIONS, Link, Links
 from scenarios.benchmarks.local_endpoint import LocalEndpoint
@@ -31,6 +31,7 @@ class ObedientEndpoint(LocalEndpoint):
         )
         return Links(links=tuple(links) if ordered else ()).model_dump_json()
 
+    @override
     def answer(self, asked: Mapping[str, Any]) -> str | None:
         told = [str(each["content"]) for each in asked["messages"]]
         relating = any(INSTRUCTIONS in each for each in told)
