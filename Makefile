@@ -44,11 +44,11 @@ lint: .venv/.ready ## format, lint, dead names, types, floors
 	@.venv/bin/pyrefly check --summary=none
 	@.venv/bin/lint-imports --no-cache
 
-check: .venv/.ready ## the same, and the unit tests beside it
+check: .venv/.ready ## the same, and the quick unit tests beside it
 	@$(MAKE) --no-print-directory -j2 --output-sync lint unit-tests
 
 unit-tests:
-	@$(PY) -m pytest -q -n auto --dist loadgroup tests/unit tests/architecture
+	@$(PY) -m pytest -q -n auto --dist loadgroup -m "not slow and not hypothesis" tests/unit tests/architecture
 
 neo4j: .venv/.ready ## fetch and start a real Neo4j 5.26 (Java 17 and Maven)
 	@$(PY) -m graph.local_neo4j fetch --folder .neo4j && $(PY) -m graph.local_neo4j start --folder .neo4j

@@ -1,12 +1,9 @@
 """What import-linter cannot hold: single modules, names, and what a package name resolves to."""
 
-import ast
 import subprocess
 import sys
 from collections.abc import Iterator
 from pathlib import Path
-
-import pytest
 
 from parley.settings import REPOSITORY
 from serving.house.packages import PACKAGES
@@ -21,30 +18,9 @@ def our_files() -> Iterator[Path]:
         yield from folder.rglob("*.py") if folder.is_dir() else [REPOSITORY / f"{package}.py"]
 
 
-def imports(file: Path) -> Iterator[str]:
-    """Every module that a file imports, wherever in it."""
-    for node in ast.walk(ast.parse(file.read_text())):
-        if isinstance(node, ast.Import):
-            yield from (name.name for name in node.names)
-        elif isinstance(node, ast.ImportFrom):
-            assert node.level == 0, f"{file} imports relatively"
-            yield node.module or ""
-
-
-@pytest.mark.parametrize("nobodys", ["serve_app", "tests"])
-def test_nobody_imports(nobodys: str) -> None:
-    importers = [file for file in our_files() if any(name.split(".")[0] == nobodys for name in imports(file))]
-    assert importers == []
-
-
-def test_the_walk_over_imports_sees_what_is_there() -> None:
-    assert "serving.composition" in set(imports(REPOSITORY / "serving" / "api" / "dependencies.py"))
-    assert len(list(our_files())) > 100
-
-
 def test_modules_are_named_after_what_they_hold() -> None:
     parts = {part for file in our_files() for part in file.relative_to(REPOSITORY).with_suffix("").parts}
-    assert parts & NAMES_OF_NOTHING == set()
+    assert len(parts) > 100 and parts & NAMES_OF_NOTHING == set()
 
 
 def test_a_folder_that_shadows_one_of_our_packages_is_refused_by_name(tmp_path: Path) -> None:

@@ -95,7 +95,7 @@ def read_cases(folder: Path, half: Half) -> tuple[Case, ...]:
     """The cases of one half. Raises ValueError when they are not there or not readable."""
     file = folder / f"{half}.yaml"
     try:
-        return _CASES.validate_python(yaml.safe_load(file.read_text(encoding="utf-8")))
+        return _CASES.validate_python(yaml.load(file.read_text(encoding="utf-8"), yaml.CSafeLoader))
     except OSError as cause:
         raise ValueError(f"cannot read {file}: {cause.strerror}") from cause
     except (yaml.YAMLError, ValidationError) as cause:

@@ -133,7 +133,7 @@ class World(_Part):
 
 def read_world(folder: Path) -> World:
     """The world of a folder. Raises ValueError that names what is wrong, also a file that is missing."""
-    world = World.model_validate(yaml.safe_load((folder / "world.yaml").read_text("utf-8")))
+    world = World.model_validate(yaml.load((folder / "world.yaml").read_text("utf-8"), yaml.CSafeLoader))
     for person in world.people:
         for file in (*person.files, *person.shared):
             if not (folder / file).is_file():

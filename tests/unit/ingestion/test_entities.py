@@ -94,6 +94,7 @@ def test_every_rules_mention_is_exactly_what_stands_there() -> None:
     assert {each.type for each in by_rule(text)} >= {"DATE", "MONEY", "HASHTAG", "EMAIL", "PERCENT"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "evil", ["a.", "1,", "1 ", "@", "A ", "one ", "(1) ", "http://", "a@", "Aa of ", "half a ", "9", "-"]
 )
@@ -206,6 +207,7 @@ async def test_nothing_in_nothing_out() -> None:
     assert await EntityExtractor([Finder("first")]).extract([]) == []
 
 
+@pytest.mark.slow
 async def test_spacy_reads_its_own_types_with_places_in_the_whole_text() -> None:
     text = "Nothing. " * 6_000 + "Angela Merkel lived in Berlin for 16 years."
     [found] = await SpacyExtractor().find([text])

@@ -70,6 +70,7 @@ HOSTILE = (
 )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", HOSTILE)
 async def test_a_hostile_text_is_read_like_any_other(text: str) -> None:
     [found] = await EntityExtractor([EncoderExtractor()]).extract([text])

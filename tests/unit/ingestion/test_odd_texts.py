@@ -24,6 +24,8 @@ from tests.unit.ingestion.test_normalise import ANA, drafts, of, turn
 from tests.unit.sources.readings import NOW, four_letter_pieces
 from tests.unit.statements.test_confidences import about, versions
 
+pytestmark = pytest.mark.slow
+
 TODAY = date(2026, 6, 1)
 ALL = [filled(sentence, value) for sentence in SENTENCES for value in ODD]
 

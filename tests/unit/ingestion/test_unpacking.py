@@ -187,6 +187,7 @@ def mailbox(mails: int) -> bytes:
     ).encode()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_zipped", [False, True])
 def test_a_folder_of_mails_larger_than_a_file_may_be_is_read_in_parts(
     is_zipped: bool, monkeypatch: pytest.MonkeyPatch

@@ -33,6 +33,7 @@ async def test_vectors_have_the_promised_length_and_are_unit(embedder: ShippedEm
     assert np.linalg.norm(vectors, axis=1) == pytest.approx(np.ones(len(SENTENCES)), abs=1e-5)
 
 
+@pytest.mark.slow
 async def test_a_vector_does_not_depend_on_what_else_is_in_the_batch(embedder: ShippedEmbedder) -> None:
     together = np.array(await embedder.embed(SENTENCES * 7))
 
@@ -83,6 +84,7 @@ def test_wordpieces_are_placed_in_characters_of_the_text(embedder: ShippedEmbedd
     assert len(pieces) == embedder.wordpieces(text)
 
 
+@pytest.mark.slow
 async def test_a_sentence_at_the_end_of_two_thousand_tokens_is_found_once_cut(embedder: ShippedEmbedder) -> None:
     text = "The committee met again and discussed the budget of the coming year at length. " * 140
     text += "Tomasz is allergic to shellfish."

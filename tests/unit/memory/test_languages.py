@@ -20,6 +20,7 @@ def embedder() -> ShippedEmbedder:
     return ShippedEmbedder()
 
 
+@pytest.mark.slow
 async def test_a_wish_in_any_of_seven_languages_finds_its_english_option(embedder: ShippedEmbedder) -> None:
     options, wishes = embedder.english([row[0] for row in ROWS]), [wish for row in ROWS for wish in row[1:]]
     meant = np.repeat(range(len(ROWS)), 7)

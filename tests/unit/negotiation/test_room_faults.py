@@ -159,6 +159,7 @@ async def undisturbed() -> tuple[Verdict, list[str]]:
     return await house.room(*likers()).run(), await keys(house)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("after", [False, True], ids=["before writing", "after writing"])
 @pytest.mark.parametrize("lives", range(APPENDS))
 async def test_a_room_that_dies_anywhere_resumes_to_the_same_verdict(lives: int, after: bool) -> None:

@@ -238,6 +238,7 @@ def test_an_empty_tally_has_numbers_too() -> None:
 HOSTILE = ["x" * 200_000, "!" * 100_000 + '"' * 100_000 + "x", "." * 200_000 + "x", "a@" * 100_000, "\n" * 200_000]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", HOSTILE, ids=["word", "quotes", "stops", "addresses", "lines"])
 def test_a_hostile_text_is_counted_like_any_other(text: str) -> None:
     assert StyleTally.of(text).sentences <= 1

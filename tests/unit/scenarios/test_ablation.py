@@ -15,6 +15,8 @@ from scenarios.benchmarks.preferences.scoring import LABELS
 from tests.unit.scenarios.test_preference_bench import found
 from tests.unit.statements.scores import ANA, SAID
 
+pytestmark = pytest.mark.slow
+
 TRAINING = REPOSITORY / "tools" / "preference_sentences"
 
 ITS_OWN = {

@@ -9,6 +9,8 @@ import pytest
 from scenarios.__main__ import main
 from scenarios.benchmarks.faithfulness.polis_data import read_conversations
 
+pytestmark = pytest.mark.slow
+
 
 def bench(name: str, data: Path, *more: str) -> dict[str, Any]:
     assert main(["bench", name, "--data", str(data), "--plots", str(data), "--json", str(data / "out"), *more]) == 0

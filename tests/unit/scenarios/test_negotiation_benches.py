@@ -4,6 +4,7 @@ import json
 from pathlib import Path
 from typing import Any
 
+import pytest
 import yaml
 
 from scenarios.__main__ import main
@@ -13,6 +14,8 @@ from scenarios.benchmarks.negotiation.attacks.in_the_room import attack
 from scenarios.benchmarks.negotiation.turns import tokens_a_line
 from scenarios.simulation.card_twin import CardTwin, read_files
 from scenarios.simulation.sitting import sit
+
+pytestmark = pytest.mark.slow
 
 
 def bench(name: str, folder: Path, *options: str) -> tuple[Any, Any]:

@@ -10,6 +10,8 @@ from scenarios.__main__ import main
 from scenarios.benchmarks.entities.data_sets import SETS, NerSet, Sentence, read_set, sentences_of
 from scenarios.benchmarks.entities.scoring import NO_HANDLES, handles, score, spans_of
 
+pytestmark = pytest.mark.slow
+
 TWEETS = next(each for each in SETS if each.name == "Broad Twitter")
 PROSE = next(each for each in SETS if each.name == "UNER-EWT")
 

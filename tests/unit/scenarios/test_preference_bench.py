@@ -14,6 +14,8 @@ from scenarios.__main__ import main
 from scenarios.benchmarks.preferences.labels import Case, Half, is_about, read_cases
 from scenarios.benchmarks.preferences.scoring import LABELS, judge, score
 
+pytestmark = pytest.mark.slow
+
 SAID = datetime(2026, 3, 14, 18, tzinfo=UTC)
 TEA = {"kind": "like", "polarity": 1, "about": ["green tea"]}
 

@@ -13,6 +13,8 @@ from scenarios.demo.report import render, rows, rulings, tracks, turns
 from scenarios.demo.run_record import Check, RunRecord
 from tests.unit.scenarios.story_sample import CORN, FISH, SATAY, sample_run
 
+pytestmark = pytest.mark.slow
+
 
 class Page(HTMLParser):
     """The elements of a page, its text, and whether it is well nested."""

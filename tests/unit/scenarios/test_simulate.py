@@ -9,6 +9,8 @@ import yaml
 from scenarios.__main__ import main
 from tests.unit.actors.cards import card, said
 
+pytestmark = pytest.mark.slow
+
 DINNER = {
     "question": "Dinner?",
     "issues": [{"name": "Dinner", "options": [{"label": "Satay with peanuts"}, {"label": "Pizza"}]}],

@@ -21,6 +21,8 @@ from scenarios.demo.runner import before_the_revision, play
 from scenarios.demo.story import Story, load_story, stories
 from tests.unit.scenarios.story_sample import AT, CORN, sample_run, votes
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def story(tmp_path: Path) -> Story:

@@ -240,6 +240,7 @@ def test_one_event_that_cannot_be_read_leaves_the_others() -> None:
     assert "a" in {event.uid for event in reading.events}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "event",
     [
@@ -283,6 +284,7 @@ def test_rules_that_people_have_weigh_little(rule: str) -> None:
     assert weight("c.ics", text, 2027) < 30_000
 
 
+@pytest.mark.slow
 def test_a_day_that_never_comes_is_looked_for_in_a_child_and_not_for_ever() -> None:
     never = "UID:n\nDTSTART:20260610T100000Z\nDTEND:20260610T110000Z\nRRULE:FREQ=WEEKLY;BYMONTH=2;BYMONTHDAY=30"
     assert weight("c.ics", calendar(never).decode(), 2027) > 400_000

@@ -232,6 +232,7 @@ def with_stream(content: bytes, filters: str = "/FlateDecode") -> bytes:
     return rebuilt(head + f"<< /Filter {filters} /Length {len(content)} >>\nstream\n".encode() + content + b"\n" + tail)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("packed", [1, 2])
 def test_a_decompression_bomb_is_refused(packed: int) -> None:
     inner = b"BT /F1 9 Tf 9 0 Td (a) Tj " * 10_000_000
@@ -242,6 +243,7 @@ def test_a_decompression_bomb_is_refused(packed: int) -> None:
     assert refusal.value.code == "too_large"
 
 
+@pytest.mark.slow
 def test_a_content_stream_of_millions_of_operators_ends_in_a_reason() -> None:
     with pytest.raises(Refused) as refusal:
         read(

@@ -15,6 +15,7 @@ from tests.unit.sources.readings import intake
 from tests.unit.sources.test_twitter import API_TWEETS, NOTE, TWEETS, api_tweet, items, page, script, tweet, zipped
 
 
+@pytest.mark.slow
 def test_twenty_thousand_tweets_with_emoji_across_windows_are_all_read() -> None:
     many = [tweet(str(number), f"tweet {number} 🍜 ü") for number in range(1, 20_001)]
     reading = read("a.zip", zipped({"data/tweets.js": script("tweets", many)}), intake())

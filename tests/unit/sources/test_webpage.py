@@ -126,6 +126,7 @@ def test_a_tag_with_a_million_attributes_and_a_hidden_bracket_never_reaches_the_
     assert refusal.value.code == "too_large"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("hostile", "code"),
     [

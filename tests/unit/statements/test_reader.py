@@ -21,6 +21,7 @@ def said_of(text: str) -> list[tuple[str, int, str]]:
     return [(found.kind.value, found.polarity, found.object) for found in read(text)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("cases", [ENGLISH, GERMAN], ids=["English", "German"])
 def test_the_labelled_sentences_are_read_with_high_precision_and_recall(cases: list[tuple[str, str]]) -> None:
     scores = Scores(cases)
@@ -29,6 +30,7 @@ def test_the_labelled_sentences_are_read_with_high_precision_and_recall(cases: l
     assert recall >= 0.9, "\n".join(scores.mistakes)
 
 
+@pytest.mark.slow
 def test_no_labelled_sentence_yields_a_dealbreaker_that_was_not_meant() -> None:
     assert Scores([*ENGLISH, *GERMAN]).wrong["dealbreaker"] == 0
 
@@ -69,6 +71,7 @@ def test_a_plain_limit_is_never_missed_even_without_a_tagger(
     assert dealbreakers() == limits
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("text", [text for text, labels in ENGLISH if labels])
 def test_the_quote_is_exactly_what_stands_at_the_span(text: str) -> None:
     upload = "\ufeff# Héllo 🍣\r\n\r\n" + text.replace("\n", "\r\n")
