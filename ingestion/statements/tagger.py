@@ -141,7 +141,7 @@ def wishes(
     `addressed`: the text is a message to the owner's twin, so their name in it is a greeting.
     """
     with _TAGGING:  # or two threads would make one each
-        tagger = _tagger()
+        tagger = shipped()
     if tagger is None:
         return None
     brief = len(asked) <= _MESSAGE and (addressed or all(len(each.sentence.text) < NEEDY for each in asked))
@@ -221,7 +221,7 @@ _LAST_WORD = re.compile(r"[^\W\d_]+(?=\s$)")
 
 
 @lru_cache(maxsize=1)
-def _tagger() -> "Tagger | None":
+def shipped() -> "Tagger | None":
     """One a process, made when first needed; None where it cannot be: then only what is certain is read."""
     if not MODEL.exists():
         return None

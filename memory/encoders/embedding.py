@@ -5,6 +5,7 @@ import hashlib
 import threading
 from collections.abc import Collection, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from functools import cache
 from pathlib import Path
 from typing import Any, cast
 
@@ -58,15 +59,12 @@ class ShippedEmbedder:
     published one to a cosine of .995 to .999. A text that is not English is put near its translation, by a second
     model that is loaded when the first such text comes.
     `threads`: how many rounds of a batch are computed side by side.
-    Loading takes about 0.3 s and 200 MB, so one process holds one. Raises RetrievalError, not retryable,
+    Loading takes about 0.3 s and 200 MB, once a process. Raises RetrievalError, not retryable,
     when a file is missing or is not the one that was shipped.
     """
 
     def __init__(self, folder: Path = FOLDER, *, threads: int = 1) -> None:
-        self._manifest = read_manifest(folder)
-        self._wordpieces = Wordpieces(folder / "vocab.txt")
-        tensors = in_bytes(dict(read_tensors(folder / "weights.bin", self._manifest)), self._manifest.in_bytes)
-        self._session = open_session(folder / "graph.onnx", tensors)
+        self._manifest, self._wordpieces, self._session = _loaded(folder)
         self._threads = threads
         self._multilingual: Multilingual | None = None
         self._loading = threading.Lock()
@@ -125,6 +123,13 @@ class ShippedEmbedder:
             ids[place, : len(row)] = row
             mask[place, : len(row)] = 1
         return cast(Floats, self._session.run(["vectors"], {"ids": ids, "mask": mask})[0])
+
+
+@cache
+def _loaded(folder: Path) -> tuple[EmbedderManifest, Wordpieces, Any]:
+    manifest = read_manifest(folder)
+    tensors = in_bytes(dict(read_tensors(folder / "weights.bin", manifest)), manifest.in_bytes)
+    return manifest, Wordpieces(folder / "vocab.txt"), open_session(folder / "graph.onnx", tensors)
 
 
 def read_manifest(folder: Path) -> EmbedderManifest:

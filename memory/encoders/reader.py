@@ -53,12 +53,12 @@ def row_of(question: str, sentences: Sequence[str], tokenizer: Any) -> Row:
 
 def scores(question: str, sentences: Sequence[str]) -> list[float]:
     """Log odds of each against "none answers": of its likeliest start of an answer, and its likeliest end."""
-    row = row_of(question, sentences, _network().tokenizer)
-    [states] = _network().states([row.pieces])
-    logits = (states - states[0]) @ _network().head["qa_outputs.weight"].T
+    row = row_of(question, sentences, network().tokenizer)
+    [states] = network().states([row.pieces])
+    logits = (states - states[0]) @ network().head["qa_outputs.weight"].T
     return [float(logits[at].max(axis=0).sum()) for at in row.sentences]
 
 
 @cache
-def _network() -> Transformer:
+def network() -> Transformer:
     return Transformer(FOLDER)

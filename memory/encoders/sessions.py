@@ -29,7 +29,7 @@ def rounds(lengths: Sequence[int]) -> Iterator[list[int]]:
 
 def give_way() -> None:
     """For a thread of long arithmetic: short work of others comes first. On Linux niceness is a thread's own."""
-    os.nice(4)  # 40 % of another's share; Ray's workers have no more steps left
+    os.nice(4)  # 40 % of another's share
 
 
 def open_session(graph: Path, weights: dict[str, Any], threads: int = 1) -> Any:

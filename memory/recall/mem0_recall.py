@@ -237,13 +237,17 @@ def insert(store: Any, ids: list[str], vectors: list[list[float]], payloads: lis
                 insert(store, [id], [vector], [row])
 
 
-def make_mem0(pool: ConnectionPool, vectors: Vectors) -> Any:
-    """Mem0 on our pool and our table, with our vectors, no model, no history file and nothing sent anywhere."""
-    # Imported here: it reads MEM0_DIR and MEM0_TELEMETRY when imported, and the composition root
-    # has set them by now.
+def mem0_class() -> Any:
+    """Imported late: it reads MEM0_DIR and MEM0_TELEMETRY then, which the composition root has set by now."""
     quieten()
     with imported_without("qdrant_client"):  # for one annotation, and nine tenths of its second
         from mem0 import Memory as Mem0
+    return Mem0
+
+
+def make_mem0(pool: ConnectionPool, vectors: Vectors) -> Any:
+    """Mem0 on our pool and our table, with our vectors, no model, no history file and nothing sent anywhere."""
+    Mem0 = mem0_class()
     from mem0.configs.base import MemoryConfig
     from mem0.configs.llms.base import BaseLlmConfig
     from mem0.utils import spacy_models

@@ -2,6 +2,7 @@
 
 import asyncio
 import logging
+import os
 import threading
 from collections.abc import Awaitable, Callable
 from concurrent.futures import ThreadPoolExecutor
@@ -33,11 +34,17 @@ from serving.watch.reconciler import reconcile
 log = logging.getLogger(__name__)
 
 _THREADS = ThreadPoolExecutor(thread_name_prefix="job")
+_BEHIND_CHATS = ThreadPoolExecutor(1, "job", os.nice, (10,))
+"""A tenth of a chat's share of a core. A thread, whose niceness is its own: Ray may make an actor of the worker."""
 
 
 def work(settings: Settings, task: str, args: dict[str, Any]) -> Outcome:
     """Killed at any line, the job is taken up again: its runner hears of it, or the next runner finds it."""
-    return _Workplace.of(settings).do(task, args)
+
+    def do() -> Outcome:
+        return _Workplace.of(settings).do(task, args)
+
+    return _BEHIND_CHATS.submit(do).result() if settings.on_ray else do()
 
 
 def _look(settings: Settings, person: Person, name: str, data: bytes) -> tuple[str, Contents] | Refused:

@@ -88,10 +88,6 @@ def deploy(settings: Settings, build: Build, host: str, port: int) -> None:
     """The front door on the Ray of this process, Serve's proxy at this address. Raises ServerFailed."""
     from ray import serve
 
-    from actors.stores_host import Stores
-    from serving.composition import build_stores
-
-    Stores(settings, build_stores).begin()  # it takes as long as all the rest
     quiet = {"enable_access_log": False}
     serve.start(proxy_location="HeadOnly", http_options={"host": host, "port": port}, logging_config=quiet)
     try:

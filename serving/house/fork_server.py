@@ -31,6 +31,7 @@ PRELOADED = (
     ("serving.background.hosts",),
     ("serving.front_door",),
     ("actors.warm_up:warm_up",),
+    *((f"serving.house.preloading:{each}",) for each in ("vendors", "embedder", "reader", "taggers")),
 )
 """In short stages, as the house needs them: whoever waits is forked after each. `module:function` is also called."""
 

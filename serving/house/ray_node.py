@@ -38,6 +38,7 @@ def _direct_ingress() -> dict[str, str]:
         "RAY_SERVE_DIRECT_INGRESS_MAX_HTTP_PORT": str(first + 1000),
         "RAY_SERVE_DIRECT_INGRESS_MIN_DRAINING_PERIOD_S": "1",
         "RAY_SERVE_RUN_USER_CODE_IN_SEPARATE_THREAD": "0",
+        "RAY_worker_niceness": "0",  # at Ray's own 15 no steps are left for work that can wait
         # Without a dashboard nobody reads these, and every call of an actor would pay for them.
         "RAY_task_events_report_interval_ms": "0",
         "RAY_enable_metrics_collection": "0",

@@ -232,7 +232,7 @@ class Crowded:
 
 def test_one_thread_at_a_time_is_in_the_tagger_of_wishes(monkeypatch: pytest.MonkeyPatch) -> None:
     tagger, gate = Crowded(), threading.Barrier(4)
-    monkeypatch.setattr(wishes, "_tagger", lambda: tagger)
+    monkeypatch.setattr(wishes, "shipped", lambda: tagger)
 
     def ask(_: int) -> None:
         gate.wait(10)

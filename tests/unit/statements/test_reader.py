@@ -67,7 +67,7 @@ def test_a_plain_limit_is_never_missed_even_without_a_tagger(
         return [found.object for found in read(text) if found.kind is PreferenceKind.DEALBREAKER]
 
     assert dealbreakers() == limits
-    monkeypatch.setattr(tagger, "_tagger", lambda: None)
+    monkeypatch.setattr(tagger, "shipped", lambda: None)
     assert dealbreakers() == limits
 
 

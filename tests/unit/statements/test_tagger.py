@@ -54,7 +54,7 @@ def odds(*words: dict[str, float]) -> np.ndarray:
 
 def shown(monkeypatch: pytest.MonkeyPatch, text: str, asked: SentenceInContext, person: Speaker = ANA) -> str:
     listener = Listener()
-    monkeypatch.setattr(wishes, "_tagger", lambda: listener)
+    monkeypatch.setattr(wishes, "shipped", lambda: listener)
     wishes.wishes([asked], person)
     return listener.shown[0]
 
@@ -83,7 +83,7 @@ def test_a_tag_is_told_by_its_place_in_the_text_whatever_was_shown(monkeypatch: 
     shown_as = "why? | @me loves green tea."
     start = shown_as.index("green")
     listener = Listener(Tag("like", 0, 3, 0.9), Tag("like", start, start + 9, 0.9))
-    monkeypatch.setattr(wishes, "_tagger", lambda: listener)
+    monkeypatch.setattr(wishes, "shipped", lambda: listener)
     told = wishes.wishes([SentenceInContext(Passage(text, 4, len(text)), before="why?")], ANA)
     assert told is not None
     assert listener.shown == [shown_as]
@@ -91,7 +91,7 @@ def test_a_tag_is_told_by_its_place_in_the_text_whatever_was_shown(monkeypatch: 
 
 
 def test_without_a_tagger_nothing_is_told(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(wishes, "_tagger", lambda: None)
+    monkeypatch.setattr(wishes, "shipped", lambda: None)
     assert wishes.wishes([SentenceInContext(Passage.whole("I love tea."))], ANA) is None
 
 
@@ -196,7 +196,7 @@ def test_neighbours_are_read_together_and_what_promises_nothing_is_not_read(
     monkeypatch: pytest.MonkeyPatch, text: str, heard: list[str]
 ) -> None:
     listener = Listener()
-    monkeypatch.setattr(wishes, "_tagger", lambda: listener)
+    monkeypatch.setattr(wishes, "shipped", lambda: listener)
     statements(text, ANA, SAID)
     assert listener.shown == heard
 

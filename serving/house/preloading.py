@@ -1,0 +1,44 @@
+"""What the fork server loads for all workers: they share its memory, and a killed one's successor loads nothing.
+
+Nothing here computes, since a first run starts threads. What cannot be loaded is left to the worker, which says why.
+"""
+
+from contextlib import suppress
+
+from parley.errors import TwinError
+from parley.settings import load_settings
+from parley.settings.vendors import imported_without
+
+
+def vendors() -> None:
+    from memory.recall.mem0_recall import mem0_class
+
+    with imported_without("openai", "types", "types.chat"):
+        import graph.graphiti_graph  # noqa: F401
+    mem0_class()
+
+
+def embedder() -> None:
+    from memory.encoders.embedding import make_embedder
+
+    with suppress(TwinError):
+        if (settings := load_settings()).embedding.base_url is None:
+            make_embedder(settings)
+
+
+def reader() -> None:
+    from memory.encoders.reader import network
+
+    with suppress(TwinError):
+        if (settings := load_settings()).model.reader and not settings.has_model:
+            network()
+
+
+def taggers() -> None:
+    from ingestion.entities import encoder
+    from ingestion.statements import tagger
+
+    tagger.shipped()
+    with suppress(TwinError):
+        if load_settings().ingestion.entities:
+            encoder.shipped(encoder.FOLDER)
