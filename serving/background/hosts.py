@@ -43,7 +43,6 @@ PROJECTOR = "projector"
 _POLL_S = 1.0
 _LINGER_S = 0.5
 _PATIENCE_S = 0.5
-_ANSWER_S = 2.0
 _ABANDONED_S = 15.0  # three missed heartbeats
 _WAKE_WITHIN_S = 300.0
 
@@ -76,7 +75,7 @@ class ProjectorHost:
 
     async def _assembled(self) -> Eraser:
         adapters, stores = await self._opened(), Stores(self._settings, build_stores)
-        projector = Projector(projector_sources(adapters), _ANSWER_S)
+        projector = Projector(projector_sources(adapters))
         return Eraser(
             adapters, stores.recall, stores.graph, projector, directory(adapters).sleep, stores.embedder.clear
         )

@@ -2,7 +2,6 @@
 
 import asyncio
 import logging
-import math
 import time
 from collections.abc import AsyncGenerator, Callable, Collection, Iterable
 from contextlib import asynccontextmanager
@@ -45,10 +44,8 @@ class Sources:
 class Projector:
     """One `step` takes what waits; whoever hosts it decides when. Only one may run: its host holds the lock."""
 
-    def __init__(self, sources: Sources, answer_s: float = 0.0) -> None:
-        """`answer_s`: how long a message is left to its twin, so that it goes into the views with its answer."""
-        self._sources, self._answer_s = sources, answer_s
-        self._unanswered: dict[int, float] = {}  # row of the outbox -> when it was first seen
+    def __init__(self, sources: Sources) -> None:
+        self._sources = sources
         self._under_way: dict[str, asyncio.Task[int]] = {}
         self._apart: Collection[str] | None = ()
 
@@ -65,7 +62,7 @@ class Projector:
         for batch in batches:
             if batch.stream not in talk:
                 self._begin(batch)
-        await self._in_turn(self._due(talk.values()))
+        await self._in_turn(talk.values())
         if self._under_way:
             await asyncio.wait(self._under_way.values(), timeout=patience_s)
         while len(slow := [task for task in self._under_way.values() if not task.done()]) > _SLOW_STREAMS:
@@ -78,13 +75,6 @@ class Projector:
         """Streams that are through are free again; how many rows they moved."""
         ended = [self._under_way.pop(stream) for stream, task in [*self._under_way.items()] if task.done()]
         return sum(await asyncio.gather(*ended))
-
-    def _due(self, talk: Collection[Batch]) -> list[Batch]:
-        """Writing a message would compete with the search for its answer, in the same stores and at the same moment."""
-        now = time.monotonic()
-        asking = (each.rows[0].id for each in talk if each.episodes[-1].payload["role"] != "twin")
-        self._unanswered = {row: self._unanswered.get(row, now) for row in asking}
-        return [each for each in talk if now - self._unanswered.get(each.rows[0].id, -math.inf) >= self._answer_s]
 
     async def _in_turn(self, batches: Iterable[Batch]) -> None:
         """For a while: who waits for an answer comes first, and the batches that are left over grow meanwhile."""

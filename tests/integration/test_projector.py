@@ -33,23 +33,3 @@ async def test_a_slow_twin_holds_up_no_other(tmp_path: Path, fresh_database: str
         slow.may_end.set()
         await projector.step()
         assert (slow.calls, (await outbox.lag()).rows) == (1, 0)
-
-
-async def test_a_message_goes_into_the_views_with_its_answer_or_when_that_is_overdue(
-    tmp_path: Path, fresh_database: str, falkordb_socket: str
-) -> None:
-    async with open_workshop(tmp_path, fresh_database, falkordb_socket) as workshop:
-        patient, outbox = workshop.projector(answer_s=3600), workshop.adapters.outbox
-        await workshop.person("chatty")
-        twin = await workshop.wake("chatty")
-        await workshop.say("chatty", "Anybody there?", "s", "m1")
-        await patient.step()
-        assert await outbox.waiting("twin/chatty", 9) == 1
-        await twin.reply("s", "m1")
-        await patient.step()
-        assert await outbox.waiting("twin/chatty", 9) == 0
-        await workshop.say("chatty", "And now?", "s", "m2")
-        hasty = workshop.projector(answer_s=0.01)
-        async with asyncio.timeout(60):
-            while await outbox.waiting("twin/chatty", 9):
-                await hasty.step()

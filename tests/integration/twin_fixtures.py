@@ -99,7 +99,7 @@ class Workshop:
         )
         return await self.adapters.journal.append(chat_drafts(turn), new_transaction())
 
-    def projector(self, answer_s: float = 0.0) -> Projector:
+    def projector(self) -> Projector:
         adapters = self.adapters
         return Projector(
             Sources(
@@ -110,8 +110,7 @@ class Workshop:
                 leases=adapters.leases,
                 graph=self.graph,
                 observer=lambda uid: self.twins[uid],
-            ),
-            answer_s,
+            )
         )
 
     async def project_everything(self) -> None:
