@@ -71,7 +71,7 @@ def chaos_house() -> Generator[BenchHouse]:
 def storm(house: BenchHouse, people: People, kinds: Sequence[str], minutes: float, seed: int) -> Generator[Kill]:
     """Ends when the house has come to rest, or has had its time for that. Raises Unanswered, ValueError."""
     lots, began = random.Random(seed), time.monotonic()
-    with _working(people):
+    with _working(people, pausing=bool(minutes)):
         for number, kind in enumerate(order(kinds, lots), start=1):
             time.sleep(lots.uniform(2, 8) if minutes else 0)
             people.upload()  # so that there is something to interrupt
@@ -89,14 +89,15 @@ def storm(house: BenchHouse, people: People, kinds: Sequence[str], minutes: floa
 
 
 @contextmanager
-def _working(people: People) -> Generator[None]:
+def _working(people: People, *, pausing: bool) -> Generator[None]:
+    """`pausing`: between kills. Else there are files and rooms enough, as each kill brings its own."""
     over = threading.Event()
 
     def repeat(act: Callable[[], object], pause_s: float) -> None:
         while not over.wait(pause_s):
             act()
 
-    habits = ((people.chat, 0.7), (people.chat, 1.1), (people.upload, 13), (people.decide, 17))
+    habits = [(people.chat, 0.7), (people.chat, 1.1), *([(people.upload, 13), (people.decide, 17)] if pausing else [])]
     with ThreadPoolExecutor(len(habits)) as threads:
         working = [threads.submit(repeat, *habit) for habit in habits]
         try:
