@@ -124,8 +124,8 @@ class Pipeline:
 
 def looked_at(name: str, data: bytes, person: Person, stores: IngestionStores) -> tuple[str, Contents]:
     """What would be read of a file: its kind of source and its contents. Nothing is kept. Raises Refused."""
-    now = stores.clock.now()
-    reading = read(name, data, Intake(now=now, timezone=person.timezone, limit_bytes=stores.limit_bytes))
+    now, names = stores.clock.now(), (person.name, *person.aliases)
+    reading = read(name, data, Intake(now=now, timezone=person.timezone, names=names, limit_bytes=stores.limit_bytes))
     about = Upload(
         person=Speaker(uid=person.uid, name=person.name, aliases=person.aliases),
         timezone=person.timezone,

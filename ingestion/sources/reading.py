@@ -60,7 +60,7 @@ class Intake(Value):
     """Under which circumstances files are read: whose clock, which limits.
 
     `timezone` is the person's IANA zone; floating times and whole days of a calendar are meant in it.
-    `names` are the person's own, by which a calendar's guests are told apart.
+    `names` are the person's own, by which a calendar's guests and a form's rows are told apart.
     Recurring events are unrolled from `past_days` before `now` until `future_days` after it.
     """
 
