@@ -7,7 +7,15 @@ from ingestion.statements.provenance.posts import Post
 from ingestion.statements.statement import Said
 from parley.language.sentences import Block, BlockKind
 from parley.language.temporal.month_names import foreign_date
-from parley.language.temporal.written_dates import BRANDED, Moment, at_midnight, dates_in, entry_head, leading_date
+from parley.language.temporal.written_dates import (
+    BRANDED,
+    Moment,
+    at_midnight,
+    date_in_heading,
+    dates_in,
+    entry_head,
+    leading_date,
+)
 from parley.preferences import DatedBy
 
 Dated = tuple[datetime, DatedBy]
@@ -27,6 +35,7 @@ class EntryDates:
         self._text, self._said, self._near = text, said, said.latest_entry
         self._captions = {} if said.by == "message" else _captions(text, said.today)
         self._years = {*re.findall(r"\d{4}", text), *(f"20{end}" for end in re.findall(r"\d[./](\d\d)\b", text))}
+        self._guessed: list[tuple[int, datetime]] = []  # entries after all, if a later day that is over follows them
         self.dated: Dated = (said.at, said.by)
         self.entries: list[tuple[int, datetime]] = []
 
@@ -48,7 +57,10 @@ class EntryDates:
         if not (listed or lists_times) and (headed := entry_head(line, self._near)) is not None:
             self._begin(block.line, headed)
             return True
-        if when := self._leading(block, line, listed) or self._captions.get(block.line) or foreign_date(line):
+        when = self._leading(block, line, listed) or self._captions.get(block.line) or foreign_date(line)
+        if when is None and block.kind is BlockKind.HEADING and not lists_times:
+            when = date_in_heading(line, self._said.today)
+        if when:
             self._begin(block.line, when)
         return False
 
@@ -62,8 +74,11 @@ class EntryDates:
     def _begin(self, char: int, when: Moment) -> None:
         at = at_midnight(when, self._said.timezone)
         guessed = str(at.year) not in self._years and (self._near - at.date()).days > _HALF_YEAR
-        if at != self.dated[0] and not guessed and _is_over(when, self._said.today):  # a day to come heads a plan
-            self.entries.append((char, at))
+        if guessed:
+            self._guessed.append((char, at))
+        elif at != self.dated[0] and _is_over(when, self._said.today):  # a day to come heads a plan
+            self.entries += [*(each for each in self._guessed if each[1] < at), (char, at)]
+            self._guessed = []
         self.dated = (at, "header")
 
 

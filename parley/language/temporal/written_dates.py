@@ -128,7 +128,25 @@ def _in_title(lines: list[str], near: date) -> Moment | None:
             for _, end, when in dates_in(line, near):
                 if not line[end:].strip(" \t#*_).]") or written:
                     return when
+            if titled and (when := date_in_heading(line, near)) is not None:
+                return when
     return None
+
+
+_BEGUN = re.compile(
+    rf"\b(?:born|geboren|{in_any(lambda each: each.notes.since)}|{in_any(lambda each: each.notes.until)})\b\W*(?:\w+ )?$",
+    re.IGNORECASE,
+)
+
+
+def date_in_heading(line: str, today: date) -> Moment | None:
+    """The one date of a heading, wherever it stands, if it has its year, is over, and begins or ends no span."""
+    written = list(dates_in(line, today))
+    if len(written) != 1:
+        return None
+    start, end, when = written[0]
+    past = str(when.year) in line[start:end] and when.toordinal() <= today.toordinal()
+    return when if past and not (_goes_on(line, end) or _BEGUN.search(line[:start])) else None
 
 
 def since_date(text: str, near: date) -> Moment | None:

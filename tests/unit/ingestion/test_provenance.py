@@ -1,5 +1,7 @@
 """Whose each passage of a file is, and of which day."""
 
+from datetime import UTC, datetime
+
 import pytest
 
 from ingestion.events.drafts import Upload
@@ -7,7 +9,7 @@ from ingestion.events.items import Items
 from ingestion.events.normalise import document_drafts
 from ingestion.events.shared_context import shared_drafts
 from ingestion.sources import read
-from ingestion.statements.reader import Speaker, own_words
+from ingestion.statements.reader import Said, Speaker, others_and_entries, own_words
 from parley.records import Draft
 from tests.unit.sources.readings import NOW, four_letter_pieces, intake
 
@@ -124,3 +126,13 @@ def test_a_mail_is_ones_own_under_any_form_of_ones_name(sender: str, own: bool) 
 def test_a_hand_written_page_keeps_its_headings_and_lists() -> None:
     html = f"<html><body><h1>Home</h1><p>{FILLER}</p><h2>Never again</h2><ul><li>camping</li></ul></body></html>"
     assert read("a.html", html.encode(), intake()).text.split()[-4:] == ["Never", "again", "-", "camping"]
+
+
+@pytest.mark.parametrize(
+    ("head", "day"), [("Week one, 3 March 2026 in the rain", "2026-03-03"), ("9 September", "2025-09-09")]
+)
+def test_an_early_entry_does_not_take_the_day_on_which_the_diary_was_last_written(head: str, day: str) -> None:
+    text = f"Last updated 20 May 2026\n\n## {head}\nRain.\n\n## 12 May\nFog."
+    said = Said(at=datetime(2026, 5, 20, tzinfo=UTC), by="header")
+    _, entries = others_and_entries(text, ANA, said)
+    assert [f"{at:%F}" for _, at in entries] == [day, "2026-05-12"]

@@ -84,6 +84,12 @@ def test_twenty_megabytes_are_read_to_the_last_byte() -> None:
         ("# Notes\nDate: 3 May 2026\n\nHello", date(2026, 5, 3)),
         ("---\ntitle: x\ndate: 2026-05-03\n---\nHello", date(2026, 5, 3)),
         ("# Journal, May 3rd, 2026\nHello", date(2026, 5, 3)),
+        ("# Trip, 12 March 2021, Porto\nHello", date(2021, 3, 12)),
+        ("WALKING CLUB\n## Notes from March 2021 on food\nHello", date(2021, 3, 1)),
+        ("# Plan for 12 June 2027 in Rome\nHello", None),
+        ("# Plan for 12 June in Rome\nHello", None),
+        ("# Jo Reed, born 3 May 1980 in Leeds\nHello", None),
+        ("# Nurse, May 2016 - Present\nHello", None),
         ("I was in Rome on 3 May 2026 with all of my friends and it was lovely.", None),
     ],
 )
