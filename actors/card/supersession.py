@@ -16,6 +16,7 @@ _FAMILY = {
     PreferenceKind.DEALBREAKER: "taste",
     PreferenceKind.INTEREST: "taste",
 }
+_MEDICAL = ("allergy:", "diet:gluten", "diet:sugar", "diet:dairy", "diet:fodmap")
 _NOT_STOPPED = re.compile(
     r"(?:\b(?:not|never|nicht|nie)|n['\u2019]t) (?:\w+ )?(?:stop|quit|g[ai]v|end|over|aufge)", re.I
 )
@@ -31,7 +32,13 @@ def is_overtaken(known: KnownPreference, card: PreferenceCard) -> bool:
     if known.superseded_at is None:
         return False
     now = [each.preference for each in card.current if family(each.preference) == family(known.preference)]
-    return claim(known.preference) not in map(claim, now)
+    return not any(_says_again(each, known.preference) for each in now)
+
+
+def _says_again(later: Preference, earlier: Preference) -> bool:
+    """Of one family. An allergy's slot is its food, in whatever words; that of a diet holds several."""
+    alike = slice(2 if later.slot.startswith("allergy:") else None)
+    return claim(later)[alike] == claim(earlier)[alike]
 
 
 def claim(said: Preference) -> tuple[bool, int, str]:
@@ -69,10 +76,25 @@ def _supersedes(later: Preference, earlier: Preference) -> bool:
         return False
     if later.slot.startswith("diet:") and _is_an_end(later):
         return claim(later)[2] == claim(earlier)[2]
+    if earlier.kind is PreferenceKind.DEALBREAKER and _is_a_hint(later, earlier):
+        return False
     if later.slot == "budget" and (new := meant_for(later)) and (old := meant_for(earlier)):
         return bool(new & old)  # a limit for dinner leaves that for holidays
     refusal = earlier.kind is PreferenceKind.DEALBREAKER and earlier.polarity < 0
     return not (refusal and later.kind is PreferenceKind.DISLIKE)
+
+
+def _is_a_hint(later: Preference, limit: Preference) -> bool:
+    """Whether it leaves the limit alone: a liking for what is required; of a medical one, all that tells no change."""
+    ends = later.is_an_ending or _is_an_end(later) or (":" in later.slot and later.kind is PreferenceKind.LIKE)
+    if ends or _says_again(later, limit) or limit.slot.startswith("budget"):
+        return False
+    if set(words(later.quote)) & vocabulary("tells of change"):
+        return False
+    prescribed = limit.private_about == "health" or set(words(limit.quote)) & vocabulary("tells of a doctor")
+    if prescribed or limit.slot.startswith(_MEDICAL):
+        return True
+    return later.kind is not PreferenceKind.DEALBREAKER and limit.polarity > 0 and later.polarity > 0
 
 
 def _calls_off(end: Preference, earlier: Preference) -> bool:

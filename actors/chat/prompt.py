@@ -16,7 +16,7 @@ from actors.matching.availability import zone_of
 from parley.language.quotation import unquoted
 from parley.language.words import words
 from parley.ports import ChatMessage
-from parley.preferences import KnownPreference, PreferenceCard
+from parley.preferences import KnownPreference, Preference, PreferenceCard
 from parley.records import Evidence, Span, Value
 
 
@@ -163,6 +163,12 @@ def _is_over(known: KnownPreference, card: PreferenceCard) -> bool:
     return ":" in said.slot or (said.slot, said.polarity) not in holding
 
 
+def _what_ended(said: Preference, card: PreferenceCard) -> str:
+    """The sentence; only the thing, where something else of the sentence holds."""
+    beside = (each for each in card.preferences if each.preference.quote == said.quote)
+    return said.quote if all(_is_over(each, card) for each in beside) else said.object
+
+
 def _fenced(evidence: Evidence, asked: Asked) -> str:
     """One line of JSON: nothing in a quote can end the fence or look like a rule."""
     card, showing = asked.card, asked.showing or Showing()
@@ -181,7 +187,7 @@ def _fenced(evidence: Evidence, asked: Asked) -> str:
     told["text"] = evidence.quote
     if evidence.id in showing.private or any(known.preference.private for known in marked):
         told["private"] = True
-    if overtaken := [known.preference.quote for known in marked if _is_over(known, card)]:
+    if overtaken := [_what_ended(known.preference, card) for known in marked if _is_over(known, card)]:
         told["overtaken"] = list(dict.fromkeys(overtaken))
     if evidence.source == "chat" and (old := [text for at, text in asked.replaced if at == evidence.valid_from]):
         told["replaced"] = list(dict.fromkeys(old))

@@ -62,3 +62,22 @@ async def test_a_model_ends_a_limit_only_by_words_of_change(kind: str, thing: st
     said = [*await read_as(kind, thing, f"I {kind} {thing}."), *await read_as("ended", thing, later, day=1)]
     limit, *_ = fold_preferences({str(at): each for at, each in enumerate(said)})
     assert (limit.superseded_at is None) is holds
+
+
+@pytest.mark.parametrize(
+    ("limit", "later", "holds"),
+    [
+        (("require", "coeliac", "I am coeliac."), ("like", "gluten-free", "Gluten-free is nice."), True),
+        (("require", "low-salt food", "Low-salt food only."), ("like", "low-salt food", "Low-salt food is ok."), True),
+        (("refuse", "salt", "No salt, on my doctor's orders."), ("like", "salt", "Salt is tasty."), True),
+        (("refuse", "salt", "No salt, on my doctor's orders."), ("like", "salt", "I eat salt again."), False),
+        (("require", "coeliac", "I am coeliac."), ("ended", "coeliac", "I am no longer coeliac."), False),
+        (("require", "vegan", "I am vegan."), ("require", "vegetarian", "I am vegetarian."), False),
+    ],
+)
+async def test_a_hint_ends_no_requirement_and_no_medical_limit(
+    limit: tuple[str, str, str], later: tuple[str, str, str], holds: bool
+) -> None:
+    said = [*await read_as(*limit), *await read_as(*later, day=1)]
+    first, *_ = fold_preferences({str(at): each for at, each in enumerate(said)})
+    assert (first.superseded_at is None) is holds

@@ -2,11 +2,14 @@
 
 import json
 
+from actors.card.supersession import fold_preferences
 from actors.chat.prompt import messages, quotable
 from actors.chat.question_context import Asked
+from ingestion.statements.reader import Said, statements
 from parley.preferences import PreferenceCard
 from parley.records import Evidence, EvidenceSource
 from tests.unit.actors.cards import NOW, at, card, said
+from tests.unit.statements.test_llm_reader import ANA
 
 
 def own(id: str, quote: str, day: int = 1, source: EvidenceSource = "document") -> Evidence:
@@ -69,3 +72,17 @@ def test_the_model_is_told_who_asks() -> None:
     guest, owner = (messages(Asked("Hi?", card(), NOW, asker=asker), ())[0].content for asker in ("ben", "ana"))
     assert "Somebody else is asking: ben" in guest and "would rather not say" in guest
     assert "Ana is asking" in owner and "would rather not say" not in owner
+
+
+def test_of_a_list_only_the_item_that_ended_is_marked() -> None:
+    quote = "I love steak, figs and tea."
+    known = card(said("like", "steak", 1, quote=quote, until=at(1)), said("like", "figs", 1, quote=quote))
+    (told,) = shown(known, own("diary", quote))
+    assert told["overtaken"] == ["steak"]
+
+
+def test_an_allergy_that_is_told_again_in_other_words_is_not_overtaken() -> None:
+    told = statements("I'm allergic to peanuts. I have a peanut allergy.", ANA, Said(at=NOW, by="message"))
+    known = card(*fold_preferences({str(at): each.stored() for at, each in enumerate(told)}))
+    assert len(known.preferences) > len(known.current) == 1
+    assert not any("overtaken" in each for each in shown(known, own("diary", "Sunny. I'm allergic to peanuts.")))
