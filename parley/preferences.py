@@ -39,6 +39,7 @@ class Preference(Value):
     `over` is what it was preferred to, where the person compared; `ranked` its place in their own order, from 1.
     `private`: nobody else is told. `confided`: because silence was asked for, not only because it is delicate.
     `valid_until` (exclusive) is when it stopped being so, where that is known: a job that ended, a course that is over.
+    `written_at`: the date of its text, where its words ("since 2019") put `valid_from` elsewhere.
     """
 
     kind: PreferenceKind
@@ -57,6 +58,7 @@ class Preference(Value):
     confided: bool = True
     private_about: PrivateMatter | None = Field(default=None, exclude_if=lambda matter: matter is None)
     ranked: int | None = Field(default=None, ge=1, exclude_if=lambda place: place is None)
+    written_at: AwareDatetime | None = Field(default=None, exclude_if=lambda at: at is None)
 
     @property
     def is_an_ending(self) -> bool:

@@ -148,7 +148,8 @@ def _as_written(evidence: Evidence) -> tuple[str, float, int]:
 
 def _since(evidence: Evidence, asked: Asked) -> str:
     """The day on which a file was handed in says nothing of when it was written."""
-    at, undated = evidence.valid_from, (asked.showing or Showing()).undated
+    written = (known.preference.written_at for known in asked.card.preferences if known.evidence_id == evidence.id)
+    at, undated = next(written, None) or evidence.valid_from, (asked.showing or Showing()).undated
     if at is None or (evidence.span and undated.get(evidence.span.document) == at):
         return ""
     return at.astimezone(zone_of(asked.card.timezone)).date().isoformat()

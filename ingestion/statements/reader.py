@@ -304,6 +304,7 @@ class _Reader:
             start=self.bytes[noted.start],
             end=self.bytes[noted.end],
             valid_from=when,
+            written_at=None if when == dated[0] else dated[0],
             valid_until=self.endings.of(noted, self.flat[noted.start : noted.end], dated[0]),
             dated_by=by,
             private=(private := _overlaps(self._private, noted)),

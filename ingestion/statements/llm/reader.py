@@ -109,6 +109,7 @@ def _statements(place: QuotePlace, told: ToldStatement) -> list[Statement]:
             start=page.bytes[start],
             end=page.bytes[end],
             valid_from=when,
+            written_at=None if when == own.valid_from else own.valid_from,
             dated_by=by,
             valid_until=_ends(noted, told, when, page.said.timezone),
             over=over or noted.over,

@@ -5,11 +5,12 @@ import json
 from actors.card.supersession import fold_preferences
 from actors.chat.prompt import messages, quotable
 from actors.chat.question_context import Asked
+from actors.voting.cues.relations import note_of
 from ingestion.statements.reader import Said, statements
-from parley.preferences import PreferenceCard
+from parley.preferences import KnownPreference, PreferenceCard
 from parley.records import Evidence, EvidenceSource
 from tests.unit.actors.cards import NOW, at, card, said
-from tests.unit.statements.test_llm_reader import ANA
+from tests.unit.statements.test_llm_reader import ANA, read, tells
 
 
 def own(id: str, quote: str, day: int = 1, source: EvidenceSource = "document") -> Evidence:
@@ -86,3 +87,11 @@ def test_an_allergy_that_is_told_again_in_other_words_is_not_overtaken() -> None
     known = card(*fold_preferences({str(at): each.stored() for at, each in enumerate(told)}))
     assert len(known.preferences) > len(known.current) == 1
     assert not any("overtaken" in each for each in shown(known, own("diary", "Sunny. I'm allergic to peanuts.")))
+
+
+async def test_a_year_in_a_sentence_is_not_told_as_the_day_it_was_written() -> None:
+    text, written = "No boats for me since 2019.", Said(at=at(20, 12, month=5), by="message")
+    by_model = (await read(text, tells("refuse", "boats", text), said=written)).found
+    for (found,) in (by_model, statements("I have been vegan since 2019.", ANA, written)):
+        (told,) = shown(card(KnownPreference(evidence_id="limit", preference=found.stored())))
+        assert (found.valid_from.year, told["since"], note_of(found, "UTC")[:10]) == (2019, "2026-05-20", "2026-05-20")
