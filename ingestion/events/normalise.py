@@ -21,9 +21,9 @@ from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.privacy import opens_with_asking, private_spans
 from ingestion.statements.reader import Said, Statement
 from parley.identity import chat_key, place_key
-from parley.language.sentences import ByteOffsets
+from parley.language.sentences import ByteOffsets, errand_in
 from parley.language.temporal.written_dates import at_midnight
-from parley.preferences import Correction, Preference
+from parley.preferences import Correction, Preference, PreferenceKind
 from parley.records import Draft, Episode, EpisodeKind, Evidence, Span, Value
 
 
@@ -126,12 +126,19 @@ def chat_drafts(turn: Turn) -> list[Draft]:
         return drafts
     if "repairs" in payload:
         return drafts + _repair_drafts(turn, said)
-    return drafts + _stated(turn, turn.message_id, heard(turn.content, turn.person, said))
+    found = [each for each in heard(turn.content, turn.person, said) if not _is_errand(each)]
+    return drafts + _stated(turn, turn.message_id, found)
 
 
 def _stated(turn: Turn, message_id: str, found: Sequence[Statement]) -> list[Draft]:
     origin = place_key(turn.session_id, message_id)
     return [draft for each in found for draft in _preference(turn.person, origin, each, None, each.stored())]
+
+
+def _is_errand(found: Statement) -> bool:
+    """What a twin is sent to find is no taste. A limit that is named on the way holds."""
+    wanted = found.kind in (PreferenceKind.LIKE, PreferenceKind.INTEREST)
+    return wanted and found.object.casefold() in errand_in(found.quote).casefold()
 
 
 def _repair_drafts(turn: Turn, said: Said) -> list[Draft]:

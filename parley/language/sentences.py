@@ -246,3 +246,20 @@ class ByteOffsets:
 
     def __getitem__(self, char: int) -> int:
         return char if self._ascii else self._starts[char]
+
+
+_ERRAND = re.compile(
+    r"\W*(?:(?:please|pls|bitte|now|ok|hey),? )*"
+    r"(?:(?:find|show|give|get|book|pick|plan|list|name|write|recommend|suggest|search for|look for|look up) (?:me|us|an?|some|my)|help (?:me|us)|"
+    r"(?:such|find|zeig|gib|nenn|buch|empfiehl|schlag|hilf)e? (?:mir|uns))\b(?!.*\b(?:any ?(?:day|time)|and i(?:'m| am))\b)"
+    r".*?(?=\b(?:i|we|ich|wir)\b|[:;]|$)",
+    re.IGNORECASE | re.DOTALL,
+)
+
+
+def errand_in(sentence: str) -> str:
+    """What it begins by asking its hearer to do, up to where its writer speaks of themselves: "Find me a pub, ".
+
+    "Give me a pub any day" is a taste.
+    """
+    return found[0] if (found := _ERRAND.match(sentence)) else ""

@@ -2,6 +2,8 @@
 
 import json
 
+import pytest
+
 from actors.card.supersession import fold_preferences
 from actors.chat.prompt import messages, quotable
 from actors.chat.question_context import Asked
@@ -95,3 +97,19 @@ async def test_a_year_in_a_sentence_is_not_told_as_the_day_it_was_written() -> N
     for (found,) in (by_model, statements("I have been vegan since 2019.", ANA, written)):
         (told,) = shown(card(KnownPreference(evidence_id="limit", preference=found.stored())))
         assert (found.valid_from.year, told["since"], note_of(found, "UTC")[:10]) == (2019, "2026-05-20", "2026-05-20")
+
+
+@pytest.mark.parametrize(
+    ("message", "is_evidence"),
+    [
+        ("find me a quiet pub", False),
+        ("Please recommend a thriller.", False),
+        ("Such mir ein Hotel", False),
+        ("is there anything I cannot eat", False),
+        ("我住在哪里\uff1f", False),
+        ("Find me a pub, I moved to Faro.", True),
+        ("Book club is on Thursdays.", True),
+    ],
+)
+def test_a_request_to_the_twin_is_no_evidence(message: str, is_evidence: bool) -> None:
+    assert bool(quotable(Asked("And now?", card(), NOW, [own("typed", message, source="chat")]))) is is_evidence

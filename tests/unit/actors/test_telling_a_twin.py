@@ -68,3 +68,21 @@ def test_what_a_choice_leaves_out_is_not_chosen(cue: str) -> None:
 
 def test_nothing_but_one_option_is_that_option() -> None:
     assert option_meant("nothing but tacos", ["Tacos", "Sushi"]) == "Tacos"
+
+
+@pytest.mark.parametrize(
+    ("message", "noted"),
+    [
+        ("find me a quiet pub near the station", []),
+        ("Such mir ein ruhiges Hotel", []),
+        ("Find me a pub, I love jazz.", ["jazz"]),
+        ("Find me a restaurant without peanuts, I'm allergic", ["peanuts"]),
+        ("Give me a quiet pub any day.", ["quiet pub"]),
+    ],
+)
+async def test_what_a_twin_is_asked_to_find_is_no_taste(message: str, noted: list[str]) -> None:
+    village = Village({"ana": "Ana"})
+    await village.talk("ana", message)
+    assert [
+        each.payload["object"] for each in await village.journal.read("twin/ana") if "slot" in each.payload
+    ] == noted
