@@ -13,13 +13,16 @@ from ingestion.statements.denials import before_question, is_cut_out, is_meant, 
 from ingestion.statements.grammar.non_assertions import IRONY, retracts
 from ingestion.statements.grammar.objects import slot_of
 from ingestion.statements.grammar.passage import Passage
-from ingestion.statements.grammar.speakers import tells_of_other
+from ingestion.statements.grammar.speakers import KIN, tells_of_other
 from ingestion.statements.llm.passages import Piece, SourceText, shown
 from ingestion.statements.llm.prompt import ToldStatement
+from ingestion.statements.structure.speaker_turns import FIRST, is_called
 
 _RUN_ON = 200  # chars of a sentence that is many: dictated, or typed without stops
 _REACH = 40  # chars around a quote that bear on it there
 _FULL_STOP = re.compile(r"\w\.[\s\"\u201c\u201d»«]+$")
+_KIN = re.compile(rf"\b{KIN}\b")
+_AROUND_A_SKILL = re.compile(r"^(?:speak\w*|how to) | language$", re.IGNORECASE)
 _AGAINST = ("dislike", "refuse", "unskilled", "unavailable")
 _ALIKE = ("'\u2018\u2019", '"\u201c\u201d\u201e', "-\u2013\u2014")  # marks that models copy as one another
 
@@ -34,6 +37,14 @@ class QuotePlace:
     spans: Sequence[tuple[int, int]]
     before: tuple[int, int]
     after: tuple[int, int]
+
+
+def in_the_texts_words(passage: Sequence[Piece], told: ToldStatement) -> ToldStatement:
+    """Without what a model adds to a skill of its own accord: "speaking Italian", "Italian (fluent)"."""
+    if told.kind != "skill":
+        return told
+    skill = _AROUND_A_SKILL.sub("", told.object)
+    return told.model_copy(update={"object": skill if named_in(skill, shown(passage)) else skill.partition(" (")[0]})
 
 
 def borne_out(passage: Sequence[Piece], told: ToldStatement) -> QuotePlace | None:
@@ -97,6 +108,8 @@ def _holds(place: QuotePlace, told: ToldStatement) -> bool:
     )
     if told.kind == "dislike" and (joke or IRONY.search(quoted.text)) and not sounds_against(quoted):
         return "\x00" not in quoted.text
+    if told.kind == "dislike" and not joke and _is_owners_irony(place):
+        return True
     meant = [span for span in place.spans if _is_meant(page, span)]
     if joke or not meant:
         return False
@@ -111,6 +124,20 @@ def _holds(place: QuotePlace, told: ToldStatement) -> bool:
             left = left[: start - place.start] + "\x00" * (end - start) + left[end - place.start :]
     own_verdict = any(_is_left(left, place, span) for span in meant)
     return "\x00" not in left or own_verdict or named_in(told.object, left)
+
+
+def _is_owners_irony(place: QuotePlace) -> bool:
+    """Whether a sentence tells what the owner said, by name and of nobody else, in words that are against nothing.
+
+    Minutes do. A dislike that is read in it is read as irony, so it is no fault that the words are not meant.
+    """
+    page = place.piece.page
+    start, end = place.spans[0][0], place.spans[-1][1]
+    own = "|".join(map(re.escape, sorted(page.person.names, key=len, reverse=True)))
+    subject = re.search(rf"(?:^\W*|, )(?=[A-Z])(?i:{own}) (?=[a-z])", flat := page.flat[start:end])
+    if subject is None or FIRST.search(flat) or sounds_against(Passage.whole(page.text[start:end])):
+        return False
+    return not (any(map(is_called, re.findall(r"\b[A-Z]\w+", flat[subject.end() :]))) or _KIN.search(flat))
 
 
 def _is_left(left: str, place: QuotePlace, span: tuple[int, int]) -> bool:

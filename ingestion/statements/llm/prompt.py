@@ -20,6 +20,9 @@ Kind = Literal[
     "fact", "indifferent", "ended",
 ]  # fmt: skip
 _TWO_DAYS = re.compile(r"^(\d\d?) and (\d\d?) (.+)")
+_BRACKET = re.compile(r" ?\(([^()]*)\)")
+_OR = re.compile(r" (?:or|oder) ")
+_EXCEPTION = re.compile(r"\b(?:except|but|not|ok|okay|fine|außer|aber|nicht)\b", re.IGNORECASE)
 _WEEKDAY_OF_A_DATE = re.compile(  # in English; before the number of a day, and not of an hour
     r"\b[a-z]{3,6}day,? (?:the )?(?=\d\d?(?:st|nd|rd|th)? "
     rf"(?:(?:to|and) \w+day,? \d|(?:of )?(?:{'|'.join(MONTHS)})\b))",
@@ -124,18 +127,38 @@ def _named(told: ToldStatement, quote: str, over: str | None) -> list[Noted]:
 def _as_one(kind: Kind, thing: str, quote: str, over: str | None, language: str = "") -> list[Noted]:
     """A model names one thing, where the rules expect a list: "Friday, 9 October" is not Fridays and a date.
 
-    Limits stay apart, so that each part vetoes.
+    Limits stay apart, so that each part vetoes; but "a lift or the ground floor" is one need.
     """
     if kind in ("available", "unavailable"):
         time = _TWO_DAYS.sub(r"\1 \3 and \2 \3", _WEEKDAY_OF_A_DATE.sub("", thing))
         return as_noted(kind, time, quote, language=language)
+    if _BRACKET.search(thing) and not PRICE.search(thing.lower()):
+        return _with_brackets(kind, thing, quote, over, language)
     parts = as_noted(kind, thing, quote, over, language)
     if (purpose := re.search(r"\bfor \D+$", thing)) and [each.slot for each in parts] == ["budget"]:
         return [replace(parts[0], object=f"{parts[0].object} ({purpose[0]})")]
-    listed = all(len(each.split()) <= 2 for each in re.split(r",| (?:and|or|und|oder) ", thing))
-    if len(parts) < 2 or listed or kind in ("refuse", "require"):
+    either = kind == "require" and _OR.search(thing) and not any(":" in each.slot for each in parts)
+    if len(parts) < 2 or (not either and (_is_list(thing) or kind in ("refuse", "require"))):
         return parts
     return [replace(parts[0], object=thing, slot=slot_of(thing))]
+
+
+def _with_brackets(kind: Kind, thing: str, quote: str, over: str | None, language: str) -> list[Noted]:
+    """A bracket stays with what it follows. Of a refusal, each thing that it lists is refused too."""
+    found: list[Noted] = []
+    for part in _as_one(kind, _BRACKET.sub("", thing), quote, over, language):
+        own = re.search(re.escape(part.object) + _BRACKET.pattern, thing, re.IGNORECASE)
+        inside = own[1] if own else ""
+        examples = kind == "refuse" and _is_list(inside) and not _EXCEPTION.search(inside)
+        if len(members := as_noted(kind, inside, quote, over, language) if examples else []) > 1:
+            found += [part, *members]
+        else:
+            found.append(replace(part, object=f"{part.object} ({inside})"[:300]) if inside else part)
+    return found
+
+
+def _is_list(things: str) -> bool:
+    return all(len(each.split()) <= 2 for each in re.split(r",| (?:and|or|und|oder) ", things))
 
 
 def day_of(told: str | None) -> date | None:

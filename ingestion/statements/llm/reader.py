@@ -11,7 +11,7 @@ from datetime import date, datetime, timedelta
 
 from ingestion.statements.grammar.noted import Noted
 from ingestion.statements.grammar.speakers import Speaker
-from ingestion.statements.llm.checks import QuotePlace, borne_out, evidence_start, named_in
+from ingestion.statements.llm.checks import QuotePlace, borne_out, evidence_start, in_the_texts_words, named_in
 from ingestion.statements.llm.passages import BEFORE, Piece, SourceText, passages, shown
 from ingestion.statements.llm.prompt import ORDERS, StatementsTold, ToldStatement, day_of, noted_of
 from ingestion.statements.privacy import matter_of
@@ -77,7 +77,7 @@ def _readings(
             if answer is None:
                 pieces = [piece for piece in passage if piece.page is page]
                 failed[page].append(range(page.bytes[pieces[0].start], page.bytes[pieces[-1].end]))
-        for told in answer.statements if answer else ():
+        for told in (in_the_texts_words(passage, each) for each in (answer.statements if answer else ())):
             if (place := borne_out(passage, told)) is not None:
                 found[place.piece.page] += _statements(place, told)
     for page in filter(failed.get, pages):

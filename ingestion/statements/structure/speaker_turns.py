@@ -40,7 +40,7 @@ QUESTIONS = frozenset(
 ANSWERS = frozenset({"a", "answer", "antwort"})
 """In an interview with the text's owner, who asks and who answers."""
 WORDS_TOO = frozenset(
-    "art hope summer winter autumn spring joy grace faith sky ocean river rain star olive ginger sage basil rosemary heather dance destiny harmony melody sunny love day money music page price rich wood ice love case dates long room young".split()
+    "art hope summer winter autumn spring joy grace faith sky ocean river rain star olive ginger sage basil rosemary heather dance destiny harmony melody sunny love day money music page price rich wood ice love case dates long room young german irish".split()
 )
 """First names that are as often what a line is about."""
 INITIALS = re.compile(r"[A-Z]{2,3}")

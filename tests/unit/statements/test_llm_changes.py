@@ -67,3 +67,45 @@ async def test_a_price_limit_keeps_what_it_is_for() -> None:
 async def test_a_quote_after_a_full_stop_is_judged_by_itself(before: str) -> None:
     quote = "on Thursdays I am busy."
     assert len((await read(f"{before} {quote}", tells("unavailable", "Thursdays", quote))).found) == 1
+
+
+@pytest.mark.parametrize(
+    ("line", "believed"),
+    [
+        ('Asked about quiz nights, Ana said "oh yes, I just adore losing".', True),
+        ("Ana said that if she had to do more quiz nights she would emigrate.", True),
+        ("Ana asked whether we could possibly have even more quiz nights.", True),
+        ('Ana laughed when Tom said "oh yes, I just adore quiz nights".', False),
+        ('Ana\'s sister said "oh yes, I just adore quiz nights".', False),
+        ("Ana said that if she were ill she would hate quiz nights.", False),
+    ],
+)
+async def test_irony_that_minutes_tell_of_the_owner_is_a_dislike(line: str, believed: bool) -> None:
+    assert bool((await read(f"Minutes\n\n{line}", tells("dislike", "quiz nights", line))).found) is believed
+
+
+@pytest.mark.parametrize(
+    ("text", "thing", "noted"),
+    [
+        ("German: B2, I can follow meetings", "German", "German"),
+        ("Polish at home, Italian at work.", "speaking Italian", "Italian"),
+        ("Polish at home, Italian at work.", "Italian (fluent)", "Italian"),
+        ("I know how to fix bikes.", "how to fix bikes", "fix bikes"),
+    ],
+)
+async def test_a_skill_is_not_lost_for_how_it_is_put(text: str, thing: str, noted: str) -> None:
+    assert await holding(tells("skill", thing, text)) == [("skill", noted)]
+
+
+@pytest.mark.parametrize(
+    ("kind", "thing", "noted"),
+    [
+        ("like", "games (chess and go)", ["games (chess and go)"]),
+        ("skill", "Polish (native), English (C1)", ["Polish (native)", "English (C1)"]),
+        ("refuse", "nuts (walnuts, pecans or cashews)", ["nuts", "walnuts", "pecans", "cashews"]),
+        ("refuse", "cheese (except feta or brie)", ["cheese (except feta or brie)"]),
+        ("require", "a lift or a ground floor room", ["a lift or a ground floor room"]),
+    ],
+)
+async def test_neither_a_bracket_nor_a_choice_of_needs_is_cut_apart(kind: str, thing: str, noted: list[str]) -> None:
+    assert [each for _, each in await holding(tells(kind, thing, f"For me: {thing}."))] == noted
