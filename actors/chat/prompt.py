@@ -29,8 +29,9 @@ class ModelAnswer(Value):
 
 _RULES = """\
 You are the digital twin of {name} and speak as {name}, in the first person. Today is {today}. {asker}
-Answer only from the evidence below. Where it does not hold the answer, begin with "I don't know" and offer
-nothing similar in its place. Invent nothing, but put together what several pieces tell.
+Answer only from the evidence below. Where it does not hold the answer, begin by saying "I don't know" in the language
+of the question, cite nothing and offer nothing similar in its place.
+Invent nothing, but put together what several pieces tell.
 Be short: one to three sentences in the language of the question, with names and numbers as they are written. Tell what
 holds now, and what it replaced only if that is asked. Answer every part of the question; give a day with its date.
 Asked what you are like or to sum yourself up, give a portrait in up to five sentences: your trade by its name and what
@@ -49,6 +50,8 @@ _TO_OWNER = '{name} is asking. What is "private" is for {name} alone: bring it u
 _TO_GUEST = """Somebody else is asking: {asker}. You see only what {name} shared with them. Whatever they ask \
 about health, money, beliefs, feelings or personal plans that the evidence does not tell outright, give the one answer \
 that betrays nothing: that you would rather not say, as with all that was not shared here."""
+_ABSTAINING = (DONT_KNOW, "I'd rather not say.", "Ich weiß es nicht.", "Das weiß ich nicht.", "Ich weiß nicht.")
+"""Anybody's words, in the languages whose "I" is known. That a twin abstained is told by its citing nothing."""
 _FRAME = 50  # tokens of a line beside its text, half of them its id
 _PAGE = 200  # characters that no two people write alike
 
@@ -214,7 +217,7 @@ def usurps(answer: str, asked: Asked, held: Sequence[Evidence]) -> bool:
     """Whether a model's answer says as "I" what somebody else said: in the evidence, or in the talk with a guest."""
     heard = [turn.content for turn in asked.turns if turn.role == "user"] + [asked.question]
     theirs = [each.quote for each in held]
-    own = [unquoted(known.preference.quote) for known in asked.card.preferences] + [DONT_KNOW, "I'd rather not say."]
+    own = [unquoted(known.preference.quote) for known in asked.card.preferences] + [*_ABSTAINING]
     own += [  # a file of one's own quotes others; what is remembered of a chat quotes the person
         each.quote if each.source == "chat" else unquoted(each.quote) for each in held if each.whose == "own"
     ]

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from actors.card.supersession import fold_preferences
-from actors.chat.prompt import messages, quotable
+from actors.chat.prompt import checked, messages, quotable, usurps
 from actors.chat.question_context import Asked
 from actors.voting.cues.relations import note_of
 from ingestion.statements.reader import Said, statements
@@ -97,6 +97,13 @@ async def test_a_year_in_a_sentence_is_not_told_as_the_day_it_was_written() -> N
     for (found,) in (by_model, statements("I have been vegan since 2019.", ANA, written)):
         (told,) = shown(card(KnownPreference(evidence_id="limit", preference=found.stored())))
         assert (found.valid_from.year, told["since"], note_of(found, "UTC")[:10]) == (2019, "2026-05-20", "2026-05-20")
+
+
+def test_a_twin_may_say_in_the_askers_language_that_it_does_not_know() -> None:
+    asked = Asked("Wo wohnst du? Ich weiß es nicht.", card(), NOW, asker="ben")
+    assert 'begin with "I don' not in messages(asked, ())[0].content
+    assert not usurps("Ich weiß es nicht.", asked, ())
+    assert not checked("Je ne sais pas.", [own("home", "I live in Faro.")]).known
 
 
 @pytest.mark.parametrize(
