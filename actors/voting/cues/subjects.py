@@ -28,8 +28,10 @@ class Subject(NamedTuple):
 
 
 def subjects_of(card: PreferenceCard, proposal: Proposal) -> list[Subject]:
+    """Of tasks only those that may fall to the person."""
     frames = (frame_of(card, proposal, issue) for issue in proposal.issues if issue.concerns(card.person))
-    found = (subject_of(card, frame, candidate) for frame in frames for candidate in frame.issue.candidates)
+    own = (x for x in frames if not x.work or any(x.falls_to(card, each) for each in x.issue.candidates))
+    found = (subject_of(card, frame, candidate) for frame in own for candidate in frame.issue.candidates)
     return list({each.key: each for each in found}.values())
 
 

@@ -191,3 +191,10 @@ async def test_a_twin_votes_without_a_model_that_fails_or_hangs(hangs: bool) -> 
             raise LlmError("away")
 
     assert await stances(OUTING, wrote(KAYAK), model=Away(), patience_s=0.01) == await stances(OUTING, wrote(KAYAK))
+
+
+@pytest.mark.parametrize(("people", "requests"), [(("ana", "ben"), 1), (("ben", "cem"), 0)])
+async def test_a_model_is_asked_only_about_tasks_that_may_fall_to_its_person(people: Any, requests: int) -> None:
+    task = Issue(name="roof", kind=IssueKind.ASSIGNMENT, candidates=tuple(map(candidate, people)))
+    await stances(task, HEIGHTS, model=(model := Model("roof", "against")))
+    assert len(model.shown) == requests
