@@ -212,6 +212,8 @@ class Speech:
         if len(shared) >= _LONG_SET:
             shared.intersection_update(*({each.id for each in one} for one in sets))
         if len(shared) < _LONG_SET:
+            if re.search(rf"(?<!\w){re.escape(choice.issue)}(?!\w)", choice.label, re.IGNORECASE):
+                return choice.label  # it names its task itself
             return spoken_label(Option(id="", choices=(choice,)), self._proposal.issues)
         more = ", ".join(each.label for each in choice.candidates if each.id not in shared)
         return f"our list plus {more}" if more else "our list as it stands"

@@ -7,11 +7,12 @@ from typing import Any, cast
 import pytest
 
 from actors.voting.moves.grounds import grounds
+from actors.voting.moves.phrasing import Speech
 from actors.voting.moves.prompt import phrased
 from actors.voting.revision import next_move
 from actors.voting.stance import take_stances
 from actors.voting.tasks import hours_for_tasks
-from parley.ballots import Ballot, Choice, Move, Stance, make_option
+from parley.ballots import Ballot, Candidate, Choice, Issue, IssueKind, Move, Stance, make_option
 from parley.ports import ChatMessage
 from tests.unit.actors.cards import card, issue, nothing_is_near, proposal, said
 from tests.unit.actors.test_talk import ASKED, BEN, OPTIONS, ballot, objection
@@ -94,3 +95,13 @@ def test_only_what_is_so_and_speaks_for_an_option_is_said_for_it(
 )
 def test_hours_for_tasks_are_told_from_hours_of_other_things(quote: str, hours: float | None) -> None:
     assert hours_for_tasks(card(said("fact", "time", 0, 0.5, quote=quote))) == hours
+
+
+@pytest.mark.parametrize(("label", "spoken"), [("Ben does the dishes", "Ben does the dishes"), ("Ben", "Dishes: Ben")])
+def test_a_task_is_named_once(label: str, spoken: str) -> None:
+    task = Issue(name="Dishes", kind=IssueKind.ASSIGNMENT, candidates=(Candidate(id="ben", label=label),))
+    option = make_option([Choice(issue=task.name, candidates=task.candidates)])
+    stance = Stance(option=option.id, score=4, confidence=1)
+    speech = Speech(card(), proposal("Who?", task), [option], Ballot(person="ana", round="sealed", stances=(stance,)))
+    text = speech.support(stance).text
+    assert spoken in text and text.lower().count("dishes") == 1
