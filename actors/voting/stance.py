@@ -38,6 +38,9 @@ UNSURE = 0.1
 
 _OVERNIGHT = timedelta(hours=26)  # beyond this one is away, and cannot slip out to an appointment
 
+_PASSED_BY = frozenset({"diet:animal", "diet:halal", "diet:kosher", "diet:alcohol", "meat", "alcohol"})
+"""Slots of what a person goes without, and is not harmed by on the next plate."""
+
 FAINT = 0.1
 """Weight below which an impression counts and is not worth a word."""
 
@@ -97,7 +100,7 @@ def issue_stance(
 
     `said` is given for advice among described options, where a best guess is wanted; never in a room.
     """
-    stances = tuple(judge(card, candidate, frame, similarity) for candidate in frame.issue.candidates)
+    stances = tuple(_as_member(card, candidate, frame, similarity) for candidate in frame.issue.candidates)
     if frame.issue.concerns(card.person) and frame.issue.kind is not IssueKind.ASSIGNMENT:
         asking = Asking(frame.matter, [candidate.label for candidate in frame.issue.candidates], said is not None)
         stances = tuple(
@@ -131,6 +134,17 @@ def judge(card: PreferenceCard, candidate: Candidate, frame: Frame, similarity: 
     own_time = (each.replace(asked.label, "that time") for each in accepting.unknowns)
     accepting = accepting.model_copy(update={"unknowns": tuple(own_time)})
     return accepting if answer == "yes" else declined(accepting, candidate.id)
+
+
+def _as_member(card: PreferenceCard, candidate: Candidate, frame: Frame, similarity: Similarity) -> Stance:
+    """On a menu that has room for more, a diet scores a dish 0 and leaves it to the others."""
+    stance, issue = judge(card, candidate, frame, similarity), frame.issue
+    has_room = issue.kind is IssueKind.SUBSET and issue.seats is None and issue.budget is None
+    if stance.veto is None or not has_room or frame.domain is not Domain.FOOD:
+        return stance
+    others = tuple(each for each in card.current if each.preference.slot not in _PASSED_BY)
+    harmed = judge(card.model_copy(update={"preferences": others}), candidate, frame, similarity)
+    return stance.model_copy(update={"veto": harmed.veto})
 
 
 def _of_offer(card: PreferenceCard, candidate: Candidate, frame: Frame, similarity: Similarity) -> Stance:
@@ -233,11 +247,14 @@ def _of_choice(
     known: dict[tuple[str, str], Stance],
     similarity: Similarity,
 ) -> Stance:
-    """A subset is worth what its members are together; a member that is ruled out rules it out."""
+    """A subset is worth what its members are together. A member's veto rules it out, as does having nothing to eat."""
     members = [
-        known.get((choice.issue, candidate.id)) or judge(card, candidate, frame, similarity)
+        known.get((choice.issue, candidate.id)) or _as_member(card, candidate, frame, similarity)
         for candidate in choice.candidates
     ]
+    if frame.issue.kind is IssueKind.SUBSET and not any(each.score or each.veto for each in members):
+        strictly = [judge(card, candidate, frame, similarity) for candidate in choice.candidates]
+        members = strictly if all(each.veto for each in strictly) else members
     if not members:
         return Stance(option=choice.issue, score=NO_OPINION, confidence=UNSURE)
     merged = _merged(choice.issue, members)

@@ -28,6 +28,8 @@ def members_of(issue: Issue, opinions: Opinions) -> tuple[Member, ...]:
     for each in sorted((each for each in judged if not each.vetoed_by), key=_net, reverse=True):
         if len(seated) < (issue.seats or 1) and _is_affordable({*seated, each.id}, issue):
             seated.add(each.id)
+    if issue.seats is None and not issue.personal:
+        seated = _with_something_to_have(seated, judged, issue)
     unseated = {"in": "optional", "optional": "optional"} if issue.seats is None else {}
     return tuple(
         each.model_copy(update={"status": "in" if each.id in seated else unseated.get(each.status, "out")})
@@ -67,6 +69,16 @@ def _with_one_for_everybody(wanted: Sequence[Member], judged: Sequence[Member]) 
             best = max(wishes, key=_net)
             added[best.id] = best
     return [*wanted, *added.values()]
+
+
+def _with_something_to_have(seated: set[str], judged: Sequence[Member], issue: Issue) -> set[str]:
+    """Who scores all of them 0, as a vegan does a mixed grill, gets what they mind least."""
+    for person in sorted({person for each in judged for person in each.scores}):
+        own = {each.id: (each.scores.get(person, NO_OPINION), _net(each)) for each in judged if not each.vetoed_by}
+        possible = [id for id, (score, _) in own.items() if score and _is_affordable({*seated, id}, issue)]
+        if possible and seated.isdisjoint(possible):
+            seated = {*seated, max(possible, key=own.__getitem__)}
+    return seated
 
 
 def _fans(scores: Mapping[str, float]) -> list[str]:
