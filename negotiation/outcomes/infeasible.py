@@ -11,34 +11,40 @@ from parley.outcomes import Remedy, Subgroup
 
 MOST_SUBGROUPS = 3
 _MOST_WEIGHED = 24  # options: 2,024 triples
+_GIVING_WAY = {"not free at that time": "free that time", "a limit": "go beyond a limit"}
+"""By a veto's reason. Any other may be an allergy, for all that a room is told, and nobody is asked to waive it."""
 
 type _Groups = dict[str, list[str]]
 """Option id -> who takes it."""
 
 
 def remedy(held: Proceedings) -> Remedy | None:
-    """The option with the fewest vetoes; sooner of appointments, which can be moved; then the best liked."""
+    """The option with the fewest vetoes, of those where people can give way; sooner appointments; the best liked."""
     if held.overrun:
         return _more_hours(held, held.overrun)
     opinions, named = Opinions(held.proposal, held.positions), held.charter.named
 
-    def distance(option: Option) -> tuple[int, int, float, str]:
-        kinds = [veto.kind for vetoes in _obstacles(held, opinions, option).values() for veto in vetoes]
+    def distance(option: Option) -> tuple[bool, int, int, float, str]:
+        cast = [veto for vetoes in _obstacles(held, opinions, option).values() for veto in vetoes]
         liking = sum(stance.score for ballot in held.ballots if (stance := ballot.stance(option.id)) is not None)
-        return len(kinds), kinds.count("dealbreaker"), -round(liking, 9), option.id
+        dealbreakers = sum(veto.kind == "dealbreaker" for veto in cast)
+        return not all(map(_giving_way, cast)), len(cast), dealbreakers, -round(liking, 9), option.id
 
     nearest = min(held.options, key=distance)
     if not (vetoes := _obstacles(held, opinions, nearest)):
         return None
     label = spoken_label(nearest, held.proposal.issues)
-    changes = " and ".join(
-        f"{named([person])} could " + ("free that time" if veto.kind == "calendar" else f"waive a veto ({veto.reason})")
-        for person, own in vetoes.items()
-        for veto in own
-    )
+    if not all(_giving_way(veto) for own in vetoes.values() for veto in own):
+        text = f"It takes another option: the nearest, {label}, is possible only without {named(vetoes)}."
+        return Remedy(label=label, people=tuple(vetoes), text=text)
+    changes = " and ".join(f"{named([who])} could {_giving_way(veto)}" for who, own in vetoes.items() for veto in own)
     without = f", or without {named(vetoes)}" if len(held.ballots) - len(vetoes) > 1 else ""
     text = f"The smallest change: {label} would be possible if {changes}{without}."
     return Remedy(label=label, people=tuple(vetoes), text=text)
+
+
+def _giving_way(veto: Veto) -> str | None:
+    return "free that time" if veto.kind == "calendar" else _GIVING_WAY.get(veto.reason)
 
 
 def _obstacles(held: Proceedings, opinions: Opinions, option: Option) -> dict[str, list[Veto]]:

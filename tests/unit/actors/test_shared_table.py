@@ -40,3 +40,15 @@ async def test_a_menu_keeps_what_a_diet_can_pass_by_as_long_as_there_is_somethin
 ) -> None:
     verdict = await decided(ana, MEAT, *offered.split(", "), kind="subset", seats=seats)
     assert (verdict.winner and verdict.winner.label) == served
+
+
+@pytest.mark.parametrize(
+    ("other", "remedy"),
+    [
+        ("Sushi (€40)", "The smallest change: Sushi (€40) would be possible if Ana could go beyond a limit"),
+        ("Peanut soup", "It takes another option: the nearest, Peanut soup, is possible only without Ana."),
+    ],
+)
+async def test_nobody_is_asked_to_waive_an_allergy(other: str, remedy: str) -> None:
+    verdict = await decided("I'm allergic to peanuts. My budget is €20.", MEAT, "Chicken with peanuts", other)
+    assert verdict.remedy is not None and verdict.remedy.text.startswith(remedy)
