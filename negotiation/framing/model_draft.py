@@ -14,6 +14,8 @@ from negotiation.framing.asks import Ask, ListItem
 from negotiation.framing.given import LONGEST_TIME, YEARS, check_issues
 from negotiation.framing.issues import OpenQuestion, issue_of, named_apart
 from negotiation.framing.provisos import known_zone, zone_named
+from negotiation.framing.reader.exclusions import without_excluded
+from negotiation.framing.reader.prices import share_currency
 from negotiation.framing.times import Interval, with_months
 from negotiation.framing.wording import find, without
 from parley.ballots import Issue
@@ -106,12 +108,17 @@ def checked(draft: QuestionDraft, asked: OpenQuestion) -> tuple[Issue, ...]:
     """Raises ValueError or RequestError with what the model has to mend."""
     if draft.timezone and zone_named(asked.question) is None:
         asked = asked.model_copy(update={"timezone": known_zone(draft.timezone) or asked.timezone})
-    issues = named_apart(_issue(each, asked) for each in draft.issues)
+    read = [_ask(each, asked) for each in draft.issues]
+    share_currency([ask for ask, _ in read])
+    times = {id(item): when for ask, spans in read for item, when in zip(ask.items, spans, strict=True)}
+    asks = without_excluded([ask for ask, _ in read], asked.question)
+    issues = named_apart(issue_of(ask, asked, [times[id(item)] for item in ask.items]) for ask in asks)
     check_issues(issues, tuple(asked.participants))
     return issues
 
 
-def _issue(draft: DraftIssue, asked: OpenQuestion) -> Issue:
+def _ask(draft: DraftIssue, asked: OpenQuestion) -> tuple[Ask, list[Interval | None]]:
+    """With the time of each item."""
     spans = [_span(option, asked) for option in draft.options]
     for option, when in zip(draft.options, spans, strict=True):
         _check_words(option.label, asked, in_a_row=when is None)
@@ -121,7 +128,7 @@ def _issue(draft: DraftIssue, asked: OpenQuestion) -> Issue:
         _check_words(draft.words, asked, in_a_row=False)
     labels = with_months([" ".join(option.label.split()) for option in draft.options])
     items = [ListItem(label, o.facts) for label, o in zip(labels, draft.options, strict=True)]
-    return issue_of(Ask(draft.name, draft.asks, _clause(draft), draft.seats, items), asked, spans)
+    return Ask(draft.name, draft.asks, _clause(draft), draft.seats, items), spans
 
 
 def _clause(draft: DraftIssue) -> str:

@@ -119,3 +119,11 @@ def test_hours_are_those_of_the_place_that_a_model_knows(zone: str, taken: str) 
     told = QuestionDraft.model_validate_json(draft(label="Pottery", start="2026-03-03T19:00"))
     [issue] = checked(told.model_copy(update={"timezone": zone}), WORKSHOP.asked)
     assert issue.candidates[0].start == datetime(2026, 3, 3, 19, tzinfo=ZoneInfo(taken))
+
+
+def test_a_draft_shares_its_currency_and_loses_what_the_planner_rules_out() -> None:
+    question = "Tapas for €30, ramen for 18 or steak for 45? Anything but steak."
+    options = [{"label": a, "facts": [b]} for a, b in (("Tapas", "€30"), ("ramen", "18"), ("steak", "45"))]
+    told = QuestionDraft.model_validate({"issues": [{"name": "food", "asks": "one", "options": options}]})
+    [issue] = checked(told, WORKSHOP.asked.model_copy(update={"question": question}))
+    assert [each.described for each in issue.candidates] == ["Tapas, €30", "ramen, €18"]
