@@ -35,6 +35,21 @@ _DENIED = re.compile(r"N[SPMX]{0,2}$")
 _INSTEAD = re.compile(rf"N[SPF]{{0,6}}(?:A[SPF]{{0,8}}F|FA)(?P<but>,X|,?B(?=M*P))M*P*{_FOODS}(?=[.,]|$)")
 """An allergy is denied, and the next clause leaves its word out: "not allergic to nuts, but I am to eggs"."""
 _I_AM = re.compile(r"M[SPMN]*$")
+_NEWS = r"(?:(?:good news|update|btw|\w+ly|gute nachrichten?|übrigens) (?:[:,!-] )?)?"
+_THEN = r"(?: (?:now|as a (?:child|kid|teenager)|last year|years ago|als kind))?"
+_GREW_OUT = r"(?:have )?(?:since |finally )?(?:(?:grew|grown) out of|outgrew|outgrown)"
+_IT = r"(?P<what>[\w-]+?(?: [\w-]+?)??)"
+_OUTGROWN = tuple(
+    re.compile(rf"{_NEWS}{pattern}{_THEN}[ .!]*")
+    for pattern in (
+        rf"i (?:{_GREW_OUT} my|(?:no longer|do not(?=.* any ?more)) have an?) {_IT} allergy(?: any ?more)?",
+        rf"i (?:used to be|was) allergic to {_IT}{_THEN}(?: ?[,.!])?(?: but| and)?(?: i)? {_GREW_OUT} (?:it|that)",
+        rf"(?:my|meine) {_IT}[ -]?allerg(?:y|ie) (?:is gone|has gone|ist weg|hat sich verwachsen)",
+        rf"ich (?:habe? keine|bin nicht mehr gegen) {_IT}(?:-?allergie mehr| allergisch)",
+        rf"(?:früher|als kind) war ich allergisch gegen {_IT} ?[,.] (?:aber )?das (?:ist weg|hat sich verwachsen)",
+    )
+)
+"""Whole sentences: with any more words it may be hoped, denied or somebody else's, and a veto would be lost."""
 
 
 class _Clause(NamedTuple):
@@ -49,9 +64,26 @@ def plainly_said(block: Passage, person: Speaker) -> Iterator[Noted]:
     told = list(block.sentences())
     for number, sentence in enumerate(told):
         after = "".join(each.text for each in told[number + 1 : number + 2])
-        stated = _stated(sentence.text, after)
+        stated = _ended(sentence, told[number + 1 : number + 2]) or _stated(sentence.text, after)
         if stated and not retracts(after) and is_meant(sentence) and not tells_of_other(sentence.text, person):
             yield from said_in(sentence, stated)
+
+
+def _ended(sentence: Passage, following: Sequence[Passage]) -> list[Noted]:
+    """The end of an allergy that a sentence tells, alone or with the next; none where that says "still" or "back"."""
+    if "allerg" not in sentence.text.lower():
+        return []
+    after, code = (
+        " ".join(each.norm for each in following),
+        "de" if re.search("allergi[es]", sentence.norm) else ENGLISH,
+    )
+    found = (each.fullmatch(text) for text in (sentence.norm, f"{sentence.norm} {after}") for each in _OUTGROWN)
+    told = next(filter(None, found), None)
+    if told is None or re.search(rf"\b{one_of(lexicons()[code].still)}\b", folded(after)):
+        return []
+    foods = list(lexicons()[code].read(folded(told["what"])))
+    name = foods[0].names[0] if len(foods) == 1 and foods[0].names else told["what"]
+    return [Noted(PreferenceKind.LIKE, 0, _OVER, told["what"], f"allergy:{slot_of(name)}")]
 
 
 def _stated(sentence: str, after: str) -> list[Noted]:

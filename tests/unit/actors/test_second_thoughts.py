@@ -98,3 +98,34 @@ async def test_what_is_told_behind_a_request_for_silence_is_no_question(message:
 async def test_an_allergy_that_is_over_is_not_told_as_a_taste() -> None:
     *_, answer = await Village({"ana": "Ana"}).talk("ana", "I'm not allergic to eggs any more.", "What do I like?")
     assert "like eggs" not in answer
+
+
+@pytest.mark.parametrize(
+    ("later", "ended"),
+    [
+        ("I'm no longer allergic to eggs.", True),
+        ("I used to be allergic to eggs, but I grew out of it.", True),
+        ("I was allergic to eggs as a child. I've grown out of it.", True),
+        ("Good news: I've outgrown my egg allergy!", True),
+        ("I don't have an egg allergy any more.", True),
+        ("My egg allergy is gone.", True),
+        ("Ich bin nicht mehr gegen Eier allergisch.", True),
+        ("Ich habe keine Eierallergie mehr.", True),
+        ("Früher war ich allergisch gegen Eier, das hat sich verwachsen.", True),
+        ("I never grew out of my egg allergy.", False),
+        ("I thought I had outgrown my egg allergy.", False),
+        ("Have I outgrown my egg allergy?", False),
+        ("I grew out of my egg allergy. Now it is back.", False),
+        ("Mum says I grew out of my egg allergy.", False),
+        ("My son was allergic to eggs, but he grew out of it.", False),
+        ("I grew out of my milk allergy, but not my egg allergy.", False),
+    ],
+)
+async def test_an_allergy_in_a_file_ends_when_its_person_later_says_plainly_that_it_is_over(
+    later: str, ended: bool
+) -> None:
+    await (village := Village({"ana": "Ana"})).upload("ana", "me.md", "Allergies: eggs, kiwi", shared=False)
+    await village.talk("ana", later)
+    held = (each.preference for each in (await (await village.twin("ana")).current_card()).current)
+    refused = {each.slot for each in held if each.polarity < 0} - {"allergy:milk"}
+    assert refused == ({"allergy:kiwi"} if ended else {"allergy:kiwi", "allergy:egg"})
