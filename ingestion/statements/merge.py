@@ -38,6 +38,7 @@ from parley.language.amounts import PRICE, is_bare_budget
 from parley.language.detect import language_of
 from parley.language.locale import around, in_any
 from parley.language.numerals import in_digits
+from parley.language.temporal.date_forms import NEAR
 from parley.language.temporal.dates import read_days
 from parley.language.temporal.phrases import as_a_time, is_lasting, names_a_day, time_spans
 from parley.preferences import PreferenceKind
@@ -95,6 +96,8 @@ _SPENT = re.compile(
     r"\b(?:paid|spent|lost|bought|sold|moved|transferred|lent|borrowed|owe[sd]?|debt|bezahlt|gezahlt|gekostet|gekauft|verkauft|schulden)\b",
     re.IGNORECASE,
 )
+_WAS = re.compile(r"\b(?:was|were|had|did|went|could not|war|waren|hatten?|konnten?)\b")
+_IS = re.compile(r"\b(?:am|is|are|will|can|bin|ist|sind|kann)\b")
 _PRESENT = re.compile(
     r"\W*(?:i(?:'m| am| can| love| like| hate| need| prefer| don't)|ich (?:bin|kann|mag|liebe|hasse))\b", re.IGNORECASE
 )
@@ -134,6 +137,15 @@ def is_bygone(noted: Noted, written: date) -> bool:
         return False
     days, _ = read_days(noted.object, written)
     return bool(days) and all(each.last <= written for each in days)
+
+
+def is_looked_back_on(noted: Noted, text: str, written: date) -> bool:
+    """ "I couldn't make Saturday the 12th" is about the one that was a little while ago, not the one that is coming."""
+    said = Passage.whole(text[noted.start : noted.end]).norm if noted.kind is PreferenceKind.AVAILABILITY else ""
+    if not _WAS.search(said) or _IS.search(said):
+        return False
+    coming, gone = (read_days(noted.object, written, year)[0] for year in ("near", "latest"))
+    return coming != gone and any(written - NEAR <= each.last < written for each in gone)
 
 
 def _of_span(sentence: Passage, wish: TaggedSpan, over: str | None) -> list[Noted]:

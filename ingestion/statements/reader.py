@@ -22,7 +22,7 @@ from ingestion.statements.grammar.noted import Noted
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.schedules import read_schedule
 from ingestion.statements.grammar.speakers import Speaker, tells_of_other
-from ingestion.statements.merge import is_bygone, together, with_schedule
+from ingestion.statements.merge import is_bygone, is_looked_back_on, together, with_schedule
 from ingestion.statements.privacy import confided_spans, matter_of, private_spans
 from ingestion.statements.provenance.entries import Dated, EntryDates
 from ingestion.statements.statement import Own, Said, Statement
@@ -144,6 +144,7 @@ class _Reader:
                 noted = with_schedule(noted, schedule)
                 certain = schedule if certain else []
             found += [(one, dated) for one in noted if one in certain or not is_bygone(one, dated[0].date())]
+        found = [(one, dated) for one, dated in found if not is_looked_back_on(one, self.flat, dated[0].date())]
         return sorted(found, key=lambda pair: pair[0].start)
 
     def _read_block(self, block: Block) -> Iterator[Noted]:

@@ -44,6 +44,7 @@ from parley.language.temporal.date_forms import (
 _DAY = timedelta(days=1)
 _WEEK = timedelta(days=7)
 _CYCLE = 610  # days within which each day of a month falls on each weekday
+_SOON = timedelta(days=120)  # what is further ahead is told with its month
 
 
 def read_days(text: str, said: date, missing_year: MissingYear = "near") -> tuple[list[Days], str]:
@@ -199,13 +200,18 @@ def _coming_weekday(parts: Parts, said: DateContext) -> Days | None:
 
 
 def _weekday_and_day(parts: Parts, said: DateContext) -> Days | None:
-    """ "Thursday the 8th": the nearest day that is both, of those that fit. "To Sunday the 11th" counts from there."""
+    """ "Thursday the 8th": of the days that are both and fit, one that comes soon, else the nearest."""
     around_it = (said.on + timedelta(days=ahead) for ahead in sorted(range(-_CYCLE, _CYCLE), key=abs))
     both = (day for day in around_it if (day.weekday(), day.day) == (WEEKDAYS[parts["weekday"]], int(parts["day"])))
-    if (first := next((day for day in both if fits(day, day, said)), None)) is None:
-        return None
+    fitting = [_up_to(day, int(parts.get("day_b", day.day))) for day in both if fits(day, day, said)]
+    soon = (days for days in fitting if said.on <= days.last <= said.on + _SOON)
+    return next(soon, fitting[0] if fitting else None)
+
+
+def _up_to(first: date, day: int) -> Days:
+    """ "To Sunday the 11th" counts from the first day."""
     following = (first + timedelta(days=ahead) for ahead in range(31))
-    return Days(first, next((day for day in following if day.day == int(parts.get("day_b", first.day))), first))
+    return Days(first, next((each for each in following if each.day == day), first))
 
 
 # --- what the languages say

@@ -50,3 +50,21 @@ async def test_an_hour_is_found_in_the_evening_only_when_the_day_will_not_do(mes
     assert verdict.winner is not None
     assert ("19:00" in verdict.winner.choices[0].candidates[0].label) == late
     assert late or "19:00 to 20:00;" not in verdict.explanation  # nor was it in the lot
+
+
+@pytest.mark.parametrize(
+    ("message", "busy"),
+    [
+        ("I'm away Saturday the 12th.", True),
+        ("I was going to come, but I'm away Saturday the 12th.", True),
+        ("I couldn't make Saturday the 12th.", False),
+        ("Saturday the 12th didn't work for me, I was busy.", False),
+        ("Saturday the 12th: went to the lake, was away all day.", False),
+    ],
+)
+def test_a_weekday_with_its_number_is_the_coming_one_unless_it_is_told_as_past(message: str, busy: bool) -> None:
+    now, start = datetime(2026, 9, 20, 12, tzinfo=UTC), datetime(2026, 12, 12, 15, tzinfo=UTC)
+    told = statements(message, Speaker(uid="ana", name="Ana"), Said(at=now, by="message", turn=True))
+    known = card(*(KnownPreference(evidence_id="e", preference=each.stored()) for each in told))
+    offered = Candidate(id="time", label="time", start=start, end=start + timedelta(hours=1))
+    assert (availability(known, offered, now.date()).status == "busy") is busy
