@@ -62,8 +62,8 @@ class Preference(Value):
 
     @property
     def is_an_ending(self) -> bool:
-        """It says that a diet or an allergy is over: that supersedes it, and is no taste."""
-        return self.slot.startswith(("diet:", "allergy:")) and not self.polarity
+        """It says that a diet, an allergy or a wheelchair's use is over: that supersedes it, and is no taste."""
+        return self.slot.startswith(("diet:", "allergy:", "mobility:")) and not self.polarity
 
 
 class Busy(Value):

@@ -27,9 +27,11 @@ SAME = 0.66
 FOODS_NEAR = 0.5
 """The same for two foods, which are near each other whatever they are."""
 
-_OPPOSITES = (
-    (vocabulary("needs a roof"), vocabulary("has no roof")),
-    (vocabulary("needs no steps"), vocabulary("has steps")),
+_NO_STEPS = vocabulary("needs no steps")
+_OPPOSITES = ((vocabulary("needs a roof"), vocabulary("has no roof")), (_NO_STEPS, vocabulary("has steps")))
+_WAYS_UP = vocabulary("gets round steps")
+_NO_WAY_UP = re.compile(
+    rf"(?i)\b(?:not?|without(?: an?)?|nicht|ohne|kein\w*)(?:[ -](?:step-free|{'|'.join(_WAYS_UP)})\b)+"
 )
 _ADMITTED = re.compile(r"(?<=\w)[ -](?:are )?(?:allowed|welcome|permitted|friendly)$", re.IGNORECASE)
 _BARRED = re.compile(r"\b(\w+) (?:are |is )?(?:not (?:allowed|welcome|permitted)|forbidden|banned)\b", re.IGNORECASE)
@@ -273,7 +275,7 @@ def _of_near_dealbreaker(known: KnownPreference, offer: Offer, similarity: Simil
 def _of_requirement(known: KnownPreference, thing: str, offer: Offer, similarity: Similarity) -> Impression | None:
     """A condition that has to be met: stated, contradicted, or (where it could apply) not known."""
     needed, text = _ADMITTED.sub("", thing.split(" (")[0]), _BARRED.sub(r", no \1,", offer.text)
-    if any((found := match(text, each, offer.domain)) is not None and found.certain for each in (thing, needed)):
+    if any((it := match(_NO_WAY_UP.sub("", text), each, offer.domain)) and it.certain for each in (thing, needed)):
         return Impression(
             0.5, 0.8, known.evidence_id, f"sees a condition met: {named(known.preference) or 'a private one'}"
         )
@@ -302,7 +304,8 @@ def _contradicted(text: str, thing: str) -> bool:
     """The text says that it lacks the thing, or names its opposite and no way round that."""
     kinds, needed, there = Kinds.shipped(), words_of(thing), words_of(offered(" ".join(unavoidable(text))))
     for need, opposite in _OPPOSITES:
-        if needed & need and there & opposite and not there & {*need, "lift", "elevator", "ramp", "aufzug"}:
+        opposed = there & opposite or (need is _NO_STEPS and _NO_WAY_UP.search(text))
+        if needed & need and opposed and not there & {*need, *_WAYS_UP}:
             return True
     head = re.escape("".join(words(thing)[-1:]))  # "fast wifi" is no more there than any
     plain = not SEPARATORS & set(words(thing)) and not is_food_object(thing)

@@ -75,11 +75,15 @@ _NO_DRINK = re.compile(r"i (?:do not|never|no longer) drink(?: or smoke)?(?: at 
 """A whole sentence: with more words it may be about coffee, or about driving."""
 _NONE_FOR_ME = re.compile(r", so no (?P<what>\w+(?: \w+)?) for me[.!]*$", re.IGNORECASE)
 """Lasts where its reason is one of health or belief; not after "they ran out"."""
+_WHEELCHAIR = re.compile(
+    r"\b(?:i (?P<over>no longer )?(?:use|need|am in|am|have been in) an? (?:(?:manual|electric|power|full-time) )?wheelchair(?: user)?|"
+    r"ich (?:sitze|bin) (?P<vorbei>nicht mehr )?(?:im rollstuhl|rollstuhlfahrer(?:in)?))(?=$| (?:[,:(]|and|so|since|now|und|seit))"
+)
 _WAS = re.compile(r"\b(?:budget|limit|cap) was\b")
 _NOT = re.compile(r"\b(?:not|never|no longer|nicht|kein\w*)\b")
 _OWN = re.compile(r"\b(?:i|we|me|us|my|our|ich|wir|mir|mich|uns|mein\w*|unser\w*)\b")
 _CUE = re.compile(
-    rf"allerg|vertrag|anaphyla|intoleran|unverträglich|[€£$]|\d ?h\b|(?<![a-z])(?:{_NAMES}|for me\b|eat|drink|esse|trinke|k?{CURRENCY}\b|"
+    rf"allerg|vertrag|anaphyla|intoleran|unverträglich|wheelchair|rollstuhl|[€£$]|\d ?h\b|(?<![a-z])(?:{_NAMES}|for me\b|eat|drink|esse|trinke|k?{CURRENCY}\b|"
     rf"{in_any(lambda each: each.availability.get('cues', ()))}|hour|hrs|stunde|std)"
 )
 """Each pattern above needs one of these words; most sentences have none, and are not taken apart."""
@@ -108,7 +112,7 @@ def _of_clause(clause: Passage, sentence: Passage, person: Speaker, pronouns: bo
     while words and not any(map(str.isalnum, words[-1].raw)):
         words.pop()
     said = Clause(tuple(words))
-    return [*_harmful(said, sentence), *_limit(said, clause), *_times(said), *_workload(said)]
+    return [*_harmful(said, sentence), *_limit(said, clause), *_times(said), *_workload(said), *_mobility(said)]
 
 
 def _implied(sentence: Passage) -> Iterator[Noted]:
@@ -141,6 +145,13 @@ def _harmful(said: Clause, sentence: Passage) -> Iterator[Noted]:
         for noted in as_noted(kind, named, sentence.text):
             is_taste = kind == "refuse" and not noted.slot.startswith("allergy:")
             yield replace(noted, kind=likes(0).kind, polarity=int(is_taste), strength=0.25) if ended else noted
+
+
+def _mobility(said: Clause) -> Iterator[Noted]:
+    """Who uses a wheelchair needs a way without steps. In a slot of its own: its end lifts no need that they spelt out."""
+    if (found := _WHEELCHAIR.search(said.norm)) is not None:
+        need = Noted(PreferenceKind.DEALBREAKER, 1, 1.0, "step-free access", "mobility:wheelchair")
+        yield replace(need, kind=PreferenceKind.LIKE, polarity=0, strength=0.25) if any(found.groups()) else need
 
 
 def _limit(said: Clause, clause: Passage) -> Iterator[Noted]:

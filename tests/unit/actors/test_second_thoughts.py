@@ -129,3 +129,8 @@ async def test_an_allergy_in_a_file_ends_when_its_person_later_says_plainly_that
     held = (each.preference for each in (await (await village.twin("ana")).current_card()).current)
     refused = {each.slot for each in held if each.polarity < 0} - {"allergy:milk"}
     assert refused == ({"allergy:kiwi"} if ended else {"allergy:kiwi", "allergy:egg"})
+
+
+async def test_who_no_longer_uses_a_wheelchair_no_longer_needs_a_way_without_steps() -> None:
+    held = await holding("I use a wheelchair.", "I no longer use a wheelchair.")
+    assert [each.is_an_ending for each in held if each.object == "step-free access"] == [True]
