@@ -35,6 +35,8 @@ class Outline:
         found = self._lists()
         listed = {item.mark.start for each in found for item in each}
         self._marks = [each for each in self._marks if not each.is_item or each.start in listed]
+        begins = min(listed, default=0)  # a fact before all items is about all: "Workshop (3 hours) on ..."
+        self._marks = [each for each in self._marks if each.tag != "fact" or each.start > begins]
         self.rest = " ".join(self._without(("ask", "seats", "of all")).split())
         lists = {each[0].mark.start: self._ask(each) for each in found}
         name_lists(lists, self._without(("seats",)))

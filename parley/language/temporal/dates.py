@@ -62,7 +62,8 @@ def read_days(text: str, said: date, missing_year: MissingYear = "near") -> tupl
             days = reading(parts, when)
             before = rest[: hit.start()]
             if days is not None:
-                found.append(_week_around(days.first) if _week_of().search(before) else days)
+                week = _week_of().search(before)
+                found.append(_week_around(days, week[0]) if week else days)
             rest = f"{before}{' ' if days else '_'}{rest[hit.end() :]}"
     return list(dict.fromkeys(found)), rest
 
@@ -243,6 +244,7 @@ def _readers() -> tuple[_Reader, ...]:
     between, and_ = rf"\b{around('between')} ", rf"\s*(?:-|\b{around('and')}\b)\s*"
     start, year = rf"(?:{around('article')} )?(?P<start>{NUMBER})", YEAR.format("year")
     month = rf"(?P<month>{MONTH})\b\.?"
+    no_day_before = r"(?<!\b\d )(?<!\b\d\d )(?<!\d\. )(?<!\d[a-z]{2} )"  # "24 Feb 9-10" ends in hours
     early, mid, late = (rf"(?P<{part}>{around(part)})" for part in ("early", "mid", "late"))
     which = rf"(?:(?P<this>{around('this')})|(?P<next>{around('next')})|(?P<coming>{around('coming')}))"
     units = "|".join(rf"(?P<{name}>{unit(name)})" for name in ("weekend", "week", "month", "year"))
@@ -256,7 +258,7 @@ def _readers() -> tuple[_Reader, ...]:
         (rf"{date_a}{to}{date_b}", _two_dates),
         (rf"{between}{start}{and_}{date_b}", _days_of_one_month),
         (rf"\b{start}{to}{date_b}", _days_of_one_month),
-        (rf"\b{month} {start}(?:{to}|{and_})(?P<end>{NUMBER})(?![:\d]){year}", _days_of_one_month),
+        (rf"\b{no_day_before}{month} {start}(?:{to}|{and_})(?P<end>{NUMBER})(?![:\d]){year}", _days_of_one_month),
         (rf"\b(?:{bound}) {one_date()}", _bound),
         (rf"\b(?P<nth>{nth}) (?:(?P<week>{unit('week')})|{unit('weekend')}|{weekday}) {around('of')} {month}{year}",
          _nth_of_month),
@@ -281,8 +283,11 @@ def _week_of() -> re.Pattern[str]:
     return re.compile(rf"\b{around('week_of')} (?:{around('article')} )?$")
 
 
-def _week_around(day: date) -> Days:
-    monday = day - timedelta(days=day.weekday())
+def _week_around(days: Days, said: str) -> Days:
+    """Or its weekend, with the Friday where that is what was named."""
+    monday = days.first - timedelta(days=days.first.weekday())
+    if re.match(unit("weekend"), said):
+        return Days(monday + timedelta(days=4 if days.first.weekday() == 4 else 5), max(days.last, monday + 6 * _DAY))
     return Days(monday, monday + timedelta(days=6))
 
 

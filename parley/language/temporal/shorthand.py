@@ -24,6 +24,7 @@ _IN_A_TIME: Sequence[tuple[str, str | Callable[[re.Match[str]], str]]] = (  # wh
     (r"(?<![\d.])(\d\d?\.(?:[1-9]|0[1-46-9]))(?![\d.])", r"\1."),  # "14.3"
     (r"\b(\d\d?) ?h(\d\d)?\b", lambda hit: f"{hit[1]:0>2}:{hit[2] or '00'}"),
     (rf"({_HOUR})\.([03]0|[14]5)\b(?!\.)", r"\1:\2"),
+    (rf"(\d\S* {_MONTH},? {_HOUR} ?- ?\d\d?)$", r"\1:00"),  # "5 March 10-12"
     (rf"({_MONTH} \d\w*(?:-\d+)?)|({_HOUR} ?(?:-|{_TO}) ?\d\d?)$", lambda hit: hit[1] or f"{hit[2]}:00"),
     (rf"({_MONTH} \d\w*)|({_HOUR}){_NO_DATE}(?! ?(?:{CLOCK_WORD}|{_TO}))", lambda hit: hit[1] or f"{hit[2]}:00"),
 )
