@@ -90,6 +90,7 @@ def encoded(found: Sequence[Example], vocabulary: Sequence[str], cache: str) -> 
 
 def trained(rows: list[Row], epochs: int, start: dict[str, Tensor]) -> Network:
     network, chance, starts = Network(rows[0][0].shape[1]), Random(0), range(0, len(rows), BATCH)
+    torch.set_flush_denormal(True)  # not earlier: loading the encoder undoes it
     network.load_state_dict(start, strict=bool(start))
     optimiser = torch.optim.AdamW(network.parameters(), weight_decay=0.05, fused=True)
     schedule = torch.optim.lr_scheduler.OneCycleLR(optimiser, 3e-3, total_steps=epochs * len(starts), pct_start=0.1)
@@ -115,7 +116,6 @@ def main() -> None:
     parser.add_argument("--start", help="weights to go on from")
     arguments = parser.parse_args()
     torch.manual_seed(0)
-    torch.set_flush_denormal(True)
     found = examples(arguments.invented)
     counts = Counter(word for each in found for word in forms(each.text))
     vocabulary = ["", *(word for word, _ in counts.most_common(VOCABULARY - 1))]
