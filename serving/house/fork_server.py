@@ -31,7 +31,10 @@ PRELOADED = (
     ("serving.background.hosts",),
     ("serving.front_door",),
     ("actors.warm_up:warm_up",),
-    *((f"serving.house.preloading:{each}",) for each in ("vendors", "embedder", "reader", "taggers")),
+    ("serving.house.preloading:vendors",),
+    ("serving.house.preloading:embedder",),
+    ("serving.house.preloading:reader",),
+    ("serving.house.preloading:taggers",),
 )
 """In short stages, as the house needs them: whoever waits is forked after each. `module:function` is also called."""
 
