@@ -26,6 +26,9 @@ AS_WRITTEN = 0.6
 """What the English model's vector of a foreign text weighs beside its meaning's: it knows names and rare words."""
 REBUILD = "restore the folder from the repository, or build it again: python -m tools.build_embedder"
 
+_LOADING = threading.Lock()
+_multilingual = cache(Multilingual)
+
 
 class _File(BaseModel):
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -66,8 +69,6 @@ class ShippedEmbedder:
     def __init__(self, folder: Path = FOLDER, *, threads: int = 1) -> None:
         self._manifest, self._wordpieces, self._session = _loaded(folder)
         self._threads = threads
-        self._multilingual: Multilingual | None = None
-        self._loading = threading.Lock()
 
     @property
     def model(self) -> str:
@@ -93,9 +94,9 @@ class ShippedEmbedder:
     def _vectors(self, texts: list[str]) -> Floats:
         vectors = self.english(texts)
         if foreign := [place for place, text in enumerate(texts) if is_foreign(text)]:
-            with self._loading:
-                self._multilingual = self._multilingual or Multilingual()
-            meant = self._multilingual.as_english([texts[place] for place in foreign])
+            with _LOADING:
+                multilingual = _multilingual()
+            meant = multilingual.as_english([texts[place] for place in foreign])
             vectors[foreign] = unit((meant + AS_WRITTEN * vectors[foreign]).astype(np.float32))
         return vectors
 

@@ -29,6 +29,7 @@ def marks(message: str) -> str:
     return "".join("x" if each.status == "busy" else "+" if each.leaning > 0 else "." for each in found)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("row", [row for row in TABLE if not row.startswith("#")])
 def test_a_message_rules_out_the_times_it_means_and_no_others(row: str) -> None:
     wanted, message = row.split(" ", 1)
@@ -36,6 +37,7 @@ def test_a_message_rules_out_the_times_it_means_and_no_others(row: str) -> None:
     assert all(mark in ALLOWED[want] for want, mark in zip(wanted, found, strict=True)), found
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("message", "late"), [("I can only do after 6 on weekdays.", True), ("Fridays suit me.", False)]
 )

@@ -13,6 +13,7 @@ async def holding(*messages: str) -> list[Preference]:
     return [each.preference for each in (await (await village.twin("ana")).current_card()).current]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("talk", "against"),
     [

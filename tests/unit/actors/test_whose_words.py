@@ -129,6 +129,7 @@ async def said_as_own(village: Village) -> list[tuple[str, str]]:
     return found
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("door", DOORS, ids=lambda door: door.__name__)
 async def test_a_twin_never_says_somebody_elses_sentence_as_its_own(door: Door) -> None:
     village = Village(dict(NAMES))
@@ -136,6 +137,7 @@ async def test_a_twin_never_says_somebody_elses_sentence_as_its_own(door: Door) 
     assert await said_as_own(village) == []
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("door", DOORS, ids=lambda door: door.__name__)
 async def test_nor_does_it_when_its_model_repeats_whatever_it_reads(door: Door) -> None:
     village = Village(dict(NAMES), model := Obedient())

@@ -19,6 +19,7 @@ CASES = [case for name in ("open", "mended") for case in read_cases(QUESTIONS / 
 WORKSHOP = CASES[0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("case", CASES, ids=lambda case: case.text[:40])
 def test_a_question_is_read_whole(case: Case) -> None:
     assert faults(case, read_issues(case.asked)) == set()
