@@ -46,9 +46,13 @@ BARE_DAY = rf"(?:<weekday>\W+)?(?:<article> )?(?<![\w:.·])(?:{_NTH}{_TO})?{_NTH
 
 _A_WEEK = rf"\b(?:{around('next')}|{around('coming')}) {unit('week')}\b"
 _AT = rf"\b{hour_word('at')} [\d·]+ *(?:$|[,;?()]|<preposition>)"  # not "at 12 Mill Lane"
+_DATES_WEEKDAY = (
+    r"(?:<weekday>|<short_weekday>)\.?,?(?= (?:<article> )?(?:\d\S*(?: of)? <month>|\d+[./-]\d+[./-]|<month>))"
+)
 _MEALS = ("breakfast", "lunch")  # alone they are things to choose
 _WAKING = (9 * 60, 22 * 60)
 _EVENING = (18 * 60, 22 * 60)
+_STAY = 31  # days
 
 
 class Interval(NamedTuple):
@@ -110,10 +114,13 @@ def with_months(items: Sequence[str], elsewhere: str = "") -> list[str]:
 def spans_of(items: Sequence[ListItem], setting: Setting) -> list[Interval | None]:
     """The time of each item; None where it names none. A clock time alone is on the day named before it."""
     length, today = minutes_of(setting.text), setting.today
-    texts = [", ".join([time_written_out(x.label, today), *(written_out(f, today) for f in x.facts)]) for x in items]
+    labels = [time_written_out(each, today) for each in _with_nouns([item.label for item in items])]
+    texts = [
+        ", ".join([label, *(_fact(x, today) for x in item.facts)]) for label, item in zip(labels, items, strict=True)
+    ]
     weeks = [hit[0] for each in texts if (hit := find(_A_WEEK, each))]
     setting = setting._replace(text="; ".join([written_out(setting.text, today), *weeks[:1]]))
-    days = [_days(each, setting) for each in texts]
+    days = _days_in_turn(labels, texts, setting)
     late = is_late(setting.text) or find(r"\b(?:[6-9]|1[01])(?::\d\d)? ?pm$", texts[-1])
     hours = [
         hours_of(text, minutes_of(", ".join(item.facts)) or length, late=bool(late))
@@ -130,8 +137,35 @@ def spans_of(items: Sequence[ListItem], setting: Setting) -> list[Interval | Non
     spans: list[Interval | None] = []
     for item, named, clock in zip(items, days, hours, strict=True):
         day, zone = named or day, zone_named(item.text) or setting.timezone
-        spans.append(span(day, clock or usual, zone) if day and (named or clock) else None)
+        shared = None if find("<whole_day>", item.text) else usual
+        spans.append(span(day, clock or shared, zone) if day and (named or clock) else None)
     return spans
+
+
+def _with_nouns(labels: Sequence[str]) -> list[str]:
+    """ "this", "next weekend" -> "this weekend", "next weekend"."""
+    which = rf"(?:{around('this')}|{around('next')}|{around('coming')})"
+    noun = re.fullmatch(rf"{which}( .+)", folded(labels[-1]))
+    return [each + noun[1] if noun and re.fullmatch(which, folded(each)) else each for each in labels]
+
+
+def _fact(fact: str, today: date) -> str:
+    """Bare numbers that are said about a time, "2-4", are its hours."""
+    return (time_written_out if re.fullmatch(r"\d\d? ?[-\u2013] ?\d\d?", fact) else written_out)(fact, today)
+
+
+def _days_in_turn(labels: Sequence[str], texts: Sequence[str], setting: Setting) -> list[Days | None]:
+    """ "The day after" counts from the item before it; one that names two days lasts from one to the other."""
+    found: list[Days | None] = []
+    for label, text in zip(labels, texts, strict=True):
+        step = find(rf"(?:^|<article> )(?:({unit('day')})|{unit('weekend')}|{unit('week')}) <later>", label)
+        if step and found and (before := found[-1]):
+            found.append(Days(*(day + timedelta(days=1 if step[1] else 7) for day in before)))
+        elif (days := _days(text, setting)) and len(both := _dates(label, setting.today)) == 2:
+            found.append(Days(days.first, both[1].last) if 0 < (both[1].last - days.first).days <= _STAY else days)
+        else:
+            found.append(days)
+    return found
 
 
 def span(days: Days, hours: Minutes | None, timezone: str) -> Interval:
@@ -159,17 +193,19 @@ def hours_of(text: str, length: int | None, *, clocked: bool = False, late: bool
     return _EVENING if start >= 17 * 60 else (max(start, _WAKING[0]) if end > _WAKING[0] else start, end)
 
 
+def _dates(plain: str, today: date) -> list[Days]:
+    found = (days for days in read_days(without(_DATES_WEEKDAY, plain), today, "next")[0] if days.first > date.min)
+    return [Days(days.first, days.first) if days.last == date.max else days for days in found]
+
+
 def _days(text: str, setting: Setting) -> Days | None:
     """A weekday alone is the first such day of the days that the question speaks of, else the next."""
     plain = compounds_apart(folded(text))
-    dated = without(
-        r"(?:<weekday>|<short_weekday>)\.?,?(?= (?:<article> )?(?:\d\S*(?: of)? <month>|\d+[./-]\d+[./-]|<month>))",
-        plain,
-    )
-    found = [days for days in read_days(dated, setting.today, "next")[0] if days.first > date.min]
-    found = [Days(days.first, days.first) if days.last == date.max else days for days in found]
+    found = _dates(plain, setting.today)
     weekday = pattern("<weekday>").search(plain)
-    if found and (weekday is None or found[0].first.weekday() == WEEKDAYS[weekday[0]] or dated != plain):
+    if found and (
+        weekday is None or found[0].first.weekday() == WEEKDAYS[weekday[0]] or without(_DATES_WEEKDAY, plain) != plain
+    ):
         return found[0]
     if weekday is None:
         return None

@@ -19,7 +19,8 @@ _BULLET = re.compile(r"\n\W*(?:\w[.):] )?\W*$")
 
 def straightened(question: str, marks: Sequence[MarkedSpan]) -> list[MarkedSpan]:
     kept: list[MarkedSpan] = []
-    for mark in (each for each in _with_the_skipped(question, marks) if re.search(r"[\w€£$]", each.words(question))):
+    marks = _with_every_clock(question, _with_the_skipped(question, marks))
+    for mark in (each for each in marks if re.search(r"[\w€£$]", each.words(question))):
         items = [each for each in kept if each.is_item]
         if kept and _is_stray(question, kept[-1], mark, items):
             continue
@@ -71,6 +72,30 @@ def _with_the_skipped(question: str, marks: Sequence[MarkedSpan]) -> list[Marked
     return found
 
 
+def _with_every_clock(question: str, marks: Sequence[MarkedSpan]) -> list[MarkedSpan]:
+    """ "11am Thursday or 3pm Friday": each has its own. "Tue 10:00, 11:30" are two times."""
+    found: list[MarkedSpan] = []
+    for at, mark in enumerate(marks):
+        if not mark.is_item or mark.kind != "time":
+            found.append(mark)
+            continue
+        free = found[-1].end if found else 0
+        lead = pattern(r"(?<![\w:.])(\d[\d:.]*(?: ?[a-z]{1,3})??)(?: <preposition>)? $").search(
+            question, free, mark.start
+        )
+        own_later = any(each.is_item and is_clock(each.words(question), alone=False) for each in marks[at + 1 :])
+        if lead and is_clock(lead[1]) and own_later and not is_clock(mark.words(question), alone=False):
+            mark = mark._replace(start=lead.start())
+        joints = pattern(r"(?:(?<=:\d\d)|(?<=[ap]m)), (?=\d\d?(?::\d\d| ?[ap]m)(?:,|$))").finditer(
+            question, mark.start, mark.end
+        )
+        for joint in joints:
+            found.append(mark._replace(end=joint.start()))
+            mark = mark._replace(tag="next", start=joint.end())
+        found.append(mark)
+    return found
+
+
 def _begins_prices(question: str, before: MarkedSpan, mark: MarkedSpan) -> bool:
     """The "€30" of "; €30, €50 or €70"."""
     alike = re.sub(r"\d+", "0", before.words(question)) == re.sub(r"\d+", "0", mark.words(question))
@@ -98,7 +123,9 @@ def _goes_on(question: str, before: MarkedSpan, mark: MarkedSpan) -> bool:
     if said[0] in '"“„' and not re.search('["“”]', question[before.start + 1 : mark.start]):
         return True
     between = question[before.end : mark.start].strip(" ")
-    return between in (",", "") and is_clock(mark.words(question)) and is_time(said) and not is_clock(said, alone=False)
+    other = pattern(r"\d+ <or> (\S+(?: \S+)?)").match(question, mark.start)  # "10 or 11 o'clock"
+    hour = is_clock(mark.words(question)) or (other is not None and is_clock(other[1]))
+    return between in (",", "") and hour and is_time(said) and not is_clock(said, alone=False)
 
 
 def _tag_of_next(question: str, items: Sequence[MarkedSpan], mark: MarkedSpan) -> str:

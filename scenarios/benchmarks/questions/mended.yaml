@@ -1422,3 +1422,77 @@
   - {asks: task, name: Theke, hours: 4.0}
   - {asks: task, name: Kasse, hours: 3.0}
   - {asks: task, name: Abbau, hours: 2.0}
+- kind: times
+  language: en
+  text: "Can we do the call tomorrow at noon or the day after at 9?"
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-02-11T12:00'}
+    - {start: '2026-02-12T09:00'}
+- kind: times
+  language: en
+  text: "Brunch Sunday 1 March, 10 or 11 o'clock?"
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-03-01T10:00'}
+    - {start: '2026-03-01T11:00'}
+- kind: times
+  language: en
+  text: "Interview slots: Tue 10:00, 11:30; Wed 14:00, 15:30. Which one?"
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-02-17T10:00'}
+    - {start: '2026-02-17T11:30'}
+    - {start: '2026-02-11T14:00'}
+    - {start: '2026-02-11T15:30'}
+- kind: times
+  language: de
+  text: "Nächsten Montag 14 Uhr oder nächsten Mittwoch 9 Uhr 30?"
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-02-16T14:00'}
+    - {start: '2026-02-18T09:30'}
+- kind: times
+  language: en
+  text: "Flights: leave Fri 6 March back Mon 9 March, or leave Fri 13 March back Mon 16 March?"
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-03-06', end: '03-10T00:00'}
+    - {start: '2026-03-13', end: '03-17T00:00'}
+- kind: times
+  language: en
+  text: "Saturday 7 March all day or Sunday 8 March morning only?"
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-03-07T00:00'}
+    - {start: '2026-03-08T09:00'}
+- kind: times
+  language: en
+  text: "Can we meet either Wed afternoon (2-4) or Fri morning (9-11)?"
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-02-11T14:00', end: '16:00'}
+    - {start: '2026-02-13T09:00', end: '11:00'}
+- kind: times
+  language: en
+  text: "Coffee 11am Thursday or 3pm Friday?"
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-02-12T11:00'}
+    - {start: '2026-02-13T15:00'}
+- kind: times
+  language: de
+  text: "Wann grillen wir: dieses oder nächstes Wochenende?"
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-02-14'}
+    - {start: '2026-02-21'}
