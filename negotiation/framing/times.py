@@ -33,7 +33,7 @@ from parley.language.temporal.shorthand import minutes_of, time_written_out, wri
 from parley.language.words import folded
 
 _NTH = rf"{NUMBER}·?"  # `find` sees the dots and colons of dates as "·"
-_CLOCK = CLOCK.replace("[:.]", "[:.·]")
+_CLOCK = CLOCK.replace("[:.]", "[:.·]").replace("(?::", "(?:[:·]")
 _TO = r" ?(?:-|\u2013|<to>) ?"
 TIME_BEGINS = (
     rf"(?:<preposition> )?(?:<article> )?(?:<time> of )?(?:(?:{around('this')} |{around('next')} )?"
@@ -96,8 +96,10 @@ def with_months(items: Sequence[str], elsewhere: str = "") -> list[str]:
         day = find(rf"^(?:<preposition> )?{BARE_DAY}(?=$|,| \(| <preposition>| \d)", item)
         if day and day.end() == len(item) and (numbered := re.search(r"\d\.(\d\d?\.\d*)", items[-1])):
             item = f"{item.rstrip('.')}.{numbered[1]}" if item.endswith(".") else item  # "7. oder 14.3."
-        if any(find(_CLOCK, each) for each in items[:at]) and item.isdecimal():
-            day = None  # "5 March at 9:30 or 11"
+        if item.isdecimal() and (
+            any(find(_CLOCK, x) for x in items[:at]) or find(f"^(?:<preposition> )?(?:{_CLOCK})", items[-1])
+        ):
+            day = None  # "5 March at 9:30 or 11", "9 or 14:00 on 5 March"
         sure = named if find(rf"<weekday>|\d(?:{ORDINAL}|·)", item) else None
         month = next((each for each in (*months[at:], *reversed(months[:at]), sure) if each), None)
         if (
@@ -155,17 +157,26 @@ def _fact(fact: str, today: date) -> str:
 
 
 def _days_in_turn(labels: Sequence[str], texts: Sequence[str], setting: Setting) -> list[Days | None]:
-    """ "The day after" counts from the item before it; one that names two days lasts from one to the other."""
+    """ "The day after" and "the Friday after" count from the item before them."""
     found: list[Days | None] = []
     for label, text in zip(labels, texts, strict=True):
-        step = find(rf"(?:^|<article> )(?:({unit('day')})|{unit('weekend')}|{unit('week')}) <later>", label)
-        if step and found and (before := found[-1]):
+        step = find(rf"(?:^|<article> )(?:({unit('day')})|{unit('weekend')}|{unit('week')}|(<weekday>)) <later>", label)
+        before = found[-1] if found else None
+        if step and before and (not step[2] or WEEKDAYS[step[2]] == before.first.weekday()):
             found.append(Days(*(day + timedelta(days=1 if step[1] else 7) for day in before)))
-        elif (days := _days(text, setting)) and len(both := _dates(label, setting.today)) == 2:
-            found.append(Days(days.first, both[1].last) if 0 < (both[1].last - days.first).days <= _STAY else days)
         else:
-            found.append(days)
+            days = _days(text, setting)
+            found.append(_to_its_end(days, label, setting.today) if days else None)
     return found
+
+
+def _to_its_end(days: Days, label: str, today: date) -> Days:
+    """What names two days lasts from one to the other: "Friday to Sunday", "6 March, back 9 March"."""
+    if len(both := _dates(label, today)) == 2 and 0 < (both[1].last - days.first).days <= _STAY:
+        return Days(days.first, both[1].last)
+    if days.first == days.last and (until := find(rf"<weekday>{_TO}(<weekday>)", label)):
+        return Days(days.first, days.first + timedelta(days=(WEEKDAYS[until[1]] - days.first.weekday()) % 7))
+    return days
 
 
 def span(days: Days, hours: Minutes | None, timezone: str) -> Interval:

@@ -123,7 +123,7 @@ def _goes_on(question: str, before: MarkedSpan, mark: MarkedSpan) -> bool:
     if said[0] in '"“„' and not re.search('["“”]', question[before.start + 1 : mark.start]):
         return True
     between = question[before.end : mark.start].strip(" ")
-    other = pattern(r"\d+ <or> (\S+(?: \S+)?)").match(question, mark.start)  # "10 or 11 o'clock"
+    other = pattern(r"\d+ <or> ([^\s,]+(?: [^\s,]+)?)").match(question, mark.start)  # "10 or 11 o'clock"
     hour = is_clock(mark.words(question)) or (other is not None and is_clock(other[1]))
     return between in (",", "") and hour and is_time(said) and not is_clock(said, alone=False)
 

@@ -1496,3 +1496,35 @@
     options:
     - {start: '2026-02-14'}
     - {start: '2026-02-21'}
+- kind: times
+  language: de
+  text: "Fahren wir Freitagabend oder Samstagmorgen los?"
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-02-13T18:00'}
+    - {start: '2026-02-14T09:00'}
+- kind: times
+  language: en
+  text: "Workshop (3 hours) starting at 9 or at 14:00 on 12 March?"
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-03-12T09:00'}
+    - {start: '2026-03-12T14:00'}
+- kind: times
+  language: en
+  text: "Next Tuesday or the Tuesday after, 6pm?"
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-02-17T18:00'}
+    - {start: '2026-02-24T18:00'}
+- kind: times
+  language: de
+  text: "Von Montag bis Mittwoch oder von Mittwoch bis Freitag nächste Woche?"
+  issues:
+  - asks: one
+    options:
+    - {start: '2026-02-16', end: '02-19T00:00'}
+    - {start: '2026-02-18', end: '02-21T00:00'}
