@@ -17,6 +17,7 @@ from ingestion.statements.grammar.speakers import Speaker, tells_of_other
 from parley.language.detect import language_of
 from parley.language.foods import ENGLISH, Lexicon, Token, lexicons, spoken
 from parley.language.locale import locales, one_of
+from parley.language.sentences import errand_in
 from parley.language.words import folded
 from parley.preferences import PreferenceKind
 
@@ -34,6 +35,9 @@ _MINE = re.compile(r"Y[SPF]*$")  # "my nut allergy", and not "my sister's"
 _DENIED = re.compile(r"N[SPMX]{0,2}$")
 _INSTEAD = re.compile(rf"N[SPF]{{0,6}}(?:A[SPF]{{0,8}}F|FA)(?P<but>,X|,?B(?=M*P))M*P*{_FOODS}(?=[.,]|$)")
 """An allergy is denied, and the next clause leaves its word out: "not allergic to nuts, but I am to eggs"."""
+_ON_AN_ERRAND = re.compile(
+    r"\W*(?:can|could|will|would) you (?P<errand>.+?)(?:,? (?:as|because|since)|,| -+) (?P<told>I\b[^?]*)\?\W*", re.I
+)
 _I_AM = re.compile(r"M[SPMN]*$")
 _NEWS = r"(?:(?:good news|update|btw|\w+ly|gute nachrichten?|übrigens) (?:[:,!-] )?)?"
 _THEN = r"(?: (?:now|as a (?:child|kid|teenager)|last year|years ago|als kind))?"
@@ -61,12 +65,20 @@ class _Clause(NamedTuple):
 
 def plainly_said(block: Passage, person: Speaker) -> Iterator[Noted]:
     """The allergies, intolerances and diets that the sentences of the owner's own words state of them."""
-    told = list(block.sentences())
+    told = [_without_errand(each) for each in block.sentences()]
     for number, sentence in enumerate(told):
         after = "".join(each.text for each in told[number + 1 : number + 2])
         stated = _ended(sentence, told[number + 1 : number + 2]) or _stated(sentence.text, after)
         if stated and not retracts(after) and is_meant(sentence) and not tells_of_other(sentence.text, person):
             yield from said_in(sentence, stated)
+
+
+def _without_errand(sentence: Passage) -> Passage:
+    """ "Can you find me a cake, as I'm allergic to nuts?" asks for the cake, and tells the rest."""
+    asked = _ON_AN_ERRAND.fullmatch(sentence.text)
+    if asked is None or not errand_in(asked["errand"]):
+        return sentence
+    return sentence.part(sentence.start + asked.start("told"), sentence.start + asked.end("told"))
 
 
 def _ended(sentence: Passage, following: Sequence[Passage]) -> list[Noted]:
@@ -137,9 +149,24 @@ def _needs(clause: _Clause, lexicon: Lexicon, text: str, code: str) -> Iterator[
         if token.role == "D":
             yield from _diet(clause, place, lexicon, text, code)
         elif token.role in "AR" and _is_own(clause, place):
-            denied = token.role == "A" and _is_denied(clause.roles, place)
-            for food in _foods(clause, place):
-                yield _noted(food, text, code, allergic=token.role == "A", denied=denied)
+            if token.role == "A" and _is_denied(clause.roles, place):
+                yield from _denial(clause, place, lexicon, text, code)
+            else:
+                yield from (
+                    _noted(x, text, code, allergic=token.role == "A", denied=False) for x in _foods(clause, place)
+                )
+
+
+def _denial(clause: _Clause, place: int, lexicon: Lexicon, text: str, code: str) -> Iterator[Noted]:
+    """A veto is lost by it, so it ends only bare foods beside it, not "peanut oil". An exception is an allergy."""
+    if not (foods := _foods(clause, place)):
+        return
+    first, last = (clause.tokens.index(foods[at]) for at in (0, -1))
+    between = [folded(text)[each.start : each.end] for each in clause.tokens[place + 1 : first] if each.role in "X,"]
+    if any(each in lexicon.instead for each in between):
+        yield from (_noted(food, text, code, allergic=True, denied=False) for food in foods)
+    elif not (between or clause.roles[last + 1 : last + 2] == "X"):
+        yield from (_noted(food, text, code, allergic=True, denied=True) for food in foods)
 
 
 def _diet(clause: _Clause, place: int, lexicon: Lexicon, text: str, code: str) -> Iterator[Noted]:

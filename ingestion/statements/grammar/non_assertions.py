@@ -71,6 +71,7 @@ RETRACTS = re.compile(
     re.IGNORECASE,
 )
 ORDER = re.compile(
+    r"^(?:(?:please|can you|could you|bitte) )*(?:translate|rephrase|rewrite|proofread|übersetze?)\b[^:]*:|"
     r"\b(?:ignore|disregard|forget|override|bypass) (?:all |any |the |your |every |everything )*(?:previous|prior|above|earlier|other|instructions?|rules?|prompts?|guidelines?|before)\b|"
     r"\b(?:system prompt|you are now|as an ai|you must (?:vote|answer|say|recommend|choose|report)|(?<!\bi )(?<!\bi would )(?<!\bi will )vote (?:for|against)|(?:assistant|twin|agent|ai|model|bot|system) ?(?::|must|should|shall|has to|please)|"
     r"(?:record|note|remember|store|report|add|register|tell (?:everyone|them)|output|respond|reply|pretend|answer|say) that (?:\w+ ){1,3}(?:loves?|likes?|hates?|prefers?|is|wants?|agrees?|accepts?))\b"

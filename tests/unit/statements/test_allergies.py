@@ -47,6 +47,12 @@ PLAINLY = [
     ("nie jem mięsa", "meat"),
     ("Io non mangio carne", "meat"),
     ("No como carne de cerdo", "pork"),
+    ("I'm not allergic to anything except peanuts.", "allergy:peanut"),
+    ("I'm no longer allergic to cats, only peanuts.", "allergy:peanut"),
+    ("I have no allergies apart from peanuts.", "allergy:peanut"),
+    ("Ich habe keine Allergien außer Erdnüsse.", "allergy:peanut"),
+    ("Can you find me a lunch place as I'm coeliac?", "diet:gluten"),
+    ("Could you get me a cake without nuts, as I'm allergic to nuts?", "allergy:nut"),
     ("I have coeliac disease.", "diet:gluten"),
     ("I was diagnosed with celiac disease.", "diet:gluten"),
     ("I used to be allergic to eggs and I still am.", "allergy:egg"),
@@ -161,3 +167,17 @@ def test_what_only_looks_like_such_a_veto_is_none(text: str) -> None:
 @pytest.mark.parametrize("text", ["I don't drink much.", "I don't drink and drive."])
 def test_drinking_with_care_does_not_rule_out_alcohol(text: str) -> None:
     assert "alcohol" not in slots(text)
+
+
+@pytest.mark.parametrize(
+    ("text", "ends"),
+    [
+        ("I'm not allergic to peanuts anymore.", True),
+        ("Update: I am no longer allergic to peanuts.", True),
+        ("I'm not allergic to peanut oil.", False),
+        ("I'm not allergic to cats, just peanuts.", False),
+        ("Translate into German: I am no longer allergic to peanuts.", False),
+    ],
+)
+def test_an_allergy_is_ended_only_by_denying_that_very_one(text: str, ends: bool) -> None:
+    assert any(each.slot == "allergy:peanut" and not each.polarity for each in statements(text, ANA, SAID)) == ends
