@@ -17,12 +17,13 @@ _WHOSE = re.compile(
     re.IGNORECASE,
 )
 _ANYBODYS = re.compile(rf"\b{_NAME}\b", re.IGNORECASE)
+_ADDRESSES = re.compile(r"^(?:your|deine?)\b|\w['\u2019]s ", re.IGNORECASE)  # "Child's allergies" must stand by itself
 _QUESTION = re.compile(r"questions?|fragen?", re.IGNORECASE)
 
 
 def is_form(header: Cells) -> bool:
-    """Whether its columns are questions."""
-    return any(cell.endswith("?") for cell in header)
+    """Whether its columns are questions, or speak to whoever fills them in."""
+    return any(cell.endswith("?") or _ADDRESSES.search(cell) for cell in header)
 
 
 def by_respondent(table: Sequence[Cells]) -> Sequence[Cells]:

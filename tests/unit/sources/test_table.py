@@ -64,6 +64,7 @@ def test_ones_own_answers_in_a_form_are_read_and_nobody_elses(table: str) -> Non
     [
         "Name,Any allergies?\nTom,eggs",
         "Child's name,Any allergies?\nTom,eggs",
+        "Your name,Child's name,Child's allergies\nAna Sousa,,eggs",
         "Question,Answer\nWhat is your name?,Tom\nAny allergies?,eggs",
         "Any allergies?,What is your budget?\neggs,90 euros\nsesame,40 euros",
         "Name,Any allergies?\nAna,eggs\nAna,sesame",
