@@ -7,11 +7,13 @@ from negotiation.options.assignment import Splits
 from negotiation.options.opinions import Opinions
 from negotiation.tally.proceedings import Proceedings
 from parley.ballots import NO_OPINION, Option, Verdict, Veto, make_option, spoken_label
+from parley.language.amounts import amounts
 from parley.outcomes import Remedy, Subgroup
 
 MOST_SUBGROUPS = 3
 _MOST_WEIGHED = 24  # options: 2,024 triples
-_GIVING_WAY = {"not free at that time": "free that time", "a limit": "go beyond a limit"}
+_LIMIT = "a limit"
+_GIVING_WAY = {"not free at that time": "free that time", _LIMIT: "go beyond a limit"}
 """By a veto's reason. Any other may be an allergy, for all that a room is told, and nobody is asked to waive it."""
 
 type _Groups = dict[str, list[str]]
@@ -19,16 +21,17 @@ type _Groups = dict[str, list[str]]
 
 
 def remedy(held: Proceedings) -> Remedy | None:
-    """The option with the fewest vetoes, of those where people can give way; sooner appointments; the best liked."""
+    """Of options where people can give way: the fewest vetoes; sooner appointments; the cheapest; the best liked."""
     if held.overrun:
         return _more_hours(held, held.overrun)
     opinions, named = Opinions(held.proposal, held.positions), held.charter.named
 
-    def distance(option: Option) -> tuple[bool, int, int, float, str]:
+    def distance(option: Option) -> tuple[bool, int, int, float, float, str]:
         cast = [veto for vetoes in _obstacles(held, opinions, option).values() for veto in vetoes]
         liking = sum(stance.score for ballot in held.ballots if (stance := ballot.stance(option.id)) is not None)
         dealbreakers = sum(veto.kind == "dealbreaker" for veto in cast)
-        return not all(map(_giving_way, cast)), len(cast), dealbreakers, -round(liking, 9), option.id
+        price = _price(option) if any(veto.reason == _LIMIT for veto in cast) else 0
+        return not all(map(_giving_way, cast)), len(cast), dealbreakers, price, -round(liking, 9), option.id
 
     nearest = min(held.options, key=distance)
     if not (vetoes := _obstacles(held, opinions, nearest)):
@@ -41,6 +44,12 @@ def remedy(held: Proceedings) -> Remedy | None:
     without = f", or without {named(vetoes)}" if len(held.ballots) - len(vetoes) > 1 else ""
     text = f"The smallest change: {label} would be possible if {changes}{without}."
     return Remedy(label=label, people=tuple(vetoes), text=text)
+
+
+def _price(option: Option) -> float:
+    """A room is not told anybody's limit, but the cheapest is nearest to it."""
+    told = (amounts(each.described) for choice in option.choices for each in choice.candidates)
+    return sum(next((amount.value for amount in some if amount.is_money), 0) for some in told)
 
 
 def _giving_way(veto: Veto) -> str | None:

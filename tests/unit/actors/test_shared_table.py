@@ -52,3 +52,8 @@ async def test_a_menu_keeps_what_a_diet_can_pass_by_as_long_as_there_is_somethin
 async def test_nobody_is_asked_to_waive_an_allergy(other: str, remedy: str) -> None:
     verdict = await decided("I'm allergic to peanuts. My budget is €20.", MEAT, "Chicken with peanuts", other)
     assert verdict.remedy is not None and verdict.remedy.text.startswith(remedy)
+
+
+async def test_beyond_a_limit_the_smallest_change_is_the_cheapest_and_not_the_best_liked() -> None:
+    verdict = await decided("My budget is €20.", "I love sushi.", "Sushi (€200)", "Soup (€21)")
+    assert verdict.remedy is not None and verdict.remedy.label == "Soup (€21)"
