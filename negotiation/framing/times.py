@@ -33,7 +33,7 @@ from parley.language.temporal.shorthand import minutes_of, time_written_out, wri
 from parley.language.words import folded
 
 _NTH = rf"{NUMBER}·?"  # `find` sees the dots and colons of dates as "·"
-_CLOCK = CLOCK.replace("[:.]", "[:.·]").replace("(?::", "(?:[:·]")
+_CLOCK = CLOCK.replace("[:.]", "[:.·]")
 _TO = r" ?(?:-|\u2013|<to>) ?"
 TIME_BEGINS = (
     rf"(?:<preposition> )?(?:<article> )?(?:<time> of )?(?:(?:{around('this')} |{around('next')} )?"
@@ -97,7 +97,7 @@ def with_months(items: Sequence[str], elsewhere: str = "") -> list[str]:
         if day and day.end() == len(item) and (numbered := re.search(r"\d\.(\d\d?\.\d*)", items[-1])):
             item = f"{item.rstrip('.')}.{numbered[1]}" if item.endswith(".") else item  # "7. oder 14.3."
         if item.isdecimal() and (
-            any(find(_CLOCK, x) for x in items[:at]) or find(f"^(?:<preposition> )?(?:{_CLOCK})", items[-1])
+            any(find(_CLOCK, x) for x in items[:at]) or pattern(f"(?:<preposition> )?(?:{CLOCK})").match(items[-1])
         ):
             day = None  # "5 March at 9:30 or 11", "9 or 14:00 on 5 March"
         sure = named if find(rf"<weekday>|\d(?:{ORDINAL}|·)", item) else None
