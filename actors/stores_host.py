@@ -1,4 +1,4 @@
-"""One process of the house holds what is heavy: Mem0, Graphiti, the embedder (6 s and 236 MB of imports). Twins ask it.
+"""One process of the house works with what is heavy: Mem0, Graphiti, the embedder, the reader. Twins ask it.
 
 The host keeps no state of its own. A namespace still has one writer, its twin: the host only carries the calls.
 """
@@ -20,7 +20,7 @@ from parley.settings import Settings
 HOST_NAME = "stores"
 
 BuildStores = Callable[[Settings], Awaitable[tuple[Recall, FactGraph, Embedder, Reader]]]
-"""Made by the composition root; runs inside the host's process, so that only it imports the vendors."""
+"""Made by the composition root; runs inside the host's process, so that its users need not import the vendors."""
 
 
 _NOBODY = "nobody?"  # no person can be called so

@@ -41,7 +41,7 @@ from parley.settings import Settings
 from parley.settings.vendors import imported_without
 from serving.house.embedded_servers import graph_folder, postgres_source
 
-if TYPE_CHECKING:  # 5 s of vendors, which only the stores' host pays for
+if TYPE_CHECKING:  # 5 s of vendors, which only the stores' host, or its fork server, pays for
     from graph.graphiti_graph import GraphitiGraph
     from memory.recall.mem0_cloud import Mem0Cloud
     from memory.recall.mem0_recall import Mem0Recall
@@ -148,7 +148,7 @@ def _recall(settings: Settings, embedder: Embedder) -> "Mem0Recall | Mem0Cloud":
 
 
 async def build_stores(settings: Settings) -> "tuple[Mem0Recall | Mem0Cloud, GraphitiGraph, Embedder, Reader]":
-    """The vendors: Mem0, Graphiti and the embedder. Runs in the stores' host, which alone imports them."""
+    """The vendors: Mem0, Graphiti and the embedder. Runs in the stores' host, which alone uses them."""
     with nullcontext() if settings.has_model else imported_without("openai", "types", "types.chat"):
         from graph.graphiti_graph import open_graph  # with a model, another thread may be importing its client
     from memory.encoders.embedding import make_embedder
