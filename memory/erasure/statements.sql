@@ -108,12 +108,17 @@ SELECT jsonb_array_elements_text(payload -> 'ids')::uuid FROM event WHERE stream
 SELECT id FROM event WHERE stream = %(stream)s AND kind = 'retracted' AND payload ->> 'undoes' = %(id)s;
 
 -- What a twin was asked to forget, once its person's next message was answered or a day has passed.
+-- What was undone waits for the views: its erasure takes away the list of what they have to restore.
 -- name: past_undoing
 SELECT e.id FROM event e
 WHERE e.payload ? 'undoable' AND e.kind = 'retracted' AND (e.recorded_at < %(now)s - interval '1 day' OR EXISTS (
     SELECT FROM chat_message asked JOIN chat_message answer USING (person, session_id, message_id)
     WHERE asked.person = split_part(e.stream, '/', 2) AND asked.role = 'person' AND answer.role = 'twin'
-      AND answer.version > e.version));
+      AND answer.version > e.version))
+  AND NOT EXISTS (
+    SELECT FROM event undo JOIN lease ON lease.address = undo.stream
+    WHERE undo.stream = e.stream AND undo.version > lease.position
+      AND undo.kind = 'retracted' AND undo.payload ->> 'undoes' = e.id::text);
 
 -- ─────────────────────────────────────────────────────── projects and uploads ──
 

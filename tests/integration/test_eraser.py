@@ -102,3 +102,19 @@ async def test_no_file_of_the_graph_has_the_persons_words_and_the_others_facts_a
     assert any(
         "tea" in fact.text for fact in await graph.facts_as_of(person_group(stays.of), shop.adapters.clock.now())
     )
+
+
+async def test_what_was_restored_comes_back_also_when_the_eraser_is_quicker_than_the_views(shop: Workshop) -> None:
+    await known(shop, "wanda", "I love rowing.")
+    twin = await shop.wake("wanda")
+    before = {each.id for each in await shop.recall.everything("wanda")}
+    for id, said in enumerate(("Forget what I said about rowing.", "undo")):
+        await shop.project_everything()
+        await shop.say("wanda", said, "s", str(id))
+        await twin.reply("s", str(id))
+    await eraser(shop, rewrite_after_s=3600).catch_up()
+    await shop.wake("wanda")  # anew, as after any erasure
+    await shop.project_everything()
+    assert before <= {each.id for each in await shop.recall.everything("wanda")}
+    await eraser(shop, rewrite_after_s=3600).catch_up()
+    assert "Forget what" not in str(await shop.adapters.journal.read(twin_address("wanda")))
