@@ -6,8 +6,6 @@ export PYTHONUNBUFFERED := 1
 PY := .venv/bin/python
 # Its load goes by the clock: the less of the machine it gets, the more work it makes.
 ALONE := tests/e2e/test_chaos.py
-# One more than there are cores: a worker often waits for a server.
-WORKERS := $(shell echo $$(($$(nproc) + 1)))
 
 .PHONY: help demo test serve stop lint check unit-tests neo4j rebuild client doctor pictures load clean reset
 
@@ -27,7 +25,7 @@ test: .venv/.ready ## the whole test suite
 	@$(MAKE) --no-print-directory neo4j-for-tests
 	@command -v chromium >/dev/null || echo "NOT RUN: the page in a browser. For it: apt-get install chromium" >&2
 	@$(PY) -m pytest -q $(ALONE)
-	@$(PY) -m pytest --ignore $(ALONE) -n $(WORKERS) --dist loadgroup --no-loadscope-reorder --durations 10
+	@$(PY) -m pytest --ignore $(ALONE) -n auto --dist loadgroup --no-loadscope-reorder --durations 10
 
 neo4j-for-tests:
 	@if command -v java >/dev/null && command -v mvn >/dev/null; then $(PY) -m graph.local_neo4j fetch --folder .neo4j; \
