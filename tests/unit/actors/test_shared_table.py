@@ -55,5 +55,5 @@ async def test_nobody_is_asked_to_waive_an_allergy(other: str, remedy: str) -> N
 
 
 async def test_beyond_a_limit_the_smallest_change_is_the_cheapest_and_not_the_best_liked() -> None:
-    verdict = await decided("My budget is €20.", "I love sushi.", "Sushi (€200)", "Soup (€21)")
+    verdict = await decided("My budget is €20.", "I love steak. I hate soup.", "Steak (€200)", "Soup (€21)")
     assert verdict.remedy is not None and verdict.remedy.label == "Soup (€21)"
