@@ -5,7 +5,7 @@ from functools import lru_cache
 from importlib.resources import files
 from typing import Literal, NamedTuple, cast
 
-from parley.language.locale import SURE_MONTH
+from parley.language.locale import MONTH, SURE_MONTH, WEEKDAY, people
 from parley.language.words import folded
 
 QuestionKind = Literal[
@@ -63,6 +63,16 @@ _ADDRESSED = {"am i": "are you", "i": "you", "my": "your", "me": "you"}
 _OF_TASTE = ("dealbreakers", "likes", "dislikes", "skills", "judgement", "opinion")
 _OPEN = re.compile(r"(?:so |and |but )?(?:wh(?:at|en|ere|ich|o|y)|how)\b")
 
+_KIN = rf"(?:my|our) (?:\w+ )?{people('en')}s?"
+_SOMEBODY = rf"he|she|they|{_KIN}|(?!(?:{WEEKDAY}|{MONTH})s?\b)(?-i:[A-Z][a-z]+)|\w+(?= allergic| intolerant)"
+_AUXILIARY = r"(?:is|are|was|does|do|has|have|can|will|would)(?:n?'t|not)?"
+_SUBJECT = re.compile(
+    rf"(?:\b{_AUXILIARY}|'s|\bof) ({_SOMEBODY})\b|(?<= )({_SOMEBODY})(?:'s| {_AUXILIARY})\b|\b(his|her|their)\b",
+    re.IGNORECASE,
+)
+_ONESELF = re.compile(rf"\b(?:i|me|we|any(?:one|body)|(?!{_KIN}\b)my)\b", re.IGNORECASE)
+_EMBEDDED = re.compile(r"^.*\b(?:know|remember|me) (?=wh|if |how )", re.IGNORECASE)
+
 
 def read(question: str, own: bool = False) -> QuestionIntent:
     """What kind of question it is, and about what; a plain fact when no frame fits.
@@ -75,6 +85,13 @@ def read(question: str, own: bool = False) -> QuestionIntent:
         turned = _framed(re.sub(r"\b(?:am i|i|my|me)\b", lambda hit: _ADDRESSED[hit[0]], plain))
         return turned if turned.kind in _OF_TASTE else reading
     return reading
+
+
+def other_subject(question: str) -> str:
+    """Whom a question in its owner's first person asks about instead of them: "Tom", "my son"; else ""."""
+    asked = _EMBEDDED.sub("", question.replace("\u2019", "'"))
+    hit = None if _ONESELF.search(asked) else _SUBJECT.search(asked)
+    return hit[hit.lastindex or 0] if hit else ""
 
 
 def asks_openly(question: str) -> bool:

@@ -5,7 +5,7 @@ from datetime import date, datetime
 from typing import NamedTuple
 
 from actors.chat.answers.card_sentences import Statements
-from actors.chat.question import QuestionIntent, read
+from actors.chat.question import QuestionIntent, other_subject, read
 from actors.matching.availability import zone_of
 from actors.matching.preference_match import Similarity
 from graph.ontology import Relation
@@ -20,6 +20,9 @@ DONT_KNOW = "I don't know: I haven't said anything about that yet."
 
 HOUSEKEEPING = frozenset({Relation.HAS_TWIN, Relation.AUTHORED, Relation.MENTIONS, Relation.CHATTED})
 """Facts about files and talks: they say where something stands, never how it is with anybody."""
+
+_OF_ANYBODY = ("dealbreakers", "availability", "budget")
+"""Kinds of question whose frames fit whoever is asked about."""
 
 
 class Showing(NamedTuple):
@@ -65,7 +68,7 @@ class Reply(Value):
 
 
 class QuestionContext:
-    """One question on one card, ready to be answered."""
+    """One question on one card, ready to be answered. `another`: whose limits or time it asks for, if not theirs."""
 
     def __init__(self, asked: Asked, similarity: Similarity) -> None:
         self.asked, self.similarity = asked, similarity
@@ -73,6 +76,7 @@ class QuestionContext:
         self.question: str = asked.question
         self.own_question: str = first_person(asked.question, [asked.card.name])
         self.reading: QuestionIntent = read(asked.question, own=asked.asker == asked.card.person)
+        self.another: str = other_subject(self.own_question) if self.reading.kind in _OF_ANYBODY else ""
         self.said: date = asked.now.astimezone(zone_of(asked.card.timezone)).date()
         self.words = Statements(asked.card)
 

@@ -71,6 +71,8 @@ def _by_card(context: QuestionContext, work: Sequence[Said] = ()) -> Reply | Non
     """What has to be worked out of typed values: free time, all that is ruled out, a portrait."""
     if context.reading.kind == "hello":
         return Reply(answer=f"Hello! I'm {context.card.name}'s twin. What would you like to know?")
+    if context.another:
+        return None
     return asked_for(context) or career(context, work) or portrait(context, work) or _by_kind(context) or _past(context)
 
 

@@ -12,7 +12,6 @@ from actors.matching.preference_match import sign_of, speaks_of_showing
 from actors.matching.taxonomy import Kinds
 from actors.matching.words import content_words, stems, vocabulary
 from parley.language.amounts import limit_of
-from parley.language.locale import people
 from parley.language.words import words
 from parley.preferences import KnownPreference, PreferenceKind
 
@@ -20,7 +19,6 @@ _LISTED = 6
 _NOTHING_REFUSED = "I don't know: I haven't ruled anything out."
 _HEALTH = re.compile(r"allergy:|diet:(?:gluten|lactos|dairy|sugar|fodmap)")
 _UNWELL = re.compile(r"\b(?:allerg|anaphyla|intoleran|coeliac|celiac)", re.IGNORECASE)
-_OF_KIN = re.compile(rf"\b(?:does|do|has|have|is|are|of) (?:my|your|our) (?:{people('en')})s?\b", re.IGNORECASE)
 _TASTES = (PreferenceKind.LIKE, PreferenceKind.INTEREST, PreferenceKind.DISLIKE)
 _EATING = vocabulary("eating")
 _PASTIMES = vocabulary("pastimes")
@@ -30,8 +28,6 @@ _NEAR = 0.5
 
 def dealbreakers(context: QuestionContext) -> Reply | None:
     """What the person rules out; only food and diets when the question is about eating."""
-    if _OF_KIN.search(context.question):
-        return None  # the card has only their own
     hard = [known for known in context.card.current if known.preference.kind is PreferenceKind.DEALBREAKER]
     if re.search(r"\b(?:allerg|intoleran)", context.question.lower()):
         return _allergies(context, hard)

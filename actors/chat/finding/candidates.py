@@ -87,13 +87,16 @@ def places(context: QuestionContext) -> list[Place]:
         if best.setdefault(key, place).rank > place.rank:
             best[key] = best[key]._replace(rank=place.rank)
     found = [place for (own, bare), place in best.items() if own or (True, bare) not in best]
-    return _of_the_named(found, context.own_question)
+    return _of_the_named(found, context)
 
 
-def _of_the_named(found: list[Place], question: str) -> list[Place]:
-    """ "What does Ana love?" is not answered by anybody else's "I love ...", where words of hers are at hand."""
-    names = {word for each in found if each.author for word in content(each.author)}
-    if not names or FIRST_PERSON.search(question):
+def _of_the_named(found: list[Place], context: QuestionContext) -> list[Place]:
+    """ "What does Ana love?" is not answered by anybody else's "I love ...", where words of hers are at hand.
+
+    What she is allergic to, or when she is free, never is.
+    """
+    names = {word for name in (context.another, *(each.author for each in found)) for word in content(name)}
+    if not context.another and (not names or FIRST_PERSON.search(context.own_question)):
         return found
     return [each for each in found if names & set(each.sentence.words) or not _I.match(each.sentence.text)]
 

@@ -106,6 +106,31 @@ def test_a_time_is_answered_with_the_calendars_span_and_without_a_title() -> Non
     assert busy.evidence[0].quote == "busy from 2026-06-20 09:00 to 2026-06-20 22:00"
 
 
+@pytest.mark.parametrize(
+    "question",
+    [
+        "What is Tom allergic to?",
+        "what is tom allergic to",
+        "Do you know what Tom is allergic to?",
+        "What are Tom's allergies?",
+        "Does she have any allergies?",
+        "Is Tom free on Saturday 13 June?",
+        "Is your little sister free on 20 June?",
+        "What's Tom's budget?",
+    ],
+)
+def test_another_persons_limits_and_time_are_not_told_by_ones_own(question: str) -> None:
+    reply = ask(question, ANA, of_ana("note", "I'm allergic to shellfish. I'm free on Saturday 13 June."))
+    assert not reply.known and "shellfish" not in reply.answer and "800" not in reply.answer
+
+
+@pytest.mark.parametrize(
+    "question", ["What is Ana allergic to?", "Is Saturday 13 June free?", "Are you free on 20 June, when Tom is here?"]
+)
+def test_a_name_in_a_question_need_not_make_it_anothers(question: str) -> None:
+    assert ask(question).known
+
+
 WITH_OTHERS = "My wife Klara can't eat dairy; I can, but nuts send me to hospital."
 
 
