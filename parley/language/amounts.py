@@ -71,15 +71,17 @@ def is_bare_budget(number: str, said: str) -> bool:
 def price_like(limit: Amount, limit_said: str, offer: str, people: int) -> Amount:
     """What an offer with a price in the limit's currency comes to, counted as the limit is: a head, a night.
 
-    Its dearest item, without deposits and earlier prices; of a range the lower end.
+    Its dearest item, without deposits, earlier prices and the sum of everybody's shares; of a range the lower end.
     """
     prices: list[float] = []
     limit_said, offer = folded(limit_said), folded(offer)
     nightly = re.search(_bound("nightly"), limit_said) is not None
     parts = [each for each in re.split(r", |[;()]", offer) if any(map(limit.compares, amounts(each)))] or [offer]
     parts = [each for each in parts if not re.search(_bound("aside"), each)] or parts
+    heads = (each.value for part in parts if shared(part) for each in amounts(part) if limit.compares(each))
+    shares = {} if re.search(_bound("for_all"), limit_said) else {people * each: each for each in heads}
     for part in [each for each in parts if nightly and re.search(_bound("nightly"), each)] or parts:
-        values = [each.value for each in amounts(part) if limit.compares(each)]
+        values = [shares.get(each.value, each.value) for each in amounts(part) if limit.compares(each)]
         price = min(values) if re.search(r"\d ?\W? ?(?:-|to|bis) ?\W?\d", part) else max(values)
         if re.search(_bound("for_all"), part) and not (shared(part) or re.search(_bound("for_all"), limit_said)):
             price /= people

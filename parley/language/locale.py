@@ -68,6 +68,7 @@ class Locale(BaseModel):
     amounts: Mapping[str, tuple[str, ...]]  # unit -> its names; a currency, hours, people ...
     bounds: Mapping[str, tuple[str, ...]]  # above, below, at_most, at_least; each: for one person
     parts_of_day: Mapping[str, tuple[float, float]]  # from and to, in hours
+    holidays: Mapping[str, int | tuple[int, int]] = {}  # days from Easter Sunday; or month and day
     past: Mapping[str, tuple[str, ...]] = {}  # yesterday, last; ago, ahead: around a {span} such as "two days"
     told: Mapping[str, tuple[str, str]] = {}  # how a day, weekend, week, month, year is told later: its "on", its date
     counts: Mapping[str, int] = {}  # other words that count: "couple"
