@@ -4,6 +4,7 @@
 a story; what cannot be read is an open CHOICE that the twins fill.
 """
 
+import re
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, datetime, time, timedelta
@@ -21,6 +22,7 @@ from negotiation.framing.wording import find, pattern, without
 from negotiation.options.candidates import MOST_CANDIDATES, local_midnight
 from parley.ballots import Candidate, Issue, IssueKind
 from parley.errors import RequestError
+from parley.language.amounts import amounts
 from parley.language.locale import WEEKDAYS, day_word, unit
 from parley.language.temporal import date_forms
 from parley.language.temporal.hours import Minutes
@@ -64,14 +66,17 @@ def read_issues(asked: OpenQuestion) -> tuple[Issue, ...]:
     setting = Setting(outline.rest, asked.today, asked.timezone)
     around = asked.model_copy(update={"question": outline.rest})
     issues: list[Issue] = []
+    shares_work = any(ask.wanted == "tasks" for ask in outline.asks)
     for ask in outline.asks:
+        if shares_work and _only_lists_people(ask, asked):
+            continue
         if ask.wanted == "tasks":
             work = [each for each in ask.items if each.label.casefold() not in asked.first_names]  # "Ana has 2 hours"
             issues += [issue_of(task, asked) for task in _tasks(work)]
         else:
             times = [each if ask.wanted == "time" else _time_of(each) for each in ask.items]
             issues.append(issue_of(ask, around, spans_of(times, setting) if times else ()))
-    if any(ask.wanted == "tasks" for ask in outline.asks) and all(i.kind is not IssueKind.ASSIGNMENT for i in issues):
+    if shares_work and all(i.kind is not IssueKind.ASSIGNMENT for i in issues):
         raise RequestError(
             "the question asks who does what, but not what there is to do",
             what_to_do="list the tasks after a colon, as in: Who does what: website, budget, catering?",
@@ -80,19 +85,25 @@ def read_issues(asked: OpenQuestion) -> tuple[Issue, ...]:
 
 
 def with_their_facts(given: Sequence[Candidate], asked: OpenQuestion) -> tuple[Candidate, ...]:
-    """Options that the planner gave by name alone, each with what the question says about it."""
+    """Options that the planner gave by name, each with what the question says about it; a label's price holds."""
     question, said = asked.question, stems(asked.question)
     things = (each for each in given if not (each.facts or (each.start and is_time(each.label))))
+    priced = {each.id for each in given if _has_price(each.label)}
     bare = {each.id: name for each in things if (name := stems(each.label)) <= said}
     asks = Outline(question, marks_in(question)).asks if sum(map(bool, bare.values())) > 1 else ()
     read = [(stems(item.label), item) for ask in asks for item in ask.items]
 
-    def facts(name: set[str]) -> tuple[str, ...]:
+    def facts(id: str, name: set[str]) -> tuple[str, ...]:
         alike = [item for called, item in read if called & name and name <= stems(item.text)]
         meant = [item for called, item in read if called == name] or alike
-        return tuple(each for each in meant[0].facts if stems(each) - name) if len(meant) == 1 else ()
+        told = (each for each in meant[0].facts if stems(each) - name) if len(meant) == 1 else ()
+        return tuple(each for each in told if not (id in priced and _has_price(each)))
 
-    return tuple(each.model_copy(update={"facts": facts(bare[each.id])}) if each.id in bare else each for each in given)
+    return tuple(x.model_copy(update={"facts": facts(x.id, bare[x.id])}) if x.id in bare else x for x in given)
+
+
+def _has_price(text: str) -> bool:
+    return any(each.is_money for each in amounts(text))
 
 
 def open_issue(name: str, asked: OpenQuestion, kind: IssueKind | None = None) -> Issue:
@@ -133,10 +144,16 @@ def named_apart(issues: Iterable[Issue]) -> tuple[Issue, ...]:
     """What is asked twice is asked once; other issues of one name are numbered."""
     once: dict[str, Issue] = {}
     for issue in issues:
-        if issue not in once.values():
+        if not any(_asks_the_same(issue, each) for each in once.values()):
             name = issue.name if issue.name not in once else f"{issue.name} ({len(once) + 1})"
             once[name] = issue.model_copy(update={"name": name})
     return tuple(once.values())
+
+
+def _asks_the_same(one: Issue, other: Issue) -> bool:
+    """ "Let's hike in May. Which day?" asks for one day, however it is called."""
+    only_time = one.kind is IssueKind.DAY and all(pattern("<time>").fullmatch(each.name) for each in (one, other))
+    return one == other or (only_time and one == other.model_copy(update={"name": one.name}))
 
 
 _WANTED: Mapping[IssueKind, Wanted] = {
@@ -154,6 +171,17 @@ def _tasks(items: Sequence[ListItem]) -> list[Ask]:
     unit = " hours" if efforts else ""
     told = (x.text if x.text in efforts else shared or ", ".join(x.facts) + unit for x in items)
     return [Ask(item.label, "task", effort) for item, effort in zip(items, told, strict=True)]
+
+
+def _only_lists_people(ask: Ask, asked: OpenQuestion) -> bool:
+    """ "Out of Ana, Ben and Cleo, who ..." asks nothing by itself, as "Ana or Ben?" would."""
+    if (
+        ask.wanted == "tasks"
+        or not ask.items
+        or any(each.label.casefold() not in asked.first_names for each in ask.items)
+    ):
+        return False
+    return not any(find(rf"\b{re.escape(each.label)},? <or>", asked.question) for each in ask.items)
 
 
 def _time_of(thing: ListItem) -> ListItem:

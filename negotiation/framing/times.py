@@ -14,7 +14,7 @@ from negotiation.framing.provisos import zone_named
 from negotiation.framing.time_windows import read_window
 from negotiation.framing.wording import find, pattern, without
 from negotiation.options.candidates import local_midnight
-from parley.language.locale import WEEKDAYS, around, unit
+from parley.language.locale import WEEKDAYS, around, in_any, unit
 from parley.language.temporal.date_forms import NUMBER, ORDINAL, Days
 from parley.language.temporal.dates import read_days
 from parley.language.temporal.hours import (
@@ -91,6 +91,8 @@ def with_months(items: Sequence[str], elsewhere: str = "") -> list[str]:
         find(r"(?:(?<=\d)|(?<=\d\S)|(?<=\d\w\w))(?: of)? (<month>(?: \d{4})?)|(<month>)(?= \d)", x) for x in items
     ]
     named = find(r"<preposition> (<month>)()", elsewhere)
+    dotted = re.fullmatch(r".*\d\.\d\d?\.", items[0])  # then the last one's dot was taken for the sentence's
+    items = [each + "." if dotted and re.fullmatch(r"\D*\d\d?\.\d\d?", each) else each for each in items]
     completed: list[str] = []
     for at, item in enumerate(items):
         day = find(rf"^(?:<preposition> )?{BARE_DAY}(?=$|,| \(| <preposition>| \d)", item)
@@ -145,8 +147,8 @@ def spans_of(items: Sequence[ListItem], setting: Setting) -> list[Interval | Non
 
 
 def _with_nouns(labels: Sequence[str]) -> list[str]:
-    """ "this", "next weekend" -> "this weekend", "next weekend"."""
-    which = rf"(?:{around('this')}|{around('next')}|{around('coming')})"
+    """ "this", "next weekend" -> "this weekend", "next weekend"; likewise "first", "last Sunday in May"."""
+    which = rf"(?:{around('this')}|{around('next')}|{around('coming')}|{in_any(lambda each: each.ordinals)})"
     noun = re.fullmatch(rf"{which}( .+)", folded(labels[-1]))
     return [each + noun[1] if noun and re.fullmatch(which, folded(each)) else each for each in labels]
 

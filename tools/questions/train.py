@@ -1,4 +1,4 @@
-"""Trains the tagger of questions on invented ones (grammar.py) and on marked.txt. Needs torch; minutes on one core.
+"""Trains the tagger of questions on invented ones (grammar.py) and on marked*.txt. Needs torch; minutes on one core.
 
 python -m tools.questions.train --cache /tmp/questions
 """
@@ -66,12 +66,12 @@ class Network(nn.Module):
 
 
 def examples(invented: int) -> list[Example]:
-    """A marked question comes three times as it is, and three times with other items or among other sentences."""
+    """A marked question comes twice as it is, and twice with other items or among other sentences."""
     english, german = Grammar("english"), Grammar("german")
     found = [(english if seed % 9 < 5 else german).invent(Random(seed)) for seed in range(invented)]
-    for line in (BOOKS / "marked.txt").read_text("utf-8").splitlines():
+    for line in (line for file in sorted(BOOKS.glob("marked*.txt")) for line in file.read_text("utf-8").splitlines()):
         grammar = german if is_foreign(line) else english
-        found += [parsed(line)] * 3 + [grammar.vary(Random(f"{line}{seed}"), line) for seed in range(3)]
+        found += [parsed(line)] * 2 + [grammar.vary(Random(f"{line}{seed}"), line) for seed in range(2)]
     return [each for each in found if all(TAGS[a] in GOES_ON.get(TAGS[b], TAGS) for a, b in pairwise([0, *each.tags]))]
 
 
@@ -114,6 +114,7 @@ def main() -> None:
     parser.add_argument("--invented", type=int, default=9000)
     parser.add_argument("--epochs", type=int, default=5)
     parser.add_argument("--start", help="weights to go on from")
+    parser.add_argument("--into", default=WEIGHTS)
     arguments = parser.parse_args()
     torch.manual_seed(0)
     found = examples(arguments.invented)
@@ -124,7 +125,7 @@ def main() -> None:
     tensors = {name: torch.tensor(each) for name, each in start.items()}
     network = trained(encoded(found, vocabulary, arguments.cache), arguments.epochs, tensors)
     weights = {name: tensor.half().numpy() for name, tensor in network.state_dict().items()}
-    np.savez_compressed(WEIGHTS, vocabulary=vocabulary, **weights)
+    np.savez_compressed(arguments.into, vocabulary=vocabulary, **weights)
 
 
 if __name__ == "__main__":

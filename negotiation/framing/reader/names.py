@@ -38,6 +38,8 @@ def name_of_open(clause: str, wanted: Wanted) -> Ask:
     ask = next((each for each in asked if (each.wanted == "time") == (wanted == "time")), None)
     if ask and (ask.wanted in ("tasks", "cost") or (ask.wanted == "one" and find("^<how>|<which_one>", clause))):
         return ask
+    if ask and (ask.wanted, wanted) == ("task", "some") and not find("<modal> <we>", clause):
+        return ask  # "who should organise it", not "who should we invite"
     return Ask(ask.name, wanted, clause, ask.seats) if ask else Ask(_UNNAMED.get(wanted, "answer"), wanted, clause)
 
 

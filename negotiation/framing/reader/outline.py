@@ -41,7 +41,8 @@ class Outline:
         lists = {each[0].mark.start: self._ask(each) for each in found}
         name_lists(lists, self._without(("seats",)))
         self._count_seats(list(lists.values()))
-        opened = {each.start: name_of_open(self._words(each), each.kind) for each in self._marks if each.tag == "ask"}
+        asking = (each for each in self._marks if each.tag == "ask" and not (lists and _is_idle(self._words(each))))
+        opened = {each.start: name_of_open(self._words(each), each.kind) for each in asking}
         self.asks = [ask for _, ask in sorted((lists | opened).items())]
         self._heed_plain_words(list(lists.values()))
         self.asks = without_excluded(self.asks, question)
@@ -165,6 +166,11 @@ class Outline:
                 len(lists) == 1 and ask.wanted != "tasks" and 1 < (seats or 0) < len(ask.items)
             ):
                 ask.wanted, ask.seats = "some", seats
+
+
+def _is_idle(clause: str) -> bool:
+    """ "Who's up for bouldering, Friday or Saturday?" gives nobody a task."""
+    return find("^<who>", clause) is not None and find("<idle>", clause) is not None
 
 
 def _only_announces(ask: Ask, said: Sequence[str]) -> bool:

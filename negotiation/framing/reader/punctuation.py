@@ -9,11 +9,16 @@ from negotiation.framing.reader.tagger import MarkedSpan
 from negotiation.framing.times import is_clock, is_time
 from negotiation.framing.wording import find, pattern
 from parley.language.amounts import amounts
+from parley.language.locale import around
 from parley.language.temporal.date_forms import ORDINAL
 from parley.language.temporal.shorthand import minutes_of
 
 _ONE_MORE = r"^,? <or> (?:<article> )?(?!<not>|<asks>|<modal>|<we>|<all>|so\b|some)(\w+(?: \w+)?) ?(?:[^\w ]|$)"
 _NUMBERED = r"^ \d+(?= (?:for|at|für|zu) [€£$\d])"  # "XPS 13 for €999"
+_BETWEEN_CLOCKS = (
+    r"(?:(?<=:\d\d)|(?<=[ap]m))(?:,| <and>) (?=\d\d?(?::\d\d| ?[ap]m)(?: uhr)?(?:,|$| <and>))"
+    r"|(?:(?<=\b(?:at|um) \d)|(?<=\b(?:at|um) \d\d)), (?=(?:at|um) (?:\d\d?|noon)(?:,|$))"
+)
 _BULLET = re.compile(r"\n\W*(?:\w[.):] )?\W*$")
 
 
@@ -73,7 +78,7 @@ def _with_the_skipped(question: str, marks: Sequence[MarkedSpan]) -> list[Marked
 
 
 def _with_every_clock(question: str, marks: Sequence[MarkedSpan]) -> list[MarkedSpan]:
-    """ "11am Thursday or 3pm Friday": each has its own. "Tue 10:00, 11:30" are two times."""
+    """ "11am Thursday or 3pm Friday": each has its own. "Tue 10:00, 11:30" are two times, "between" names one."""
     found: list[MarkedSpan] = []
     for at, mark in enumerate(marks):
         if not mark.is_item or mark.kind != "time":
@@ -86,10 +91,8 @@ def _with_every_clock(question: str, marks: Sequence[MarkedSpan]) -> list[Marked
         own_later = any(each.is_item and is_clock(each.words(question), alone=False) for each in marks[at + 1 :])
         if lead and is_clock(lead[1]) and own_later and not is_clock(mark.words(question), alone=False):
             mark = mark._replace(start=lead.start())
-        joints = pattern(r"(?:(?<=:\d\d)|(?<=[ap]m)), (?=\d\d?(?::\d\d| ?[ap]m)(?:,|$))").finditer(
-            question, mark.start, mark.end
-        )
-        for joint in joints:
+        spanned = find(around("between"), question[free : mark.end])
+        for joint in () if spanned else pattern(_BETWEEN_CLOCKS).finditer(question, mark.start, mark.end):
             found.append(mark._replace(end=joint.start()))
             mark = mark._replace(tag="next", start=joint.end())
         found.append(mark)

@@ -1,6 +1,7 @@
 """`python -m scenarios bench questions`: is a question read whole: its issues, options, times, prices and facts?
 
-The tagger was trained on the open half. The sealed half and `--data .../unseen` are strangers', and were never read.
+The tagger was trained on the open half.
+The sealed half, and those of `--data .../unseen` and `.../everyday`, were never read.
 docs/decisions/reading-questions.md has the figures.
 """
 

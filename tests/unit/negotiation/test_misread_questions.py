@@ -146,4 +146,40 @@ def test_an_or_inside_a_clause_parts_no_options() -> None:
 
 
 def test_days_for_something_else_are_another_issue() -> None:
-    assert len(read("We need a day for the party. Rehearsal on Monday or Tuesday?").issues) == 2
+    assert len(read("We need to find a day in May for the party. Rehearsal on Monday or Tuesday?").issues) == 2
+
+
+@pytest.mark.parametrize(
+    ("question", "starts"),
+    [
+        ("Kaffee an Karfreitag oder Ostermontag, jeweils um 15 Uhr?", ["03-26 15:00", "03-29 15:00"]),
+        ("Shall we meet on Boxing Day or New Year's Eve?", ["12-26 00:00", "12-31 00:00"]),
+        ("Can we do the call tomorrow at 11, at noon or at 3pm?", ["12-26 11:00", "12-26 12:00", "12-26 15:00"]),
+        (
+            "Klassentreffen! Zur Auswahl: 17.4., 24.4., 8.5. Bitte abstimmen",
+            ["04-17 00:00", "04-24 00:00", "05-08 00:00"],
+        ),
+        ("Do we go on the first or the last Sunday in May?", ["05-02 00:00", "05-30 00:00"]),
+    ],
+)
+def test_holidays_and_what_a_list_says_once_are_times(question: str, starts: list[str]) -> None:
+    (issue,) = read(question).issues
+    assert [f"{each.start:%m-%d %H:%M}" for each in issue.candidates] == starts
+
+
+@pytest.mark.parametrize(
+    ("question", "issues"),
+    [
+        ("Out of Priya, Tom and Kasia, who gives the speech and who bakes the cake?", 2),
+        ("Who should chair, Priya or Tom? And who takes the minutes?", 2),
+    ],
+)
+def test_those_who_share_the_work_are_no_issue(question: str, issues: int) -> None:
+    assert len(read(question).issues) == issues
+
+
+def test_the_price_in_a_given_label_is_its_only_one() -> None:
+    question = "Which present? An album for €240 (€80 each), or a necklace for €750."
+    given = [{"name": "present", "options": [{"label": "Album, €80 each"}, {"label": "Necklace"}]}]
+    (issue,) = charter_for(("priya", "tom"), {"question": question, "issues": given}, asked_at=NOW).proposal.issues
+    assert ["€" in " ".join(each.facts) for each in issue.candidates] == [False, True]
