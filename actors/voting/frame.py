@@ -16,6 +16,7 @@ from parley.ballots import (
     IssueKind,
     Proposal,
 )
+from parley.language.words import folded
 from parley.preferences import PreferenceCard
 
 
@@ -44,8 +45,9 @@ class Frame(NamedTuple):
 
     def falls_to(self, whose: PreferenceCard, candidate: Candidate) -> bool:
         """Whether this candidate gives the work to that person."""
-        who = candidate.label.split()[0].casefold() if self.task else candidate.id
-        return who == whose.person or candidate.label.casefold() == whose.name.casefold()
+        if self.task:
+            return folded(candidate.label.split()[0]) in (whose.person, folded(whose.name).partition(" ")[0])
+        return candidate.id == whose.person or candidate.label.casefold() == whose.name.casefold()
 
     def key(self, candidate: Candidate) -> tuple[str, str]:
         """Of its cues. Whoever does a task, and whether yes or no, it is one thing that is judged."""

@@ -4,7 +4,7 @@ A score is 0..5 and 2.5 is "no opinion". A veto rests on a dealbreaker entry (a 
 calendar fact, never on a nearness in meaning or a guess. The order of entries in the card changes nothing.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import timedelta
 
 from actors.matching.availability import Availability, TimeRule, availability, span_of, statements, zone_of
@@ -31,12 +31,14 @@ from parley.ballots import (
     Veto,
     score_of_set,
 )
-from parley.preferences import PreferenceCard
+from parley.preferences import PreferenceCard, PreferenceKind
 
 UNSURE = 0.1
 """Confidence of a stance that rests on nothing."""
 
 _OVERNIGHT = timedelta(hours=26)  # beyond this one is away, and cannot slip out to an appointment
+
+_LEARNER = 0.3  # what wanting to learn a task counts for doing it
 
 _PASSED_BY = frozenset({"diet:animal", "diet:halal", "diet:kosher", "diet:alcohol", "meat", "alcohol"})
 """Slots of what a person goes without, and is not harmed by on the next plate."""
@@ -77,16 +79,17 @@ def take_stances(
         )
         for option in options
     ]
-    return tuple(_with_load(card, option, each, proposal) for option, each in zip(options, combined, strict=True))
+    tasks = {name: frame for name, frame in frames.items() if frame.work}
+    people = len(proposal.participants)
+    return tuple(_with_load(card, option, each, tasks, people) for option, each in zip(options, combined, strict=True))
 
 
-def _with_load(card: PreferenceCard, option: Option, stance: Stance, proposal: Proposal) -> Stance:
+def _with_load(card: PreferenceCard, option: Option, stance: Stance, tasks: Mapping[str, Frame], people: int) -> Stance:
     """The stance after counting how many of the tasks would fall to the person."""
-    tasks = {issue.name: issue.hours or 1.0 for issue in proposal.issues if issue.kind is IssueKind.ASSIGNMENT}
-    mine = [
-        tasks[each.issue] for each in option.choices if each.issue in tasks and each.candidates[0].id == card.person
-    ]
-    score = round(burdened(stance.score, mine, list(tasks.values()), len(proposal.participants)), 3)
+    hours = {name: frame.issue.hours or 1.0 for name, frame in tasks.items()}
+    given = (each for each in option.choices if each.issue in tasks)
+    mine = [hours[each.issue] for each in given if tasks[each.issue].falls_to(card, each.candidates[0])]
+    score = round(burdened(stance.score, mine, list(hours.values()), people), 3)
     if score == stance.score:
         return stance
     reasons = ("would have more than a fair share to do", *stance.reasons)[:4]
@@ -206,7 +209,9 @@ def _is_calendar_like(statement: TimeRule) -> bool:
 def _of_assignment(card: PreferenceCard, candidate: Candidate, frame: Frame, similarity: Similarity) -> Stance:
     """Who does it: one's own skills, tastes and time; of others, that one would or would not rather do it oneself."""
     offer = Offer(frame.work, Domain.OTHER, frame.question)
+    learning = {each.evidence_id for each in card.current if each.preference.kind is PreferenceKind.INTEREST}
     own = [asked_first(each) for each in _told(card, offer, similarity)] + task_impressions(card, offer, similarity)
+    own = [each._replace(weight=each.weight * _LEARNER) if each.evidence in learning else each for each in own]
     task = Candidate(id="task", label=frame.issue.name)
     if names_a_time(task.label, frame.said):
         at = availability(card, task, frame.said)

@@ -6,7 +6,7 @@ from actors.matching.concepts import match, same_field
 from actors.matching.preference_match import Impression, Offer, Similarity, closest, named
 from actors.matching.words import overlap, vocabulary
 from parley.ballots import NO_OPINION, Stance
-from parley.language.words import words
+from parley.language.words import folded, words
 from parley.language.workload import spare_hours
 from parley.preferences import KnownPreference, PreferenceCard, PreferenceKind
 
@@ -43,6 +43,7 @@ def _of_work_done(known: KnownPreference, task: Offer, similarity: Similarity) -
     """A trade or a habit that is near the task speaks for doing it: "am a web developer" for the website.
 
     Half as much as a skill that was named as one, and only where words, kinds or a clear nearness tie the two.
+    One that is denied, "don't drive", speaks against it.
     """
     told = known.preference.object
     if known.preference.private or DREADED & set(words(told)):
@@ -52,6 +53,8 @@ def _of_work_done(known: KnownPreference, task: Offer, similarity: Similarity) -
     near = max(near, 0.6 if tied else 0.0)
     if near < 0.1:
         return []
+    if vocabulary("denying") & set(words(told)[:2]):
+        return [Impression(-0.7 * near, 0.5 * near, known.evidence_id, "does no such work")]
     return [Impression(0.5 * near, 0.5 * near, known.evidence_id, "has done such work")]
 
 
@@ -66,7 +69,7 @@ def task_named(labels: Sequence[str], people: Sequence[str]) -> str:
     """ "does the dishes" where the labels are "Ana does the dishes" and "Ben does the dishes"; else ""."""
     parted = [label.partition(" ") for label in labels]
     alike = len(parted) > 1 and len({task for _, _, task in parted}) == 1
-    return parted[0][2] if alike and all(who.casefold() in people for who, _, _ in parted) else ""
+    return parted[0][2] if alike and 2 * sum(folded(who) in people for who, _, _ in parted) > len(parted) else ""
 
 
 def asked_first(told: Impression) -> Impression:
