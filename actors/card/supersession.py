@@ -6,6 +6,7 @@ from datetime import datetime
 from actors.matching.domains import meant_for
 from actors.matching.times import patterns
 from actors.matching.words import vocabulary
+from parley.language.amounts import amounts
 from parley.language.words import words
 from parley.preferences import KnownPreference, Preference, PreferenceCard, PreferenceKind
 
@@ -16,6 +17,7 @@ _FAMILY = {
     PreferenceKind.DEALBREAKER: "taste",
     PreferenceKind.INTEREST: "taste",
 }
+_ANOTHER_SCALE = 5  # times as much is no new word on the same expense
 _MEDICAL = ("allergy:", "diet:gluten", "diet:sugar", "diet:dairy", "diet:fodmap")
 _NOT_STOPPED = re.compile(
     r"(?:\b(?:not|never|nicht|nie)|n['\u2019]t) (?:\w+ )?(?:stop|quit|g[ai]v|end|over|aufge)", re.I
@@ -78,10 +80,19 @@ def _supersedes(later: Preference, earlier: Preference) -> bool:
         return claim(later)[2] == claim(earlier)[2]
     if earlier.kind is PreferenceKind.DEALBREAKER and _is_a_hint(later, earlier):
         return False
-    if later.slot == "budget" and (new := meant_for(later)) and (old := meant_for(earlier)):
-        return bool(new & old)  # a limit for dinner leaves that for holidays
+    if later.slot == "budget" and _are_for_other_things(later, earlier):
+        return False
     refusal = earlier.kind is PreferenceKind.DEALBREAKER and earlier.polarity < 0
     return not (refusal and later.kind is PreferenceKind.DISLIKE)
+
+
+def _are_for_other_things(later: Preference, earlier: Preference) -> bool:
+    """A limit for dinner leaves that for holidays; 4,000 for what is not said leaves 120 for a bed, and is left."""
+    new, old = meant_for(later), meant_for(earlier)
+    if bool(new) == bool(old):
+        return bool(new) and not new & old
+    named, unnamed = (amounts(each.object) for each in ((later, earlier) if new else (earlier, later)))
+    return bool(named and unnamed) and unnamed[0].value >= _ANOTHER_SCALE * named[0].value
 
 
 def _is_a_hint(later: Preference, limit: Preference) -> bool:

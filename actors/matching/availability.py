@@ -99,7 +99,7 @@ def statements(card: PreferenceCard) -> list[TimeRule]:
     named: dict[str, list[TimePattern]] = {}
     for each in found:
         named.setdefault(each.known.preference.quote, []).extend(each.times)
-    found = [each for each in found if not is_aside((said := each.known.preference).object, named[said.quote])]
+    found = [x for x in found if not is_aside((said := x.known.preference).object, said.quote, named[said.quote])]
     return sorted(found, key=lambda each: (not each.firm, each.known.evidence_id))
 
 

@@ -33,7 +33,7 @@ _WAYS_UP = vocabulary("gets round steps")
 _NO_WAY_UP = re.compile(
     rf"(?i)\b(?:not?|without(?: an?)?|nicht|ohne|kein\w*)(?:[ -](?:step-free|{'|'.join(_WAYS_UP)})\b)+"
 )
-_ADMITTED = re.compile(r"(?<=\w)[ -](?:are )?(?:allowed|welcome|permitted|friendly)$", re.IGNORECASE)
+_UNSAID = re.compile(r"(?i)(?<=\w)[ -](?:are )?(?:allowed|welcome|permitted|friendly)$|^(?:proper|decent|plain) ")
 _BARRED = re.compile(r"\b(\w+) (?:are |is )?(?:not (?:allowed|welcome|permitted)|forbidden|banned)\b", re.IGNORECASE)
 _ONLY = re.compile(r"\b(?:only|nothing but|nur|ausschließlich)\b(?! \W?\d)", re.IGNORECASE)
 _SOFT = 0.6
@@ -274,7 +274,7 @@ def _of_near_dealbreaker(known: KnownPreference, offer: Offer, similarity: Simil
 
 def _of_requirement(known: KnownPreference, thing: str, offer: Offer, similarity: Similarity) -> Impression | None:
     """A condition that has to be met: stated, contradicted, or (where it could apply) not known."""
-    needed, text = _ADMITTED.sub("", thing.split(" (")[0]), _BARRED.sub(r", no \1,", offer.text)
+    needed, text = _UNSAID.sub("", thing.split(" (")[0]), _BARRED.sub(r", no \1,", offer.text)
     if any((it := match(_NO_WAY_UP.sub("", text), each, offer.domain)) and it.certain for each in (thing, needed)):
         return Impression(
             0.5, 0.8, known.evidence_id, f"sees a condition met: {named(known.preference) or 'a private one'}"
@@ -309,7 +309,7 @@ def _contradicted(text: str, thing: str) -> bool:
             return True
     head = re.escape("".join(words(thing)[-1:]))  # "fast wifi" is no more there than any
     plain = not SEPARATORS & set(words(thing)) and not is_food_object(thing)
-    if head and plain and re.search(rf"\b(?:no|without) {head} *(?:[,;.)]|$)", text, re.IGNORECASE):
+    if head and plain and re.search(rf"\b(?:no|without) {head} *(?:[,;.)]|$|n?or )", text, re.IGNORECASE):
         return True
     return any(kinds.is_a(kinds.familiar(thing), lacking) for lacking in phrase(text).lacks)
 

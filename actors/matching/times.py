@@ -189,12 +189,15 @@ def is_incidental(when: str, sentence: str, said: date) -> bool:
     return wide and not any(word.endswith("n't") or word in vocabulary("bounds of time") for word in told)
 
 
-def is_aside(when: str, beside: Sequence[TimePattern]) -> bool:
+def is_aside(when: str, sentence: str, beside: Sequence[TimePattern]) -> bool:
     """Whether a time only tells more of another that its sentence names, and is no rule of its own.
 
     Of a weekday, its hour or how long it goes on: "Sundays, till March". Of a date, when on that day: "I fly on the
-    8th, at six in the morning".
+    8th, at six in the morning". Of either, the hours that follow it: "Monday evenings this term, 6:30 to 9".
     """
+    before, found, _ = _plain(sentence).partition(_plain(when).partition(" ")[0])
+    if found and _FROM_TO.fullmatch(when) and any(x.weekdays or x.dated for x in patterns(before, date(2000, 1, 1))):
+        return any(each.weekdays or each.dated for each in beside)
     if any(each.weekdays for each in beside) and _OF_A_WEEKDAY.fullmatch(when):
         return True
     return any(each.dated for each in beside) and _OF_A_DATE.fullmatch(when) is not None
@@ -207,6 +210,7 @@ def is_of_a_habit(when: str, sentence: str) -> bool:
 
 
 _OF_A_WEEKDAY = re.compile(r"[\d:.]+|(?:till|until) [a-z ]+(?<!day)")
+_FROM_TO = re.compile(r"(?:from |von )?\d[\d:.apm ]*(?:to|till|until|bis|-) ?\d[\d:.apm ]*(?:uhr)?(?: \(.*\))?")
 _OF_A_DATE = re.compile(r"(?:in )?(?:the )?(?:morning|afternoon|evening|night)")
 _APPOINTMENT = 4 * 60  # minutes
 _MOVED = re.compile(r"\b(?:mov|chang|switch|shift)\w+ from (.{3,25}?) to ([^,;]{3,40})")

@@ -12,7 +12,7 @@ from parley.language.words import Word
 LONGEST = 14  # words; an object is a phrase, not a story
 
 LEADING = re.compile(
-    r"^(?:(?:[,;:.!\"'()-]|the|an?|some|any|all|such|this|that|these|those|my own|really|very|so|just|even|also|always|both|"
+    r"^(?:(?:[,;:.!\"'()-]|the|an?|some|any|all|such|this|that|these|those|my(?= own)|really|very|so|just|even|also|always|both|"
     r"either|(?:up|down|out|far away|somewhere)(?: up| out)? (?:in|on|at|by|near|with)|a lot of|lots of|loads of|plenty of|all (?:kinds|sorts|types) of|any (?:kind|sort|type) of|kinds? of|"
     r"a good|a nice|a bit of|a glass of|a cup of|of|about|with|it when|it if|when|being able to|having to|to be able to|"
     r"being|to|go(?:ing)?(?: to| out for| for| on)?(?: the| an?)?|have|having|eat(?:ing)?|drink(?:ing)?|"

@@ -14,6 +14,8 @@ WORKSHOP = "Which workshop? Pottery (indoors, €40, 3 hours), Climbing (outdoor
 HOLIDAY = "Where do we go on holiday: Crete (flight 5 hours, €600) or Tyrol (7 hours by car, many stairs, €900)?"
 BEDS = "Where do we stay? Hostel (€40) or Hotel (€90, with breakfast)"
 SALE = "Tom sells his bike. Which price, €100 or €200?"
+LAMPS = "Which lamps do we buy? Lumo (€360) or Stagepro (€690)"
+WASHERS = "Which washing machine? Bora (7 kg, €420) or Titan (10 kg, €690)"
 WEEKS = "Which week do we take, 4-11 July (€620) or 15-22 August (€780)?"
 
 
@@ -31,6 +33,12 @@ WEEKS = "Which week do we take, 4-11 July (€620) or 15-22 August (€780)?"
         ("more than 30 euros", -1, "I can't spend more than 30 euros on an event.", SALE, ""),
         ("less than 150 euros", -1, "", SALE, "€100"),
         ("less than 150 euros", -1, "", BEDS, ""),
+        ("more than 40 euros", -1, "The trip has to be 40 euros at most.", LAMPS, ""),
+        ("more than 400 euros", -1, "400 euros at most.", LAMPS, "stagepro"),
+        ("more than 60 euros", -1, "It has to be 60 euros for the night at most.", LAMPS, ""),
+        ("more than 500 euros", -1, "The washing machine can be 500 euros at most.", WEEKS, ""),
+        ("more than 500 euros", -1, "The washing machine can be 500 euros at most.", WASHERS, "titan"),
+        ("9 kg minimum", 1, "", WASHERS, "bora"),
         ("dark mode", 1, "", HOLIDAY, ""),
         ("indoors", 1, "", WORKSHOP, "climbing"),
         ("step-free access", 1, "", HOLIDAY, "crete? tyrol"),
@@ -69,6 +77,36 @@ def test_a_limit_supersedes_only_one_for_the_same_occasion() -> None:
 
 
 @pytest.mark.parametrize(
+    ("earlier", "later", "holding"),
+    [
+        ("120 euros a night", "4000 euros", "ab"),
+        ("4000 euros", "120 euros a night", "ab"),
+        ("120 euros a night", "150 euros", "b"),
+        ("20 euros", "500 euros for a holiday", "b"),
+    ],
+)
+def test_a_much_larger_limit_for_what_is_not_said_is_another_one(earlier: str, later: str, holding: str) -> None:
+    told = (said("dealbreaker", f"more than {each}", -1).preference for each in (earlier, later))
+    folded = fold_preferences({id: x.model_copy(update={"slot": "budget"}) for id, x in zip("ab", told, strict=True)})
+    assert "".join(each.evidence_id for each in folded if each.superseded_at is None) == holding
+
+
+@pytest.mark.parametrize(
+    ("need", "polarity", "vetoed", "allowed"),
+    [
+        ("speeches", -1, "An evening of speeches", "A quiz, prizes on request"),
+        ("more than 100 euros", -1, "An album, €360 (€120 each)", "An album, €240 (€80 each)"),
+        ("proper wifi", 1, "A hut, no wifi or signal", "A hut with wifi"),
+        ("vegetarian", 1, "Tacos with beans and chicken", "Tacos (bean and chicken fillings)"),
+    ],
+)
+def test_a_veto_rests_on_what_is_meant(need: str, polarity: int, vetoed: str, allowed: str) -> None:
+    asked = proposal("Which?", issue("choice", vetoed, allowed)).model_copy(update={"participants": ("ana", "b", "c")})
+    [judged] = take_position(card(said("dealbreaker", need, polarity)), asked, nothing_is_near).stances
+    assert [bool(each.veto) for each in judged.stances] == [True, False]
+
+
+@pytest.mark.parametrize(
     ("refused", "vetoed", "allowed"),
     [
         ("meat", "Rice with chicken or beef", "Rice with chicken or tofu"),
@@ -94,6 +132,8 @@ def test_what_has_a_way_round_is_not_vetoed(refused: str, vetoed: str, allowed: 
         ("Tuesdays are fine, it's only a short walk.", ["tuesdays"], 1, []),
         ("Yoga on Tuesdays, 7 to 8 am.", ["tuesdays"], -1, []),
         ("Choir on Tuesdays till the end of June.", ["tuesdays", "till the end of june"], -1, [9]),
+        ("Choir is Tuesday evenings this term, 6:30 to 9.", ["tuesday evenings", "6:30 to 9"], -1, [9]),
+        ("I work 6:30 to 21:00, and sing on Tuesdays.", ["6:30 to 21:00", "tuesdays"], -1, [9, 10, 11]),
         ("I work Monday to Friday, nine to five.", ["monday to friday"], -1, []),
         ("Choir is on Tuesdays, seven to nine.", ["tuesdays"], -1, [9]),
         ("I can't do Tuesdays, I start early in the morning.", ["tuesdays"], -1, [9]),
