@@ -87,7 +87,19 @@ def _for_issue(card: PreferenceCard, proposal: Proposal, issue: Issue, similarit
             return ()  # its candidates are the participants: the room knows them
         case _:
             most = PROPOSED * (2 if issue.kind is IssueKind.SUBSET else 1)
-            return tuple(islice(_wishes(card, proposal, issue, similarity), most))
+            wishes = tuple(islice(_wishes(card, proposal, issue, similarity), most))
+            return wishes or _something_to_eat(card, proposal, issue)
+
+
+def _something_to_eat(card: PreferenceCard, proposal: Proposal, issue: Issue) -> tuple[Candidate, ...]:
+    """Who keeps a diet and wishes for no dish would find nothing on a menu of the others' wishes."""
+    kinds, is_menu = Kinds.shipped(), frame_of(card, proposal, issue).domain is Domain.FOOD
+    if issue.kind is not IssueKind.SUBSET or not is_menu or kinds.term(issue.name) == "drink":
+        return ()
+    kept = (each.preference for each in card.current if each.preference.kind is PreferenceKind.DEALBREAKER)
+    diets = (kinds.diet_of(each.object) for each in kept if each.slot == "diet:animal" and not each.private)
+    names = sorted({diet.name for diet in diets if diet is not None and diet.name in diet.lifted_by})
+    return tuple(Candidate(id=f"something-{name}", label=f"Something {name}") for name in names[:1])
 
 
 def _wishes(card: PreferenceCard, proposal: Proposal, issue: Issue, similarity: Similarity) -> Iterator[Candidate]:

@@ -33,12 +33,13 @@ async def decided(ana: str, others: str, *labels: str, **issue: Any) -> Verdict:
         ("I'm vegan. I'm allergic to peanuts.", "Chicken with peanuts, Rice, Sausages", None, "Rice, Sausages"),
         ("I'm vegan.", "Chicken, Hummus, Rice, Sausages", 2, "Hummus, Rice"),
         ("I'm vegan.", "Chicken, Sausages", None, None),
+        ("I'm vegan.", "", None, "Chicken, Sausages, Something vegan"),
     ],
 )
 async def test_a_menu_keeps_what_a_diet_can_pass_by_as_long_as_there_is_something_else(
     ana: str, offered: str, seats: int | None, served: str | None
 ) -> None:
-    verdict = await decided(ana, MEAT, *offered.split(", "), kind="subset", seats=seats)
+    verdict = await decided(ana, MEAT, *filter(None, offered.split(", ")), kind="subset", seats=seats)
     assert (verdict.winner and verdict.winner.label) == served
 
 
