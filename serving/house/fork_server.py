@@ -43,7 +43,7 @@ _READ_AT_IMPORT = {
     "OPENBLAS_NUM_THREADS": "1",
     "RAY_JOB_ID": "ffffffff",  # of no job yet, like the workers that Ray starts ahead
 }
-_YOUNG = 20_000  # new objects between two collections; at the usual 700 one answer pays for dozens
+YOUNG = 20_000  # new objects between two collections; at the usual 700 one answer pays for dozens
 _ROOM_FOR_A_TITLE = " " * 200  # Ray writes what a worker does over its command line
 
 
@@ -107,7 +107,7 @@ def _become_worker(asker: socket.socket) -> None:
     from ray._raylet import Config  # pyrefly: ignore[missing-module-attribute]  in its compiled part
 
     signal.signal(signal.SIGCHLD, signal.SIG_DFL)
-    gc.set_threshold(_YOUNG)
+    gc.set_threshold(YOUNG)
     gc.enable()
     os.setpgid(0, 0)  # the raylet ends a worker's whole group
     for number, given in enumerate(socket.recv_fds(asker, 1, 2)[1], start=1):
