@@ -32,7 +32,7 @@ def told(sentence: str, evidence: Evidence) -> str:
 
 def _lead(evidence: Evidence) -> str:
     if evidence.whose == "unknown" and evidence.speaker is None:
-        return "A text of mine says"
+        return "One of my files says"
     verb = "shared" if evidence.whose == "unknown" else "wrote"
     return f"{called(evidence.speaker or '', 'Somebody')} {verb}"
 

@@ -183,4 +183,4 @@ async def test_what_was_stored_without_a_speaker_is_not_taken_for_the_owners() -
         before = {key: value for key, value in memory.metadata.items() if key not in ("whose", "speaker")}
         village.recall.held[id] = memory.model_copy(update={"metadata": before})
     assert await said_as_own(village) == []
-    assert f'A text of mine says: "{LIVES}' in await village.ask("nora", "Where do you live?", "m9", "nora")
+    assert f'One of my files says: "{LIVES}' in await village.ask("nora", "Where do you live?", "m9", "nora")
