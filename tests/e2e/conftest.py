@@ -17,6 +17,8 @@ SLEEPY = {"PARLEY_RAY__TWIN_IDLE_S": "60"}
 """Tests leave many twins behind: awake, forty of them keep a core busy with doing nothing. Whoever is asked wakes."""
 NAMELESS = {"PARLEY_INGESTION__ENTITIES": "false"}
 """Names are looked for where files are what is tested (the library): elsewhere they would only take time."""
+SMALL = {"PARLEY_SERVE__REPLICAS": "1", "PARLEY_RAY__TWIN_HOSTS": "1"}
+"""Where no process has to stand in for another: each one costs seconds to start."""
 
 
 @pytest.fixture(scope="session")
@@ -102,18 +104,22 @@ def library(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Library]:
         return pages.get(request.target, Answer(404, b"<p>Nothing here</p>", "text/html"))
 
     with HttpServer(answer) as site:
-        settings = SLEEPY | {
-            "PARLEY_INGESTION__WATCH": str(watched),
-            "PARLEY_INGESTION__RETRY_S": "0.1",
-            "PARLEY_INGESTION__TRIES": "3",
-            "PARLEY_WEBSITE__NETWORKS": "127.0.0.0/8",
-            "PARLEY_WEBSITE__PORTS": str(site.port),
-            "PARLEY_WEBSITE__DELAY_S": "0",
-            "PARLEY_GOOGLE__CLIENT_ID": "a-client",
-            "PARLEY_GOOGLE__CLIENT_SECRET": "its-own-secret",
-            "PARLEY_GOOGLE__TOKEN_URL": f"{site.base_url}/token",
-            "PARLEY_GOOGLE__CALENDAR_URL": f"{site.base_url}/calendar/",
-        }
+        settings = (
+            SLEEPY
+            | SMALL
+            | {
+                "PARLEY_INGESTION__WATCH": str(watched),
+                "PARLEY_INGESTION__RETRY_S": "0.1",
+                "PARLEY_INGESTION__TRIES": "3",
+                "PARLEY_WEBSITE__NETWORKS": "127.0.0.0/8",
+                "PARLEY_WEBSITE__PORTS": str(site.port),
+                "PARLEY_WEBSITE__DELAY_S": "0",
+                "PARLEY_GOOGLE__CLIENT_ID": "a-client",
+                "PARLEY_GOOGLE__CLIENT_SECRET": "its-own-secret",
+                "PARLEY_GOOGLE__TOKEN_URL": f"{site.base_url}/token",
+                "PARLEY_GOOGLE__CALENDAR_URL": f"{site.base_url}/calendar/",
+            }
+        )
         with running_house(tmp_path_factory.mktemp("library"), **settings) as house:
             visitor = Visitor.at(house.url)
             yield Library(house, visitor, watched, site, pages)

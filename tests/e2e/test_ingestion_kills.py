@@ -10,7 +10,7 @@ import httpx
 import pytest
 
 from tests.e2e import stores
-from tests.e2e.conftest import Library
+from tests.e2e.conftest import SMALL, Library
 from tests.e2e.exports import Said, calendar, event, telegram, twitter_archive, whatsapp
 from tests.e2e.house import House, Visitor, accepted, running_house, started_house, wait_for
 
@@ -129,8 +129,8 @@ def in_its_middle(visitor: Visitor, share: float) -> None:
 def killed(tmp_path_factory: pytest.TempPathFactory, undisturbed: House) -> Iterator[House]:
     """Killed in its middle, when the undisturbed one has read everything."""
     assert undisturbed
-    state = tmp_path_factory.mktemp("killed")
-    with running_house(state) as house:
+    state, settings = tmp_path_factory.mktemp("killed"), SMALL | {"PARLEY_MODEL__READER": "false"}
+    with running_house(state, **settings) as house:
         visitor = Visitor.at(house.url)
         handed_over_first(visitor)
         upload = accepted(visitor.send(PERSON, files()))["upload_id"]
@@ -139,7 +139,7 @@ def killed(tmp_path_factory: pytest.TempPathFactory, undisturbed: House) -> Iter
         house.kill_everything()
         read = [kind for _, kind, _, _ in journal(house).values()]  # what had been committed, before it goes on
         assert 0.3 * ITEMS < sum(map(read.count, ("item", "chunk", "busy"))) < ITEMS, "it was in its middle"
-        house = started_house(state)
+        house = started_house(state, **settings)
         visitor = Visitor.at(house.url)
         finished(visitor, upload)
         visitor.http.close()

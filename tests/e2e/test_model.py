@@ -11,7 +11,7 @@ from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTrace
 
 from parley.client.models import CompletionMessage
 from scenarios.benchmarks.bench_house import until
-from tests.e2e.conftest import NAMELESS
+from tests.e2e.conftest import NAMELESS, SMALL
 from tests.e2e.house import Visitor, options, running_house, wait_for, winner
 from tests.fakes.http_server import Answer, HttpServer
 from tests.fakes.model_endpoint import ModelEndpoint, Refuses, Reply, Request, Says
@@ -100,6 +100,7 @@ def visitor(
         "PARLEY_MODEL__BREAKER_FAILURES": "1000",
         "PARLEY_MODEL__TOKENS_PER_DAY": str(BUDGET),
         **NAMELESS,
+        **SMALL,
     }
     with running_house(tmp_path_factory.mktemp("model"), **settings) as house:
         visitor = Visitor.at(house.url)

@@ -237,7 +237,7 @@ def with_stream(content: bytes, filters: str = "/FlateDecode") -> bytes:
 def test_a_decompression_bomb_is_refused(packed: int) -> None:
     inner = b"BT /F1 9 Tf 9 0 Td (a) Tj " * 10_000_000
     for _ in range(packed):
-        inner = zlib.compress(inner)
+        inner = zlib.compress(inner, 1)
     with pytest.raises(Refused) as refusal:
         read("bomb.pdf", with_stream(inner, f"[{'/FlateDecode ' * packed}]"), intake())
     assert refusal.value.code == "too_large"
