@@ -8,7 +8,7 @@ from actors.matching.availability import zone_of
 from actors.matching.domains import Domain, are_eateries, domain_of
 from actors.matching.times import patterns
 from actors.prediction.crowd import question_of
-from actors.voting.tasks import task_named
+from actors.voting.tasks import Tasks, task_named
 from actors.voting.yes_no import Answer, answers, thing_asked
 from parley.ballots import (
     Candidate,
@@ -35,6 +35,7 @@ class Frame(NamedTuple):
     matter: str = ""  # the question, with the issue where there are several
     task: str = ""  # what every candidate says that somebody does
     people: int = 1
+    tasks: Tasks = Tasks()
 
     @property
     def work(self) -> str:
@@ -73,7 +74,17 @@ def frame_of(card: PreferenceCard, proposal: Proposal, issue: Issue) -> Frame:
         question_of(proposal, issue),
         task_named(labels, proposal.participants),
         len(issue.attendees or proposal.participants),
+        _tasks(issue, proposal),
     )
+
+
+def _tasks(issue: Issue, proposal: Proposal) -> Tasks:
+    def work(of: Issue) -> str:
+        named = task_named([each.label for each in of.candidates], proposal.participants)
+        return named or (of.name if of.kind is IssueKind.ASSIGNMENT else "")
+
+    others = (work(each) for each in proposal.issues if each.name != issue.name)
+    return Tasks(own, tuple(filter(None, others))) if (own := work(issue)) else Tasks()
 
 
 def is_a_time(candidate: Candidate, frame: Frame) -> bool:

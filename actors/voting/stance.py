@@ -210,7 +210,9 @@ def _of_assignment(card: PreferenceCard, candidate: Candidate, frame: Frame, sim
     """Who does it: one's own skills, tastes and time; of others, that one would or would not rather do it oneself."""
     offer = Offer(frame.work, Domain.OTHER, frame.question)
     learning = {each.evidence_id for each in card.current if each.preference.kind is PreferenceKind.INTEREST}
-    own = [asked_first(each) for each in _told(card, offer, similarity)] + task_impressions(card, offer, similarity)
+    own = [asked_first(each) for each in _told(card, offer, similarity)] + task_impressions(
+        card, offer, frame.tasks, similarity
+    )
     own = [each._replace(weight=each.weight * _LEARNER) if each.evidence in learning else each for each in own]
     task = Candidate(id="task", label=frame.issue.name)
     if names_a_time(task.label, frame.said):

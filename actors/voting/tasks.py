@@ -1,6 +1,7 @@
 """Who should do it: what a person's card says about a task (pure)."""
 
 from collections.abc import Sequence
+from typing import NamedTuple
 
 from actors.matching.concepts import match, same_field
 from actors.matching.preference_match import Impression, Offer, Similarity, closest, named
@@ -17,17 +18,34 @@ _SPILL = 0.4
 _EXTRA = 0.6
 """Points that each task beyond an even share takes off an option."""
 
+_AKIN, _AHEAD = 0.28, 0.06
+"""Cosine from which a skill is taken to be for the task that it is nearest to, and its lead over any other."""
 
-def task_impressions(card: PreferenceCard, task: Offer, similarity: Similarity) -> list[Impression]:
+
+class Tasks(NamedTuple):
+    """What there is to do in a room, in plain words: the task `at_hand`, and the `others`."""
+
+    at_hand: str = ""
+    others: tuple[str, ...] = ()
+
+    def by_contrast(self, skill: str, similarity: Similarity) -> float:
+        """0 or a half. "An electrician" is far from all tasks, and still plainly nearest to wiring the sockets."""
+        own, *others = (similarity(skill, each) for each in (self.at_hand, *self.others))
+        return 0.5 if others and own >= max(_AKIN, max(others) + _AHEAD) else 0.0
+
+
+def task_impressions(card: PreferenceCard, task: Offer, tasks: Tasks, similarity: Similarity) -> list[Impression]:
     """Skills for or against doing the task oneself, and what the person does or has done."""
     found: list[Impression] = []
     for known in card.current:
         preference = known.preference
         if preference.kind is PreferenceKind.FACT:
-            found += _of_work_done(known, task, similarity)
+            found += _of_work_done(known, task, tasks, similarity)
         if preference.kind is not PreferenceKind.SKILL:
             continue
-        near = _nearness(preference.object, task.text, similarity)
+        near = max(
+            _nearness(preference.object, task.text, similarity), tasks.by_contrast(preference.object, similarity)
+        )
         if near < 0.1:
             continue
         sign = preference.polarity or 1
@@ -39,7 +57,7 @@ def task_impressions(card: PreferenceCard, task: Offer, similarity: Similarity) 
     return found
 
 
-def _of_work_done(known: KnownPreference, task: Offer, similarity: Similarity) -> list[Impression]:
+def _of_work_done(known: KnownPreference, task: Offer, tasks: Tasks, similarity: Similarity) -> list[Impression]:
     """A trade or a habit that is near the task speaks for doing it: "am a web developer" for the website.
 
     Half as much as a skill that was named as one, and only where words, kinds or a clear nearness tie the two.
@@ -50,7 +68,7 @@ def _of_work_done(known: KnownPreference, task: Offer, similarity: Similarity) -
         return []
     tied = match(task.text, told) is not None or overlap(task.text, told) > 0 or same_field(told, task.text)
     near = max(0.0, min(1.0, (similarity(told, task.text) - (0.25 if tied else 0.4)) / 0.3))
-    near = max(near, 0.6 if tied else 0.0)
+    near = max(near, 0.6 if tied else 0.0, tasks.by_contrast(told, similarity))
     if near < 0.1:
         return []
     if vocabulary("denying") & set(words(told)[:2]):

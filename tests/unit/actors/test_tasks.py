@@ -2,6 +2,7 @@
 
 import pytest
 
+from actors.voting.positions import take_position
 from actors.voting.stance import take_stances
 from parley.ballots import NO_OPINION, Choice, make_option
 from parley.preferences import KnownPreference
@@ -35,3 +36,14 @@ def test_to_be_learning_it_counts_less_than_to_know_it() -> None:
 def test_nobody_wants_more_than_their_share() -> None:
     both, one = scores([], ["bakes", "films"], "aa", "ab")
     assert both < one
+
+
+@pytest.mark.parametrize(("cosines", "favoured"), [((0.3, 0.1), [True, False]), ((0.3, 0.27), [False, False])])
+def test_a_trade_is_for_the_task_that_it_is_plainly_nearest_to(
+    cosines: tuple[float, float], favoured: list[bool]
+) -> None:
+    near = dict(zip(("wires the sockets", "paints the hall"), cosines, strict=True))
+    asked = proposal("Who does what?", *(issue(f"job {at}", f"Ana {x}", f"Ben {x}") for at, x in enumerate(near)))
+    asked = asked.model_copy(update={"participants": ("ana", "ben")})
+    judged = take_position(card(said("fact", "an electrician", 0)), asked, lambda _, task: near.get(task, 0.0)).stances
+    assert [each.stances[0].score > NO_OPINION for each in judged] == favoured
