@@ -64,10 +64,11 @@ _OF_TASTE = ("dealbreakers", "likes", "dislikes", "skills", "judgement", "opinio
 _OPEN = re.compile(r"(?:so |and |but )?(?:wh(?:at|en|ere|ich|o|y)|how)\b")
 
 _KIN = rf"(?:my|our) (?:\w+ )?{people('en')}s?"
-_SOMEBODY = rf"he|she|they|{_KIN}|(?!(?:{WEEKDAY}|{MONTH})s?\b)(?-i:[A-Z][a-z]+)|\w+(?= allergic| intolerant)"
+_NAME = rf"(?!(?:{WEEKDAY}|{MONTH}|to(?:day|night|morrow))s?\b)(?-i:[A-Z][a-z]+)"
+_SOMEBODY = rf"he|she|they|{_KIN}|{_NAME}|\w+(?= allergic| intolerant)"
 _AUXILIARY = r"(?:is|are|was|does|do|has|have|can|will|would)(?:n?'t|not)?"
 _SUBJECT = re.compile(
-    rf"(?:\b{_AUXILIARY}|'s|\bof) ({_SOMEBODY})\b|(?<= )({_SOMEBODY})(?:'s| {_AUXILIARY})\b|\b(his|her|their)\b",
+    rf"(?:\b{_AUXILIARY}|'s|\bof) ({_SOMEBODY})\b|^\w+ ({_SOMEBODY}) {_AUXILIARY}\b|\b(his|her|their)\b",
     re.IGNORECASE,
 )
 _ONESELF = re.compile(rf"\b(?:i|me|we|any(?:one|body)|(?!{_KIN}\b)my)\b", re.IGNORECASE)
@@ -87,11 +88,12 @@ def read(question: str, own: bool = False) -> QuestionIntent:
     return reading
 
 
-def other_subject(question: str) -> str:
-    """Whom a question in its owner's first person asks about instead of them: "Tom", "my son"; else ""."""
-    asked = _EMBEDDED.sub("", question.replace("\u2019", "'"))
+def other_subject(question: str, owner: str) -> str:
+    """Whom a question in the first person asks about instead of its `owner`, by name: "Tom", "my son"; else ""."""
+    asked = _EMBEDDED.sub("", question.replace("\u2019", "'").partition("?")[0])
     hit = None if _ONESELF.search(asked) else _SUBJECT.search(asked)
-    return hit[hit.lastindex or 0] if hit else ""
+    who = hit[hit.lastindex or 0] if hit else ""
+    return "" if folded(who) in folded(owner).split() else who
 
 
 def asks_openly(question: str) -> bool:

@@ -76,7 +76,9 @@ class QuestionContext:
         self.question: str = asked.question
         self.own_question: str = first_person(asked.question, [asked.card.name])
         self.reading: QuestionIntent = read(asked.question, own=asked.asker == asked.card.person)
-        self.another: str = other_subject(self.own_question) if self.reading.kind in _OF_ANYBODY else ""
+        self.another: str = (
+            other_subject(self.own_question, asked.card.name) if self.reading.kind in _OF_ANYBODY else ""
+        )
         self.said: date = asked.now.astimezone(zone_of(asked.card.timezone)).date()
         self.words = Statements(asked.card)
 

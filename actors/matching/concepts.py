@@ -25,8 +25,8 @@ class Match(NamedTuple):
     """How a text is an instance of an object. `via` is the part of the text that is.
 
     same: the words are there. kind: it is one of these. contains: it is made with it.
-    partial: the head fits, a qualifier is not stated; or it is one of these in a rarer sense of a word.
-    broader: the text names a class the object belongs to. maybe: some make it with that.
+    partial: the head fits, a qualifier is not stated. broader: the text names a class the object belongs to.
+    maybe: some make it with that.
     """
 
     how: Literal["same", "kind", "contains", "partial", "broader", "maybe"]
@@ -156,8 +156,7 @@ def _is_served(text: str, domain: Domain) -> bool:
     return domain is Domain.OTHER and not is_place_name(text) and looks_like_food(text, Kinds.shipped())
 
 
-def _segment_contents(segment: Sequence[Term], kinds: Kinds, filled: bool) -> Iterator[Content]:
-    """`filled`: the text names a filling, which takes the place of the usual one."""
+def _segment_contents(segment: Sequence[Term], kinds: Kinds) -> Iterator[Content]:
     for at, term in enumerate(segment):
         if term.parts[-1] == "games":  # the meat has no plural
             continue
@@ -168,7 +167,7 @@ def _segment_contents(segment: Sequence[Term], kinds: Kinds, filled: bool) -> It
             yield Content(term.name, "named", term.name)
             yield from _inside(term, kinds)
         replaced = any(other is not term and _is_main(other.name, kinds) for other in segment)
-        yield from _made_with(term.name, term.name, replaced or plant or filled, kinds)
+        yield from _made_with(term.name, term.name, replaced or plant, kinds)
 
 
 def _made_with(dish: str, through: str, replaced: bool, kinds: Kinds, deep: int = 2) -> Iterator[Content]:
@@ -198,9 +197,8 @@ def _eaten(text: str, wanted: str, lifts: frozenset[str], kinds: Kinds) -> Match
     """A food among what is offered, but for the parts said to be without it. A nut that is named is no imitation."""
     offered, left = phrase(text), list[Content]()
     lifts |= {f"{each}-free" for each in offered.lacks if kinds.is_a(wanted, each, edible=True)}
-    filled = any(each[-1].name == "filling" and _is_main(each[0].name, kinds) for each in offered.segments)
     for segment, marks in zip(offered.segments, offered.marks, strict=True):
-        inside = _segment_contents(segment, kinds, filled)
+        inside = _segment_contents(segment, kinds)
         left += (
             x for x in inside if not marks & lifts or (x.how == "named" and x.name in vocabulary("never imitated"))
         )
@@ -276,10 +274,9 @@ def _head_match(head: Term, offered: Phrase, stems: set[str], kinds: Kinds) -> M
             return Match("same", " ".join(term.parts))
     if all(stem(part) in stems for part in head.parts):
         return Match("same", " ".join(head.parts))
-    for how, surely in (("kind", True), ("partial", False)):
-        for term in offered.terms:
-            if any(kinds.is_a(name, head.name, surely=surely) for name in (term.name, stem(term.name))):
-                return Match(how, " ".join(term.parts))
+    for term in (each for each in offered.terms if each.name not in _FRAMING | vocabulary("on request")):
+        if kinds.is_a(term.name, head.name) or kinds.is_a(stem(term.name), head.name):
+            return Match("kind", " ".join(term.parts))
     for term in offered.terms:
         if term.name not in _EMPTY_HEADS and term.name not in _TOO_BROAD and kinds.is_a(head.name, term.name):
             return Match("broader", " ".join(term.parts))

@@ -6,7 +6,7 @@ from enum import StrEnum
 
 from actors.matching.phrases import phrase, words_of
 from actors.matching.taxonomy import Kinds
-from actors.matching.wordnet import ARTIFACT, LOCATION, OBJECT
+from actors.matching.wordnet import LOCATION, OBJECT
 from actors.matching.words import STOP_WORDS, vocabulary
 from parley.language.amounts import amounts
 from parley.language.words import PIECE
@@ -14,10 +14,7 @@ from parley.preferences import Preference
 
 _SPENT_ON = ("meals", "travel", "outings", "presents", "living", "a sale")
 _OCCASIONS = {name: vocabulary(f"spent on {name}") for name in _SPENT_ON}
-_BY_THE_NIGHT = re.compile(r"\b(?:a|per|the|pro|die) (?:night(?! out)|nacht)\b", re.IGNORECASE)
-_FOR_A_THING = re.compile(
-    r"\b(?:for|on) (?:an?|the new) (\w+(?: \w+)?)|\d an? (\w+)|\bthe (\w+(?: \w+)?) (?:can|may|must|has to)\b", re.I
-)
+_FOR_A_WHILE = re.compile(r"(?i)\b(?:(?:a|per|the|pro|die) (?:night|nacht)|overnight|weekend|wochenende)\b")
 _VENUES = vocabulary("venues")
 _FOODS = vocabulary("food issues")
 _PLACES = vocabulary("place issues")
@@ -110,17 +107,7 @@ def occasions(text: str) -> set[str]:
 
 def meant_for(limit: Preference) -> set[str]:
     """By the clause that names the amount: in "the rent went up, so 30 euros at most" the rent is only the reason."""
-    said = _with_its_clause(limit)
-    return occasions(said) or ({"travel"} if _BY_THE_NIGHT.search(said) else set())
-
-
-def article_of(limit: Preference) -> str:
-    """The thing to be bought that its clause names: "£60 a jersey", "the washing machine can be €640"; else ""."""
-    named = (phrase(hit[hit.lastindex or 0]).terms[-1:] for hit in _FOR_A_THING.finditer(_with_its_clause(limit)))
-    senses = ((term.name, Kinds.shipped().hypernyms.senses(term.name)) for terms in named for term in terms)
-    return next((name for name, known in senses if known and known[0].category == ARTIFACT), "")
-
-
-def _with_its_clause(limit: Preference) -> str:
     clauses = re.split(r"[,;.] | (?:but|so|because|since|aber|weil) ", limit.quote)
-    return ", ".join([limit.object, *(each for each in clauses if set(amounts(each)) & set(amounts(limit.object)))])
+    own = [clause for clause in clauses if set(amounts(clause)) & set(amounts(limit.object))]
+    said = " ".join([limit.object, *own])
+    return occasions(said) or ({"travel", "meals", "outings"} if _FOR_A_WHILE.search(said) else set())

@@ -68,8 +68,7 @@ _LIFT = re.compile(r"\b(?:lift|elevator|ramp|aufzug)(?= *(?:$|[,;)]|and|or|to|un
 _STAIRS = re.compile(r"\b(?:stairs|steps|treppen?|stufen)\b", re.IGNORECASE)
 _EITHER = re.compile(r"\b([\w-]+) (?:or|oder) ([\w-]+)", re.IGNORECASE)
 _BOTH_ON_OFFER = re.compile(  # nothing is both
-    r"\b(meat|fish) and (?=(?:vegetarian|vegan) \w+s\b)|\b(vegetarian|vegan) and (?=(?:meat|fish) \w+s\b)"
-    r"|\b(\w+) and (?=\w+ (?:fillings|options|varieties|versions)\b)",
+    r"\b(meat|fish) and (?=(?:vegetarian|vegan) \w+s\b)|\b(vegetarian|vegan) and (?=(?:meat|fish) \w+s\b)",
     re.IGNORECASE,
 )
 
@@ -106,7 +105,7 @@ def aspects(label: str) -> tuple[str, ...]:
 def unavoidable(label: str) -> list[str]:
     """The ways to take what is offered, each without what one can leave or is only beside: "by train or plane"."""
     rest = _AVOIDABLE.sub(" ", label)
-    rest = _BOTH_ON_OFFER.sub(r"\1\2\3 or ", rest)
+    rest = _BOTH_ON_OFFER.sub(r"\1\2 or ", rest)
     if _LIFT.search(offered(rest)):
         rest = _STAIRS.sub(" ", rest)
     either = _EITHER.search(rest)

@@ -106,20 +106,16 @@ class Kinds:
         own = diet.lifted_by if diet is not None and diet.excludes == (term,) else ()
         return frozenset(own).union(*agreed.values())
 
-    def is_a(self, thing: str, kind: str, *, edible: bool = False, surely: bool = False) -> bool:
+    def is_a(self, thing: str, kind: str, *, edible: bool = False) -> bool:
         """Whether the one is a kind of the other, by the tables or WordNet. Terms as `term` makes them.
 
         `edible`: both are meant as food, so only food, plant and animal senses count, however rare.
-        `surely`: in the commonest sense of both. A fall is no water, a request no speech.
         """
         above, below = self._closure(thing, up=True), self._closure(kind, up=False)
         if edible and (above - {thing}) & vocabulary("not food") and not self.is_food(thing):
             return False  # bowling is a game, but not the game that is meat
         if above & below:
             return True
-        if surely:
-            ours, theirs = (self.hypernyms.commonest(each) for each in (above - self._opaque, below))
-            return any(not theirs.isdisjoint(self.hypernyms.ancestors(each)) for each in ours)
         return bool(self._reached(thing, above, edible) & self._targets(kind, below, edible))
 
     def is_food(self, term: str) -> bool:

@@ -196,6 +196,7 @@ def is_aside(when: str, sentence: str, beside: Sequence[TimePattern]) -> bool:
     8th, at six in the morning". Of either, the hours that follow it: "Monday evenings this term, 6:30 to 9".
     """
     before, found, _ = _plain(sentence).partition(_plain(when).partition(" ")[0])
+    before = re.split(r"\b(?:but|and|though|except|aber|und)\b", before)[-1]
     if found and _FROM_TO.fullmatch(when) and any(x.weekdays or x.dated for x in patterns(before, date(2000, 1, 1))):
         return any(each.weekdays or each.dated for each in beside)
     if any(each.weekdays for each in beside) and _OF_A_WEEKDAY.fullmatch(when):

@@ -5,7 +5,6 @@ The file is built by tools/build_knowledge.py and checked against its manifest w
 
 import hashlib
 import json
-from collections.abc import Iterable
 from functools import lru_cache
 from importlib.resources import files
 from io import BytesIO
@@ -13,7 +12,7 @@ from typing import Any, NamedTuple
 
 import numpy as np
 
-ANIMAL, ARTIFACT, FOOD, LOCATION, OBJECT, PLANT = 5, 6, 13, 15, 17, 20
+ANIMAL, FOOD, LOCATION, OBJECT, PLANT = 5, 13, 15, 17, 20
 """WordNet's lexicographer files, as far as they matter here."""
 
 EDIBLE = frozenset({FOOD, PLANT, ANIMAL})
@@ -91,10 +90,6 @@ class Hypernyms:
     def meant(self, lemma: str, *, edible: bool) -> frozenset[int]:
         """The lemma's likely senses, without those too general to say anything."""
         return frozenset(sense.synset for sense in self._likely(lemma, edible)) - self._general
-
-    def commonest(self, lemmas: Iterable[str]) -> frozenset[int]:
-        """The first sense of each, likewise."""
-        return frozenset(x.synset for each in lemmas for x in self.senses(each) if x.rank == 1) - self._general
 
     def above(self, lemma: str, *, edible: bool) -> frozenset[int]:
         """Everything one of the lemma's likely senses is a kind of."""

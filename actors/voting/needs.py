@@ -6,7 +6,7 @@ In doubt a need applies: a veto too many is seen and can be corrected, one too f
 import re
 
 from actors.matching.concepts import match
-from actors.matching.domains import Domain, article_of, meant_for, occasions
+from actors.matching.domains import Domain, meant_for, occasions
 from actors.matching.phrases import words_of
 from actors.matching.preference_match import Offer, Similarity
 from actors.matching.words import content_words, overlap, vocabulary
@@ -16,15 +16,15 @@ from parley.preferences import Preference
 _OF_DOMAIN = {Domain.FOOD: {"meals"}, Domain.VENUE: {"meals", "outings"}}
 _OF_MEASURE = vocabulary("measuring")
 _PAY = vocabulary("paid to somebody")
-_EXTENTS = ("hours", "distance", "weight")
+_EXTENTS = ("hours", "distance")
 _ALIKE = 0.45
 
 
 def is_about(preference: Preference, offer: Offer, similarity: Similarity) -> bool:
-    """False for a limit of money, hours, distance or weight that was set for something else than what is on offer."""
+    """False for a limit of money, hours or distance that was set for something else than what is on offer."""
     limit = limit_of(preference.object, wanted=preference.polarity > 0)
     if limit is not None and limit.amount.is_money:
-        return _is_spent_on(preference, offer, similarity) if limit.side == "at most" else _is_a_price_to_get(offer)
+        return _is_spent_on(preference, offer) if limit.side == "at most" else _is_a_price_to_get(offer)
     return limit is None or limit.amount.unit not in _EXTENTS or _is_measured(preference, offer, similarity)
 
 
@@ -34,11 +34,8 @@ def _is_a_price_to_get(offer: Offer) -> bool:
     return is_a_sum or "a sale" in occasions(offer.asked) or bool(words_of(offer.issue) & _PAY)
 
 
-def _is_spent_on(preference: Preference, offer: Offer, similarity: Similarity) -> bool:
+def _is_spent_on(preference: Preference, offer: Offer) -> bool:
     meant = meant_for(preference)
-    if not meant and (article := article_of(preference)):
-        named = overlap(article, f"{offer.asked} {offer.text}") or match(offer.text, article)
-        return bool(named) or max(similarity(article, each) for each in (offer.issue, offer.text)) >= _ALIKE
     question = offer.asked.partition("?")[0]  # before the options: a hotel "with breakfast" is no meal
     asked = (occasions(question) or occasions(f"{offer.asked} {offer.text}")) | _OF_DOMAIN.get(offer.domain, set[str]())
     if not (asked or words_of(question) & vocabulary("buying")):

@@ -131,7 +131,7 @@ def spans_of(items: Sequence[ListItem], setting: Setting) -> list[Interval | Non
         for text, item in zip(texts, items, strict=True)
     ]
     usual = hours_of(setting.text, length, clocked=True)
-    if not any(hours[:-1]) and hours[-1]:
+    if not any(hours[:-1]) and hours[-1] and not (usual and find("<all>", setting.text)):
         usual = hours[-1]
     if pattern("<same_time>").search(" ".join([*texts, setting.text])):
         usual = usual or hours[0]

@@ -78,7 +78,8 @@ def price_like(limit: Amount, limit_said: str, offer: str, people: int) -> Amoun
     nightly = re.search(_bound("nightly"), limit_said) is not None
     parts = [each for each in re.split(r", |[;()]", offer) if any(map(limit.compares, amounts(each)))] or [offer]
     parts = [each for each in parts if not re.search(_bound("aside"), each)] or parts
-    heads = (each.value for part in parts if shared(part) for each in amounts(part) if limit.compares(each))
+    bare = rf"{_bound('each')} ?$"  # not "100 each for the room"
+    heads = (each.value for part in parts if re.search(bare, part) for each in amounts(part) if limit.compares(each))
     shares = {} if re.search(_bound("for_all"), limit_said) else {people * each: each for each in heads}
     for part in [each for each in parts if nightly and re.search(_bound("nightly"), each)] or parts:
         values = [shares.get(each.value, each.value) for each in amounts(part) if limit.compares(each)]

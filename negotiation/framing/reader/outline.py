@@ -41,7 +41,8 @@ class Outline:
         lists = {each[0].mark.start: self._ask(each) for each in found}
         name_lists(lists, self._without(("seats",)))
         self._count_seats(list(lists.values()))
-        asking = (each for each in self._marks if each.tag == "ask" and not (lists and _is_idle(self._words(each))))
+        only_when = {each.wanted for each in lists.values()} == {"time"}
+        asking = (x for x in self._marks if x.tag == "ask" and not (only_when and _is_idle(self._words(x))))
         opened = {each.start: name_of_open(self._words(each), each.kind) for each in asking}
         self.asks = [ask for _, ask in sorted((lists | opened).items())]
         self._heed_plain_words(list(lists.values()))

@@ -24,7 +24,7 @@ _BULLET = re.compile(r"\n\W*(?:\w[.):] )?\W*$")
 
 def straightened(question: str, marks: Sequence[MarkedSpan]) -> list[MarkedSpan]:
     kept: list[MarkedSpan] = []
-    marks = _with_every_clock(question, _with_the_skipped(question, marks))
+    marks = _with_every_clock(question, _by_semicolons(question, _with_the_skipped(question, marks)))
     for mark in (each for each in marks if re.search(r"[\w€£$]", each.words(question))):
         items = [each for each in kept if each.is_item]
         if kept and _is_stray(question, kept[-1], mark, items):
@@ -75,6 +75,22 @@ def _with_the_skipped(question: str, marks: Sequence[MarkedSpan]) -> list[Marked
                 *(each for each in found if each.start >= hit.end()),
             ]
     return found
+
+
+def _by_semicolons(question: str, marks: Sequence[MarkedSpan]) -> list[MarkedSpan]:
+    """In "a, big, €9; b, small, €7; or c, €5" each part has one price, and so one item: the rest are its facts."""
+    items = [each for each in marks if each.is_item and each.kind != "time"]
+    parts = [hit.span() for hit in re.finditer(r"[^;?:]+(?=;)|(?<=;)[^;?:]+", question) if _prices(hit[0]) == 1]
+    if len(parts) < 3 or _prices(question) != len(parts):
+        return list(marks)
+    further = {
+        x.start for start, end in parts for x in [x for x in items if start <= x.start < end][1:] if x.tag == "next"
+    }
+    return [each._replace(tag="fact") if each.start in further else each for each in marks]
+
+
+def _prices(text: str) -> int:
+    return sum(each.is_money for each in amounts(text))
 
 
 def _with_every_clock(question: str, marks: Sequence[MarkedSpan]) -> list[MarkedSpan]:

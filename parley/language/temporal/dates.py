@@ -9,8 +9,6 @@ from collections.abc import Callable
 from datetime import date, timedelta
 from functools import cache
 
-from dateutil.easter import easter
-
 from parley.language.locale import (
     MONTH,
     MONTHS,
@@ -164,13 +162,6 @@ def _season(parts: Parts, said: DateContext) -> Days | None:
     return None
 
 
-def _holiday(parts: Parts, said: DateContext) -> Days | None:
-    when, year = value_of(_holidays(), parts["holiday"]), parts.get("year")
-    possible = (each for each in ([int(year)] if year else years(said)) if each in YEARS)
-    days = (easter(each) + when * _DAY if isinstance(when, int) else date(each, *when) for each in possible)
-    return next((Days(day, day) for day in days if year or fits(day, day, said)), None)
-
-
 def _near(parts: Parts, said: DateContext) -> Days | None:
     day = said.on + timedelta(days=0 if parts.get("today") else 1 if parts.get("tomorrow") else 2)
     return Days(day, day)
@@ -242,11 +233,6 @@ def _seasons() -> dict[str, tuple[int, int]]:
     return {name: months for locale in locales() for name, months in locale.seasons.items()}
 
 
-@cache
-def _holidays() -> dict[str, int | tuple[int, int]]:
-    return {name: when for locale in locales() for name, when in locale.holidays.items()}
-
-
 type _Reader = tuple[re.Pattern[str], Callable[[Parts, DateContext], Days | None]]
 
 
@@ -277,7 +263,6 @@ def _readers() -> tuple[_Reader, ...]:
         (rf"\b(?P<nth>{nth}) (?:(?P<week>{unit('week')})|{unit('weekend')}|{weekday}) {around('of')} {month}{year}",
          _nth_of_month),
         (one_date(), _single),
-        (rf"\b(?P<holiday>{one_of(_holidays())})\b{year}", _holiday),
         (rf"\b{weekday},? {counted}(?:{to}{suffixed(f'{weekday},? {counted}', '_b')})?(?!\w)", _weekday_and_day),
         (rf"\b(?:{early}|{mid}|{late})[ -]?(?:{around('article')} )?{month}{year}", _part_of_month),
         (rf"\b(?:{around('inside')}) (?:{around('article')} )?{month}{year}", _month),

@@ -5,8 +5,10 @@ from collections.abc import Callable, Sequence
 from datetime import date, timedelta
 from functools import cache
 
+from dateutil.easter import easter
+
 from parley.language.amounts import amounts
-from parley.language.locale import MONTH, MONTHS, SHORT_WEEKDAYS, around, language, locales, one_of
+from parley.language.locale import MONTH, MONTHS, SHORT_WEEKDAYS, around, language, locales, one_of, value_of
 from parley.language.numerals import counts_in_digits
 from parley.language.temporal.date_forms import ORDINAL
 from parley.language.temporal.dates import month_end
@@ -41,8 +43,12 @@ def written_out(text: str, today: date) -> str:
 
 
 def time_written_out(label: str, today: date) -> str:
-    """Of words that are known to name a time: "so" is Sunday there, "11" an hour, and "the 14th" the next one."""
+    """Of words that are known to name a time: "so" is Sunday there, "11" an hour, "the 14th" the next one.
+
+    Holidays are days only here: elsewhere "New Year's Eve" is as often what a meeting is about.
+    """
     days, plain = language("en").weekdays, written_out(label, today)
+    plain = re.sub(rf"\b{one_of(_holidays())}\b", lambda hit: str(_next_holiday(hit[0], today)), plain)
     plain = re.sub(rf"\b({one_of(SHORT_WEEKDAYS)})\b\.?", lambda hit: days[SHORT_WEEKDAYS[hit[1]]][:3], plain)
     if not re.search(rf"{_MONTH}|\d[./]\d", plain):
         plain = re.sub(rf"\b(\d\d?){ORDINAL}(?!\w)", lambda hit: _next_day(int(hit[1]), today), plain)
@@ -70,6 +76,17 @@ def _rewritten(plain: str, table: str) -> str:
 def _rules(table: str) -> list[tuple[re.Pattern[str], str]]:
     rules = (rule for locale in locales() for rule in locale.shorthand.get(table, {}).items())
     return [(re.compile(rf"\b(?:{written.replace('<month>', _MONTH)})\b"), meant) for written, meant in rules]
+
+
+@cache
+def _holidays() -> dict[str, int | tuple[int, int]]:
+    return {name: when for locale in locales() for name, when in locale.holidays.items()}
+
+
+def _next_holiday(name: str, today: date) -> date:
+    when, years = value_of(_holidays(), name), (today.year, today.year + 1)
+    days = (easter(year) + timedelta(days=when) if isinstance(when, int) else date(year, *when) for year in years)
+    return next(day for day in days if day >= today)
 
 
 def _to_end(hit: re.Match[str], today: date) -> str:

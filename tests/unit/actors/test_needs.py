@@ -36,8 +36,7 @@ WEEKS = "Which week do we take, 4-11 July (€620) or 15-22 August (€780)?"
         ("more than 40 euros", -1, "The trip has to be 40 euros at most.", LAMPS, ""),
         ("more than 400 euros", -1, "400 euros at most.", LAMPS, "stagepro"),
         ("more than 60 euros", -1, "It has to be 60 euros for the night at most.", LAMPS, ""),
-        ("more than 500 euros", -1, "The washing machine can be 500 euros at most.", WEEKS, ""),
-        ("more than 500 euros", -1, "The washing machine can be 500 euros at most.", WASHERS, "titan"),
+        ("more than 50 euros", -1, "I can't spend more than 50 euros for the night.", WORKSHOP, "climbing"),
         ("9 kg minimum", 1, "", WASHERS, "bora"),
         ("dark mode", 1, "", HOLIDAY, ""),
         ("indoors", 1, "", WORKSHOP, "climbing"),
@@ -96,8 +95,8 @@ def test_a_much_larger_limit_for_what_is_not_said_is_another_one(earlier: str, l
     [
         ("speeches", -1, "An evening of speeches", "A quiz, prizes on request"),
         ("more than 100 euros", -1, "An album, €360 (€120 each)", "An album, €240 (€80 each)"),
+        ("more than 150 euros", -1, "A villa, €100 each for the room, €300 for the flight", "A hut, €100 each"),
         ("proper wifi", 1, "A hut, no wifi or signal", "A hut with wifi"),
-        ("vegetarian", 1, "Tacos with beans and chicken", "Tacos (bean and chicken fillings)"),
     ],
 )
 def test_a_veto_rests_on_what_is_meant(need: str, polarity: int, vetoed: str, allowed: str) -> None:
@@ -133,6 +132,7 @@ def test_what_has_a_way_round_is_not_vetoed(refused: str, vetoed: str, allowed: 
         ("Yoga on Tuesdays, 7 to 8 am.", ["tuesdays"], -1, []),
         ("Choir on Tuesdays till the end of June.", ["tuesdays", "till the end of june"], -1, [9]),
         ("Choir is Tuesday evenings this term, 6:30 to 9.", ["tuesday evenings", "6:30 to 9"], -1, [9]),
+        ("Not on Tuesdays, and never 6:30 to 21:00.", ["tuesdays", "6:30 to 21:00"], -1, [9, 10, 11]),
         ("I work 6:30 to 21:00, and sing on Tuesdays.", ["6:30 to 21:00", "tuesdays"], -1, [9, 10, 11]),
         ("I work Monday to Friday, nine to five.", ["monday to friday"], -1, []),
         ("Choir is on Tuesdays, seven to nine.", ["tuesdays"], -1, [9]),

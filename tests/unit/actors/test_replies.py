@@ -125,7 +125,14 @@ def test_another_persons_limits_and_time_are_not_told_by_ones_own(question: str)
 
 
 @pytest.mark.parametrize(
-    "question", ["What is Ana allergic to?", "Is Saturday 13 June free?", "Are you free on 20 June, when Tom is here?"]
+    "question",
+    [
+        "What is ana allergic to?",
+        "Does Sunday work for Tom's party?",
+        "Free on 20 June? Tom is coming.",
+        "Is Saturday 13 June free?",
+        "Are you free on 20 June, when Tom is here?",
+    ],
 )
 def test_a_name_in_a_question_need_not_make_it_anothers(question: str) -> None:
     assert ask(question).known

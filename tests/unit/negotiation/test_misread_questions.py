@@ -183,3 +183,19 @@ def test_the_price_in_a_given_label_is_its_only_one() -> None:
     given = [{"name": "present", "options": [{"label": "Album, €80 each"}, {"label": "Necklace"}]}]
     (issue,) = charter_for(("priya", "tom"), {"question": question, "issues": given}, asked_at=NOW).proposal.issues
     assert ["€" in " ".join(each.facts) for each in issue.candidates] == [False, True]
+
+
+def test_where_semicolons_part_the_options_commas_part_their_facts() -> None:
+    found = options(
+        "Where do we stay the week the roofers are in? Atlantic Apartments, €620, real beds, wifi, no dogs; "
+        "Cliff Field Yurts, €380, airbeds, wifi, dogs welcome; Hermit's Cottage, €540, real beds, dogs welcome, "
+        "no wifi or signal; or Querrin Farmhouse, €690, real beds, wifi, dogs welcome."
+    )
+    assert [label.split()[0] for label in found] == ["Atlantic", "Cliff", "Hermit's", "Querrin"]
+    assert "airbeds" in found["Cliff Field Yurts"]
+    assert len(options("What do we eat: pizza; sushi; tacos, curry or ramen?")) == 5
+
+
+def test_a_holiday_that_is_only_the_topic_sets_no_day() -> None:
+    (issue,) = read("When do we meet next week to plan the Easter Sunday brunch?").issues
+    assert issue.not_after is not None and issue.not_after.month == 1
