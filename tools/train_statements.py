@@ -20,6 +20,7 @@ import random
 import re
 from collections import defaultdict
 from collections.abc import Sequence
+from dataclasses import replace
 from pathlib import Path
 
 import numpy as np
@@ -32,12 +33,13 @@ from scenarios.benchmarks.preferences.marked_sentences import TYPES, Line, read_
 from tools.encoders import gate, recurrent
 from tools.encoders.files import Provenance, export, shipped
 from tools.encoders.stories import Stories, in_runs
-from tools.encoders.training import Example, Recipe, bio, train
+from tools.encoders.training import Example, Recipe, Trained, bio, train
 
 FOLDER = Path(__file__).parent / "preference_sentences"
 WHOLE = "documents_*.txt"
-"""Whole documents, in which most says nothing, as in people's files: every epoch reads all of them."""
+"""Whole documents, in which half says nothing, as in people's files. Their writers marked no relations."""
 STORIES = 1_200  # lines an epoch that stories.grammar makes; with 5,000 any scrap became a wish
+TUNED = 0.4  # the share of the new weights in what is shipped
 LABELS = bio(TYPES)
 NAMES = (
     "Mia", "Tom", "Sam", "Priya", "Lena", "Jonas", "Ben", "Carla", "Diego", "Emeka", "Farah", "Greta", "Hugo",
@@ -69,17 +71,18 @@ def kind_of(words: str) -> str:
 class Variations:
     """The same lines as other people might have written them.
 
-    An epoch has all `fresh` lines, a `share` of the others, and stories; of each only what passes for English.
+    An epoch has all `fresh` lines, a `share` of the single ones and of those of other `whole` documents, and stories;
+    of each only what passes for English.
     """
 
-    def __init__(self, lines: Sequence[Line], seed: int, share: float, fresh: Sequence[Line]) -> None:
+    def __init__(self, lines: Sequence[Line], whole: Sequence[Line], fresh: Sequence[Line], seed: int, share: float):
         self._stories = Stories(FOLDER / "stories.grammar", lines)
         lines = [line for line in lines if not is_foreign(line.text)]
         self._lines, self._share, self._fresh = lines, share, fresh
-        self._seed = seed
+        self._seed, self._whole = seed, whole
         self._objects: dict[tuple[bool, str, str], list[str]] = defaultdict(list)
         self._befores = [line.text for line in lines]
-        for line in lines:
+        for line in (*lines, *whole, *fresh):
             for start, end, kind in line.spans:
                 words = line.text[start:end]
                 self._objects[line.is_german, kind, kind_of(words)].append(words)
@@ -89,7 +92,8 @@ class Variations:
         some = chance.sample(self._lines, round(self._share * len(self._lines)))
         lines = [self._varied(line, chance) for line in some]
         lines += [otherwise_written(self._stories.told(chance), chance) for _ in range(STORIES)]
-        fresh = [self._varied(line, chance) for line in self._fresh]
+        known = chance.sample(self._whole, round(self._share * len(self._whole)))
+        fresh = [self._varied(line, chance) for line in (*known, *self._fresh)]
         return [*english_runs(lines, chance), *map(partly_marked, english_runs(fresh, chance))]
 
     def _varied(self, line: Line, chance: random.Random) -> Line:
@@ -225,9 +229,20 @@ def train_english(lines: Sequence[Line], whole: Sequence[Line], given: argparse.
     )
     source = ("tools/preference_sentences: sentences written for this, ours",)
     origin = Provenance("wishes", source, {"sentences": float(len(lines) + len(whole))})
-    examples = Variations(lines, given.seed, given.share, whole).epoch
+    fresh = read_lines(given.sentences, files=given.fresh)
+    new = set(fresh)
+    examples = Variations(lines, [line for line in whole if line not in new], fresh, given.seed, given.share).epoch
     start = shipped(given.start) if given.start else None
-    train(examples, LABELS, recipe, lambda trained, _: export(trained, given.into, origin), start)
+    trained = train(examples, LABELS, recipe, lambda trained, _: export(trained, given.into, origin), start)
+    if start:
+        export(blended(start, trained), given.into, origin)
+
+
+def blended(start: Trained, tuned: Trained) -> Trained:
+    """Weights between the two read strangers better than either (WiSE-FT: Wortsman et al. 2022)."""
+    return replace(
+        tuned, params={name: TUNED * x + (1 - TUNED) * start.params[name] for name, x in tuned.params.items()}
+    )
 
 
 PARTS = {"gate": train_gate, "multilingual": train_multilingual, "english": train_english}
@@ -242,7 +257,8 @@ def main() -> None:
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--start", type=Path, help="English: train this folder's weights further")
     parser.add_argument("--epochs", type=int, default=3, help="English; from the beginning it needs about ten")
-    parser.add_argument("--share", type=float, default=0.15, help="English: of the single lines that an epoch reads")
+    parser.add_argument("--share", type=float, default=0.15, help="English: of the other lines, what an epoch reads")
+    parser.add_argument("--fresh", default=WHOLE, help="English: the documents that every epoch reads, as a pattern")
     given = parser.parse_args()
     torch.set_flush_denormal(True)
     given.into.mkdir(parents=True, exist_ok=True)

@@ -45,7 +45,7 @@ ASKS = re.compile(
     re.IGNORECASE,
 )
 STATES = re.compile(
-    r"(?:and |so |but |well )*(?:what|which) i (?:\w+ ){1,5}(?:is|are) |(?:can|could|will) (?:also )?do (?!you|i |we |they|he |she )"
+    r"(?:and |so |but |well )*(?:(?:what|which|where) i (?:\w+ ){1,6}(?:is|are|was) |when (?:i|we|he|she|they) .* , |which is (?:also )?(?:why|to say) )|(?:can|could|will) (?:also )?do (?!you|i |we |they|he |she )"
 )
 HEDGE = re.compile(
     r"\b(?:maybe|perhaps|possibly|i guess|i suppose|i suspect|i assume|i imagine|i wonder|i think i|i think that i|not (?:really |quite |entirely |so )?sure|unsure|"
@@ -54,12 +54,12 @@ HEDGE = re.compile(
 )
 WISH = re.compile(
     r"\b(?:i wish(?! to\b)|if only|would have (?:loved|liked|preferred|enjoyed|hated)|would be nice to like|suppose i|imagine (?:if|that|i)|let us say|"
-    r"(?:pretend|pretending|as though|as if) (?:i|to|that)|not that i|(?:its|it is) not like i|it is not that i|it is not as if|i should (?:like|love|learn|try|probably|really)|"
+    r"(?:pretend|pretending|as though|as if) (?:i|to|that)|not that i|(?:its|it is) not like i|it is not that i|it is not as if|i should (?:like(?! to)|love|learn|try|probably|really)|"
     r"used to be able|i ought to|trying to (?:like|love|enjoy|get into)|want to (?:like|love|enjoy)|learning to (?:like|love)|"
     r"(?:wanted|tried) to (?:like|love|enjoy)|you would think i|people (?:think|assume|say) i|(?:every(?:one|body)|some(?:one|body)|they|people) (?:thinks?|assumes?|says?|believes?|expects?))\b"
 )
 IF_I = re.compile(
-    r"\bif (?:i|we|it|you|he|she|they|my|the|only|there|that) ?(?:\w+ ){0,3}?(?:were|was|had|liked|loved|could|did|would|hated|enjoyed|knew|lived|ate|won|felt|\w+ed)\b"
+    r"\bif (?:i|we|it|you|he|she|they|my|the|only|there|that) ?(?:\w+ ){0,3}?(?:were|was|had|liked|loved|could|did|would|hated|enjoyed|knew|lived|ate|won|felt|(?<!\ba )\w+[^\We]ed)\b"
 )
 IRONY = Keywords(
     r"(?:^|\s)/s\b|#(?:not|sarcasm|irony|ironie|ironic)\b|🙃|\bsarcas(?:m|tic)\b|\bwhat (?:joy|fun|bliss|a joy|a treat|luck)\b[.! ]*$|\byeah,? sure\b|\bliving the dream\b|\byeah,? right\b|\bas if\b[!. ]*$|\bsaid no ?one ever\b|\bsaid nobody ever\b|\(sarcasm\)|\boh,? (?:sure|great|goody|good, my|joy|yay|yes,? sure|how i love)\b|"

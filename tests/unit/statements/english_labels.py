@@ -153,11 +153,11 @@ ENGLISH: list[tuple[str, str]] = [
     ("I'm not free this weekend.", "availability - this weekend"),
     ("I might be free on Friday.", ""),
     # change of mind
-    ("I'm not vegetarian any more.", "like + vegetarian"),
+    ("I'm not vegetarian any more.", "like 0 vegetarian"),
     ("I no longer drink alcohol.", "dealbreaker - alcohol"),
     ("I've gone off coffee.", "dislike - coffee"),
     ("I stopped eating meat.", "dealbreaker - meat"),
-    ("I'm no longer allergic to strawberries.", "like + strawberries"),
+    ("I'm no longer allergic to strawberries.", "like 0 strawberries"),
     ("As of March I eat vegan.", "dealbreaker + vegan"),
     # sports, music
     ("Football bores me to tears.", "dislike - football"),

@@ -24,7 +24,7 @@ GERMAN: list[tuple[str, str]] = [
     ("Sonntags passt mir super.", "availability + sonntags (sundays)"),
     ("Vom 3. bis 9. August bin ich im Urlaub.", "availability - 3. bis 9. august (3 until 9 august)"),
     ("Bin Vegetarierin.", "dealbreaker + Vegetarierin (vegetarian)"),
-    ("Ich bin nicht mehr vegan.", "like + vegan"),
+    ("Ich bin nicht mehr vegan.", "like 0 vegan (vegan)"),
     ("Max. 40 Euro pro Person.", "dealbreaker - more than 40 euro pro person"),
     ("Meine Schwester Mia hasst Fisch.", "relation 0 Mia"),
     ("Nie wieder Billigflieger.", "dealbreaker - Billigflieger"),

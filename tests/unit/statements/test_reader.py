@@ -82,8 +82,10 @@ def test_the_quote_is_exactly_what_stands_at_the_span(text: str) -> None:
 
 COMMON: list[tuple[str, list[tuple[str, int, str]]]] = [
     ("Funk and soul are my thing.", [("like", 1, "Funk"), ("like", 1, "soul")]),
-    ("Metal forever!", [("like", 1, "Metal")]),
+    ("Jazz forever!", [("like", 1, "Jazz")]),
     ("The soup is great.", []),
+    ("When she rang I was out, and I hate voicemail.", [("dislike", -1, "voicemail")]),
+    ("I love baking, if you need a cake.", [("like", 1, "baking")]),
     ("Thai or sushi, please.", [("like", 1, "Thai"), ("like", 1, "sushi")]),
     ("Do you have any allergies? None", []),
     ("Do you have any allergies? Kiwi", [("dealbreaker", -1, "Kiwi")]),
