@@ -159,6 +159,10 @@ def test_days_for_something_else_are_another_issue() -> None:
             "Klassentreffen! Zur Auswahl: 17.4., 24.4., 8.5. Bitte abstimmen",
             ["04-17 00:00", "04-24 00:00", "05-08 00:00"],
         ),
+        (
+            "Am 11.1. oder 12.1., jeweils 19 Uhr, oder am 16.1. um 11 Uhr?",
+            ["01-11 19:00", "01-12 19:00", "01-16 11:00"],
+        ),
         ("Do we go on the first or the last Sunday in May?", ["05-02 00:00", "05-30 00:00"]),
     ],
 )
@@ -199,3 +203,16 @@ def test_where_semicolons_part_the_options_commas_part_their_facts() -> None:
 def test_a_holiday_that_is_only_the_topic_sets_no_day() -> None:
     (issue,) = read("When do we meet next week to plan the Easter Sunday brunch?").issues
     assert issue.not_after is not None and issue.not_after.month == 1
+
+
+@pytest.mark.parametrize(
+    ("question", "first", "after"),
+    [
+        ("Pick a day for the stocktake, no earlier than 23 February and no later than 6 March.", "02-23", "03-07"),
+        ("Wann soll die Übergabe sein? Frühestens am 24. Februar, spätestens am 2. März.", "02-24", "03-03"),
+        ("Ihr Lieben, lasst uns doch im Mai mal wieder wandern gehen. Welcher Tag passt?", "05-01", "06-01"),
+    ],
+)
+def test_a_window_is_one_issue_between_its_bounds(question: str, first: str, after: str) -> None:
+    (issue,) = read(question).issues
+    assert (f"{issue.not_before:%m-%d}", f"{issue.not_after:%m-%d}") == (first, after)
