@@ -93,8 +93,9 @@ def _for_issue(card: PreferenceCard, proposal: Proposal, issue: Issue, similarit
 
 def _something_to_eat(card: PreferenceCard, proposal: Proposal, issue: Issue) -> tuple[Candidate, ...]:
     """Who keeps a diet and wishes for no dish would find nothing on a menu of the others' wishes."""
-    kinds, is_menu = Kinds.shipped(), frame_of(card, proposal, issue).domain is Domain.FOOD
-    if issue.kind is not IssueKind.SUBSET or not is_menu or kinds.term(issue.name) == "drink":
+    kinds = Kinds.shipped()
+    is_menu = issue.kind is IssueKind.SUBSET and frame_of(card, proposal, issue).domain is Domain.FOOD
+    if not is_menu or kinds.term(issue.name) == "drink":
         return ()
     kept = (each.preference for each in card.current if each.preference.kind is PreferenceKind.DEALBREAKER)
     diets = (kinds.diet_of(each.object) for each in kept if each.slot == "diet:animal" and not each.private)

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from negotiation.framing.wording import find, pattern, sentences, split
 from parley.ballots import Candidate, Issue, Proposal
-from parley.language.amounts import Amount, amounts, shared
+from parley.language.amounts import Amount, prices_in, shared
 from parley.language.words import words
 
 
@@ -40,33 +40,29 @@ def _cheapest(issue: Issue, budget: _Budget, people: int) -> float:
     return min((_price(each, budget, people) or 0 for each in issue.candidates), default=0)
 
 
-def _money(text: str) -> list[Amount]:
-    return [each for each in amounts(text) if each.is_money]
-
-
 def _asks_for_a_limit(issue: Issue) -> bool:
-    sums = [len(_money(each.label)) == 1 and len(words(each.label)) <= 5 for each in issue.candidates]
+    sums = [len(prices_in(each.label)) == 1 and len(words(each.label)) <= 5 for each in issue.candidates]
     return bool(sums) and all(sums) and find("<cost>|<ceiling>", issue.name) is not None
 
 
 def _highest(asking: Issue) -> _Budget:
-    return max(_Budget(_money(each.label)[0], f"{asking.name} {each.label}") for each in asking.candidates)
+    return max(_Budget(prices_in(each.label)[0], f"{asking.name} {each.label}") for each in asking.candidates)
 
 
 def _with_ceilings(asking: Issue) -> Issue:
-    limits = tuple(each.model_copy(update={"ceiling": _money(each.label)[0].value}) for each in asking.candidates)
+    limits = tuple(each.model_copy(update={"ceiling": prices_in(each.label)[0].value}) for each in asking.candidates)
     return asking.model_copy(update={"candidates": limits})
 
 
 def _named(question: str, issues: Sequence[Issue]) -> _Budget | None:
     """The only clause that has an amount, a word for a limit and no option's name."""
     names = [words(each.label)[:2] for issue in issues for each in issue.candidates]
-    said = sentences(question) if _money(question) else ()
+    said = sentences(question) if prices_in(question) else ()
     clauses = (one for each in said for one in split(r"[,;]|:(?! ?\W?\d)| [-\u2013\u2014] ", each))
     found = [
         _Budget(money[0], clause)
         for clause in clauses
-        if len(money := _money(clause)) == 1 and pattern("<ceiling>").search(clause) and not find("<bygone>", clause)
+        if len(money := prices_in(clause)) == 1 and pattern("<ceiling>").search(clause) and not find("<bygone>", clause)
         if not any(set(name) <= set(words(clause)) for name in names)
     ]
     return found[0] if len(found) == 1 else None
@@ -82,7 +78,7 @@ def _priced(issue: Issue, budget: _Budget, people: int) -> Issue:
 def _price(candidate: Candidate, budget: _Budget, people: int) -> float | None:
     """The least that it is said to cost: a head or for all, as the budget is."""
     told = candidate.described
-    price = min((each.value for each in _money(told) if each.compares(budget.amount)), default=None)
+    price = min((each.value for each in prices_in(told) if each.compares(budget.amount)), default=None)
     if price is not None and pattern("<in_all>").search(told) and shared(budget.said):
         return price / people
     if price is not None and pattern("<a_head>").search(told) and not shared(budget.said):

@@ -22,7 +22,7 @@ from negotiation.framing.wording import find, pattern, without
 from negotiation.options.candidates import MOST_CANDIDATES, local_midnight
 from parley.ballots import Candidate, Issue, IssueKind
 from parley.errors import RequestError
-from parley.language.amounts import amounts
+from parley.language.amounts import prices_in
 from parley.language.locale import WEEKDAYS, day_word, unit
 from parley.language.temporal import date_forms
 from parley.language.temporal.hours import Minutes
@@ -88,7 +88,7 @@ def with_their_facts(given: Sequence[Candidate], asked: OpenQuestion) -> tuple[C
     """Options that the planner gave by name, each with what the question says about it; a label's price holds."""
     question, said = asked.question, stems(asked.question)
     things = (each for each in given if not (each.facts or (each.start and is_time(each.label))))
-    priced = {each.id for each in given if _has_price(each.label)}
+    priced = {each.id for each in given if prices_in(each.label)}
     bare = {each.id: name for each in things if (name := stems(each.label)) <= said}
     asks = Outline(question, marks_in(question)).asks if sum(map(bool, bare.values())) > 1 else ()
     read = [(stems(item.label), item) for ask in asks for item in ask.items]
@@ -97,13 +97,9 @@ def with_their_facts(given: Sequence[Candidate], asked: OpenQuestion) -> tuple[C
         alike = [item for called, item in read if called & name and name <= stems(item.text)]
         meant = [item for called, item in read if called == name] or alike
         told = (each for each in meant[0].facts if stems(each) - name) if len(meant) == 1 else ()
-        return tuple(each for each in told if not (id in priced and _has_price(each)))
+        return tuple(each for each in told if not (id in priced and prices_in(each)))
 
     return tuple(x.model_copy(update={"facts": facts(x.id, bare[x.id])}) if x.id in bare else x for x in given)
-
-
-def _has_price(text: str) -> bool:
-    return any(each.is_money for each in amounts(text))
 
 
 def open_issue(name: str, asked: OpenQuestion, kind: IssueKind | None = None) -> Issue:

@@ -119,6 +119,11 @@ def amounts(text: str) -> tuple[Amount, ...]:
     return tuple(dict.fromkeys(found))
 
 
+def prices_in(text: str) -> list[Amount]:
+    """Its amounts of money."""
+    return [each for each in amounts(text) if each.is_money]
+
+
 @lru_cache(maxsize=20_000)
 def limit_of(text: str, wanted: bool) -> Limit | None:
     """The limit a condition sets; None when it sets none. `wanted`: the text says what has to be, not what must not."""

@@ -8,7 +8,7 @@ from negotiation.framing.reader.names import stems
 from negotiation.framing.reader.tagger import MarkedSpan
 from negotiation.framing.times import is_clock, is_time
 from negotiation.framing.wording import find, pattern
-from parley.language.amounts import amounts
+from parley.language.amounts import prices_in
 from parley.language.locale import around
 from parley.language.temporal.date_forms import ORDINAL
 from parley.language.temporal.shorthand import minutes_of
@@ -80,17 +80,13 @@ def _with_the_skipped(question: str, marks: Sequence[MarkedSpan]) -> list[Marked
 def _by_semicolons(question: str, marks: Sequence[MarkedSpan]) -> list[MarkedSpan]:
     """In "a, big, €9; b, small, €7; or c, €5" each part has one price, and so one item: the rest are its facts."""
     items = [each for each in marks if each.is_item and each.kind != "time"]
-    parts = [hit.span() for hit in re.finditer(r"[^;?:]+(?=;)|(?<=;)[^;?:]+", question) if _prices(hit[0]) == 1]
-    if len(parts) < 3 or _prices(question) != len(parts):
+    parts = [hit.span() for hit in re.finditer(r"[^;?:]+(?=;)|(?<=;)[^;?:]+", question) if len(prices_in(hit[0])) == 1]
+    if len(parts) < 3 or len(prices_in(question)) != len(parts):
         return list(marks)
     further = {
         x.start for start, end in parts for x in [x for x in items if start <= x.start < end][1:] if x.tag == "next"
     }
     return [each._replace(tag="fact") if each.start in further else each for each in marks]
-
-
-def _prices(text: str) -> int:
-    return sum(each.is_money for each in amounts(text))
 
 
 def _with_every_clock(question: str, marks: Sequence[MarkedSpan]) -> list[MarkedSpan]:
@@ -182,7 +178,7 @@ def _with_leftover(question: str, mark: MarkedSpan, end: int) -> list[MarkedSpan
         unfinished = closing or re.match(r" ?[€£](?!\d)|(?:[.,]\d+)*", rest)
         return [mark._replace(end=mark.end + (unfinished.end() if unfinished else 0))]
     clause = re.split(r"[.?!;,](?:\s|$)|\n| (?:or|oder|and(?! then)|und) ", rest)[0]
-    tells = minutes_of(clause) if mark.kind == "task" else any(each.is_money for each in amounts(clause))
+    tells = minutes_of(clause) if mark.kind == "task" else prices_in(clause)
     tells = tells or (mark.kind != "time" and find(r"^ <with> \w", clause))
     if mark.is_item and tells and not find("<cost>.*<is>|budget", clause):
         return [mark, mark._replace(tag="fact", start=mark.end, end=mark.end + len(clause))]
