@@ -34,7 +34,7 @@ DEATHS = [
 async def run_until_killed(conninfo: str, room: str, key: str) -> int | None:
     """The exit code of a process of its own; -9: it was killed."""
     forks = multiprocessing.get_context("forkserver")
-    forks.set_forkserver_preload([run.__module__])
+    forks.set_forkserver_preload(["tests.integration.room_preload"])
     process = forks.Process(target=run, args=(conninfo, room, key))
     process.start()
     try:
