@@ -39,6 +39,9 @@ def _direct_ingress() -> dict[str, str]:
         "RAY_SERVE_DIRECT_INGRESS_MIN_DRAINING_PERIOD_S": "1",
         "RAY_SERVE_RUN_USER_CODE_IN_SEPARATE_THREAD": "0",
         "RAY_worker_niceness": "0",  # at Ray's own 15 no steps are left for work that can wait
+        # Workers that are started ahead would be forked before anything is preloaded.
+        "RAY_enable_worker_prestart": "0",
+        "RAY_prestart_worker_first_driver": "0",
         # Without a dashboard nobody reads these, and every call of an actor would pay for them.
         "RAY_task_events_report_interval_ms": "0",
         "RAY_enable_metrics_collection": "0",
@@ -159,32 +162,32 @@ def _temporary(settings: Settings) -> Path:
 
 @contextmanager
 def without_idlers() -> Generator[None]:
-    """A Ray of our own starts four processes fewer: nothing is scaled, no log sent on, no statistics of use collected.
+    """A Ray of our own starts five processes fewer: no scaling, forwarding of logs, statistics or runtime environments.
 
-    They took seven seconds of each start, and a tenth of a core for ever.
+    They took eight seconds of each start, and a tenth of a core for ever.
     """
     from ray._private.node import Node
 
     with ExitStack() as stack:
         for idler in ("start_monitor", "start_log_monitor", "start_api_server"):
             stack.enter_context(patch.object(Node, idler, return_value=None))
-        stack.enter_context(patch.object(Node, "start_raylet", _without_dashboard_agent(Node.start_raylet)))
+        stack.enter_context(patch.object(Node, "start_raylet", _without_agents(Node.start_raylet)))
         yield
 
 
-def _without_dashboard_agent(start_raylet: Callable[..., None]) -> Callable[..., None]:
-    """A raylet waits until that agent has told its ports, and ends with it: it is told "none", and given `cat`."""
+def _without_agents(start_raylet: Callable[..., None]) -> Callable[..., None]:
+    """A raylet waits until its agents have told their ports, and ends with them: it is told "none", and given `cat`."""
     from ray._private import ray_constants, services
 
     compiled = import_module("ray._raylet")
     python = services._build_python_executable_command_memory_profileable
 
     def command(component: str, *rest: Any) -> list[str]:
-        idle = component == ray_constants.PROCESS_TYPE_DASHBOARD_AGENT
+        idle = component in (ray_constants.PROCESS_TYPE_DASHBOARD_AGENT, ray_constants.PROCESS_TYPE_RUNTIME_ENV_AGENT)
         return ["/bin/sh", "-c", "cat"] if idle else python(component, *rest)
 
     def start(node: Any, *arguments: Any, **options: Any) -> None:
-        for port in ("METRICS_AGENT", "METRICS_EXPORT", "DASHBOARD_AGENT_LISTEN"):
+        for port in ("METRICS_AGENT", "METRICS_EXPORT", "DASHBOARD_AGENT_LISTEN", "RUNTIME_ENV_AGENT"):
             compiled.persist_port(node.get_session_dir_path(), node.node_id, getattr(compiled, f"{port}_PORT_NAME"), -1)
         with (
             patch.object(services, python.__name__, command),
