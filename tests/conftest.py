@@ -14,21 +14,23 @@ pytest_plugins = ["tests.prerequisites", "tests.stores_fixtures", "tests.graph_f
 
 
 HOUSES = ("house", "july_start", "library")
-"""Fixtures of tests/e2e/conftest.py: a whole house each, which many files share."""
+"""Fixtures of tests/e2e/conftest.py: a whole house on Ray each, which many files share."""
 
+GROUPS = ("shared houses", "graphs", "")
+"""In the order in which workers take them (`--no-loadscope-reorder`); "": each file is a group.
 
-GROUPS = ("houses that are broken", "the house", "graphs", "")
-"""In the order in which workers take them (`--no-loadscope-reorder`); "": each file is a group."""
+The houses take turns on one worker, beside light work: also idle, each one costs a quarter of a core.
+"""
 
 
 def turn_of(item: pytest.Item) -> int:
     if houses_of(item):
-        return int("house" in houses_of(item))
-    return 2 if {"graph", "neo4j_login"} & {*getattr(item, "fixturenames", ())} else 3
+        return 0
+    return 1 if {"graph", "neo4j_login"} & {*getattr(item, "fixturenames", ())} else 2
 
 
 def houses_of(item: pytest.Item | None) -> list[str]:
-    return [name for name in HOUSES if name in getattr(item, "fixturenames", ())]
+    return [name for name in HOUSES if item and "e2e" in item.path.parts and name in getattr(item, "fixturenames", ())]
 
 
 @pytest.hookimpl(wrapper=True)
@@ -56,7 +58,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 @pytest.hookimpl(trylast=True)
 def pytest_runtest_teardown(item: pytest.Item, nextitem: pytest.Item | None) -> None:
-    """A house that the next test does not need is ended: also idle it takes a good part of a core."""
+    """A house that the next test does not need is ended."""
     request = getattr(item, "_request", None)
     for name in set(houses_of(item)) - set(houses_of(nextitem)) if request is not None else ():
         request._get_active_fixturedef(name).finish(request)
