@@ -23,7 +23,7 @@ demo: .venv/.ready ## four twins decide a barbecue, end to end, over HTTP
 
 test: .venv/.ready ## the whole test suite
 	@$(MAKE) --no-print-directory neo4j-for-tests
-	@command -v chromium >/dev/null || echo "NOT RUN: the page in a browser. For it: apt-get install chromium" >&2
+	@command -v chromium-headless-shell chromium >/dev/null || echo "NOT RUN: the page in a browser. For it: apt-get install chromium-headless-shell" >&2
 	@$(PY) -m pytest -q $(ALONE)
 	@$(PY) -m pytest --ignore $(ALONE) -n auto --dist loadgroup --no-loadscope-reorder --durations 10
 

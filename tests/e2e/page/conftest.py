@@ -10,14 +10,14 @@ from playwright.sync_api import Browser, expect, sync_playwright
 
 from tests.e2e.page.tab import PATIENCE_MS, Tab
 
-CHROMIUM = shutil.which("chromium")
+CHROMIUM = shutil.which("chromium-headless-shell") or shutil.which("chromium")  # the first has no windows to draw
 collect_ignore_glob = [] if CHROMIUM or os.environ.get("CI") else ["test_*.py"]
 
 
 @pytest.fixture(scope="module")
 def browser() -> Iterator[Browser]:
     """Not for the session: while Playwright runs, its event loop keeps this thread from async tests."""
-    assert CHROMIUM, "CI needs Chromium: apt-get install chromium"
+    assert CHROMIUM, "CI needs Chromium: apt-get install chromium-headless-shell"
     expect.set_options(timeout=PATIENCE_MS)
     flags = ["--disable-gpu", "--no-proxy-server", "--font-render-hinting=none"]
     with sync_playwright() as playwright, playwright.chromium.launch(executable_path=CHROMIUM, args=flags) as browser:
