@@ -93,6 +93,11 @@ class Library:
     watched: Path
     site: HttpServer
     pages: dict[str, Answer]
+    settings: dict[str, str]
+
+    def start_again(self) -> None:
+        """After it was killed."""
+        self.house = started_house(self.house.state, **self.settings)
 
 
 @pytest.fixture(scope="session")
@@ -108,6 +113,7 @@ def library(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Library]:
             SLEEPY
             | SMALL
             | {
+                "PARLEY_SERVE__PORT": str(free_port()),
                 "PARLEY_INGESTION__WATCH": str(watched),
                 "PARLEY_INGESTION__RETRY_S": "0.1",
                 "PARLEY_INGESTION__TRIES": "3",
@@ -122,5 +128,5 @@ def library(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Library]:
         )
         with running_house(tmp_path_factory.mktemp("library"), **settings) as house:
             visitor = Visitor.at(house.url)
-            yield Library(house, visitor, watched, site, pages)
+            yield Library(house, visitor, watched, site, pages, settings)
             visitor.http.close()

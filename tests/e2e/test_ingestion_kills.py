@@ -10,9 +10,9 @@ import httpx
 import pytest
 
 from tests.e2e import stores
-from tests.e2e.conftest import SMALL, Library
+from tests.e2e.conftest import Library
 from tests.e2e.exports import Said, calendar, event, telegram, twitter_archive, whatsapp
-from tests.e2e.house import House, Visitor, accepted, running_house, started_house, wait_for
+from tests.e2e.house import ONE_PROCESS, House, Visitor, accepted, running_house, wait_for
 
 PERSON, NAME = "ilsa", "Ilsa Berg"
 MESSAGES, NOTES, EVENTS, TWEETS = 60, 24, 20, 16
@@ -115,39 +115,32 @@ def idle(http: httpx.Client) -> dict[str, int] | None:
 
 
 @pytest.fixture(scope="module")
-def undisturbed(library: Library) -> House:
-    handed_over_first(library.visitor)
-    finished(library.visitor, accepted(library.visitor.send(PERSON, files()))["upload_id"])
-    return library.house
-
-
-def in_its_middle(visitor: Visitor, share: float) -> None:
-    wait_for(lambda: done(visitor) > share * ITEMS, f"{share:.0%} of it is read", QUIETLY_S)
-
-
-@pytest.fixture(scope="module")
-def killed(tmp_path_factory: pytest.TempPathFactory, undisturbed: House) -> Iterator[House]:
-    """Killed in its middle, when the undisturbed one has read everything."""
-    assert undisturbed
-    state, settings = tmp_path_factory.mktemp("killed"), SMALL | {"PARLEY_MODEL__READER": "false"}
-    with running_house(state, **settings) as house:
-        visitor = Visitor.at(house.url)
-        handed_over_first(visitor)
-        upload = accepted(visitor.send(PERSON, files()))["upload_id"]
-        in_its_middle(visitor, 0.4)
-        visitor.http.close()
-        house.kill_everything()
-        read = [kind for _, kind, _, _ in journal(house).values()]  # what had been committed, before it goes on
-        assert 0.3 * ITEMS < sum(map(read.count, ("item", "chunk", "busy"))) < ITEMS, "it was in its middle"
-        house = started_house(state, **settings)
-        visitor = Visitor.at(house.url)
-        finished(visitor, upload)
-        visitor.http.close()
+def undisturbed(tmp_path_factory: pytest.TempPathFactory) -> Iterator[House]:
+    settings = ONE_PROCESS | {"PARLEY_MODEL__READER": "false"}
+    with running_house(tmp_path_factory.mktemp("undisturbed"), **settings) as house:
+        with (visitor := Visitor.at(house.url)).http:
+            handed_over_first(visitor)
+            finished(visitor, accepted(visitor.send(PERSON, files()))["upload_id"])
         yield house
 
 
-def test_the_import_is_as_large_as_it_is_said_to_be(undisturbed: House) -> None:
-    kinds = [kind for _, kind, _, _ in journal(undisturbed).values()]
+@pytest.fixture(scope="module")
+def killed(library: Library) -> House:
+    """In the middle of its work, with Ray, workers and servers."""
+    visitor = library.visitor
+    handed_over_first(visitor)
+    upload = accepted(visitor.send(PERSON, files()))["upload_id"]
+    wait_for(lambda: done(visitor) > 0.4 * ITEMS, "a good part of it is read", QUIETLY_S)
+    library.house.kill_everything()
+    read = [kind for _, kind, _, _ in journal(library.house).values()]  # what had been committed, before it goes on
+    assert 0.3 * ITEMS < sum(map(read.count, ("item", "chunk", "busy"))) < ITEMS, "it was in its middle"
+    library.start_again()
+    finished(visitor, upload)
+    return library.house
+
+
+def test_the_import_is_as_large_as_it_is_said_to_be(killed: House) -> None:
+    kinds = [kind for _, kind, _, _ in journal(killed).values()]
     assert kinds.count("item") + kinds.count("chunk") + kinds.count("busy") >= ITEMS
     assert kinds.count("preference") > 40 and kinds.count("mentions") > 100 and kinds.count("retracted") == 1
 
