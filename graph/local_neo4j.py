@@ -28,7 +28,8 @@ _APT = "apt-get install openjdk-17-jre-headless maven"
 _BOLT = b"\x60\x60\xb0\x17" + b"\x00\x00\x04\x05" + b"\x00" * 12  # magic, and the one version we ask for: 5.4
 _OPENED = ("java.base/java.nio", "java.base/java.io", "java.base/sun.nio.ch", "java.base/java.util.concurrent")
 _ERRORS = (neo4j.exceptions.DriverError, neo4j.exceptions.Neo4jError)
-_JVM = ("-Xms512m", "-Xmx512m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")  # it lives too briefly to be optimised
+_JVM = ("-Xms512m", "-Xmx512m", "-Xmn256m", "-XX:MetaspaceSize=256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")
+"""It lives too briefly to be optimised; and is so small that each write would be a reason to plan its queries anew."""
 
 _CONFIGURATION = """\
 server.bolt.listen_address=127.0.0.1:{port}
@@ -38,6 +39,7 @@ dbms.usage_report.enabled=false
 server.memory.heap.max_size=512m
 server.memory.pagecache.size=128m
 db.tx_log.preallocate=false
+dbms.cypher.min_replan_interval=10m
 """
 
 
