@@ -2,11 +2,12 @@
 
 from collections.abc import Iterator
 from datetime import datetime
+from functools import cache
 from pathlib import Path
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from jinja2 import Environment, FileSystemLoader, StrictUndefined
+from jinja2 import Environment, FileSystemLoader, StrictUndefined, Template
 
 from parley.ballots import Ballot, Option, ScoreChange, Stance, VetoRecord
 from parley.records import Value
@@ -84,6 +85,11 @@ class Track(Value):
 
 def render(record: RunRecord) -> str:
     """The whole page."""
+    return _template(record.timezone).render(_page(record))
+
+
+@cache
+def _template(timezone: str) -> Template:
     environment = Environment(
         loader=FileSystemLoader(Path(__file__).parent),
         autoescape=True,
@@ -91,8 +97,8 @@ def render(record: RunRecord) -> str:
         trim_blocks=True,
         lstrip_blocks=True,
     )
-    environment.filters.update(moment=_moment(record.timezone), points=_points, share=_share)
-    return environment.get_template("report.html").render(_page(record))
+    environment.filters.update(moment=_moment(timezone), points=_points, share=_share)
+    return environment.get_template("report.html")
 
 
 def write_report(record: RunRecord, out: Path) -> Path:
