@@ -240,6 +240,7 @@ async def test_a_tick_that_fails_is_logged_and_tried_again_while_jobs_go_on(
         return 0
 
     monkeypatch.setattr(scheduler, "_REST_S", 0.0)
+    monkeypatch.setattr(scheduler, "_TICK_S", 0.05)
     monkeypatch.setattr(adapters.connections, "enqueue_due", due)
     with caplog.at_level(logging.WARNING):
         await scheduled(adapters, dispatch, done)
@@ -278,6 +279,7 @@ async def test_a_scheduler_that_lost_the_database_begins_again_when_its_jobs_hav
         return await adopt()
 
     monkeypatch.setattr(scheduler, "_REST_S", 0.0)
+    monkeypatch.setattr(scheduler, "_TICK_S", 0.05)
     monkeypatch.setattr(adapters.connections, "enqueue_due", due)
     monkeypatch.setattr(adapters.documents, "adopt", adopting)
     await scheduled(adapters, dispatch, again)
