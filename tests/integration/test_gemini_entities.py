@@ -11,6 +11,8 @@ from parley.errors import NerError
 from parley.settings import Gemini, Settings
 from tests.fakes.gemini_endpoint import GeminiEndpoint, Names, Refuses, Reply, Says
 
+pytestmark = pytest.mark.usefixtures("one_root")
+
 
 @contextmanager
 def asked(endpoint: GeminiEndpoint, **more: object) -> Generator[GeminiExtractor]:

@@ -11,6 +11,8 @@ from parley.settings import Mem0
 from tests.contracts.test_recall import NOW, ConstantEmbedder, mem0_folder, said, texts  # noqa: F401  a fixture
 from tests.fakes.mem0_platform import KEY, Mem0Platform
 
+pytestmark = pytest.mark.usefixtures("one_root")
+
 
 @pytest.fixture
 def platform() -> Iterator[Mem0Platform]:

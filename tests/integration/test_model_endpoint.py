@@ -14,6 +14,8 @@ from parley.resilience.backoff import Timing
 from parley.settings import Model, Settings
 from tests.fakes.model_endpoint import ModelEndpoint, Refuses, Reply, Request, Says
 
+pytestmark = pytest.mark.usefixtures("one_root")
+
 ASK = [
     ChatMessage(role="system", content="You are Ana's twin."),
     ChatMessage(role="user", content="Which day?"),
