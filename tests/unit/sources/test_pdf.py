@@ -232,12 +232,16 @@ def with_stream(content: bytes, filters: str = "/FlateDecode") -> bytes:
     return rebuilt(head + f"<< /Filter {filters} /Length {len(content)} >>\nstream\n".encode() + content + b"\n" + tail)
 
 
+@pytest.fixture(scope="module")
+def bomb() -> bytes:
+    packer, part = zlib.compressobj(1), b"BT /F1 9 Tf 9 0 Td (a) Tj " * 10_000
+    return b"".join(packer.compress(part) for _ in range(1_000)) + packer.flush()
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("packed", [1, 2])
-def test_a_decompression_bomb_is_refused(packed: int) -> None:
-    inner = b"BT /F1 9 Tf 9 0 Td (a) Tj " * 10_000_000
-    for _ in range(packed):
-        inner = zlib.compress(inner, 1)
+def test_a_decompression_bomb_is_refused(packed: int, bomb: bytes) -> None:
+    inner = bomb if packed == 1 else zlib.compress(bomb, 1)
     with pytest.raises(Refused) as refusal:
         read("bomb.pdf", with_stream(inner, f"[{'/FlateDecode ' * packed}]"), intake())
     assert refusal.value.code == "too_large"
