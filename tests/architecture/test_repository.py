@@ -16,7 +16,7 @@ from parley.settings import QUIET, REPOSITORY
 REGISTRIES = re.compile(
     r"https?://[\w.-]*(?:pypi|pythonhosted|artifactory|nexus|jfrog|devpi|registry)[\w.-]*|--(?:extra-)?index-url|--trusted-host"
 )
-PLACES = re.compile(r"(?<![\w.])/(?:root|work|home)/\w+|/tmp/lab\b")
+PLACES = re.compile(r"/(?:(?<![\w.]/)(?:root|work|home)/\w+|tmp/lab\b)")  # the slash first: it is found fast
 
 
 def tracked() -> list[Path]:
