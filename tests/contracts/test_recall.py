@@ -12,7 +12,6 @@ import pytest
 import pytest_asyncio
 
 from memory import embedded_postgres
-from memory.encoders.embedding import ShippedEmbedder
 from memory.recall.mem0_cloud import Mem0Cloud
 from memory.recall.mem0_recall import Mem0Recall
 from memory.recall.ranking import expired
@@ -21,6 +20,7 @@ from parley.errors import RetrievalError
 from parley.identity import derived_id
 from parley.ports import Embedder, NewMemory, Recall
 from parley.settings import Mem0
+from tests.encoders import RememberingEmbedder
 from tests.fakes.mem0_platform import KEY, Mem0Platform
 from tests.stores_fixtures import Database, new_database
 
@@ -78,7 +78,7 @@ def database(postgres_folder: Path) -> Iterator[Database]:
 
 @pytest.fixture(scope="module")
 def embedder() -> Embedder:
-    return ShippedEmbedder()
+    return RememberingEmbedder()
 
 
 @pytest.fixture(scope="module")

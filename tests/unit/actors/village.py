@@ -27,7 +27,7 @@ from parley.language.quotation import called
 from parley.ports import ChatModel, NewMemory
 from parley.records import Draft, Entity, Episode, EpisodeKind, Fact, Memory
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
-from tests.encoders import shipped_embedder
+from tests.encoders import RememberingEmbedder
 from tests.unit.sources.readings import NOW, four_letter_pieces, intake
 
 PROJECT = "trip"
@@ -118,7 +118,7 @@ class Village:
             snapshots=cast(Any, NoSnapshots()),
             recall=cast(Any, self.recall),
             graph=cast(Any, self.graph),
-            embedder=RecentVectors(shipped_embedder()),
+            embedder=RecentVectors(RememberingEmbedder()),
             people=self,
             clock=self.clock,
             publish=self._publish,
