@@ -125,7 +125,13 @@ def undisturbed(tmp_path_factory: pytest.TempPathFactory) -> Iterator[House]:
 
 
 @pytest.fixture(scope="module")
-def killed(library: Library) -> House:
+def given_up_before(library: Library) -> int:
+    """The dead letters of the library's other tests."""
+    return library.visitor.http.get("/ingestion").json()["dead_letters"]
+
+
+@pytest.fixture(scope="module")
+def killed(library: Library, given_up_before: int) -> House:
     """In the middle of its work, with Ray, workers and servers."""
     visitor = library.visitor
     handed_over_first(visitor)
@@ -158,11 +164,11 @@ def test_after_a_kill_both_views_hold_what_they_hold_undisturbed(killed: House, 
     assert len([each for each in facts if each["invalid_at"] is not None]) > 5
 
 
-def test_after_a_kill_the_files_stand_as_ingested_and_nothing_was_given_up(killed: House) -> None:
+def test_after_a_kill_the_files_stand_as_ingested_and_nothing_was_given_up(killed: House, given_up_before: int) -> None:
     with httpx.Client(base_url=killed.url, timeout=90, trust_env=False) as http:
         told = http.get(f"/people/{PERSON}/ingestion").json()
         queue = wait_for(lambda: idle(http), "the last job has seen that nothing is left")
     assert told["dead_letters"] == 0
     for counts in told["sources"].values():
         assert counts["ingested"] == counts["files"] and counts["items"] == counts["done"]
-    assert queue["dead_letters"] == 0
+    assert queue["dead_letters"] == given_up_before
