@@ -63,8 +63,9 @@ def reconciled(visitor: Visitor, person: str) -> Reconciled:
 
 
 def test_views_that_were_broken_by_hand_are_mended_and_what_was_taken_back_stays_away(
-    house: House, visitor: Visitor
+    july_house: House, july: Visitor
 ) -> None:
+    house, visitor = july_house, july
     uid, other = visitor.group("mended", {"ana": {"notes.md": NOTES}, "ben": {}})
     visitor.decide("mended", "What?", [uid, other], issues=[{"name": "do", "options": options("Golf", "Rowing")}])
     for said in ("Forget what I said about rowing.", "undo", "Forget what I said about eels."):
