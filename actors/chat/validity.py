@@ -182,15 +182,16 @@ def _judged(
         return ended
     rows = np.stack([vectors[each.text] for each in lasting])
     answering = np.minimum(rows @ question.vector, _ANSWERS)
-    for old, new in np.argwhere(rows @ rows.T > NEAR).tolist():
+    near, least = rows @ rows.T, np.where([each.in_file for each in lasting], _ONE_TRAIT, NEAR)
+    for old, new in np.argwhere((near > least) & (answering > answering[:, None] - _AS_WELL)).tolist():
         before, after = lasting[old], lasting[new]
         if before.whose != after.whose or (before.at, before.turn) >= (after.at, after.turn):
             continue
-        if after.in_file and not _comparable(_bare(before.text), _bare(after.text), float(rows[old] @ rows[new])):
+        if after.in_file and not _comparable(_bare(before.text), _bare(after.text), float(near[old, new])):
             continue
         if before.in_file and len(after.text.split()) < 3:  # "Go on." corrects no file
             continue
-        if answering[new] > answering[old] - _AS_WELL and judgements.overtaken(rows[old], rows[new]) >= SURE:
+        if judgements.overtaken(rows[old], rows[new]) >= SURE:
             ended[_bare(before.text)] = min(after.at, ended.get(_bare(before.text), after.at))
     return ended
 

@@ -74,9 +74,14 @@ def take_position(card: PreferenceCard, proposal: Proposal, similarity: Similari
         candidates=open_candidates(card, proposal, similarity),
         stances=tuple(each for each in judged if each.stances),
         proposals=_proposals(card, proposal, judged, similarity),
-        hours=hours_for_tasks(card) if any(each.kind is IssueKind.ASSIGNMENT for each in proposal.issues) else None,
+        hours=hours_offered(card, proposal),
         importance=importance(each for each in judged if each.stances),
     )
+
+
+def hours_offered(card: PreferenceCard, proposal: Proposal) -> float | None:
+    """How many the person has for tasks; None where none are given out, or nothing is known."""
+    return hours_for_tasks(card) if any(each.kind is IssueKind.ASSIGNMENT for each in proposal.issues) else None
 
 
 def _for_issue(card: PreferenceCard, proposal: Proposal, issue: Issue, similarity: Similarity) -> tuple[Candidate, ...]:

@@ -10,8 +10,8 @@ from actors.matching.similarity import Similarity
 from actors.voting.cues.relations import rules_out
 from actors.voting.cues.subjects import subject_of
 from actors.voting.frame import frame_of
-from actors.voting.positions import take_position
-from actors.voting.stance import judge
+from actors.voting.positions import hours_offered, open_candidates
+from actors.voting.stance import issue_stance, judge
 from parley.ballots import Choice, Proposal
 from parley.errors import LlmError
 from parley.preferences import KnownPreference, Preference, PreferenceCard
@@ -70,12 +70,13 @@ def vetoed_by_words(card: PreferenceCard, proposal: Proposal) -> set[tuple[str, 
 def bear_on(entries: Collection[str], card: PreferenceCard, proposal: Proposal, similarity: Similarity) -> bool:
     """Whether these entries alone, by evidence id, make another position than knowing nothing does."""
     blank = PreferenceCard(person=card.person, name=card.name, timezone=card.timezone, position=0)
-    alone = tuple(each for each in card.current if each.evidence_id in entries)
-    told, silent = (
-        take_position(each, proposal, similarity) for each in (blank.model_copy(update={"preferences": alone}), blank)
+    told = blank.model_copy(update={"preferences": tuple(each for each in card.current if each.evidence_id in entries)})
+    judged = (issue_stance(told, frame_of(told, proposal, issue), similarity) for issue in proposal.issues)
+    return (
+        any(stance.evidence for issue in judged for stance in issue.stances)
+        or open_candidates(told, proposal, similarity) != open_candidates(blank, proposal, similarity)
+        or hours_offered(told, proposal) != hours_offered(blank, proposal)
     )
-    cites = any(stance.evidence for issue in told.stances for stance in issue.stances)
-    return cites or (told.candidates, told.hours) != (silent.candidates, silent.hours)
 
 
 def _far(a: str, b: str, /) -> float:
