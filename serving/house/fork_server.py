@@ -45,6 +45,7 @@ _READ_AT_IMPORT = {
     "RAY_JOB_ID": "ffffffff",  # of no job yet, like the workers that Ray starts ahead
 }
 YOUNG = 20_000  # new objects between two collections; at the usual 700 one answer pays for dozens
+TURN_S = 0.001  # of a thread that computes; at the usual 5 ms an answer waits as long after each of its system calls
 _ROOM_FOR_A_TITLE = " " * 200  # Ray writes what a worker does over its command line
 
 
@@ -120,6 +121,7 @@ def _become_worker(asker: socket.socket) -> None:
     signal.signal(signal.SIGCHLD, signal.SIG_DFL)
     gc.set_threshold(YOUNG)
     gc.enable()
+    sys.setswitchinterval(TURN_S)
     os.setpgid(0, 0)  # the raylet ends a worker's whole group
     for number, given in enumerate(socket.recv_fds(asker, 1, 2)[1], start=1):
         os.dup2(given, number)

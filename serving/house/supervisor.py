@@ -19,7 +19,7 @@ from parley.processes import Identity, ServerFailed
 from parley.settings import Settings
 from serving.house import driver
 from serving.house.driver import Build
-from serving.house.fork_server import YOUNG
+from serving.house.fork_server import TURN_S, YOUNG
 from serving.house.ingress import Ingress, OnCluster, OnOwnRay, OnUvicorn
 from serving.house.packages import check_packages
 from serving.house.record import claim, claimed, deciding, failure, log_file, record
@@ -75,6 +75,7 @@ def _start(settings: Settings, build: Build, me: Identity) -> Ingress:
     gc.freeze()
     gc.set_threshold(YOUNG)
     gc.enable()
+    sys.setswitchinterval(TURN_S)
     fresh = record(settings).with_suffix(".new")
     fresh.write_text(json.dumps({"pid": me.pid, "started": me.started, "url": url}))
     fresh.replace(record(settings))
