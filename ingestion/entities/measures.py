@@ -1,7 +1,7 @@
 # ruff: noqa: E501, SIM905  forms and word lists are read as one line
 """Dates, times, money, percentages, quantities, ordinals and numbers, by their forms.
 
-Dates, clock times and digits are those of `parley.language`; the rest follows what OntoNotes marks in English.
+Dates, clock times, digits and currencies are those of `parley.language`; the rest follows what OntoNotes marks in English.
 Earlier kinds win: "3 pm" is a time, its 3 no number.
 """
 
@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterator
 
 from ingestion.entities.kinds import EntityType, Mention
-from parley.language.amounts import DIGITS
+from parley.language.amounts import CURRENCY, DIGITS
 from parley.language.locale import MONTH, MONTHS, locales
 from parley.language.numerals import numerals
 from parley.language.temporal.date_forms import one_date
@@ -38,7 +38,8 @@ _UNITS = (
     r"|kg|kilos?|kilograms?|grams?|mg|pounds?|lbs?|ounces?|oz|tons?|tonnes?|lit(?:er|re)s?|ml|gallons?|acres?|hectares?"
     r"|degrees?(?: (?:celsius|fahrenheit))?|°[CF]?|kwh|kw|watts?|volts?|[kmgt]b|sqm|calories|kcal|Meter|Liter|Gramm|Grad)(?!\w)"
 )
-_CURRENCY = r"(?:[€£$]|(?:(?:US |Canadian )?dollars?|euros?|cents?|bucks?|quid|francs|yen|rupees|EUR|USD|GBP|CHF)\b)"
+_CURRENCY = rf"(?:[€£$]|(?:(?:US |Canadian )?(?!pound){CURRENCY}|cents?|buck|rupees)\b)"
+"""Those of every language; as OntoNotes marks them, cents are money and pounds a weight."""
 
 _TIME = (
     rf"{CLOCK}(?!\d)|(?:noon|midnight|tonight)\b"

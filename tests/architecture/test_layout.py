@@ -25,7 +25,6 @@ A_LIST = 5
 
 OWN_LISTS = {
     "actors/chat/answers/plain_facts.py": {"people"},  # words in -er that are no trade
-    "ingestion/entities/measures.py": {"currencies"},  # as OntoNotes marks them: cents are money, pounds a weight
     "ingestion/sources/pdf/paragraphs.py": {"numerals"},  # the sandbox's child, started for each file, loads no locale
     "ingestion/statements/structure/german_sections.py": {"people"},  # headings of forms
 }

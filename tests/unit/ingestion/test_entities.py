@@ -68,6 +68,7 @@ def test_there_are_more_than_eighteen_types_and_none_twice() -> None:
             "$1,200.50 or 40 euros or 5 million dollars",
             ["MONEY $1,200.50", "MONEY 40 euros", "MONEY 5 million dollars"],
         ),
+        ("300 kr, 40 Franken, 2 pounds", ["MONEY 300 kr", "MONEY 40 Franken", "QUANTITY 2 pounds"]),
         ("about 15% or twenty percent", ["PERCENT 15%", "PERCENT twenty percent"]),
         ("5km and 3 kg and two miles", ["QUANTITY 5km", "QUANTITY 3 kg", "QUANTITY two miles"]),
         ("the 2nd and the third", ["ORDINAL 2nd", "ORDINAL third"]),
