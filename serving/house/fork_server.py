@@ -4,7 +4,6 @@ Started by Ray, each imports Ray twice and then Parley: seconds of a core and me
 This process connects to nothing, has one thread and draws no id; it checks the last two before it forks a worker.
 """
 
-import argparse
 import gc
 import json
 import os
@@ -18,7 +17,6 @@ import sys
 import threading
 from collections.abc import Iterable
 from pathlib import Path
-from typing import Any
 from unittest.mock import patch
 
 from parley.processes import bound_to_us
@@ -128,24 +126,13 @@ def _become_worker(asker: socket.socket) -> None:
         os.close(given)
     with asker.makefile() as request:
         arguments, environment = json.loads(request.readline())
-    context, sys.argv = _runtime_context(arguments)
-    if context.get("command_prefix") or context.get("py_executable", sys.executable) != sys.executable:
-        return  # an environment of its own
+    sys.argv = [each for each in arguments if not each.startswith("--language=")]  # that is for Ray's `setup_worker`
     del os.environ["RAY_JOB_ID"], os.environ["RAY_RAYLET_PID"]  # noqa: TID251  a driver has neither
-    os.environ.update(environment | context.get("env_vars", {}))  # noqa: TID251  what the raylet tells a worker
+    os.environ.update(environment)  # noqa: TID251  what the raylet tells a worker
     Config.initialize("")
     asker.sendall(b"\n")
     threading.Thread(target=_end_with, args=[asker], daemon=True).start()
     runpy.run_path(sys.argv[0], run_name="__main__")
-
-
-def _runtime_context(arguments: list[str]) -> tuple[dict[str, Any], list[str]]:
-    """What is meant for Ray's `setup_worker`, and the worker's own command line."""
-    parser = argparse.ArgumentParser(allow_abbrev=False)
-    parser.add_argument("--serialized-runtime-env-context", dest="context", type=json.loads, default={})
-    parser.add_argument("--language")
-    known, rest = parser.parse_known_args(arguments)
-    return known.context, rest
 
 
 def _end_with(asker: socket.socket) -> None:

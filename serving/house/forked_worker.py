@@ -26,7 +26,7 @@ def forked(arguments: list[str]) -> bool:
                 return False
         except (KeyError, OSError):
             return False
-        while os.getppid() == raylet and not select.select([server], [], [], 0.5)[0]:
+        while os.getppid() == raylet and not select.select([server], [], [], 0.1)[0]:
             pass
         return True
 
