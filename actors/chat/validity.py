@@ -182,7 +182,7 @@ def _judged(
         return ended
     rows = np.stack([vectors[each.text] for each in lasting])
     answering = np.minimum(rows @ question.vector, _ANSWERS)
-    near, least = rows @ rows.T, np.where([each.in_file for each in lasting], _ONE_TRAIT, NEAR)
+    near, least = rows @ rows.T, np.where([each.in_file for each in lasting], min(_ONE_TRAIT, _ONE_MATTER), NEAR)
     for old, new in np.argwhere((near > least) & (answering > answering[:, None] - _AS_WELL)).tolist():
         before, after = lasting[old], lasting[new]
         if before.whose != after.whose or (before.at, before.turn) >= (after.at, after.turn):

@@ -16,7 +16,7 @@ from parley.preferences import Decision, vote_of
 SEVERAL = 2
 """Other people who must have voted on a statement before it is predicted: one would only be echoed."""
 _TOSS_UP = 0.08  # around an even chance: in a runoff, such a guess would count as a whole vote
-_FITTING = threading.Lock()  # the twins of a room ask at once: one fits, the others find it done
+_FITTING = [threading.Lock() for _ in range(64)]  # by the votes: of a room's twins one fits, the others find it done
 
 
 class Proposition(NamedTuple):
@@ -53,9 +53,9 @@ class Crowd:
         self._columns = {statement: column for column, statement in enumerate(sorted(vectors))}
         votes = self._votes([people[person] for person in sorted(people)])
         matrix = np.array([vectors[statement] for statement in self._columns], dtype=np.float32)
-        texts = tuple(each.text for each in self._columns)
-        with _FITTING:
-            self._model = _fitted(np.array(votes).tobytes(), texts, matrix.tobytes())
+        key = (np.array(votes).tobytes(), tuple(each.text for each in self._columns), matrix.tobytes())
+        with _FITTING[hash(key) % len(_FITTING)]:
+            self._model = _fitted(*key)
 
     def chances(self, person: str, own: Opinions) -> dict[Proposition, float]:
         """That the person agrees, for what several others voted on. Nothing for somebody who never voted with them."""
