@@ -96,8 +96,9 @@ class Library:
     settings: dict[str, str]
 
     def start_again(self) -> None:
-        """After it was killed."""
+        """After it was killed. Its visitor goes to the new door."""
         self.house = started_house(self.house.state, **self.settings)
+        self.visitor.http.base_url = self.house.url
 
 
 @pytest.fixture(scope="session")
@@ -113,7 +114,6 @@ def library(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Library]:
             SLEEPY
             | SMALL
             | {
-                "PARLEY_SERVE__PORT": str(free_port()),
                 "PARLEY_INGESTION__WATCH": str(watched),
                 "PARLEY_INGESTION__RETRY_S": "0.1",
                 "PARLEY_INGESTION__TRIES": "3",

@@ -127,7 +127,7 @@ def undisturbed(tmp_path_factory: pytest.TempPathFactory) -> Iterator[House]:
 @pytest.fixture(scope="module")
 def given_up_before(library: Library) -> int:
     """The dead letters of the library's other tests."""
-    return library.visitor.http.get("/ingestion").json()["dead_letters"]
+    return wait_for(lambda: idle(library.visitor.http), "their jobs have ended")["dead_letters"]
 
 
 @pytest.fixture(scope="module")
@@ -138,9 +138,11 @@ def killed(library: Library, given_up_before: int) -> House:
     upload = accepted(visitor.send(PERSON, files()))["upload_id"]
     wait_for(lambda: done(visitor) > 0.4 * ITEMS, "a good part of it is read", QUIETLY_S)
     library.house.kill_everything()
-    read = [kind for _, kind, _, _ in journal(library.house).values()]  # what had been committed, before it goes on
+    try:
+        read = [kind for _, kind, _, _ in journal(library.house).values()]  # what had been committed
+    finally:
+        library.start_again()
     assert 0.3 * ITEMS < sum(map(read.count, ("item", "chunk", "busy"))) < ITEMS, "it was in its middle"
-    library.start_again()
     finished(visitor, upload)
     return library.house
 
