@@ -1,4 +1,4 @@
-"""The house from the command line."""
+"""Start, stop, examine, back up, restore and rebuild a Parley; make tokens for it."""
 
 import argparse
 import asyncio

@@ -1,4 +1,4 @@
-"""A twin's predictor: fetches what the pure parts work on."""
+"""Vote prediction for one twin: fetches the project's votes and recalled wishes, and fits the crowd's model."""
 
 import asyncio
 import logging

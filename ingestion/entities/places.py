@@ -1,4 +1,4 @@
-"""Which kind of place a name is of: by its own words."""
+"""Tells facilities, natural locations and political entities apart by the words of their names."""
 
 import re
 

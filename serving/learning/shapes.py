@@ -1,4 +1,4 @@
-"""What the routes of this package take and give."""
+"""Request and response bodies for recommendations, choices, corrections, ratings and questions."""
 
 from datetime import datetime
 from typing import Annotated, Any, Literal, Self
