@@ -12,6 +12,7 @@ from typing import Any
 from actors.ray_calls import Failed, Gone, tracing
 from actors.runtime import Actor, actor_named
 from actors.tracing import call_span
+from memory.encoders.sessions import can_wait
 from parley.errors import RetrievalError
 from parley.ports import Embedder, FactGraph, NewMemory, Reader, Recall
 from parley.records import Entity, Fact, Memory
@@ -30,6 +31,7 @@ _FIRST = (
     ("embedder", "embed", ["hello"]),
 )
 _FIRST_READING = ("reader", "read", "Who?", ["Nobody."])
+_WRITES = frozenset(("write", "put_facts", "put_entities"))  # of the views, which come after who waits for an answer
 
 
 class StoresHost:
@@ -41,7 +43,7 @@ class StoresHost:
         self._opening = asyncio.Lock()
 
     async def carry(self, store: str, method: str, args: tuple[object, ...], options: dict[str, object]) -> object:
-        with tracing(f"{store}.{method}"):
+        with tracing(f"{store}.{method}"), can_wait(method in _WRITES):
             stores = await self._open()
             return await getattr(stores[store], method)(*args, **options)
 

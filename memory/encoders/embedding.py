@@ -1,11 +1,10 @@
 """Sentence vectors: the shipped model, or any OpenAI-compatible endpoint instead."""
 
-import asyncio
 import hashlib
 import threading
 from collections.abc import Collection, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from functools import cache
+from functools import cache, partial
 from pathlib import Path
 from typing import Any, cast
 
@@ -14,7 +13,7 @@ from pydantic import BaseModel, ConfigDict, ValidationError
 
 from memory.encoders.foreign import is_foreign
 from memory.encoders.multilingual import Multilingual, unit
-from memory.encoders.sessions import give_way, open_session, rounds
+from memory.encoders.sessions import computed, open_session, rounds
 from memory.encoders.tokenizer import Wordpieces
 from memory.encoders.transformer import Floats
 from parley.errors import RetrievalError, translate
@@ -26,6 +25,7 @@ AS_WRITTEN = 0.6
 """What the English model's vector of a foreign text weighs beside its meaning's: it knows names and rare words."""
 REBUILD = "restore the folder from the repository, or build it again: python -m tools.build_embedder"
 
+_MANY = 64  # texts: more than an answer needs
 _LOADING = threading.Lock()
 _multilingual = cache(Multilingual)
 
@@ -88,7 +88,7 @@ class ShippedEmbedder:
         """Unit vectors, one a text, in order. The arithmetic runs in a worker thread."""
         if not texts:
             return []
-        vectors = await asyncio.to_thread(self._vectors, list(texts))
+        vectors = await computed(partial(self._vectors, list(texts)), long=len(texts) > _MANY)
         return cast(list[list[float]], vectors.tolist())
 
     def _vectors(self, texts: list[str]) -> Floats:
@@ -112,7 +112,7 @@ class ShippedEmbedder:
         if len(batches) == 1:
             compute(batches[0])
         else:
-            with ThreadPoolExecutor(self._threads, "embedder", give_way) as pool:
+            with ThreadPoolExecutor(self._threads, "embedder") as pool:
                 list(pool.map(compute, batches))
         return vectors
 

@@ -10,7 +10,6 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import cache
 from typing import Any, NamedTuple
 
-from memory.encoders.sessions import give_way
 from memory.encoders.tokenizer import whole
 from memory.encoders.transformer import PRETRAINED, Transformer
 
@@ -18,7 +17,7 @@ FOLDER = PRETRAINED / "reader"
 
 _QUESTION, _LONGEST = 64, 512  # pieces
 _BEGIN, _END = 0, 2  # <s>, </s>
-_ONE_AT_A_TIME = ThreadPoolExecutor(1, "reader", give_way)  # many questions must not take the embedder's threads
+_ONE_AT_A_TIME = ThreadPoolExecutor(1, "reader")  # many questions must not take the embedder's threads
 
 
 class ShippedReader:

@@ -1,7 +1,11 @@
-"""ONNX Runtime sessions for the encoders, and batching of texts by length."""
+"""ONNX Runtime sessions for the encoders, batching of texts by length, and whose arithmetic comes first."""
 
+import asyncio
 import os
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Generator, Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+from contextvars import ContextVar
 from pathlib import Path
 from typing import Any
 
@@ -13,6 +17,11 @@ two cores of an EPYC without AVX-512, wordpieces a second: 2,800 in rounds of 51
 
 PADDING = 12
 """Wordpieces of padding in a round from which another round is cheaper: a third less for 14 sentences."""
+
+_BEHIND = ThreadPoolExecutor(None, "behind", os.nice, (6,))
+"""A quarter of another's share of a core. On Linux niceness is a thread's own, and that of the threads it starts."""
+
+_can_wait = ContextVar("can_wait", default=False)
 
 
 def rounds(lengths: Sequence[int]) -> Iterator[list[int]]:
@@ -27,9 +36,19 @@ def rounds(lengths: Sequence[int]) -> Iterator[list[int]]:
     yield places
 
 
-def give_way() -> None:
-    """For a thread of long arithmetic: short work of others comes first. On Linux niceness is a thread's own."""
-    os.nice(4)  # 40 % of another's share
+@contextmanager
+def can_wait(really: bool) -> Generator[None]:
+    """Within, and in the tasks that begin there, what is `computed` gives way to what somebody waits for."""
+    token = _can_wait.set(really)
+    try:
+        yield
+    finally:
+        _can_wait.reset(token)
+
+
+async def computed[T](work: Callable[[], T], *, long: bool = False) -> T:
+    """In a thread. `long`: it gives way whoever waits for it."""
+    return await asyncio.get_running_loop().run_in_executor(_BEHIND if long or _can_wait.get() else None, work)
 
 
 def open_session(graph: Path, weights: dict[str, Any], threads: int = 1) -> Any:
