@@ -25,7 +25,7 @@ AS_WRITTEN = 0.6
 """What the English model's vector of a foreign text weighs beside its meaning's: it knows names and rare words."""
 REBUILD = "restore the folder from the repository, or build it again: python -m tools.build_embedder"
 
-_MANY = 64  # texts: more than an answer needs
+_MANY = 256  # texts: more than an answer needs, also a waking twin's
 _LOADING = threading.Lock()
 _multilingual = cache(Multilingual)
 
