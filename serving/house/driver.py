@@ -19,7 +19,6 @@ from parley.processes import Identity, ServerFailed, bound_to_us, free_port
 from parley.records import Value
 from parley.settings import Settings
 from serving.house import forked_worker
-from serving.house.fork_server import await_preloading
 from serving.house.ray_node import join_ray
 
 type Build = Callable[[Settings], Any]
@@ -91,7 +90,6 @@ def deploy(settings: Settings, build: Build, host: str, port: int) -> None:
 
     quiet = {"enable_access_log": False}
     serve.start(proxy_location="HeadOnly", http_options={"host": host, "port": port}, logging_config=quiet)
-    await_preloading()  # replicas, and the hosts that they start, are to share the networks
     try:
         with patch("ray.serve._private.client.CLIENT_POLLING_INTERVAL_S", 0.05):  # a second, and no option
             serve.run(build(settings), name="parley", route_prefix="/", blocking=False)

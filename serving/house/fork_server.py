@@ -36,7 +36,6 @@ PRELOADED = (
 )
 """In short stages, as the house needs them: whoever waits is forked after each. `module:function` is also called."""
 
-_LOADING = "PARLEY_FORK_SERVER_LOADING"  # in its forks: the descriptor of a socket that ends with the last stage
 _READ_AT_IMPORT = {
     "OMP_NUM_THREADS": "1",
     "OPENBLAS_NUM_THREADS": "1",
@@ -57,12 +56,6 @@ def start(address: Path) -> subprocess.Popen[bytes]:
         environment = os.environ | _READ_AT_IMPORT  # noqa: TID251  the child's
         environment["RAY_RAYLET_PID"] = str(os.getpid())  # there is none yet; each worker's asker watches the real one
         return subprocess.Popen(command, pass_fds=[listener.fileno()], env=environment)
-
-
-def await_preloading() -> None:
-    """In a fork: until the last stage is loaded, or the server dead. Who is forked earlier loads the rest again."""
-    if loading := os.environ.get(_LOADING):  # noqa: TID251  no setting
-        os.read(int(loading), 1)
 
 
 def preload(modules: Iterable[str]) -> None:
@@ -98,17 +91,13 @@ def _serve(listener: socket.socket) -> socket.socket:
     """Returns in each worker, with the connection of who asked for it; in the server never."""
     signal.signal(signal.SIGCHLD, signal.SIG_IGN)
     gc.disable()
-    stages, (loaded, loading) = list(PRELOADED), socket.socketpair()
-    os.environ[_LOADING] = str(loaded.detach())  # noqa: TID251  no setting
+    stages = list(PRELOADED)
     while True:
         preload(stages.pop(0))
-        if not stages:
-            loading.close()
         while not stages or select.select([listener], [], [], 0)[0]:
             asker, _ = listener.accept()
             if os.fork() == 0:
                 listener.close()
-                loading.close()
                 return asker
             asker.close()
 
