@@ -29,8 +29,9 @@ _BOLT = b"\x60\x60\xb0\x17" + b"\x00\x00\x04\x05" + b"\x00" * 12  # magic, and t
 _OPENED = ("java.base/java.nio", "java.base/java.io", "java.base/sun.nio.ch", "java.base/java.util.concurrent")
 _ERRORS = (neo4j.exceptions.DriverError, neo4j.exceptions.Neo4jError)
 _JVM = ("-Xms512m", "-Xmx512m", "-Xmn256m", "-XX:MetaspaceSize=256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")
-"""It lives too briefly to be optimised; and is so small that each write would be a reason to plan its queries anew."""
+"""It lives too briefly to be optimised."""
 
+# It is so small that each write would be a reason to plan its queries anew: hence `min_replan_interval`.
 _CONFIGURATION = """\
 server.bolt.listen_address=127.0.0.1:{port}
 server.http.enabled=false
