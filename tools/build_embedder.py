@@ -1,8 +1,8 @@
 """Builds `memory/encoders/model/`: all-MiniLM-L6-v2 with weights stored in 8 bits.
 
-Two thirds of the arithmetic, the feed-forward layers, multiply 8-bit numbers: each word's vector gets a scale of its
-own, each column of a matrix too, so a text's vector does not depend on what is computed beside it. Attention multiplies
-32-bit numbers: in 8 bits it would win a tenth more speed for three times the error (docs/decisions/embedder.md).
+Its linear maps multiply 8-bit numbers: each word's vector gets a scale of its own, each column of a matrix too, so a
+text's vector does not depend on what is computed beside it. Only attention's values stay in 32 bits: in 8 they alone
+would double the error (docs/decisions/embedder.md).
 
     python -m tools.build_embedder [--into FOLDER]
 
@@ -19,7 +19,6 @@ What it writes:
 import argparse
 import hashlib
 import json
-import math
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
@@ -38,6 +37,7 @@ SOURCE = {
     "vocab.txt": "07eced375cec144d27c900241f3e339478dec958f92fddbc551f295c992038a3",
 }
 LAYERS, HEADS, WIDTH, HEAD_WIDTH = 6, 12, 384, 32
+FUSED = "com.microsoft"  # the domain of ONNX Runtime's own operators
 POSITIONS = 256  # what the sentence model was trained to see
 EPSILON = 1e-12
 HALF = 128  # what stands for 0 among the 8-bit numbers
@@ -85,14 +85,14 @@ class Graph:
         return name
 
     def linear(self, x: str, weight: str) -> str:
-        return self.node("Add", self.node("MatMul", x, f"{weight}.weight"), f"{weight}.bias")
-
-    def byte_linear(self, x: str, weight: str) -> str:
-        """As `linear`, in 8-bit numbers; `memory.encoders.embedding.in_bytes` makes the matrix's."""
+        """In 8-bit numbers; `memory.encoders.embedding.in_bytes` makes the matrix's."""
         numbers, scale = self.in_bytes(x)
-        whole = self.node("MatMulInteger", numbers, f"{weight}.weight.bytes", "half")
-        found = self.node("Mul", self.node("Cast", whole, to=TensorProto.FLOAT), f"{weight}.weight.scales")
+        matrix, scales = f"{weight}.weight.bytes", f"{weight}.weight.scales"
+        found = self.node("MatMulIntegerToFloat", numbers, matrix, "unit", scales, "half", domain=FUSED)
         return self.node("Add", self.node("Mul", found, scale), f"{weight}.bias")
+
+    def float_linear(self, x: str, weight: str, output: str = "") -> str:
+        return self.node("Add", self.node("MatMul", x, f"{weight}.weight"), f"{weight}.bias", output=output)
 
     def in_bytes(self, x: str) -> tuple[str, str]:
         """`x` as 8-bit numbers, and their scale, which is each word's own."""
@@ -111,22 +111,22 @@ class Graph:
     def normalise(self, x: str, weight: str) -> str:
         return self.node("LayerNormalization", x, f"{weight}.weight", f"{weight}.bias", axis=-1, epsilon=EPSILON)
 
-    def split_heads(self, x: str, order: Sequence[int]) -> str:
-        return self.node("Transpose", self.node("Reshape", x, "heads"), perm=list(order))
-
-    def layer(self, x: str, at: str, hidden_padding: str) -> str:
-        """One transformer block. `x` is (batch, words, WIDTH); `hidden_padding` is added to the attention's logits."""
-        query = self.split_heads(self.linear(x, f"{at}.attention.self.query"), (0, 2, 1, 3))
-        key = self.split_heads(self.linear(x, f"{at}.attention.self.key"), (0, 2, 3, 1))
-        value = self.split_heads(self.linear(x, f"{at}.attention.self.value"), (0, 2, 1, 3))
-        logits = self.node("Mul", self.node("MatMul", query, key), "temperature")
-        attention = self.node("Softmax", self.node("Add", logits, hidden_padding), axis=-1)
-        mixed = self.node("Transpose", self.node("MatMul", attention, value), perm=[0, 2, 1, 3])
-        attended = self.linear(self.node("Reshape", mixed, "joined"), f"{at}.attention.output.dense")
+    def layer(self, x: str, at: str, mask: str, heads: int = HEADS) -> str:
+        """One transformer block. `x`: (batch, words, width); `mask`: int32 (batch, words), 0 for padding."""
+        query, key, value = (self.linear(x, f"{at}.attention.self.{each}") for each in ("query", "key", "value"))
+        mixed = self.node("MultiHeadAttention", query, key, value, "", mask, num_heads=heads, domain=FUSED)
+        attended = self.linear(mixed, f"{at}.attention.output.dense")
         x = self.normalise(self.node("Add", attended, x), f"{at}.attention.output.LayerNorm")
-        inner = self.node("Gelu", self.byte_linear(x, f"{at}.intermediate.dense"))
-        outer = self.byte_linear(inner, f"{at}.output.dense")
+        inner = self.node("Gelu", self.linear(x, f"{at}.intermediate.dense"))
+        outer = self.linear(inner, f"{at}.output.dense")
         return self.normalise(self.node("Add", outer, x), f"{at}.output.LayerNorm")
+
+
+class SentenceGraph(Graph):
+    """The embedder's: some of its matrices stay in 32 bits."""
+
+    def linear(self, x: str, weight: str) -> str:
+        return super().linear(x, weight) if in_bytes(f"{weight}.weight") else self.float_linear(x, weight)
 
     def mean_of_words(self, x: str) -> str:
         weights = self.node("Unsqueeze", "mask", "last")
@@ -136,24 +136,17 @@ class Graph:
 
 def build_graph(layout: Sequence[dict[str, Any]]) -> bytes:
     """(ids int64 (batch, words), mask float32 (batch, words)) -> vectors float32 (batch, WIDTH), of length 1."""
-    graph = Graph()
-    graph.constant("heads", TensorProto.INT64, [0, 0, HEADS, HEAD_WIDTH])
-    graph.constant("joined", TensorProto.INT64, [0, 0, WIDTH])
-    graph.constant("temperature", TensorProto.FLOAT, [1 / math.sqrt(HEAD_WIDTH)])
-    graph.constant("one", TensorProto.FLOAT, [1.0])
-    graph.constant("minus_much", TensorProto.FLOAT, [-1e9])
+    graph = SentenceGraph()
     for name, axis in (("first", 0), ("second", 1), ("last", -1)):
         graph.constant(name, TensorProto.INT64, [axis])
-    graph.constant("middle", TensorProto.INT64, [1, 2])
 
     words = graph.node("Gather", "embeddings.words", "ids", axis=0)
     count = graph.node("Shape", "ids", start=1, end=2)
     places = graph.node("Slice", "embeddings.positions", graph.constant("zero", TensorProto.INT64, [0]), count, "first")
     x = graph.normalise(graph.node("Add", words, places), "embeddings.LayerNorm")
-    padding = graph.node("Mul", graph.node("Sub", "one", "mask"), "minus_much")
-    hidden_padding = graph.node("Unsqueeze", padding, "middle")
+    mask = graph.node("Cast", "mask", to=TensorProto.INT32)
     for layer in range(LAYERS):
-        x = graph.layer(x, f"encoder.layer.{layer}", hidden_padding)
+        x = graph.layer(x, f"encoder.layer.{layer}", mask)
     graph.node("LpNormalization", graph.mean_of_words(x), output="vectors", axis=-1, p=2)
 
     shape = ["batch", "words"]
@@ -167,15 +160,17 @@ def build_graph(layout: Sequence[dict[str, Any]]) -> bytes:
         [helper.make_tensor_value_info("vectors", TensorProto.FLOAT, ["batch", WIDTH])],
         graph.constants + [each for tensor in layout for each in outside(tensor)],
     )
-    model = helper.make_model(
-        proto, opset_imports=[helper.make_opsetid("", 20)], ir_version=9, producer_name="tools/build_embedder.py"
-    )
-    return model.SerializeToString(deterministic=True)
+    return serialised(proto)
+
+
+def serialised(graph: Any) -> bytes:
+    operators = [helper.make_opsetid("", 20), helper.make_opsetid(FUSED, 1)]
+    return helper.make_model(graph, opset_imports=operators, ir_version=9).SerializeToString(deterministic=True)
 
 
 def in_bytes(name: str) -> bool:
-    """Whether a tensor is a matrix of a feed-forward layer."""
-    return name.endswith((".intermediate.dense.weight", ".output.dense.weight")) and ".attention." not in name
+    """Whether a tensor is a matrix that is multiplied in 8 bits."""
+    return name.endswith((".dense.weight", ".query.weight", ".key.weight"))
 
 
 def outside(tensor: dict[str, Any]) -> list[Any]:

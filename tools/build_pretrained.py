@@ -15,7 +15,6 @@ The reader's folder is made by tools/train_reader.py. Each holds what `memory.en
 import argparse
 import gzip
 import json
-import math
 import re
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -26,7 +25,7 @@ from huggingface_hub import snapshot_download
 from onnx import TensorProto, helper
 
 from memory.encoders.transformer import DEPTHS, GROUP, LOWER_LAYERS, PRETRAINED, Floats, ModelOrigin, is_lower
-from tools.build_embedder import Graph, digest, external
+from tools.build_embedder import Graph, digest, external, serialised
 
 MODELS = {
     "multilingual": (
@@ -48,36 +47,28 @@ class Layers(Graph):
         super().__init__()
         self._config = config
 
-    def linear(self, x: str, weight: str) -> str:
-        return self.byte_linear(x, weight)
-
     def normalise(self, x: str, weight: str) -> str:
         epsilon = self._config["layer_norm_eps"]
         return self.node("LayerNormalization", x, f"{weight}.weight", f"{weight}.bias", axis=-1, epsilon=epsilon)
 
     def written(self, tensors: dict[str, Any], depths: tuple[int, ...] = ()) -> bytes:
         """(vectors (batch, pieces, width), mask (batch, pieces)) -> states (batch, pieces, width), a width a depth."""
-        width, heads = self._config["hidden_size"], self._config["num_attention_heads"]
-        whole, floats, pruned = TensorProto.INT64, TensorProto.FLOAT, self._config.get("pruned")
-        self.constant("heads", whole, [0, 0, -1 if pruned else heads, width // heads])
-        self.constant("joined", whole, [0, 0, -1 if pruned else width])
-        self.constant("temperature", floats, [1 / math.sqrt(width // heads)])
+        width, whole, floats = self._config["hidden_size"], TensorProto.INT64, TensorProto.FLOAT
+        head_width = width // self._config["num_attention_heads"]
         count = self.node("Shape", "mask", start=1, end=2)
         places = self.node("Slice", "positions", self.constant("zero", whole, [0]), count, "zero")
         x = self.normalise(self.node("Add", "vectors", self.node("Cast", places, to=floats)), "embeddings.LayerNorm")
-        padding = self.node("Unsqueeze", self.node("Log", "mask"), self.constant("middle", whole, [1, 2]))
-        after = [x]
-        for layer in range(self._config["num_hidden_layers"]):
-            after.append(self.layer(after[-1], f"encoder.layer.{layer}", padding))
+        mask, after = self.node("Cast", "mask", to=TensorProto.INT32), [x]
+        for at in (f"encoder.layer.{layer}" for layer in range(self._config["num_hidden_layers"])):
+            heads = len(tensors[f"{at}.attention.self.query.bias"]) // head_width  # some may be pruned
+            after.append(self.layer(after[-1], at, mask, heads))
         x = self.node("Concat", *(after[depth] for depth in depths), axis=-1) if depths else after[-1]
         self.node("Identity", x, output="states")
         told, shape = helper.make_tensor_value_info, ["batch", "pieces", width]
         handed = [external(name, t.shape, helper.np_dtype_to_tensor_dtype(t.dtype)) for name, t in tensors.items()]
         inputs = [told("vectors", floats, shape), told("mask", floats, shape[:2])]
         states = told("states", floats, [*shape[:2], width * (len(depths) or 1)])
-        graph = helper.make_graph(self.nodes, "bert", inputs, [states], self.constants + handed)
-        model = helper.make_model(graph, opset_imports=[helper.make_opsetid("", 20)], ir_version=9)
-        return model.SerializeToString(deterministic=True)
+        return serialised(helper.make_graph(self.nodes, "bert", inputs, [states], self.constants + handed))
 
 
 def layer_tensors(source: dict[str, Floats], config: dict[str, Any]) -> dict[str, Any]:

@@ -46,7 +46,7 @@ def make_reader(found: Sequence[stages.Example]) -> None:
     prune(network, importance(network, sample), [each.row for each in sample], KEPT)
     fine_tune(network, taught)
     tensors = {name: each.detach().numpy() for name, each in network.weights.items()}
-    build(base._replace(tensors=tensors, config=base.config | {"pruned": True}), FOLDER)
+    build(base._replace(tensors=tensors), FOLDER)
 
 
 async def main() -> None:

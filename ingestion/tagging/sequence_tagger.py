@@ -18,7 +18,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import batched
 from pathlib import Path
-from typing import Literal, cast
+from typing import cast
 
 import numpy as np
 from pydantic import BaseModel, ConfigDict, ValidationError
@@ -61,8 +61,7 @@ class TaggerManifest(BaseModel):
     """What tools/encoders/training.py says of the files beside it.
 
     `base`: sha256 of the embedder's weights.bin whose word vectors are used. `transitions[i][j]`: the score of label
-    j after label i; `starts[j]`: of label j at the beginning. `arithmetic`: "bytes" multiplies 8-bit numbers, each
-    word's with a scale of its own: half as fast again as 32-bit ones, as good, and the same whatever is read beside it.
+    j after label i; `starts[j]`: of label j at the beginning.
     """
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -78,7 +77,6 @@ class TaggerManifest(BaseModel):
     trained_on: tuple[str, ...]
     figures: dict[str, float]
     cutting: Cutting = Cutting()
-    arithmetic: Literal["float", "bytes"] = "float"
 
 
 @dataclass(frozen=True, slots=True)
@@ -213,10 +211,8 @@ class Tagger:
         tensors = dict(read_tensors(folder / "weights.bin", self.manifest.tensors, self.manifest.group))
         self._rows = tensors.pop("features")
         self._vectors = word_vectors(self.manifest)
-        if self.manifest.arithmetic == "bytes":
-            linear = [name for name, tensor in tensors.items() if tensor.ndim == 2 and name.startswith("encoder.")]
-            tensors = in_bytes(tensors, linear)
-        self._session = open_session(folder / "graph.onnx", tensors)
+        linear = [name for name, tensor in tensors.items() if tensor.ndim == 2 and name.startswith("encoder.")]
+        self._session = open_session(folder / "graph.onnx", in_bytes(tensors, linear))
         self._cutter = Cutter(self.manifest.cutting)
         self._transitions = np.array(self.manifest.transitions, np.float32)
         self._starts = np.array(self.manifest.starts, np.float32)

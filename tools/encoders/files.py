@@ -5,7 +5,6 @@ export(trained, folder, Provenance("likes", trained_on=("...",), figures={}))
 
 import hashlib
 import json
-import math
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -17,7 +16,7 @@ from onnx import TensorProto, helper
 from ingestion.tagging.sequence_tagger import TaggerManifest, read_tensors
 from memory.encoders.embedding import FOLDER as BASE
 from memory.encoders.embedding import read_manifest
-from tools.build_embedder import GROUP, HEAD_WIDTH, HEADS, WIDTH, Graph, Weights, external
+from tools.build_embedder import GROUP, WIDTH, Graph, Weights, external, serialised
 from tools.encoders.network import Params, grammar, layers_of, start_params
 from tools.encoders.training import Trained
 
@@ -34,13 +33,6 @@ def decoding(trained: Trained) -> tuple[np.ndarray, np.ndarray]:
     return np.asarray(trained.params["transitions"]) + transitions, np.asarray(trained.params["starts"]) + starts
 
 
-class ByteGraph(Graph):
-    """The same network, all its linear maps in 8-bit numbers."""
-
-    def linear(self, x: str, weight: str) -> str:
-        return self.byte_linear(x, weight)
-
-
 def outside(tensor: dict[str, Any]) -> list[Any]:
     """What the session is handed for a tensor of the manifest."""
     name, shape = tensor["name"], tensor["shape"]
@@ -51,21 +43,14 @@ def outside(tensor: dict[str, Any]) -> list[Any]:
 
 def build_graph(layout: Sequence[dict[str, Any]], labels: int) -> bytes:
     """(vectors float32 (batch, pieces, WIDTH), mask (batch, pieces)) -> emissions (batch, pieces, labels)."""
-    graph = ByteGraph()
-    graph.constant("heads", TensorProto.INT64, [0, 0, HEADS, HEAD_WIDTH])
-    graph.constant("joined", TensorProto.INT64, [0, 0, WIDTH])
-    graph.constant("temperature", TensorProto.FLOAT, [1 / math.sqrt(HEAD_WIDTH)])
-    graph.constant("one", TensorProto.FLOAT, [1.0])
-    graph.constant("minus_much", TensorProto.FLOAT, [-1e9])
-    graph.constant("middle", TensorProto.INT64, [1, 2])
+    graph = Graph()
     zero, first = graph.constant("zero", TensorProto.INT64, [0]), graph.constant("first", TensorProto.INT64, [0])
     places = graph.node("Slice", "embeddings.positions", zero, graph.node("Shape", "vectors", start=1, end=2), first)
     x = graph.normalise(graph.node("Add", "vectors", places), "embeddings.LayerNorm")
-    padding = graph.node("Mul", graph.node("Sub", "one", "mask"), "minus_much")
-    hidden = graph.node("Unsqueeze", padding, "middle")
+    mask = graph.node("Cast", "mask", to=TensorProto.INT32)
     for layer in range(layers_of(tensor["name"] for tensor in layout)):
-        x = graph.layer(x, f"encoder.layer.{layer}", hidden)
-    graph.node("Add", graph.node("MatMul", x, "head.weight"), "head.bias", output="emissions")
+        x = graph.layer(x, f"encoder.layer.{layer}", mask)
+    graph.float_linear(x, "head", output="emissions")
     names = {tensor["name"] for tensor in layout if tensor["name"] != "features"}
     floats = TensorProto.FLOAT
     proto = helper.make_graph(
@@ -78,10 +63,7 @@ def build_graph(layout: Sequence[dict[str, Any]], labels: int) -> bytes:
         [helper.make_tensor_value_info("emissions", floats, ["batch", "pieces", labels])],
         graph.constants + [made for each in layout if each["name"] in names for made in outside(each)],
     )
-    model = helper.make_model(
-        proto, opset_imports=[helper.make_opsetid("", 20)], ir_version=9, producer_name="tools/encoders/files.py"
-    )
-    return model.SerializeToString(deterministic=True)
+    return serialised(proto)
 
 
 def export(trained: Trained, folder: Path, origin: Provenance) -> None:
@@ -110,7 +92,6 @@ def export(trained: Trained, folder: Path, origin: Provenance) -> None:
         "trained_on": list(origin.trained_on),
         "figures": origin.figures,
         "cutting": trained.cutting.model_dump(),
-        "arithmetic": "bytes",
     }
     files["manifest.json"] = (json.dumps(manifest, indent=1, sort_keys=True) + "\n").encode()
     folder.mkdir(parents=True, exist_ok=True)
