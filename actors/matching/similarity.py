@@ -3,16 +3,18 @@
 import asyncio
 from collections import OrderedDict
 from collections.abc import Callable, Iterable
-from typing import Protocol
+from functools import lru_cache
+from typing import NamedTuple, Protocol
 
 import numpy as np
-from numpy.typing import NDArray
 
-from actors.matching.judgements import PROBE, Judgements
+from actors.matching.judgements import PROBE, Judgements, Vector
 from memory.encoders.foreign import is_foreign, without_accent
 from parley.ports import Embedder
 
-_KEPT = 8_000  # vectors, about 12 MB at 384 numbers of 4 bytes
+KEPT = 32_000
+"""Vectors that all twins of a process keep together: about 60 MB at 384 numbers of 4 bytes."""
+
 _ROUNDS = 6
 
 
@@ -20,6 +22,19 @@ class Similarity(Protocol):
     """Cosine of two texts, -1..1."""
 
     def __call__(self, a: str, b: str, /) -> float: ...
+
+
+class _Embedded(NamedTuple):
+    """`compared`: without what only tells its language."""
+
+    vector: Vector
+    compared: Vector
+
+
+@lru_cache(maxsize=16)
+def _kept(embedder: Embedder) -> OrderedDict[str, _Embedded]:
+    """Least recently used first. Held by an `lru_cache`, so that `clear_caches` drops the texts."""
+    return OrderedDict()
 
 
 class Meaning:
@@ -30,8 +45,6 @@ class Meaning:
 
     def __init__(self, embedder: Embedder) -> None:
         self._embedder = embedder
-        self._vectors: OrderedDict[str, NDArray[np.float32]] = OrderedDict()
-        self._foreign: dict[str, NDArray[np.float32]] = {}  # of those, without what only tells their language
 
     async def judge[T](self, judgement: Callable[[Similarity], T]) -> T:
         """The judgement's result. Raises RetrievalError when the embedder is away.
@@ -39,45 +52,56 @@ class Meaning:
         It is worked out in a thread, so that a twin answers while it judges: a judgement is pure, and what it shares
         with others are caches whose entries never change.
         """
+        used: dict[str, _Embedded] = {}  # its own, whatever others push out meanwhile
         for _ in range(_ROUNDS):
             missing: dict[str, None] = {}
-            result = await asyncio.to_thread(judgement, self._similarity(missing))
+            result = await asyncio.to_thread(judgement, self._similarity(used, missing))
             if not missing:
+                self._keep(used)
                 return result
-            await self._embed(list(missing))
-        return await asyncio.to_thread(judgement, self._similarity({}))
+            used |= await self._embedded(missing)
+        return await asyncio.to_thread(judgement, self._similarity(used, {}))
 
-    async def vectors(self, texts: Iterable[str]) -> dict[str, NDArray[np.float32]]:
+    async def vectors(self, texts: Iterable[str]) -> dict[str, Vector]:
         """Each text's vector, of length 1. Raises RetrievalError when the embedder is away."""
-        wanted = list(dict.fromkeys(texts))
-        for text in filter(self._vectors.__contains__, wanted):
-            self._vectors.move_to_end(text)  # or making room for the others could drop it
-        if missing := [text for text in wanted if text not in self._vectors]:
-            await self._embed(missing)
-        return {text: self._vectors[text] for text in wanted if text in self._vectors}
+        return {text: each.vector for text, each in (await self._embedded(texts)).items()}
 
     async def judgements(self) -> Judgements | None:
         """What examples teach about this embedder's vectors; None where there are none for it."""
         return Judgements.for_embedder((await self.vectors([PROBE]))[PROBE])
 
-    def _similarity(self, missing: dict[str, None]) -> Similarity:
-        vectors, foreign = self._vectors, self._foreign
+    def _similarity(self, used: dict[str, _Embedded], missing: dict[str, None]) -> Similarity:
+        kept = _kept(self._embedder)
+
+        def compared(text: str) -> Vector | None:
+            if (found := used.get(text) or kept.get(text)) is None:
+                missing[text] = None
+                return None
+            used[text] = found
+            return found.compared
 
         def similarity(a: str, b: str, /) -> float:
-            left, right = vectors.get(a), vectors.get(b)
-            if left is None or right is None:
-                missing.update({text: None for text, vector in ((a, left), (b, right)) if vector is None})
-                return 0.0
-            return float(foreign.get(a, left) @ foreign.get(b, right))
+            left, right = compared(a), compared(b)
+            return 0.0 if left is None or right is None else float(left @ right)
 
         return similarity
 
-    async def _embed(self, texts: list[str]) -> None:
-        foreign = set(filter(is_foreign, texts))
-        shipped = bool(foreign) and await self.judgements() is not None
-        for text, vector in zip(texts, await self._embedder.embed(texts), strict=True):
-            if shipped and text in foreign:
-                self._foreign[text] = without_accent(np.asarray(vector, dtype=np.float32))
-            self._vectors[text] = np.asarray(vector, dtype=np.float32)
-        while len(self._vectors) > _KEPT:
-            self._foreign.pop(self._vectors.popitem(last=False)[0], None)
+    async def _embedded(self, texts: Iterable[str]) -> dict[str, _Embedded]:
+        wanted, kept = list(dict.fromkeys(texts)), _kept(self._embedder)
+        found = {text: kept[text] for text in wanted if text in kept}
+        if new := [text for text in wanted if text not in found]:
+            foreign = set(filter(is_foreign, new))
+            shipped = bool(foreign) and await self.judgements() is not None
+            for text, numbers in zip(new, await self._embedder.embed(new), strict=True):
+                vector = np.asarray(numbers, dtype=np.float32)
+                found[text] = _Embedded(vector, without_accent(vector) if shipped and text in foreign else vector)
+        self._keep(found)
+        return {text: found[text] for text in wanted}
+
+    def _keep(self, used: dict[str, _Embedded]) -> None:
+        kept = _kept(self._embedder)
+        for text, each in used.items():
+            kept[text] = each
+            kept.move_to_end(text)
+        while len(kept) > KEPT:
+            kept.popitem(last=False)

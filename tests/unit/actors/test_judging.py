@@ -8,10 +8,12 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from actors.matching import similarity
 from actors.matching.similarity import Meaning
 from actors.matching.times import LONGEST, TimePattern
 from actors.voting.positions import take_position
 from parley.ballots import Issue
+from parley.language.caches import clear_caches
 from tests.unit.actors.cards import NOW, ZONE, candidate, card, issue, nothing_is_near, proposal, said
 
 
@@ -28,6 +30,39 @@ async def test_a_twin_answers_while_it_judges() -> None:
     await asyncio.sleep(0)
     answered.set()
     assert await judging
+
+
+class Counting:
+    model, dimension = "counting", 1
+
+    def __init__(self) -> None:
+        self.asked: list[str] = []
+
+    async def embed(self, texts: Sequence[str]) -> list[list[float]]:
+        self.asked += texts
+        return [[1.0] for _ in texts]
+
+
+async def test_twins_of_a_process_share_one_bound_on_vectors(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(similarity, "KEPT", 2)
+    embedder = Counting()
+    for texts in (["soup", "salad"], ["soup", "cake"], ["soup", "salad"]):
+        await Meaning(embedder).vectors(texts)
+    assert embedder.asked == ["soup", "salad", "cake", "salad"]
+
+
+async def test_a_judgement_keeps_its_vectors_while_others_are_dropped(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(similarity, "KEPT", 2)
+    dishes = ["salad", "cake", "tart", "stew"]
+    assert await Meaning(Counting()).judge(lambda near: [near("soup", each) for each in dishes]) == [1, 1, 1, 1]
+
+
+async def test_an_erasure_leaves_no_text_among_the_vectors() -> None:
+    meaning = Meaning(embedder := Counting())
+    await meaning.vectors(["soup"])
+    clear_caches()
+    await meaning.vectors(["soup"])
+    assert embedder.asked == ["soup", "soup"]
 
 
 def calls_for(options: int, city: str) -> int:
