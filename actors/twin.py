@@ -194,9 +194,9 @@ class Twin:
     async def _tell_voice(self) -> None:
         """Replace the profile memory when the person's own words say otherwise by now."""
         text = describe(self._fold.style, self.me.name)
-        if not text or text == self._voice:
-            return
         memory = voice_memory(self.me.uid, text, self._ports.clock.now())
+        if not text or text == self._voice or self._retrieval.holds(memory):
+            return
         try:
             await self._ports.recall.forget(self.me.uid, [memory.journal_id])
             await self._ports.recall.write(self.me.uid, [memory])

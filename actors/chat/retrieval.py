@@ -105,6 +105,11 @@ class Retrieval:
         if self._namespace is not None:
             self._namespace.forget(journal_ids)
 
+    def holds(self, new: NewMemory) -> bool:
+        """Whether it is known to stand in the store in these words; no store is asked."""
+        stored = self._namespace and self._namespace.known.get(as_stored(self._me.uid, new).id)
+        return stored is not None and stored.text == new.text
+
     async def own_words(self) -> list[Memory]:
         """All that is remembered of what the person said, wrote or gave. Raises RetrievalError."""
         known = (await self._indexed()).known.values()

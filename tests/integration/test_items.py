@@ -3,6 +3,7 @@
 import json
 from collections.abc import AsyncIterator
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 import pytest_asyncio
@@ -233,3 +234,18 @@ async def test_the_voice_is_one_profile_memory_of_own_words_that_is_replaced(wor
     assert later.id == profile.id and later.text != profile.text
     again = await workshop.wake(uid)
     assert (await again.voice()).sentences == 8 + 39
+
+
+async def test_a_twin_that_wakes_leaves_its_voice_as_it_stands(workshop: Workshop) -> None:
+    uid = await workshop.person("wim")
+    own = [message(n, "Wim", f"hey, i really like trail number {n} a lot") for n in range(1, 9)]
+    await workshop.upload(uid, "r.json", telegram(*own))
+    await known(workshop, uid)
+    await workshop.say(uid, "Which trail?", "s", "m")
+    twin = await workshop.wake(uid)
+    await twin.reply("s", "m")
+
+    with patch.object(workshop.recall, "forget", side_effect=AssertionError("it is written anew")):
+        await twin.observe([])
+
+    assert [each for each in await workshop.recall.everything(uid) if each.metadata["source"] == "profile"]
