@@ -217,7 +217,7 @@ def _held_back(row: dict[str, Any]) -> dict[str, Any]:
 
 def as_memory(person: str, row: dict[str, Any]) -> Memory:
     beside = {key: row[key] for key in (*CORE, "role", "actor_id", "agent_id", "run_id") if row.get(key) is not None}
-    metadata = {**row["metadata"], **beside}
+    metadata = {**(row["metadata"] or {}), **beside}  # None in a row that somebody else added
     metadata.pop(HUBNESS, None)
     return Memory(id=row["id"], person=person, text=row["memory"], metadata=metadata, score=row.get("score") or 0.0)
 
@@ -275,4 +275,11 @@ def make_mem0(pool: ConnectionPool, vectors: Vectors) -> Any:
     )
     # pyrefly: ignore[implicit-any-lambda]
     mem0.vector_store.keyword_search = lambda **_: None  # a second query for `text_lemmatized`, which no entry has
+    search = mem0.vector_store.search
+
+    def just_enough(top_k: int, **asked: object) -> Any:
+        """Mem0 fetches four times what is wanted, for other scores to reorder. There are none."""
+        return search(top_k=top_k // 4, **asked)
+
+    mem0.vector_store.search = just_enough
     return mem0
