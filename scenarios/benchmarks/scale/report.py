@@ -16,13 +16,13 @@ from scenarios.benchmarks.charts import Chart, write_chart
 from scenarios.benchmarks.ingestion import slow_sites
 from scenarios.benchmarks.negotiation.turns import turn_overhead
 from scenarios.benchmarks.scale import crowd, reading
-from scenarios.benchmarks.scale.checkout import checked_out
+from scenarios.benchmarks.scale.checkout import checked_out, first_demo
 from scenarios.benchmarks.scale.group import Group, Measured, plain_gets
 from scenarios.benchmarks.table import Bench, Figures, Progress
 
 HERE = Path(__file__).parent
 OF_A_GROUP = {"start": Group.start, "door": Group.door, "answers": Group.answers, "rooms": Group.rooms}
-PARTS = (*OF_A_GROUP, "crowd", "reading", "workers")
+PARTS = (*OF_A_GROUP, "crowd", "reading", "workers", "demo")
 _CROWD_BEFORE = 12  # a process each
 _SETTINGS = {"NOW": "", "INGESTION__ENTITIES": "false"}  # the real clock, and no search for names beside the rest
 
@@ -55,6 +55,7 @@ ROWS = {
     "pdf": Row("text of a 20 MB PDF, pages a second", at_least=2),
     "workers": Row("two workers over one, on slow websites", at_least=1.7, of_ratio=False),
     "start": Row("`make serve` to the first answer, s", at_most=1 / 3),
+    "demo": Row("`make demo` in a fresh clone, nothing cached, s", at_most=180, of_ratio=False),
     "load": Row("load of the machine before"),
 }
 CHARTS = {
@@ -106,10 +107,11 @@ def _measured(checkout: Path, bench: Bench, crowd_size: int, progress: Progress)
         if "crowd" in parts:
             crowd.measure(house, crowd_size, bench.seed, measured)
             progress.step("crowd")
-    if "workers" in parts:
-        if checkout == REPOSITORY:  # its aim is no ratio
-            measured.figures["workers"] = slow_sites.measure(bench.seed)["two_over_one"] or 0
-        progress.step("workers")
+    no_ratios = {"workers": lambda: slow_sites.measure(bench.seed)["two_over_one"] or 0, "demo": first_demo}
+    for part in (each for each in no_ratios if each in parts):
+        if checkout == REPOSITORY:
+            measured.figures[part] = no_ratios[part]()
+        progress.step(part)
     return measured
 
 
@@ -130,4 +132,4 @@ def _aim(row: Row, value: float | None) -> str:
     if value is None or bound is None:
         return ""
     sign, reached = ("≤", value <= bound) if row.at_most else ("≥", value >= bound)
-    return f"{'ratio ' if row.of_ratio else ''}{sign} {bound:.2g}: {'reached' if reached else 'missed'}"
+    return f"{'ratio ' if row.of_ratio else ''}{sign} {bound:.3g}: {'reached' if reached else 'missed'}"
