@@ -9,7 +9,7 @@ from random import Random
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from pydantic import Field
+from pydantic import Field, ValidationError
 
 from negotiation.framing.budget import with_budget
 from negotiation.framing.given import IssueRequest, OptionRequest, check_issues, given_issue, repeated
@@ -31,6 +31,15 @@ LONGEST_QUESTION = 2000
 LONGEST_NAME = 60
 _NAME = re.compile(r"(?:\w{1,2}\.|[\w'\u2019-]+)(?:,? (?:\w{1,2}\.|[\w'\u2019-]+)){0,4}")
 """Up to five words; a dot only after an initial or a title: "Dr. Ana M. de Sousa"."""
+_STAND_INS = {
+    "rule": "star",
+    "quorum": 1,
+    "answer_s": 1,
+    "deadline_s": 1,
+    "seed": 0,
+    "disclosure": "scores",
+    "speeches": 0,
+}
 
 
 class RoomRequest(Terms):
@@ -77,7 +86,7 @@ class Charter(Terms):
     names: Mapping[str, str] = Field(default_factory=dict)  # what the participants are called
     read_by: ReadBy = "planner"
     opened_by: str | None = None  # the person who was signed in
-    redacted_from: str | None = Field(default=None, exclude_if=lambda hash: hash is None)  # its hash before an erasure
+    redacted_from: str | None = Field(default=None, exclude_if=lambda hash: hash is None)  # its hash when it was whole
 
     @property
     def has_erased_people(self) -> bool:
@@ -227,9 +236,20 @@ def called(name: str) -> str:
     return f"“{re.sub(r'[“”„«»\"]', '', line)[:LONGEST_NAME].strip()}”"
 
 
-def read_charter(payload: Mapping[str, Any]) -> Charter:
-    """The charter of a `charter` event."""
+def whole_charter(payload: Mapping[str, Any]) -> Charter:
+    """The charter of a `charter` event, to count by. Raises ValidationError."""
     return Charter.model_validate({name: value for name, value in payload.items() if name != "hash"})
+
+
+def read_charter(payload: Mapping[str, Any]) -> Charter:
+    """The same to show a room by, even one that is set aside for its charter: what is refused has a stand-in."""
+    try:
+        return whole_charter(payload)
+    except ValidationError as refusal:
+        refused = {error["loc"][: 2 if "proposal" in error["loc"][:1] else 1] for error in refusal.errors()}
+    terms = {name: value for name, value in payload.items() if (name,) not in refused}
+    asked = {name: value for name, value in payload["proposal"].items() if ("proposal", name) not in refused}
+    return whole_charter({**_STAND_INS, **terms, "proposal": {"issues": (), **asked}, "redacted_from": payload["hash"]})
 
 
 def _sha256(value: object) -> str:

@@ -2,7 +2,8 @@
 
 from typing import Self
 
-from parley.errors import RequestError, TwinError
+from parley.errors import Fenced, RequestError, TwinError
+from parley.processes import ServerFailed
 from parley.records import Value
 
 MOST_FAILURES = 3
@@ -18,3 +19,8 @@ class Failure(Value):
     def of(cls, fault: Exception) -> Self:
         other = "REQUEST_ERROR" if isinstance(fault, RequestError) else "INTERNAL"
         return cls(code=fault.code if isinstance(fault, TwinError) else other, error=type(fault).__name__)
+
+
+def may_pass(fault: Exception) -> bool:
+    """No failure of the room's: a store is away, or another process has taken the room."""
+    return isinstance(fault, (Fenced, ServerFailed)) or (isinstance(fault, TwinError) and fault.retryable)

@@ -12,10 +12,11 @@ import asyncio
 import logging
 from collections.abc import Mapping
 from contextlib import suppress
+from typing import override
 
 from negotiation.charter import Charter, read_charter
 from negotiation.count import Count, Talk
-from negotiation.failures import MOST_FAILURES, Failure
+from negotiation.failures import MOST_FAILURES, Failure, may_pass
 from negotiation.history import carried
 from negotiation.minutes import Minutes
 from negotiation.outcomes.changes import what_changed
@@ -23,7 +24,7 @@ from negotiation.talk.autogen_chat import converse
 from negotiation.tally.certificate import set_aside
 from negotiation.waiting import Adjourned, Overtaken, Waits
 from parley.ballots import Absence, Verdict
-from parley.errors import Fenced, RequestError, TwinError
+from parley.errors import RequestError
 from parley.identity import twin_address
 from parley.language.quotation import quoted
 from parley.ports import Participant
@@ -72,7 +73,7 @@ class Room:
         except (Overtaken, Adjourned):
             raise
         except Exception as fault:
-            if isinstance(fault, TwinError) and (fault.retryable or isinstance(fault, Fenced)):
+            if may_pass(fault):
                 raise
             failure = Failure.of(fault)
             number = len(self._minutes.keys("failure:")) + 1
@@ -81,9 +82,19 @@ class Room:
             if failures.count(failure) < MOST_FAILURES:
                 raise
             log.exception("the room is set aside")
-            voted = len(self._minutes.keys("ballot:sealed:"))
+            await self._set_aside(failure)
+
+    async def _set_aside(self, failure: Failure) -> None:
+        """Where ratifying is what fails, the bare verdict is written, and twins remember nothing of it."""
+        voted = len(self._minutes.keys("ballot:sealed:"))
+        try:
             absences = list(self._minutes.history.current.read(Absence, "absence:").values())
             await self._ratify(set_aside(self._charter, failure, absences, voted))
+        except Exception as fault:
+            if may_pass(fault):
+                raise
+            log.exception("the room is set aside with a bare verdict")
+            await self._write(set_aside(self._charter, failure, (), voted))
 
     async def _decide(self) -> None:
         """Raises Overtaken: no verdict is given past something that was handed in."""
@@ -108,13 +119,15 @@ class Room:
 
     async def _ratify(self, verdict: Verdict) -> None:
         """The verdict and what it leaves with each twin: all of it, or none."""
-        proposal, history = self._charter.proposal, self._minutes.history
-        verdict = verdict.model_copy(
-            update={"count": history.current.number, "changed": what_changed(history, verdict)}
-        )
-        about = {"proposal": proposal.id, "project": proposal.project, "question": proposal.question}
+        proposal = self._charter.proposal
+        verdict = verdict.model_copy(update={"changed": what_changed(self._minutes.history, verdict)})
         people = [person for person in proposal.participants if person in self._participants]  # not who has left
-        memories = [draft for person in people for draft in self._memory(person, verdict)]
+        await self._write(verdict, *(draft for person in people for draft in self._memory(person, verdict)))
+
+    async def _write(self, verdict: Verdict, *memories: Draft) -> None:
+        proposal = self._charter.proposal
+        verdict = verdict.model_copy(update={"count": self._minutes.history.current.number})
+        about = {"proposal": proposal.id, "project": proposal.project, "question": proposal.question}
         await self._minutes.write(EpisodeKind.VERDICT, "verdict", verdict.model_dump(mode="json") | about, *memories)
 
     def _memory(self, person: str, verdict: Verdict) -> list[Draft]:
@@ -135,3 +148,15 @@ class Room:
         gone = {"item": first, "ids": [str(memory.model_copy(update={"key": keys[-2]}).id)]}
         taken_back = {"kind": EpisodeKind.RETRACTED, "key": f"retracted:{keys[-2]}", "payload": gone}
         return [memory, memory.model_copy(update=taken_back)]
+
+
+class FailingRoom(Room):
+    """Stands in for a room that could not be put together: `fault` is counted like any other, and so ends it."""
+
+    def __init__(self, charter: Charter, minutes: Minutes, fault: Exception) -> None:
+        super().__init__(charter, {}, minutes)
+        self._fault = fault
+
+    @override
+    async def _decide(self) -> None:
+        raise self._fault

@@ -6,10 +6,10 @@ from collections.abc import Awaitable, Callable
 from contextlib import AbstractAsyncContextManager
 from itertools import count
 
+from negotiation.failures import may_pass
 from negotiation.room import Room
 from negotiation.waiting import Adjourned
-from parley.errors import Fenced, TwinError
-from parley.processes import ServerFailed
+from parley.errors import Fenced
 from parley.resilience.backoff import Backoff
 
 log = logging.getLogger(__name__)
@@ -57,7 +57,7 @@ class RoomHost:
                 log.info("another process has taken the room: %s", cause, extra={"room": room})
                 return
             except Exception as cause:
-                if not (isinstance(cause, ServerFailed) or (isinstance(cause, TwinError) and cause.retryable)):
+                if not may_pass(cause):
                     # A fault of ours: the room has counted it, and the address is free for the next owner.
                     log.exception("the room could not be carried on", extra={"room": room})
                     return

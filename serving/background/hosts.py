@@ -15,9 +15,10 @@ from actors.runtime import Actor, actor_named, tell
 from actors.stores_host import Stores
 from actors.tracing import span
 from actors.voting.relevance import is_in_the_way, is_related
-from negotiation.charter import read_charter
+from negotiation.charter import Charter, read_charter, whole_charter
+from negotiation.failures import may_pass
 from negotiation.minutes import Minutes
-from negotiation.room import Room
+from negotiation.room import FailingRoom, Room
 from negotiation.room_actor import RoomHost
 from negotiation.tally.audit import Audited
 from parley.ballots import Choice, Proposal
@@ -164,15 +165,22 @@ class Rooms:
         opening = await adapters.journal.find(room_address(room), "charter")
         assert opening is not None, "the front door writes the charter before it starts a room"
         with bound(room=room, transaction=opening.transaction_id), span("room", "", root=True):
-            charter = read_charter(opening.payload)
-            members = (await adapters.registry.project(charter.proposal.project)).members  # who has left is absent
-            participants = {person: twins.twin(person) for person in charter.proposal.participants if person in members}
             minutes = Minutes(room, adapters.journal, adapters.leases, adapters.clock, owner=f"pid-{os.getpid()}")
-            await _wake(participants.values(), charter.deadline_s)
-            audited = {
-                person: Audited(twin, _Records(adapters, person), charter) for person, twin in participants.items()
-            }
-            yield Room(charter, audited, minutes)
+            try:
+                composed = await _seated(whole_charter(opening.payload), adapters, twins, minutes)
+            except Exception as fault:
+                if may_pass(fault):
+                    raise
+                composed = FailingRoom(read_charter(opening.payload), minutes, fault)
+            yield composed
+
+
+async def _seated(charter: Charter, adapters: Adapters, twins: Directory, minutes: Minutes) -> Room:
+    members = (await adapters.registry.project(charter.proposal.project)).members  # who has left is absent
+    participants = {person: twins.twin(person) for person in charter.proposal.participants if person in members}
+    await _wake(participants.values(), charter.deadline_s)
+    audited = {person: Audited(twin, _Records(adapters, person), charter) for person, twin in participants.items()}
+    return Room(charter, audited, minutes)
 
 
 class _Records:

@@ -8,6 +8,7 @@ import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
+from negotiation.charter import read_charter
 from negotiation.minutes import Minutes
 from negotiation.room import Room
 from negotiation.room_actor import RoomHost
@@ -76,6 +77,28 @@ async def test_a_room_that_fails_the_same_way_three_times_is_set_aside_with_its_
     assert await house.room(*likers()).run() == verdict  # for good: nobody is asked again
     state = read_room(house.charter, await house.events())
     assert (state.phase, state.verdict) == ("done", verdict)
+
+
+async def test_a_room_whose_verdict_cannot_be_ratified_is_set_aside_all_the_same(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    house = House(FILMS)
+    monkeypatch.setattr("negotiation.room.what_changed", lambda *_: {}["x"])
+    for _ in range(2):
+        with pytest.raises(KeyError):
+            await house.room(*likers()).run()
+    verdict = await house.room(*likers()).run()
+    assert verdict.outcome == "set_aside" and "(INTERNAL, KeyError)" in verdict.explanation
+
+
+@pytest.mark.parametrize("refused", [{"issues": [{"name": "film", "kind": "gone"}]}, {"timezone": 0}, {"new": 1}])
+async def test_a_room_is_still_shown_when_part_of_its_charter_is_refused(refused: dict[str, object]) -> None:
+    house = House(FILMS)
+    verdict = await house.room(*likers()).run()
+    opening, *events = await house.events()
+    stored = opening.payload | {"proposal": opening.payload["proposal"] | refused}
+    state = read_room(read_charter(stored), [opening.model_copy(update={"payload": stored}), *events])
+    assert (state.question, state.verdict, state.charter_hash) == ("Which one?", verdict, FILMS.hash)
 
 
 async def test_a_store_that_is_away_sets_no_room_aside_and_is_waited_for_longer_each_time() -> None:
