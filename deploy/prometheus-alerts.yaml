@@ -20,7 +20,7 @@ groups:
         expr: parley_view_lag_seconds > 300
         for: 10m
         annotations:
-          summary: Mem0 or the graph is behind the journal. /healthz names the store.
+          summary: Mem0 or the graph is behind the journal. /healthz names a store that is away, or an event's error code.
       - alert: ParleyNotReconciled
         expr: time() - parley_last_success_timestamp_seconds{task="reconcile"} > 3 * 3600
         for: 10m

@@ -5,6 +5,7 @@ from itertools import groupby
 
 from memory.journal.events import PROJECTED
 from memory.postgres import SQL, Connection, Postgres
+from parley.errors import ErrorCode
 from parley.identity import new_transaction
 from parley.records import Episode, Value
 
@@ -41,6 +42,11 @@ class Lag(Value):
     oldest_s: float
     attempts: int
     last_error: str | None
+
+    @property
+    def error_code(self) -> ErrorCode | None:
+        """What `last_error` begins with. The rest of it may name people, or quote them."""
+        return next((code for code in ErrorCode if (self.last_error or "").startswith(code)), None)
 
 
 class Outbox:

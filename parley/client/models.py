@@ -343,6 +343,10 @@ class Lag(Model):
     """outbox rows that the views have not seen"""
     oldest_s: float
     """age of the oldest of them, in seconds"""
+    attempts: int = 0
+    """failures of the one that failed most often; it is tried again for ever"""
+    error: str | None = None
+    """the code of its last failure; the log has the rest"""
 
 
 class Me(Model):

@@ -263,6 +263,8 @@ class ProposalStatus(Shape):
 class Lag(Shape):
     rows: int = Field(description="outbox rows that the views have not seen")
     oldest_s: float = Field(description="age of the oldest of them, in seconds")
+    attempts: int = Field(0, description="failures of the one that failed most often; it is tried again for ever")
+    error: str | None = Field(None, description="the code of its last failure; the log has the rest")
 
 
 class Health(Shape):

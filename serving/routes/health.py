@@ -51,7 +51,7 @@ async def health(replica: TheReplica) -> Health:
     behind = lag.attempts > 0 or lag.oldest_s > _BEHIND_S
     return Health(
         status="ok" if all(answers.values()) and not behind else "degraded",
-        lag=Lag(rows=lag.rows, oldest_s=lag.oldest_s),
+        lag=Lag(rows=lag.rows, oldest_s=lag.oldest_s, attempts=lag.attempts, error=lag.error_code),
         stores=answers,
         model=model,
         version=_VERSION,
