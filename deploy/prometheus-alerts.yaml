@@ -26,3 +26,26 @@ groups:
         for: 10m
         annotations:
           summary: No reconciliation has succeeded for three hours. See GET /reconciliation and GET /dead-letters.
+      - alert: ParleyNeverReconciled
+        expr: absent(parley_last_success_timestamp_seconds{task="reconcile"})
+        for: 3h
+        annotations:
+          summary: No reconciliation has ever succeeded, or the house is not scraped. See GET /dead-letters.
+      - alert: ParleyNightMissed
+        expr: time() - parley_last_success_timestamp_seconds{task=~"trim|summarise|find_names"} > 26 * 3600
+        for: 10m
+        annotations:
+          summary: "The nightly {{ $labels.task }} has not succeeded for over a day. See GET /dead-letters."
+      - alert: ParleyNightNeverDone
+        expr: >-
+          absent(parley_last_success_timestamp_seconds{task="trim"})
+          or absent(parley_last_success_timestamp_seconds{task="summarise"})
+          or absent(parley_last_success_timestamp_seconds{task="find_names"})
+        for: 26h
+        annotations:
+          summary: "The nightly {{ $labels.task }} has never succeeded, or the house is not scraped. See GET /dead-letters."
+      - alert: ParleyRoutineGivenUp
+        expr: parley_routine_dead_letters{task!="poll"} > 0  # a source that fails is its person's to mend
+        for: 10m
+        annotations:
+          summary: "A job of {{ $labels.task }} was given up and has not succeeded since. GET /dead-letters says why."

@@ -179,21 +179,24 @@ class Documents:
         attempts: int,
     ) -> None:
         """A job that is no file's: a dead letter holds it, until somebody drives it again."""
-        arguments = to_json(args).decode()
         await self._postgres.execute(
             "put_dead_letter",
-            id=derived_id("dead-letter", task, arguments).hex,
+            id=_letter_id(task, args),
             person=person,
             source=source,
             name=name,
             task=task,
-            args=arguments,
+            args=to_json(args).decode(),
             code=code,
             reason=_storable(reason),
             attempts=attempts,
             at=self._clock.now(),
             transaction_id=str(new_transaction()),
         )
+
+    async def made_good(self, task: str, args: Mapping[str, Any]) -> None:
+        """The job has succeeded: its dead letter goes, if it has one."""
+        await self._postgres.execute("take_dead_letter", id=_letter_id(task, args))
 
     async def status(self, upload: str) -> UploadStatus:
         """Raises RequestError 404."""
@@ -248,6 +251,10 @@ class Documents:
 
     async def _change(self, statement: str, file: FilePlace, **parameters: object) -> bool:
         return bool(await self._postgres.execute(statement, upload=file.upload, place=file.place, **parameters))
+
+
+def _letter_id(task: str, args: Mapping[str, Any]) -> str:
+    return derived_id("dead-letter", task, to_json(args).decode()).hex
 
 
 def _job(task: str, args: dict[str, Any]) -> NewJob:

@@ -80,6 +80,10 @@ class Figures:
         """By task, on the database's clock."""
         return {row[0]: row[1] for row in await self._postgres.rows("routines")}
 
+    async def dead_letters(self) -> dict[str, int]:
+        """How many, by task."""
+        return {row[0]: row[1] for row in await self._postgres.rows("dead_letters_by_task")}
+
     async def evaluated(self, measure: Measure, subject: str, value: float) -> None:
         """Raises RequestError 404 for the twin of nobody."""
         row = {"measure": measure, "subject": subject, "person": subject if measure == "golden_recall" else None}

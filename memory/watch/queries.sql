@@ -18,6 +18,9 @@ ON CONFLICT (task) DO UPDATE SET succeeded_at = now(), transaction_id = excluded
 -- name: routines
 SELECT task, succeeded_at FROM routine;
 
+-- name: dead_letters_by_task
+SELECT task, count(*) FROM dead_letter GROUP BY task;
+
 -- name: put_evaluation
 INSERT INTO evaluation VALUES (%(measure)s, %(subject)s, %(value)s, %(person)s, %(transaction_id)s)
 ON CONFLICT (measure, subject) DO UPDATE SET value = excluded.value, transaction_id = excluded.transaction_id;

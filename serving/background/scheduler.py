@@ -92,6 +92,7 @@ class Scheduler:
         if not outcome.again:
             if job.task in ROUTINES and not outcome.reason:
                 await Figures(self._adapters.postgres).succeeded(job.task)
+                await self._adapters.documents.made_good(job.task, job.args)
             return
         options = self._adapters.settings.ingestion
         if job.task != READ_FILE and job.attempts + 1 >= options.tries:

@@ -16,6 +16,7 @@ from memory.jobs import count_jobs
 from memory.watch.figures import Figures, RequestCount
 from parley.errors import ErrorCode
 from serving.api.dependencies import Replica
+from serving.background.nightly_jobs import ROUTINES
 from serving.watch.requests import BUCKETS_S
 
 _ANSWERED_S = 3.0
@@ -59,6 +60,10 @@ async def _work(replica: Replica, figures: Figures) -> AsyncIterator[Metric]:
     yield _gauge("view_lag_seconds", "Age of the oldest of them", lag.oldest_s)
     yield _gauges("jobs", "Jobs of the queue", "state", jobs.model_dump())
     yield _gauge("dead_letters", "Jobs that were given up", await adapters.documents.count_dead_letters())
+    letters = await figures.dead_letters()
+    yield _gauges(
+        "routine_dead_letters", "Those of routines", "task", {task: letters.get(task, 0) for task in ROUTINES}
+    )
     times = {task: at.timestamp() for task, at in (await figures.last_successes()).items()}
     yield _gauges("last_success_timestamp_seconds", "When a routine last succeeded", "task", times)
     try:

@@ -16,8 +16,10 @@ from ray._common.utils import import_attr
 from ray.autoscaler._private.util import prepare_config, validate_config
 
 import serve_app
+from memory.journal.connections import POLL
 from parley.settings import REPOSITORY, example, load_settings
 from serving.api.gate import around_the_proxy
+from serving.background.nightly_jobs import ROUTINES
 from serving.house.embedded_servers import embedded
 
 SETTINGS = set(re.findall(r"^# (\w+)=", example(), flags=re.MULTILINE)) | {"PARLEY_ENV_FILE"}
@@ -123,6 +125,14 @@ def test_deploy_files_name_only_settings_that_exist(name: str) -> None:
     named = parley_names(text)
     assert named
     assert named - SETTINGS == set()
+
+
+@pytest.mark.parametrize("task", sorted(set(ROUTINES) - {POLL}))  # a house may have nothing to poll
+def test_a_routine_has_an_alert_for_a_success_long_ago_and_for_none(task: str) -> None:
+    [group] = read("deploy/prometheus-alerts.yaml")["groups"]
+    rules = "\n".join(rule["expr"] for rule in group["rules"])
+    for before in ("time() - ", "absent("):
+        assert re.search(rf"{re.escape(before)}parley_last_success_timestamp_seconds{{[^}}]*\b{task}\b", rules)
 
 
 def test_no_secret_stands_in_a_deploy_file() -> None:
