@@ -114,6 +114,7 @@ class _PolisPeople:
 
     def __init__(self, folder: Path) -> None:
         [talk] = read_conversations(folder, seed=0, limit=1)
+        self._person_ids, self._names = talk.person_ids, [*map(str, talk.statement_ids)]
         self._votes = np.zeros((talk.people, len(talk.texts)))
         for person, statement, value in (talk.known, talk.hidden):
             self._votes[person, statement] = value
@@ -122,9 +123,9 @@ class _PolisPeople:
     def draw(self, size: int, chance: Random, says: Mapping[str, str]) -> Group:
         members = _sample(self._voters, size, chance)
         asked = np.argsort(-np.abs(self._votes[members]).sum(axis=0), kind="stable")[:_STATEMENTS]
-        tables = ({"statement": {str(at): float(self._votes[each, at] + 1) for at in asked}} for each in members)
+        tables = ({"statement": {self._names[at]: float(self._votes[each, at] + 1) for at in asked}} for each in members)
         people = [Delegate(f"p{at}", table, scale=2) for at, table in enumerate(tables)]
-        return Group(members, people, issues_of(people[0]))
+        return Group([self._person_ids[each] for each in members], people, issues_of(people[0]))
 
 
 class _Twins:

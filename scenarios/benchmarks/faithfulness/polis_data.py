@@ -14,13 +14,18 @@ HIDDEN = 0.2
 
 
 class Conversation(NamedTuple):
-    """`hidden`: a fifth of the agreements and disagreements of everybody who has 20 or more. `known`: all the rest."""
+    """`hidden`: a fifth of the agreements and disagreements of everybody who has 20 or more. `known`: all the rest.
+
+    Votes count people and statements from 0, without gaps: `person_ids` and `statement_ids` are those of the export.
+    """
 
     name: str
     texts: list[str]
     people: int
     known: Votes
     hidden: Votes
+    person_ids: list[int]
+    statement_ids: list[int]
 
 
 def read_conversations(folder: Path, seed: int, limit: int | None) -> list[Conversation]:
@@ -39,20 +44,22 @@ def _read(file: Path, seed: int) -> Conversation:
         texts = {row["comment-id"]: row["comment-body"] for row in csv.DictReader(lines)}
     with file.open(encoding="utf-8", newline="") as lines:
         cast = [
-            (person, int(id), int(float(vote)))
-            for person, row in enumerate(csv.DictReader(lines))
+            (line, int(row.get("participant", line)), int(id), int(float(vote)))
+            for line, row in enumerate(csv.DictReader(lines))
             for id, vote in row.items()
             if vote and id and id.isdigit()
         ]
-    person, id, value = np.array(cast, dtype=np.intp).reshape(-1, 3).T
-    (voters, person), (ids, statement) = np.unique(person, return_inverse=True), np.unique(id, return_inverse=True)
+    line, participant, id, value = np.array(cast, dtype=np.intp).reshape(-1, 4).T
+    _, first, person = np.unique(line, return_index=True, return_inverse=True)
+    voters, (ids, statement) = participant[first], np.unique(id, return_inverse=True)
     votes, lot = Votes(person, statement, value), np.random.default_rng(seed)
     hidden = np.zeros(len(value), dtype=bool)
     for voter in range(len(voters)):
         if len(sided := np.flatnonzero((person == voter) & (value != 0))) >= ENOUGH:
             hidden[lot.choice(sided, round(HIDDEN * len(sided)), replace=False)] = True
     said = [texts.get(str(each), "") for each in ids]
-    return Conversation(file.parent.name, said, len(voters), votes.where(~hidden), votes.where(hidden))
+    parts = votes.where(~hidden), votes.where(hidden)
+    return Conversation(file.parent.name, said, len(voters), *parts, voters.tolist(), ids.tolist())
 
 
 def majority(talk: Conversation) -> Floats:

@@ -64,6 +64,17 @@ def test_polis_people_adopt_the_statement_both_agreed_with(tmp_path: Path) -> No
     assert column(tmp_path, "winner") == ["statement 3"]
 
 
+def test_polis_statements_and_people_keep_the_ids_of_their_export(tmp_path: Path) -> None:
+    (polis := tmp_path / "polis").mkdir()
+    (polis / "comments.csv").write_text("comment-id,comment-body\n")
+    ids = range(10, 50, 2)
+    votes = [["participant", *ids], [2], *([who, *(1 if id == 16 else -1 for id in ids)] for who in (5, 9))]
+    (polis / "participants-votes.csv").write_text("\n".join(",".join(map(str, row)) for row in votes))
+    assert simulate(tmp_path, population={"kind": "polis", "path": "polis"}) == 0
+    assert column(tmp_path, "winner") == ["statement 16"]
+    assert sorted(column(tmp_path, "members")[0].split()) == ["5", "9"]
+
+
 @pytest.mark.parametrize(("what_if", "told"), [({"rool": "star"}, "rool is no term"), ({"quorum": 9}, "quorum of 9")])
 def test_a_study_that_cannot_be_played_says_why(
     tmp_path: Path, capsys: pytest.CaptureFixture[str], what_if: object, told: str
