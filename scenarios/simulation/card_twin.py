@@ -41,10 +41,15 @@ def _meaning() -> Meaning:
     return Meaning(ShippedEmbedder())
 
 
+@cache
+def _wordpieces() -> Wordpieces:
+    return Wordpieces()
+
+
 def read_files(person: str, files: Mapping[str, bytes], now: datetime) -> list[Draft]:
     """What these uploads would leave in the person's journal, read without a model. Raises Refused."""
     drafts: list[Draft] = []
-    owner, pieces = Speaker(uid=person, name=person.title()), Wordpieces().offsets
+    owner, pieces = Speaker(uid=person, name=person.title()), _wordpieces().offsets
     for name, data in files.items():
         reading = read(name, data, Intake(now=now, timezone="UTC"))
         about = Upload(person=owner, sha256=sha256(data).hexdigest(), name=name, size=len(data), uploaded_at=now)

@@ -1,5 +1,6 @@
 """Where the people of a study come from, and how a room's group is drawn from them."""
 
+import sys
 from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 from functools import cache
@@ -9,6 +10,7 @@ from typing import NamedTuple, Protocol
 
 import numpy as np
 
+from ingestion.sources import Refused
 from negotiation.charter import IssueRequest
 from parley.identity import twin_address
 from parley.preferences import PreferenceCard, PreferenceKind
@@ -40,7 +42,7 @@ class Population(Protocol):
 
 @cache
 def population(source: Source, seed: int, now: datetime) -> Population:
-    """Made once in a process. Raises ValueError, OSError and Refused."""
+    """Made once in a process. Raises ValueError and OSError."""
     path = source.path
     match source.kind:
         case "random":
@@ -52,9 +54,7 @@ def population(source: Source, seed: int, now: datetime) -> Population:
             return _PolisPeople(path)
         case "files":
             folders = [each for each in path.iterdir() if each.is_dir()]
-            return _Twins(
-                {each.name: read_files(each.name, _files(each), now - timedelta(hours=1)) for each in folders}, now
-            )
+            return _Twins({each.name: _read_folder(each, now - timedelta(hours=1)) for each in folders}, now)
         case "cards":
             cards = [PreferenceCard.model_validate_json(file.read_bytes()) for file in path.glob("*.json")]
             return _Twins({card.person: _journal(card) for card in cards}, now)
@@ -72,10 +72,15 @@ def _wishes(person: str, things: Sequence[str], chance: Random) -> list[Draft]:
     return journal
 
 
-def _files(folder: Path) -> dict[str, bytes]:
-    return {
-        str(file.relative_to(folder)): file.read_bytes() for file in sorted(folder.rglob("[!.]*")) if file.is_file()
-    }
+def _read_folder(folder: Path, now: datetime) -> list[Draft]:
+    """As with uploads, a file that is refused is set aside and the others are read."""
+    journal: list[Draft] = []
+    for file in filter(Path.is_file, sorted(folder.rglob("[!.]*"))):
+        try:
+            journal += read_files(folder.name, {str(file.relative_to(folder)): file.read_bytes()}, now)
+        except Refused as refusal:
+            print(f"simulate: {file.relative_to(folder.parent)} is set aside: {refusal}", file=sys.stderr)
+    return journal
 
 
 def _journal(card: PreferenceCard) -> list[Draft]:
@@ -123,7 +128,9 @@ class _PolisPeople:
     def draw(self, size: int, chance: Random, says: Mapping[str, str]) -> Group:
         members = _sample(self._voters, size, chance)
         asked = np.argsort(-np.abs(self._votes[members]).sum(axis=0), kind="stable")[:_STATEMENTS]
-        tables = ({"statement": {self._names[at]: float(self._votes[each, at] + 1) for at in asked}} for each in members)
+        tables = (
+            {"statement": {self._names[at]: float(self._votes[each, at] + 1) for at in asked}} for each in members
+        )
         people = [Delegate(f"p{at}", table, scale=2) for at, table in enumerate(tables)]
         return Group([self._person_ids[each] for each in members], people, issues_of(people[0]))
 

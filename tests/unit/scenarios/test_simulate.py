@@ -55,6 +55,20 @@ def test_one_corrected_memory_changes_the_winner(tmp_path: Path, kind: str) -> N
     assert column(tmp_path, "winner") == ["Satay with peanuts", "Pizza"]
 
 
+def test_a_file_that_cannot_be_read_is_named_and_the_study_goes_on(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    for person in ("ana", "ben"):
+        (tmp_path / "people" / person).mkdir(parents=True)
+        (tmp_path / "people" / person / "notes.md").write_text("I love satay.")
+    (tmp_path / "people/ana/empty.md").touch()
+    (tmp_path / "people/ben/a-photo.png").write_bytes(b"\x89PNG\r\n\x1a\n" + bytes(64))
+    assert simulate(tmp_path, population={"kind": "files", "path": "people"}, charter=DINNER) == 0
+    assert column(tmp_path, "winner") == ["Satay with peanuts"]
+    warned = capsys.readouterr().err
+    assert "ana/empty.md is set aside" in warned and "ben/a-photo.png is set aside" in warned
+
+
 def test_polis_people_adopt_the_statement_both_agreed_with(tmp_path: Path) -> None:
     (polis := tmp_path / "polis").mkdir()
     (polis / "comments.csv").write_text("comment-id,comment-body\n")
