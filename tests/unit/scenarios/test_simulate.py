@@ -17,10 +17,10 @@ DINNER = {
 }
 
 
-def simulate(folder: Path, **study: object) -> int:
+def simulate(folder: Path, workers: int = 1, **study: object) -> int:
     asked = {"title": "<A study>", "population": {"kind": "random"}, "rooms": 1, "size": 2, **study}
     (folder / "study.yaml").write_text(yaml.safe_dump(asked, sort_keys=False))
-    return main(["simulate", str(folder / "study.yaml"), "--out", str(folder / "out"), "--workers", "1"])
+    return main(["simulate", str(folder / "study.yaml"), "--out", str(folder / "out"), "--workers", str(workers)])
 
 
 def column(folder: Path, name: str) -> list[str]:
@@ -40,6 +40,14 @@ def test_what_ifs_have_the_same_people_and_only_what_is_missing_is_played_again(
     simulate(tmp_path, **study)
     assert "\n1 rooms played now" in capsys.readouterr().out
     assert (tmp_path / "out" / "report.html").read_text() == page
+
+
+def test_two_workers_give_the_rows_of_one(tmp_path: Path) -> None:
+    for workers in (1, 2):
+        (folder := tmp_path / str(workers)).mkdir()
+        assert simulate(folder, workers, rooms=2, size=3, what_if={"lie": {"liar": "truncate"}}) == 0
+    one, two = ((tmp_path / each / "out" / "rooms.csv").read_text().splitlines() for each in "12")
+    assert one == two and len(one) == 1 + 4
 
 
 @pytest.mark.parametrize("kind", ["files", "cards"])
