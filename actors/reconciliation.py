@@ -12,7 +12,7 @@ from graph.queries import FACT_IDS
 from graph.rows import fact_id
 from memory.recall.mem0_recall import end_of, memory_id
 from parley.identity import person_group, twin_address
-from parley.ports import Clock, FactGraph, Journal, NewMemory, Recall
+from parley.ports import NO_EVENT, Clock, FactGraph, Journal, NewMemory, Recall
 from parley.records import Episode, EpisodeKind, Fact, Fence
 
 _BATCH = 1000
@@ -65,10 +65,10 @@ class Comparison:
         The views are read before the journal: whatever they rightly hold is in it by then, so a stray is surely one.
         """
         remembered = {each.id: each for each in await self.recall.everything(person)}
-        events = {id: str(each.metadata.get("journal_id")) for id, each in remembered.items()}
+        events = {id: str(each.metadata.get("journal_id") or NO_EVENT) for id, each in remembered.items()}
         mem0 = ViewDifference[NewMemory]({id: event for id, event in events.items() if event != voice_id(person)})
         found = await self.graph.cypher(person_group(person), FACT_IDS)
-        graph = ViewDifference[Fact]({pair[0]: pair[1] for row in found for pair in row["facts"]})
+        graph = ViewDifference[Fact]({pair[0]: pair[1] or NO_EVENT for row in found for pair in row["facts"]})
 
         def account_for(episodes: Sequence[Episode], due: bool) -> None:
             for memory in memories_of(person, episodes):

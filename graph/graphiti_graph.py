@@ -22,7 +22,7 @@ from graph.recipes import FOR_AN_ANSWER, Recipe
 from graph.timeline import Moment, ends
 from parley.errors import RequestError, RetrievalError, translate
 from parley.liveness import Pulse, Shared, Silent
-from parley.ports import Clock, Embedder
+from parley.ports import NO_EVENT, Clock, Embedder
 from parley.processes import ServerFailed
 from parley.records import Entity, Fact
 
@@ -217,6 +217,8 @@ class GraphitiGraph:
         async with self._writing[group]:
             if not await self._known(group):
                 return 0
+            if NO_EVENT in evidence_ids:
+                await self._database.write(group, queries.DELETE_FOREIGN, {})
             found = await self._database.read(group, queries.RESTING_ON, {"evidence": evidence_ids})
             moments = [rows.moment_from(row) for row in found]
             ids = {"sources": sorted({each.source for each in moments}), "ids": [each.id for each in moments]}

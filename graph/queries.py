@@ -43,10 +43,19 @@ RETURN e.uuid AS id, s.uuid AS source, e.name AS relation, e.slot AS slot, e.val
        e.precedence AS precedence, e.episodes AS episodes, e.stated_end AS stated_end, e.invalid_at AS invalid_at
 """
 
-FACT_IDS = """
-MATCH (:Entity {group_id: $group})-[e:RELATES_TO]->(:Entity) RETURN collect([e.uuid, e.episodes[0]]) AS facts
+_FOREIGN = "e.episodes[0] IS NULL OR e.uuid IS NULL OR e.valid_at IS NULL"  # no fact is written so here
+
+FACT_IDS = f"""
+MATCH (:Entity {{group_id: $group}})-[e:RELATES_TO]->(:Entity)
+RETURN collect([e.uuid, CASE WHEN {_FOREIGN} THEN NULL ELSE e.episodes[0] END]) AS facts
 """
-"""One row, whatever limit the server sets to rows: each fact's id with that of its evidence."""
+"""One row, whatever limit the server sets to rows: each fact's id with that of its evidence, null for a foreign one."""
+
+DELETE_FOREIGN = f"""
+MATCH (s:Entity {{group_id: $group}})-[e:RELATES_TO]->(t:Entity) WHERE {_FOREIGN}
+OPTIONAL MATCH (s)-[r]->(t) WHERE r.uuid = e.uuid AND type(r) <> 'RELATES_TO'
+DELETE e, r
+"""
 
 DELETE_FACTS = """
 MATCH (s:Entity {group_id: $group})-[e]->() WHERE s.uuid IN $sources AND e.uuid IN $ids

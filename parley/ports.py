@@ -9,6 +9,9 @@ from pydantic import Field
 from parley.ballots import Ballot, BallotRound, Move, Option, Position, Proposal
 from parley.records import Draft, Entity, Episode, Fact, Fence, Memory, Value, Whose
 
+NO_EVENT = ""
+"""As an id for `forget` and `retract`: what somebody else wrote into a view, and names no event."""
+
 
 class Clock(Protocol):
     def now(self) -> datetime:

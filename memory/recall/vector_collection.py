@@ -13,6 +13,7 @@ from pydantic_core import from_json
 
 from memory.postgres import Source
 from parley.errors import RetrievalError
+from parley.ports import NO_EVENT
 from parley.processes import ServerFailed
 from parley.records import Value
 
@@ -83,8 +84,8 @@ class Collection:
 
     def forget(self, person: str, journal_ids: Sequence[str]) -> int:
         """Delete what these journal events left with a person. Returns how many rows."""
-        statement = "DELETE FROM {table} WHERE payload->>'user_id' = %s AND payload->>'journal_id' = ANY(%s)"
-        return self._deleted(statement, [person, [*journal_ids]])
+        rows = "payload->>'user_id' = %s AND coalesce(payload->>'journal_id', %s) = ANY(%s)"
+        return self._deleted("DELETE FROM {table} WHERE " + rows, [person, NO_EVENT, [*journal_ids]])
 
     def trim(self, at: float) -> int:
         """Delete everybody's rows that had expired by `at` (seconds since 1970). Returns how many."""

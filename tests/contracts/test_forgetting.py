@@ -3,7 +3,9 @@
 from datetime import UTC, datetime, timedelta
 
 from graph.graphiti_graph import GraphitiGraph
+from graph.queries import FACT_IDS
 from memory.recall.mem0_recall import Mem0Recall
+from parley.ports import NO_EVENT
 from tests.contracts.test_fact_graph import day, texts
 from tests.contracts.test_fact_graph import said as fact
 from tests.contracts.test_recall import (  # noqa: F401  fixtures
@@ -59,6 +61,19 @@ async def test_facts_that_rest_on_an_event_are_retracted_and_what_they_supersede
     assert await graph.retract("person-ana", ["e2", "unknown"]) == 1
     assert sorted(await texts(graph, day(6))) == ["Ana likes camping", "Ana likes tea"]
     assert await graph.retract("person-ana", ["e2"]) == 0
+    assert await graph.cypher("person-ana", "MATCH ({group_id: $group})-[r:DISLIKES]->() RETURN r.uuid AS id") == []
+
+
+async def test_a_fact_that_names_no_event_is_listed_and_retracted_as_such(graph: GraphitiGraph) -> None:
+    async def evidence() -> set[str | None]:
+        return {pair[1] for row in await graph.cypher("person-ana", FACT_IDS) for pair in row["facts"]}
+
+    await graph.put_facts([fact("LIKES", "tea", day(3)), fact("DISLIKES", "golf", day(3), evidence="e2")])
+    damage = "MATCH ({group_id: $group})-[e {name: 'DISLIKES'}]->() SET e.episodes = NULL"
+    await graph._database.write("person-ana", damage, {})
+    assert await evidence() == {"e1", None}
+    await graph.retract("person-ana", [NO_EVENT])
+    assert await evidence() == {"e1"}
     assert await graph.cypher("person-ana", "MATCH ({group_id: $group})-[r:DISLIKES]->() RETURN r.uuid AS id") == []
 
 
