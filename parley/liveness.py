@@ -5,6 +5,7 @@ seconds, and as long as it hangs nobody waits for it more than a moment.
 """
 
 import asyncio
+import time
 from collections.abc import Awaitable, Callable, Coroutine
 from contextlib import suppress
 from math import ceil
@@ -73,6 +74,23 @@ class Shared[T]:
             self._calling = asyncio.create_task(asyncio.to_thread(self._call))
             self._calling.add_done_callback(_seen)
         return await asyncio.shield(self._calling)
+
+
+class Kept[T]:
+    """A question that is paid for, put once in `keep_s`: who asks meanwhile shares its answer, or its failure."""
+
+    def __init__(
+        self, ask: Callable[[], Coroutine[Any, Any, T]], keep_s: float, clock: Callable[[], float] = time.monotonic
+    ) -> None:
+        self._ask, self._keep_s, self._clock = ask, keep_s, clock
+        self._asking: asyncio.Task[T] | None = None
+        self._until = 0.0
+
+    async def __call__(self) -> T:
+        if self._asking is None or self._clock() >= self._until:
+            self._asking, self._until = asyncio.create_task(self._ask()), self._clock() + self._keep_s
+            self._asking.add_done_callback(_seen)
+        return await asyncio.shield(self._asking)
 
 
 class Once[T]:

@@ -3,6 +3,7 @@
 import asyncio
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
+from functools import partial
 
 from starlette.requests import HTTPConnection
 
@@ -12,6 +13,7 @@ from ingestion.events.normalise import Turn, chat_drafts
 from ingestion.statements.grammar.speakers import Speaker
 from memory.feedback import Feedback
 from memory.quotas import Quotas
+from parley.liveness import Kept
 from parley.ports import ChatModel
 from parley.records import Draft
 from parley.settings import Settings
@@ -22,6 +24,9 @@ from serving.background.hosts import erase
 from serving.composition import Adapters, build_stores, directory, open_adapters
 from serving.erasure.receipts import Receipt, Target
 
+_NOBODY = "healthz?"  # no person or project can be called so
+_CLOUD_PROBED_S = 60.0  # each request to Mem0 Cloud counts, and anybody may ask /healthz
+
 
 class Replica:
     """One replica's adapters, its twins' directory, and news of the journal."""
@@ -31,6 +36,8 @@ class Replica:
         self.directory: Directory = directory(adapters)
         self.feedback = Feedback(adapters.postgres)
         self.stores = Stores(settings, build_stores)
+        probe = partial(self.stores.recall.everything, _NOBODY)
+        self.probe_memories = probe if settings.mem0_api_key is None else Kept(probe, _CLOUD_PROBED_S)
         self.listeners = Places(settings.serve.requests // 2)  # the rest stays for whoever asks something
         self.limiter = Limiter(settings.limits, Quotas(adapters.streams))
         self.news = News()

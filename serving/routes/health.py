@@ -18,7 +18,6 @@ _VERSION = version("parley")
 _BEHIND_S = 30.0  # a twin that is being woken on a busy machine takes some of it
 _ANSWERED_S = 3.0
 _NO_FILE = "0" * 64
-_NOBODY = "healthz?"  # no person or project can be called so
 
 
 @router.get("/healthz")
@@ -33,7 +32,7 @@ async def health(replica: TheReplica) -> Health:
         _soon(Figures(adapters.postgres).last_successes()),
         _soon(adapters.streams.alive()),
         _soon(stores.graph.facts_as_of("project-healthz", adapters.clock.now())),
-        _soon(stores.recall.everything(_NOBODY)),
+        _soon(replica.probe_memories()),
         _soon(adapters.originals.forms(_NO_FILE)),
     )
     answers = {

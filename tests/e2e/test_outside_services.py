@@ -51,6 +51,10 @@ def test_a_profile_is_remembered_in_the_cloud_and_decides_a_room_whose_verdict_i
         api.remove_webhook("trip", hook.id)
         assert api.list_webhooks("trip") == []
 
+        for _ in range(20):
+            api.health()
+        assert 0 < sum(b"healthz?" in each.body for each in cloud.server.requests) < 20  # one a minute
+
         cloud.failing = 503
         answer = api.chat(ana, message="Do you like sailing?", session_id="s")
         assert "sailing" in answer.answer and answer.missing_sources

@@ -26,7 +26,8 @@ async def workshop(tmp_path: Path, fresh_database: str, falkordb_socket: str) ->
 
 def replica_of(workshop: Workshop) -> Any:
     adapters, directory = workshop.adapters, SimpleNamespace(awake=lambda: asyncio.sleep(0, 0))
-    return SimpleNamespace(adapters=adapters, stores=workshop, settings=adapters.settings, directory=directory)
+    parts = {"stores": workshop, "directory": directory, "probe_memories": lambda: workshop.recall.everything("x")}
+    return SimpleNamespace(adapters=adapters, settings=adapters.settings, **parts)
 
 
 class Refusing:

@@ -4,7 +4,7 @@ import asyncio
 
 import pytest
 
-from parley.liveness import Pulse, Shared, Silent
+from parley.liveness import Kept, Pulse, Shared, Silent
 
 
 async def done() -> str:
@@ -67,3 +67,13 @@ async def test_whoever_waits_for_a_blocking_call_waits_for_the_same_one() -> Non
     shared = Shared(lambda: calls.append(1) or len(calls))
     assert await asyncio.gather(shared(), shared(), shared()) == [1, 1, 1]
     assert await shared() == 2
+
+
+async def test_an_answer_is_kept_for_its_time_and_shared_by_all_who_ask() -> None:
+    now, answers = 0.0, iter("abc")
+    kept = Kept(lambda: asyncio.sleep(0, next(answers)), 60, lambda: now)
+    assert [*await asyncio.gather(kept(), kept())] == ["a", "a"]
+    now = 59.0
+    assert await kept() == "a"
+    now = 60.0
+    assert [await kept(), await kept()] == ["b", "b"]
