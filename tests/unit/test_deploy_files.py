@@ -119,6 +119,13 @@ def test_every_pod_has_our_ray_its_token_and_the_gate_and_starts_only_with_sign_
         assert settings.auth.issuer and not settings.shares_folder and embedded(settings) == []
 
 
+def test_both_clusters_give_up_a_dead_node_soon_and_leave_a_vote_time_to_wait_for_it() -> None:
+    [container] = read(RAY_SERVICE)["spec"]["rayClusterConfig"]["headGroupSpec"]["template"]["spec"]["containers"]
+    in_pods = {f"--env {each['name']}={each.get('value')}" for each in container["env"]}
+    wanted = {"--env RAY_health_check_period_ms=1000", "--env PARLEY_ROOM__ANSWER_S=60"}
+    assert wanted <= in_pods and wanted <= set(run_options())
+
+
 @pytest.mark.parametrize("name", ["docker-compose.yml", "ray_cluster.yaml", "Dockerfile", RAY_SERVICE])
 def test_deploy_files_name_only_settings_that_exist(name: str) -> None:
     text = "\n".join(line.split("#")[0] for line in (REPOSITORY / name).read_text(encoding="utf-8").splitlines())
