@@ -75,6 +75,7 @@ _ONESELF = re.compile(rf"\b(?:i|me|we|any(?:one|body)|(?!{_KIN}\b)my)\b", re.IGN
 _EMBEDDED = re.compile(r"^.*\b(?:know|remember|me) (?=wh|if |how )", re.IGNORECASE)
 
 
+@lru_cache(maxsize=256)
 def read(question: str, own: bool = False) -> QuestionIntent:
     """What kind of question it is, and about what; a plain fact when no frame fits.
 

@@ -32,6 +32,7 @@ def touches(question: str, text: str) -> bool:
     return _mentions(text, question, _RELATED)
 
 
+@lru_cache(maxsize=1024)
 def _mentions(text: str, thing: str, least: float) -> bool:
     """By a word that is alike, or by a kind of it: cats are pets."""
     if not (asked := content(thing)) or (alike(content(text), asked) >= least).any():

@@ -1,6 +1,7 @@
 """Expected answer types: whether a question asks for a price, a time, a name, and whether a sentence has one (pure)."""
 
 import re
+from functools import lru_cache
 from typing import Literal
 
 from parley.language.locale import SURE_MONTH, WEEKDAYS, one_of, people
@@ -66,6 +67,7 @@ STRICT: frozenset[AnswerType] = frozenset({"price", "hour", "date", "age", "numb
 """Types without which a sentence hardly answers."""
 
 
+@lru_cache(maxsize=256)
 def expected(question: str) -> AnswerType | None:
     return next((kind for kind, asked in _ASKED.items() if asked.search(question.strip())), None)
 
