@@ -3,24 +3,23 @@
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
-from typing import Any, NamedTuple
+from typing import Any
 
 from actors.card.attribution import may_answer_for_owner
 from actors.card.card import CardFold
-from actors.card.corrections import fingerprint
 from actors.card.memories import evidence_of
+from actors.chat.forgetting.retraction import MOST, Forgotten, SourceEvent, bare, forget, is_question
 from actors.chat.retrieval import Retrieval
-from actors.dependencies import Conversations, Principal, TwinDependencies
+from actors.dependencies import Principal, TwinDependencies
 from actors.matching.similarity import Meaning
 from actors.matching.words import content_words, stems, vocabulary
 from actors.prediction.polarity import leanings
 from parley.errors import RetrievalError
-from parley.identity import owner_of, project_address
 from parley.language.quotation import QUOTATION, cut, quoted
 from parley.language.stemming import stem
 from parley.language.words import words
 from parley.preferences import PreferenceKind
-from parley.records import Draft, Episode, EpisodeKind, Memory, Value
+from parley.records import Episode, Memory
 
 SURE = 0.0
 """Score from which a message with a word like "forget" is a request to do so."""
@@ -28,47 +27,10 @@ SURE = 0.0
 NEAR = 0.3
 """Cosine from which a statement may be what is meant, though it says so in other words."""
 
-MOST = 4  # statements that are quoted in an answer
 WHICH = "Which do you mean:"
-CAN_BE_UNDONE = 'Say "undo" next to bring it back.'
 _EARLIER = 8  # turns in which "that" is looked for
 _SHORT = 6  # words of an answer to "which?"
 _FRAME = vocabulary("forgetting words") | vocabulary("forgetting verbs") | vocabulary("asking words")
-
-
-class Left(Value):
-    """What a message says besides what was forgotten of it."""
-
-    text: str
-    said_at: str  # ISO
-
-
-class Forgotten(Value):
-    """`answer` tells what was forgotten, or asks which is meant. `ids`: events that are taken back whole.
-
-    `silenced`: fingerprints of sentences in files, which stay there and are told no more. `withheld`: those of all
-    that go, which `projects` may have been given. `undoes`: an earlier retraction, of whose ids it `restores` these.
-    """
-
-    answer: str
-    ids: tuple[str, ...] = ()
-    left: tuple[Left, ...] = ()
-    silenced: tuple[str, ...] = ()
-    withheld: tuple[str, ...] = ()
-    projects: tuple[str, ...] = ()
-    undoes: str | None = None
-    restores: tuple[str, ...] = ()
-
-
-class SourceEvent(NamedTuple):
-    """One event that holds words of the person. `file`: where it still stands afterwards."""
-
-    id: str
-    text: str
-    said_at: str = ""
-    file: str = ""
-    derived: bool = False  # a statement or a summary: it goes with what it was made of
-    dealbreaker: bool = False
 
 
 class Forgetting:
@@ -89,9 +51,9 @@ class Forgetting:
         picked = _picked(text, earlier)
         if not picked and not await self._is_request(text):
             return None
-        request = {_bare(part) for part in cut(text)}
+        request = {bare(part) for part in cut(text)}
         known = [source for source in await self._sources(fold, earlier) if source.id not in fold.forgotten]
-        read = [source.id for source in known if source.derived and _bare(source.text) in request]
+        read = [source.id for source in known if source.derived and bare(source.text) in request]
         sources = [source for source in known if source.id not in read]
         found = await self._found(
             text, picked, sources, [turn for turn in earlier if str(turn.id) not in fold.forgotten]
@@ -101,7 +63,7 @@ class Forgetting:
 
     async def _undone(self, message: Episode, fold: CardFold) -> Forgotten | None:
         """None when the message asks for no such thing."""
-        said, aside = _bare(str(message.payload["content"])), fold.set_aside
+        said, aside = bare(str(message.payload["content"])), fold.set_aside
         in_time = aside and aside.next_message in (None, str(message.id)) and _UNDO.fullmatch(said)
         if not (aside and in_time and (request := await self._ports.journal.by_id(aside.event))):
             return Forgotten(answer=_TOO_LATE, undoes="") if said in ("undo", "undo that") else None
@@ -124,14 +86,16 @@ class Forgetting:
         if not picked and not topic:
             picked = _that(earlier)
         claimed = _claimed(text, sources)
-        if found := _forget(
+        if found := forget(
             sources,
-            lambda part: _bare(part) in picked if picked else bool(topic) and topic <= stems(part) and claimed(part),
+            lambda part: bare(part) in picked if picked else bool(topic) and topic <= stems(part) and claimed(part),
         ):
             return found
         if not topic:
             return Forgotten(answer=_HOW)
-        near = [part for source in sources for part in cut(source.text) if topic & stems(part) and not _asks(part)]
+        near = [
+            part for source in sources for part in cut(source.text) if topic & stems(part) and not is_question(part)
+        ]
         near = list(dict.fromkeys(near or await self._near(" ".join(named))))[:MOST]
         if not near:
             return Forgotten(answer=f"I know of nothing about {' '.join(named)} that I could forget.")
@@ -144,7 +108,7 @@ class Forgetting:
         except RetrievalError:
             return []
         own = [each for each in found if each.score >= NEAR and may_answer_for_owner(evidence_of(each))]
-        return [part for each in own for part in cut(each.text) if not _asks(part)]
+        return [part for each in own for part in cut(each.text) if not is_question(part)]
 
     async def _is_request(self, text: str) -> bool:
         said = [word for word in words(text) if word not in vocabulary("polite words")]
@@ -218,9 +182,9 @@ def _claimed(request: str, sources: Sequence[SourceEvent]) -> Callable[[str], bo
     """
     if not (claim := _CLAIM.search(request)):
         return lambda _: True
-    limits = {_bare(part) for source in sources if source.dealbreaker for part in cut(source.text)}
-    spared = limits - {_bare(claim[1])} if _LIKING.search(claim[1]) else set[str]()
-    return lambda part: _leaning(part) == _leaning(claim[1]) and _bare(part) not in spared
+    limits = {bare(part) for source in sources if source.dealbreaker for part in cut(source.text)}
+    spared = limits - {bare(claim[1])} if _LIKING.search(claim[1]) else set[str]()
+    return lambda part: _leaning(part) == _leaning(claim[1]) and bare(part) not in spared
 
 
 def _leaning(sentence: str) -> tuple[bool, bool]:
@@ -231,9 +195,9 @@ def _leaning(sentence: str) -> tuple[bool, bool]:
 def _picked(text: str, earlier: Sequence[Episode]) -> frozenset[str]:
     """The statements that an answer to "Which do you mean?" chooses."""
     asked = str(earlier[-1].payload["content"]) if earlier and earlier[-1].payload["role"] == "twin" else ""
-    if not asked.startswith(WHICH) or _asks(text):
+    if not asked.startswith(WHICH) or is_question(text):
         return frozenset()
-    offered = [_bare(each) for each in QUOTATION.findall(asked)]
+    offered = [bare(each) for each in QUOTATION.findall(asked)]
     said = set(words(text))
     if said and said <= vocabulary("all of it"):
         return frozenset(offered)
@@ -247,80 +211,11 @@ def _that(earlier: Sequence[Episode]) -> frozenset[str]:
     told = next((turn for turn in reversed(earlier) if turn.payload["role"] == "person"), None)
     if told is None:
         return frozenset()
-    if not _asks(str(told.payload["content"])):
-        return frozenset(map(_bare, cut(str(told.payload["content"]))))
+    if not is_question(str(told.payload["content"])):
+        return frozenset(map(bare, cut(str(told.payload["content"]))))
     answer = next((turn for turn in reversed(earlier) if turn.payload["role"] == "twin"), told)
     quotes = (str(each["quote"]) for each in answer.payload.get("evidence", ()))
-    return frozenset(_bare(part) for quote in quotes for part in cut(quote))
-
-
-def _asks(text: str) -> bool:
-    return text.rstrip().endswith("?")
-
-
-def _forget(sources: Sequence[SourceEvent], is_meant: Callable[[str], bool]) -> Forgotten | None:
-    """Take back every sentence that is meant; None when none that tells something is."""
-    ids, told, silenced, files = dict[str, None](), dict[str, str](), dict[str, None](), dict[str, None]()
-    left: list[Left] = []
-    for source in sources:
-        parts = [part for part in cut(source.text) if part.strip()]
-        gone = [part for part in parts if is_meant(part)]
-        if not gone:
-            continue
-        told |= {_bare(part): part.strip() for part in gone if not _asks(part) and _bare(part) not in told}
-        some = not source.derived and len(gone) < len(parts)
-        if source.file:
-            files[source.file] = None
-            silenced |= dict.fromkeys(map(fingerprint, gone))
-        if some and source.file:
-            continue
-        ids[source.id] = None
-        if some:
-            rest = " ".join(part for part in parts if part not in gone)
-            left.append(Left(text=rest, said_at=source.said_at))
-    if not told:
-        return None
-    return Forgotten(
-        answer=f"{_told(list(told.values()), files)} {CAN_BE_UNDONE}",
-        withheld=tuple(map(fingerprint, told)),
-        ids=tuple(ids),
-        left=tuple(left),
-        silenced=tuple(silenced),
-    )
-
-
-def _told(sentences: Sequence[str], files: Iterable[str]) -> str:
-    more = f" and {len(sentences) - MOST} more" if len(sentences) > MOST else ""
-    answer = f"I've forgotten this: {' '.join(quoted(each) for each in sentences[:MOST])}{more}"
-    still = " and ".join(files)
-    return f"{answer} It still stands in {still}, but I won't tell it from there." if still else answer
-
-
-def taken_back(request: Episode, answer: Draft, forgotten: Forgotten) -> Iterator[Draft]:
-    """The event that the card and the views follow, and a word to each project that was given the sentences.
-
-    The request and its answer name what is forgotten: they go too. What is `undoable` is erased once it is so no more.
-    """
-    item = f"forgotten:{request.id}"
-    payload = forgotten.model_dump(mode="json", exclude={"answer", "withheld"})
-    payload |= {"item": item, "asked": True, "ids": [*forgotten.ids, str(request.id), str(answer.id)]}
-    if forgotten.undoes is None:
-        payload["undoable"] = bool(forgotten.withheld)
-    own = answer.model_copy(update={"kind": EpisodeKind.RETRACTED, "key": f"retracted:{item}", "payload": payload})
-    yield own
-    told = {"person": owner_of(own.stream), "entry": forgotten.undoes or str(own.id), "withheld": forgotten.withheld}
-    for stream in map(project_address, forgotten.projects):
-        yield Draft(stream=stream, kind=EpisodeKind.CORRECTION, key=item, occurred_at=own.occurred_at, payload=told)
-
-
-async def restored(episodes: Sequence[Episode], journal: Conversations) -> list[Episode]:
-    """The earlier events of their stream that these bring back."""
-    found = [await journal.by_id(id) for each in episodes for id in each.payload.get("restores", ())]
-    return [each for each in found if each is not None and each.stream == episodes[0].stream]
-
-
-def _bare(text: str) -> str:
-    return " ".join(words(text))
+    return frozenset(bare(part) for quote in quotes for part in cut(quote))
 
 
 def _of_memories(memories: Iterable[Memory]) -> Iterator[SourceEvent]:

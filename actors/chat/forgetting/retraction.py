@@ -1,0 +1,118 @@
+"""What goes when sentences are forgotten, and the events that say so."""
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from typing import NamedTuple
+
+from actors.card.corrections import fingerprint
+from actors.dependencies import Conversations
+from parley.identity import owner_of, project_address
+from parley.language.quotation import cut, quoted
+from parley.language.words import words
+from parley.records import Draft, Episode, EpisodeKind, Value
+
+MOST = 4  # statements that are quoted in an answer
+CAN_BE_UNDONE = 'Say "undo" next to bring it back.'
+
+
+class Left(Value):
+    """What a message says besides what was forgotten of it."""
+
+    text: str
+    said_at: str  # ISO
+
+
+class Forgotten(Value):
+    """`answer` tells what was forgotten, or asks which is meant. `ids`: events that are taken back whole.
+
+    `silenced`: fingerprints of sentences in files, which stay there and are told no more. `withheld`: those of all
+    that go, which `projects` may have been given. `undoes`: an earlier retraction, of whose ids it `restores` these.
+    """
+
+    answer: str
+    ids: tuple[str, ...] = ()
+    left: tuple[Left, ...] = ()
+    silenced: tuple[str, ...] = ()
+    withheld: tuple[str, ...] = ()
+    projects: tuple[str, ...] = ()
+    undoes: str | None = None
+    restores: tuple[str, ...] = ()
+
+
+class SourceEvent(NamedTuple):
+    """One event that holds words of the person. `file`: where it still stands afterwards."""
+
+    id: str
+    text: str
+    said_at: str = ""
+    file: str = ""
+    derived: bool = False  # a statement or a summary: it goes with what it was made of
+    dealbreaker: bool = False
+
+
+def is_question(text: str) -> bool:
+    return text.rstrip().endswith("?")
+
+
+def forget(sources: Sequence[SourceEvent], is_meant: Callable[[str], bool]) -> Forgotten | None:
+    """Take back every sentence that is meant; None when none that tells something is."""
+    ids, told, silenced, files = dict[str, None](), dict[str, str](), dict[str, None](), dict[str, None]()
+    left: list[Left] = []
+    for source in sources:
+        parts = [part for part in cut(source.text) if part.strip()]
+        gone = [part for part in parts if is_meant(part)]
+        if not gone:
+            continue
+        told |= {bare(part): part.strip() for part in gone if not is_question(part) and bare(part) not in told}
+        some = not source.derived and len(gone) < len(parts)
+        if source.file:
+            files[source.file] = None
+            silenced |= dict.fromkeys(map(fingerprint, gone))
+        if some and source.file:
+            continue
+        ids[source.id] = None
+        if some:
+            rest = " ".join(part for part in parts if part not in gone)
+            left.append(Left(text=rest, said_at=source.said_at))
+    if not told:
+        return None
+    return Forgotten(
+        answer=f"{_told(list(told.values()), files)} {CAN_BE_UNDONE}",
+        withheld=tuple(map(fingerprint, told)),
+        ids=tuple(ids),
+        left=tuple(left),
+        silenced=tuple(silenced),
+    )
+
+
+def _told(sentences: Sequence[str], files: Iterable[str]) -> str:
+    more = f" and {len(sentences) - MOST} more" if len(sentences) > MOST else ""
+    answer = f"I've forgotten this: {' '.join(quoted(each) for each in sentences[:MOST])}{more}"
+    still = " and ".join(files)
+    return f"{answer} It still stands in {still}, but I won't tell it from there." if still else answer
+
+
+def taken_back(request: Episode, answer: Draft, forgotten: Forgotten) -> Iterator[Draft]:
+    """The event that the card and the views follow, and a word to each project that was given the sentences.
+
+    The request and its answer name what is forgotten: they go too. What is `undoable` is erased once it is so no more.
+    """
+    item = f"forgotten:{request.id}"
+    payload = forgotten.model_dump(mode="json", exclude={"answer", "withheld"})
+    payload |= {"item": item, "asked": True, "ids": [*forgotten.ids, str(request.id), str(answer.id)]}
+    if forgotten.undoes is None:
+        payload["undoable"] = bool(forgotten.withheld)
+    own = answer.model_copy(update={"kind": EpisodeKind.RETRACTED, "key": f"retracted:{item}", "payload": payload})
+    yield own
+    told = {"person": owner_of(own.stream), "entry": forgotten.undoes or str(own.id), "withheld": forgotten.withheld}
+    for stream in map(project_address, forgotten.projects):
+        yield Draft(stream=stream, kind=EpisodeKind.CORRECTION, key=item, occurred_at=own.occurred_at, payload=told)
+
+
+async def restored(episodes: Sequence[Episode], journal: Conversations) -> list[Episode]:
+    """The earlier events of their stream that these bring back."""
+    found = [await journal.by_id(id) for each in episodes for id in each.payload.get("restores", ())]
+    return [each for each in found if each is not None and each.stream == episodes[0].stream]
+
+
+def bare(text: str) -> str:
+    return " ".join(words(text))
