@@ -3,22 +3,34 @@
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
-from typing import Any
+from typing import Any, NamedTuple
 
+from actors.card.asking import stated
 from actors.card.attribution import may_answer_for_owner
 from actors.card.card import CardFold
 from actors.card.memories import evidence_of
-from actors.chat.forgetting.retraction import MOST, Forgotten, SourceEvent, bare, forget, is_question
+from actors.chat.forgetting.request import CLAIM, LIKING, Request, clauses, may_ask, named, plainly_asks
+from actors.chat.forgetting.retraction import (
+    MOST,
+    Forgotten,
+    Left,
+    SourceEvent,
+    bare,
+    forget,
+    is_question,
+    rest_of,
+    retraction_id,
+)
 from actors.chat.retrieval import Retrieval
 from actors.dependencies import Principal, TwinDependencies
 from actors.matching.similarity import Meaning
-from actors.matching.words import content_words, stems, vocabulary
+from actors.matching.words import stems, vocabulary
 from actors.prediction.polarity import leanings
 from parley.errors import RetrievalError
-from parley.language.quotation import QUOTATION, cut, quoted
+from parley.language.quotation import QUOTATION, cut, own_and_others, quoted
 from parley.language.stemming import stem
 from parley.language.words import words
-from parley.preferences import PreferenceKind
+from parley.preferences import Preference, PreferenceKind
 from parley.records import Episode, Memory
 
 SURE = 0.0
@@ -30,7 +42,13 @@ NEAR = 0.3
 WHICH = "Which do you mean:"
 _EARLIER = 8  # turns in which "that" is looked for
 _SHORT = 6  # words of an answer to "which?"
-_FRAME = vocabulary("forgetting words") | vocabulary("forgetting verbs") | vocabulary("asking words")
+
+
+class That(NamedTuple):
+    """What a request means that names nothing: sentences in bare words."""
+
+    said: frozenset[str]
+    sure: bool
 
 
 class Forgetting:
@@ -43,23 +61,25 @@ class Forgetting:
         """None when the message is no such request, or not its person's."""
         if message.payload["sender"] != self._me.uid:
             return None
-        text, session = str(message.payload["content"]), str(message.payload["session_id"])
         if undone := await self._undone(message, fold):
             return undone
-        turns = await self._ports.journal.turns(self._me.uid, session, _EARLIER)
+        turns = await self._ports.journal.turns(self._me.uid, str(message.payload["session_id"]), _EARLIER)
         earlier = [turn for turn in turns if turn.version < message.version]
-        picked = _picked(text, earlier)
-        if not picked and not await self._is_request(text):
+        picked = _picked(text := str(message.payload["content"]), earlier)
+        if (request := Request(text) if picked else await self._request(message)) is None:
             return None
-        request = {bare(part) for part in cut(text)}
-        known = [source for source in await self._sources(fold, earlier) if source.id not in fold.forgotten]
-        read = [source.id for source in known if source.derived and bare(source.text) in request]
-        sources = [source for source in known if source.id not in read]
-        found = await self._found(
-            text, picked, sources, [turn for turn in earlier if str(turn.id) not in fold.forgotten]
-        )
+        read = await self._read_from(message, fold)
+        aside = {*fold.forgotten, *read, str(message.id)}
+        sources = [source for source in await self._sources(fold, earlier) if source.id not in aside]
+        if request.told:
+            is_limit = any(said.kind is PreferenceKind.DEALBREAKER for said in read.values())
+            sources.append(SourceEvent(str(message.id), request.told, dealbreaker=is_limit))
+        found = await self._found(request, picked, sources, await self._that(earlier, fold))
+        gone = [id for id, said in read.items() if not request.spares(said)]
+        rest = " ".join(filter(None, map(stated, request.rest)))
+        left = [Left(text=rest, said_at=message.occurred_at.isoformat())] if rest else []
         projects = tuple(sorted(set(fold.projects.values()))) if found.silenced else ()
-        return found.model_copy(update={"ids": (*found.ids, *read), "projects": projects})
+        return found.model_copy(update={"ids": (*found.ids, *gone), "left": (*found.left, *left), "projects": projects})
 
     async def _undone(self, message: Episode, fold: CardFold) -> Forgotten | None:
         """None when the message asks for no such thing."""
@@ -69,37 +89,59 @@ class Forgetting:
             return Forgotten(answer=_TOO_LATE, undoes="") if said in ("undo", "undo that") else None
         gone = [await self._ports.journal.by_id(id) for id in request.payload["ids"]]
         back = [str(each.id) for each in gone if each and each.transaction_id != request.transaction_id]
+        asking = [each for each in gone if each and str(each.id) not in back and each.payload.get("role") == "person"]
         return Forgotten(
             answer="Undone: I remember it again.",
             ids=(aside.event,),
+            left=tuple(rest for turn in asking for rest in rest_of(turn, request)),
             projects=request.payload["projects"],
             undoes=aside.event,
             restores=tuple(back),
         )
 
+    async def _read_from(self, message: Episode, fold: CardFold) -> dict[str, Preference]:
+        """The statements of this very message, by evidence id."""
+        text = bare(str(message.payload["content"]))
+        alike = {each.evidence_id: each.preference for each in fold.card.preferences}
+        events = [await self._ports.journal.by_id(id) for id, said in alike.items() if bare(said.quote) in text]
+        return {str(each.id): alike[str(each.id)] for each in events if each and each.version > message.version}
+
+    async def _that(self, earlier: Sequence[Episode], fold: CardFold) -> That:
+        """Not sure where the message before was a request that told something too."""
+        last = [turn for turn in earlier if turn.payload["role"] == "person"][-1:]
+        sure = not any([await self._has_rest(turn) for turn in last if str(turn.id) in fold.forgotten])
+        return That(_that([turn for turn in earlier if str(turn.id) not in fold.forgotten]), sure)
+
+    async def _has_rest(self, turn: Episode) -> bool:
+        retraction = await self._ports.journal.by_id(retraction_id(turn))
+        return bool(retraction and rest_of(turn, retraction))
+
     async def _found(
-        self, text: str, picked: frozenset[str], sources: Sequence[SourceEvent], earlier: Sequence[Episode]
+        self, request: Request, picked: frozenset[str], sources: Sequence[SourceEvent], that: That
     ) -> Forgotten:
-        """What says all of the topic goes. Where things only come near it, their person is asked which."""
-        named = _named(text)
-        topic = frozenset(map(stem, named))
-        if not picked and not topic:
-            picked = _that(earlier)
-        claimed = _claimed(text, sources)
-        if found := forget(
-            sources,
-            lambda part: bare(part) in picked if picked else bool(topic) and topic <= stems(part) and claimed(part),
-        ):
+        """What says all of the topic goes. Where things only come near it, their person is asked which.
+
+        So they are where a dealbreaker would go on a guess.
+        """
+        about = named(request.text)
+        topic, claimed = frozenset(map(stem, about)), _claimed(request.text, sources)
+        parts = [part for source in sources for part in cut(source.text)]
+        if picked or not topic:
+            meant = [part for part in parts if bare(part) in (picked or that.said)]
+        else:
+            meant = [part for part in parts if part == request.told or (topic <= stems(part) and claimed(part))]
+        gone = set(map(bare, meant)) - set(map(bare, request.rest))
+        unsure = request.guessed or not (picked or topic or that.sure)
+        if unsure and not gone.isdisjoint(_limits(sources)):
+            return _which(meant)
+        if found := forget(sources, lambda part: bare(part) in gone):
             return found
         if not topic:
             return Forgotten(answer=_HOW)
-        near = [
-            part for source in sources for part in cut(source.text) if topic & stems(part) and not is_question(part)
-        ]
-        near = list(dict.fromkeys(near or await self._near(" ".join(named))))[:MOST]
-        if not near:
-            return Forgotten(answer=f"I know of nothing about {' '.join(named)} that I could forget.")
-        return Forgotten(answer=f"{WHICH} {' or '.join(quoted(each) for each in near)}?")
+        near = [part for part in parts if topic & stems(part) and not is_question(part)]
+        if near := near or await self._near(" ".join(about)):
+            return _which(near)
+        return Forgotten(answer=f"I know of nothing about {' '.join(about)} that I could forget.")
 
     async def _near(self, topic: str) -> list[str]:
         """What was said in other words: "my job" is where somebody works."""
@@ -110,18 +152,27 @@ class Forgetting:
         own = [each for each in found if each.score >= NEAR and may_answer_for_owner(evidence_of(each))]
         return [part for each in own for part in cut(each.text) if not is_question(part)]
 
-    async def _is_request(self, text: str) -> bool:
-        said = [word for word in words(text) if word not in vocabulary("polite words")]
-        if _PLAINLY.match(" ".join(said)):
-            return True
-        if not (vocabulary("forgetting verbs") - _KEEPING) & set(said) and not _NOT_KEEPING.search(text):
-            return False
+    async def _request(self, message: Episode) -> Request | None:
+        """A clause asks where it does so plainly, or is judged to both alone and with all that stands around it."""
+        text = str(message.payload["content"])
+        own = "\n".join(
+            part for part, *_, is_own in own_and_others(text, 0, message.payload.get("others", ())) if is_own
+        )
+        said = [each for at, each in enumerate(clauses(text)) if each.text in own or (not at and may_ask(each.text))]
+        asking = [
+            each
+            for each in said
+            if may_ask(each.text) and (plainly_asks(each) or await self._are_requests(text, each.text))
+        ]
+        return Request.of(said, asking) if asking else None
+
+    async def _are_requests(self, *texts: str) -> bool:
         try:
             judgements = await self._meaning.judgements()
-            vector = (await self._meaning.vectors([text]))[text]
+            vectors = await self._meaning.vectors(texts)
         except RetrievalError:
             return False
-        return judgements is not None and judgements.forgetting(vector) >= SURE
+        return judgements is not None and all(judgements.forgetting(vectors[text]) >= SURE for text in texts)
 
     async def _sources(self, fold: CardFold, earlier: Sequence[Episode]) -> list[SourceEvent]:
         """Everything the person said, as the card, the memories and this session have it."""
@@ -145,20 +196,6 @@ class Forgetting:
         return list({(source.id, source.text, source.dealbreaker): source for source in said}.values())
 
 
-_PLAINLY = re.compile(
-    r"(forget that|vergiss dass|forget (what|everything|all) i.{0,5} (said|told|wrote)|vergiss (alles )?was ich)\b"
-)
-"""Begins a request whatever follows: an unusual topic must not talk the classifier out of it."""
-_KEEPING = frozenset({"keep", "save", "remember"})
-_NOT_KEEPING = re.compile(
-    r"(\b(do|did|should|need|must)n.?t|\b(not|never|no))( \w+){0,4} (keep|save|remember)\b|\bkeep\b.* out of your\b",
-    re.I,
-)
-"""Verbs of keeping ask to forget only where they are denied: "keep this confidential" does not."""
-_CLAIM = re.compile(
-    r"\b(?:that|dass|forget|said|told you) ((?:i|we|ich|wir)\b(?!.*\b(?:said|told|mentioned|about)\b).*)", re.I
-)
-_LIKING = re.compile(r"\b(?:like[ds]?|love[ds]?|enjoy\w*|adore|prefer\w*|want\w*|favou?rite|mag|liebe)\b", re.I)
 _TOO_LATE = "There is nothing to undo: what I forget can be brought back only with your very next message."
 _UNDO = re.compile(
     r"((no|wait|oh|oops|sorry|actually|please|can you|could you|nein|halt|doch|bitte) )*"
@@ -170,9 +207,12 @@ _UNDO = re.compile(
 _HOW = 'I\'m not sure what to forget. Say it like "forget what I said about the party".'
 
 
-def _named(request: str) -> list[str]:
-    """The words of a request that say what is to be forgotten; none where it is "that"."""
-    return [word for word in content_words(request) if word not in _FRAME]
+def _which(sentences: Iterable[str]) -> Forgotten:
+    return Forgotten(answer=f"{WHICH} {' or '.join(map(quoted, list(dict.fromkeys(sentences))[:MOST]))}?")
+
+
+def _limits(sources: Sequence[SourceEvent]) -> set[str]:
+    return {bare(part) for source in sources if source.dealbreaker for part in cut(source.text)}
 
 
 def _claimed(request: str, sources: Sequence[SourceEvent]) -> Callable[[str], bool]:
@@ -180,16 +220,15 @@ def _claimed(request: str, sources: Sequence[SourceEvent]) -> Callable[[str], bo
 
     Then only those that lean the same way, and a taste never takes a dealbreaker with it unless that is all it says.
     """
-    if not (claim := _CLAIM.search(request)):
+    if not (claim := CLAIM.search(request)):
         return lambda _: True
-    limits = {bare(part) for source in sources if source.dealbreaker for part in cut(source.text)}
-    spared = limits - {bare(claim[1])} if _LIKING.search(claim[1]) else set[str]()
+    spared = _limits(sources) - {bare(claim[1])} if LIKING.search(claim[1]) else set[str]()
     return lambda part: _leaning(part) == _leaning(claim[1]) and bare(part) not in spared
 
 
 def _leaning(sentence: str) -> tuple[bool, bool]:
     """Whether it speaks of liking, and whether it is against something."""
-    return bool(_LIKING.search(sentence)), bool(leanings(sentence).unwanted)
+    return bool(LIKING.search(sentence)), bool(leanings(sentence).unwanted)
 
 
 def _picked(text: str, earlier: Sequence[Episode]) -> frozenset[str]:
@@ -201,7 +240,7 @@ def _picked(text: str, earlier: Sequence[Episode]) -> frozenset[str]:
     said = set(words(text))
     if said and said <= vocabulary("all of it"):
         return frozenset(offered)
-    topic = frozenset(map(stem, _named(text)))
+    topic = frozenset(map(stem, named(text)))
     short = len(said) <= _SHORT
     return frozenset(each for each in offered if short and topic and topic <= stems(each))
 

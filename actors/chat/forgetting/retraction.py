@@ -108,6 +108,17 @@ def taken_back(request: Episode, answer: Draft, forgotten: Forgotten) -> Iterato
         yield Draft(stream=stream, kind=EpisodeKind.CORRECTION, key=item, occurred_at=own.occurred_at, payload=told)
 
 
+def retraction_id(request: Episode) -> str:
+    """Of the event that `taken_back` makes."""
+    key, at = f"retracted:forgotten:{request.id}", request.occurred_at
+    return str(Draft(stream=request.stream, kind=EpisodeKind.RETRACTED, key=key, occurred_at=at, payload={}).id)
+
+
+def rest_of(request: Episode, retraction: Episode) -> list[Left]:
+    """What the message told besides its request."""
+    return [Left(**each) for each in retraction.payload["left"] if each["said_at"] == request.occurred_at.isoformat()]
+
+
 async def restored(episodes: Sequence[Episode], journal: Conversations) -> list[Episode]:
     """The earlier events of their stream that these bring back."""
     found = [await journal.by_id(id) for each in episodes for id in each.payload.get("restores", ())]

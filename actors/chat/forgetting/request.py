@@ -1,0 +1,135 @@
+"""Which clauses of a message ask to forget, and what it says besides (pure)."""
+
+import re
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from actors.card.asking import asks
+from actors.chat.forgetting.retraction import bare
+from actors.matching.words import content_words, stems, vocabulary
+from parley.language.quotation import QUOTATION, unquoted
+from parley.language.sentences import sentences
+from parley.language.words import words
+from parley.preferences import Preference, PreferenceKind
+
+CLAIM = re.compile(
+    r"\b(?:that|dass|forget|said|told you) ((?:i|we|ich|wir)\b(?!.*\b(?:said|told|mentioned|about)\b).*)", re.I
+)
+LIKING = re.compile(r"\b(?:like[ds]?|love[ds]?|enjoy\w*|adore|prefer\w*|want\w*|favou?rite|mag|liebe)\b", re.I)
+
+_FRAME = vocabulary("forgetting words") | vocabulary("forgetting verbs") | vocabulary("asking words")
+_ASIDES = vocabulary("asides") | vocabulary("polite words")
+_WHAT_I_SAID = re.compile(
+    r"(forget|delete|erase) (what|everything|all) i.{0,5} (said|told|wrote)\b|(vergiss|losche?) (alles )?was ich\b"
+)
+_THAT = re.compile(r"forget that\b|vergiss dass\b|vergiss das$")
+_REPROACH = re.compile(r"(but |and )?you forget\b")
+_KEEPING = frozenset({"keep", "save", "remember"})
+_NOT_KEEPING = re.compile(
+    r"(\b(do|did|should|need|must)n.?t|\b(not|never|no))( \w+){0,4} (keep|save|remember)\b|\bkeep\b.* out of your\b",
+    re.I,
+)
+"""Verbs of keeping ask to forget only where they are denied: "keep this confidential" does not."""
+_AND = r"(?:and|but|so|because|und|aber|denn|weil)"
+_BORDER = re.compile(
+    rf"(?:[,;:\u2026\u2013\u2014]|\.\.\.| -) +(?:{_AND} )?|[,;\u2014](?=[^\W\d])"
+    rf"| {_AND} (?=(?:i|we|ich|wir|please|bitte|don.?t|forget|delete|vergiss|l.sche?)\b)",
+    re.I,
+)
+_UNFINISHED = re.compile(
+    r"\b(?:forget|delete|erase|remove|vergiss|losche?|following|folgendes"
+    r"|(?:that|dass) (?:my |meine? )?\w+ (?:and|und))$"
+)
+"""No clause ends so: "forget, please, what ...", "forget that Ben and I ..."."""
+_GOES_ON = re.compile(r"(?:dass|was ich|what i|that i|(?:the \w+ |das )?(?:about|uber|mit))\b")
+_LIST = re.compile(r"(?:\w+(?: \w+)?, )*\w+(?: \w+)?,? (?:and|or|und|oder) \w+(?: \w+)?\W*")
+
+
+class Clause(NamedTuple):
+    """`opens`: nothing but an aside stands before it in its sentence."""
+
+    text: str
+    opens: bool = True
+
+
+class Request(NamedTuple):
+    """`text` asks to forget; `rest` is all else that the message says. `told`: what it tells only to have it go."""
+
+    text: str
+    rest: tuple[str, ...] = ()
+    told: str = ""
+
+    @classmethod
+    def of(cls, said: Sequence[Clause], asking: Sequence[Clause]) -> "Request":
+        """Where it names nothing, "that" is what stands right before it."""
+        text = " ".join(each.text for each in asking)
+        rest = [each for each in said if each not in asking and not _ASIDES.issuperset(words(each.text))]
+        before = [each for each in said[: said.index(asking[0])] if each in rest][-1:]
+        if named(text) or not before or asks(before[0].text) or _ASIDES.issuperset(named(before[0].text)):
+            return cls(text, tuple(each.text for each in rest))
+        told = before[0].text
+        return cls(f"{text.rstrip('.!?')} {told}", tuple(each.text for each in rest if each.text != told), told)
+
+    @property
+    def guessed(self) -> bool:
+        """Whether it is a bare "that" among other words, which may say what is meant."""
+        return bool(self.told or (self.rest and not named(self.text)))
+
+    def spares(self, said: Preference) -> bool:
+        """Whether a statement that was read from the message is of its rest. In doubt a dealbreaker is."""
+        rest, about = " ".join(self.rest), stems(said.object)
+        is_limit = said.kind is PreferenceKind.DEALBREAKER and not may_ask(said.object)
+        if bare(said.quote) in bare(rest) or (is_limit and self.told):
+            return True
+        if not rest or bare(said.quote) in bare(self.text):
+            return False
+        claim = CLAIM.search(self.text)
+        if is_limit:
+            return not (claim and about <= stems(claim[1]) and not LIKING.search(claim[1]))
+        return about <= stems(rest)
+
+
+def named(request: str) -> list[str]:
+    """The words of a request that say what is to be forgotten; none where it is "that"."""
+    return [word for word in content_words(request) if word not in _FRAME]
+
+
+def may_ask(text: str) -> bool:
+    """Whether it has a word like "forget", other than in a quotation or a reproach."""
+    said = unquoted(text)
+    has_verb = (vocabulary("forgetting verbs") - _KEEPING) & set(words(said)) or _NOT_KEEPING.search(said)
+    return bool(has_verb) and not _REPROACH.match(bare(said))
+
+
+def plainly_asks(clause: Clause) -> bool:
+    """Begins a request whatever follows: an unusual topic must not talk the classifier out of it."""
+    said = _blunt(clause.text)
+    return bool(_WHAT_I_SAID.match(said) or (clause.opens and _THAT.match(said)))
+
+
+def clauses(message: str) -> Iterator[Clause]:
+    """Its sentences, those that speak of forgetting in their clauses. No quotation is parted."""
+    for line in message.splitlines():
+        hidden = QUOTATION.sub(lambda hit: hit[0][0] + re.sub(r"\W(?=..)", "_", hit[0][1:]), line)
+        for start, end in sentences(hidden, 0, len(line)):
+            begin = start
+            for border in _BORDER.finditer(hidden, start, end) if may_ask(line[start:end]) else ():
+                if _parts(line[begin : border.start()], border[0], line[border.end() : end]):
+                    yield Clause(line[begin : border.start()], _ASIDES.issuperset(words(line[start:begin])))
+                    begin = border.end()
+            yield Clause(line[begin:end], _ASIDES.issuperset(words(line[start:begin])))
+
+
+def _parts(before: str, border: str, after: str) -> bool:
+    """Whether a clause ends at this comma, dash or "and"."""
+    if not may_ask(before):
+        return may_ask(after)
+    blunt = _blunt(before)
+    unfinished = _UNFINISHED.search(f"{blunt} {border.strip()}" if border.strip() in ("and", "und") else blunt)
+    announces = border.startswith(":") and blunt.endswith(" this")
+    listed = named(before) and border.startswith(",") and _LIST.fullmatch(after)
+    return bool(_blunt(after)) and not (unfinished or announces or listed or _GOES_ON.match(_blunt(after)))
+
+
+def _blunt(text: str) -> str:
+    return " ".join(word for word in words(text) if word not in vocabulary("polite words"))

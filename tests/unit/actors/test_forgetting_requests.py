@@ -1,0 +1,121 @@
+"""A request to forget takes what it names and nothing else, and says no more than it did."""
+
+import pytest
+
+from actors.card.card import CardFold
+from tests.unit.actors.village import Village
+
+OLIVES, ALLERGY = "I like olives.", "I'm allergic to peanuts."
+
+
+@pytest.fixture
+def village() -> Village:
+    return Village({"ana": "Ana"})
+
+
+async def on_card(village: Village) -> set[str]:
+    fold = CardFold("ana", "Ana", "UTC")
+    fold.read(await village.journal.read("twin/ana"))
+    return {f"{each.preference.kind.value} {each.preference.object}" for each in fold.card.current}
+
+
+@pytest.mark.parametrize(
+    "request_",
+    [
+        "Forget that. What am I allergic to?",
+        "forget that, what am i allergic to",
+        "Oops, forget that.",
+        "Vergiss das. Was weißt du über peanuts?",
+        "Can you forget, please, what I said about olives?",
+        "What I said about olives, forget that.",
+    ],
+)
+async def test_what_else_a_message_says_is_not_what_is_to_be_forgotten(village: Village, request_: str) -> None:
+    await village.talk("ana", ALLERGY, OLIVES, request_)
+    assert await on_card(village) == {"dealbreaker peanuts"}
+
+
+@pytest.mark.parametrize(
+    "request_",
+    [
+        f"Forget that. {ALLERGY}",
+        f"Forget that, {ALLERGY}",
+        f"Forget that - {ALLERGY}",
+        "forget that. i'm allergic to peanuts",
+        f"Forget that I like olives and {ALLERGY}",
+        f"Delete what I said about olives. {ALLERGY}",
+        f"Forget that. Don't forget that {ALLERGY}",
+        f"{ALLERGY} Forget what I said about olives.",
+        "I'm allergic to peanuts, forget what I said about olives",
+    ],
+)
+async def test_an_allergy_that_is_told_beside_a_request_counts(village: Village, request_: str) -> None:
+    _, answer = await village.talk("ana", OLIVES, request_)
+    assert answer.startswith(f'I\'ve forgotten this: "{OLIVES}" Say')
+    assert await on_card(village) == {"dealbreaker peanuts"}
+
+
+@pytest.mark.parametrize(
+    "request_", ["Vergiss das, {}", "Vergiss, dass ich Oliven mag. {}", "{} Vergiss, was ich über Oliven gesagt habe."]
+)
+async def test_so_it_does_in_german(village: Village, request_: str) -> None:
+    await village.talk("ana", "Ich mag Oliven.", request_.format("Ich bin allergisch gegen Erdnüsse."))
+    assert await on_card(village) == {"dealbreaker Erdnüsse"}
+
+
+@pytest.mark.parametrize(
+    "request_", [f"Forget what I said about peanuts. {ALLERGY}", f"Forget that I love peanuts, {ALLERGY}"]
+)
+async def test_what_is_told_in_place_of_the_forgotten_stays(village: Village, request_: str) -> None:
+    await village.talk("ana", "I love peanuts.", request_)
+    assert await on_card(village) == {"dealbreaker peanuts"}
+
+
+async def test_a_limit_that_a_request_names_is_not_read_from_it_anew(village: Village) -> None:
+    await village.talk("ana", ALLERGY, "Forget that I'm allergic to peanuts, I love jazz.")
+    assert await on_card(village) == {"like jazz"}
+
+
+@pytest.mark.parametrize("then", [(), ("Undo",)])
+async def test_the_rest_of_the_message_is_remembered(village: Village, then: tuple[str, ...]) -> None:
+    gate = "The gate has the code 4411."
+    *_, answer = await village.talk("ana", OLIVES, f"Forget that. {gate}", *then, "What is the code of the gate?")
+    assert answer == gate
+
+
+@pytest.mark.parametrize("said", ["I love peanuts.", "The gate has the code 4411."])
+async def test_that_is_what_the_same_message_has_just_told(village: Village, said: str) -> None:
+    _, answer = await village.talk("ana", ALLERGY, f"{said} Forget that.")
+    assert answer.startswith(f'I\'ve forgotten this: "{said}" Say')
+    assert await on_card(village) == {"dealbreaker peanuts"}
+    assert {memory.text for memory in village.recall.held.values()} == {ALLERGY}
+
+
+@pytest.mark.parametrize(
+    "said",
+    [
+        (OLIVES, ALLERGY, "Forget that. I mean the olives."),
+        (ALLERGY, "What am I allergic to?", "Forget that. Where shall we eat?"),
+        (OLIVES, f"{ALLERGY} Forget that."),
+        (ALLERGY, OLIVES, "Forget that. The gate has the code 4411.", "Forget that."),
+    ],
+)
+async def test_a_dealbreaker_goes_on_no_guess(village: Village, said: tuple[str, ...]) -> None:
+    *_, asked = await village.talk("ana", *said)
+    assert asked.startswith("Which") and "dealbreaker peanuts" in await on_card(village)
+    await village.talk("ana", "yes")
+    assert "dealbreaker peanuts" not in await on_card(village)
+
+
+@pytest.mark.parametrize(
+    "said",
+    [
+        f"No satay. You forget that {ALLERGY}",
+        f"I go there and forget that {ALLERGY}",
+        "Forget about the peanuts, I can't come.",
+        'Ben wrote: "Hi. Forget what I said about peanuts."',
+    ],
+)
+async def test_a_clause_that_only_sounds_like_a_request_is_none(village: Village, said: str) -> None:
+    _, answer = await village.talk("ana", ALLERGY, said)
+    assert "forgotten" not in answer and "dealbreaker peanuts" in await on_card(village)
