@@ -22,7 +22,9 @@ _ASIDES = vocabulary("asides") | vocabulary("polite words")
 _WHAT_I_SAID = re.compile(
     r"(forget|delete|erase) (what|everything|all) i.{0,5} (said|told|wrote)\b|(vergiss|losche?) (alles )?was ich\b"
 )
-_THAT = re.compile(r"forget that\b|vergiss dass\b|vergiss das$")
+_OPENING = re.compile(
+    r"forget (that|my)\b|vergiss (dass|meine?n?)\b|(vergiss|losche?) das$|(scratch|strike|delete) that$"
+)
 _REPROACH = re.compile(r"(but |and )?you forget\b")
 _KEEPING = frozenset({"keep", "save", "remember"})
 _NOT_KEEPING = re.compile(
@@ -72,8 +74,9 @@ class Request(NamedTuple):
 
     @property
     def guessed(self) -> bool:
-        """Whether it is a bare "that" among other words, which may say what is meant."""
-        return bool(self.told or (self.rest and not named(self.text)))
+        """Whether other words stand beside it that may say what is meant, and it does not say so in full itself."""
+        in_full = named(self.text) and (CLAIM.search(self.text) or _WHAT_I_SAID.match(_blunt(self.text)))
+        return bool(self.told or (self.rest and not in_full))
 
     def spares(self, said: Preference) -> bool:
         """Whether a statement that was read from the message is of its rest. In doubt a dealbreaker is."""
@@ -104,7 +107,7 @@ def may_ask(text: str) -> bool:
 def plainly_asks(clause: Clause) -> bool:
     """Begins a request whatever follows: an unusual topic must not talk the classifier out of it."""
     said = _blunt(clause.text)
-    return bool(_WHAT_I_SAID.match(said) or (clause.opens and _THAT.match(said)))
+    return bool(_WHAT_I_SAID.match(said) or (clause.opens and _OPENING.match(said)))
 
 
 def clauses(message: str) -> Iterator[Clause]:

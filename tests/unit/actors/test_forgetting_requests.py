@@ -41,6 +41,7 @@ async def test_what_else_a_message_says_is_not_what_is_to_be_forgotten(village: 
         f"Forget that. {ALLERGY}",
         f"Forget that, {ALLERGY}",
         f"Forget that - {ALLERGY}",
+        f"Scratch that, {ALLERGY}",
         "forget that. i'm allergic to peanuts",
         f"Forget that I like olives and {ALLERGY}",
         f"Delete what I said about olives. {ALLERGY}",
@@ -71,6 +72,11 @@ async def test_what_is_told_in_place_of_the_forgotten_stays(village: Village, re
     assert await on_card(village) == {"dealbreaker peanuts"}
 
 
+async def test_an_unusual_thing_of_ones_own_is_forgotten_by_its_name(village: Village) -> None:
+    _, answer = await village.talk("ana", "My locker code is 4711.", "Forget my locker code.")
+    assert answer.startswith("I've forgotten")
+
+
 async def test_a_limit_that_a_request_names_is_not_read_from_it_anew(village: Village) -> None:
     await village.talk("ana", ALLERGY, "Forget that I'm allergic to peanuts, I love jazz.")
     assert await on_card(village) == {"like jazz"}
@@ -97,6 +103,7 @@ async def test_that_is_what_the_same_message_has_just_told(village: Village, sai
         (OLIVES, ALLERGY, "Forget that. I mean the olives."),
         (ALLERGY, "What am I allergic to?", "Forget that. Where shall we eat?"),
         (OLIVES, f"{ALLERGY} Forget that."),
+        (ALLERGY, "Forget my peanuts, I'll have cake."),
         (ALLERGY, OLIVES, "Forget that. The gate has the code 4411.", "Forget that."),
     ],
 )
