@@ -18,7 +18,7 @@ from actors.chat.answers.card_sentences import Statements
 from actors.chat.answers.portrait import ABOUT_ONESELF, asks_for_portrait
 from actors.chat.confiding import confided
 from actors.chat.corrected import as_cited
-from actors.chat.forgetting import Forgetting, Forgotten
+from actors.chat.forgetting import Forgetting, Forgotten, unforgotten
 from actors.chat.prompt import checked, messages, quotable, usurps
 from actors.chat.question_context import Asked, Reply, Showing
 from actors.chat.reply import compose, read_and_compose
@@ -177,7 +177,7 @@ class Conversation:
             evidence=recalled.evidence,
             facts=recalled.facts,
             asker=str(message.payload["sender"]),
-            turns=[_chat_message(turn) for turn in recalled.turns if str(turn.id) not in fold.forgotten],
+            turns=[_chat_message(turn) for turn in unforgotten(recalled.turns, fold)],
             style=fold.style,
         )
 

@@ -3,7 +3,8 @@
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from actors.card.corrections import fingerprint
+from actors.card.card import CardFold
+from actors.card.corrections import fingerprint, without
 from actors.dependencies import Conversations
 from parley.identity import owner_of, project_address
 from parley.language.quotation import cut, quoted
@@ -123,6 +124,26 @@ async def restored(episodes: Sequence[Episode], journal: Conversations) -> list[
     """The earlier events of their stream that these bring back."""
     found = [await journal.by_id(id) for each in episodes for id in each.payload.get("restores", ())]
     return [each for each in found if each is not None and each.stream == episodes[0].stream]
+
+
+def unforgotten(turns: Sequence[Episode], fold: CardFold) -> list[Episode]:
+    """Without the twin's answers that may repeat what is forgotten: they cite it, or reply to it.
+
+    One that cites nothing may have it from anywhere, and goes once something after it has gone.
+    """
+    gone = [turn for turn in turns if str(turn.id) in fold.forgotten]
+
+    def repeats(answer: Episode) -> bool:
+        cited = answer.payload["evidence"]
+        return any(
+            turn.payload["message_id"] == answer.payload["message_id"] or (not cited and turn.version > answer.version)
+            for turn in gone
+        ) or any(
+            each["id"].split(":")[0] in fold.forgotten or without(each["quote"], fold.silenced) != each["quote"]
+            for each in cited
+        )
+
+    return [turn for turn in turns if turn not in gone and not (turn.payload["role"] == "twin" and repeats(turn))]
 
 
 def bare(text: str) -> str:

@@ -1,8 +1,14 @@
 """A request to forget takes what it names and nothing else, and says no more than it did."""
 
+import re
+from collections.abc import AsyncIterator, Sequence
+from dataclasses import dataclass
+from typing import Any, cast
+
 import pytest
 
 from actors.card.card import CardFold
+from parley.ports import ChatMessage
 from tests.unit.actors.village import Village
 
 OLIVES, ALLERGY = "I like olives.", "I'm allergic to peanuts."
@@ -126,3 +132,30 @@ async def test_a_dealbreaker_goes_on_no_guess(village: Village, said: tuple[str,
 async def test_a_clause_that_only_sounds_like_a_request_is_none(village: Village, said: str) -> None:
     _, answer = await village.talk("ana", ALLERGY, said)
     assert "forgotten" not in answer and "dealbreaker peanuts" in await on_card(village)
+
+
+@dataclass
+class Parrot:
+    """A model that tells the code wherever its prompt has it. `cites`: with the evidence that holds it."""
+
+    cites: bool
+    prompt: str = ""
+
+    async def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
+        self.prompt = "\n".join(each.content for each in messages)
+        ids = re.findall(r'"id": ?"([^"]+)".*4711', self.prompt) if self.cites else []
+        yield f"It is 4711{''.join(f' [{id}]' for id in ids)}." if "4711" in self.prompt else "Hello there."
+
+
+@pytest.mark.parametrize("source", ["message", "file"])
+@pytest.mark.parametrize(("cites", "session"), [(True, "talk"), (True, "another"), (False, "talk")])
+async def test_what_was_forgotten_does_not_reach_a_model_in_the_twins_own_answer(
+    source: str, cites: bool, session: str
+) -> None:
+    model, said = Parrot(cites), "I love hiking. My locker code is 4711."
+    village = Village({"ana": "Ana"}, cast(Any, model))
+    await (village.upload("ana", "notes.md", said) if source == "file" else village.talk("ana", said, session="first"))
+    assert "4711" in (await village.talk("ana", "Which number opens it?"))[0]
+    assert "forgotten" in (await village.talk("ana", "Forget my locker code.", session=session))[0]
+    await village.talk("ana", "What's my locker code?")
+    assert "Which number opens it?" in model.prompt and "4711" not in model.prompt
