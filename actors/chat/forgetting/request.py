@@ -23,7 +23,8 @@ _WHAT_I_SAID = re.compile(
     r"(forget|delete|erase) (what|everything|all) i.{0,5} (said|told|wrote)\b|(vergiss|losche?) (alles )?was ich\b"
 )
 _OPENING = re.compile(
-    r"forget (that|my)\b|vergiss (dass|meine?n?)\b|(vergiss|losche?) das$|(scratch|strike|delete) that$"
+    r"forget (that|my)\b|vergiss dass\b|vergiss meine?n?\b(?!.*\b(nicht|nie\w*)\b)"
+    r"|(vergiss|losche?) das$|(scratch|strike|delete) that$"
 )
 _REPROACH = re.compile(r"(but |and )?you forget\b")
 _KEEPING = frozenset({"keep", "save", "remember"})

@@ -126,12 +126,13 @@ async def test_a_dealbreaker_goes_on_no_guess(village: Village, said: tuple[str,
         f"No satay. You forget that {ALLERGY}",
         f"I go there and forget that {ALLERGY}",
         "Forget about the peanuts, I can't come.",
+        "Vergiss meine peanuts nicht!",
         'Ben wrote: "Hi. Forget what I said about peanuts."',
     ],
 )
 async def test_a_clause_that_only_sounds_like_a_request_is_none(village: Village, said: str) -> None:
     _, answer = await village.talk("ana", ALLERGY, said)
-    assert "forgotten" not in answer and "dealbreaker peanuts" in await on_card(village)
+    assert not answer.startswith(("I've forgotten", "Which")) and "dealbreaker peanuts" in await on_card(village)
 
 
 @dataclass
