@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from contextlib import suppress
 from typing import Any, NamedTuple
 
 from actors.card.asking import stated
@@ -69,12 +68,14 @@ class Forgetting:
         if (request := Request(text) if picked else await self._request(message)) is None:
             return None
         read = await self._read_from(message, fold)
-        aside = {*fold.forgotten, *read, str(message.id)}
-        sources = [source for source in await self._sources(fold, earlier) if source.id not in aside]
-        if request.told:
-            is_limit = any(said.kind is PreferenceKind.DEALBREAKER for said in read.values())
-            sources.append(SourceEvent(str(message.id), request.told, dealbreaker=is_limit))
-        found = await self._found(request, picked, sources, await self._that(earlier, fold))
+        try:
+            sources = await self._sources(fold, earlier, {*read, str(message.id)})
+            if request.told:
+                is_limit = any(said.kind is PreferenceKind.DEALBREAKER for said in read.values())
+                sources.append(SourceEvent(str(message.id), request.told, dealbreaker=is_limit))
+            found = await self._found(request, picked, sources, await self._that(earlier, fold))
+        except RetrievalError:  # nothing goes rather than a part: "that" still means the same when it is said again
+            found = Forgotten(answer=_AWAY)
         gone = [id for id, said in read.items() if not request.spares(said)]
         rest = " ".join(filter(None, map(stated, request.rest)))
         left = [Left(text=rest, said_at=message.occurred_at.isoformat())] if rest else []
@@ -144,11 +145,8 @@ class Forgetting:
         return Forgotten(answer=f"I know of nothing about {' '.join(about)} that I could forget.")
 
     async def _near(self, topic: str) -> list[str]:
-        """What was said in other words: "my job" is where somebody works."""
-        try:
-            found = await self._ports.recall.search(self._me.uid, topic, limit=_EARLIER)
-        except RetrievalError:
-            return []
+        """What was said in other words: "my job" is where somebody works. Raises RetrievalError."""
+        found = await self._ports.recall.search(self._me.uid, topic, limit=_EARLIER)
         own = [each for each in found if each.score >= NEAR and may_answer_for_owner(evidence_of(each))]
         return [part for each in own for part in cut(each.text) if not is_question(part)]
 
@@ -174,8 +172,8 @@ class Forgetting:
             return False
         return judgements is not None and all(judgements.forgetting(vectors[text]) >= SURE for text in texts)
 
-    async def _sources(self, fold: CardFold, earlier: Sequence[Episode]) -> list[SourceEvent]:
-        """Everything the person said, as the card, the memories and this session have it."""
+    async def _sources(self, fold: CardFold, earlier: Sequence[Episode], but: set[str]) -> list[SourceEvent]:
+        """All the person said `but` these events, as card, memories and session have it. Raises RetrievalError."""
         said = [
             SourceEvent(
                 known.evidence_id,
@@ -186,16 +184,17 @@ class Forgetting:
             )
             for known in fold.card.preferences
         ]
-        with suppress(RetrievalError):  # what the card and the session have is forgotten all the same
-            said += _of_memories(await self._retrieval.own_words())
+        said += _of_memories(await self._retrieval.own_words())
         said += [
             SourceEvent(str(turn.id), str(turn.payload["content"]), turn.occurred_at.isoformat())
             for turn in earlier
             if turn.payload["role"] == "person"
         ]
+        said = [source for source in said if source.id not in but and source.id not in fold.forgotten]
         return list({(source.id, source.text, source.dealbreaker): source for source in said}.values())
 
 
+_AWAY = "I could not search my memories just now, so I have forgotten nothing. Please ask me again in a moment."
 _TOO_LATE = "There is nothing to undo: what I forget can be brought back only with your very next message."
 _UNDO = re.compile(
     r"((no|wait|oh|oops|sorry|actually|please|can you|could you|nein|halt|doch|bitte) )*"

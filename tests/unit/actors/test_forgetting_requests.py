@@ -4,10 +4,12 @@ import re
 from collections.abc import AsyncIterator, Sequence
 from dataclasses import dataclass
 from typing import Any, cast
+from unittest.mock import AsyncMock
 
 import pytest
 
 from actors.card.card import CardFold
+from parley.errors import RetrievalError
 from parley.ports import ChatMessage
 from tests.unit.actors.village import Village
 
@@ -160,3 +162,23 @@ async def test_what_was_forgotten_does_not_reach_a_model_in_the_twins_own_answer
     assert "forgotten" in (await village.talk("ana", "Forget my locker code.", session=session))[0]
     await village.talk("ana", "What's my locker code?")
     assert "Which number opens it?" in model.prompt and "4711" not in model.prompt
+
+
+@pytest.mark.parametrize(
+    ("away", "request_"),
+    [
+        ("everything", "Forget what I said about olives."),
+        ("everything", "Forget what I said about my parrot."),
+        ("search", "Forget what I said about my job."),
+    ],
+)
+async def test_while_the_memories_are_away_it_says_so_and_the_request_can_be_repeated(
+    village: Village, monkeypatch: pytest.MonkeyPatch, away: str, request_: str
+) -> None:
+    await village.talk("ana", OLIVES, "My parrot is called Kiko.", "I work at Siemens.", session="before")
+    with monkeypatch.context() as outage:
+        outage.setattr(village.recall, away, AsyncMock(side_effect=RetrievalError("away")))
+        [answer] = await village.talk("ana", f"{request_} {ALLERGY}")
+    assert "could not search my memories" in answer and "ask me again" in answer
+    assert await on_card(village) >= {"like olives", "dealbreaker peanuts"}
+    assert (await village.talk("ana", request_))[0].startswith(("I've forgotten", "Which"))
