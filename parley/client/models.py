@@ -137,7 +137,7 @@ class Cost(Model):
     """What was asked of the language model. All 0 without one."""
 
     calls: int = 0
-    """requests that the model answered"""
+    """requests that the model took, interrupted ones too"""
     tokens_read: int = 0
     """as the endpoint counts them; estimated where it does not"""
     tokens_written: int = 0

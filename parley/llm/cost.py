@@ -12,7 +12,7 @@ from parley.records import Value
 class Cost(Value):
     """What was asked of the language model. All 0 without one."""
 
-    calls: int = Field(default=0, description="requests that the model answered")
+    calls: int = Field(default=0, description="requests that the model took, interrupted ones too")
     tokens_read: int = Field(default=0, description="as the endpoint counts them; estimated where it does not")
     tokens_written: int = 0
     cached: int = Field(default=0, description="requests that were not sent: the same had been answered before")

@@ -135,10 +135,10 @@ class OpenAIEndpoint:
             request["response_format"] = response_format(shape)
         elif shape is not None:
             messages = asked_in_words(messages, shape)
-        with _our_errors(self.model):
+        with _our_errors(self.model), _Tab(self.model, messages) as tab:
             async with asyncio.timeout(self._door.timeout_s):
                 result = await self._client.create(_spoken(messages), extra_create_args=request)
-        self._note_cost(messages, result)
+            tab.settle(result)
         if result.finish_reason == "content_filter":
             raise LlmError(f"{self.model} refused to answer", model=self.model)
         if not isinstance(result.content, str) or not result.content.strip():
@@ -163,26 +163,63 @@ class OpenAIEndpoint:
 
     async def _pieces(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
         request = {self._dialect.limit: self._door.tokens_per_answer}
-        with _our_errors(self.model):
+        with _our_errors(self.model), _Tab(self.model, messages) as tab:
             answer = self._client.create_stream(_spoken(messages), extra_create_args=request, include_usage=True)
             async with aclosing(answer) as parts:
                 async for part in parts:
                     if not isinstance(part, str):
-                        self._note_cost(messages, part)
+                        tab.settle(part)
                     elif part:
+                        tab.heard(part)
                         yield part
-
-    def _note_cost(self, messages: Sequence[ChatMessage], result: CreateResult) -> None:
-        """Charged and logged. Some servers count nothing: without an estimate, no budget would hold there."""
-        tokens = {
-            "tokens_read": result.usage.prompt_tokens or sum(len(each.content) for each in messages) // _TOKEN,
-            "tokens_written": result.usage.completion_tokens or len(result.content) // _TOKEN,
-        }
-        charge(Cost(calls=1, **tokens))
-        log.info("the model was asked", extra={"model": self.model, **tokens})
 
     async def close(self) -> None:
         await self._client.close()
+
+
+class _Tab:
+    """What one request costs, charged as it goes: whoever leaves a stream has paid for what came.
+
+    Estimated until the endpoint's count is there. Some count nothing: without an estimate, no budget would hold there.
+    """
+
+    def __init__(self, model: str, messages: Sequence[ChatMessage]) -> None:
+        self._model, self._charged = model, Cost()
+        self._read, self._characters = sum(len(each.content) for each in messages) // _TOKEN, 0
+
+    def __enter__(self) -> _Tab:
+        return self
+
+    def __exit__(self, _: object, failure: BaseException | None, __: object) -> None:
+        if not self._charged.calls and not _is_free(failure):
+            self._stands_at(self._read, 0)
+        if self._charged.calls:
+            tokens = self._charged.model_dump(include={"tokens_read", "tokens_written"})
+            log.info("the model was asked", extra={"model": self._model, **tokens})
+
+    def heard(self, piece: str) -> None:
+        self._characters += len(piece)
+        self._stands_at(self._read, self._characters // _TOKEN)
+
+    def settle(self, result: CreateResult) -> None:
+        usage = result.usage
+        self._stands_at(usage.prompt_tokens or self._read, usage.completion_tokens or len(result.content) // _TOKEN)
+
+    def _stands_at(self, read: int, written: int) -> None:
+        """Charges the difference, which is below 0 where the estimate was too high."""
+        cost = Cost(calls=1, tokens_read=read, tokens_written=written)
+        charge(Cost(**{name: count - getattr(self._charged, name) for name, count in cost}))
+        self._charged = cost
+
+
+def _is_free(failure: BaseException | None) -> bool:
+    """Whether the request was refused, or nobody was there to take it."""
+    import httpx2
+    import openai
+
+    return isinstance(failure, openai.APIStatusError) or bool(
+        failure and isinstance(failure.__cause__, httpx2.ConnectError)
+    )
 
 
 def _spoken(messages: Sequence[ChatMessage]) -> list[LLMMessage]:
