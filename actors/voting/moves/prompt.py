@@ -9,9 +9,9 @@ import re
 from collections.abc import Sequence
 
 from actors.card.attribution import borrows
-from parley.ballots import Move, Proposal
+from parley.ballots import Choice, Move, Proposal, option_id
 from parley.errors import LlmError
-from parley.language.quotation import named, unquoted
+from parley.language.quotation import called, named, quoted, unquoted
 from parley.language.words import words
 from parley.ports import ChatMessage, ChatModel
 
@@ -25,6 +25,7 @@ _CLAIM = re.compile(r".*\d.*|\w+day|free|available|busy|allergic|veto\w*|consent
 """Words that state a fact or give a promise: none may be added."""
 _MOST_NEW_WORDS = 8
 _LONGEST_LABEL = 8  # words
+_EARLIER = 4  # points
 
 
 async def phrased(model: ChatModel | None, move: Move, proposal: Proposal, heard: Sequence[Move], voice: str) -> Move:
@@ -34,7 +35,7 @@ async def phrased(model: ChatModel | None, move: Move, proposal: Proposal, heard
     """
     line = _SOURCES.sub("", move.text)
     labels = [each.label for issue in proposal.issues for each in issue.candidates]
-    texts = [each for each in labels if named(each) != each or len(each.split()) > _LONGEST_LABEL]
+    texts = [each for each in labels if _is_a_text(each)]
     if model is None or move.kind == "pass" or _mentioned(line, texts):
         return move
     try:
@@ -49,19 +50,40 @@ async def phrased(model: ChatModel | None, move: Move, proposal: Proposal, heard
 
 
 def rephrasing(proposal: Proposal, voice: str, move: Move, heard: Sequence[Move]) -> list[ChatMessage]:
-    """`voice`: how the speaker writes, in a few words. Of `heard` only where others stand on the same option."""
+    """`voice`: how the speaker writes, in a few words. Of `heard` only what is typed, never its words."""
     others = (each for each in heard if each.speaker != move.speaker and each.option and each.option == move.option)
     stands = list({each.speaker: _STANDS.get(each.kind, "for") for each in others}.values())
     points = ", ".join(f"{stands.count(each)} {each}" for each in dict.fromkeys(stands))
+    told = dict.fromkeys(_in_short(each, move, proposal) for each in heard if each.option and each.kind != "pass")
+    earlier = "; ".join(list(told)[-_EARLIER:])
     rules = [
         _RULES.format(name=proposal.called(move.speaker)),
         voice and f"Voice: {voice}.",
         points and f"So far {points}.",
+        earlier and f"Earlier: {earlier}.",
     ]
     return [
         ChatMessage(role="system", content=" ".join(filter(None, rules))),
         ChatMessage(role="user", content=_SOURCES.sub("", move.text)),
     ]
+
+
+def _in_short(said: Move, now: Move, proposal: Proposal) -> str:
+    """Who stands how on what. An option of several parts, or with a text for its label, is "this" or "another"."""
+    labels = [
+        quoted(each.label)
+        for issue in proposal.issues
+        for each in issue.candidates
+        if not _is_a_text(each.label)
+        and (each.id in said.candidates or said.option == option_id((Choice(issue=issue.name, candidates=(each,)),)))
+    ]
+    what = labels[0] if labels else "this" if said.option == now.option else "another"
+    stand = "rules out" if said.candidates or said.against else _STANDS.get(said.kind, "for")
+    return f"{called(proposal.called(said.speaker), said.speaker.capitalize())} {stand} {what}"
+
+
+def _is_a_text(label: str) -> bool:
+    return named(label) != label or len(label.split()) > _LONGEST_LABEL
 
 
 def says_the_same(spoken: str, line: str, names: Sequence[str]) -> bool:
