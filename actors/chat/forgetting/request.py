@@ -48,7 +48,7 @@ _GOES_ON = re.compile(r"(?:dass|was ich|what i|that i|(?:the \w+ |das )?(?:about
 _LIST = re.compile(r"(?:\w+(?: \w+)?, )*\w+(?: \w+)?,? (?:and|or|und|oder) \w+(?: \w+)?\W*")
 
 
-class Clause(NamedTuple):
+class MessagePart(NamedTuple):
     """`opens`: nothing but an aside stands before it in its sentence."""
 
     text: str
@@ -63,7 +63,7 @@ class Request(NamedTuple):
     told: str = ""
 
     @classmethod
-    def of(cls, said: Sequence[Clause], asking: Sequence[Clause]) -> "Request":
+    def of(cls, said: Sequence[MessagePart], asking: Sequence[MessagePart]) -> "Request":
         """Where it names nothing, "that" is what stands right before it."""
         text = " ".join(each.text for each in asking)
         rest = [each for each in said if each not in asking and not _ASIDES.issuperset(words(each.text))]
@@ -105,13 +105,13 @@ def may_ask(text: str) -> bool:
     return bool(has_verb) and not _REPROACH.match(bare(said))
 
 
-def plainly_asks(clause: Clause) -> bool:
+def plainly_asks(clause: MessagePart) -> bool:
     """Begins a request whatever follows: an unusual topic must not talk the classifier out of it."""
     said = _blunt(clause.text)
     return bool(_WHAT_I_SAID.match(said) or (clause.opens and _OPENING.match(said)))
 
 
-def clauses(message: str) -> Iterator[Clause]:
+def clauses(message: str) -> Iterator[MessagePart]:
     """Its sentences, those that speak of forgetting in their clauses. No quotation is parted."""
     for line in message.splitlines():
         hidden = QUOTATION.sub(lambda hit: hit[0][0] + re.sub(r"\W(?=..)", "_", hit[0][1:]), line)
@@ -119,9 +119,9 @@ def clauses(message: str) -> Iterator[Clause]:
             begin = start
             for border in _BORDER.finditer(hidden, start, end) if may_ask(line[start:end]) else ():
                 if _parts(line[begin : border.start()], border[0], line[border.end() : end]):
-                    yield Clause(line[begin : border.start()], _ASIDES.issuperset(words(line[start:begin])))
+                    yield MessagePart(line[begin : border.start()], _ASIDES.issuperset(words(line[start:begin])))
                     begin = border.end()
-            yield Clause(line[begin:end], _ASIDES.issuperset(words(line[start:begin])))
+            yield MessagePart(line[begin:end], _ASIDES.issuperset(words(line[start:begin])))
 
 
 def _parts(before: str, border: str, after: str) -> bool:
