@@ -265,7 +265,7 @@ def _qualifiers_and_head(terms: Sequence[Term]) -> tuple[list[Term], Term | None
 def _covered(term: Term, offered: Phrase, stems: set[str], kinds: Kinds) -> bool:
     if all(stem(part) in stems for part in term.parts):
         return True
-    return any(kinds.is_a(other.name, term.name) for other in offered.terms)
+    return any(kinds.is_usually_a(other.name, term.name) for other in offered.terms)
 
 
 def _head_match(head: Term, offered: Phrase, stems: set[str], kinds: Kinds) -> Match | None:
@@ -275,7 +275,7 @@ def _head_match(head: Term, offered: Phrase, stems: set[str], kinds: Kinds) -> M
     if all(stem(part) in stems for part in head.parts):
         return Match("same", " ".join(head.parts))
     for term in (each for each in offered.terms if each.name not in _FRAMING | vocabulary("on request")):
-        if kinds.is_a(term.name, head.name) or kinds.is_a(stem(term.name), head.name):
+        if any(kinds.is_usually_a(each, head.name) for each in (term.name, stem(term.name))):
             return Match("kind", " ".join(term.parts))
     for term in offered.terms:
         if term.name not in _EMPTY_HEADS and term.name not in _TOO_BROAD and kinds.is_a(head.name, term.name):

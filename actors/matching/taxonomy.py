@@ -11,10 +11,12 @@ from typing import Literal, NamedTuple
 
 from actors.matching.wordnet import ANIMAL, EDIBLE, FOOD, PLANT, Hypernyms
 from actors.matching.words import stems, vocabulary
+from memory.recall.word_vectors import content, vectors
 from parley.language.foods import food_named
 from parley.language.words import folded, words
 
 LONGEST_TERM = 5  # words in the longest term of a table
+_USED_ALIKE = 0.1  # cosine of word vectors; below it, most of what WordNet calls a kind of something is not meant so
 
 
 class Ingredient(NamedTuple):
@@ -118,6 +120,14 @@ class Kinds:
             return True
         return bool(self._reached(thing, above, edible) & self._targets(kind, below, edible))
 
+    def is_usually_a(self, thing: str, kind: str) -> bool:
+        """The same, but not by a sense that hardly anybody means: to WordNet Portuguese is speech, and London water.
+
+        Such words are never used alike. The tables are believed, and so is WordNet where a word has no vector.
+        """
+        tabled = bool(self._closure(thing, up=True) & self._closure(kind, up=False))
+        return tabled or (self.is_a(thing, kind) and _used_alike(thing, kind))
+
     def is_food(self, term: str) -> bool:
         """Whether the term is something to eat or drink in its likeliest reading, or a word of diets."""
         if term in self._dishes or term in self._diets:
@@ -201,6 +211,14 @@ class Kinds:
 
     def _terms(self, listed: str) -> tuple[str, ...]:
         return tuple(self.term(each) for each in listed.split(",") if each.strip())
+
+
+def _used_alike(one: str, other: str) -> bool:
+    """Also where that is not known."""
+    left, right = content(one), content(other)
+    if not (left and right) or any(word.row < 0 for word in left + right):
+        return True
+    return float((vectors(left) @ vectors(right).T).max()) >= _USED_ALIKE
 
 
 def _lines(table: str) -> Iterator[str]:
