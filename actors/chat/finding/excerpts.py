@@ -100,9 +100,7 @@ def _nearest(found: list[AnswerSpan], ranking: Ranking) -> list[AnswerSpan]:
     for at in ranking.order[: 3 * SHOWN]:
         other = _widened(ranking, ranking.places[at], 2 * LONGEST // 3)
         fits = len(shown) < SHOWN and sum(len(each.text) for each in (*shown, other)) <= 2 * LONGEST
-        akin = other.place.sentence.foreign or touches(ranking.question, other.text)
-        least = found[0].likely * (_RUNNER_UP if akin else _RIVAL)
-        if fits and other.likely >= least and not any(_repeats(each, other) for each in shown):
+        if fits and other.likely >= _RUNNER_UP * found[0].likely and not any(_repeats(each, other) for each in shown):
             shown.append(other)
     return shown
 
