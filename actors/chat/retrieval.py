@@ -107,7 +107,7 @@ class Retrieval:
 
     def holds(self, new: NewMemory) -> bool:
         """Whether it is known to stand in the store in these words; no store is asked."""
-        stored = self._namespace and self._namespace.known.get(as_stored(self._me.uid, new).id)
+        stored = self._namespace.known.get(as_stored(self._me.uid, new).id) if self._namespace else None
         return stored is not None and stored.text == new.text
 
     async def own_words(self) -> list[Memory]:

@@ -1,4 +1,4 @@
-"""Commits of this repository in folders of their own: an earlier one to run beside, the last one as a newcomer has it."""
+"""Commits in folders of their own: an earlier one to run beside, and the last one as a newcomer gets it."""
 
 import compileall
 import io
