@@ -20,6 +20,7 @@ from actors.chat.forgetting.retraction import (
     rest_of,
     retraction_id,
 )
+from actors.chat.forgetting.sparing import sparing
 from actors.chat.retrieval import Retrieval
 from actors.dependencies import Principal, TwinDependencies
 from actors.matching.similarity import Meaning
@@ -76,6 +77,8 @@ class Forgetting:
             found = await self._found(request, picked, sources, await self._that(earlier, fold))
         except RetrievalError:  # nothing goes rather than a part: "that" still means the same when it is said again
             found = Forgotten(answer=_AWAY)
+        if not picked and (topic := frozenset(map(stem, named(request.text)))):
+            found = await sparing(found, topic, message, fold, self._ports.journal)
         gone = [id for id, said in read.items() if not request.spares(said)]
         rest = " ".join(filter(None, map(stated, request.rest)))
         left = [Left(text=rest, said_at=message.occurred_at.isoformat())] if rest else []

@@ -27,6 +27,7 @@ class Forgotten(Value):
 
     `silenced`: fingerprints of sentences in files, which stay there and are told no more. `withheld`: those of all
     that go, which `projects` may have been given. `undoes`: an earlier retraction, of whose ids it `restores` these.
+    `spared`: statements that go with their sentence though they were not meant, written anew.
     """
 
     answer: str
@@ -37,6 +38,7 @@ class Forgotten(Value):
     projects: tuple[str, ...] = ()
     undoes: str | None = None
     restores: tuple[str, ...] = ()
+    spared: tuple[Draft, ...] = ()
 
 
 class SourceEvent(NamedTuple):
@@ -98,12 +100,13 @@ def taken_back(request: Episode, answer: Draft, forgotten: Forgotten) -> Iterato
     The request and its answer name what is forgotten: they go too. What is `undoable` is erased once it is so no more.
     """
     item = f"forgotten:{request.id}"
-    payload = forgotten.model_dump(mode="json", exclude={"answer", "withheld"})
+    payload = forgotten.model_dump(mode="json", exclude={"answer", "withheld", "spared"})
     payload |= {"item": item, "asked": True, "ids": [*forgotten.ids, str(request.id), str(answer.id)]}
     if forgotten.undoes is None:
         payload["undoable"] = bool(forgotten.withheld)
     own = answer.model_copy(update={"kind": EpisodeKind.RETRACTED, "key": f"retracted:{item}", "payload": payload})
     yield own
+    yield from forgotten.spared
     told = {"person": owner_of(own.stream), "entry": forgotten.undoes or str(own.id), "withheld": forgotten.withheld}
     for stream in map(project_address, forgotten.projects):
         yield Draft(stream=stream, kind=EpisodeKind.CORRECTION, key=item, occurred_at=own.occurred_at, payload=told)

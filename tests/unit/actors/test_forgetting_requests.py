@@ -11,6 +11,7 @@ import pytest
 from actors.card.card import CardFold
 from parley.errors import RetrievalError
 from parley.ports import ChatMessage
+from parley.records import EpisodeKind
 from tests.unit.actors.village import Village
 
 OLIVES, ALLERGY = "I like olives.", "I'm allergic to peanuts."
@@ -182,3 +183,38 @@ async def test_while_the_memories_are_away_it_says_so_and_the_request_can_be_rep
     assert "could not search my memories" in answer and "ask me again" in answer
     assert await on_card(village) >= {"like olives", "dealbreaker peanuts"}
     assert (await village.talk("ana", request_))[0].startswith(("I've forgotten", "Which"))
+
+
+@pytest.mark.parametrize("source", ["message", "file"])
+@pytest.mark.parametrize(
+    ("said", "topic", "stays"),
+    [
+        ("I'm allergic to peanuts and I like olives.", "olives", "dealbreaker peanuts"),
+        ("I love olives but I'm allergic to peanuts.", "olives", "dealbreaker peanuts"),
+        ("I'm allergic to shrimp and peanuts.", "shrimp", "dealbreaker peanuts"),
+        ("I'm allergic to peanuts, like my sister.", "sister", "dealbreaker peanuts"),
+        ("I like olives and jazz.", "olives", "like jazz"),
+    ],
+)
+async def test_what_else_a_forgotten_sentence_states_stays(
+    village: Village, source: str, said: str, topic: str, stays: str
+) -> None:
+    await (village.upload("ana", "notes.md", said) if source == "file" else village.talk("ana", said))
+    forgot, told = await village.talk("ana", f"Forget what I said about {topic}.", f"What about {stays.split()[1]}?")
+    assert await on_card(village) == {stays}
+    assert "I still know" in forgot and topic not in told
+    assert not [each for each in village.recall.held.values() if topic in each.text and source == "message"]
+
+
+async def test_an_allergy_that_shared_its_sentence_still_vetoes() -> None:
+    village = Village({"ana": "Ana", "ben": "Ben"})
+    await village.talk("ana", "I'm allergic to shrimp and peanuts.", "Forget what I said about shrimp.")
+    await village.talk("ben", "I love peanut noodles.")
+    await village.decide("What shall we eat?", "Peanut noodles", "Pizza")
+    [verdict] = [each for each in await village.journal.read("room/r1") if each.kind is EpisodeKind.VERDICT]
+    assert "Pizza" in str(verdict.payload["winner"])
+
+
+async def test_what_is_said_of_all_its_things_takes_them_all(village: Village) -> None:
+    await village.talk("ana", "I'm allergic to shrimp and peanuts.", "Forget what I said about being allergic.")
+    assert await on_card(village) == set()

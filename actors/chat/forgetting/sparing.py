@@ -1,0 +1,46 @@
+"""What else a forgotten sentence states: it is written anew, without the words that were to go."""
+
+import re
+from collections.abc import Iterator, Sequence
+
+from actors.card.card import CardFold
+from actors.chat.forgetting.retraction import Forgotten
+from actors.dependencies import Conversations
+from actors.matching.words import stems
+from parley.language.quotation import quoted
+from parley.preferences import KnownPreference
+from parley.records import Draft, Episode
+
+_BORDER = re.compile(r"[,;:]? (?:and|but|so|because|und|aber|denn|weil) |[,;] ")
+_STANDS_ALONE = re.compile(r"(?:i|we|ich|wir)\b", re.IGNORECASE)
+
+
+async def sparing(
+    found: Forgotten, topic: frozenset[str], request: Episode, fold: CardFold, journal: Conversations
+) -> Forgotten:
+    """Who takes back the olives of "I'm allergic to peanuts and I like olives" is still allergic."""
+    spared = dict(_spared([each for each in fold.card.current if each.evidence_id in found.ids], topic))
+    kept = [
+        Draft(
+            stream=event.stream,
+            kind=event.kind,
+            key=f"spared:{request.id}:{event.id}",
+            occurred_at=event.occurred_at,
+            payload=event.payload | each.preference.model_dump(mode="json") | {"quote": spared[each.evidence_id]},
+        )
+        for each in fold.card.current
+        if each.evidence_id in spared and (event := await journal.by_id(each.evidence_id))
+    ]
+    still = f" I still know: {', '.join(map(quoted, dict.fromkeys(spared.values())))}." if kept else ""
+    return found.model_copy(update={"answer": found.answer + still, "spared": tuple(kept)})
+
+
+def _spared(going: Sequence[KnownPreference], topic: frozenset[str]) -> Iterator[tuple[str, str]]:
+    """Evidence id and new quote of each that has a clause of its own, or stands beside the thing that is named."""
+    named = {each.preference.quote for each in going if topic & stems(each.preference.object)}
+    for each in going:
+        said, about = each.preference, stems(each.preference.object)
+        clauses = (part for part in _BORDER.split(said.quote) if about <= stems(part) and not topic & stems(part))
+        own = next(filter(_STANDS_ALONE.match, clauses), None)
+        if not topic & about and (own or said.quote in named):
+            yield each.evidence_id, own or said.object
