@@ -4,11 +4,11 @@ import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Any, NamedTuple
 
-from actors.card.asking import stated
+from actors.card.asking import asks, stated
 from actors.card.attribution import may_answer_for_owner
 from actors.card.card import CardFold
 from actors.card.memories import evidence_of
-from actors.chat.forgetting.request import CLAIM, LIKING, Request, clauses, may_ask, named, plainly_asks
+from actors.chat.forgetting.request import CLAIM, LIKING, Request, clauses, is_aside, may_ask, named, plainly_asks
 from actors.chat.forgetting.retraction import (
     MOST,
     Forgotten,
@@ -111,10 +111,12 @@ class Forgetting:
         return {str(each.id): alike[str(each.id)] for each in events if each and each.version > message.version}
 
     async def _that(self, earlier: Sequence[Episode], fold: CardFold) -> That:
-        """Not sure where the message before was a request that told something too."""
+        """Not sure where the message before told nothing, or was a request that told something too."""
         last = [turn for turn in earlier if turn.payload["role"] == "person"][-1:]
         sure = not any([await self._has_rest(turn) for turn in last if str(turn.id) in fold.forgotten])
-        return That(_that([turn for turn in earlier if str(turn.id) not in fold.forgotten]), sure)
+        sure &= not any(asks(text := str(turn.payload["content"])) or is_aside(text) for turn in last)
+        held = (turn for turn in earlier if str(turn.id) not in fold.forgotten)
+        return That(_that([turn for turn in held if not is_aside(str(turn.payload["content"]))]), sure)
 
     async def _has_rest(self, turn: Episode) -> bool:
         retraction = await self._ports.journal.by_id(retraction_id(turn))
@@ -125,7 +127,7 @@ class Forgetting:
     ) -> Forgotten:
         """What says all of the topic goes. Where things only come near it, their person is asked which.
 
-        So they are where a dealbreaker would go on a guess.
+        So they are where a dealbreaker would go on a guess, and where "it" may be a question that they drop.
         """
         about = named(request.text)
         topic, claimed = frozenset(map(stem, about)), _claimed(request.text, sources)
@@ -136,7 +138,7 @@ class Forgetting:
             meant = [part for part in parts if part == request.told or (topic <= stems(part) and claimed(part))]
         gone = set(map(bare, meant)) - set(map(bare, request.rest))
         unsure = request.guessed or not (picked or topic or that.sure)
-        if unsure and not gone.isdisjoint(_limits(sources)):
+        if (unsure and not gone.isdisjoint(_limits(sources))) or (request.after_question and gone):
             return _which(meant)
         if found := forget(sources, lambda part: bare(part) in gone):
             return found

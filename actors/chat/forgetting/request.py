@@ -56,20 +56,26 @@ class MessagePart(NamedTuple):
 
 
 class Request(NamedTuple):
-    """`text` asks to forget; `rest` is all else that the message says. `told`: what it tells only to have it go."""
+    """`text` asks to forget; `rest` is all else that the message says. `told`: what it tells only to have it go.
+
+    `after_question`: it names nothing, and a question stands right before it.
+    """
 
     text: str
     rest: tuple[str, ...] = ()
     told: str = ""
+    after_question: bool = False
 
     @classmethod
     def of(cls, said: Sequence[MessagePart], asking: Sequence[MessagePart]) -> "Request":
         """Where it names nothing, "that" is what stands right before it."""
         text = " ".join(each.text for each in asking)
-        rest = [each for each in said if each not in asking and not _ASIDES.issuperset(words(each.text))]
+        rest = [each for each in said if each not in asking and not is_aside(each.text)]
         before = [each for each in said[: said.index(asking[0])] if each in rest][-1:]
-        if named(text) or not before or asks(before[0].text) or _ASIDES.issuperset(named(before[0].text)):
+        if named(text) or not before or _ASIDES.issuperset(named(before[0].text)):
             return cls(text, tuple(each.text for each in rest))
+        if asks(before[0].text):
+            return cls(text, tuple(each.text for each in rest), after_question=True)
         told = before[0].text
         return cls(f"{text.rstrip('.!?')} {told}", tuple(each.text for each in rest if each.text != told), told)
 
@@ -98,6 +104,10 @@ def named(request: str) -> list[str]:
     return [word for word in content_words(request) if word not in _FRAME]
 
 
+def is_aside(text: str) -> bool:
+    return _ASIDES.issuperset(words(text))
+
+
 def may_ask(text: str) -> bool:
     """Whether it has a word like "forget", other than in a quotation or a reproach."""
     said = unquoted(text)
@@ -119,9 +129,9 @@ def clauses(message: str) -> Iterator[MessagePart]:
             begin = start
             for border in _BORDER.finditer(hidden, start, end) if may_ask(line[start:end]) else ():
                 if _parts(line[begin : border.start()], border[0], line[border.end() : end]):
-                    yield MessagePart(line[begin : border.start()], _ASIDES.issuperset(words(line[start:begin])))
+                    yield MessagePart(line[begin : border.start()], is_aside(line[start:begin]))
                     begin = border.end()
-            yield MessagePart(line[begin:end], _ASIDES.issuperset(words(line[start:begin])))
+            yield MessagePart(line[begin:end], is_aside(line[start:begin]))
 
 
 def _parts(before: str, border: str, after: str) -> bool:

@@ -218,3 +218,21 @@ async def test_an_allergy_that_shared_its_sentence_still_vetoes() -> None:
 async def test_what_is_said_of_all_its_things_takes_them_all(village: Village) -> None:
     await village.talk("ana", "I'm allergic to shrimp and peanuts.", "Forget what I said about being allergic.")
     assert await on_card(village) == set()
+
+
+@pytest.mark.parametrize(
+    "said",
+    [
+        (ALLERGY, "What am I allergic to?", "Forget it."),
+        ("I like skiing.", "Skiing in this weather? Forget it."),
+        (ALLERGY, "Thanks!", "Forget that."),
+    ],
+)
+async def test_who_may_only_drop_a_matter_is_asked_first(village: Village, said: tuple[str, ...]) -> None:
+    *_, asked = await village.talk("ana", *said)
+    assert asked == f'Which do you mean: "{said[0]}"?' and await on_card(village)
+
+
+async def test_that_is_no_word_of_thanks(village: Village) -> None:
+    await village.talk("ana", OLIVES, "Ok, thanks!", "Delete that please")
+    assert await on_card(village) == set()
