@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator, Sequence
+from itertools import dropwhile
 from typing import NamedTuple
 
 from actors.card.asking import asks
@@ -33,6 +34,8 @@ _NOT_KEEPING = re.compile(
     re.I,
 )
 """Verbs of keeping ask to forget only where they are denied: "keep this confidential" does not."""
+_DO_NOT_KEEP = re.compile(r"(?:(?<!\bi )don.?t|don.?t want you to)(?= (?:keep|save|remember)\b)")
+_ARTICLE = re.compile(r"\b(uber|vergiss|losche?) (?:d(?:er|ie|en)|mein\w*)\b")
 _AND = r"(?:and|but|so|because|und|aber|denn|weil)"
 _BORDER = re.compile(
     rf"(?:[,;:\u2026\u2013\u2014]|\.\.\.| -) +(?:{_AND} )?|[,;\u2014](?=[^\W\d])"
@@ -101,7 +104,8 @@ class Request(NamedTuple):
 
 def named(request: str) -> list[str]:
     """The words of a request that say what is to be forgotten; none where it is "that"."""
-    return [word for word in content_words(request) if word not in _FRAME]
+    said = _ARTICLE.sub(r"\1", _blunt(_DO_NOT_KEEP.sub("", bare(request))))
+    return [word for word in dropwhile(_ASIDES.__contains__, content_words(said)) if word not in _FRAME]
 
 
 def is_aside(text: str) -> bool:

@@ -236,3 +236,40 @@ async def test_who_may_only_drop_a_matter_is_asked_first(village: Village, said:
 async def test_that_is_no_word_of_thanks(village: Village) -> None:
     await village.talk("ana", OLIVES, "Ok, thanks!", "Delete that please")
     assert await on_card(village) == set()
+
+
+@pytest.mark.parametrize(
+    "request_",
+    [
+        "ok forget that",
+        "actually forget that",
+        "Okay forget that lol",
+        "pls forget what i said about oliven thanks",
+        "Don't save that.",
+        "I don't want you to remember that.",
+        "Kannst du das bitte vergessen?",
+        "Vergiss, was ich über die Oliven gesagt habe.",
+        "Vergiss alles über meine Oliven.",
+    ],
+)
+async def test_the_small_words_of_a_request_are_not_its_topic(village: Village, request_: str) -> None:
+    await village.talk("ana", ALLERGY, "Ich mag Oliven.", request_)
+    assert await on_card(village) == {"dealbreaker peanuts"}
+
+
+@pytest.mark.parametrize(
+    "said",
+    [
+        "Forget what I said about the joke.",
+        "ok don't forget that",
+        "Okay, don't delete that",
+        "ok remember that",
+        "I don't remember that.",
+        "I don't remember saying that.",
+        "Don't you remember that?",
+        "Kannst du das bitte nicht vergessen?",
+    ],
+)
+async def test_nor_do_they_make_a_request_of_what_is_none(village: Village, said: str) -> None:
+    await village.talk("ana", ALLERGY, said)
+    assert "dealbreaker peanuts" in await on_card(village)
