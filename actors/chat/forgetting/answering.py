@@ -8,7 +8,17 @@ from actors.card.asking import asks, stated
 from actors.card.attribution import may_answer_for_owner
 from actors.card.card import CardFold
 from actors.card.memories import evidence_of
-from actors.chat.forgetting.request import CLAIM, LIKING, Request, clauses, is_aside, may_ask, named, plainly_asks
+from actors.chat.forgetting.request import (
+    CLAIM,
+    LIKING,
+    Request,
+    bluntly,
+    clauses,
+    is_aside,
+    may_ask,
+    named,
+    plainly_asks,
+)
 from actors.chat.forgetting.retraction import (
     MOST,
     Forgotten,
@@ -87,7 +97,7 @@ class Forgetting:
 
     async def _undone(self, message: Episode, fold: CardFold) -> Forgotten | None:
         """None when the message asks for no such thing."""
-        said, aside = bare(str(message.payload["content"])), fold.set_aside
+        said, aside = bluntly(str(message.payload["content"])), fold.set_aside
         in_time = aside and aside.next_message in (None, str(message.id)) and _UNDO.fullmatch(said)
         if not (aside and in_time and (request := await self._ports.journal.by_id(aside.event))):
             return Forgotten(answer=_TOO_LATE, undoes="") if said in ("undo", "undo that") else None
@@ -202,12 +212,12 @@ class Forgetting:
 _AWAY = "I could not search my memories just now, so I have forgotten nothing. Please ask me again in a moment."
 _TOO_LATE = "There is nothing to undo: what I forget can be brought back only with your very next message."
 _UNDO = re.compile(
-    r"((no|wait|oh|oops|sorry|actually|please|can you|could you|nein|halt|doch|bitte) )*"
+    r"(((no|wait|oops|sorry|actually|nein|halt|doch) )*"
     r"(undo|revert|restore|cancel|never ?mind|keep|remember|do(n.?t| not) forget|(i )?(bring|take|put) \w+ back"
-    r"|i changed my mind|i did(n.?t| not) mean|that was a mistake|(mach )?(das |es )?(bitte )?r.ckg.ngig|doch nicht)"
-    r"( (undo|keep|that|it|this|them|the|last|forgetting|again|after all|please|i changed my mind|machen|bitte))*"
+    r"|i changed my mind|i did(n.?t| not) mean|that was a mistake|(mach )?(das |es )?r.ckg.ngig|doch nicht)"
+    r"( (that|it|this|them|the|last|forgetting|again|after all|machen))* ?)+"
 )
-"""A whole message, in bare words, right after something was forgotten."""
+"""A whole message, said bluntly, right after something was forgotten."""
 _HOW = 'I\'m not sure what to forget. Say it like "forget what I said about the party".'
 
 

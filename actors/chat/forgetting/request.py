@@ -85,7 +85,7 @@ class Request(NamedTuple):
     @property
     def guessed(self) -> bool:
         """Whether other words stand beside it that may say what is meant, and it does not say so in full itself."""
-        in_full = named(self.text) and (CLAIM.search(self.text) or _WHAT_I_SAID.match(_blunt(self.text)))
+        in_full = named(self.text) and (CLAIM.search(self.text) or _WHAT_I_SAID.match(bluntly(self.text)))
         return bool(self.told or (self.rest and not in_full))
 
     def spares(self, said: Preference) -> bool:
@@ -104,7 +104,7 @@ class Request(NamedTuple):
 
 def named(request: str) -> list[str]:
     """The words of a request that say what is to be forgotten; none where it is "that"."""
-    said = _ARTICLE.sub(r"\1", _blunt(_DO_NOT_KEEP.sub("", bare(request))))
+    said = _ARTICLE.sub(r"\1", bluntly(_DO_NOT_KEEP.sub("", bare(request))))
     return [word for word in dropwhile(_ASIDES.__contains__, content_words(said)) if word not in _FRAME]
 
 
@@ -121,7 +121,7 @@ def may_ask(text: str) -> bool:
 
 def plainly_asks(clause: MessagePart) -> bool:
     """Begins a request whatever follows: an unusual topic must not talk the classifier out of it."""
-    said = _blunt(clause.text)
+    said = bluntly(clause.text)
     return bool(_WHAT_I_SAID.match(said) or (clause.opens and _OPENING.match(said)))
 
 
@@ -142,12 +142,13 @@ def _parts(before: str, border: str, after: str) -> bool:
     """Whether a clause ends at this comma, dash or "and"."""
     if not may_ask(before):
         return may_ask(after)
-    blunt = _blunt(before)
+    blunt = bluntly(before)
     unfinished = _UNFINISHED.search(f"{blunt} {border.strip()}" if border.strip() in ("and", "und") else blunt)
     announces = border.startswith(":") and blunt.endswith(" this")
     listed = named(before) and border.startswith(",") and _LIST.fullmatch(after)
-    return bool(_blunt(after)) and not (unfinished or announces or listed or _GOES_ON.match(_blunt(after)))
+    return bool(bluntly(after)) and not (unfinished or announces or listed or _GOES_ON.match(bluntly(after)))
 
 
-def _blunt(text: str) -> str:
+def bluntly(text: str) -> str:
+    """In bare words, without the polite ones."""
     return " ".join(word for word in words(text) if word not in vocabulary("polite words"))

@@ -273,3 +273,9 @@ async def test_the_small_words_of_a_request_are_not_its_topic(village: Village, 
 async def test_nor_do_they_make_a_request_of_what_is_none(village: Village, said: str) -> None:
     await village.talk("ana", ALLERGY, said)
     assert "dealbreaker peanuts" in await on_card(village)
+
+
+@pytest.mark.parametrize("undo", ["ok undo, thanks", "Wait, I didn't mean that, bring it back.", "hey pls undo"])
+async def test_an_undo_may_be_polite_and_say_it_twice(village: Village, undo: str) -> None:
+    await village.talk("ana", ALLERGY, "Forget that.", undo)
+    assert await on_card(village) == {"dealbreaker peanuts"}
