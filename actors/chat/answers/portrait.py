@@ -55,8 +55,9 @@ _PARTS = (
     ((PreferenceKind.SKILL,), 1, 2),
     ((PreferenceKind.LIKE, PreferenceKind.INTEREST), 1, 4),
     ((PreferenceKind.DISLIKE,), -1, 2),
+    ((PreferenceKind.DEALBREAKER,), None, 4),
 )
-"""Kinds of statement, their sign, and how many of them a portrait has."""
+"""Kinds of statement, their sign where it matters, and how many of them a portrait has."""
 
 
 ABOUT_ONESELF = "I am, I work as, my job and profession, I live in, my hobby. Beruf, ich bin, arbeite, wohne."
@@ -174,7 +175,7 @@ def _traits(said: Sequence[Said]) -> Iterator[tuple[str, Evidence]]:
         yield from [(as_told(text, evidence), evidence) for text, evidence in short if trait.search(unquoted(text))][:1]
 
 
-def _strongest(context: QuestionContext, kinds: tuple[PreferenceKind, ...], sign: int) -> list[KnownPreference]:
+def _strongest(context: QuestionContext, kinds: tuple[PreferenceKind, ...], sign: int | None) -> list[KnownPreference]:
     held = [known for known in context.card.current if known.preference.kind in kinds and not known.preference.private]
     held = [known for known in held if len(context.words.told([known])) <= _LONGEST]
     if kinds == (PreferenceKind.FACT,):  # "we take one" is of a moment, and of others too
@@ -185,13 +186,13 @@ def _strongest(context: QuestionContext, kinds: tuple[PreferenceKind, ...], sign
                 r"(?:I(?:'m| (?!said|had|was)\w+)|I've (?:been|got|lived|worked)|My)\b", context.words.told([known])
             )
         ]
-    else:
+    elif sign is not None:
         held = [known for known in held if sign_of(known.preference) == sign]
     return sorted(held, key=lambda known: (-known.preference.strength, known.evidence_id))
 
 
 def _sentence(context: QuestionContext, kind: PreferenceKind, found: list[KnownPreference]) -> str:
-    if kind in (PreferenceKind.FACT, PreferenceKind.SKILL):
+    if kind in (PreferenceKind.FACT, PreferenceKind.SKILL, PreferenceKind.DEALBREAKER):
         return context.words.told(found)
     things = listed([known.preference.object.split(" (")[0] for known in found])
     return f"I like {things}." if kind is PreferenceKind.LIKE else f"I don't like {things}."

@@ -214,3 +214,9 @@ async def test_what_was_just_said_is_known_before_the_views_have_it(
     said = "The code word is walrus."
     assert await village.talk("ana", said, "What is the code word?") == ["Noted.", said]
     assert "walrus" not in await village.ask("ana", "What is the code word?", "m", "ben")
+
+
+async def test_a_portrait_tells_what_its_person_cannot_have(village: Village) -> None:
+    said = ("I love climbing.", "I'm allergic to kiwi.", "I'm vegetarian.", "Between us, I'm allergic to eggs.")
+    *_, answer = await village.talk("ana", *said, "What do you know about me?")
+    assert "allergic to kiwi" in answer and "vegetarian" in answer and "eggs" not in answer
