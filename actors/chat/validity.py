@@ -19,7 +19,7 @@ from actors.card.attribution import may_answer_for_owner, sentences
 from actors.card.card import CardFold
 from actors.card.corrections import fingerprint
 from actors.card.supersession import is_overtaken
-from actors.chat.corrected import amended, as_corrected
+from actors.chat.corrected import amended, as_corrected, ended_by
 from actors.chat.finding.outline import entry_day
 from actors.chat.question_context import Asked
 from actors.matching.availability import zone_of
@@ -48,9 +48,6 @@ NEAR = 0.25
 _ONE_TRAIT, _ONE_MATTER = 0.4, 0.65  # the same in files: of two sentences about oneself, and of any two
 _STATEMENT = range(4, 21)  # words
 _OF_ONESELF = re.compile(r"(?:\S+ ){0,3}?(?:i|my|we|our|ich|mein\w*|wir|unser\w*)\b")
-_LEFT = re.compile(
-    r"I(?:'ve| have)? (?:left|quit|resigned from) ([A-Z]\w+)(?=[.,]|$| and (?:joined|moved|now|started)| for good)"
-)
 _IN_UTC = re.compile(r"from ([\d-]{10} [\d:]{5}) to ([\d-]{10} [\d:]{5}) UTC")
 _AS_WELL = 0.15
 _ANSWERS = 0.55  # cosine beyond which a sentence answers no better: it only repeats the question
@@ -108,14 +105,12 @@ def _replaced(said: Sequence[DatedSentence], ended: Mapping[str, datetime]) -> t
 
 
 def _given_up(said: Sequence[DatedSentence]) -> dict[str, datetime]:
-    """ "I left Siemens" ends "I work at Siemens", whatever else it goes on to say."""
-    leaving = [(each, hit[1]) for each in said if (hit := _LEFT.match(each.text))]
     return {
         _bare(before.text): after.at
-        for after, name in leaving
+        for after in said
+        if (over := ended_by(after.text))
         for before in said
-        if before.whose == after.whose and before.at < after.at
-        if re.fullmatch(rf"I(?:'m| am| work| study| live)\b[\w ]* (?:at|for|in) {name}\W*", before.text)
+        if before.whose == after.whose and before.at < after.at and over.fullmatch(before.text)
     }
 
 

@@ -220,3 +220,21 @@ async def test_a_portrait_tells_what_its_person_cannot_have(village: Village) ->
     said = ("I love climbing.", "I'm allergic to kiwi.", "I'm vegetarian.", "Between us, I'm allergic to eggs.")
     *_, answer = await village.talk("ana", *said, "What do you know about me?")
     assert "allergic to kiwi" in answer and "vegetarian" in answer and "eggs" not in answer
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "question", "holds"),
+    [
+        ("I live in Porto.", "I live in Madrid these days.", "Where do I live?", False),
+        ("I live in Porto.", "I live in Madrid now.", "Where do I live?", False),
+        ("Ich wohne in Köln.", "Ich wohne jetzt in Bremen.", "Wo wohne ich?", False),
+        ("Ich wohne in Porto.", "Ich bin nach Bremen gezogen.", "Wo wohne ich?", False),
+        ("I live in Porto.", "My sister moved to Leipzig.", "Where do I live?", True),
+        ("Ich wohne in Porto.", "Ich bin 2009 nach Bremen gezogen.", "Wo wohne ich?", True),
+    ],
+)
+async def test_who_has_moved_no_longer_lives_where_they_did(
+    village: Village, before: str, after: str, question: str, holds: bool
+) -> None:
+    *_, answer = await village.talk("ana", before, after, question)
+    assert (before in answer) is holds
