@@ -10,7 +10,9 @@ from parley.language.detect import Language, language_of
 from parley.language.sentences import Block, sentences
 from parley.language.words import Word
 
-_CONTRAST = re.compile(r"[;]|\b(?:but|although|though|aber|doch|sondern)\b|,(?= (?:i|ich)\b)", re.IGNORECASE)
+_CONTRAST = re.compile(
+    r"[;]|\b(?:but|although|though|aber|doch|sondern)\b|(?:,|\b[au]nd)(?= (?:i|ich)\b)", re.IGNORECASE
+)
 
 
 class Passage:
@@ -71,7 +73,7 @@ class Passage:
         return (self.part(start, end) for start, end in sentences(self.flat, self.start, self.end))
 
     def clauses(self) -> "Iterator[Passage]":
-        """The parts of a sentence that a contrast sets apart: a denial in one is none of the other."""
+        """The parts of a sentence that a contrast or a new "I" sets apart: a denial in one is none of the other."""
         start = self.start
         for mark in _CONTRAST.finditer(self.flat, self.start, self.end):
             yield self.part(start, mark.start())

@@ -181,3 +181,16 @@ def test_drinking_with_care_does_not_rule_out_alcohol(text: str) -> None:
 )
 def test_an_allergy_is_ended_only_by_denying_that_very_one(text: str, ends: bool) -> None:
     assert any(each.slot == "allergy:peanut" and not each.polarity for each in statements(text, ANA, SAID)) == ends
+
+
+@pytest.mark.parametrize(
+    ("text", "noted"),
+    [
+        ("I'm allergic to peanuts and I love jazz.", ["allergy:peanut"]),
+        ("Ich bin allergisch gegen Erdnüsse und ich liebe Jazz.", ["allergy:peanut"]),
+        ("I'm allergic to peanuts and I'm allergic to latex.", ["allergy:latex", "allergy:peanut"]),
+        ("My son and I are allergic to peanuts.", ["allergy:peanut"]),
+    ],
+)
+def test_the_next_clause_is_not_one_more_thing_to_be_allergic_to(text: str, noted: list[str]) -> None:
+    assert sorted(slots(text)) == noted
