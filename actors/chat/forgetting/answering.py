@@ -87,8 +87,8 @@ class Forgetting:
             found = await self._found(request, picked, sources, await self._that(earlier, fold))
         except RetrievalError:  # nothing goes rather than a part: "that" still means the same when it is said again
             found = Forgotten(answer=_AWAY)
-        if not picked and (topic := frozenset(map(stem, named(request.text)))):
-            found = await sparing(found, topic, message, fold, self._ports.journal)
+        wish = "".join(str(turn.payload["content"]) for turn in earlier[-2:-1]) if picked else request.text
+        found = await sparing(found, frozenset(map(stem, named(wish))), message, fold, self._ports.journal)
         gone = [id for id, said in read.items() if not request.spares(said)]
         rest = " ".join(filter(None, map(stated, request.rest)))
         left = [Left(text=rest, said_at=message.occurred_at.isoformat())] if rest else []

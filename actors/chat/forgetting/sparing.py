@@ -19,7 +19,7 @@ async def sparing(
     found: Forgotten, topic: frozenset[str], request: Episode, fold: CardFold, journal: Conversations
 ) -> Forgotten:
     """Who takes back the olives of "I'm allergic to peanuts and I like olives" is still allergic."""
-    spared = dict(_spared([each for each in fold.card.current if each.evidence_id in found.ids], topic))
+    spared = dict(_spared([each for each in fold.card.preferences if each.evidence_id in found.ids], topic))
     kept = [
         Draft(
             stream=event.stream,
@@ -38,7 +38,7 @@ async def sparing(
 def _spared(going: Sequence[KnownPreference], topic: frozenset[str]) -> Iterator[tuple[str, str]]:
     """Evidence id and new quote of each that has a clause of its own, or stands beside the thing that is named."""
     named = {each.preference.quote for each in going if topic & stems(each.preference.object)}
-    for each in going:
+    for each in (each for each in going if each.superseded_at is None and topic & stems(each.preference.quote)):
         said, about = each.preference, stems(each.preference.object)
         clauses = (part for part in _BORDER.split(said.quote) if about <= stems(part) and not topic & stems(part))
         own = next(filter(_STANDS_ALONE.match, clauses), None)

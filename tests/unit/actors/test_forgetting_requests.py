@@ -279,3 +279,16 @@ async def test_nor_do_they_make_a_request_of_what_is_none(village: Village, said
 async def test_an_undo_may_be_polite_and_say_it_twice(village: Village, undo: str) -> None:
     await village.talk("ana", ALLERGY, "Forget that.", undo)
     assert await on_card(village) == {"dealbreaker peanuts"}
+
+
+@pytest.mark.parametrize(
+    "said",
+    [
+        ("I'm vegetarian and allergic to peanuts.", "Forget that I'm vegetarian."),
+        ("I'm allergic to peanuts and I like olives.", "Forget that I like olives."),
+        ("I'm allergic to peanuts and I like olives.", "Forget what I said about green olives."),
+    ],
+)
+async def test_an_allergy_outlives_a_yes_to_its_sentence(village: Village, said: tuple[str, ...]) -> None:
+    *_, forgot = await village.talk("ana", *said, "yes")
+    assert forgot.startswith("I've forgotten") and await on_card(village) == {"dealbreaker peanuts"}
