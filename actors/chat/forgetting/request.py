@@ -25,7 +25,7 @@ _WHAT_I_SAID = re.compile(
 )
 _OPENING = re.compile(
     r"forget (that|my)\b|vergiss dass\b|vergiss meine?n?\b(?!.*\b(nicht|nie\w*)\b)"
-    r"|(vergiss|losche?) das$|(scratch|strike|delete) that$"
+    r"|(forget|delete|erase) everything (know )?about\b|(vergiss|losche?) das$|(scratch|strike|delete) that$"
 )
 _REPROACH = re.compile(r"(but |and )?you forget\b")
 _KEEPING = frozenset({"keep", "save", "remember"})

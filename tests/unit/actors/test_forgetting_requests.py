@@ -292,3 +292,11 @@ async def test_an_undo_may_be_polite_and_say_it_twice(village: Village, undo: st
 async def test_an_allergy_outlives_a_yes_to_its_sentence(village: Village, said: tuple[str, ...]) -> None:
     *_, forgot = await village.talk("ana", *said, "yes")
     assert forgot.startswith("I've forgotten") and await on_card(village) == {"dealbreaker peanuts"}
+
+
+@pytest.mark.parametrize(
+    "request_", ["Can you forget everything about Daniel?", "Erase everything you know about Daniel"]
+)
+async def test_everything_about_somebody_is_plainly_asked_for(village: Village, request_: str) -> None:
+    _, answer = await village.talk("ana", "My ex is called Daniel.", request_)
+    assert answer.startswith("I've forgotten")
