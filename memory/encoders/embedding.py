@@ -161,11 +161,16 @@ def read_tensors(file: Path, manifest: EmbedderManifest) -> Iterator[tuple[str, 
 
 
 def in_bytes(tensors: dict[str, Floats], chosen: Collection[str]) -> dict[str, Any]:
-    """The chosen matrices as 8-bit numbers with a scale a column, `.bytes` and `.scales`; the rest as it is."""
+    """The chosen matrices as 8-bit numbers with a scale a column, `.bytes` and `.scales`; the rest as it is.
+
+    Processors without VNNI add the products of two neighbouring rows in 16 bits. No such two exceed 128 together: else
+    the sum would be cut off there, and results depend on the machine.
+    """
     ready: dict[str, Any] = {}
     for name, tensor in tensors.items():
         if name in chosen:
-            scales = np.maximum(np.abs(tensor).max(axis=0), np.finfo(np.float32).tiny) / 127
+            largest = np.maximum(np.abs(tensor).max(axis=0), np.abs(tensor[::2] + tensor[1::2]).max(axis=0))
+            scales = np.maximum(largest, np.finfo(np.float32).tiny) / 127
             ready[f"{name}.bytes"] = np.rint(tensor / scales).astype(np.int8)
             ready[f"{name}.scales"] = scales.astype(np.float32)
         else:
