@@ -43,7 +43,15 @@ _AFTER = re.compile(
     r"\W*(?:no (?:more|longer)|not (?:at all|any|one)|never|neither)\b|(?:(?!\bund\b)[^,;.])*\b(?:nicht|nie|niemals)\b",
     re.IGNORECASE,
 )
-
+_LACKS = r"(?:\b(?:do|have)(?:n'?t| not)|\bnever) (?:\w+ly )?(?:have|got|had|suffer from)"
+_HAS_NOT = re.compile(
+    rf"(?:{_LACKS} (?:an?|any)|{_LACKS}(?= (?:co?eliac|(?:\w+(?<!s) )?(?:allergies|intolerance|disease|fever)))|(?:\bhave|'ve got) no|(?:\bam|'m) not|\bhabe? keine|\bbin nicht) "
+    r"(?!(?:just|only|nur|too|very|that|so|severe|serious|bad|strong|major|schwer|stark|sehr)(?:ly|e)?\b)(?:[\w-]+ )??"
+    r"[\w-]*(?:allerg(?:y|ies?)|intoleran(?:t|ces?|z)|unverträglichkeit|co?eliac(?: disease)?|disease|fever)\b"
+    r"(?!.*\b(?:just|only|mild\w*|them|it|still|nur|leicht\w*|sie|trotzdem)\b)",
+    re.IGNORECASE,
+)
+"""A condition that somebody has not; unless they go on to speak of its food, or of a lesser one."""
 
 _TODAY = re.compile(
     r"\b(?:now|today|nowadays|these days|since|any ?more|still|heute|jetzt|inzwischen|mittlerweile|seit|mehr)\b",
@@ -86,6 +94,12 @@ def is_cut_out(sentence: Passage, quote: Passage, person: Speaker, *, negative: 
     after = sentence.part(quote.end, max(clause.end, quote.end)).text
     turned = re.search(_NO, _SURELY.sub("", lead)) or _AFTER.match(after)
     return turned is not None and (not negative or _AGAINST.search(f"{lead} {said}") is not None)
+
+
+def is_denied_condition(sentence: str, thing: str) -> bool:
+    """Whether it is named only in an illness that is denied: "I don't have a nut allergy" refuses no nuts."""
+    named = thing.partition(" (")[0].lower()
+    return named in sentence.lower() and named not in _HAS_NOT.sub("", sentence).lower()
 
 
 def sounds_against(quote: Passage) -> bool:

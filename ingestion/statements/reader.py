@@ -13,7 +13,7 @@ from typing import Self
 
 from ingestion.statements.allergies import beside, plainly_said
 from ingestion.statements.certainties import read_certain
-from ingestion.statements.denials import before_question, is_meant, others_clauses
+from ingestion.statements.denials import before_question, is_denied_condition, is_meant, others_clauses
 from ingestion.statements.endings import Endings
 from ingestion.statements.grammar.coreference import as_owner
 from ingestion.statements.grammar.english import plain
@@ -113,6 +113,8 @@ class _Reader:
         once: set[tuple[str, str]] = set()
         told = self._noted()
         for noted, dated in beside(self.needs, told):
+            if noted.polarity and is_denied_condition(self.flat[noted.start : noted.end], noted.object):
+                continue
             if (statement := self._found(noted, dated)) is None:
                 continue
             key = (statement.start, statement.kind, statement.slot)

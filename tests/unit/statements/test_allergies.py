@@ -156,6 +156,13 @@ def test_a_food_that_harms_is_not_noted_as_liked() -> None:
         "I used to have a nut allergy.",
         "Früher war ich allergisch gegen Eier.",
         "I don't have coeliac disease.",
+        "I don't have a nut allergy.",
+        "I have no lactose intolerance.",
+        "I'm not lactose intolerant.",
+        "Ich habe keine Nussallergie.",
+        "I've never had a peanut allergy.",
+        "I do not have any food allergies.",
+        "I don't have a gluten intolerance, luckily.",
         "My sister has coeliac disease.",
         "I am researching coeliac disease.",
     ],
@@ -194,3 +201,21 @@ def test_an_allergy_is_ended_only_by_denying_that_very_one(text: str, ends: bool
 )
 def test_the_next_clause_is_not_one_more_thing_to_be_allergic_to(text: str, noted: list[str]) -> None:
     assert sorted(slots(text)) == noted
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "I don't have nuts because of my allergy.",
+        "I don't have a severe nut allergy.",
+        "No nuts - allergy!",
+        "I can't have nuts allergy",
+        "I don't have nuts allergy reasons.",
+        "I'm not just nut intolerant, I'm allergic.",
+        "I don't have a nut allergy, just an intolerance.",
+        "I don't have a nut allergy but I never eat them.",
+        "I don't have an epipen but I'm allergic to nuts.",
+    ],
+)
+def test_a_veto_beside_a_denied_condition_stays(text: str) -> None:
+    assert any("nut" in each.object for each in refused(text))
