@@ -23,6 +23,11 @@ _REPAIR = re.compile(
     rf"(?P<right>{_THING})(?:,? (?:not|nicht) (?P<wrong>{_THING}))?(?:, sorry)?[.!]*",
     re.IGNORECASE,
 )
+_TURNED = re.compile(
+    rf"(?:(?:sorry|oops|correction|entschuldigung|ups)\W+)+(?:not|nicht) (?P<wrong>{_THING})"
+    rf"(?:,? (?:but|sondern) |, (?:i meant )?)(?P<right>{_THING})[.!]*",
+    re.IGNORECASE,
+)
 _LONGEST = 80  # chars
 
 
@@ -41,12 +46,12 @@ class Repair(NamedTuple):
 
 
 def is_repair(message: str) -> bool:
-    return len(message) <= _LONGEST and any(each.fullmatch(message.strip()) for each in (_REPAIR, _RESTATED))
+    return len(message) <= _LONGEST and any(each.fullmatch(message.strip()) for each in (_REPAIR, _TURNED, _RESTATED))
 
 
 def repaired(message: str, before: Before, person: Speaker, said: Said) -> Repair:
     """Where nothing `before` is put right by it, the message still counts for the limits that it states by itself."""
-    told = _REPAIR.fullmatch(message.strip())
+    told = _REPAIR.fullmatch(message.strip()) or _TURNED.fullmatch(message.strip())
     if told and (repair := _substituted(told, before, person, said)).meant:
         return repair
     restated = _RESTATED.fullmatch(message.strip())

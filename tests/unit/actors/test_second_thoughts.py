@@ -18,6 +18,9 @@ async def holding(*messages: str) -> list[Preference]:
     ("talk", "against"),
     [
         ("I'm allergic to peanuts. | Sorry, I meant shellfish, not peanuts.", "shellfish"),
+        ("I'm allergic to walnuts. | Sorry, not walnuts, hazelnuts", "hazelnuts"),
+        ("I'm allergic to walnuts. | Oops, not walnuts but hazelnuts.", "hazelnuts"),
+        ("I'm allergic to walnuts. | Sorry, not today, maybe tomorrow.", "walnuts"),
         ("I'm allergic to peanuts and eggs. | Oops, I meant milk not eggs", "milk, peanuts"),
         ("I'm allergic to peanuts. | I meant walnuts.", "peanuts, walnuts"),
         ("I'm allergic to peanuts and eggs. | Sorry, I meant milk.", "eggs, milk, peanuts"),
