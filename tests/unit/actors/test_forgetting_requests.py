@@ -224,13 +224,18 @@ async def test_what_is_said_of_all_its_things_takes_them_all(village: Village) -
     "said",
     [
         (ALLERGY, "What am I allergic to?", "Forget it."),
-        ("I like skiing.", "Skiing in this weather? Forget it."),
+        ("I like skiing.", "Skiing in this weather? Forget that."),
         (ALLERGY, "Thanks!", "Forget that."),
     ],
 )
 async def test_who_may_only_drop_a_matter_is_asked_first(village: Village, said: tuple[str, ...]) -> None:
     *_, asked = await village.talk("ana", *said)
     assert asked == f'Which do you mean: "{said[0]}"?' and await on_card(village)
+
+
+async def test_who_waves_an_idea_away_loses_nothing(village: Village) -> None:
+    await village.talk("ana", "I like skiing.", "Skiing in this weather? Forget it.")
+    assert await on_card(village)
 
 
 async def test_that_is_no_word_of_thanks(village: Village) -> None:
