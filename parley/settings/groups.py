@@ -252,6 +252,7 @@ class Mem0(Group):
     app_id: str = Field("parley", pattern=r"^[\w-]+$", description="This house there: each needs a name of its own")
     timeout_s: float = Field(10.0, gt=0, description="Seconds one request may take")
     breaker_rest_s: float = Field(15.0, gt=0, description="Seconds it is left alone after three failures in a row")
+    probed_s: float = Field(60.0, ge=0, description="Seconds that /healthz keeps its answer: each request counts there")
 
 
 class Room(Group):

@@ -25,7 +25,6 @@ from serving.composition import Adapters, build_stores, directory, open_adapters
 from serving.erasure.receipts import Receipt, Target
 
 _NOBODY = "healthz?"  # no person or project can be called so
-_CLOUD_PROBED_S = 60.0  # each request to Mem0 Cloud counts, and anybody may ask /healthz
 
 
 class Replica:
@@ -37,7 +36,7 @@ class Replica:
         self.feedback = Feedback(adapters.postgres)
         self.stores = Stores(settings, build_stores)
         probe = partial(self.stores.recall.everything, _NOBODY)
-        self.probe_memories = probe if settings.mem0_api_key is None else Kept(probe, _CLOUD_PROBED_S)
+        self.probe_memories = probe if settings.mem0_api_key is None else Kept(probe, settings.mem0.probed_s)
         self.listeners = Places(settings.serve.requests // 2)  # the rest stays for whoever asks something
         self.limiter = Limiter(settings.limits, Quotas(adapters.streams))
         self.news = News()
