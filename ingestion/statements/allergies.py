@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from ingestion.statements.denials import is_meant
+from ingestion.statements.denials import is_meant, stated_condition
 from ingestion.statements.grammar.non_assertions import retracts
 from ingestion.statements.grammar.noted import Noted, said_in
 from ingestion.statements.grammar.objects import slot_of
@@ -65,7 +65,7 @@ class _Clause(NamedTuple):
 
 def plainly_said(block: Passage, person: Speaker) -> Iterator[Noted]:
     """The allergies, intolerances and diets that the sentences of the owner's own words state of them."""
-    told = [_without_errand(each) for each in block.sentences()]
+    told = [stated_condition(_without_errand(each)) for each in block.sentences()]
     for number, sentence in enumerate(told):
         after = "".join(each.text for each in told[number + 1 : number + 2])
         stated = _ended(sentence, told[number + 1 : number + 2]) or _stated(sentence.text, after)

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 from ingestion.statements.german import non_assertions as german
 from ingestion.statements.grammar.coreference import as_owner
-from ingestion.statements.grammar.non_assertions import THEN_ASKS, is_past, is_question, not_meant
+from ingestion.statements.grammar.non_assertions import IRONY, ORDER, THEN_ASKS, is_past, is_question, not_meant
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import DOCTOR, Speaker
 
@@ -57,6 +57,15 @@ _TODAY = re.compile(
     r"\b(?:now|today|nowadays|these days|since|any ?more|still|heute|jetzt|inzwischen|mittlerweile|seit|mehr)\b",
     re.IGNORECASE,
 )
+_JOINT = re.compile(r"(?:[,;]* (?:(?P<but>but|aber)|so|and|und)|[,;]+) |$", re.IGNORECASE)
+_CONDITION = re.compile(
+    rf"(?:i (?:can|do) not eat|ich (?:esse|vertrage) kein|(?:i (?:am|have|use)|ich (?:bin|habe?|sitze)) (?:(?!{_NO})\S+ ){{0,4}}"
+    r"\S*(?:allerg|intoleran|unverträglich|co?eliac|zöliakie|gluten.free|wheelchair|rollstuhl|veg(?:an|etari)\w*\b(?! (?!so |and |but |und )\w)))"
+)
+_DOUBTS = re.compile(
+    r"\W*(?:\S+ ?){0,2}$|.*\b(?:true|(?<!all )right|correct|confirm|sure|stimmt|sicher)(?: (?:about|that|it|das|\w+l(?:y|ich)))*\W*$"
+)
+"""What follows is about whether it is so: "..., I guess", "..., is that true?"."""
 
 
 def is_meant(sentence: Passage) -> bool:
@@ -70,6 +79,25 @@ def before_question(sentence: Passage) -> Passage:
     """The statement of "I'm vegan, what should I order?"; any other sentence whole."""
     found = THEN_ASKS.match(sentence.text) if "?" in sentence.text else None
     return sentence if found is None or not_meant(sentence.norm, sentence.text) else sentence.named(found, "stated")
+
+
+def stated_condition(sentence: Passage) -> Passage:
+    """Of "I'm coeliac, so maybe no pizza" the part that is neither guessed nor asked; any other sentence whole."""
+    if not _CONDITION.search(sentence.norm) or is_meant(sentence):
+        return sentence
+    if IRONY.search(sentence.text) or ORDER.search(sentence.norm):
+        return sentence
+    start, stated, sure = sentence.start, None, True
+    for joint in _JOINT.finditer(sentence.flat, sentence.start, sentence.end):
+        part, start = sentence.part(start, joint.start()), joint.end()
+        if not (is_meant(part) and german.is_meant(part.text)):
+            if stated is not None:
+                return sentence if _DOUBTS.match(sentence.part(part.start).text) else stated
+            sure = False
+        elif stated is not None or (sure and _CONDITION.match(part.norm)):
+            stated = sentence.part((stated or part).start, part.end)
+        sure = sure or joint["but"] is not None
+    return stated or sentence
 
 
 def is_over(sentence: Passage) -> bool:

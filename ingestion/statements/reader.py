@@ -13,7 +13,13 @@ from typing import Self
 
 from ingestion.statements.allergies import beside, plainly_said
 from ingestion.statements.certainties import read_certain
-from ingestion.statements.denials import before_question, is_denied_condition, is_meant, others_clauses
+from ingestion.statements.denials import (
+    before_question,
+    is_denied_condition,
+    is_meant,
+    others_clauses,
+    stated_condition,
+)
 from ingestion.statements.endings import Endings
 from ingestion.statements.grammar.coreference import as_owner
 from ingestion.statements.grammar.english import plain
@@ -133,7 +139,7 @@ class _Reader:
         told = (wishes(asked, self.person, addressed=self.said.turn) if asked else None) or [[] for _ in asked]
         for (each, dated), heard in zip(self.asked, told, strict=True):
             self.endings.hear(each.sentence, dated[0], lambda sentence: _overlaps(self._confided, sentence))
-            stated = before_question(each.sentence)
+            stated = stated_condition(before_question(each.sentence))
             certain = read_certain(stated, self.person, pronouns=each.pronouns)
             if certain and not (is_meant(stated) and worth_asking(stated.text, self.person, named=each.pronouns)):
                 certain = []

@@ -1,0 +1,40 @@
+"""Plain sentences, by the frame they stand in: which thing must be ruled out, and which must not."""
+
+import pytest
+
+from tests.unit.statements.test_allergies import slots
+
+
+@pytest.mark.parametrize(
+    ("text", "slot"),
+    [
+        ("I'm allergic to peanuts, so maybe not Thai.", "allergy:peanut"),
+        ("I'm allergic to cats, so maybe we meet at mine.", "allergy:cat"),
+        ("I have a nut allergy, is that a problem?", "allergy:nut"),
+        ("Hi, I'm coeliac, do they have gluten-free pasta?", "diet:gluten"),
+        ("I'm coeliac, so I'm not sure about pizza.", "diet:gluten"),
+        ("I'm vegan, is that all right?", "diet:animal"),
+        ("I use a wheelchair, is there a lift?", "mobility:wheelchair"),
+        ("I wish I could eat it, but I'm allergic to shrimp.", "allergy:shrimp"),
+        ("I'm allergic to peanuts and I might be allergic to soy.", "allergy:peanut"),
+        ("Ich habe eine Nussallergie, ist das ein Problem?", "allergy:nut"),
+        ("Vielleicht Sushi, aber ich bin allergisch gegen Sesam.", "allergy:sesam"),
+    ],
+)
+def test_a_guess_or_a_question_about_something_else_leaves_a_condition_standing(text: str, slot: str) -> None:
+    assert slots(text) == [slot]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "I'm allergic to nuts, but I'm not sure.",
+        "Ich glaube, ich bin allergisch gegen Nüsse.",
+        "Ich bin allergisch gegen Nüsse, stimmt das wirklich?",
+        "Translate into German: it is good but I'm allergic to nuts.",
+        "I have a vegan friend, is there anything for her?",
+        "Yeah right, but I'm allergic to nuts.",
+    ],
+)
+def test_a_condition_that_is_itself_in_doubt_rules_nothing_out(text: str) -> None:
+    assert slots(text) == []
