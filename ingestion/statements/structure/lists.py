@@ -5,6 +5,7 @@ import re
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
+from ingestion.statements.german.things import DIETS as GERMAN_DIETS
 from ingestion.statements.german.things import read_listed
 from ingestion.statements.grammar.availability import listed_times, timings
 from ingestion.statements.grammar.english import Clause
@@ -254,6 +255,8 @@ def _verdict(line: Passage) -> list[Noted] | None:
     )
     if split is None:
         return None
+    if split["verdict"].lower().strip(" .!") in ("yes", "ja") and split["what"].lower() in DIETS | GERMAN_DIETS:
+        return said_in(line, _diets(split["what"].lower()) or read_listed(line.named(split, "what"), DIET_SECTION))
     attitude = verdict_of(split["verdict"])
     if attitude is None or section_of(split["what"]) is not None:
         return None

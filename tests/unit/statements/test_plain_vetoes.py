@@ -38,3 +38,21 @@ def test_a_guess_or_a_question_about_something_else_leaves_a_condition_standing(
 )
 def test_a_condition_that_is_itself_in_doubt_rules_nothing_out(text: str) -> None:
     assert slots(text) == []
+
+
+@pytest.mark.parametrize(
+    ("text", "slot"),
+    [
+        ("Coeliac: yes", "diet:gluten"),
+        ("- Gluten free: yes", "diet:gluten"),
+        ("Vegan: ja", "diet:animal"),
+        ("Zöliakie: ja", "diet:gluten"),
+    ],
+)
+def test_a_diet_that_a_form_affirms_is_no_mere_liking(text: str, slot: str) -> None:
+    assert slots(text) == [slot]
+
+
+@pytest.mark.parametrize("text", ["Vegan: fine", "Vegan food: yes", "Halal: no"])
+def test_a_diet_that_a_form_only_accepts_is_no_need(text: str) -> None:
+    assert slots(text) == []
