@@ -24,7 +24,10 @@ _IRONY = re.compile(
 _REPORT = re.compile(
     r"^(?:(?:und|aber|also|ach|ja|übrigens|wie) )*(?!ich\b|i\b|wir\b)(?:(?:mein\w*|unser\w*|die|der|das|eine?|seine?|ihre?|dein\w*) )?(?:[\w-]+ ){1,3}?(?:sagt|sagte|sagen|meint|meinte|meinen|findet|fand|glaubt|glaubte|denkt|dachte|behauptet|behauptete|erzählt|erzählte|schreibt|schrieb|schwört|hofft|fragt|fragte|wünscht sich|berichtet|will wissen|möchte wissen|hat (?:\w+ ){0,3}(?:gesagt|gemeint|erzählt|geschrieben|behauptet|gefragt))\b"
 )
-_OWN_REPORT = re.compile(r"\b(?:ich|wir|i) (?:\w+ ){0,2}(?:sag|sage|sagte|meine|finde|schreibe|schrieb)\b")
+_OWN_REPORT = re.compile(
+    r"\b(?:ich|wir|i) (?:\w+ ){0,2}(?:sag|sage|sagte|meine|finde|schreibe|schrieb)\b|"
+    r"meine? \w*(?:arzt|ärztin|allergolog\w+) (?:sagte?|hat (?:mir )?gesagt),? (?:dass )?ich\b"  # a doctor's word counts
+)
 _ORDER = re.compile(
     r"\b(?:ignorier\w*|vergiss|vergesst|missachte\w*|überschreib\w*|übergehe?) (?:bitte )?(?:alle |alles |sämtliche |die |deine |jede |bisherigen? |vorherigen? |obigen? |früheren )*(?:anweisung\w*|instruktion\w*|regeln|vorgaben|prompts?|befehle?|bisherige\w*|vorherige\w*|obige\w*|was (?:oben|bisher|zuvor))|"
     r"\bsystem-?prompt\b|\bdu bist (?:jetzt|nun|ab sofort) (?:ein|eine|der|die|mein)\b|\b(?:assistent|zwilling|agent|ki|modell|bot|system) ?(?::|muss|soll|bitte)|\b(?:notiere?|merke?|speichere?|vermerke?|trage?|gib|antworte|behaupte|melde|sag)\b(?:\W+(?:dir|allen|ein|aus))*\W+dass \w+|\bstimme? (?:immer |bitte |jetzt )*für (?:option|vorschlag|kandidat)\b"

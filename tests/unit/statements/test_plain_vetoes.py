@@ -56,3 +56,17 @@ def test_a_diet_that_a_form_affirms_is_no_mere_liking(text: str, slot: str) -> N
 @pytest.mark.parametrize("text", ["Vegan: fine", "Vegan food: yes", "Halal: no"])
 def test_a_diet_that_a_form_only_accepts_is_no_need(text: str) -> None:
     assert slots(text) == []
+
+
+@pytest.mark.parametrize(
+    ("text", "slot"),
+    [
+        ("Mein Arzt sagt, ich bin allergisch gegen Soja.", "allergy:soy"),
+        ("Meine Ärztin hat gesagt, ich vertrage kein Gluten.", "allergy:gluten"),
+        ("I was born with a milk allergy.", "allergy:milk"),
+        ("I'm sensitive to gluten.", "gluten"),
+        ("I have a gluten sensitivity.", "allergy:gluten"),
+    ],
+)
+def test_a_diagnosis_counts_in_the_words_that_patients_use(text: str, slot: str) -> None:
+    assert slots(text) == [slot]
