@@ -80,7 +80,7 @@ _WHEELCHAIR = re.compile(
     r"ich (?:sitze|bin) (?P<vorbei>nicht mehr )?(?:im rollstuhl|rollstuhlfahrer(?:in)?))(?=$| (?:[,:(]|and|so|since|now|und|seit))"
 )
 _WAS = re.compile(r"\b(?:budget|limit|cap) was\b")
-_NOT = re.compile(r"\b(?:not|never|no longer|nicht|kein\w*)\b")
+_NOT = re.compile(r"\b(?:not|never|neither|no longer|nicht|weder|kein\w*)\b")
 _OWN = re.compile(r"\b(?:i|we|me|us|my|our|ich|wir|mir|mich|uns|mein\w*|unser\w*)\b")
 _CUE = re.compile(
     rf"allerg|vertrag|anaphyla|intoleran|unverträglich|wheelchair|rollstuhl|[€£$]|\d ?h\b|(?<![a-z])(?:{_NAMES}|for me\b|eat|drink|esse|trinke|k?{CURRENCY}\b|"

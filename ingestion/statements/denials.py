@@ -45,13 +45,19 @@ _AFTER = re.compile(
 )
 _LACKS = r"(?:\b(?:do|have)(?:n'?t| not)|\bnever) (?:\w+ly )?(?:have|got|had|suffer from)"
 _HAS_NOT = re.compile(
-    rf"(?:{_LACKS} (?:an?|any)|{_LACKS}(?= (?:co?eliac|(?:\w+(?<!s) )?(?:allergies|intolerance|disease|fever)))|(?:\bhave|'ve got) no|(?:\bam|'m) not|\bhabe? keine|\bbin nicht) "
+    rf"(?:{_LACKS} (?:an?|any)|{_LACKS}(?= (?:co?eliac|(?:\w+(?<!s) )?(?:allergies|intolerance|disease|fever)))|(?:\bhave|'ve got) no|(?:\bam|'m) not|\bhabe? (?:ich )?keine|\bbin (?:ich )?nicht) "
     r"(?!(?:just|only|nur|too|very|that|so|severe|serious|bad|strong|major|schwer|stark|sehr)(?:ly|e)?\b)(?:[\w-]+ )??"
     r"[\w-]*(?:allerg(?:y|ies?)|intoleran(?:t|ces?|z)|unverträglichkeit|co?eliac(?: disease)?|disease|fever)\b"
     r"(?!.*\b(?:just|only|mild\w*|them|it|still|nur|leicht\w*|sie|trotzdem)\b)",
     re.IGNORECASE,
 )
 """A condition that somebody has not; unless they go on to speak of its food, or of a lesser one."""
+_NEEDS_NOT = re.compile(
+    r"(?:\bi do(?:n'?t| not) (?:keep|need|follow)(?: an?)?|\bich muss nicht) (?:halal|kosc?her|veg[ae]\w*|\w+[ -]?fre[ei])"
+    r"(?: \w+)?\W*$|\b(?:but not to|aber nicht gegen) [\w-]+\W*$",
+    re.IGNORECASE,
+)
+"""A diet that somebody does not keep, or what an allergy spares; as the last words, so that nothing takes it back."""
 
 _TODAY = re.compile(
     r"\b(?:now|today|nowadays|these days|since|any ?more|still|heute|jetzt|inzwischen|mittlerweile|seit|mehr)\b",
@@ -127,7 +133,7 @@ def is_cut_out(sentence: Passage, quote: Passage, person: Speaker, *, negative: 
 def is_denied_condition(sentence: str, thing: str) -> bool:
     """Whether it is named only in an illness that is denied: "I don't have a nut allergy" refuses no nuts."""
     named = thing.partition(" (")[0].lower()
-    return named in sentence.lower() and named not in _HAS_NOT.sub("", sentence).lower()
+    return named in sentence.lower() and named not in _HAS_NOT.sub("", _NEEDS_NOT.sub("", sentence)).lower()
 
 
 def sounds_against(quote: Passage) -> bool:

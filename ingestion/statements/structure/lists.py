@@ -39,7 +39,7 @@ MARKS = {
     "😍": likes(0.95),
 }
 NOTHING = re.compile(
-    r"^\W*(?:none|no|n/?a|nothing|nil|not applicable|nothing special|no (?:known )?(?:allergies|restrictions|preferences?|dealbreakers?)|none (?:known|that i know of)|unknown|tbd|anything|everything|-|—|/)\W*$",
+    r"^\W*(?:none|no|nope|n/?a|nothing|nil|not applicable|nothing special|no (?:known )?(?:allergies|restrictions|preferences?|dealbreakers?)|none (?:known|that i know of)|unknown|tbd|anything|everything|-|—|/)\W*$",
     re.IGNORECASE,
 )
 DOES_NOT_APPLY = re.compile(

@@ -70,3 +70,23 @@ def test_a_diet_that_a_form_only_accepts_is_no_need(text: str) -> None:
 )
 def test_a_diagnosis_counts_in_the_words_that_patients_use(text: str, slot: str) -> None:
     assert slots(text) == [slot]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Zum Glück habe ich keine Glutenunverträglichkeit.",
+        "I am neither vegan nor vegetarian.",
+        "Ich bin weder vegan noch Vegetarier.",
+        "I don't keep kosher.",
+        "I don't need halal food.",
+        "Ich muss nicht glutenfrei essen.",
+        "Allergies: nope",
+    ],
+)
+def test_a_need_that_is_denied_is_none(text: str) -> None:
+    assert slots(text) == []
+
+
+def test_what_is_taken_out_of_an_allergy_is_none() -> None:
+    assert slots("I'm allergic to peanuts but not to shellfish.") == ["allergy:peanut"]
