@@ -54,10 +54,11 @@ _HAS_NOT = re.compile(
 """A condition that somebody has not; unless they go on to speak of its food, or of a lesser one."""
 _NEEDS_NOT = re.compile(
     r"(?:\bi do(?:n'?t| not) (?:keep|need|follow)(?: an?)?|\bich muss nicht) (?:halal|kosc?her|veg[ae]\w*|\w+[ -]?fre[ei])"
-    r"(?: \w+)?\W*$|\b(?:but not to|aber nicht gegen) [\w-]+\W*$",
+    r"(?: \w+)?\W*$|\b(?:but not to|aber nicht gegen) [\w-]+\W*$|"
+    r"\b(?:sometimes|occasionally|former|fine with|manchmal|ab und zu|gerne? mal) (?:eat )?veg[ae]\w*(?: food)?\W*$",
     re.IGNORECASE,
 )
-"""A diet that somebody does not keep, or what an allergy spares; as the last words, so that nothing takes it back."""
+"""A diet that somebody does not keep or not always, or what an allergy spares; as the last words, so that nothing takes it back."""
 
 _TODAY = re.compile(
     r"\b(?:now|today|nowadays|these days|since|any ?more|still|heute|jetzt|inzwischen|mittlerweile|seit|mehr)\b",

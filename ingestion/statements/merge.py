@@ -169,6 +169,8 @@ def _of_span(sentence: Passage, wish: TaggedSpan, over: str | None) -> list[Note
     spared = any(each.search(sentence.flat, sentence.start, wish.start) for each in (_NOT_AGAINST, _BUT_NOT))
     if spared and wish.kind in ("dislike", "refuse"):
         return []
+    if wish.kind == "like" and (diet := _diet(named)) and diet.slot == "diet:animal":  # "I love vegan food"
+        return list(objects(Passage.whole(named).words, _shaded(_ATTITUDES["like"], sentence.text)))
     declines = sentence.text.endswith("?") and "count me out" in nearby.lower()  # one offer, and not for ever
     binds = _ALLERGIC.search(nearby) or (not declines and (wish.score >= _BEYOND_DOUBT or _BINDING.search(nearby)))
     return as_noted(wish.kind if binds else SOFTER.get(wish.kind, wish.kind), named, sentence.text, over)

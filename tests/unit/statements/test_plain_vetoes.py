@@ -90,3 +90,19 @@ def test_a_need_that_is_denied_is_none(text: str) -> None:
 
 def test_what_is_taken_out_of_an_allergy_is_none() -> None:
     assert slots("I'm allergic to peanuts but not to shellfish.") == ["allergy:peanut"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "I love vegan food.",
+        "Mein Lieblingsrestaurant ist vegan.",
+        "Ich überlege, Vegetarier zu werden.",
+        "I'm a former vegetarian.",
+        "I'm fine with vegetarian.",
+        "I sometimes eat vegetarian.",
+        "Ich esse manchmal vegan.",
+    ],
+)
+def test_who_likes_a_meal_without_meat_does_not_refuse_meat(text: str) -> None:
+    assert slots(text) == []
