@@ -71,8 +71,10 @@ _LIKED = re.compile(
 _ALLERGIC_TO_THAT = re.compile(
     rf"(?:(?:sadly|unfortunately) )?i am (?:{_VERY} )*{_ALLERGIC}(?P<to> to (?:it|them|those|both))?(?: now)?(?: , so .*)?\W*"
 )
-_NO_DRINK = re.compile(r"i (?:do not|never|no longer) drink(?: or smoke)?(?: at all| any ?more)?[ .!]*")
-"""A whole sentence: with more words it may be about coffee, or about driving."""
+_NO_DRINK = re.compile(
+    r"i (?:do not|never|no longer) drink(?: or smoke)?(?: at all| any ?more)?(?:[ .!]*| , so .*|(?: ,)? but i .*)"
+)
+"""A whole clause: with more words it may be about coffee, or about driving."""
 _NONE_FOR_ME = re.compile(r", so no (?P<what>\w+(?: \w+)?) for me[.!]*$", re.IGNORECASE)
 """Lasts where its reason is one of health or belief; not after "they ran out"."""
 _WHEELCHAIR = re.compile(

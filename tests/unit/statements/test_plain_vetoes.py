@@ -106,3 +106,8 @@ def test_what_is_taken_out_of_an_allergy_is_none() -> None:
 )
 def test_who_likes_a_meal_without_meat_does_not_refuse_meat(text: str) -> None:
     assert slots(text) == []
+
+
+@pytest.mark.parametrize("text", ["I don't drink but I eat meat.", "I don't drink, so a pub is wasted on me."])
+def test_who_does_not_drink_may_go_on_talking(text: str) -> None:
+    assert "alcohol" in slots(text)
