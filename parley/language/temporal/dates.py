@@ -54,7 +54,7 @@ def read_days(text: str, said: date, missing_year: MissingYear = "near") -> tupl
     and names nothing.
     """
     found: list[Days] = []
-    rest = _each_with_its_month(_weekdays_of_a_span().sub(r"\1", text))
+    rest = _each_with_its_month(_weekdays_of_a_span().sub(r"\1", _weekday_of_an_end().sub(r"\1", text)))
     when = DateContext(said, missing_year)
     for expression, reading in _readers():
         while hit := expression.search(rest):
@@ -297,6 +297,13 @@ def _weekdays_of_a_span() -> re.Pattern[str]:
     weekday = rf"\b{one_of(WEEKDAYS)},? (?:{around('article')} )?"
     month = rf"(?: (?:{around('of')} )?{MONTH}\b|(?<=\.)\d\d?\.)"
     return re.compile(rf"{weekday}({NUMBER}{month}? ?(?:-|{around('to')}) ?){weekday}(?={NUMBER}{month})")
+
+
+@cache
+def _weekday_of_an_end() -> re.Pattern[str]:
+    """That of "until Thursday 15 October" does not leave the Wednesday out."""
+    bound = rf"(?:^|\()(?:{around('until')}|{around('before')})"
+    return re.compile(rf"({bound} ){one_of(WEEKDAYS)},? (?={one_date()})")
 
 
 @cache

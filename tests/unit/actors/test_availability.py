@@ -33,6 +33,8 @@ READ = [
     ("late July", TimePattern(dates=(span("2026-07-20", "2026-07-31"),))),
     ("Saturday 13 June", TimePattern(frozenset({5}), (span("2026-06-13"),))),
     ("2026-06-13", TimePattern(dates=(span("2026-06-13"),))),
+    ("until Thursday 11 June", TimePattern(dates=((date.min, date(2026, 6, 11)),))),
+    ("before Thursday, 11 June", TimePattern(dates=((date.min, date(2026, 6, 10)),))),
     ("tomorrow", TimePattern(dates=(span("2026-06-02"),))),
     ("3 February", TimePattern(dates=(span("2027-02-03"),))),
     ("mornings", TimePattern(minutes=(300, 720))),
