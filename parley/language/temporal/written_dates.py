@@ -121,12 +121,12 @@ def header_date(text: str, near: date) -> Moment | None:
 
 def _in_title(lines: list[str], near: date) -> Moment | None:
     for number, line in enumerate(lines[:3]):
-        told = re.match(r"(?:I|Ich)\b|\w+ .*[a-z]\.\s*$", line)  # "I am away on 12 June." is no title
+        told = re.match(r"(?:I|Ich)\b|\w\S* .*[a-z][.!]\s*$", line)  # "I am away on 12 June." is no title
         titled = line.lstrip().startswith(("#", "=", "title", "Title", "**")) or (number == 0 and not told)
         written = REVISED.search(line)
         if len(line) < 90 and (titled or written):
-            for _, end, when in dates_in(line, near):
-                if not line[end:].strip(" \t#*_).]") or written:
+            for start, end, when in dates_in(line, near):
+                if written or not (line[end:].strip(" \t#*_).]") or _BEGUN.search(line[:start])):
                     return when
             if titled and (when := date_in_heading(line, near)) is not None:
                 return when

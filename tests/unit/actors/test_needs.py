@@ -165,6 +165,11 @@ def test_an_absence_in_the_first_line_does_not_date_its_file_a_year_back() -> No
     assert header_date("I can't do the 12th of June.", NOW.date()) is None
 
 
+@pytest.mark.parametrize("line", ["We're off to Rome on 12 June.", "Away until 12 June", "Bin weg bis 12.6."])
+def test_nor_does_any_other_first_sentence_or_the_end_of_a_span(line: str) -> None:
+    assert header_date(line, NOW.date()) is None
+
+
 def test_an_appointment_speaks_against_a_weekend_away_but_not_against_its_day() -> None:
     times = (candidate("weekend", at(12, 15), at(14, 18)), candidate("day", at(13, 0), at(14, 0)))
     asked = proposal("When?", Issue(name="time", kind=IssueKind.DAY, candidates=times))
