@@ -209,13 +209,20 @@ class FalkorGroups:
             kept = await server.config_get("appendonly", "save")
             await self._saved()
             if kept["appendonly"] == "yes":
-                await server.bgrewriteaof()
+                await self._rewrite()
                 await self._saved()
             if kept["save"]:
                 await server.bgsave()
             return await self._saved()
         except redis.exceptions.ResponseError:  # a server that others run for us allows none of this
             return False
+
+    async def _rewrite(self) -> None:
+        try:
+            await self._client.connection.bgrewriteaof()
+        except redis.exceptions.ResponseError as refusal:
+            if "already in progress" not in str(refusal):  # one that began by itself this moment is as good
+                raise
 
     async def _saved(self) -> bool:
         """Waits until no file is being written; whether the last ones came out well."""

@@ -75,6 +75,8 @@ def _binaries() -> tuple[Path, Path]:
 def _prepare(server: Server, executable: Path, module: Path) -> Launch:
     data = server.folder / "data"
     data.mkdir(exist_ok=True)
+    for left in data.rglob("temp-*"):  # a snapshot that a kill interrupted: no erasure would reach it
+        left.unlink(missing_ok=True)
     path = socket_folder(server) / _SOCKET
     path.unlink(missing_ok=True)
     options = {
@@ -84,6 +86,9 @@ def _prepare(server: Server, executable: Path, module: Path) -> Launch:
         "dir": str(data),
         "appendonly": "yes",
         "appendfsync": "always",  # the outbox forgets what the graph has acknowledged; "everysec" may lose two seconds
+        # A start runs the file's queries again, ten times slower than it loads a snapshot: the usual 64 MB take 13 s.
+        "auto-aof-rewrite-min-size": "2mb",
+        "auto-aof-rewrite-percentage": "20",
         "save": "",
         "rdbcompression": "no",  # vectors hardly shrink, and a search of the files has to see what is in them
         "daemonize": "no",

@@ -15,6 +15,7 @@ import redis
 
 from graph import embedded_falkordb
 from parley.processes import Identity, ServerFailed
+from scenarios.benchmarks.bench_house import until
 
 REPOSITORY = Path(__file__).resolve().parents[2]
 ASK = """
@@ -131,3 +132,22 @@ def test_a_server_that_cannot_start_is_an_error_with_its_last_words(folder: Path
     (aof / "appendonly.aof.manifest").write_text("this is no manifest\n")
     with pytest.raises(ServerFailed, match=r"(?s)falkordb ended while starting.*falkordb\.log:.*AOF"):
         embedded_falkordb.start_or_join(folder)
+
+
+def test_a_start_has_few_queries_to_run_again_and_leaves_no_broken_snapshot(folder: Path) -> None:
+    socket, data = embedded_falkordb.start_or_join(folder), folder / "data"
+    for number in range(60):
+        command(socket, "GRAPH.QUERY", "people", f"CREATE (:Person {{n: {number}, about: '{'x' * 100_000}'}})")
+
+    def few_are_left() -> bool:
+        told = command(socket, "INFO", "persistence")
+        return told["aof_current_size"] - told["aof_base_size"] < 2.2e6
+
+    until(few_are_left, "the file is rewritten", 0.05, within_s=30)
+    kill(folder)
+    (data / "temp-rewriteaof-1.aof").write_text("words that may be erased later")
+
+    socket = embedded_falkordb.start_or_join(folder)
+
+    assert command(socket, "GRAPH.QUERY", "people", "MATCH (p:Person) RETURN count(p)")[1] == [[60]]
+    assert not list(data.rglob("temp-*"))
