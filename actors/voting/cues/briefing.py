@@ -9,7 +9,7 @@ from actors.dependencies import Counsel
 from actors.matching.availability import zone_of
 from actors.matching.similarity import Meaning
 from actors.voting.cues.consultation import Consultation, notes_for
-from actors.voting.cues.engagements import engagements_in, taken, touching
+from actors.voting.cues.engagements import engagements_in, not_read_as_free, taken, touching
 from actors.voting.cues.mentions import mentioned
 from actors.voting.cues.remarks import Remark, is_own_writing, remarks_in, withheld_by
 from actors.voting.cues.subjects import Subject, subjects_of
@@ -68,7 +68,7 @@ class Briefing:
 def _guessed(card: PreferenceCard, subjects: Sequence[Subject], remarks: Sequence[Remark]) -> Brief:
     zone = zone_of(card.timezone)
     timed = any(each.spans or each.kind is IssueKind.DAY for each in subjects)
-    engagements = engagements_in(remarks, zone) if timed else ()
+    engagements = not_read_as_free(engagements_in(remarks, zone), card, zone) if timed else ()
     entries = ((known.evidence_id, known.preference) for known in card.current if not known.preference.private)
     said = sorted([*remarks, *(Remark(each.valid_from, 0, id, "", each.quote, "") for id, each in entries)])
     return {

@@ -19,7 +19,7 @@ from actors.voting.cues.subjects import Subject
 from parley.language.locale import MONTH, WEEKDAYS, one_of
 from parley.language.temporal.hours import compounds_apart
 from parley.language.words import folded
-from parley.preferences import Cue
+from parley.preferences import Cue, PreferenceCard, PreferenceKind
 
 _LONGEST = timedelta(days=25)  # "in September" takes no day
 _ENDED = re.compile(r"\b(?:used to|cancell?ed|called off|no more|folded|finished|fruher|abgesagt|vorbei|fallt aus)\b")
@@ -40,6 +40,19 @@ class Engagement(NamedTuple):
 def engagements_in(remarks: Sequence[Remark], zone: ZoneInfo) -> list[Engagement]:
     timed = (each for each in remarks if _day().search(folded(each.text)) and not each.text.endswith("?"))
     return [each for remark in timed for each in _engagements(remark, local_date(remark.at, zone))]
+
+
+def not_read_as_free(engagements: Sequence[Engagement], card: PreferenceCard, zone: ZoneInfo) -> list[Engagement]:
+    """The reader knows better than a guess what "I have Mondays off" says of Mondays."""
+    said = (known.preference for known in card.current)
+    free = [each for each in said if each.kind is PreferenceKind.AVAILABILITY and each.polarity > 0 and each.quote]
+
+    def is_read(guess: Engagement) -> bool:
+        read = (each.object for each in free if each.quote in guess.remark.text)
+        times = (time for text in read for time in patterns(text, local_date(guess.remark.at, zone)))
+        return any(time.weekdays & guess.when.weekdays or set(time.dates) & set(guess.when.dates) for time in times)
+
+    return [each for each in engagements if each.weight > 0 or not is_read(each)]
 
 
 def touching(subject: Subject, engagements: Sequence[Engagement], zone: ZoneInfo) -> list[Engagement]:

@@ -151,6 +151,13 @@ async def test_a_day_that_is_only_named_is_not_avoided(text: str) -> None:
     assert await stances(EVENINGS, wrote(text)) == await stances(EVENINGS)
 
 
+async def test_a_day_that_the_card_has_as_free_is_not_guessed_taken_from_the_same_words() -> None:
+    text = "I have Tuesdays off, and choir on Wednesdays."
+    free = said("availability", "tuesdays", 1, quote=text)
+    tuesday, wednesday = await stances(EVENINGS, wrote(text), free)
+    assert wednesday.score < NO_OPINION < tuesday.score == (await stances(EVENINGS, free))[0].score
+
+
 async def test_a_models_link_vetoes_from_a_limit_and_the_audit_asks_the_same() -> None:
     model = Model("ferrata")
     assert [bool(each.veto) for each in await stances(OUTING, HEIGHTS, model=model)] == [False, False, True]
