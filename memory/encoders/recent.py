@@ -9,17 +9,20 @@ from collections.abc import Sequence
 from parley.language.caches import clear_caches
 from parley.ports import Embedder
 
+DOCUMENT = 24_000
+"""Characters of a batch from which it passes by: a file is being read, and no question may wait for all of it."""
+
 type _Batch = asyncio.Task[list[array[float]]]
 
 
 class RecentVectors:
     """A `parley.ports.Embedder` that computes a text once while it is recent, also for those who ask meanwhile.
 
-    It holds digests and vectors, never a text. Batches above `largest_batch` are documents being read: they pass by.
+    It holds digests and vectors, never a text: 1.5 kB each. A twin whose host was killed finds its sentences' here.
     """
 
-    def __init__(self, embedder: Embedder, kept: int = 4096, largest_batch: int = 64) -> None:
-        self._embedder, self._kept, self._largest_batch = embedder, kept, largest_batch
+    def __init__(self, embedder: Embedder, kept: int = 16_384) -> None:
+        self._embedder, self._kept = embedder, kept
         self._recent: OrderedDict[bytes, tuple[_Batch, int]] = OrderedDict()
 
     @property
@@ -36,7 +39,7 @@ class RecentVectors:
         clear_caches()
 
     async def embed(self, texts: Sequence[str]) -> list[list[float]]:
-        if len(texts) > self._largest_batch:
+        if sum(map(len, texts)) > DOCUMENT:
             return await self._embedder.embed(texts)
         keys = [hashlib.sha256(text.encode(errors="replace")).digest() for text in texts]
         if new := {key: text for key, text in zip(keys, texts, strict=True) if key not in self._recent}:

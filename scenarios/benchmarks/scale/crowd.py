@@ -52,7 +52,7 @@ def _retrievals(house: BenchHouse) -> list[float]:
 async def _remember(conninfo: str, people: Sequence[str], prose: Prose, lots: random.Random) -> None:
     """Written straight into Mem0, past the readers and the graph."""
     sentences = [prose.sentence() for _ in range(_SENTENCES)]
-    async with Mem0Recall(conninfo, RecentVectors(ShippedEmbedder(), largest_batch=MEMORIES), SystemClock()) as recall:
+    async with Mem0Recall(conninfo, RecentVectors(ShippedEmbedder()), SystemClock()) as recall:
         for person in people:
             await recall.write(person, [_memory(text, lots) for text in lots.sample(sentences, MEMORIES)])
 

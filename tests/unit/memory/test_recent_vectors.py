@@ -41,3 +41,11 @@ async def test_what_failed_is_asked_again() -> None:
         await recent.embed(["a"])
     inner.away = False
     assert await recent.embed(["a"]) == [[1]]
+
+
+async def test_a_waking_twins_sentences_are_kept_and_a_files_passages_are_not() -> None:
+    recent = RecentVectors(inner := Lengths())
+    sentences, passages = [f"Sentence {n}." for n in range(200)], [f"{n} {'word ' * 200}" for n in range(30)]
+    for texts in (sentences, passages, sentences, passages):
+        await recent.embed(texts)
+    assert inner.asked == sentences + 2 * passages
