@@ -25,7 +25,7 @@ log = logging.getLogger(__name__)
 Place = Callable[[str, Sequence[str]], Awaitable[str]]
 """(person, the hosts' names) -> the host of their twin: where it is awake, else the emptiest. Raises SyncError."""
 
-_BACKOFF = Backoff(retries=5, first_s=0.25)
+_BACKOFF = Backoff(retries=6, first_s=0.125)
 
 
 def twin_hosts(settings: Settings, open_factory: OpenFactory) -> dict[str, Actor]:
