@@ -6,13 +6,13 @@ The card knows by its slots; of the rest the later sentence is judged beside the
 
 import logging
 import re
-from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date, datetime, timedelta, tzinfo
 from functools import lru_cache
 from typing import NamedTuple
 
 import numpy as np
+from numpy.typing import NDArray
 
 from actors.card.asking import asks
 from actors.card.attribution import may_answer_for_owner, sentences
@@ -86,18 +86,25 @@ async def as_of_now(asked: Asked, meaning: Meaning, fold: CardFold) -> Asked:
 
 def _in_question(said: Sequence[DatedSentence]) -> list[DatedSentence]:
     """What is worth embedding. Most of a file is not about its person, and is like no sentence of another day."""
-    having: dict[tuple[str, str], list[DatedSentence]] = {}
-    for each in said:
-        for stem in _stems(each.text):
-            having.setdefault((each.whose, stem), []).append(each)
-    talked = {stem for each in said if not each.in_file for stem in _stems(each.text)}
+    stems, columns = [_stems(each.text) for each in said], dict[str, int]()
+    rows = [[columns.setdefault(stem, len(columns)) for stem in some] for some in stems]
+    having = np.zeros((len(said), len(columns)), np.float32)
+    for row, some in zip(having, rows, strict=True):
+        row[some] = 1
+    whose, at = _ranks([each.whose for each in said]), _ranks([each.at for each in said])
+    shared = ((having @ having.T) * (whose == whose[:, None]) * (at != at[:, None])).max(axis=1, initial=0)
+    talked = {stem for each, some in zip(said, stems, strict=True) if not each.in_file for stem in some}
+    return [
+        each
+        for each, some, most in zip(said, stems, shared.tolist(), strict=True)
+        if not each.in_file or _is_of_oneself(_bare(each.text)) or some & talked or 2 * most >= len(some)
+    ]
 
-    def echoed(each: DatedSentence) -> bool:
-        stems = _stems(each.text)
-        shared = Counter(other.text for stem in stems for other in having[each.whose, stem] if other.at != each.at)
-        return bool(stems & talked) or 2 * max(shared.values(), default=0) >= len(stems)
 
-    return [each for each in said if not each.in_file or _OF_ONESELF.match(_bare(each.text)) or echoed(each)]
+def _ranks[T: (str, datetime, tuple[datetime, int])](values: Sequence[T]) -> NDArray[np.intp]:
+    """Numbers that are equal, and in order, as the values are."""
+    rank = {value: place for place, value in enumerate(sorted(set(values)))}
+    return np.array([rank[value] for value in values], np.intp)
 
 
 def _replaced(said: Sequence[DatedSentence], ended: Mapping[str, datetime]) -> tuple[tuple[datetime, str], ...]:
@@ -170,7 +177,7 @@ def _judged(
     """
     last = {(each.whose, _bare(each.text)): each for each in sorted(said, key=lambda each: (each.at, each.turn))}
     moods = {key for key, each in last.items() if judgements.passing(vectors[each.text]) >= PASSING}
-    moods = {key for key in moods if not last[key].in_file or _OF_ONESELF.match(key[1])}
+    moods = {key for key in moods if not last[key].in_file or _is_of_oneself(key[1])}
     ended = {bare: last[whose, bare].at for whose, bare in moods if question.at - last[whose, bare].at > _EVENING}
     lasting = [each for key, each in last.items() if key not in moods]
     if len(lasting) < 2:
@@ -178,10 +185,10 @@ def _judged(
     rows = np.stack([vectors[each.text] for each in lasting])
     answering = np.minimum(rows @ question.vector, _ANSWERS)
     near, least = rows @ rows.T, np.where([each.in_file for each in lasting], min(_ONE_TRAIT, _ONE_MATTER), NEAR)
-    for old, new in np.argwhere((near > least) & (answering > answering[:, None] - _AS_WELL)).tolist():
+    whose, order = _ranks([each.whose for each in lasting]), _ranks([(each.at, each.turn) for each in lasting])
+    follows = (whose == whose[:, None]) & (order > order[:, None])
+    for old, new in np.argwhere(follows & (near > least) & (answering > answering[:, None] - _AS_WELL)).tolist():
         before, after = lasting[old], lasting[new]
-        if before.whose != after.whose or (before.at, before.turn) >= (after.at, after.turn):
-            continue
         if after.in_file and not _comparable(_bare(before.text), _bare(after.text), float(near[old, new])):
             continue
         if before.in_file and len(after.text.split()) < 3:  # "Go on." corrects no file
@@ -196,10 +203,15 @@ def _comparable(before: str, after: str, near: float) -> bool:
 
     Files are full of other things, and among thousands of pairs one in seven sentences found another that "ended" it.
     """
-    if before in after or after in before or not all(len(each.split()) in _STATEMENT for each in (before, after)):
+    own = _is_of_oneself(before) and _is_of_oneself(after)
+    if near < (_ONE_TRAIT if own else _ONE_MATTER) or before in after or after in before:
         return False
-    own = _OF_ONESELF.match(before) and _OF_ONESELF.match(after)
-    return near >= (_ONE_TRAIT if own else _ONE_MATTER)
+    return all(len(each.split()) in _STATEMENT for each in (before, after))
+
+
+@lru_cache(maxsize=20_000)
+def _is_of_oneself(bare: str) -> bool:
+    return _OF_ONESELF.match(bare) is not None
 
 
 def _told(found: Iterable[Evidence]) -> Iterable[DatedSentence]:

@@ -13,7 +13,7 @@ from typing import Literal, NamedTuple
 
 from actors.matching.domains import Domain, is_place_name, looks_like_food
 from actors.matching.phrases import Phrase, Term, phrase, words_of
-from actors.matching.taxonomy import Kinds
+from actors.matching.taxonomy import Diet, Kinds
 from actors.matching.wordnet import LOCATION, OBJECT
 from actors.matching.words import STOP_WORDS, vocabulary
 from parley.language.foods import food_named
@@ -114,11 +114,16 @@ def _match(text: str, thing: str, domain: Domain) -> Match | None:
         return _named(text, offered, wanted, kinds)
     if _offers_food(text, domain, kinds):
         classes = diet.excludes if diet is not None else (wanted,)
-        found = _best(_eaten(text, each, kinds.lifts(each, diet), kinds) for each in classes)
+        found = _best(_eaten(text, each, _lifts(each, diet), kinds) for each in classes)
         if found is not None:
             return found
     literal = domain is not Domain.FOOD and wanted in words_of(text) and wanted not in offered.lacks
     return Match("same", wanted) if literal and not is_place_name(text) else None
+
+
+@lru_cache(maxsize=1024)
+def _lifts(term: str, diet: Diet | None) -> frozenset[str]:
+    return Kinds.shipped().lifts(term, diet)
 
 
 def _offers_food(text: str, domain: Domain, kinds: Kinds) -> bool:

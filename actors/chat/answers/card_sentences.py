@@ -3,14 +3,15 @@
 import re
 from collections.abc import Iterable, Sequence
 from datetime import datetime
+from functools import cached_property
 from zoneinfo import ZoneInfo
 
 from actors.card.supersession import is_overtaken
 from actors.chat.reported_speech import own_parts
 from actors.matching.availability import zone_of
 from actors.matching.words import stems
-from parley.preferences import KnownPreference, Preference, PreferenceCard, PreferenceKind
-from parley.records import Evidence
+from parley.preferences import Busy, KnownPreference, Preference, PreferenceCard, PreferenceKind
+from parley.records import Evidence, Span
 
 
 class Statements:
@@ -18,32 +19,25 @@ class Statements:
 
     def __init__(self, card: PreferenceCard) -> None:
         self._owner = card.name
-        zone = zone_of(card.timezone)
         self._known = {known.evidence_id: known for known in card.preferences}
         self._card = card
-        self._evidence = {key: _of_preference(key, known.preference) for key, known in self._known.items()}
-        for known in card.busy:
-            self._evidence[known.evidence_id] = Evidence(
-                id=known.evidence_id,
-                source="calendar",
-                quote=f"busy from {_clock(known.busy.start, zone)} to {_clock(known.busy.end, zone)}",
-                whose="record",
-                source_file=known.busy.source_file,
-                valid_from=known.busy.start,
-                span=known.busy.span,
-            )
-        for span in card.calendars:
-            self._evidence[span.evidence_id] = Evidence(
-                id=span.evidence_id,
-                source="calendar",
-                quote=f"calendar from {span.start.astimezone(zone):%Y-%m-%d} to {span.end.astimezone(zone):%Y-%m-%d}",
-                whose="record",
-                source_file=span.source_file,
-                valid_from=span.start,
-            )
 
     def evidence(self, ids: Iterable[str]) -> tuple[Evidence, ...]:
-        return tuple(self._evidence[key] for key in dict.fromkeys(ids) if key in self._evidence)
+        return tuple(filter(None, map(self._evidence, dict.fromkeys(ids))))
+
+    def _evidence(self, id: str) -> Evidence | None:
+        zone = zone_of(self._card.timezone)
+        if span := next((each for each in self._card.calendars if each.evidence_id == id), None):
+            quote = f"calendar from {span.start.astimezone(zone):%Y-%m-%d} to {span.end.astimezone(zone):%Y-%m-%d}"
+            return _of_calendar(id, quote, span.source_file, span.start)
+        if busy := self._busy.get(id):
+            quote = f"busy from {_clock(busy.start, zone)} to {_clock(busy.end, zone)}"
+            return _of_calendar(id, quote, busy.source_file, busy.start, busy.span)
+        return _of_preference(id, self._known[id].preference) if id in self._known else None
+
+    @cached_property
+    def _busy(self) -> dict[str, Busy]:
+        return {known.evidence_id: known.busy for known in self._card.busy}
 
     def of(self, ids: Iterable[str]) -> list[KnownPreference]:
         return [self._known[key] for key in ids if key in self._known]
@@ -63,6 +57,12 @@ class Statements:
                 rest.setdefault(known.preference.kind, []).append(known.preference)
         composed = [sentence for kind, group in rest.items() for sentence in _composed(kind, group, self._owner)]
         return " ".join([*sentences, *composed])
+
+
+def _of_calendar(id: str, quote: str, file: str | None, start: datetime, span: Span | None = None) -> Evidence:
+    return Evidence(
+        id=id, source="calendar", quote=quote, whose="record", source_file=file, valid_from=start, span=span
+    )
 
 
 def _is_partly_over(known: KnownPreference, card: PreferenceCard) -> bool:

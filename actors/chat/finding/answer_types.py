@@ -72,6 +72,7 @@ def expected(question: str) -> AnswerType | None:
     return next((kind for kind, asked in _ASKED.items() if asked.search(question.strip())), None)
 
 
+@lru_cache(maxsize=20_000)
 def offered(sentence: str) -> frozenset[AnswerType]:
     timeless = _CLOCK_OR_YEAR.sub("", WRITTEN.sub("", sentence))
     return frozenset(
