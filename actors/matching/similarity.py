@@ -31,8 +31,11 @@ class _Embedded(NamedTuple):
     compared: Vector
 
 
+type _Kept = OrderedDict[str, _Embedded]
+
+
 @lru_cache(maxsize=16)
-def _kept(embedder: Embedder) -> OrderedDict[str, _Embedded]:
+def _kept(embedder: Embedder) -> _Kept:
     """Least recently used first. Held by an `lru_cache`, so that `clear_caches` drops the texts."""
     return OrderedDict()
 
@@ -52,42 +55,27 @@ class Meaning:
         It is worked out in a thread, so that a twin answers while it judges: a judgement is pure, and what it shares
         with others are caches whose entries never change.
         """
+        kept = _kept(self._embedder)  # taken once: after an erasure, nothing goes into the new one
         used: dict[str, _Embedded] = {}  # its own, whatever others push out meanwhile
         for _ in range(_ROUNDS):
             missing: dict[str, None] = {}
-            result = await asyncio.to_thread(judgement, self._similarity(used, missing))
+            result = await asyncio.to_thread(judgement, _similarity(kept, used, missing))
             if not missing:
-                self._keep(used)
+                _keep(kept, used)
                 return result
-            used |= await self._embedded(missing)
-        return await asyncio.to_thread(judgement, self._similarity(used, {}))
+            used |= await self._embedded(kept, missing)
+        return await asyncio.to_thread(judgement, _similarity(kept, used, {}))
 
     async def vectors(self, texts: Iterable[str]) -> dict[str, Vector]:
         """Each text's vector, of length 1. Raises RetrievalError when the embedder is away."""
-        return {text: each.vector for text, each in (await self._embedded(texts)).items()}
+        return {text: each.vector for text, each in (await self._embedded(_kept(self._embedder), texts)).items()}
 
     async def judgements(self) -> Judgements | None:
         """What examples teach about this embedder's vectors; None where there are none for it."""
         return Judgements.for_embedder((await self.vectors([PROBE]))[PROBE])
 
-    def _similarity(self, used: dict[str, _Embedded], missing: dict[str, None]) -> Similarity:
-        kept = _kept(self._embedder)
-
-        def compared(text: str) -> Vector | None:
-            if (found := used.get(text) or kept.get(text)) is None:
-                missing[text] = None
-                return None
-            used[text] = found
-            return found.compared
-
-        def similarity(a: str, b: str, /) -> float:
-            left, right = compared(a), compared(b)
-            return 0.0 if left is None or right is None else float(left @ right)
-
-        return similarity
-
-    async def _embedded(self, texts: Iterable[str]) -> dict[str, _Embedded]:
-        wanted, kept = list(dict.fromkeys(texts)), _kept(self._embedder)
+    async def _embedded(self, kept: _Kept, texts: Iterable[str]) -> dict[str, _Embedded]:
+        wanted = list(dict.fromkeys(texts))
         found = {text: kept[text] for text in wanted if text in kept}
         if new := [text for text in wanted if text not in found]:
             foreign = set(filter(is_foreign, new))
@@ -95,13 +83,28 @@ class Meaning:
             for text, numbers in zip(new, await self._embedder.embed(new), strict=True):
                 vector = np.asarray(numbers, dtype=np.float32)
                 found[text] = _Embedded(vector, without_accent(vector) if shipped and text in foreign else vector)
-        self._keep(found)
+        _keep(kept, found)
         return {text: found[text] for text in wanted}
 
-    def _keep(self, used: dict[str, _Embedded]) -> None:
-        kept = _kept(self._embedder)
-        for text, each in used.items():
-            kept[text] = each
-            kept.move_to_end(text)
-        while len(kept) > KEPT:
-            kept.popitem(last=False)
+
+def _similarity(kept: _Kept, used: dict[str, _Embedded], missing: dict[str, None]) -> Similarity:
+    def compared(text: str) -> Vector | None:
+        if (found := used.get(text) or kept.get(text)) is None:
+            missing[text] = None
+            return None
+        used[text] = found
+        return found.compared
+
+    def similarity(a: str, b: str, /) -> float:
+        left, right = compared(a), compared(b)
+        return 0.0 if left is None or right is None else float(left @ right)
+
+    return similarity
+
+
+def _keep(kept: _Kept, used: dict[str, _Embedded]) -> None:
+    for text, each in used.items():
+        kept[text] = each
+        kept.move_to_end(text)
+    while len(kept) > KEPT:
+        kept.popitem(last=False)

@@ -65,6 +65,14 @@ async def test_an_erasure_leaves_no_text_among_the_vectors() -> None:
     assert embedder.asked == ["soup", "soup"]
 
 
+async def test_a_judgement_that_outlasts_an_erasure_puts_nothing_back() -> None:
+    meaning = Meaning(embedder := Counting())
+    await meaning.judge(lambda near: (clear_caches(), near("soup", "soup")))
+    asked = len(embedder.asked)
+    await meaning.vectors(["soup"])
+    assert embedder.asked[asked:] == ["soup"]
+
+
 def calls_for(options: int, city: str) -> int:
     """How many Python functions are called to judge that many options."""
     asked = proposal("Where should we go?", issue("trip", *(f"{city} number {n} on foot" for n in range(options))))
