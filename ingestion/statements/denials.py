@@ -48,10 +48,10 @@ _HAS_NOT = re.compile(
     rf"(?:{_LACKS} (?:an?|any)|{_LACKS}(?= (?:co?eliac|(?:\w+(?<!s) )?(?:allergies|intolerance|disease|fever)))|(?:\bhave|'ve got) no|(?:\bam|'m) not|\bhabe? (?:ich )?keine|\bbin (?:ich )?nicht) "
     r"(?!(?:just|only|nur|too|very|that|so|severe|serious|bad|strong|major|schwer|stark|sehr)(?:ly|e)?\b)(?:[\w-]+ )??"
     r"[\w-]*(?:allerg(?:y|ies?)|intoleran(?:t|ces?|z)|unverträglichkeit|co?eliac(?: disease)?|disease|fever)\b"
-    r"(?!.*\b(?:just|only|mild\w*|them|it|still|nur|leicht\w*|sie|trotzdem)\b)",
+    r"(?!.*\b(?:just|only|mild\w*|them|they|those|it|still|nur|leicht\w*|sie|trotzdem|allerg\w+|intoleran\w+|unverträglich\w*)\b)",
     re.IGNORECASE,
 )
-"""A condition that somebody has not; unless they go on to speak of its food, or of a lesser one."""
+"""A condition that somebody has not; unless they go on to speak of its food, or of another one."""
 _NEEDS_NOT = re.compile(
     r"(?:\bi do(?:n'?t| not) (?:keep|need|follow)(?: an?)?|\bich muss nicht) (?:halal|kosc?her|veg[ae]\w*|\w+[ -]?fre[ei])"
     r"(?: \w+)?\W*$|\b(?:but not to|aber nicht gegen) [\w-]+\W*$|"

@@ -209,6 +209,8 @@ def test_the_next_clause_is_not_one_more_thing_to_be_allergic_to(text: str, note
         "I don't have nuts because of my allergy.",
         "I don't have a severe nut allergy.",
         "No nuts - allergy!",
+        "I'm not nut intolerant, I'm allergic.",
+        "I don't have a nut allergy, I have an intolerance.",
         "I can't have nuts allergy",
         "I don't have nuts allergy reasons.",
         "I'm not just nut intolerant, I'm allergic.",
