@@ -137,6 +137,9 @@ class JournalErasure:
     async def _memory(self, id: str) -> None:
         """Its sentences go wherever the person said them; the rest of those messages and files stays."""
         for origin in await self._own([id]):
+            if original := origin.payload.get("spared_from"):  # which has the whole sentence; its copy follows it
+                await self._memory(original)
+                continue
             part = id.partition(":")[2]
             quotes = [
                 each.text for each in memories_of(self._person, [origin]) if part in ("", str(each.extra.get("part")))

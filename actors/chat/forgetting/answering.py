@@ -30,7 +30,7 @@ from actors.chat.forgetting.retraction import (
     rest_of,
     retraction_id,
 )
-from actors.chat.forgetting.sparing import sparing
+from actors.chat.forgetting.sparing import copy_id, sparing
 from actors.chat.retrieval import Retrieval
 from actors.dependencies import Principal, TwinDependencies
 from actors.matching.similarity import Meaning
@@ -104,9 +104,10 @@ class Forgetting:
         gone = [await self._ports.journal.by_id(id) for id in request.payload["ids"]]
         back = [str(each.id) for each in gone if each and each.transaction_id != request.transaction_id]
         asking = [each for each in gone if each and str(each.id) not in back and each.payload.get("role") == "person"]
+        copies = {copy_id(turn, each) for turn in asking for each in gone if each}
         return Forgotten(
             answer="Undone: I remember it again.",
-            ids=(aside.event,),
+            ids=(aside.event, *(each.evidence_id for each in fold.card.preferences if each.evidence_id in copies)),
             left=tuple(rest for turn in asking for rest in rest_of(turn, request)),
             projects=request.payload["projects"],
             undoes=aside.event,

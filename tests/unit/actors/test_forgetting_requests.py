@@ -193,6 +193,7 @@ async def test_while_the_memories_are_away_it_says_so_and_the_request_can_be_rep
         ("I love olives but I'm allergic to peanuts.", "olives", "dealbreaker peanuts"),
         ("I'm allergic to shrimp and peanuts.", "shrimp", "dealbreaker peanuts"),
         ("I'm allergic to peanuts, like my sister.", "sister", "dealbreaker peanuts"),
+        ("My doctor says I'm allergic to peanuts.", "doctor", "dealbreaker peanuts"),
         ("I like olives and jazz.", "olives", "like jazz"),
     ],
 )
@@ -213,6 +214,13 @@ async def test_an_allergy_that_shared_its_sentence_still_vetoes() -> None:
     await village.decide("What shall we eat?", "Peanut noodles", "Pizza")
     [verdict] = [each for each in await village.journal.read("room/r1") if each.kind is EpisodeKind.VERDICT]
     assert "Pizza" in str(verdict.payload["winner"])
+
+
+async def test_an_undo_leaves_no_second_copy_of_what_was_spared(village: Village) -> None:
+    both = "I'm allergic to shrimp and peanuts."
+    await village.talk("ana", both, "Forget what I said about shrimp.", "Undo.")
+    card = await (await village.twin("ana")).current_card()
+    assert [each.preference.quote for each in card.preferences] == [both, both]
 
 
 async def test_what_is_said_of_all_its_things_takes_them_all(village: Village) -> None:
