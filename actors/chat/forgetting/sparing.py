@@ -12,7 +12,7 @@ from parley.preferences import KnownPreference, PreferenceKind
 from parley.records import Draft, Episode
 
 _BORDER = re.compile(r"[,;:]? (?:and|but|so|because|und|aber|denn|weil) |[,;] ")
-_CONDITION = re.compile(r"allerg|intoler|vertrag|diet|eat$|ess$|drink|trink|limit|budget|dealbreak")
+_CONDITION = re.compile(r"allerg|intoler|vertrag|^(?:diet|eat|esse?n?|drink|trink\w*|limit|budget|dealbreak\w*)$")
 _STANDS_ALONE = re.compile(r"(?:i|we|ich|wir)\b", re.IGNORECASE)
 
 

@@ -194,6 +194,7 @@ async def test_while_the_memories_are_away_it_says_so_and_the_request_can_be_rep
         ("I'm allergic to shrimp and peanuts.", "shrimp", "dealbreaker peanuts"),
         ("I'm allergic to peanuts, like my sister.", "sister", "dealbreaker peanuts"),
         ("My doctor says I'm allergic to peanuts.", "doctor", "dealbreaker peanuts"),
+        ("I'm allergic to peanuts, so bring me a seat.", "seat", "dealbreaker peanuts"),
         ("I like olives and jazz.", "olives", "like jazz"),
     ],
 )
