@@ -49,6 +49,20 @@ async def test_every_table_is_classified(shop: Workshop, fresh_database: str) ->
     assert tables == {*PERSONAL, *ERASED_OTHERWISE, *NOBODYS}, "say whose its rows are in memory/erasure/inventory.py"
 
 
+@pytest.mark.parametrize("source", ["document", "preference"])
+async def test_what_was_spared_of_a_files_sentence_is_erased_with_it(shop: Workshop, source: str) -> None:
+    await known(shop, uid := f"spared-{source}", "I'm allergic to lupins and mustard. The shed is locked.")
+    await shop.say(uid, "Forget what I said about mustard.", "s", "1")
+    assert "I still know" in (await shop.twins[uid].reply("s", "1")).text
+    await shop.project_everything()
+    [memory] = [each for each in await shop.recall.everything(uid) if each.metadata["source"] == source]
+
+    await eraser(shop, rewrite_after_s=3600).erase(Target(what="memory", of=uid, name=memory.metadata["journal_id"]))
+    await shop.wake(uid)  # the erasure has fenced it
+
+    assert not [each for each in await shop.adapters.journal.read(twin_address(uid)) if "lupin" in str(each.payload)]
+
+
 @pytest.mark.parametrize("step", ["_views", "_state_folder", "_compact_graph"])
 async def test_an_erasure_that_died_is_finished_by_the_next_eraser_unasked(
     shop: Workshop, postgres_folder: Path, falkordb_folder: Path, fresh_database: str, step: str
@@ -118,17 +132,3 @@ async def test_what_was_restored_comes_back_also_when_the_eraser_is_quicker_than
     assert before <= {each.id for each in await shop.recall.everything("wanda")}
     await eraser(shop, rewrite_after_s=3600).catch_up()
     assert "Forget what" not in str(await shop.adapters.journal.read(twin_address("wanda")))
-
-
-@pytest.mark.parametrize("source", ["document", "preference"])
-async def test_what_was_spared_of_a_files_sentence_is_erased_with_it(shop: Workshop, source: str) -> None:
-    await known(shop, uid := f"spared-{source}", "I'm allergic to lupins and mustard. The shed is locked.")
-    await shop.say(uid, "Forget what I said about mustard.", "s", "1")
-    assert "I still know" in (await shop.twins[uid].reply("s", "1")).text
-    await shop.project_everything()
-    [memory] = [each for each in await shop.recall.everything(uid) if each.metadata["source"] == source]
-
-    await eraser(shop, rewrite_after_s=3600).erase(Target(what="memory", of=uid, name=memory.metadata["journal_id"]))
-    await shop.wake(uid)  # the erasure has fenced it
-
-    assert not [each for each in await shop.adapters.journal.read(twin_address(uid)) if "lupin" in str(each.payload)]
