@@ -4,6 +4,7 @@ from pathlib import Path
 
 from standardwebhooks import Webhook
 
+from parley.client import Client
 from tests.e2e.conftest import NAMELESS
 from tests.e2e.house import ONE_PROCESS, Visitor, options, running_house, wait_for
 from tests.encoders import shipped_embedder
@@ -13,6 +14,13 @@ from tests.fakes.web_site import web_site
 
 PROFILE = b"""<!doctype html><html><head><link rel="canonical" href="https://www.linkedin.com/in/ana"></head><body>
 <h1>Ana</h1><section><h2>About</h2><p>I love sailing. My boat is called Gaivota.</p></section></body></html>"""
+
+
+def probes_after(looks: int, api: Client, cloud: Mem0Platform) -> int:
+    """How often the cloud has been asked whether it is there, after so many looks at /healthz."""
+    for _ in range(looks):
+        api.health()
+    return sum(b"healthz?" in each.body for each in cloud.server.requests)
 
 
 def test_a_profile_is_remembered_in_the_cloud_and_decides_a_room_whose_verdict_is_posted(tmp_path: Path) -> None:
@@ -51,10 +59,7 @@ def test_a_profile_is_remembered_in_the_cloud_and_decides_a_room_whose_verdict_i
         api.remove_webhook("trip", hook.id)
         assert api.list_webhooks("trip") == []
 
-        for _ in range(20):
-            api.health()
-        assert 0 < sum(b"healthz?" in each.body for each in cloud.server.requests) < 20  # one a minute
-
+        assert 0 < probes_after(20, api, cloud) < 20  # one a minute
         cloud.failing = 503
         answer = api.chat(ana, message="Do you like sailing?", session_id="s")
         assert "sailing" in answer.answer and answer.missing_sources
