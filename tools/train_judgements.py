@@ -1,26 +1,34 @@
 """Fit actors/knowledge/judgements.npz to tools/judgement_sentences: `python -m tools.train_judgements`.
 
-Ridge regression on the shipped embedder's vectors: the same sentences, the same weights. It takes a minute, and prints
-how well each judgement does on sentence forms that it was not fitted to.
+On the shipped embedder's vectors: ridge regression for one sentence, a small network with fixed seeds for two. It takes
+two minutes, and prints how well each judgement does on sentence forms that it was not fitted to.
 """
 
 import asyncio
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import partial
+from itertools import combinations
 from pathlib import Path
 from typing import NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
 
-from actors.matching.judgements import FILE, PROBE, Vector, alone, beside
+from actors.matching.judgements import FILE, PROBE, Network, Vector, alone, beside
 from memory.encoders.embedding import ShippedEmbedder
-from scenarios.benchmarks.answers.people import read_people
+from scenarios.benchmarks.answers.people import Person, read_people
 from scenarios.benchmarks.answers.scoring import PEOPLE
 
 SENTENCES = Path(__file__).parent / "judgement_sentences"
 EVERYDAY = ("german_everyday", "group_chats", "mixed", "notebooks")
 HELD_BACK = 6  # one form in so many is held back when a judgement is measured
 FAR_APART = 3  # unrelated sentences a form is put beside
+ALIKE = 0.35  # cosine from which two everyday sentences are an example
+MEMBERS, UNITS = 4, 24  # networks that are averaged, and the width of each: one alone depends on its seed
+EPOCHS, BATCH, RATE, DECAY, DROPPED = 20, 128, 0.004, 0.05, 0.4
+
+type Answers = NDArray[np.bool_]
+type Scorer = Callable[[Vector], Vector]
 
 
 class Example(NamedTuple):
@@ -39,13 +47,10 @@ def main() -> None:
     texts = list(dict.fromkeys([PROBE, *(text for each in examples for text in each.texts)]))
     vectors = np.asarray(asyncio.run(embedder.embed(texts)), dtype=np.float32)
     known = dict(zip(texts, vectors, strict=True))
-    weights = {
-        "passing": _fitted("passing", sets["passing"], lambda each: alone(known[each.texts[0]]), 3),
-        "forgetting": _fitted("forgetting", sets["forgetting"], lambda each: alone(known[each.texts[0]]), 1),
-        "overtaken": _fitted("overtaken", sets["overtaken"], lambda each: beside(*(known[t] for t in each.texts)), 30),
-        "trade": _fitted("trade", sets["trade"], lambda each: alone(known[each.texts[0]]), 10),
-    }
-    np.savez(FILE, probe=known[PROBE], **weights)
+    ridges = {"passing": 3, "forgetting": 1, "trade": 10}
+    weights = {name: _of_one(name, sets[name], known, ridge) for name, ridge in ridges.items()}
+    hidden, out = _of_two([*sets["overtaken"], *_everyday_pairs(known)], known)
+    np.savez(FILE, probe=known[PROBE], hidden=hidden.astype(np.float16), out=out, **weights)
 
 
 def _lines(name: str) -> Iterator[str]:
@@ -73,17 +78,29 @@ def _sentences(name: str) -> list[Example]:
     return found
 
 
+def _people() -> Iterator[Person]:
+    return (person for style in EVERYDAY for person in read_people(PEOPLE / "open" / f"{style}.txt"))
+
+
 def _everyday() -> list[Example]:
     """What people write all day, as examples of "no"."""
-    people = (person for style in EVERYDAY for person in read_people(PEOPLE / "open" / f"{style}.txt"))
-    said = (text for person in people for text in person.sentences.values())
+    said = (text for person in _people() for text in person.sentences.values())
     return [Example((text,), False, number) for number, text in enumerate(said)]
+
+
+def _everyday_pairs(known: Mapping[str, Vector]) -> Iterator[Example]:
+    """What one person writes of one matter, as examples of "no": it seldom ends anything."""
+    for number, person in enumerate(_people()):
+        for said, later in combinations(person.sentences.values(), 2):
+            if known[said] @ known[later] > ALIKE:
+                yield Example((said, later), False, number)
 
 
 def _pairs() -> list[Example]:
     """What each line says of its pairs; and sentences of different lines, which leave each other alone."""
     found: list[Example] = []
-    lines = [(line.partition(":")[0], *line.partition(":")[2].split("|")) for line in _lines("overtaken")]
+    written = [*_lines("overtaken"), *_lines("events")]
+    lines = [(line.partition(":")[0], *line.partition(":")[2].split("|")) for line in written]
     for number, (how, before, after, values) in enumerate(lines):
         olds, news, things = _parts(before), _parts(after), _parts(values) or [""]
         for a, old in enumerate(olds):
@@ -109,23 +126,61 @@ def _put_together(how: str, old: str, new: str, things: Sequence[str], turn: int
             yield Example((_filled(old, one), _filled(new, other)), how == "one", number)
 
 
-def _fitted(name: str, examples: Sequence[Example], seen: Callable[[Example], Vector], ridge: float) -> Vector:
-    rows = np.stack([seen(each) for each in examples]).astype(np.float64)
-    yes = np.array([each.yes for each in examples])
-    scores = np.zeros(len(yes))
+def _of_one(name: str, examples: Sequence[Example], known: Mapping[str, Vector], ridge: float) -> Vector:
+    rows = np.stack([alone(known[each.texts[0]]) for each in examples])
+    _measure(name, examples, rows, lambda some, yes: partial(np.inner, _weights(some, yes, ridge)))
+    return _weights(rows, _answers(examples), ridge)
+
+
+def _of_two(examples: Sequence[Example], known: Mapping[str, Vector]) -> Network:
+    """Its members side by side. One alone is measured."""
+    rows = np.stack([beside(*(known[text] for text in each.texts)) for each in examples])
+    _measure("overtaken", examples, rows, _network)
+    members = [_network(rows, _answers(examples), seed) for seed in range(MEMBERS)]
+    return Network(np.hstack([each.hidden for each in members]), np.hstack([each.out / MEMBERS for each in members]))
+
+
+def _answers(examples: Sequence[Example]) -> Answers:
+    return np.array([each.yes for each in examples])
+
+
+def _measure(name: str, examples: Sequence[Example], rows: Vector, fit: Callable[[Vector, Answers], Scorer]) -> None:
+    yes, scores = _answers(examples), np.zeros(len(examples))
     part = np.array([each.form % HELD_BACK for each in examples])
     for held in range(HELD_BACK):
-        scores[part == held] = rows[part == held] @ _weights(rows[part != held], yes[part != held], ridge)
+        scores[part == held] = fit(rows[part != held], yes[part != held])(rows[part == held])
     ranked = (scores[yes][:, None] > scores[~yes][None]).mean()
     print(f"{name}: {len(yes)} examples, {((scores > 0) == yes).mean():.3f} right, {ranked:.3f} ranked right")
-    return _weights(rows, yes, ridge).astype(np.float32)
 
 
-def _weights(rows: NDArray[np.float64], yes: NDArray[np.bool_], ridge: float) -> NDArray[np.float64]:
+def _shares(yes: Answers) -> NDArray[np.float64]:
     """Both answers weigh the same, however many examples each has."""
-    share = np.where(yes, len(yes) / 2 / yes.sum(), len(yes) / 2 / (~yes).sum())
-    weighed = rows * share[:, None]
-    return np.linalg.solve(weighed.T @ rows + ridge * np.eye(rows.shape[1]), weighed.T @ np.where(yes, 1.0, -1.0))
+    return np.where(yes, len(yes) / 2 / yes.sum(), len(yes) / 2 / (~yes).sum())
+
+
+def _weights(rows: Vector, yes: Answers, ridge: float) -> Vector:
+    weighed = rows * _shares(yes)[:, None]
+    found = np.linalg.solve(weighed.T @ rows + ridge * np.eye(rows.shape[1]), weighed.T @ np.where(yes, 1.0, -1.0))
+    return found.astype(np.float32)
+
+
+def _network(rows: Vector, yes: Answers, seed: int = 0) -> Network:
+    """AdamW on the logistic loss, with dropout of the inputs."""
+    random, shares, steps = np.random.default_rng(seed), _shares(yes), EPOCHS * len(yes) // BATCH
+    network = Network(*(random.normal(0, 0.1, shape).astype(np.float32) for shape in ((rows.shape[1], UNITS), UNITS)))
+    means, squares = ([np.zeros_like(each) for each in network] for _ in range(2))
+    for step in range(steps):
+        batch = random.integers(len(yes), size=BATCH)
+        seen = rows[batch] * (random.random((BATCH, rows.shape[1]), np.float32) > DROPPED) / np.float32(1 - DROPPED)
+        active = np.maximum(seen @ network.hidden, 0)
+        likely = (1 + np.tanh(active @ network.out / 2)) / 2
+        error = ((likely - yes[batch]) * shares[batch] / BATCH).astype(np.float32)
+        slopes = (seen.T @ (np.outer(error, network.out) * (active > 0)), active.T @ error)
+        for weights, mean, square, slope in zip(network, means, squares, slopes, strict=True):
+            mean[:] += 0.1 * (slope - mean)
+            square[:] += 0.01 * (slope**2 - square)
+            weights[:] -= RATE * (1 - step / steps) * (mean / (np.sqrt(square) + 1e-8) + DECAY * weights)
+    return network
 
 
 if __name__ == "__main__":

@@ -35,8 +35,8 @@ from parley.records import Evidence, Fact
 
 log = logging.getLogger(__name__)
 
-SURE = 0.3
-"""Score from which what was said later ends what was said before."""
+SURE, PLAIN = 0.3, 0.9
+"""Scores from which what was said later ends what was said before: if it answers the question as well, and anyhow."""
 
 PASSING = 0.3
 """Score from which a sentence is a mood or a moment, and is over the next day."""
@@ -173,7 +173,7 @@ def _judged(
 ) -> dict[str, datetime]:
     """Who says a thing again means it: each sentence counts from the last time it was said. A mood ends by itself.
 
-    What comes later ends only what it answers about as well: a late bus is no other way to work.
+    In doubt, what comes later ends only what it answers about as well: a late bus is no other way to work.
     """
     last = {(each.whose, _bare(each.text)): each for each in sorted(said, key=lambda each: (each.at, each.turn))}
     moods = {key for key, each in last.items() if judgements.passing(vectors[each.text]) >= PASSING}
@@ -187,13 +187,15 @@ def _judged(
     near, least = rows @ rows.T, np.where([each.in_file for each in lasting], min(_ONE_TRAIT, _ONE_MATTER), NEAR)
     whose, order = _ranks([each.whose for each in lasting]), _ranks([(each.at, each.turn) for each in lasting])
     follows = (whose == whose[:, None]) & (order > order[:, None])
-    for old, new in np.argwhere(follows & (near > least) & (answering > answering[:, None] - _AS_WELL)).tolist():
+    for old, new in np.argwhere(follows & (near > least)).tolist():
         before, after = lasting[old], lasting[new]
         if after.in_file and not _comparable(_bare(before.text), _bare(after.text), float(near[old, new])):
             continue
         if before.in_file and len(after.text.split()) < 3:  # "Go on." corrects no file
             continue
-        if judgements.overtaken(rows[old], rows[new]) >= SURE:
+        if judgements.overtaken(rows[old], rows[new]) >= (
+            SURE if answering[new] > answering[old] - _AS_WELL else PLAIN
+        ):
             ended[_bare(before.text)] = min(after.at, ended.get(_bare(before.text), after.at))
     return ended
 

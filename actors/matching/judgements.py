@@ -6,7 +6,7 @@ shipped embedder's: with another one, nothing is judged, and what was said is ta
 
 from functools import lru_cache
 from pathlib import Path
-from typing import Self
+from typing import NamedTuple, Self
 
 import numpy as np
 from numpy.typing import NDArray
@@ -19,10 +19,21 @@ PROBE = "I used to live by the sea."
 _SAME = 0.98
 
 
+class Network(NamedTuple):
+    """One hidden layer. Which event ends which state is no sum of what each of the two says."""
+
+    hidden: Vector
+    out: Vector
+
+    def __call__(self, rows: Vector) -> Vector:
+        """Scores from -1 to 1."""
+        return np.tanh(np.maximum(rows @ self.hidden, 0) @ self.out / 2)
+
+
 class Judgements:
     """Each score is above 0 for a yes, around 1 where it is plain. Vectors are the embedder's, of length 1."""
 
-    def __init__(self, passing: Vector, forgetting: Vector, overtaken: Vector, trade: Vector) -> None:
+    def __init__(self, passing: Vector, forgetting: Vector, overtaken: Network, trade: Vector) -> None:
         self._passing, self._forgetting, self._overtaken, self._trade = passing, forgetting, overtaken, trade
 
     @classmethod
@@ -30,7 +41,8 @@ class Judgements:
     def shipped(cls) -> tuple[Self, Vector]:
         """The judgements, and the vector that `PROBE` has where they may be used."""
         with np.load(FILE) as stored:
-            return cls(stored["passing"], stored["forgetting"], stored["overtaken"], stored["trade"]), stored["probe"]
+            overtaken = Network(*(stored[name].astype(np.float32) for name in Network._fields))
+            return cls(stored["passing"], stored["forgetting"], overtaken, stored["trade"]), stored["probe"]
 
     @classmethod
     def for_embedder(cls, probe: Vector) -> Self | None:
@@ -52,7 +64,7 @@ class Judgements:
 
     def overtaken(self, said: Vector, later: Vector) -> float:
         """Whether what was said is no longer so after what was said later: "I live in London", "I moved to Lisbon"."""
-        return float(beside(said, later) @ self._overtaken)
+        return float(self._overtaken(beside(said, later)))
 
 
 def alone(text: Vector) -> Vector:

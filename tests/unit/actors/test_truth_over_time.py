@@ -238,3 +238,18 @@ async def test_who_has_moved_no_longer_lives_where_they_did(
 ) -> None:
     *_, answer = await village.talk("ana", before, after, question)
     assert (before in answer) is holds
+
+
+@pytest.mark.parametrize(
+    ("before", "event", "anothers", "question"),
+    [
+        ("I live in Lyon.", "I moved to Nice last week.", "My sister moved to Nice last week.", "Where do I live?"),
+        ("Tom is my boyfriend.", "Tom and I broke up.", "Tom and I went skiing.", "Who is my boyfriend?"),
+    ],
+)
+async def test_an_event_ends_the_state_that_it_changes(
+    village: Village, before: str, event: str, anothers: str, question: str
+) -> None:
+    *_, still, _, answer = await village.talk("ana", before, anothers, question, event, question)
+    assert before in still
+    assert event in answer and before not in answer
