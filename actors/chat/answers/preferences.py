@@ -123,6 +123,8 @@ def past(context: QuestionContext) -> Reply | None:
             now = [each for each in context.card.current if family(each.preference) == family(known.preference)]
             if now:
                 return context.told(now[-1].preference.quote, now[-1:])
+            if any(each.valid_from == known.superseded_at for each in context.asked.evidence):
+                return None  # what ended it says more
             when = f"{known.preference.valid_from:%B %Y}"
             return context.told(f"I can't say how it is now; in {when} I said: {context.words.told([known])}", [known])
     return None

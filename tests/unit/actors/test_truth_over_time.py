@@ -253,3 +253,9 @@ async def test_an_event_ends_the_state_that_it_changes(
     *_, still, _, answer = await village.talk("ana", before, anothers, question, event, question)
     assert before in still
     assert event in answer and before not in answer
+
+
+async def test_what_ended_a_statement_of_the_card_is_told_in_its_place(village: Village) -> None:
+    sold = "I sold my motorbike in the spring."
+    *_, answer = await village.talk("ana", "I have a motorbike.", sold, "Do I have a motorbike?")
+    assert answer == sold
