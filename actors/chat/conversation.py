@@ -18,7 +18,7 @@ from actors.chat.answers.card_sentences import Statements
 from actors.chat.answers.portrait import ABOUT_ONESELF, asks_for_portrait
 from actors.chat.confiding import confided
 from actors.chat.corrected import as_cited
-from actors.chat.forgetting import Forgetting, Forgotten, unforgotten
+from actors.chat.forgetting import Forgetting, Forgotten, foreseen, unforgotten
 from actors.chat.prompt import checked, messages, quotable, usurps
 from actors.chat.question_context import Asked, Reply, Showing
 from actors.chat.reply import compose, read_and_compose
@@ -106,9 +106,18 @@ class Conversation:
         if (promise := _kept_private(message, fold)) is not None:
             await self._publish_all(message, [promise.text])
             return promise
-        if (forgotten := await self._forgetting.asked(message, fold)) is not None:
-            await self._publish_all(message, [f"{word} " for word in forgotten.answer.split(" ")])
-            return Answer(text=forgotten.answer, forgotten=forgotten)
+        if (forgotten := await self._forgetting.asked(message, fold)) is None:
+            return await self._told(message, fold, fresh)
+        await self._publish_all(message, [f"{word} " for word in forgotten.answer.split(" ")])
+        done = Answer(text=forgotten.answer, forgotten=forgotten)
+        if not forgotten.question:
+            return done
+        after, events = foreseen(message, done.as_turn(message, self._ports.clock.now()), forgotten, fold)
+        question = message.model_copy(update={"payload": message.payload | {"content": forgotten.question}})
+        told = await self._told(question, after, [*fresh, *events])
+        return told.model_copy(update={"text": f"{done.text} {told.text}", "forgotten": forgotten})
+
+    async def _told(self, message: Episode, fold: CardFold, fresh: Sequence[Episode]) -> Answer:
         hearing = await self._hearing(message)
         recalled = await self._recalled(hearing)
         said = (as_stored(self._me.uid, each) for each in memories_of(self._me.uid, fresh[-_FRESH:]))

@@ -93,7 +93,9 @@ class Forgetting:
         rest = " ".join(filter(None, map(stated, request.rest)))
         left = [Left(text=rest, said_at=message.occurred_at.isoformat())] if rest else []
         projects = tuple(sorted(set(fold.projects.values()))) if found.silenced else ()
-        return found.model_copy(update={"ids": (*found.ids, *gone), "left": (*found.left, *left), "projects": projects})
+        question = "" if found.answer.startswith(WHICH) else request.question  # a "yes" takes all that it quotes
+        besides = {"projects": projects, "question": question}
+        return found.model_copy(update={"ids": (*found.ids, *gone), "left": (*found.left, *left), **besides})
 
     async def _undone(self, message: Episode, fold: CardFold) -> Forgotten | None:
         """None when the message asks for no such thing."""

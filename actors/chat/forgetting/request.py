@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from actors.card.asking import asks
 from actors.chat.forgetting.retraction import bare
+from actors.chat.question import asks_openly
 from actors.matching.words import content_words, stems, vocabulary
 from parley.language.quotation import QUOTATION, unquoted
 from parley.language.sentences import sentences
@@ -87,6 +88,12 @@ class Request(NamedTuple):
         """Whether other words stand beside it that may say what is meant, and it does not say so in full itself."""
         in_full = named(self.text) and (CLAIM.search(self.text) or _WHAT_I_SAID.match(bluntly(self.text)))
         return bool(self.told or (self.rest and not in_full))
+
+    @property
+    def question(self) -> str:
+        """What it asks besides. Not one that it waves away, nor a "will you?"."""
+        asked = (each for each in self.rest if asks(each) and (named(each) or asks_openly(each)))
+        return "" if self.after_question else " ".join(asked)
 
     def spares(self, said: Preference) -> bool:
         """Whether a statement that was read from the message is of its rest. In doubt a dealbreaker is."""

@@ -27,7 +27,8 @@ class Forgotten(Value):
 
     `silenced`: fingerprints of sentences in files, which stay there and are told no more. `withheld`: those of all
     that go, which `projects` may have been given. `undoes`: an earlier retraction, of whose ids it `restores` these.
-    `spared`: statements that go with their sentence though they were not meant, written anew.
+    `spared`: statements that go with their sentence though they were not meant, written anew. `question`: what the
+    message asks besides.
     """
 
     answer: str
@@ -39,6 +40,7 @@ class Forgotten(Value):
     undoes: str | None = None
     restores: tuple[str, ...] = ()
     spared: tuple[Draft, ...] = ()
+    question: str = ""
 
 
 class SourceEvent(NamedTuple):
@@ -100,7 +102,7 @@ def taken_back(request: Episode, answer: Draft, forgotten: Forgotten) -> Iterato
     The request and its answer name what is forgotten: they go too. What is `undoable` is erased once it is so no more.
     """
     item = f"forgotten:{request.id}"
-    payload = forgotten.model_dump(mode="json", exclude={"answer", "withheld", "spared"})
+    payload = forgotten.model_dump(mode="json", exclude={"answer", "withheld", "spared", "question"})
     payload |= {"item": item, "asked": True, "ids": [*forgotten.ids, str(request.id), str(answer.id)]}
     if forgotten.undoes is None:
         payload["undoable"] = bool(forgotten.withheld)
@@ -110,6 +112,19 @@ def taken_back(request: Episode, answer: Draft, forgotten: Forgotten) -> Iterato
     told = {"person": owner_of(own.stream), "entry": forgotten.undoes or str(own.id), "withheld": forgotten.withheld}
     for stream in map(project_address, forgotten.projects):
         yield Draft(stream=stream, kind=EpisodeKind.CORRECTION, key=item, occurred_at=own.occurred_at, payload=told)
+
+
+def foreseen(request: Episode, answer: Draft, forgotten: Forgotten, fold: CardFold) -> tuple[CardFold, list[Episode]]:
+    """Another fold, as it will be once `taken_back` is written; and those events."""
+    own = (each for each in taken_back(request, answer, forgotten) if each.stream == request.stream)
+    events = [
+        Episode(**dict(each), version=version, recorded_at=answer.occurred_at, transaction_id=request.transaction_id)
+        for version, each in enumerate(own, fold.position + 1)
+    ]
+    after = CardFold(fold.person, fold.name, fold.timezone)
+    after.restore(fold.state)
+    after.read(events)
+    return after, events
 
 
 def retraction_id(request: Episode) -> str:

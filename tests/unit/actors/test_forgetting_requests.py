@@ -314,3 +314,28 @@ async def test_an_allergy_outlives_a_yes_to_its_sentence(village: Village, said:
 async def test_everything_about_somebody_is_plainly_asked_for(village: Village, request_: str) -> None:
     _, answer = await village.talk("ana", "My ex is called Daniel.", request_)
     assert answer.startswith("I've forgotten")
+
+
+@pytest.mark.parametrize("source", ["message", "file"])
+@pytest.mark.parametrize(
+    ("question", "told"),
+    [
+        ("What day is the barbecue?", " The barbecue is on Saturday."),
+        ("Do I like olives?", " I don't know: I haven't said anything about that yet."),
+        ("Can you do that?", ""),
+    ],
+)
+async def test_a_question_beside_a_request_is_answered_from_what_is_left(
+    village: Village, source: str, question: str, told: str
+) -> None:
+    said = f"{OLIVES} The barbecue is on Saturday."
+    await (village.upload("ana", "notes.md", said) if source == "file" else village.talk("ana", said))
+    [answer] = await village.talk("ana", f"Forget what I said about olives. {question}")
+    assert answer.startswith("I've forgotten") and answer.endswith(f"bring it back.{told}")
+
+
+async def test_nor_is_a_model_shown_what_the_same_message_has_it_forget() -> None:
+    model = Parrot(cites=True)
+    village = Village({"ana": "Ana"}, cast(Any, model))
+    await village.talk("ana", "My locker code is 4711.", "Forget my locker code. Which number opens it?")
+    assert "Which number opens it?" in model.prompt and "4711" not in model.prompt
