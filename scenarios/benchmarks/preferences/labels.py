@@ -9,12 +9,12 @@ import re
 from collections.abc import Collection
 from functools import cache
 from pathlib import Path
-from typing import Literal, Protocol, cast
+from typing import Literal
 
-import snowballstemmer
 import yaml
 from pydantic import AwareDatetime, Field, TypeAdapter, ValidationError
 
+from parley.language.stemming import stem
 from parley.preferences import PreferenceKind
 from parley.records import Value
 
@@ -155,20 +155,10 @@ _THOUSANDS = re.compile(r"(?<=\d)[.,' ](?=\d{3}\b)")
 _TOKEN = re.compile(r"\w+")
 
 
-class _Stemmer(Protocol):
-    def stemWords(self, words: list[str]) -> list[str]: ...
-
-
-@cache
-def _stemmer(language: Language) -> _Stemmer:
-    name = {"en": "english", "de": "german"}[language]
-    return cast(_Stemmer, snowballstemmer.stemmer(name))
-
-
 @cache
 def _words(text: str, language: Language) -> frozenset[str]:
     """The stems of the words that matter; of all words where none does."""
     plain: list[str] = _TOKEN.findall(_THOUSANDS.sub("", text.casefold()))
     tokens = [_CALENDAR.get(each, each) for each in plain]
     telling = [each for each in tokens if each not in _EMPTY] or tokens
-    return frozenset(_stemmer(language).stemWords(telling))
+    return frozenset(stem(each, "german" if language == "de" else "english") for each in telling)
