@@ -174,12 +174,11 @@ class Twin:
                 await self._ports.graph.retract(person_group(self.me.uid), gone)
         except RetrievalError as error:
             raise SyncError(f"a view of {self._stream} cannot be written: {error}", retryable=True) from error
+        await self._retrieval.written(memories, gone)
         reached = episodes[-1].version
         await self._ports.leases.advance(self.fence, self._position, reached)
         self._position = reached
         self._unseen = [episode for episode in self._unseen if episode.version > reached]
-        self._retrieval.remember(memories)
-        self._retrieval.forget(gone)
 
     async def mend(self) -> bool:
         async with self._projecting:
@@ -202,8 +201,8 @@ class Twin:
             await self._ports.recall.write(self.me.uid, [memory])
         except RetrievalError as error:
             raise SyncError(f"the profile of {self._stream} cannot be written: {error}", retryable=True) from error
-        self._retrieval.forget([memory.journal_id])
-        self._retrieval.remember([memory])
+        await self._retrieval.written([], [memory.journal_id])
+        await self._retrieval.written([memory], [])
         self._voice = text
 
     async def voice(self) -> StyleTally:

@@ -1,5 +1,6 @@
 """What a project's members may all see, as a twin reads it: the project's stream, ranked by shared words."""
 
+import asyncio
 from typing import Any
 
 from actors.card.attribution import PROJECT
@@ -22,6 +23,7 @@ class SharedContext:
     def __init__(self, person: str, ports: TwinDependencies) -> None:
         """`person`: whose twin reads."""
         self._person, self._ports = person, ports
+        self._following = asyncio.Lock()
         self._positions: dict[str, int] = {}
         self._texts: dict[str, dict[str, Episode]] = {}
         self._indices: dict[str, KeywordIndex] = {}
@@ -30,7 +32,8 @@ class SharedContext:
 
     async def nearest(self, project: str, query: str, limit: int) -> list[Evidence]:
         """The texts that share most with the query, best first; all of them while they are few. RetrievalError."""
-        await self._follow(project)
+        async with self._following:
+            await self._follow(project)
         texts = self._texts[project]
         scores = self._indices[project].search(query, limit=limit)
         if len(texts) <= max(_FEW, limit):

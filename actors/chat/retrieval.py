@@ -93,17 +93,18 @@ class Retrieval:
         self._me, self._ports = me, ports
         self._shared = SharedContext(me.uid, ports)
         self._namespace: Namespace | None = None
+        self._indexing = asyncio.Lock()
 
-    def remember(self, memories: Sequence[NewMemory]) -> None:
-        """Memories that were just written. Before the index is first used there is nothing to keep up to date."""
-        if self._namespace is not None:
-            for new in memories:
-                self._namespace.keep(as_stored(self._me.uid, new))
+    async def written(self, memories: Sequence[NewMemory], gone: Sequence[str]) -> None:
+        """What the store has just been given, and the journal ids of what it has lost after that.
 
-    def forget(self, journal_ids: Sequence[str]) -> None:
-        """Memories of events that were taken back: the store has lost them already."""
-        if self._namespace is not None:
-            self._namespace.forget(journal_ids)
+        Before the index is first used there is nothing to keep up to date; one that is being made may have missed it.
+        """
+        async with self._indexing:
+            if self._namespace is not None:
+                for new in memories:
+                    self._namespace.keep(as_stored(self._me.uid, new))
+                self._namespace.forget(gone)
 
     def holds(self, new: NewMemory) -> bool:
         """Whether it is known to stand in the store in these words; no store is asked."""
@@ -194,10 +195,12 @@ class Retrieval:
         return frozenset(project.id for project in await self._ports.people.projects_of(self._me.uid))
 
     async def _indexed(self) -> Namespace:
-        if self._namespace is None:
-            everything = await self._ports.recall.everything(self._me.uid)
-            self._namespace = Namespace(self._me.uid, self._ports.recall, everything)
-        return self._namespace
+        """Made once, though a twin that wakes is asked by many at a time."""
+        async with self._indexing:
+            if self._namespace is None:
+                everything = await self._ports.recall.everything(self._me.uid)
+                self._namespace = await asyncio.to_thread(Namespace, self._me.uid, self._ports.recall, everything)
+            return self._namespace
 
 
 def may_be_told(memory: Memory, hearing: Hearing) -> bool:

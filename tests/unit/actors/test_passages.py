@@ -1,5 +1,6 @@
 """Answers by retrieval: the place nearest to the question, if it has what is asked for; a portrait of oneself."""
 
+import asyncio
 from datetime import timedelta
 
 import pytest
@@ -11,7 +12,7 @@ from actors.dependencies import Principal
 from actors.matching.similarity import Meaning
 from memory.encoders.reader import ShippedReader
 from parley.preferences import PreferenceCard
-from parley.records import Evidence
+from parley.records import Evidence, Memory
 from tests.encoders import shipped_embedder
 from tests.unit.actors.cards import NOW, card, said
 from tests.unit.actors.village import Village
@@ -120,6 +121,29 @@ async def test_more_than_a_dozen_memories_are_gathered() -> None:
     await village.twin("nora")
     recalled = await Retrieval(me, village.ports).gather(Hearing("Which colour is the tent?", "s", "asked", "nora"))
     assert len(recalled.evidence) == 14
+
+
+async def test_the_keyword_index_is_made_once_and_loses_what_is_forgotten_meanwhile(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    village, fetches, fetched = Village({"nora": "Nora"}), list[str](), asyncio.Event()
+    await village.upload("nora", "tent.txt", "The tent is green.", shared=False)
+    await village.twin("nora")
+    stored = await village.recall.everything("nora")
+
+    async def slowly(person: str) -> list[Memory]:
+        fetches.append(person)
+        await fetched.wait()
+        return stored
+
+    monkeypatch.setattr(village.recall, "everything", slowly)
+    retrieval = Retrieval(Principal("nora", "Nora", (), "UTC"), village.ports)
+    forgetting = retrieval.written([], [each.metadata["journal_id"] for each in stored])
+    together = asyncio.gather(retrieval.own_words(), retrieval.own_words(), forgetting)
+    asyncio.get_running_loop().call_soon(fetched.set)  # once all three have begun
+    before, *_ = await together
+    assert before
+    assert (fetches, await retrieval.own_words()) == (["nora"], [])
 
 
 @pytest.mark.parametrize("question", ["What time does my train leave?", "How much of it are we free to spend?"])
