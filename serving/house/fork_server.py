@@ -28,7 +28,7 @@ PRELOADED = (
     ("negotiation.room",),
     ("serving.background.hosts",),
     ("serving.front_door",),
-    ("actors.warm_up:warm_up",),
+    ("actors.warm_up:warm_up", "numpy.ma"),  # the first `np.unique` would import it
     ("serving.house.preloading:vendors",),
     ("serving.house.preloading:embedder",),
     ("serving.house.preloading:reader",),

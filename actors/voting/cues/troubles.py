@@ -36,7 +36,7 @@ class _Trouble(NamedTuple):
 def troubled(subject: Subject, said: Sequence[Remark]) -> list[Cue]:
     """For each trouble that the subject brings, the last word on it, if that is to have it. `said`: oldest first."""
     text, found = folded(subject.text), list[Cue]()
-    for trouble in () if subject.kind is IssueKind.ASSIGNMENT else _troubles():
+    for trouble in () if subject.kind is IssueKind.ASSIGNMENT else troubles():
         if trouble.met.search(text) and not trouble.spared.search(text):
             told = [each for each in said if not each.private and _has(trouble, folded(each.text))]
             held = (each for each in told[-1:] if not _UNDONE.search(folded(each.text)))
@@ -51,7 +51,7 @@ def _has(trouble: _Trouble, sentence: str) -> bool:
 
 
 @cache
-def _troubles() -> list[_Trouble]:
+def troubles() -> list[_Trouble]:
     def any_of(listed: str, lead: str = "") -> re.Pattern[str]:
         return re.compile(rf"{lead}\b(?:{listed.replace(', ', '|').replace('<no>', _NO)})\b(?!-free)")
 
