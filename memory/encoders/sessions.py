@@ -66,4 +66,5 @@ def open_session(graph: Path, weights: dict[str, Any], threads: int = 1) -> Any:
     # The session copies what it is handed: the tensors may go once it is made.
     values = [runtime.OrtValue.ortvalue_from_numpy(tensor) for tensor in weights.values()]
     options.add_external_initializers(list(weights), values)
-    return runtime.InferenceSession(str(graph), options, providers=["CPUExecutionProvider"])
+    slower = ["SkipLayerNormFusion"]  # findings/onnxruntime-skip-layer-norm-fusion-is-slower.sh
+    return runtime.InferenceSession(str(graph), options, providers=["CPUExecutionProvider"], disabled_optimizers=slower)
