@@ -111,11 +111,13 @@ class Graph:
     def normalise(self, x: str, weight: str) -> str:
         return self.node("LayerNormalization", x, f"{weight}.weight", f"{weight}.bias", axis=-1, epsilon=EPSILON)
 
+    def attention(self, query: str, key: str, value: str, at: str, mask: str, heads: int) -> str:
+        return self.node("MultiHeadAttention", query, key, value, "", mask, num_heads=heads, domain=FUSED)
+
     def layer(self, x: str, at: str, mask: str, heads: int = HEADS) -> str:
         """One transformer block. `x`: (batch, words, width); `mask`: int32 (batch, words), 0 for padding."""
         query, key, value = (self.linear(x, f"{at}.attention.self.{each}") for each in ("query", "key", "value"))
-        mixed = self.node("MultiHeadAttention", query, key, value, "", mask, num_heads=heads, domain=FUSED)
-        attended = self.linear(mixed, f"{at}.attention.output.dense")
+        attended = self.linear(self.attention(query, key, value, at, mask, heads), f"{at}.attention.output.dense")
         x = self.normalise(self.node("Add", attended, x), f"{at}.attention.output.LayerNorm")
         inner = self.node("Gelu", self.linear(x, f"{at}.intermediate.dense"))
         outer = self.linear(inner, f"{at}.output.dense")

@@ -2,7 +2,7 @@
 
     python -m tools.build_pretrained [NAME ...]
 
-The reader's folder is made by tools/train_reader.py. Each holds what `memory.encoders.transformer.Transformer` reads:
+tools/train_reader.py and tools/train_statements.py write theirs with it. Each holds what a `Transformer` reads:
     graph.onnx          the layers, without weights
     lower.onnx          of the multilingual one: the first six of them
     depths.onnx         of the same: all of them, telling the states after each of `DEPTHS`
@@ -16,16 +16,18 @@ import argparse
 import gzip
 import json
 import re
+from collections.abc import Callable
+from itertools import permutations, product
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, Self
 
 import numpy as np
 import safetensors.numpy
-from huggingface_hub import snapshot_download
+from huggingface_hub import constants, snapshot_download
 from onnx import TensorProto, helper
 
 from memory.encoders.transformer import DEPTHS, GROUP, LOWER_LAYERS, PRETRAINED, Floats, ModelOrigin, is_lower
-from tools.build_embedder import Graph, digest, external, serialised
+from tools.build_embedder import FUSED, Graph, digest, external, serialised
 
 MODELS = {
     "multilingual": (
@@ -51,13 +53,17 @@ class Layers(Graph):
         epsilon = self._config["layer_norm_eps"]
         return self.node("LayerNormalization", x, f"{weight}.weight", f"{weight}.bias", axis=-1, epsilon=epsilon)
 
+    def placed(self, vectors: str) -> str:
+        """With what tells each piece's place."""
+        count = self.node("Shape", "mask", start=1, end=2)
+        places = self.node("Slice", "positions", self.constant("zero", TensorProto.INT64, [0]), count, "zero")
+        return self.node("Add", vectors, self.node("Cast", places, to=TensorProto.FLOAT))
+
     def written(self, tensors: dict[str, Any], depths: tuple[int, ...] = ()) -> bytes:
         """(vectors (batch, pieces, width), mask (batch, pieces)) -> states (batch, pieces, width), a width a depth."""
-        width, whole, floats = self._config["hidden_size"], TensorProto.INT64, TensorProto.FLOAT
+        width, floats = self._config["hidden_size"], TensorProto.FLOAT
         head_width = width // self._config["num_attention_heads"]
-        count = self.node("Shape", "mask", start=1, end=2)
-        places = self.node("Slice", "positions", self.constant("zero", whole, [0]), count, "zero")
-        x = self.normalise(self.node("Add", "vectors", self.node("Cast", places, to=floats)), "embeddings.LayerNorm")
+        x = self.normalise(self.placed("vectors"), "embeddings.LayerNorm")
         mask, after = self.node("Cast", "mask", to=TensorProto.INT32), [x]
         for at in (f"encoder.layer.{layer}" for layer in range(self._config["num_hidden_layers"])):
             heads = len(tensors[f"{at}.attention.self.query.bias"]) // head_width  # some may be pruned
@@ -71,10 +77,56 @@ class Layers(Graph):
         return serialised(helper.make_graph(self.nodes, "bert", inputs, [states], self.constants + handed))
 
 
-def layer_tensors(source: dict[str, Floats], config: dict[str, Any]) -> dict[str, Any]:
+class DisentangledLayers(Layers):
+    """DeBERTa's: no vector tells its place; a query also meets a key for each distance, and a key a query for each."""
+
+    def placed(self, vectors: str) -> str:
+        """Only notes where, among a text's (pieces, distances) laid flat, each query and each key finds the other."""
+        reach, whole = self._config["reach"], TensorProto.INT64
+        for name, number in {"0": 0, "1": 1, "ahead": reach, "behind": -reach, "distances": 2 * reach + 1}.items():
+            self.constants.append(helper.make_tensor(name, whole, [], [number]))
+        self.constant("by_head", whole, [0, 0, self._config["num_attention_heads"], -1])
+        self.constant("flat", whole, [0, 0, -1])
+        keys = self.node("Range", "0", self.node("Gather", self.node("Shape", "mask"), "1"), "1")
+        queries = self.node("Unsqueeze", keys, self.constant("second", whole, [1]))
+        apart = self.node("Add", self.node("Clip", self.node("Sub", queries, keys), "behind", "ahead"), "ahead")
+        for name, places in {"query": queries, "key": keys}.items():
+            self.node("Add", self.node("Mul", places, "distances"), apart, output=f"{name}_meets")
+        return vectors
+
+    def attention(self, query: str, key: str, value: str, at: str, mask: str, heads: int) -> str:
+        scores: list[str] = []
+        for name, x in {"query": query, "key": key}.items():
+            by_head = self.node("Transpose", self.node("Reshape", x, "by_head"), perm=[0, 2, 1, 3])
+            met = self.node("MatMul", by_head, self.node("Cast", f"{at}.{name}_distances", to=TensorProto.FLOAT))
+            scores.append(self.node("Gather", self.node("Reshape", met, "flat"), f"{name}_meets", axis=2))
+        fed = (query, key, value, "", mask, self.node("Add", *scores))
+        return self.node("MultiHeadAttention", *fed, num_heads=heads, scale=_scale(self._config), domain=FUSED)
+
+
+def _scale(config: dict[str, Any]) -> float:
+    return (3 * config["hidden_size"] / config["num_attention_heads"]) ** -0.5
+
+
+def distance_tensors(source: dict[str, Floats], config: dict[str, Any]) -> dict[str, Any]:
+    """What a layer's queries and keys meet, (heads, head's width, distances), already scaled."""
+    tensors: dict[str, Any] = {}
+    for at, (name, other) in product(range(config["num_hidden_layers"]), permutations(("query", "key"))):
+        weight, bias = (source[f"encoder.layer.{at}.attention.self.{other}.{part}"] for part in ("weight", "bias"))
+        met = (source["distances"] @ weight.T + bias) * _scale(config)
+        by_head = met.T.reshape(config["num_attention_heads"], -1, len(met))
+        tensors[f"encoder.layer.{at}.{name}_distances"] = np.ascontiguousarray(by_head, np.float16)
+    return tensors
+
+
+def place_tensors(source: dict[str, Floats], config: dict[str, Any]) -> dict[str, Any]:
     first = 2 if "roberta" in config["model_type"] else 0  # RoBERTa counts places from after its padding's id
     places = source["embeddings.position_embeddings.weight"][first:]
-    tensors = {"positions": (places + source["embeddings.token_type_embeddings.weight"][0]).astype(np.float16)}
+    return {"positions": (places + source["embeddings.token_type_embeddings.weight"][0]).astype(np.float16)}
+
+
+def layer_tensors(source: dict[str, Floats]) -> dict[str, Any]:
+    tensors: dict[str, Any] = {}
     for name, tensor in sorted(source.items()):
         if name.startswith("encoder.") and tensor.ndim == 2:
             scales = np.abs(tensor).max(axis=1) / LARGEST
@@ -94,17 +146,6 @@ def piece_table(vectors: Floats) -> dict[str, Any]:
     return {"nibbles": levels[:, ::2] << 4 | levels[:, 1::2], "scales": scales, "mean": mean}
 
 
-def cut_to_scripts(tokenizer: dict[str, Any]) -> list[int]:
-    """Leaves the pieces of other scripts out of it, and returns the former ids of those that stay."""
-    pieces = tokenizer["model"]["vocab"]
-    tokenizer |= {"truncation": None, "padding": None, "added_tokens": []}
-    if tokenizer["model"]["type"] != "Unigram":
-        return list(range(len(pieces)))
-    kept = [place for place, (piece, _) in enumerate(pieces) if SCRIPTS.fullmatch(piece)]
-    tokenizer["model"]["vocab"] = [pieces[place] for place in kept]
-    return kept
-
-
 class Checkpoint(NamedTuple):
     """A model as the hub has it."""
 
@@ -114,25 +155,37 @@ class Checkpoint(NamedTuple):
     tokenizer: dict[str, Any]
     tensors: dict[str, Floats]
 
+    def with_pieces(self, is_kept: Callable[[int, str], object]) -> Self:
+        """With only some pieces of a Unigram tokenizer, chosen by place and text: it spells the others in these."""
+        pieces, table = self.tokenizer["model"]["vocab"], "embeddings.word_embeddings.weight"
+        kept = [place for place, (piece, _) in enumerate(pieces) if is_kept(place, piece)]
+        tokenizer = self.tokenizer | {"model": self.tokenizer["model"] | {"vocab": [pieces[place] for place in kept]}}
+        return self._replace(tokenizer=tokenizer, tensors=self.tensors | {table: self.tensors[table][kept]})
+
 
 def published(model: str, revision: str) -> Checkpoint:
+    constants.HF_HUB_OFFLINE = False  # to import Parley's settings switches the hub off
     wanted = ["config.json", "tokenizer.json", "model.safetensors"]
     fetched = Path(snapshot_download(model, revision=revision, allow_patterns=wanted))
     config, tokenizer = (json.loads((fetched / name).read_bytes()) for name in wanted[:2])
-    source = {name.removeprefix("roberta."): t for name, t in safetensors.numpy.load_file(fetched / wanted[2]).items()}
-    return Checkpoint(model, revision, config, tokenizer, source)
+    source = {
+        re.sub(r"^(?:ro|de)berta\.", "", n): t for n, t in safetensors.numpy.load_file(fetched / wanted[2]).items()
+    }
+    return Checkpoint(
+        model, revision, config, tokenizer | {"truncation": None, "padding": None, "added_tokens": []}, source
+    )
 
 
 def build(checkpoint: Checkpoint, into: Path) -> None:
     model, revision, config, tokenizer, source = checkpoint
-    kept = cut_to_scripts(tokenizer)
-    tensors = layer_tensors(source, config)
-    head = {f"head.{name}": source[name] for name in sorted(source) if name.startswith("qa_outputs.")}
+    layers, places = (DisentangledLayers, distance_tensors) if "distances" in source else (Layers, place_tensors)
+    tensors = places(source, config) | layer_tensors(source)
+    head = {f"head.{name}": source[name] for name in sorted(source) if name.startswith(("qa_outputs.", "classifier."))}
     into.mkdir(parents=True, exist_ok=True)
-    (into / "graph.onnx").write_bytes(Layers(config).written(tensors))
+    (into / "graph.onnx").write_bytes(layers(config).written(tensors))
     (into / "tokenizer.json.gz").write_bytes(gzip.compress(json.dumps(tokenizer).encode(), mtime=0))
     np.savez(into / "layers.npz", **tensors, **head)
-    np.savez(into / "pieces.npz", **piece_table(source["embeddings.word_embeddings.weight"][kept]))
+    np.savez(into / "pieces.npz", **piece_table(source["embeddings.word_embeddings.weight"]))
     names = ("graph.onnx", "layers.npz", "pieces.npz", "tokenizer.json.gz")
     if into.name == "multilingual":
         lower = {name: tensor for name, tensor in tensors.items() if is_lower(name)}
@@ -141,14 +194,14 @@ def build(checkpoint: Checkpoint, into: Path) -> None:
         names += ("lower.onnx", "depths.onnx")
     made = ModelOrigin(model=model, revision=revision, files={n: digest((into / n).read_bytes()) for n in names})
     (into / "manifest.json").write_text(made.model_dump_json(indent=1) + "\n")
-    print(f"{into.name}: {len(kept):,} pieces, {sum((into / name).stat().st_size for name in names) / 1e6:.0f} MB")
+    print(f"{into.name}: {sum((into / name).stat().st_size for name in names) / 1e6:.0f} MB")
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description="Build memory/encoders/pretrained/ from the Hugging Face Hub.")
     parser.add_argument("names", nargs="*", help=f"of {', '.join(MODELS)}; all unless told")
     for name in parser.parse_args().names or MODELS:
-        build(published(*MODELS[name]), PRETRAINED / name)
+        build(published(*MODELS[name]).with_pieces(lambda _, piece: SCRIPTS.fullmatch(piece)), PRETRAINED / name)
 
 
 if __name__ == "__main__":

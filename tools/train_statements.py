@@ -1,9 +1,8 @@
 """Trains the taggers of wishes: which words of a sentence name what its writer wants, refuses, can, or is.
 
-    OMP_NUM_THREADS=1 python -m tools.train_statements --cache /tmp/states --start FOLDER
+    python -m tools.train_statements --cache FOLDER
 
-It writes the gate, the tagger of other languages and that of English, which goes on from the weights in FOLDER
-(docs/decisions/reading-preferences.md says from which).
+It writes the gate, the tagger of other languages and that of English: an hour and a half on two cores.
 The sentences are ours (tools/preference_sentences, one example a line):
 
     # style: group chat
@@ -20,27 +19,25 @@ import random
 import re
 from collections import defaultdict
 from collections.abc import Sequence
-from dataclasses import replace
 from pathlib import Path
 
 import numpy as np
 import torch
 
 from ingestion.statements.grammar.english import plain
-from ingestion.statements.tagger import BEFORE, GATE, MODEL, MULTILINGUAL, NEEDY, OWNER, RUN, SEPARATOR
+from ingestion.statements.spans import LABELS
+from ingestion.statements.tagger import BEFORE, ENGLISH, GATE, MODEL, MULTILINGUAL, NEEDY, OWNER, RUN, SEPARATOR
 from memory.encoders.foreign import is_foreign
-from scenarios.benchmarks.preferences.marked_sentences import TYPES, Line, read_lines
-from tools.encoders import gate, recurrent
-from tools.encoders.files import Provenance, export, shipped
+from scenarios.benchmarks.preferences.marked_sentences import Line, read_lines
+from tools.build_pretrained import build
+from tools.encoders import deberta, gate, recurrent
 from tools.encoders.stories import Stories, in_runs
-from tools.encoders.training import Example, Recipe, Trained, bio, train
+from tools.encoders.training import Example
 
 FOLDER = Path(__file__).parent / "preference_sentences"
 WHOLE = "documents_*.txt"
 """Whole documents, in which half says nothing, as in people's files. Their writers marked no relations."""
 STORIES = 1_200  # lines an epoch that stories.grammar makes; with 5,000 any scrap became a wish
-TUNED = 0.4  # the share of the new weights in what is shipped
-LABELS = bio(TYPES)
 NAMES = (
     "Mia", "Tom", "Sam", "Priya", "Lena", "Jonas", "Ben", "Carla", "Diego", "Emeka", "Farah", "Greta", "Hugo",
     "Ines", "Jakob", "Kira", "Liam", "Maya", "Nils", "Olga", "Pablo", "Rosa", "Sven", "Tariq", "Uma", "Vera",
@@ -72,12 +69,12 @@ class Variations:
     """The same lines as other people might have written them.
 
     An epoch has all `fresh` lines, a `share` of the single ones and of those of other `whole` documents, and stories;
-    of each only what passes for English.
+    of each what passes for English, and short German, which both taggers read.
     """
 
     def __init__(self, lines: Sequence[Line], whole: Sequence[Line], fresh: Sequence[Line], seed: int, share: float):
         self._stories = Stories(FOLDER / "stories.grammar", lines)
-        lines = [line for line in lines if not is_foreign(line.text)]
+        lines = [line for line in lines if not is_foreign(line.text) or len(line.text) < NEEDY]
         self._lines, self._share, self._fresh = lines, share, fresh
         self._seed, self._whole = seed, whole
         self._objects: dict[tuple[bool, str, str], list[str]] = defaultdict(list)
@@ -94,7 +91,8 @@ class Variations:
         lines += [otherwise_written(self._stories.told(chance), chance) for _ in range(STORIES)]
         known = chance.sample(self._whole, round(self._share * len(self._whole)))
         fresh = [self._varied(line, chance) for line in (*known, *self._fresh)]
-        return [*english_runs(lines, chance), *map(partly_marked, english_runs(fresh, chance))]
+        german = [as_example(line) for line in (*lines, *fresh) if is_foreign(line.text) and len(line.text) < NEEDY]
+        return [*english_runs(lines, chance), *german, *map(partly_marked, english_runs(fresh, chance))]
 
     def _varied(self, line: Line, chance: random.Random) -> Line:
         line = owned(line, chance)
@@ -213,36 +211,22 @@ def train_multilingual(lines: Sequence[Line], whole: Sequence[Line], given: argp
     """Of the single English lines half is enough."""
     chance = random.Random(given.seed)
     some = [line for line in with_stories(lines, chance) if line.is_german or chance.random() < 0.5]
-    rows = recurrent.encoded(as_written(some, given.seed) + as_written(whole, given.seed), LABELS, given.cache)
+    rows = recurrent.encoded(
+        as_written(some, given.seed) + as_written(whole, given.seed), LABELS, given.cache / "states"
+    )
     recurrent.export(recurrent.train(rows, len(LABELS), 12, given.seed), given.into / MULTILINGUAL)
 
 
 def train_english(lines: Sequence[Line], whole: Sequence[Line], given: argparse.Namespace) -> None:
-    recipe = Recipe(
-        epochs=given.epochs,
-        pieces=768,
-        head_rate=8e-4,
-        average=0.995,
-        masked_names=0.06,
-        seed=given.seed,
-        frozen_layers=1 if given.start else 0,
-    )
-    source = ("tools/preference_sentences: sentences written for this, ours",)
-    origin = Provenance("wishes", source, {"sentences": float(len(lines) + len(whole))})
     fresh = read_lines(given.sentences, files=given.fresh)
     new = set(fresh)
     examples = Variations(lines, [line for line in whole if line not in new], fresh, given.seed, given.share).epoch
-    start = shipped(given.start) if given.start else None
-    trained = train(examples, LABELS, recipe, lambda trained, _: export(trained, given.into, origin), start)
-    if start:
-        export(blended(start, trained), given.into, origin)
-
-
-def blended(start: Trained, tuned: Trained) -> Trained:
-    """Weights between the two read strangers better than either (WiSE-FT: Wortsman et al. 2022)."""
-    return replace(
-        tuned, params={name: TUNED * x + (1 - TUNED) * start.params[name] for name, x in tuned.params.items()}
-    )
+    torch.manual_seed(given.seed)
+    model = deberta.untrained(len(LABELS))
+    start = deberta.resumed(model, given.start) if given.start else model
+    trained = deberta.train(start, examples, LABELS, given.epochs, given.rate)
+    np.savez(given.cache / "english.npz", **trained.tensors)
+    build(trained, given.into / ENGLISH)
 
 
 PARTS = {"gate": train_gate, "multilingual": train_multilingual, "english": train_english}
@@ -250,18 +234,20 @@ PARTS = {"gate": train_gate, "multilingual": train_multilingual, "english": trai
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--cache", type=Path, required=True, help="a file that keeps the encoder's states (1.5 GB)")
+    parser.add_argument("--cache", type=Path, required=True, help="a folder for states and weights (2 GB)")
     parser.add_argument("--into", type=Path, default=MODEL)
     parser.add_argument("--sentences", type=Path, default=FOLDER)
     parser.add_argument("--only", nargs="+", choices=PARTS, default=list(PARTS))
     parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--start", type=Path, help="English: train this folder's weights further")
-    parser.add_argument("--epochs", type=int, default=3, help="English; from the beginning it needs about ten")
-    parser.add_argument("--share", type=float, default=0.15, help="English: of the other lines, what an epoch reads")
+    parser.add_argument("--start", type=Path, help="English: go on from an earlier run's english.npz")
+    parser.add_argument("--epochs", type=int, default=4, help="English")
+    parser.add_argument("--rate", type=float, default=2e-4, help="English: the top layer's learning rate")
+    parser.add_argument("--share", type=float, default=1.0, help="English: of the other lines, what an epoch reads")
     parser.add_argument("--fresh", default=WHOLE, help="English: the documents that every epoch reads, as a pattern")
     given = parser.parse_args()
     torch.set_flush_denormal(True)
-    given.into.mkdir(parents=True, exist_ok=True)
+    for folder in (given.into, given.cache):
+        folder.mkdir(parents=True, exist_ok=True)
     whole = read_lines(given.sentences, files=WHOLE)
     known = set(whole)
     lines = [line for line in read_lines(given.sentences) if line not in known]

@@ -73,6 +73,8 @@ _ALLERGIC = re.compile(
     r"allerg|intoleran|anaphyla|epi-?pen|\bhives\b|\brash\b|\bswell|unverträglich|vertrage?\b|coeliac|celiac|hospital|krankenhaus",
     re.IGNORECASE,
 )
+_SYMPTOM = re.compile(r" (?:\w+ ){1,4}(?:anaphyla|hives\b|a rash\b)", re.IGNORECASE)
+"""Right behind a thing that is not wanted: it "gives me hives"."""
 _BINDING = re.compile(
     r"n't\b|\b(?:no|not|never|nothing|none|cannot|cant|wont|dont|must|needs?|requires?|only|without|ha(?:s|ve) to|or|otherwise|unless|out|off|refus\w+|avoids?|essential|insist\w*|deal-?breaker|non-negotiable|veto|sick|ill|breath\w*|throat|"
     r"nicht\w*|nix|nie\w*|kein\w*|muss|müssen|brauch\w*|nur|ohne|sonst|pflicht|unbedingt|zwingend|tabu|ausgeschlossen|raus|weg|urlaub|frei|geht|passt|jamais|pas|mai|non|nunca)\b",
@@ -171,6 +173,8 @@ def _of_span(sentence: Passage, wish: TaggedSpan, over: str | None) -> list[Note
         return []
     if wish.kind == "like" and (diet := _diet(named)) and diet.slot == "diet:animal":  # "I love vegan food"
         return list(objects(Passage.whole(named).words, _shaded(_ATTITUDES["like"], sentence.text)))
+    if wish.kind == "dislike" and _SYMPTOM.match(sentence.flat, wish.end, sentence.end):
+        return as_noted("refuse", named, sentence.text)
     declines = sentence.text.endswith("?") and "count me out" in nearby.lower()  # one offer, and not for ever
     binds = _ALLERGIC.search(nearby) or (not declines and (wish.score >= _BEYOND_DOUBT or _BINDING.search(nearby)))
     return as_noted(wish.kind if binds else SOFTER.get(wish.kind, wish.kind), named, sentence.text, over)
@@ -259,7 +263,7 @@ def as_noted(kind: str, named: str, sentence: str, over: str | None = None, lang
     """
     text = named.strip(" .,;:!?\"'()*_\x00").removesuffix(" in it")
     german = (language or language_of(sentence)) == "de"
-    if not text or VAGUE.fullmatch(text.lower()):
+    if not any(map(str.isprintable, text)) or VAGUE.fullmatch(text.lower()):
         return []
     if kind == "relation":
         tied = text[:1].isupper() and _TIED.search(sentence) is not None

@@ -12,7 +12,6 @@ from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from itertools import chain
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import numpy as np
 
@@ -23,21 +22,17 @@ from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.keywords import Keywords
 from ingestion.statements.spans import SIDES, TaggedSpan, spans_of
-from ingestion.tagging.decoding import Floats
+from ingestion.tagging.english_tagger import EnglishTagger
 from ingestion.tagging.gate import SentenceGate
 from ingestion.tagging.multilingual_tagger import MultilingualTagger
-from ingestion.tagging.word_features import WordSpan
 from memory.encoders.foreign import is_foreign
-from parley.errors import NerError
+from parley.errors import RetrievalError
 from parley.language.detect import language_of
 from parley.language.temporal.phrases import names_a_day
 
-if TYPE_CHECKING:
-    from ingestion.tagging.sequence_tagger import Tagger
-
 MODEL = Path(__file__).parent.parent / "tagging" / "statement_model"
-GATE, MULTILINGUAL = "gate.npy", "multilingual.onnx"  # in it
-PROMISING, IMPERSONAL = -0.7, 0.5
+GATE, ENGLISH, MULTILINGUAL = "gate.npy", "english", "multilingual.onnx"  # in it
+PROMISING, IMPERSONAL = -2.0, -0.5
 """The gate's log odds from which a sentence is read; the second where `worth_asking` sees nobody in it."""
 OWNER = "@me"
 """How the owner's name is written for the tagger: it has never seen the name, and must not care."""
@@ -49,7 +44,7 @@ RUN = 170  # chars of neighbouring sentences that are read together
 LONGEST = 700  # chars of a sentence that are read; what is longer is a list, a table, or no sentence
 
 log = logging.getLogger(__name__)
-_TAGGING = threading.Lock()  # the tagger remembers words, and is not safe for two threads at once
+_LOADING = threading.Lock()  # or two threads would load a tagger each
 
 
 @dataclass(frozen=True, slots=True)
@@ -140,15 +135,14 @@ def wishes(
 
     `addressed`: the text is a message to the owner's twin, so their name in it is a greeting.
     """
-    with _TAGGING:  # or two threads would make one each
+    with _LOADING:
         tagger = shipped()
     if tagger is None:
         return None
     brief = len(asked) <= _MESSAGE and (addressed or all(len(each.sentence.text) < NEEDY for each in asked))
     runs = list(_runs(asked, [_promises(each, person, brief) for each in asked]))
     shown = [_shown([asked[at] for at in run], person, addressed) for run in runs]
-    with _TAGGING:
-        told = _tagged(shown, tagger)
+    told = _tagged(shown, tagger)
     found: list[list[TaggedSpan]] = [[] for _ in asked]
     for run, each in zip(runs, shown, strict=True):
         for span in (span for span in told[each.text] if span.start >= each.skip and not each.only_names(span)):
@@ -159,23 +153,21 @@ def wishes(
     return found
 
 
-def _tagged(shown: Sequence[_Shown], tagger: "Tagger") -> dict[str, list[TaggedSpan]]:
+def _tagged(shown: Sequence[_Shown], tagger: EnglishTagger) -> dict[str, list[TaggedSpan]]:
     """By text, so that what is said twice is read once; each by the tagger of its language.
 
     Short German is read by both: the English one knows its set phrases.
     """
     foreign = {each.text: is_foreign(each.text[each.skip :]) for each in shown}
     english = [text for text in foreign if not foreign[text] or (len(text) < NEEDY and language_of(text) == "de")]
-    heard: dict[str, list[tuple[list[WordSpan], Floats]]] = {text: [] for text in foreign}
-    for window, odds in tagger.odds(english):
-        heard[english[window.text]].append((window.words, odds))
+    heard = dict(zip(english, tagger.odds(english), strict=True))
     if others := [text for text in foreign if foreign[text]]:
-        for text, (words, odds) in zip(others, _multilingual().odds(others), strict=True):
-            heard[text] = [(words, np.mean([odds, *(also for same, also in heard[text] if same == words)], axis=0))]
-    return {
-        text: [span for part in parts for span in spans_of(*part, tagger.manifest.labels)]
-        for text, parts in heard.items()
-    }
+        with _LOADING:
+            multilingual = _multilingual()
+        for text, (words, odds) in zip(others, multilingual.odds(others), strict=True):
+            same, also = heard.get(text, (words, odds))
+            heard[text] = words, np.mean([odds, also], axis=0) if same == words else odds
+    return {text: list(spans_of(words, odds)) for text, (words, odds) in heard.items()}
 
 
 def _promises(asked: SentenceInContext, person: Speaker, brief: bool) -> bool:
@@ -221,15 +213,11 @@ _LAST_WORD = re.compile(r"[^\W\d_]+(?=\s$)")
 
 
 @lru_cache(maxsize=1)
-def shipped() -> "Tagger | None":
+def shipped() -> EnglishTagger | None:
     """One a process, made when first needed; None where it cannot be: then only what is certain is read."""
-    if not MODEL.exists():
-        return None
     try:
-        from ingestion.tagging.sequence_tagger import Tagger
-
-        return Tagger(MODEL)
-    except (ImportError, NerError) as error:
+        return EnglishTagger(MODEL / ENGLISH)
+    except (ImportError, RetrievalError) as error:
         log.warning("no tagger of wishes, only plain limits and lists are read: %s", type(error).__name__)
         return None
 

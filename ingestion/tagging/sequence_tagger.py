@@ -23,7 +23,7 @@ from typing import cast
 import numpy as np
 from pydantic import BaseModel, ConfigDict, ValidationError
 
-from ingestion.tagging.decoding import Floats, Ints, best_paths, certainties, marginals
+from ingestion.tagging.decoding import Floats, Ints, best_paths, certainties
 from ingestion.tagging.gazetteer import NameList
 from ingestion.tagging.word_features import CONTINUED, SLOTS, WordSpan, each_word, features_of, shape_of
 from memory.encoders.embedding import FOLDER as BASE
@@ -227,13 +227,6 @@ class Tagger:
             for window, path, scores in zip(together, paths, sure, strict=True):
                 found[window.text] += self._spans(window, path[: len(window.words)], scores)
         return found
-
-    def odds(self, texts: Sequence[str]) -> Iterator[tuple[Window, Floats]]:
-        """Each window of the texts, with how likely each label is for each of its words: (words, labels)."""
-        for together in batched(self._cutter.windows(texts), DECODED):
-            emissions, counts = self._by_word(together)
-            likely = marginals(emissions, counts, self._starts, self._transitions)
-            yield from ((window, rows[: len(window.words)]) for window, rows in zip(together, likely, strict=True))
 
     def _by_word(self, windows: Sequence[Window]) -> tuple[Floats, list[int]]:
         """What the network says of each word, (windows, words, labels), and how many words each window has."""

@@ -4,7 +4,7 @@ import gzip
 import hashlib
 from collections.abc import Sequence
 from pathlib import Path
-from typing import Any, Literal
+from typing import Any, Literal, NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
@@ -34,6 +34,19 @@ class ModelOrigin(Value):
     files: dict[str, str]
 
 
+class PieceTable(NamedTuple):
+    """A vector for each piece of a word. It stays in 4 bits a number; only the rows that are read are unpacked."""
+
+    nibbles: NDArray[np.uint8]
+    scales: NDArray[np.float16]
+    mean: Floats
+
+    def of(self, ids: list[int]) -> Floats:
+        packed = self.nibbles[ids]
+        levels = np.stack([packed >> 4, packed & 15], axis=-1).astype(np.float32) - 7.5
+        return (levels.reshape(len(ids), -1, GROUP) * self.scales[ids]).reshape(len(ids), -1) + self.mean
+
+
 class Transformer:
     """What it makes of a text depends on no other text of the batch. `head`: the tensors after its last layer.
 
@@ -46,7 +59,7 @@ class Transformer:
         pieces = gzip.decompress((folder / "tokenizer.json.gz").read_bytes())
         self.tokenizer: Any = Tokenizer.from_str(pieces.decode())
         with np.load(folder / "pieces.npz") as table, np.load(folder / "layers.npz") as layers:
-            self._nibbles, self._scales, self._mean = table["nibbles"], table["scales"], table["mean"]
+            self._pieces = PieceTable(**table)
             tensors = {name: layers[name] for name in layers if part != "lower" or is_lower(name)}
         self.head: dict[str, Floats] = {
             name.removeprefix("head."): tensors.pop(name) for name in list(tensors) if name.startswith("head.")
@@ -54,23 +67,17 @@ class Transformer:
         self._session = open_session(folder / f"{part}.onnx", tensors)
 
     def states(self, rows: Sequence[Sequence[int]]) -> list[Floats]:
-        """The last layer, (pieces, width), of each row of at most 512 pieces."""
+        """The last layer, (pieces, width), of each row; at most 512 pieces where places have vectors."""
         found: dict[int, Floats] = {}
         for places in filter(None, rounds([len(row) for row in rows])):
             mask = np.zeros((len(places), len(rows[places[-1]])), np.float32)
-            vectors = np.zeros((*mask.shape, len(self._mean)), np.float32)
+            vectors = np.zeros((*mask.shape, len(self._pieces.mean)), np.float32)
             for line, place in enumerate(places):
-                vectors[line, : len(rows[place])] = self._vectors(list(rows[place]))
+                vectors[line, : len(rows[place])] = self._pieces.of(list(rows[place]))
                 mask[line, : len(rows[place])] = 1
             [states] = self._session.run(["states"], {"vectors": vectors, "mask": mask})
             found |= {place: states[line, : len(rows[place])] for line, place in enumerate(places)}
         return [found[place] for place in range(len(rows))]
-
-    def _vectors(self, ids: list[int]) -> Floats:
-        """The table stays in 4 bits a number; only the rows that are read are unpacked."""
-        packed = self._nibbles[ids]
-        levels = np.stack([packed >> 4, packed & 15], axis=-1).astype(np.float32) - 7.5
-        return (levels.reshape(len(ids), -1, GROUP) * self._scales[ids]).reshape(len(ids), -1) + self._mean
 
 
 def is_lower(tensor: str) -> bool:

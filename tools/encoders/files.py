@@ -13,11 +13,10 @@ from typing import Any
 import numpy as np
 from onnx import TensorProto, helper
 
-from ingestion.tagging.sequence_tagger import TaggerManifest, read_tensors
 from memory.encoders.embedding import FOLDER as BASE
 from memory.encoders.embedding import read_manifest
 from tools.build_embedder import GROUP, WIDTH, Graph, Weights, external, serialised
-from tools.encoders.network import Params, grammar, layers_of, start_params
+from tools.encoders.network import grammar, layers_of
 from tools.encoders.training import Trained
 
 
@@ -98,15 +97,3 @@ def export(trained: Trained, folder: Path, origin: Provenance) -> None:
     for name, data in files.items():
         (folder / name).write_bytes(data)
         print(f"{len(data):>10} {name}")
-
-
-def shipped(folder: Path) -> Trained:
-    """What a folder holds, to be trained further: weights to eight bits, as they are shipped."""
-    manifest = TaggerManifest.model_validate_json((folder / "manifest.json").read_bytes())
-    tensors = dict(read_tensors(folder / "weights.bin", manifest.tensors, manifest.group))
-    transitions, starts = grammar(manifest.labels)
-    _, words = start_params(manifest.labels, 1)
-    params: Params = {name: np.array(tensor) for name, tensor in tensors.items()}
-    params["transitions"] = np.array(manifest.transitions, np.float32) - transitions
-    params["starts"] = np.array(manifest.starts, np.float32) - starts
-    return Trained(params, words, manifest.labels, manifest.cutting)

@@ -54,12 +54,12 @@ def with_layers(params: Params, kept: Sequence[int]) -> Params:
 class Network(torch.nn.Module):
     """Scores of each label for each wordpiece."""
 
-    def __init__(self, params: Params, words: np.ndarray, dropout: float, frozen_layers: int) -> None:
+    def __init__(self, params: Params, words: np.ndarray, dropout: float) -> None:
         super().__init__()
         self.words = torch.nn.Embedding.from_pretrained(torch.tensor(words), freeze=True)
         held = {name.replace(".", "/"): torch.nn.Parameter(torch.tensor(each)) for name, each in params.items()}
         self.held = torch.nn.ParameterDict(held)
-        self.layers, self.dropout, self.frozen_layers = layers_of(params), dropout, frozen_layers
+        self.layers, self.dropout = layers_of(params), dropout
 
     def params(self) -> Params:
         return {name.replace("/", "."): each.detach().numpy().copy() for name, each in self.held.items()}
@@ -75,7 +75,6 @@ class Network(torch.nn.Module):
         hidden = ((1 - batch["mask"]) * -1e4).to(NUMBERS)[:, None, None, :]
         for layer in range(self.layers):
             x = self._block(held, f"encoder.layer.{layer}", x, hidden)
-            x = x.detach() if layer < self.frozen_layers else x
         x = self._drop(x.float())
         return (x @ self.held["head/weight"] + self.held["head/bias"]).view(rows, length, -1)
 

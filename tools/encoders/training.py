@@ -25,6 +25,7 @@ import sys
 import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
+from itertools import pairwise
 from pathlib import Path
 from typing import Any
 
@@ -32,7 +33,7 @@ import numpy as np
 import torch
 
 from ingestion.tagging.sequence_tagger import Cutter, Cutting, Window
-from ingestion.tagging.word_features import SLOTS, words_of
+from ingestion.tagging.word_features import SLOTS, WordSpan, words_of
 from tools.encoders.network import Network, Params, grammar, loss, start_params
 
 LENGTHS = (*range(8, 48, 2), 48, 56, 64, 80, 96, 128)  # wordpieces a row is padded to
@@ -66,7 +67,6 @@ class Recipe:
     masked_names: float = 0.1  # the same for those of a span
     average: float = 0.998  # of the weights' running mean, which is what is exported
     seed: int = 1
-    frozen_layers: int = 0
     cutting: Cutting = field(default_factory=Cutting)
 
 
@@ -84,7 +84,6 @@ class Row:
 def encode(example: Example, labels: Sequence[str], cutter: Cutter) -> Row | None:
     """The example as one window, cut where it is too long; None when it has no words."""
     words = words_of(example.text)
-    at = {label: number for number, label in enumerate(labels)}
     while words:
         window = cutter.window(0, words)
         if len(window.ids) <= LENGTHS[-1]:
@@ -92,15 +91,22 @@ def encode(example: Example, labels: Sequence[str], cutter: Cutter) -> Row | Non
         words = words[: len(words) * LENGTHS[-1] // len(window.ids)]
     if not words:
         return None
-    allowed = np.zeros((len(words), len(labels)), bool)
+    allowed = allowed_labels(example, words, labels)
     named = np.zeros(len(window.ids), bool)
-    bounds = [*window.firsts, len(window.ids) - 1]
+    for is_named, (first, end) in zip(~allowed[:, 0], pairwise([*window.firsts, len(window.ids) - 1]), strict=True):
+        named[first:end] = is_named
+    return Row(window, allowed, named)
+
+
+def allowed_labels(example: Example, words: Sequence[WordSpan], labels: Sequence[str]) -> np.ndarray:
+    """Which labels each word may have, (words, labels)."""
+    at = {label: number for number, label in enumerate(labels)}
+    allowed = np.zeros((len(words), len(labels)), bool)
     for number, word in enumerate(words):
         span = next((each for each in example.spans if each[0] <= word.start and word.end <= each[1]), None)
         if span is not None:
             before = number and words[number - 1].start >= span[0]
             allowed[number, at[f"{'I' if before else 'B'}-{span[2]}"]] = True
-            named[bounds[number] : bounds[number + 1]] = True
             continue
         maybe = set(example.open)
         for start, end, types in example.unsure:
@@ -109,7 +115,7 @@ def encode(example: Example, labels: Sequence[str], cutter: Cutter) -> Row | Non
         allowed[number, 0] = True
         for each in maybe:
             allowed[number, [at[f"B-{each}"], at[f"I-{each}"]]] = True
-    return Row(window, allowed, named)
+    return allowed
 
 
 @dataclass(frozen=True)
@@ -135,7 +141,7 @@ def train(
     torch.manual_seed(recipe.seed)
     chance, dice = random.Random(recipe.seed), np.random.default_rng(recipe.seed)
     params, words = (start.params, start.words) if start else start_params(labels, recipe.seed)
-    network, cutter = Network(params, words, recipe.dropout, recipe.frozen_layers), Cutter(recipe.cutting)
+    network, cutter = Network(params, words, recipe.dropout), Cutter(recipe.cutting)
     learner = Learner(network, recipe)
     rules = tuple(map(torch.tensor, grammar(labels)))
     for epoch in range(recipe.epochs):

@@ -10,11 +10,9 @@ import re
 from dataclasses import dataclass
 from pathlib import Path
 
+from ingestion.statements.spans import KINDS
+
 FOR_MEASURING = "# for measuring only"
-TYPES = (
-    "like", "dislike", "refuse", "require", "interest", "skill", "unskilled", "relation", "available", "unavailable",
-    "over", "fact",
-)  # fmt: skip
 MARK = re.compile(r"\{(\w+)\|([^{}]*)\}")
 
 
@@ -60,7 +58,7 @@ def read_line(written: str, style: str) -> Line:
     before, _, marked = written.rpartition(" ||| ")
     text, spans, at = "", list[tuple[int, int, str]](), 0
     for mark in MARK.finditer(marked):
-        if mark[1] not in TYPES:
+        if mark[1] not in KINDS:
             raise ValueError(f"{mark[1]!r} is no type of wish: {written!r}")
         text += marked[at : mark.start()]
         spans.append((len(text), len(text) + len(mark[2]), mark[1]))

@@ -1,23 +1,17 @@
 """What a language model says of a text is checked against the text: scripted answers, no endpoint."""
 
 import re
-import threading
-import time
 from collections.abc import AsyncIterator, Sequence
-from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime
 
 import pytest
 
 from actors.card.supersession import fold_preferences
-from ingestion.statements import tagger as wishes
-from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.llm.passages import PASSAGE
 from ingestion.statements.llm.prompt import StatementsTold, ToldStatement
 from ingestion.statements.llm.reader import ModelReading, read_with_model
 from ingestion.statements.reader import Said
-from ingestion.statements.tagger import SentenceInContext
 from parley.errors import LlmError
 from parley.ports import ChatMessage
 from parley.records import Value
@@ -214,33 +208,6 @@ async def test_the_rules_read_the_piece_that_the_model_does_not_answer_about_and
     reading = await read_with_model(text, ANA, SAID, Scripted(fails_on="I hate golf."))
     assert [(found.kind, found.object) for found in reading.found] == [("dislike", "golf")]
     assert reading.by_rules == 1 < reading.passages
-
-
-class Crowded:
-    """A tagger that notices when two threads are in it at once."""
-
-    def __init__(self) -> None:
-        self.most = self._inside = 0
-
-    def odds(self, texts: list[str]) -> list[object]:
-        self._inside += 1
-        self.most = max(self.most, self._inside)
-        time.sleep(0.01)
-        self._inside -= 1
-        return []
-
-
-def test_one_thread_at_a_time_is_in_the_tagger_of_wishes(monkeypatch: pytest.MonkeyPatch) -> None:
-    tagger, gate = Crowded(), threading.Barrier(4)
-    monkeypatch.setattr(wishes, "shipped", lambda: tagger)
-
-    def ask(_: int) -> None:
-        gate.wait(10)
-        wishes.wishes([SentenceInContext(Passage.whole("I like tea."))], ANA)
-
-    with ThreadPoolExecutor(4) as threads:
-        list(threads.map(ask, range(4)))
-    assert tagger.most == 1
 
 
 @pytest.mark.parametrize(

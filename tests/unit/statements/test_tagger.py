@@ -2,7 +2,7 @@
 
 import itertools
 from collections.abc import Iterator
-from types import SimpleNamespace
+from concurrent.futures import ThreadPoolExecutor
 
 import numpy as np
 import pytest
@@ -14,16 +14,13 @@ from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.merge import as_noted, together
 from ingestion.statements.reader import statements
-from ingestion.statements.spans import spans_of
+from ingestion.statements.spans import LABELS, spans_of
 from ingestion.statements.tagger import SentenceInContext, TaggedSpan, worth_asking
 from ingestion.tagging.decoding import best_paths, certainties
-from ingestion.tagging.sequence_tagger import Tag, Window
-from ingestion.tagging.word_features import words_of
+from ingestion.tagging.sequence_tagger import Tag
+from ingestion.tagging.word_features import WordSpan, words_of
 from parley.preferences import PreferenceKind
-from scenarios.benchmarks.preferences.marked_sentences import TYPES
 from tests.unit.statements.scores import ANA, SAID
-
-LABELS = ("O", *(f"{mark}-{kind}" for kind in TYPES for mark in "BI"))
 
 
 class Listener:
@@ -31,12 +28,11 @@ class Listener:
 
     def __init__(self, *tags: Tag) -> None:
         self.shown: list[str] = []
-        self.manifest = SimpleNamespace(labels=LABELS)
         self._tags = list(tags)
 
-    def odds(self, texts: list[str]) -> Iterator[tuple[Window, np.ndarray]]:
+    def odds(self, texts: list[str]) -> Iterator[tuple[list[WordSpan], np.ndarray]]:
         self.shown += texts
-        for number, words in enumerate(map(words_of, texts)):
+        for words in map(words_of, texts):
             rows = [
                 {
                     f"{'B' if tag.start == word.start else 'I'}-{tag.label}": tag.score
@@ -45,7 +41,7 @@ class Listener:
                 }
                 for word in words
             ]
-            yield Window(number, words, [], [], []), odds(*rows)
+            yield words, odds(*rows)
 
 
 def odds(*words: dict[str, float]) -> np.ndarray:
@@ -161,8 +157,45 @@ def test_a_score_is_the_share_of_all_ways_to_label_the_words_that_give_the_word_
 
 
 def test_a_tagger_that_is_torn_between_dislike_and_refusal_tells_a_dislike() -> None:
-    (span,) = spans_of(words_of("no tents"), odds({}, {"B-dislike": 0.25, "B-refuse": 0.35}), LABELS)
+    (span,) = spans_of(words_of("no tents"), odds({}, {"B-dislike": 0.25, "B-refuse": 0.35}))
     assert span == TaggedSpan("dislike", 3, 8, pytest.approx(0.6))
+
+
+@pytest.mark.parametrize(
+    ("text", "begins", "things"),
+    [("£40", 0.99, ["£40"]), ("writing Python", 0.6, ["writing Python"]), ("tea gin", 0.99, ["tea", "gin"])],
+)
+def test_words_that_touch_are_one_thing_unless_the_second_plainly_begins_another(
+    text: str, begins: float, things: list[str]
+) -> None:
+    spans = spans_of(words_of(text), odds({"B-like": 1}, {"B-like": begins, "I-like": 1 - begins}))
+    assert [text[span.start : span.end] for span in spans] == things
+
+
+def test_what_the_tagger_makes_of_a_text_hangs_on_no_other_text_and_no_other_thread() -> None:
+    tagger = wishes.shipped()
+    assert tagger is not None
+    texts = ["| I love figs.", "| Tried rowing. Never again, thanks.", f"| See https://example.org/{'a1' * 300} please"]
+    with ThreadPoolExecutor(3) as threads:
+        alone = list(threads.map(lambda text: next(tagger.odds([text])), texts))
+    for text, (words, likely), (_, by_itself) in zip(texts, tagger.odds(texts), alone, strict=True):
+        assert words == words_of(text)
+        assert likely == pytest.approx(by_itself, abs=0.02)
+
+
+@pytest.mark.parametrize(
+    ("text", "slot"),
+    [
+        ("Peanuts give me anaphylaxis.", "allergy:peanut"),
+        ("Eggs send me into anaphylactic shock.", "allergy:egg"),
+        ("Mustard triggers my anaphylaxis.", "allergy:mustard"),
+        ("Strawberries give me a rash.", "allergy:strawberri"),
+        ("Shellfish gives me hives.", "allergy:shellfish"),
+        ("I'm allergic to\u200b mustard.", "allergy:mustard"),
+    ],
+)
+def test_an_allergy_that_is_told_by_its_symptom_is_a_veto(text: str, slot: str) -> None:
+    assert [each.slot for each in statements(text, ANA, SAID) if each.kind is PreferenceKind.DEALBREAKER] == [slot]
 
 
 def test_a_veto_needs_a_binding_word_beside_the_taggers() -> None:
