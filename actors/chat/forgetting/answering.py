@@ -55,10 +55,11 @@ _SHORT = 6  # words of an answer to "which?"
 
 
 class That(NamedTuple):
-    """What a request means that names nothing: sentences in bare words."""
+    """What a request means that names nothing: sentences in bare words. `after_question`: the last request had one."""
 
     said: frozenset[str]
     sure: bool
+    after_question: bool
 
 
 class Forgetting:
@@ -126,10 +127,12 @@ class Forgetting:
     async def _that(self, earlier: Sequence[Episode], fold: CardFold) -> That:
         """Not sure where the message before told nothing, or was a request that told something too."""
         last = [turn for turn in earlier if turn.payload["role"] == "person"][-1:]
-        sure = not any([await self._has_rest(turn) for turn in last if str(turn.id) in fold.forgotten])
+        requests = [turn for turn in last if str(turn.id) in fold.forgotten]
+        sure = not any([await self._has_rest(turn) for turn in requests])
         sure &= not any(asks(text := str(turn.payload["content"])) or is_aside(text) for turn in last)
         held = (turn for turn in earlier if str(turn.id) not in fold.forgotten)
-        return That(_that([turn for turn in held if not is_aside(str(turn.payload["content"]))]), sure)
+        said = _that([turn for turn in held if not is_aside(str(turn.payload["content"]))])
+        return That(said, sure, any("?" in str(turn.payload["content"]) for turn in requests))
 
     async def _has_rest(self, turn: Episode) -> bool:
         retraction = await self._ports.journal.by_id(retraction_id(turn))
@@ -151,7 +154,8 @@ class Forgetting:
             meant = [part for part in parts if part == request.told or (topic <= stems(part) and claimed(part))]
         gone = set(map(bare, meant)) - set(map(bare, request.rest))
         unsure = request.guessed or not (picked or topic or that.sure)
-        if (unsure and not gone.isdisjoint(_limits(sources))) or (request.after_question and gone):
+        after_question = request.after_question or (that.after_question and not (picked or topic))
+        if (unsure and not gone.isdisjoint(_limits(sources))) or (after_question and gone):
             return _which(meant)
         if found := forget(sources, lambda part: bare(part) in gone):
             return found

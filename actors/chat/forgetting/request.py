@@ -91,8 +91,8 @@ class Request(NamedTuple):
 
     @property
     def question(self) -> str:
-        """What it asks besides. Not one that it waves away, nor a "will you?"."""
-        asked = (each for each in self.rest if asks(each) and (named(each) or asks_openly(each)))
+        """What it asks besides. Not one that it waves away, nor a "will you?" or an "is that clear?"."""
+        asked = (each for each in self.rest if asks(each) and (named(each) or asks_openly(each)) and not _is_tag(each))
         return "" if self.after_question else " ".join(asked)
 
     def spares(self, said: Preference) -> bool:
@@ -115,6 +115,11 @@ def named(request: str) -> list[str]:
     return [word for word in dropwhile(_ASIDES.__contains__, content_words(said)) if word not in _FRAME]
 
 
+def _is_tag(question: str) -> bool:
+    said = words(question)
+    return len(said) <= 3 and not {"you", "that", "du", "das"}.isdisjoint(said)
+
+
 def is_aside(text: str) -> bool:
     return _ASIDES.issuperset(words(text))
 
@@ -128,7 +133,7 @@ def may_ask(text: str) -> bool:
 
 def plainly_asks(clause: MessagePart) -> bool:
     """Begins a request whatever follows: an unusual topic must not talk the classifier out of it."""
-    said = bluntly(clause.text)
+    said = " ".join(dropwhile({"also", "und"}.__contains__, bluntly(clause.text).split()))
     return bool(_WHAT_I_SAID.match(said) or (clause.opens and _OPENING.match(said)))
 
 

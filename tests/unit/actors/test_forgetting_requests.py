@@ -323,6 +323,7 @@ async def test_everything_about_somebody_is_plainly_asked_for(village: Village, 
         ("What day is the barbecue?", " The barbecue is on Saturday."),
         ("Do I like olives?", " I don't know: I haven't said anything about that yet."),
         ("Can you do that?", ""),
+        ("Is that clear?", ""),
     ],
 )
 async def test_a_question_beside_a_request_is_answered_from_what_is_left(
