@@ -146,8 +146,9 @@ def test_a_start_has_few_queries_to_run_again_and_leaves_no_broken_snapshot(fold
     until(few_are_left, "the file is rewritten", 0.05, within_s=30)
     kill(folder)
     (data / "temp-rewriteaof-1.aof").write_text("words that may be erased later")
+    broken = set(data.rglob("temp-*"))
 
     socket = embedded_falkordb.start_or_join(folder)
 
     assert command(socket, "GRAPH.QUERY", "people", "MATCH (p:Person) RETURN count(p)")[1] == [[60]]
-    assert not list(data.rglob("temp-*"))
+    assert broken.isdisjoint(data.rglob("temp-*"))  # the new server may be rewriting by now, into a file of its own
