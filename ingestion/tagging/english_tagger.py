@@ -1,4 +1,4 @@
-"""English words tagged by DeBERTa-v3-xsmall, fine-tuned whole. tools/encoders/deberta.py trains it."""
+"""English words tagged by DeBERTa-v3-xsmall, which tools/encoders/deberta.py fine-tunes."""
 
 from collections.abc import Iterator, Sequence
 from itertools import batched
