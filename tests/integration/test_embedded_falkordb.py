@@ -152,3 +152,4 @@ def test_a_start_has_few_queries_to_run_again_and_leaves_no_broken_snapshot(fold
 
     assert command(socket, "GRAPH.QUERY", "people", "MATCH (p:Person) RETURN count(p)")[1] == [[60]]
     assert broken.isdisjoint(data.rglob("temp-*"))  # the new server may be rewriting by now, into a file of its own
+    until(lambda: not list(data.rglob("temp-*")), "no unfinished snapshot is left", 0.05, within_s=30)
