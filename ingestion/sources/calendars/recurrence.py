@@ -10,6 +10,7 @@ import recurring_ical_events
 from icalendar import Calendar
 
 from ingestion.sources.calendars.parsing import not_followed, not_read
+from ingestion.sources.calendars.series import exceptions_apart
 from ingestion.sources.reading import Intake, Refused
 
 log = logging.getLogger(__name__)
@@ -59,19 +60,26 @@ def _by_itself(name: str, members: list[Component], intake: Intake) -> tuple[lis
     return None, False
 
 
-def _between(name: str, events: Iterable[Component], intake: Intake) -> Iterator[Component]:
+def _between(name: str, events: list[Component], intake: Intake) -> Iterator[Component]:
     """Every occurrence inside the window; one that spans two steps comes once a step."""
-    calendar = Calendar()
-    calendar.subcomponents.extend(events)
-    query = recurring_ical_events.of(calendar)
+    series, changes, excepted = exceptions_apart(events)
+    rules, singles = _query(series), _query(changes)
     start, end = intake.window
     count = 0
     while start < end:
-        some = query.between(start, min(start + STEP, end))
+        span = start, min(start + STEP, end)
+        some = [each for each in rules.between(*span) if (str(each["UID"]), each["DTSTART"].dt) not in excepted]
+        some += singles.between(*span)
         count += len(some)
         _refuse_many(name, count, intake)
         yield from some
         start += STEP
+
+
+def _query(events: Iterable[Component]) -> Any:
+    calendar = Calendar()
+    calendar.subcomponents.extend(events)
+    return recurring_ical_events.of(calendar)
 
 
 def _refuse_many(name: str, count: int, intake: Intake) -> None:

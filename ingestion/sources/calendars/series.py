@@ -30,6 +30,32 @@ def settle(events: Sequence[Any], zone: tzinfo) -> None:
                 each.dts = [kept for kept in each.dts if not any(_is_same(kept.dt, other) for other in apart)]
 
 
+def exceptions_apart(events: Sequence[Any]) -> tuple[list[Any], list[Any], set[tuple[str, datetime]]]:
+    """The events; apart from them, the changed occurrences of series that recur within a day; and the UID and start
+    of what those replace or exclude. There recurring-ical-events would take out a second occurrence
+    (findings/recurring-ical-events-one-exdate-takes-two.sh). The events are settled; none is changed."""
+    frequent = {str(each["UID"]) for each in events if any(map(_recurs_within_a_day, _listed(each.get("RRULE"))))}
+    frequent -= {
+        str(each["UID"]) for each in events for id in _listed(each.get("RECURRENCE-ID")) if "RANGE" in id.params
+    }
+    rest: list[Any] = []
+    changes: list[Any] = []
+    excepted: set[tuple[str, datetime]] = set()
+    for event in events:
+        uid, starts = str(event["UID"]), [*_moments(event, "RECURRENCE-ID"), *_moments(event, "EXDATE")]
+        if uid not in frequent or not all(isinstance(each, datetime) for each in starts):
+            rest.append(event)
+            continue
+        excepted |= {(uid, each.astimezone(UTC)) for each in starts}
+        (changes if "RECURRENCE-ID" in event else rest).append(plain := event.copy())
+        plain.pop("EXDATE", None)
+    return rest, changes, excepted
+
+
+def _recurs_within_a_day(rule: Any) -> bool:
+    return "HOURLY" in _listed(rule.get("FREQ")) or len(_listed(rule.get("BYHOUR"))) > 1
+
+
 def _version(event: Any) -> int:
     told = str(event.get("SEQUENCE", "0"))
     return int(told) if told.isdecimal() else 0
