@@ -16,7 +16,7 @@ from parley.language.foods import food_named
 from parley.language.words import folded, words
 
 LONGEST_TERM = 5  # words in the longest term of a table
-_USED_ALIKE = 0.1  # cosine of word vectors; below it, most of what WordNet calls a kind of something is not meant so
+_USED_ALIKE = 0.2  # cosine of word vectors; below it, most of what WordNet calls a kind of something is not meant so
 
 
 class Ingredient(NamedTuple):

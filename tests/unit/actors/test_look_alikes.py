@@ -1,0 +1,22 @@
+"""What only looks like a dealbreaker rules nothing out, while the thing itself does."""
+
+import pytest
+
+from actors.voting.positions import take_position
+from parley.ballots import Stance
+from tests.unit.actors.cards import card, everything_is_near, issue, proposal, said
+
+
+def stances(thing: str, polarity: int, *labels: str, name: str = "choice") -> tuple[Stance, ...]:
+    asked = proposal("Which?", issue(name, *labels))
+    return take_position(card(said("dealbreaker", thing, polarity)), asked, everything_is_near).stances[0].stances
+
+
+@pytest.mark.parametrize(
+    ("refused", "vetoed", "allowed"),
+    [
+        ("water", "A day on the lake", "A quiz, red team against blue team"),
+    ],
+)
+def test_a_refusal_vetoes_its_thing_alone(refused: str, vetoed: str, allowed: str) -> None:
+    assert [bool(each.veto) for each in stances(refused, -1, vetoed, allowed)] == [True, False]
