@@ -242,7 +242,7 @@ def _named(text: str, offered: Phrase, wanted: str, kinds: Kinds) -> Match | Non
     idioms = (term.parts for term in offered.terms if kinds.is_opaque(term.name) and kinds.is_food(term.name))
     stems = set(map(stem, Counter(words(text)) - Counter(chain(*idioms))))  # there is no dog in a hot dog
     qualifiers, head = _qualifiers_and_head(asked)
-    missing = [each for each in qualifiers if not _covered(each, offered, stems, kinds)]
+    missing = [x for x in qualifiers if not _covered(x, offered, stems, kinds) or _is_anothers(x, head, offered)]
     if head is None:
         return None if missing else Match("same", " ".join(" ".join(term.parts) for term in qualifiers))
     found = _head_match(head, offered, stems, kinds)
@@ -270,7 +270,15 @@ def _qualifiers_and_head(terms: Sequence[Term]) -> tuple[list[Term], Term | None
 def _covered(term: Term, offered: Phrase, stems: set[str], kinds: Kinds) -> bool:
     if all(stem(part) in stems for part in term.parts):
         return True
-    return any(kinds.is_usually_a(other.name, term.name) for other in offered.terms)
+    return any(kinds.is_usually_a(other.name, term.name) for other in offered.terms if not other.name.isdigit())
+
+
+def _is_anothers(qualifier: Term, head: Term | None, offered: Phrase) -> bool:
+    """Whether it is said of something else, and the head is otherwise: "warm pool" of "cold pool, warm towels"."""
+    names = [[term.name for term in segment] for segment in offered.segments]
+    own = [each for each in names if head is not None and head.name in each[1:]]
+    elsewhere = any(qualifier.name in each[:-1] for each in names)
+    return bool(own) and elsewhere and not any(qualifier.name in each for each in own)
 
 
 def _head_match(head: Term, offered: Phrase, stems: set[str], kinds: Kinds) -> Match | None:

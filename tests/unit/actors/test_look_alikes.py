@@ -16,6 +16,8 @@ def stances(thing: str, polarity: int, *labels: str, name: str = "choice") -> tu
     ("refused", "vetoed", "allowed"),
     [
         ("water", "A day on the lake", "A quiz, red team against blue team"),
+        ("two-stroke", "Mower, two-stroke, €300", "Mower, four-stroke, €2,100"),
+        ("unheated pool", "Villa, unheated outdoor pools", "Villa, warm pool, unheated garage"),
     ],
 )
 def test_a_refusal_vetoes_its_thing_alone(refused: str, vetoed: str, allowed: str) -> None:
