@@ -64,6 +64,8 @@ _CONCEDED = re.compile(
     r"\b(?:but|though|although) (?:I (?:do |will |still )?eat (?!no)([\w ]+)|([\w ]+?) (?:is|are) (?:fine|ok|okay)\b)",
     re.IGNORECASE,
 )
+_BARRED = re.compile(r"\b(\w+) (?:are |is )?(?:not (?:allowed|welcome|permitted)|forbidden|banned)\b", re.IGNORECASE)
+_WITHOUT = re.compile(r"\b(?i:ohne|kein(?:e[nmrs]?)?|nicht) (?!nur |ohne )((?:[a-zäöüß]+ (?=[A-ZÄÖÜ]))?[\w-]+)")
 _LIFT = re.compile(r"\b(?:lift|elevator|ramp|aufzug)(?= *(?:$|[,;)]|and|or|to|und))", re.IGNORECASE)
 _STAIRS = re.compile(r"\b(?:stairs|steps|treppen?|stufen)\b", re.IGNORECASE)
 _EITHER = re.compile(r"\b([\w-]+) (?:or|oder) ([\w-]+)", re.IGNORECASE)
@@ -112,6 +114,11 @@ def unavoidable(label: str) -> list[str]:
     if either is None or either[0] not in offered(rest):
         return [rest]
     return [rest.replace(either[0], each) for each in either.groups()]
+
+
+def plainly_lacking(label: str) -> str:
+    """The label with "no" before what it bars or, in German, lacks. Not for foods, which have their own tables."""
+    return _WITHOUT.sub(r", no \1,", _BARRED.sub(r", no \1,", label))
 
 
 def conceded(sentence: str) -> str:

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from actors.matching.concepts import Match, among, bare, excluded_by, is_food_object, match, serves_only
 from actors.matching.domains import Domain
-from actors.matching.offers import aspects, chosen, conceded, offered, unavoidable
+from actors.matching.offers import aspects, chosen, conceded, offered, plainly_lacking, unavoidable
 from actors.matching.phrases import SEPARATORS, phrase, words_of
 from actors.matching.taxonomy import Diet, Kinds
 from actors.matching.words import overlap, shares_a_root, vocabulary
@@ -34,7 +34,6 @@ _NO_WAY_UP = re.compile(
     rf"(?i)\b(?:not?|without(?: an?)?|nicht|ohne|kein\w*)(?:[ -](?:step-free|{'|'.join(_WAYS_UP)})\b)+"
 )
 _UNSAID = re.compile(r"(?i)(?<=\w)[ -](?:are )?(?:allowed|welcome|permitted|friendly)$|^(?:proper|decent|plain) ")
-_BARRED = re.compile(r"\b(\w+) (?:are |is )?(?:not (?:allowed|welcome|permitted)|forbidden|banned)\b", re.IGNORECASE)
 _ONLY = re.compile(r"\b(?:only|nothing but|nur|ausschließlich)\b(?! \W?\d)", re.IGNORECASE)
 _SOFT = 0.6
 _AKIN = 0.58
@@ -228,10 +227,10 @@ def _without(thing: str) -> str | None:
 
 
 def _ruling(known: KnownPreference, thing: str, offer: Offer) -> Impression | None:
-    found = excluded_by(offer.text, thing, offer.domain)
+    eaten = offer.domain is Domain.FOOD or is_food_object(thing)
+    found = excluded_by(offer.text if eaten else plainly_lacking(offer.text), thing, offer.domain)
     if found is None:
         return None
-    eaten = offer.domain is Domain.FOOD or is_food_object(thing)
     ways = () if known.preference.slot.startswith("allergy:") and eaten else unavoidable(offer.text)
     if ways and (fine := conceded(known.preference.quote)) and (own := match(found.via, fine, offer.domain)):
         ways = [re.sub(re.escape(found.via), " ", way, flags=re.IGNORECASE) if own.certain else way for way in ways]
@@ -274,7 +273,7 @@ def _of_near_dealbreaker(known: KnownPreference, offer: Offer, similarity: Simil
 
 def _of_requirement(known: KnownPreference, thing: str, offer: Offer, similarity: Similarity) -> Impression | None:
     """A condition that has to be met: stated, contradicted, or (where it could apply) not known."""
-    needed, text = _UNSAID.sub("", thing.split(" (")[0]), _BARRED.sub(r", no \1,", offer.text)
+    needed, text = _UNSAID.sub("", thing.split(" (")[0]), plainly_lacking(offer.text)
     if any((it := match(_NO_WAY_UP.sub("", text), each, offer.domain)) and it.certain for each in (thing, needed)):
         return Impression(
             0.5, 0.8, known.evidence_id, f"sees a condition met: {named(known.preference) or 'a private one'}"

@@ -18,7 +18,18 @@ def stances(thing: str, polarity: int, *labels: str, name: str = "choice") -> tu
         ("water", "A day on the lake", "A quiz, red team against blue team"),
         ("two-stroke", "Mower, two-stroke, €300", "Mower, four-stroke, €2,100"),
         ("unheated pool", "Villa, unheated outdoor pools", "Villa, warm pool, unheated garage"),
+        ("Katzen", "Hof mit Katzen", "Pension, keine Katzen"),
     ],
 )
 def test_a_refusal_vetoes_its_thing_alone(refused: str, vetoed: str, allowed: str) -> None:
     assert [bool(each.veto) for each in stances(refused, -1, vetoed, allowed)] == [True, False]
+
+
+@pytest.mark.parametrize(
+    ("needed", "lacking", "met"),
+    [("Balkon", "Wohnung ohne Balkon", "Wohnung mit Balkon"), ("klappbar", "Tisch, nicht klappbar", "Tisch, klappbar")],
+)
+def test_what_german_says_is_not_there_meets_no_need(needed: str, lacking: str, met: str) -> None:
+    without, there = stances(needed, 1, lacking, met)
+    assert without.veto is not None
+    assert there.score > 2.5
