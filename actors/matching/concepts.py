@@ -161,7 +161,7 @@ def _is_served(text: str, domain: Domain) -> bool:
     return domain is Domain.OTHER and not is_place_name(text) and looks_like_food(text, Kinds.shipped())
 
 
-def _segment_contents(segment: Sequence[Term], kinds: Kinds) -> Iterator[Content]:
+def _segment_contents(segment: Sequence[Term], filling: Sequence[Term], kinds: Kinds) -> Iterator[Content]:
     for at, term in enumerate(segment):
         if term.parts[-1] == "games":  # the meat has no plural
             continue
@@ -171,7 +171,7 @@ def _segment_contents(segment: Sequence[Term], kinds: Kinds) -> Iterator[Content
         else:
             yield Content(term.name, "named", term.name)
             yield from _inside(term, kinds)
-        replaced = any(other is not term and _is_main(other.name, kinds) for other in segment)
+        replaced = any(other is not term and _is_main(other.name, kinds) for other in (*segment, *filling))
         yield from _made_with(term.name, term.name, replaced or plant, kinds)
 
 
@@ -202,8 +202,9 @@ def _eaten(text: str, wanted: str, lifts: frozenset[str], kinds: Kinds) -> Match
     """A food among what is offered, but for the parts said to be without it. A nut that is named is no imitation."""
     offered, left = phrase(text), list[Content]()
     lifts |= {f"{each}-free" for each in offered.lacks if kinds.is_a(wanted, each, edible=True)}
+    filling = [term for segment in offered.segments if segment[-1].name == "filling" for term in segment]
     for segment, marks in zip(offered.segments, offered.marks, strict=True):
-        inside = _segment_contents(segment, kinds)
+        inside = _segment_contents(segment, filling, kinds)
         left += (
             x for x in inside if not marks & lifts or (x.how == "named" and x.name in vocabulary("never imitated"))
         )

@@ -69,8 +69,11 @@ _WITHOUT = re.compile(r"\b(?i:ohne|kein(?:e[nmrs]?)?|nicht) (?!nur |ohne )((?:[a
 _LIFT = re.compile(r"\b(?:lift|elevator|ramp|aufzug)(?= *(?:$|[,;)]|and|or|to|und))", re.IGNORECASE)
 _STAIRS = re.compile(r"\b(?:stairs|steps|treppen?|stufen)\b", re.IGNORECASE)
 _EITHER = re.compile(r"\b([\w-]+) (?:or|oder) ([\w-]+)", re.IGNORECASE)
-_BOTH_ON_OFFER = re.compile(  # nothing is both
-    r"\b(meat|fish) and (?=(?:vegetarian|vegan) \w+s\b)|\b(vegetarian|vegan) and (?=(?:meat|fish) \w+s\b)",
+_MEATS, _PLANTS = "(?:meat|beef|pork|lamb|chicken)", "(?:bean|lentil|tofu|falafel|veggie|vegetable)"
+_CHOICES = "(?:fillings|options|versions|varieties)"
+_BOTH_ON_OFFER = re.compile(  # nothing is both, or each takes one
+    r"\b(meat|fish) and (?=(?:vegetarian|vegan) \w+s\b)|\b(vegetarian|vegan) and (?=(?:meat|fish) \w+s\b)"
+    rf"|\b({_MEATS}(?= and {_PLANTS} {_CHOICES})|{_PLANTS}(?= and {_MEATS} {_CHOICES})) and ",
     re.IGNORECASE,
 )
 
@@ -107,7 +110,7 @@ def aspects(label: str) -> tuple[str, ...]:
 def unavoidable(label: str) -> list[str]:
     """The ways to take what is offered, each without what one can leave or is only beside: "by train or plane"."""
     rest = _AVOIDABLE.sub(" ", label)
-    rest = _BOTH_ON_OFFER.sub(r"\1\2 or ", rest)
+    rest = _BOTH_ON_OFFER.sub(r"\1\2\3 or ", rest)
     if _LIFT.search(offered(rest)):
         rest = _STAIRS.sub(" ", rest)
     either = _EITHER.search(rest)

@@ -33,3 +33,8 @@ def test_what_german_says_is_not_there_meets_no_need(needed: str, lacking: str, 
     without, there = stances(needed, 1, lacking, met)
     assert without.veto is not None
     assert there.score > 2.5
+
+
+def test_who_keeps_a_diet_may_choose_among_fillings() -> None:
+    one, several = stances("vegetarian", 1, "Tacos, beef and lentil filling", "Tacos, beef and lentil fillings")
+    assert (bool(one.veto), bool(several.veto)) == (True, False)
