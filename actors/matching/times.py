@@ -211,7 +211,8 @@ def is_of_a_habit(when: str, sentence: str) -> bool:
 
 
 _OF_A_WEEKDAY = re.compile(r"[\d:.]+|(?:till|until) [a-z ]+(?<!day)")
-_FROM_TO = re.compile(r"(?:from |von )?\d[\d:.apm ]*(?:to|till|until|bis|-) ?\d[\d:.apm ]*(?:uhr)?(?: \(.*\))?")
+_CLOCK, _TILL = r"\d[\d:.apm ]*", "(?:to|till|until|bis|-)"
+_FROM_TO = re.compile(rf"(?:(?:from |von )?{_CLOCK}{_TILL}|from|ab|at|um|{_TILL}) ?{_CLOCK}(?:uhr)?(?: \(.*\))?")
 _OF_A_DATE = re.compile(r"(?:in )?(?:the )?(?:morning|afternoon|evening|night)")
 _APPOINTMENT = 4 * 60  # minutes
 _MOVED = re.compile(r"\b(?:mov|chang|switch|shift)\w+ from (.{3,25}?) to ([^,;]{3,40})")

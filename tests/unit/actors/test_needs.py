@@ -132,6 +132,7 @@ def test_what_has_a_way_round_is_not_vetoed(refused: str, vetoed: str, allowed: 
         ("Yoga on Tuesdays, 7 to 8 am.", ["tuesdays"], -1, []),
         ("Choir on Tuesdays till the end of June.", ["tuesdays", "till the end of june"], -1, [9]),
         ("Choir is Tuesday evenings this term, 6:30 to 9.", ["tuesday evenings", "6:30 to 9"], -1, [9]),
+        ("No Tuesdays for me, from 18:00 I coach.", ["tuesdays", "from 18:00"], -1, [9]),
         ("Not on Tuesdays, and never 6:30 to 21:00.", ["tuesdays", "6:30 to 21:00"], -1, [9, 10, 11]),
         ("I work 6:30 to 21:00, and sing on Tuesdays.", ["6:30 to 21:00", "tuesdays"], -1, [9, 10, 11]),
         ("I work Monday to Friday, nine to five.", ["monday to friday"], -1, []),
