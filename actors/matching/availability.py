@@ -175,6 +175,8 @@ def _recurring(heard: Sequence[TimeRule], candidate: Candidate, said: date) -> A
     asked = patterns(candidate.label, said)
     if not asked:
         return Availability("unknown", 0.5)
+    if not any(each.weekdays for each in asked):  # an hour of whatever day
+        heard = [each for each in heard if not any(one.weekdays or one.dated for one in each.times)]
     touching = [each for each in heard if any(a.touches(b) for a in asked for b in each.times)]
     outside = [each for each in heard if each.only and not any(_widens(one, each) for one in touching)]
     outside = [each for each in outside if any(_covers(b, a) for a in asked for b in each.scope)]
@@ -210,7 +212,8 @@ def _in_span(
             taken += _ruled_out(statement, heard, start, end, zone)
     hits = [(key, max(a, start), min(b, end)) for key, a, b in taken if a < end and b > start]
     free = _subtract(windows, [(a, b) for _, a, b in hits])
-    leaning, leanings = _lean([each for each in heard if not each.firm or each.sign > 0], start, end, zone)
+    leant = (each for each in heard if each.dated or not long or not any(one.minutes for one in each.times))
+    leaning, leanings = _lean([each for each in leant if not each.firm or each.sign > 0], start, end, zone)
     share = _length(free) / _length(windows) if _length(windows) else 0.0
     displaced = sum((min(b, end) - max(a, start)).total_seconds() / 3600
                     for known, a, b in entries if not known.busy.unsure and a < end and b > start)  # fmt: skip

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from actors.matching.availability import zone_of
 from actors.matching.domains import Domain, are_eateries, domain_of
-from actors.matching.times import patterns
+from actors.matching.times import only_time, patterns
 from actors.prediction.crowd import question_of
 from actors.voting.tasks import Tasks, task_named
 from actors.voting.yes_no import Answer, answers, thing_asked
@@ -88,7 +88,12 @@ def _tasks(issue: Issue, proposal: Proposal) -> Tasks:
 
 
 def is_a_time(candidate: Candidate, frame: Frame) -> bool:
-    """Whether a date is named, or a weekday where most of what is on offer names one: "Man Friday" is a film."""
+    """Whether a date is named, or a weekday where most of what is on offer names one: "Man Friday" is a film.
+
+    An hour is one among nothing but hours.
+    """
+    if all(only_time(each.label, frame.said) for each in (candidate, *frame.issue.candidates)):
+        return True
     if not names_a_time(candidate.label, frame.said):
         return False
     offered = {each.id for each in frame.issue.candidates} - set(frame.answers)

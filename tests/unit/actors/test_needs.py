@@ -187,3 +187,11 @@ def test_a_taste_for_a_diets_food_is_none_for_what_the_diet_leaves_out(taste: st
     asked = proposal("What do we eat?", issue("dinner", "Pork chops", "Vegan curry", "Veggie pie"))
     [judged] = take_position(card(said("like", taste, 1)), asked, nothing_is_near).stances
     assert [each.option for each in judged.stances if each.score > 2.5] == liked
+
+
+def test_a_taste_for_an_hour_decides_among_hours_and_says_nothing_of_a_week() -> None:
+    week = Issue(name="week", kind=IssueKind.DAY, candidates=(candidate("week", at(6, 15), at(13, 10)),))
+    asked = proposal("When?", issue("departure", "6:30 am", "12:30"), week)
+    known = card(said("dislike", "early mornings", -1), said("availability", "fridays 12:00 to 14:00", -1))
+    hours, weeks = take_position(known, asked, nothing_is_near).stances
+    assert hours.stances[0].score < hours.stances[1].score == weeks.stances[0].score == 2.5
