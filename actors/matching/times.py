@@ -50,6 +50,14 @@ class TimePattern(NamedTuple):
         first, second = self.minutes or (0, DAY_MINUTES), rule.minutes or (0, DAY_MINUTES)
         return max(first[0], second[0]) < min(first[1], second[1])
 
+    def is_among(self, days: Sequence["TimePattern"]) -> bool:
+        """Whether these name its dates, or its days of every week."""
+        if self.dated:
+            return set(self.dates) <= {span for each in days for span in each.dates}
+        return bool(self.weekdays) and self.weekdays <= {
+            day for each in days if not each.dated for day in each.weekdays
+        }
+
     def narrows(self, rule: "TimePattern") -> bool:
         """Whether it picks some of a rule's weekdays or hours; hours that it does not name are the rule's."""
         days, all_days = (each.weekdays or frozenset(range(7)) for each in (self, rule))
@@ -156,6 +164,7 @@ def absence(when: str, sentence: str, said: date) -> tuple[TimePattern, ...]:
     over = {day for hit in _OVER.finditer(plain) for day in weekdays_in(hit[0])}
     over = over.difference(*(each.weekdays for each in standing))
     days = tuple(each for each in days if not (each.weekdays and each.weekdays <= over))
+    days = tuple(each for each in days if not each.is_among(called_off(sentence, said)))
     if len(days) != 1 or days[0].minutes or any(each.first < each.last for each in days[0].dates):
         return days
     if not standing or makes_exception(plain) or standing[0]._replace(minutes=None) != days[0]:
@@ -163,6 +172,36 @@ def absence(when: str, sentence: str, said: date) -> tuple[TimePattern, ...]:
     from_to = any(each.kind == "span" and each.marked for each in clock_times(plain))
     hours = hours_told(plain) if from_to or not _OUTRIGHT.search(plain) else None
     return (days[0]._replace(minutes=hours),)
+
+
+@lru_cache(maxsize=4096)
+def called_off(sentence: str, said: date) -> tuple[TimePattern, ...]:
+    """The days that a sentence gives back: what was on them is cancelled, given up, or moved away."""
+    plain = _plain(sentence)
+    if _STANDS.search(plain):
+        return ()
+    clauses = [(each, _days_in(each, said)) for each in CLAUSES.split(plain)]
+    timed = [(clause, days) for clause, days in clauses if days]
+    found: list[TimePattern] = []
+    for clause, days in timed:
+        if moved := _MOVED_AWAY.fullmatch(clause):
+            found += _days_in(moved["old"], said) if patterns(f"in {moved['new']}", said) else ()
+        elif (old := _INSTEAD.search(clause)) and (len(timed) > 1 or _days_in(clause[: old.start()], said)):
+            found += _days_in(old["old"], said)
+        elif _ENDED.search(clause) or (len(timed) == 1 and _ENDED.search(plain) and _FREED.search(plain)):
+            found += days
+    return tuple(found)
+
+
+def _days_in(text: str, said: date) -> list[TimePattern]:
+    """Beside a weekday a month only tells since when: "I quit the Monday class in May"."""
+    return [
+        TimePattern(
+            each.weekdays, tuple(x for x in each.dates if not each.weekdays or (x.last - x.first).days < _WEEKS)
+        )
+        for each in patterns(text, said)[:1]
+        if each.dated or each.weekdays
+    ]
 
 
 def hours_told(sentence: str) -> tuple[int, int] | None:
@@ -217,8 +256,25 @@ _OF_A_DATE = re.compile(r"(?:in )?(?:the )?(?:morning|afternoon|evening|night)")
 _APPOINTMENT = 4 * 60  # minutes
 _MOVED = re.compile(r"\b(?:mov|chang|switch|shift)\w+ from (.{3,25}?) to ([^,;]{3,40})")
 _OVER = re.compile(
-    r"\b(?:instead of|statt|no longer|nicht mehr|(?<!the )last(?! \S+ (?:of|in)\b))"
+    r"\b(?:instead of|statt|no longer|(?<!kann )nicht mehr|(?<!the )last(?! \S+ (?:of|in)\b))"
     r" (?:on |am |der )?[a-z]+"
+)
+CLAUSES = re.compile(r"[,;(] ?| - |\b(?:but|so|because|aber|also|weil|dafur)\b")
+_ENDED = re.compile(
+    r"\b(?:cancell?ed|called off|(?:given|gave) up(?! (?:my|our|a|every)\b)|quit|finished for good|used to"
+    r"|abgesagt|gekundigt|aufgegeben|aufgehort|fallt(?: \S+){0,4} aus|free (?:again|after all)|wieder frei)\b"
+)
+_FREED = re.compile(r"\b(?:free|frei|back|wieder|any ?more|after all)\b")
+_STANDS = re.compile(
+    r"\?|\b(?:if|unless|might|may be|wenn|falls|can't|cannot|cant|kann|geht|(?:am|i'm|get|got|getting) used to)\b"
+    r"|(?:\bnot|n't|\bnever|\bnicht|\bnie)(?: \w+)? (?:cancel|called|giv|gave|quit|mov|postp|free|frei|abges|versch)"
+)
+_MOVED_AWAY = re.compile(
+    r"(?P<old>.*\b(?:moved|pushed|postponed|rescheduled|switched|shifted)\b.*?|.*(?=auf .*\bver(?:schoben|legt)))"
+    r"\b(?:to|until|auf)\b(?P<new>.*)"
+)
+_INSTEAD = re.compile(
+    r"\b(?:instead of|statt|no longer|nicht mehr|not(?=.* any ?more)) (?P<old>(?:on |am )?\S+(?: \S+){0,2})"
 )
 _EXCEPT = rf"\b(?:but|{in_any(lambda locale: locale.availability.get('except', ()))})\b"
 _OUTRIGHT = re.compile(r"n't\b|\b(?:no|not|never|cannot|out|away|gone|day|until next|nicht|nie|weg|tag)\b")

@@ -3,13 +3,14 @@
 import asyncio
 import logging
 from collections.abc import Awaitable, Callable, Sequence
+from typing import NamedTuple
 
 from actors.card.card import CardFold
 from actors.dependencies import Counsel
 from actors.matching.availability import zone_of
 from actors.matching.similarity import Meaning
 from actors.voting.cues.consultation import Consultation, notes_for
-from actors.voting.cues.engagements import engagements_in, not_read_as_free, taken, touching
+from actors.voting.cues.engagements import engagements_in, not_read_as_free, overtaken, taken, touching
 from actors.voting.cues.mentions import mentioned
 from actors.voting.cues.remarks import Remark, is_own_writing, remarks_in, withheld_by
 from actors.voting.cues.subjects import Subject, subjects_of
@@ -17,16 +18,28 @@ from actors.voting.cues.troubles import troubled
 from parley.ballots import IssueKind, Proposal
 from parley.errors import RetrievalError
 from parley.log import bound
-from parley.preferences import Cues, PreferenceCard
+from parley.preferences import Cues, KnownPreference, PreferenceCard
 from parley.records import Memory
 
 log = logging.getLogger(__name__)
 
 type Mentioning = Callable[[str, Callable[[Memory], bool]], Awaitable[Sequence[Memory]]]
 """(words, which memories may be found) -> those that have most of the words. Raises RetrievalError."""
-type Brief = dict[tuple[str, str], Cues]
+type CuesByKey = dict[tuple[str, str], Cues]
 
 _ROOMS = 32  # whose briefs are kept from the position to the ballot
+_IN_DOUBT = 0.2  # strength of an absence that seems to be called off: no veto, and the room may ask
+
+
+class Brief(NamedTuple):
+    """`doubted`: the entries that a later sentence seems to have overtaken."""
+
+    cues: CuesByKey
+    doubted: frozenset[str]
+
+    def added_to(self, card: PreferenceCard) -> PreferenceCard:
+        entries = tuple(_in_doubt(each) if each.evidence_id in self.doubted else each for each in card.preferences)
+        return card.model_copy(update={"cues": self.cues, "preferences": entries})
 
 
 class Briefing:
@@ -46,7 +59,7 @@ class Briefing:
             with bound(room=proposal.room):
                 brief = await self._brief(card, proposal)
             self._briefs = dict([*self._briefs.items(), (asked, brief)][-_ROOMS:])
-        return card.model_copy(update={"cues": brief})
+        return brief.added_to(card)
 
     async def _brief(self, card: PreferenceCard, proposal: Proposal) -> Brief:
         subjects = await asyncio.to_thread(subjects_of, card, proposal)
@@ -57,15 +70,20 @@ class Briefing:
             log.warning("the memories are away: the card alone votes")
             passages = ()
         remarks = await asyncio.to_thread(remarks_in, passages, withheld_by(self._fold)) if passages else []
-        brief = await asyncio.to_thread(_guessed, card, subjects, remarks)
+        guessed = await asyncio.to_thread(_guessed, card, subjects, remarks)
+        brief = Brief(guessed, await asyncio.to_thread(overtaken, card, remarks, zone_of(card.timezone)))
         if self._counsel is None:
             return brief
         notes = await self._meaning.judge(lambda similarity: notes_for(card, subjects, remarks, similarity))
         related = await Consultation(self._counsel, card, proposal, notes).held(subjects)
-        return brief | {key: Cues(related=tuple(cues)) for key, cues in related.items()}
+        return brief._replace(cues=guessed | {key: Cues(related=tuple(cues)) for key, cues in related.items()})
 
 
-def _guessed(card: PreferenceCard, subjects: Sequence[Subject], remarks: Sequence[Remark]) -> Brief:
+def _in_doubt(known: KnownPreference) -> KnownPreference:
+    return known.model_copy(update={"preference": known.preference.model_copy(update={"strength": _IN_DOUBT})})
+
+
+def _guessed(card: PreferenceCard, subjects: Sequence[Subject], remarks: Sequence[Remark]) -> CuesByKey:
     zone = zone_of(card.timezone)
     timed = any(each.spans or each.kind is IssueKind.DAY for each in subjects)
     engagements = not_read_as_free(engagements_in(remarks, zone), card, zone) if timed else ()

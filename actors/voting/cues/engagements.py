@@ -7,30 +7,33 @@ import re
 from collections.abc import Iterator, Sequence
 from datetime import date, timedelta
 from functools import cache
+from itertools import chain
 from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
-from actors.matching.availability import WEEKEND
-from actors.matching.times import TimePattern, hours_told, local_date, patterns
-from actors.matching.words import vocabulary
+from actors.matching.availability import WEEKEND, TimeRule, statements
+from actors.matching.times import TimePattern, called_off, hours_told, local_date, patterns
+from actors.matching.words import stems, vocabulary
 from actors.voting.cues.remarks import Remark
 from actors.voting.cues.sentiment import SentimentTarget, sentiment, tokens
 from actors.voting.cues.subjects import Subject
 from parley.language.locale import MONTH, WEEKDAYS, one_of
+from parley.language.temporal.dates import Days
 from parley.language.temporal.hours import compounds_apart
-from parley.language.words import folded
+from parley.language.words import folded, words
 from parley.preferences import Cue, PreferenceCard, PreferenceKind
 
 _LONGEST = timedelta(days=25)  # "in September" takes no day
-_ENDED = re.compile(r"\b(?:used to|cancell?ed|called off|no more|folded|finished|fruher|abgesagt|vorbei|fallt aus)\b")
 _AROUND = vocabulary("around times") - {"not", "only", "best", "me"} | {"-", ":", "bis", "vom"}
 _UNSAID = {True: 0.6, False: 0.35}  # the chance that a date, a weekly day is taken if the sentence takes no side
-_CLEAR = 0.2
+_OVER = re.compile(r"\b(?:used to|cancell?ed|called off|no more|folded|finished|fruher|abgesagt|vorbei|fallt aus)\b")
+_FROM = re.compile(r"\b(?:from|vom) .{3,25}? (?:to|auf) ")  # where it is moved, the days between are not meant
+_CLEAR, _MOVED_TO = 0.2, -0.8
 _LISTED = 3  # dates from which a sentence only lists them
 
 
 class Engagement(NamedTuple):
-    """`weight`: from -1, surely taken, to 1, surely free."""
+    """`weight`: from -1, surely taken, to 1, which is for what was called off."""
 
     remark: Remark
     when: TimePattern
@@ -53,6 +56,30 @@ def not_read_as_free(engagements: Sequence[Engagement], card: PreferenceCard, zo
         return any(time.weekdays & guess.when.weekdays or set(time.dates) & set(guess.when.dates) for time in times)
 
     return [each for each in engagements if each.weight > 0 or not is_read(each)]
+
+
+def overtaken(card: PreferenceCard, remarks: Sequence[Remark], zone: ZoneInfo) -> frozenset[str]:
+    """The absences whose days a later sentence calls off."""
+    off = [(each, days) for each in remarks if (days := called_off(each.text, local_date(each.at, zone)))]
+    place = {each.text: at for at, each in enumerate(remarks)}
+
+    def is_overtaken(rule: TimeRule, remark: Remark, days: Sequence[TimePattern]) -> bool:
+        said = rule.known.preference
+        later = (said.valid_from, place.get(said.quote, len(remarks))) < (remark.at, place[remark.text])
+        return later and all(each.is_among(days) for each in rule.times) and _is_meant(rule, remark.text)
+
+    absences = (rule for rule in statements(card) if rule.sign < 0)
+    return frozenset(rule.known.evidence_id for rule in absences if any(is_overtaken(rule, *each) for each in off))
+
+
+def _is_meant(rule: TimeRule, sentence: str) -> bool:
+    """Of a date it has to name the same matter or call it free; of a weekday, to speak of more than one week."""
+    said, told = rule.known.preference, set(words(sentence))
+    if rule.dated:
+        return bool(told & {"free", "frei"} or stems(said.quote) & stems(sentence) - stems(said.object))
+    return bool(told & vocabulary("tells of change")) or any(
+        x.endswith("s") and x[:-1] in WEEKDAYS and len(x) > 5 for x in told
+    )
 
 
 def touching(subject: Subject, engagements: Sequence[Engagement], zone: ZoneInfo) -> list[Engagement]:
@@ -86,23 +113,43 @@ def _day() -> re.Pattern[str]:
 
 def _engagements(remark: Remark, said: date) -> Iterator[Engagement]:
     cut = tokens(compounds_apart(folded(remark.text)))
-    for whole in patterns(remark.text, said):
+    off = called_off(remark.text, said)
+    yield from (Engagement(remark, each, 1.0) for each in off if each.dated)
+    for whole in patterns(_FROM.sub("on ", remark.text) if off else remark.text, said):
         dates = tuple(each for each in whole.dates if each.last - each.first < _LONGEST and each.last > said)
-        if 0 < len(dates) < _LISTED:
-            at = next((at for at, word in enumerate(cut) if _day().match(word) or word[0].isdigit()), 0)
-            hours = hours_told(remark.text) if all(each.first == each.last for each in dates) else None
-            yield Engagement(remark, TimePattern(dates=dates, minutes=hours), _weight(remark, cut, at, dated=True))
+        for days in dates if len(dates) < _LISTED else ():
+            at = _place_of(days, cut)
+            hours = hours_told(remark.text) if days.first == days.last else None
+            yield _engagement(remark, TimePattern(dates=(days,), minutes=hours), said, cut, at)
         for at, word in enumerate(cut):
             weekly = word.endswith("s") or not (dates or vocabulary("weekly").isdisjoint(cut))
             if weekly and len(word) > 5 and (day := WEEKDAYS.get(word.removesuffix("s"))) is not None:
                 when = TimePattern(frozenset([day]), minutes=hours_told(remark.text))
-                yield Engagement(remark, when, _weight(remark, cut, at, dated=False))
+                yield _engagement(remark, when, said, cut, at)
+
+
+def _place_of(days: Days, cut: Sequence[str]) -> int:
+    """The token of its day's number, else the first that may be of a date."""
+    numbered = (at for at, word in enumerate(cut) if re.match(rf"0?{days.first.day}(?!\d)", word))
+    at = next(chain(numbered, (at for at, word in enumerate(cut) if _day().match(word) or word[0].isdigit())), 0)
+    while at and _day().match(cut[at - 1]):
+        at -= 1
+    return at
+
+
+def _engagement(remark: Remark, when: TimePattern, said: date, cut: Sequence[str], at: int) -> Engagement:
+    """Where one day is called off, the other is mostly the one that it was moved to."""
+    off = called_off(remark.text, said)
+    if when.is_among(off):
+        return Engagement(remark, when._replace(minutes=None), 1.0)
+    weight = _weight(remark, cut, at, dated=when.dated)
+    return Engagement(remark, when, min(weight, _MOVED_TO) if off and weight < _CLEAR else weight)
 
 
 def _weight(remark: Remark, cut: Sequence[str], at: int, *, dated: bool) -> float:
     """Of the time whose words stand around token `at`."""
-    if _ENDED.search(folded(remark.text)) or cut[at - 1] == "statt" or cut[at - 2 : at] == ["instead", "of"]:
-        return 1.0
+    if _OVER.search(folded(remark.text)) and not called_off(remark.text, remark.at.date()):
+        return _CLEAR
     end = at + 1
     while end < len(cut) and (cut[end] in _AROUND or cut[end][0].isdigit() or patterns(cut[end], remark.at.date())):
         end += 1

@@ -1,0 +1,63 @@
+"""A day whose appointment was called off is no ground for a veto; one that only sounds so still is."""
+
+from datetime import timedelta
+
+import pytest
+
+from actors.matching.availability import availability
+from parley.ballots import NO_OPINION
+from tests.unit.actors.cards import NOW, SAID, card, said
+from tests.unit.actors.test_cues import EVENINGS, stances, wrote
+
+BEFORE = SAID - timedelta(days=30)
+
+
+@pytest.mark.parametrize(
+    ("when", "quote", "taken"),
+    [
+        ("tuesdays", "I quit the Tuesday darts league in March, no regrets.", False),
+        ("tuesdays", "Gave up fencing, so I have my Tuesdays back.", False),
+        ("9 june", "The inspection on 9 June got postponed to 2 July, no idea why.", False),
+        ("9 june", "The talk I had to give on 9 June is moved to July, no idea why.", False),
+        ("9.6.", "Der Elternabend am 9.6. wurde auf den 2.7. verschoben.", False),
+        ("9.6.", "Der Elternabend am 9.6. fällt leider aus.", False),
+        ("9 june", "The inspection on 2 June got postponed to 9 June, no idea why.", True),
+        ("9 june", "I'm away on 9 June, so I moved the dentist to 2 July.", True),
+        ("9 june", "The inspection on 9 June has not been cancelled.", True),
+        ("tuesdays", "I gave up fencing, so now I row on Tuesdays.", True),
+        ("tuesdays", "I gave up my Tuesdays to coach the juniors.", True),
+        ("tuesdays", "I can't do Tuesdays any more.", True),
+        ("tuesdays", "Ich kann nicht mehr dienstags, nur noch mittwochs.", True),
+    ],
+)
+def test_a_sentence_that_calls_its_day_off_takes_none(when: str, quote: str, taken: bool) -> None:
+    known = card(said("availability", when, -1, 1.0, quote=quote))
+    assert (availability(known, EVENINGS.candidates[0], NOW.date()).status == "busy") is taken
+
+
+@pytest.mark.parametrize(
+    ("when", "quote", "later", "vetoed"),
+    [
+        ("9 june", "Inspection on 9 June.", "The inspection on 9 June was pushed to August.", False),
+        ("9 june", "Jo's wedding is on 9 June.", "The inspection on 9 June is cancelled.", True),
+        ("tuesdays", "Darts on Tuesdays.", "Darts ist jetzt freitags statt dienstags.", False),
+        ("tuesdays", "Darts on Tuesdays.", "Darts on Tuesday 2 June is cancelled.", True),
+        ("tuesdays", "Darts on Tuesdays.", "Darts is cancelled this Tuesday.", True),
+        ("tuesdays", "Darts on Tuesdays.", "No darts in the hall, so Tuesday is free after all.", True),
+        ("tuesdays", "Darts on Tuesdays.", "Is darts on Tuesdays cancelled?", True),
+    ],
+)
+async def test_a_later_sentence_turns_a_veto_into_a_question(when: str, quote: str, later: str, vetoed: bool) -> None:
+    tuesday, _ = await stances(EVENINGS, said("availability", when, -1, quote=quote, at=BEFORE), wrote(later))
+    assert (tuesday.veto is not None, tuesday.unknowns) == (vetoed, () if vetoed else ("whether 9 June is possible",))
+
+
+async def test_an_earlier_sentence_lifts_nothing() -> None:
+    earlier = wrote("I quit darts on Tuesdays.", created_at=BEFORE.isoformat())
+    tuesday, _ = await stances(EVENINGS, said("availability", "tuesdays", -1), earlier)
+    assert tuesday.veto is not None
+
+
+async def test_the_day_that_something_moved_to_is_avoided_and_not_the_one_it_left() -> None:
+    tuesday, wednesday = await stances(EVENINGS, wrote("The recital has been moved from 9 June to 10 June."))
+    assert wednesday.score < tuesday.score == NO_OPINION
