@@ -107,7 +107,7 @@ def occasions(text: str) -> set[str]:
 
 def meant_for(limit: Preference) -> set[str]:
     """By the clause that names the amount: in "the rent went up, so 30 euros at most" the rent is only the reason."""
-    clauses = re.split(r"[,;.] | (?:but|so|because|since|aber|weil) ", limit.quote)
+    clauses = re.split(r"[,;.] |\n| (?:but|so|because|since|aber|weil) ", limit.quote)
     own = [clause for clause in clauses if set(amounts(clause)) & set(amounts(limit.object))]
     said = " ".join([limit.object, *own])
     return occasions(said) or ({"travel", "meals", "outings"} if _FOR_A_WHILE.search(said) else set())

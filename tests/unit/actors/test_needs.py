@@ -37,6 +37,7 @@ WEEKS = "Which week do we take, 4-11 July (€620) or 15-22 August (€780)?"
         ("more than 400 euros", -1, "400 euros at most.", LAMPS, "stagepro"),
         ("more than 60 euros", -1, "It has to be 60 euros for the night at most.", LAMPS, ""),
         ("more than 50 euros", -1, "I can't spend more than 50 euros for the night.", WORKSHOP, "climbing"),
+        ("more than 30 euros", -1, "lunch 30 euros max\nhotel whatever it costs", BEDS, ""),
         ("9 kg minimum", 1, "", WASHERS, "bora"),
         ("dark mode", 1, "", HOLIDAY, ""),
         ("indoors", 1, "", WORKSHOP, "climbing"),
