@@ -18,6 +18,7 @@ from actors.matching.times import (
     is_aside,
     is_incidental,
     is_of_a_habit,
+    is_of_one_week,
     local_date,
     makes_exception,
     only_time,
@@ -42,6 +43,7 @@ WEEKEND = timedelta(days=3)
 LONGEST = timedelta(days=366)
 """What names more days than this is no time to meet, and its days are not looked at one by one."""
 
+_STALE = timedelta(weeks=3)  # by then "I can't do Friday" may have been of a Friday that is past
 _ONLY = re.compile(r"(?<!not )(?<!if )\b(?:only|nothing but) ")
 
 Status = Literal["free", "busy", "partly", "unknown"]
@@ -92,10 +94,10 @@ def zone_of(name: str) -> ZoneInfo:
         return ZoneInfo("UTC")
 
 
-def statements(card: PreferenceCard) -> list[TimeRule]:
+def statements(card: PreferenceCard, today: date = date.min) -> list[TimeRule]:
     """Everything current the person said about times and nothing but times, hardest first."""
     zone = zone_of(card.timezone)
-    found = [statement for known in card.current if (statement := _statement(known, zone)) is not None]
+    found = [statement for known in card.current if (statement := _statement(known, zone, today)) is not None]
     named: dict[str, list[TimePattern]] = {}
     for each in found:
         named.setdefault(each.known.preference.quote, []).extend(each.times)
@@ -103,7 +105,7 @@ def statements(card: PreferenceCard) -> list[TimeRule]:
     return sorted(found, key=lambda each: (not each.firm, each.known.evidence_id))
 
 
-def _statement(known: KnownPreference, zone: ZoneInfo) -> TimeRule | None:
+def _statement(known: KnownPreference, zone: ZoneInfo, today: date) -> TimeRule | None:
     preference = known.preference
     if preference.kind in (PreferenceKind.SKILL, PreferenceKind.RELATION, PreferenceKind.FACT):
         return None
@@ -122,7 +124,8 @@ def _statement(known: KnownPreference, zone: ZoneInfo) -> TimeRule | None:
         rule = TimeRule(known, times, only, preference.polarity)
         return rule._replace(scope=scope_of_only(preference.object, said) or rule.scope) if only else rule
     times = absence(preference.object, preference.quote, said)
-    doubtful = preference.strength < 1 and is_incidental(preference.object, preference.quote, said)
+    told = preference.object, preference.quote, said
+    doubtful = preference.strength < 1 and (is_incidental(*told) or (today - said > _STALE and is_of_one_week(*told)))
     return TimeRule(known, times, False, -1, doubtful) if times else None
 
 
@@ -159,7 +162,7 @@ def _own_days(start: datetime, end: datetime, zone: ZoneInfo) -> Stretch:
 def availability(card: PreferenceCard, candidate: Candidate, said: date) -> Availability:
     """How free the person is at the candidate's time. `said`: the local day of the question."""
     zone = zone_of(card.timezone)
-    heard = statements(card)
+    heard = statements(card, said)
     spans = span_of(candidate, zone, said)
     if not spans:
         return _recurring(heard, candidate, said)

@@ -228,6 +228,13 @@ def is_incidental(when: str, sentence: str, said: date) -> bool:
     return wide and not any(word.endswith("n't") or word in vocabulary("bounds of time") for word in told)
 
 
+def is_of_one_week(when: str, sentence: str, said: date) -> bool:
+    """Whether it is one weekday that nothing makes a weekly one: "can't do Friday", and not "Fridays"."""
+    times, told = patterns(when, said), words(sentence)
+    weekly = vocabulary("weekly").intersection(told) or any(word.endswith(("days", "tags", "wochs")) for word in told)
+    return not weekly and all(len(each.weekdays) == 1 and not each.dated for each in times)
+
+
 def is_aside(when: str, sentence: str, beside: Sequence[TimePattern]) -> bool:
     """Whether a time only tells more of another that its sentence names, and is no rule of its own.
 

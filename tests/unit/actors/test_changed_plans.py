@@ -1,6 +1,6 @@
 """A day whose appointment was called off is no ground for a veto; one that only sounds so still is."""
 
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 import pytest
 
@@ -61,3 +61,18 @@ async def test_an_earlier_sentence_lifts_nothing() -> None:
 async def test_the_day_that_something_moved_to_is_avoided_and_not_the_one_it_left() -> None:
     tuesday, wednesday = await stances(EVENINGS, wrote("The recital has been moved from 9 June to 10 June."))
     assert wednesday.score < tuesday.score == NO_OPINION
+
+
+@pytest.mark.parametrize(
+    ("quote", "at", "taken"),
+    [
+        ("Can't do Tuesday, sorry.", SAID, True),
+        ("Can't do Tuesday, sorry.", BEFORE, False),
+        ("I can never do Tuesday, sorry.", BEFORE, True),
+    ],
+)
+def test_one_weekday_of_long_ago_is_only_leant_against(quote: str, at: datetime, taken: bool) -> None:
+    found = availability(
+        card(said("availability", "tuesday", -1, quote=quote, at=at)), EVENINGS.candidates[0], NOW.date()
+    )
+    assert (found.status == "busy", found.leaning < 0) == (taken, not taken)
