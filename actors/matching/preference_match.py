@@ -263,7 +263,8 @@ def _of_near_dealbreaker(known: KnownPreference, offer: Offer, similarity: Simil
     if offer.domain is Domain.FOOD or is_food_object(known.preference.object):
         return None
     near = closest(known.preference.object, offer.text, similarity)
-    if near < _WARY:
+    qualifiers, _, head = known.preference.object.rpartition(" ")  # "single rooms" are near "shared room" by the room
+    if near < _WARY or (qualifiers and overlap(head, offer.text) and not overlap(qualifiers, offer.text)):
         return None
     unknown = f"whether '{offer.text}' goes with a dealbreaker"
     return Impression(

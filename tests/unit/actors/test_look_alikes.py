@@ -38,3 +38,8 @@ def test_what_german_says_is_not_there_meets_no_need(needed: str, lacking: str, 
 def test_who_keeps_a_diet_may_choose_among_fillings() -> None:
     one, several = stances("vegetarian", 1, "Tacos, beef and lentil filling", "Tacos, beef and lentil fillings")
     assert (bool(one.veto), bool(several.veto)) == (True, False)
+
+
+def test_another_sort_of_the_same_thing_is_not_near_a_dealbreaker() -> None:
+    (other,) = stances("shared room", -1, "Inn, double rooms")
+    assert other.score == 2.5
