@@ -19,7 +19,8 @@ _NO = (
     r"|terrified|fear|allergic|kein\w*|nicht|nie|angst|hasse|allergisch)(?: \w+){0,3}?"
 )
 _UNDONE = re.compile(
-    r"\b(?:used to|no longer|(?:got|am|i'm) over|fruher|no (?:problem|trouble|fear)|keine? (?:problem|\w*angst)"
+    r"\b(?:used to|no longer(?! (?:fly|drive|swim|climb|camp|ride|go|do)\b)"
+    r"|(?:got|am|i'm) over|fruher|no (?:problem|trouble|fear)|keine? (?:problem|\w*angst)"
     r"|(?:not|never|\w+n't) (?:\w+ )?(?:afraid|scared|allergic|sea-?sick|claustrophobic|wait|enough|mind))\b"
 )
 _ANOTHER = re.compile(rf"\b(?:he|she|his|her|they|you|your|er|sie|du|is|has|gets|ist|hat|{people('en')})\b")

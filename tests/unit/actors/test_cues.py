@@ -205,3 +205,9 @@ async def test_a_model_is_asked_only_about_tasks_that_may_fall_to_its_person(peo
     task = Issue(name="roof", kind=IssueKind.ASSIGNMENT, candidates=tuple(map(candidate, people)))
     await stances(task, HEIGHTS, model=(model := Model("roof", "against")))
     assert len(model.shown) == requests
+
+
+@pytest.mark.parametrize(("text", "avoided"), [("I no longer fly.", True), ("I am no longer scared of flying.", False)])
+async def test_who_no_longer_does_a_thing_has_not_got_over_it(text: str, avoided: bool) -> None:
+    flight, _ = await stances(issue("travel", "By air", "By rail"), wrote(text))
+    assert bool(flight.unknowns) is avoided
