@@ -4,13 +4,14 @@ In doubt a need applies: a veto too many is seen and can be corrected, one too f
 """
 
 import re
+from collections.abc import Sequence
 
 from actors.matching.concepts import match
 from actors.matching.domains import Domain, meant_for, occasions
 from actors.matching.phrases import words_of
 from actors.matching.preference_match import Offer, Similarity
 from actors.matching.words import content_words, overlap, vocabulary
-from parley.language.amounts import amounts, limit_of
+from parley.language.amounts import amounts, limit_of, price_like
 from parley.preferences import Preference
 
 _OF_DOMAIN = {Domain.FOOD: {"meals"}, Domain.VENUE: {"meals", "outings"}}
@@ -18,6 +19,7 @@ _OF_MEASURE = vocabulary("measuring")
 _PAY = vocabulary("paid to somebody")
 _EXTENTS = ("hours", "distance")
 _ALIKE = 0.45
+_SCALE = 3
 
 
 def is_about(preference: Preference, offer: Offer, similarity: Similarity) -> bool:
@@ -26,6 +28,16 @@ def is_about(preference: Preference, offer: Offer, similarity: Similarity) -> bo
     if limit is not None and limit.amount.is_money:
         return _is_spent_on(preference, offer) if limit.side == "at most" else _is_a_price_to_get(offer)
     return limit is None or limit.amount.unit not in _EXTENTS or _is_measured(preference, offer, similarity)
+
+
+def is_of_another_scale(preference: Preference, offers: Sequence[str], people: int) -> bool:
+    """Whether a limit of money names no occasion, and is so far below every price that it seems set for another."""
+    limit = limit_of(preference.object, wanted=preference.polarity > 0)
+    if limit is None or not limit.amount.is_money or limit.side != "at most" or meant_for(preference):
+        return False
+    priced = [each for each in offers if any(map(limit.amount.compares, amounts(each)))]
+    prices = [price_like(limit.amount, preference.object, each, people).value for each in priced]
+    return len(prices) == len(offers) > 1 and min(prices) > _SCALE * limit.amount.value
 
 
 def _is_a_price_to_get(offer: Offer) -> bool:

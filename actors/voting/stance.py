@@ -15,7 +15,7 @@ from actors.prediction.crowd import predicted
 from actors.prediction.precedents import Asking, Wording, after_decisions, after_wordings
 from actors.voting.cues.weighing import with_cues
 from actors.voting.frame import Frame, frame_of, is_a_time, names_a_time
-from actors.voting.needs import is_about
+from actors.voting.needs import is_about, is_of_another_scale
 from actors.voting.tasks import asked_first, burdened, others_share, task_impressions
 from actors.voting.yes_no import declined, thing_asked
 from parley.ballots import (
@@ -162,9 +162,18 @@ def _of_offer(card: PreferenceCard, candidate: Candidate, frame: Frame, similari
     only_when = frame.issue.kind is IssueKind.DAY and patterns(candidate.label, frame.said)
     if thing := ", ".join(candidate.facts) if only_when else candidate.described:
         asked = f"{frame.issue.name} {frame.question}"
-        found += _told(card, Offer(thing, frame.domain, asked, frame.issue.name, frame.people), similarity)
+        told = _told(card, Offer(thing, frame.domain, asked, frame.issue.name, frame.people), similarity)
+        found += [_unless_of_another_scale(each, card, frame) if each.veto else each for each in told]
     found = with_cues(found, card.cues.get(frame.key(candidate)), card, candidate.label)
     return _stance(candidate.id, found).model_copy(update={"cost": cost})
+
+
+def _unless_of_another_scale(vetoing: Impression, card: PreferenceCard, frame: Frame) -> Impression:
+    """Such a limit still speaks against each of them, and the room may ask."""
+    said = next(known.preference for known in card.current if known.evidence_id == vetoing.evidence)
+    if not is_of_another_scale(said, [each.described for each in frame.issue.candidates], frame.people):
+        return vetoing
+    return Impression(-0.3, 0.3, vetoing.evidence, "is not sure about the cost", "whether a limit holds for this")
 
 
 def _told(card: PreferenceCard, offer: Offer, similarity: Similarity) -> list[Impression]:

@@ -38,6 +38,8 @@ WEEKS = "Which week do we take, 4-11 July (€620) or 15-22 August (€780)?"
         ("more than 60 euros", -1, "It has to be 60 euros for the night at most.", LAMPS, ""),
         ("more than 50 euros", -1, "I can't spend more than 50 euros for the night.", WORKSHOP, "climbing"),
         ("more than 30 euros", -1, "lunch 30 euros max\nhotel whatever it costs", BEDS, ""),
+        ("more than 25 euros", -1, "25 euros, not a cent more.", LAMPS, "lumo? stagepro?"),
+        ("more than 250 euros", -1, "250 euros, not a cent more.", LAMPS, "lumo stagepro"),
         ("9 kg minimum", 1, "", WASHERS, "bora"),
         ("dark mode", 1, "", HOLIDAY, ""),
         ("indoors", 1, "", WORKSHOP, "climbing"),
