@@ -228,6 +228,11 @@ def is_incidental(when: str, sentence: str, said: date) -> bool:
     return wide and not any(word.endswith("n't") or word in vocabulary("bounds of time") for word in told)
 
 
+def is_outright(sentence: str) -> bool:
+    """Whether it says that a time is out or that no other will do, and not only what is on then."""
+    return any(each.search(_plain(sentence)) for each in (_OUTRIGHT, _REFUSED))
+
+
 def is_of_one_week(when: str, sentence: str, said: date) -> bool:
     """Whether it is one weekday that nothing makes a weekly one: "can't do Friday", and not "Fridays"."""
     times, told = patterns(when, said), words(sentence)
@@ -285,5 +290,9 @@ _INSTEAD = re.compile(
 )
 _EXCEPT = rf"\b(?:but|{in_any(lambda locale: locale.availability.get('except', ()))})\b"
 _OUTRIGHT = re.compile(r"n't\b|\b(?:no|not|never|cannot|out|away|gone|day|until next|nicht|nie|weg|tag)\b")
+_REFUSED = re.compile(
+    r"\b(?:cant|busy|unavailable|impossible|booked|taken|kein\w*|raus|(?:can|kann|geht)(?: \w+)? (?:only|nur))\b"
+    r"|\b(?:only|nur)\b.*\b(?:free|available|possible|works?|zeit)\b|\b(?:free|available) only\b"
+)
 _WEEKS = 26  # days
 _FRAME = vocabulary("around times")

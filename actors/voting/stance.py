@@ -10,7 +10,7 @@ from datetime import timedelta
 from actors.matching.availability import Availability, TimeRule, availability, span_of, statements, zone_of
 from actors.matching.domains import Domain
 from actors.matching.preference_match import Impression, Offer, Similarity, impression
-from actors.matching.times import patterns
+from actors.matching.times import is_outright, only_time, patterns
 from actors.prediction.crowd import predicted
 from actors.prediction.precedents import Asking, Wording, after_decisions, after_wordings
 from actors.voting.cues.weighing import with_cues
@@ -37,6 +37,8 @@ UNSURE = 0.1
 """Confidence of a stance that rests on nothing."""
 
 _OVERNIGHT = timedelta(hours=26)  # beyond this one is away, and cannot slip out to an appointment
+
+_HABIT = 8.0  # hours that it costs to give up a weekly habit, where times are found by least cost
 
 _LEARNER = 0.3  # what wanting to learn a task counts for doing it
 
@@ -158,6 +160,8 @@ def _of_offer(card: PreferenceCard, candidate: Candidate, frame: Frame, similari
         at = availability(card, candidate, frame.said)
         cost = at.displaced if span_of(candidate, zone_of(card.timezone), frame.said) else None
         found += time_impressions(card, at, candidate)
+        if cost is not None and at.status == "busy" and not any(each.veto for each in found):
+            cost += _HABIT
         found += [Impression(-0.1, 0.0, "", "")] if candidate.fallback else []
     only_when = frame.issue.kind is IssueKind.DAY and patterns(candidate.label, frame.said)
     if thing := ", ".join(candidate.facts) if only_when else candidate.described:
@@ -188,12 +192,7 @@ def time_impressions(card: PreferenceCard, at: Availability, candidate: Candidat
     found: list[Impression] = []
     first = at.evidence[0] if at.evidence else ""
     if at.status == "busy":
-        reason = "is not free then"
-        hard = {each.known.evidence_id: each for each in statements(card)}
-        ruled = first in hard and not _is_calendar_like(hard[first])
-        kind = "dealbreaker" if ruled else "calendar"
-        veto = Veto(kind=kind, evidence_id=first, reason="not free at that time")
-        found += [Impression(-1.0, 0.95, each, reason, veto=veto if each == first else None) for each in at.evidence]
+        found += _when_busy(card, at.evidence, candidate.label)
     elif at.status == "partly" and candidate.start and candidate.end and candidate.end - candidate.start > _OVERNIGHT:
         found.append(Impression(-0.3 - 0.6 * (1 - at.share), 0.8, first, "has something else on for a part of it"))
     elif at.status == "partly":
@@ -209,6 +208,25 @@ def time_impressions(card: PreferenceCard, at: Availability, candidate: Candidat
         weight = 0.8 * at.leaning / len(at.leanings)
         found += [Impression(weight, 0.7, each, reason) for each in at.leanings]
     return found
+
+
+def _when_busy(card: PreferenceCard, evidence: Sequence[str], label: str) -> list[Impression]:
+    """A veto, unless nothing but habits are in the way: then the lowest score, and the room may ask."""
+    said = {each.known.evidence_id: each for each in statements(card)}
+    first = next((each for each in evidence if each not in said or not _is_a_habit(said[each])), None)
+    if first is None:
+        unknown = f"whether {label} is possible"
+        return [Impression(-1.0, 0.8, each, "usually has something on then", unknown) for each in evidence]
+    kind = "dealbreaker" if first in said and not _is_calendar_like(said[first]) else "calendar"
+    veto = Veto(kind=kind, evidence_id=first, reason="not free at that time")
+    return [Impression(-1.0, 0.95, each, "is not free then", veto=veto if each == first else None) for each in evidence]
+
+
+def _is_a_habit(rule: TimeRule) -> bool:
+    """A weekly time that was told of and never refused: "Tuesdays at the gym". Such things move and end unannounced."""
+    said = rule.known.preference
+    inferred = said.strength < 1 and not only_time(said.quote, said.valid_from.date())
+    return inferred and _is_calendar_like(rule) and not rule.dated and not is_outright(said.quote)
 
 
 def _is_calendar_like(statement: TimeRule) -> bool:

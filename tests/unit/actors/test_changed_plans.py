@@ -40,11 +40,11 @@ def test_a_sentence_that_calls_its_day_off_takes_none(when: str, quote: str, tak
     [
         ("9 june", "Inspection on 9 June.", "The inspection on 9 June was pushed to August.", False),
         ("9 june", "Jo's wedding is on 9 June.", "The inspection on 9 June is cancelled.", True),
-        ("tuesdays", "Darts on Tuesdays.", "Darts ist jetzt freitags statt dienstags.", False),
-        ("tuesdays", "Darts on Tuesdays.", "Darts on Tuesday 2 June is cancelled.", True),
-        ("tuesdays", "Darts on Tuesdays.", "Darts is cancelled this Tuesday.", True),
-        ("tuesdays", "Darts on Tuesdays.", "No darts in the hall, so Tuesday is free after all.", True),
-        ("tuesdays", "Darts on Tuesdays.", "Is darts on Tuesdays cancelled?", True),
+        ("tuesdays", "I am out on Tuesdays.", "Darts ist jetzt freitags statt dienstags.", False),
+        ("tuesdays", "I am out on Tuesdays.", "Darts on Tuesday 2 June is cancelled.", True),
+        ("tuesdays", "I am out on Tuesdays.", "Darts is cancelled this Tuesday.", True),
+        ("tuesdays", "I am out on Tuesdays.", "No darts in the hall, so Tuesday is free after all.", True),
+        ("tuesdays", "I am out on Tuesdays.", "Is darts on Tuesdays cancelled?", True),
     ],
 )
 async def test_a_later_sentence_turns_a_veto_into_a_question(when: str, quote: str, later: str, vetoed: bool) -> None:
@@ -76,3 +76,29 @@ def test_one_weekday_of_long_ago_is_only_leant_against(quote: str, at: datetime,
         card(said("availability", "tuesday", -1, quote=quote, at=at)), EVENINGS.candidates[0], NOW.date()
     )
     assert (found.status == "busy", found.leaning < 0) == (taken, not taken)
+
+
+@pytest.mark.parametrize(
+    ("when", "quote", "vetoed"),
+    [
+        ("tuesdays", "Tuesdays at the gym with Jo.", False),
+        ("tuesdays", "Tuesdays are out, I'm at the gym.", True),
+        ("9 june", "At the clinic with Jo on 9 June.", True),
+    ],
+)
+async def test_a_habit_scores_nothing_and_is_asked_about(when: str, quote: str, vetoed: bool) -> None:
+    tuesday, _ = await stances(EVENINGS, said("availability", when, -1, quote=quote))
+    assert (tuesday.score, tuesday.veto is not None) == (0, vetoed)
+    assert vetoed or (tuesday.unknowns and tuesday.cost)
+
+
+@pytest.mark.parametrize(("quote", "vetoed"), [("I can only do Fridays.", True), ("I only bake on Fridays.", False)])
+async def test_an_only_vetoes_the_rest_where_it_is_of_ones_time(quote: str, vetoed: bool) -> None:
+    tuesday, _ = await stances(EVENINGS, said("availability", "fridays", 1, quote=quote))
+    assert (tuesday.veto is not None) is vetoed
+
+
+async def test_a_habit_hides_no_appointment() -> None:
+    habit = said("availability", "tuesdays", -1, quote="Tuesdays at the gym with Jo.")
+    tuesday, _ = await stances(EVENINGS, habit, said("availability", "9 june", -1))
+    assert tuesday.veto is not None
