@@ -180,7 +180,7 @@ def called_off(sentence: str, said: date) -> tuple[TimePattern, ...]:
     plain = _plain(sentence)
     if _STANDS.search(plain):
         return ()
-    clauses = [(each, _days_in(each, said)) for each in CLAUSES.split(plain)]
+    clauses = [(each, _days_in(each, said)) for each in _CLAUSES.split(plain)]
     timed = [(clause, days) for clause, days in clauses if days]
     found: list[TimePattern] = []
     for clause, days in timed:
@@ -191,6 +191,12 @@ def called_off(sentence: str, said: date) -> tuple[TimePattern, ...]:
         elif _ENDED.search(clause) or (len(timed) == 1 and _ENDED.search(plain) and _FREED.search(plain)):
             found += days
     return tuple(found)
+
+
+def tells_an_end(sentence: str) -> bool:
+    """Whether something was cancelled or given up."""
+    plain = _plain(sentence)
+    return _ENDED.search(plain) is not None and _STANDS.search(plain) is None
 
 
 def _days_in(text: str, said: date) -> list[TimePattern]:
@@ -271,7 +277,7 @@ _OVER = re.compile(
     r"\b(?:instead of|statt|no longer|(?<!kann )nicht mehr|(?<!the )last(?! \S+ (?:of|in)\b))"
     r" (?:on |am |der )?[a-z]+"
 )
-CLAUSES = re.compile(r"[,;(] ?| - |\b(?:but|so|because|aber|also|weil|dafur)\b")
+_CLAUSES = re.compile(r"[,;(] ?| - |\b(?:but|so|because|aber|also|weil|dafur)\b")
 _ENDED = re.compile(
     r"\b(?:cancell?ed|called off|(?:given|gave) up(?! (?:my|our|a|every)\b)|quit|finished for good|used to"
     r"|abgesagt|gekundigt|aufgegeben|aufgehort|fallt(?: \S+){0,4} aus|free (?:again|after all)|wieder frei)\b"

@@ -9,8 +9,9 @@ from actors.card.card import CardFold
 from actors.dependencies import Counsel
 from actors.matching.availability import zone_of
 from actors.matching.similarity import Meaning
+from actors.voting.cues.changes import in_doubt, matters, weakened
 from actors.voting.cues.consultation import Consultation, notes_for
-from actors.voting.cues.engagements import engagements_in, not_read_as_free, overtaken, taken, touching
+from actors.voting.cues.engagements import engagements_in, not_read_as_free, taken, touching
 from actors.voting.cues.mentions import mentioned
 from actors.voting.cues.remarks import Remark, is_own_writing, remarks_in, withheld_by
 from actors.voting.cues.subjects import Subject, subjects_of
@@ -18,7 +19,7 @@ from actors.voting.cues.troubles import troubled
 from parley.ballots import IssueKind, Proposal
 from parley.errors import RetrievalError
 from parley.log import bound
-from parley.preferences import Cues, KnownPreference, PreferenceCard
+from parley.preferences import Cues, PreferenceCard
 from parley.records import Memory
 
 log = logging.getLogger(__name__)
@@ -28,18 +29,13 @@ type Mentioning = Callable[[str, Callable[[Memory], bool]], Awaitable[Sequence[M
 type CuesByKey = dict[tuple[str, str], Cues]
 
 _ROOMS = 32  # whose briefs are kept from the position to the ballot
-_IN_DOUBT = 0.2  # strength of an absence that seems to be called off: no veto, and the room may ask
 
 
 class Brief(NamedTuple):
-    """`doubted`: the entries that a later sentence seems to have overtaken."""
+    """`doubted`: the strength that is left of entries which a later sentence seems to have overtaken."""
 
     cues: CuesByKey
-    doubted: frozenset[str]
-
-    def added_to(self, card: PreferenceCard) -> PreferenceCard:
-        entries = tuple(_in_doubt(each) if each.evidence_id in self.doubted else each for each in card.preferences)
-        return card.model_copy(update={"cues": self.cues, "preferences": entries})
+    doubted: dict[str, float]
 
 
 class Briefing:
@@ -59,19 +55,21 @@ class Briefing:
             with bound(room=proposal.room):
                 brief = await self._brief(card, proposal)
             self._briefs = dict([*self._briefs.items(), (asked, brief)][-_ROOMS:])
-        return brief.added_to(card)
+        return weakened(card, brief.doubted).model_copy(update={"cues": brief.cues})
 
     async def _brief(self, card: PreferenceCard, proposal: Proposal) -> Brief:
         subjects = await asyncio.to_thread(subjects_of, card, proposal)
         days = (f"{day:%A %a %B %b}" for each in subjects for span in each.spans for day in span)
+        taking = await asyncio.to_thread(matters, card) if any(map(_is_timed, subjects)) else ()
+        sought = " ".join([*(each.text for each in subjects), *days, *taking])
         try:
-            passages = await self._mentioning(" ".join([*(each.text for each in subjects), *days]), is_own_writing)
+            passages = await self._mentioning(sought, is_own_writing)
         except RetrievalError:
             log.warning("the memories are away: the card alone votes")
             passages = ()
         remarks = await asyncio.to_thread(remarks_in, passages, withheld_by(self._fold)) if passages else []
         guessed = await asyncio.to_thread(_guessed, card, subjects, remarks)
-        brief = Brief(guessed, await asyncio.to_thread(overtaken, card, remarks, zone_of(card.timezone)))
+        brief = Brief(guessed, await asyncio.to_thread(in_doubt, card, remarks))
         if self._counsel is None:
             return brief
         notes = await self._meaning.judge(lambda similarity: notes_for(card, subjects, remarks, similarity))
@@ -79,13 +77,13 @@ class Briefing:
         return brief._replace(cues=guessed | {key: Cues(related=tuple(cues)) for key, cues in related.items()})
 
 
-def _in_doubt(known: KnownPreference) -> KnownPreference:
-    return known.model_copy(update={"preference": known.preference.model_copy(update={"strength": _IN_DOUBT})})
+def _is_timed(subject: Subject) -> bool:
+    return bool(subject.spans) or subject.kind is IssueKind.DAY
 
 
 def _guessed(card: PreferenceCard, subjects: Sequence[Subject], remarks: Sequence[Remark]) -> CuesByKey:
     zone = zone_of(card.timezone)
-    timed = any(each.spans or each.kind is IssueKind.DAY for each in subjects)
+    timed = any(map(_is_timed, subjects))
     engagements = not_read_as_free(engagements_in(remarks, zone), card, zone) if timed else ()
     entries = ((known.evidence_id, known.preference) for known in card.current if not known.preference.private)
     said = sorted([*remarks, *(Remark(each.valid_from, 0, id, "", each.quote, "") for id, each in entries)])

@@ -11,16 +11,16 @@ from itertools import chain
 from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
-from actors.matching.availability import WEEKEND, TimeRule, statements
+from actors.matching.availability import WEEKEND
 from actors.matching.times import TimePattern, called_off, hours_told, local_date, patterns
-from actors.matching.words import stems, vocabulary
+from actors.matching.words import vocabulary
 from actors.voting.cues.remarks import Remark
 from actors.voting.cues.sentiment import SentimentTarget, sentiment, tokens
 from actors.voting.cues.subjects import Subject
 from parley.language.locale import MONTH, WEEKDAYS, one_of
 from parley.language.temporal.dates import Days
 from parley.language.temporal.hours import compounds_apart
-from parley.language.words import folded, words
+from parley.language.words import folded
 from parley.preferences import Cue, PreferenceCard, PreferenceKind
 
 _LONGEST = timedelta(days=25)  # "in September" takes no day
@@ -56,30 +56,6 @@ def not_read_as_free(engagements: Sequence[Engagement], card: PreferenceCard, zo
         return any(time.weekdays & guess.when.weekdays or set(time.dates) & set(guess.when.dates) for time in times)
 
     return [each for each in engagements if each.weight > 0 or not is_read(each)]
-
-
-def overtaken(card: PreferenceCard, remarks: Sequence[Remark], zone: ZoneInfo) -> frozenset[str]:
-    """The absences whose days a later sentence calls off."""
-    off = [(each, days) for each in remarks if (days := called_off(each.text, local_date(each.at, zone)))]
-    place = {each.text: at for at, each in enumerate(remarks)}
-
-    def is_overtaken(rule: TimeRule, remark: Remark, days: Sequence[TimePattern]) -> bool:
-        said = rule.known.preference
-        later = (said.valid_from, place.get(said.quote, len(remarks))) < (remark.at, place[remark.text])
-        return later and all(each.is_among(days) for each in rule.times) and _is_meant(rule, remark.text)
-
-    absences = (rule for rule in statements(card) if rule.sign < 0)
-    return frozenset(rule.known.evidence_id for rule in absences if any(is_overtaken(rule, *each) for each in off))
-
-
-def _is_meant(rule: TimeRule, sentence: str) -> bool:
-    """Of a date it has to name the same matter or call it free; of a weekday, to speak of more than one week."""
-    said, told = rule.known.preference, set(words(sentence))
-    if rule.dated:
-        return bool(told & {"free", "frei"} or stems(said.quote) & stems(sentence) - stems(said.object))
-    return bool(told & vocabulary("tells of change")) or any(
-        x.endswith("s") and x[:-1] in WEEKDAYS and len(x) > 5 for x in told
-    )
 
 
 def touching(subject: Subject, engagements: Sequence[Engagement], zone: ZoneInfo) -> list[Engagement]:

@@ -5,6 +5,7 @@ from datetime import datetime, timedelta
 import pytest
 
 from actors.matching.availability import availability
+from actors.voting.cues.changes import matters
 from parley.ballots import NO_OPINION
 from tests.unit.actors.cards import NOW, SAID, card, said
 from tests.unit.actors.test_cues import EVENINGS, stances, wrote
@@ -39,6 +40,11 @@ def test_a_sentence_that_calls_its_day_off_takes_none(when: str, quote: str, tak
     ("when", "quote", "later", "vetoed"),
     [
         ("9 june", "Inspection on 9 June.", "The inspection on 9 June was pushed to August.", False),
+        ("tuesdays", "No Tuesdays, I have fencing.", "Fencing is on Fridays now.", False),
+        ("tuesdays", "No Tuesdays, I have fencing.", "I have quit fencing.", False),
+        ("tuesdays", "No Tuesdays, I have fencing.", "I have not quit fencing.", True),
+        ("tuesdays", "No Tuesdays, I have fencing.", "Pottery is on Fridays now.", True),
+        ("tuesdays", "No Tuesdays, I have fencing.", "The fencing final is now on 20 June.", True),
         ("9 june", "Jo's wedding is on 9 June.", "The inspection on 9 June is cancelled.", True),
         ("tuesdays", "I am out on Tuesdays.", "Darts ist jetzt freitags statt dienstags.", False),
         ("tuesdays", "I am out on Tuesdays.", "Darts on Tuesday 2 June is cancelled.", True),
@@ -102,3 +108,9 @@ async def test_a_habit_hides_no_appointment() -> None:
     habit = said("availability", "tuesdays", -1, quote="Tuesdays at the gym with Jo.")
     tuesday, _ = await stances(EVENINGS, habit, said("availability", "9 june", -1))
     assert tuesday.veto is not None
+
+
+def test_later_sentences_are_sought_by_what_takes_the_time() -> None:
+    assert matters(card(said("availability", "tuesdays", -1, quote="No Tuesdays in June, I have fencing."))) == [
+        "fencing"
+    ]
