@@ -3,6 +3,8 @@
 import asyncio
 from collections import OrderedDict
 from collections.abc import Callable, Iterable
+from concurrent.futures import ThreadPoolExecutor
+from contextvars import copy_context
 from functools import lru_cache
 from typing import NamedTuple, Protocol
 
@@ -16,6 +18,7 @@ KEPT = 32_000
 """Vectors that all twins of a process keep together: about 60 MB at 384 numbers of 4 bytes."""
 
 _ROUNDS = 6
+_IN_TURN = ThreadPoolExecutor(1, "in turn")
 
 
 class Similarity(Protocol):
@@ -44,10 +47,17 @@ class Meaning:
     """Runs a pure judgement again until every text it compares has its vector.
 
     The judgement stays synchronous and free of stores, and the embedder is asked in batches.
+    `in_turn`: all such of a process share one thread. Python's threads divide a core evenly, so the many judgements of
+    rooms would else leave next to nothing to an answer that somebody waits for.
     """
 
-    def __init__(self, embedder: Embedder) -> None:
-        self._embedder = embedder
+    def __init__(self, embedder: Embedder, *, in_turn: bool = False) -> None:
+        self._embedder, self._threads = embedder, _IN_TURN if in_turn else None
+
+    async def worked_out[*A, T](self, work: Callable[[*A], T], *args: *A) -> T:
+        """Pure work that compares no texts, in the thread of a judgement."""
+        context = copy_context()
+        return await asyncio.get_running_loop().run_in_executor(self._threads, lambda: context.run(work, *args))
 
     async def judge[T](self, judgement: Callable[[Similarity], T]) -> T:
         """The judgement's result. Raises RetrievalError when the embedder is away.
@@ -59,12 +69,12 @@ class Meaning:
         used: dict[str, _Embedded] = {}  # its own, whatever others push out meanwhile
         for _ in range(_ROUNDS):
             missing: dict[str, None] = {}
-            result = await asyncio.to_thread(judgement, _similarity(kept, used, missing))
+            result = await self.worked_out(judgement, _similarity(kept, used, missing))
             if not missing:
                 _keep(kept, used)
                 return result
             used |= await self._embedded(kept, missing)
-        return await asyncio.to_thread(judgement, _similarity(kept, used, {}))
+        return await self.worked_out(judgement, _similarity(kept, used, {}))
 
     async def vectors(self, texts: Iterable[str]) -> dict[str, Vector]:
         """Each text's vector, of length 1. Raises RetrievalError when the embedder is away."""

@@ -1,6 +1,5 @@
 """Vote prediction for one twin: fetches the project's votes and recalled wishes, and fits the crowd's model."""
 
-import asyncio
 import logging
 import re
 from collections import Counter
@@ -45,7 +44,8 @@ class Predictor:
         chances: dict[Proposition, float] = {}
         try:
             if earlier and len(people := await self._opinions(project, room)) >= SEVERAL:
-                chances = (await self._crowd(people)).chances(self._person, opinions_of(earlier.values()))
+                crowd = await self._crowd(people)
+                chances = await self._meaning.worked_out(crowd.chances, self._person, opinions_of(earlier.values()))
         except (RetrievalError, SyncError) as error:
             log.warning("nothing is predicted: a store is away", extra={"code": error.code})
         return card.model_copy(update={"decisions": earlier, "chances": chances}) if card.decisions else card
@@ -95,7 +95,7 @@ class Predictor:
             each for each, _ in Counter(each for own in people.values() for each in own).most_common(_STATEMENTS)
         ]
         vectors = await self._meaning.vectors(each.text for each in statements)
-        return await asyncio.to_thread(Crowd, people, {each: vectors[each.text] for each in statements})
+        return await self._meaning.worked_out(Crowd, people, {each: vectors[each.text] for each in statements})
 
 
 def _without_later_votes(decisions: Mapping[str, Decision], stood: Position) -> dict[str, Decision]:

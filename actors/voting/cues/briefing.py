@@ -1,6 +1,5 @@
 """A twin prepares for a room: it looks up what its person wrote of the options, and asks its model if it has one."""
 
-import asyncio
 import logging
 from collections.abc import Awaitable, Callable, Sequence
 from typing import NamedTuple
@@ -58,18 +57,18 @@ class Briefing:
         return weakened(card, brief.doubted).model_copy(update={"cues": brief.cues})
 
     async def _brief(self, card: PreferenceCard, proposal: Proposal) -> Brief:
-        subjects = await asyncio.to_thread(subjects_of, card, proposal)
+        subjects = await self._meaning.worked_out(subjects_of, card, proposal)
         days = (f"{day:%A %a %B %b}" for each in subjects for span in each.spans for day in span)
-        taking = await asyncio.to_thread(matters, card) if any(map(_is_timed, subjects)) else ()
+        taking = await self._meaning.worked_out(matters, card) if any(map(_is_timed, subjects)) else ()
         sought = " ".join([*(each.text for each in subjects), *days, *taking])
         try:
             passages = await self._mentioning(sought, is_own_writing)
         except RetrievalError:
             log.warning("the memories are away: the card alone votes")
             passages = ()
-        remarks = await asyncio.to_thread(remarks_in, passages, withheld_by(self._fold)) if passages else []
-        guessed = await asyncio.to_thread(_guessed, card, subjects, remarks)
-        brief = Brief(guessed, await asyncio.to_thread(in_doubt, card, remarks))
+        remarks = await self._meaning.worked_out(remarks_in, passages, withheld_by(self._fold)) if passages else []
+        guessed = await self._meaning.worked_out(_guessed, card, subjects, remarks)
+        brief = Brief(guessed, await self._meaning.worked_out(in_doubt, card, remarks))
         if self._counsel is None:
             return brief
         notes = await self._meaning.judge(lambda similarity: notes_for(card, subjects, remarks, similarity))

@@ -8,6 +8,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from actors import twin
 from actors.matching import similarity
 from actors.matching.similarity import Meaning
 from actors.matching.times import LONGEST, TimePattern
@@ -15,6 +16,7 @@ from actors.voting.positions import take_position
 from parley.ballots import Issue
 from parley.language.caches import clear_caches
 from tests.unit.actors.cards import NOW, ZONE, candidate, card, issue, nothing_is_near, proposal, said
+from tests.unit.actors.village import Village
 
 
 class NoEmbedder:
@@ -30,6 +32,27 @@ async def test_a_twin_answers_while_it_judges() -> None:
     await asyncio.sleep(0)
     answered.set()
     assert await judging
+
+
+async def test_the_judgements_of_many_rooms_leave_a_thread_to_an_answer(monkeypatch: pytest.MonkeyPatch) -> None:
+    village, begun, answered = Village({"ana": "Ana Sousa"}), list[object](), threading.Event()
+
+    def slow(*asked: object) -> None:
+        begun.append(asked)
+        answered.wait(60)
+
+    monkeypatch.setattr(twin, "take_position", slow)
+    ana, dinner = await village.twin("ana"), proposal("What shall we eat?", issue("Dinner", "soup", "stew"))
+    rooms = [asyncio.create_task(ana.take_position(dinner)) for _ in range(3)]
+    try:
+        while not begun:
+            await asyncio.sleep(0.01)
+        assert "fado" in (await village.talk("ana", "I love fado.", "Do I like fado?"))[1]
+        assert len(begun) == 1
+    finally:
+        answered.set()
+        await asyncio.gather(*rooms)
+    assert len(begun) == 3
 
 
 class Counting:
