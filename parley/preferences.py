@@ -23,6 +23,9 @@ class PreferenceKind(StrEnum):
 BINDING = (PreferenceKind.DEALBREAKER, PreferenceKind.AVAILABILITY)
 """The kinds that a veto can rest on."""
 
+GIVEN_UP, FREED = "given up:", "freed:"
+"""Begin the slot of a fact that tells an end, before the words for what is over: a pastime; an appointment."""
+
 DatedBy = Literal["message", "header", "upload", "calendar"]
 """Where `valid_from` comes from: the message's own time, a date in the text's header, the upload, the calendar."""
 
@@ -64,6 +67,11 @@ class Preference(Value):
     def is_an_ending(self) -> bool:
         """It says that a diet, an allergy or a wheelchair's use is over: that supersedes it, and is no taste."""
         return self.slot.startswith(("diet:", "allergy:", "mobility:")) and not self.polarity
+
+    @property
+    def tells_what_is_over(self) -> bool:
+        """A fact that was noted for what it ends: "I gave up driving"."""
+        return self.slot.startswith((GIVEN_UP, FREED))
 
 
 class Busy(Value):

@@ -292,10 +292,14 @@ class CardFold:
 
 
 def for_a_room(card: PreferenceCard) -> PreferenceCard:
-    """The card without secrets: what opens a door or an account is no matter of taste, and no room hears of it."""
+    """The card without secrets: what opens a door or an account is no matter of taste, and no room hears of it.
+
+    And without ends, which have done their work: "I gave up driving" is no experience that speaks for a task.
+    """
     told = [
         each for each in card.preferences if not (each.preference.private and has_credentials(each.preference.quote))
     ]
+    told = [each for each in told if not each.preference.tells_what_is_over]
     return card.model_copy(update={"preferences": tuple(told)})
 
 

@@ -4,11 +4,15 @@ import re
 from datetime import datetime
 
 from actors.matching.domains import meant_for
-from actors.matching.times import patterns
-from actors.matching.words import vocabulary
+from actors.matching.times import TimePattern, only_time, patterns
+from actors.matching.words import stems, vocabulary
 from parley.language.amounts import amounts
-from parley.language.words import words
-from parley.preferences import KnownPreference, Preference, PreferenceCard, PreferenceKind
+from parley.language.detect import language_of
+from parley.language.temporal.dates import read_days
+from parley.language.temporal.hours import without_hours
+from parley.language.temporal.weekdays import without_weekdays
+from parley.language.words import folded, words
+from parley.preferences import BINDING, FREED, GIVEN_UP, KnownPreference, Preference, PreferenceCard, PreferenceKind
 
 # Statements of one family about one thing answer the same question, so the latest of them holds.
 _FAMILY = {
@@ -18,7 +22,11 @@ _FAMILY = {
     PreferenceKind.INTEREST: "taste",
 }
 _ANOTHER_SCALE = 5  # times as much is no new word on the same expense
+_MOST_ENDS = 100  # the latest: each is held against the whole card
 _MEDICAL = ("allergy:", "diet:gluten", "diet:sugar", "diet:dairy", "diet:fodmap")
+_LIKED = (PreferenceKind.LIKE, PreferenceKind.INTEREST)
+_AGAIN = re.compile(r"\b(?:again|after all|wieder)\b", re.I)
+_VEGAN = re.compile(r"vegan|plant.based", re.I)
 _NOT_STOPPED = re.compile(
     r"(?:\b(?:not|never|nicht|nie)|n['\u2019]t) (?:\w+ )?(?:stop|quit|g[ai]v|end|over|aufge)", re.I
 )
@@ -57,8 +65,9 @@ def fold_preferences(
     """
     ranked = sorted(preferences.items(), key=_by_time)
     later: dict[tuple[str, str], list[Preference]] = {}
-    folded: list[KnownPreference] = []
-    freed = [each for _, each in ranked if each.kind is PreferenceKind.AVAILABILITY and _is_an_end(each)]
+    known: list[KnownPreference] = []
+    freed = [each for _, each in ranked if _is_freed(each)]
+    ends = [each for _, each in ranked if each.tells_what_is_over][-_MOST_ENDS:]
     for evidence, preference in reversed(ranked):
         rivals = later.setdefault(family(preference), [])
         replaced = next((each.valid_from for each in reversed(rivals) if _supersedes(each, preference)), None)
@@ -66,10 +75,11 @@ def fold_preferences(
             preference.valid_until if read_at and preference.valid_until and preference.valid_until <= read_at else None
         )
         called_off = next((each.valid_from for each in freed if _calls_off(each, preference)), None)
-        since = min((at for at in (replaced, over, called_off) if at is not None), default=None)
-        folded.append(KnownPreference(evidence_id=evidence, preference=preference, superseded_at=since))
+        ended = next((each.valid_from for each in ends if _is_ended_by(preference, each)), None)
+        since = min((at for at in (replaced, over, called_off, ended) if at is not None), default=None)
+        known.append(KnownPreference(evidence_id=evidence, preference=preference, superseded_at=since))
         rivals.append(preference)
-    return tuple(reversed(folded))
+    return tuple(reversed(known))
 
 
 def _supersedes(later: Preference, earlier: Preference) -> bool:
@@ -78,6 +88,8 @@ def _supersedes(later: Preference, earlier: Preference) -> bool:
         return False
     if later.slot.startswith("diet:") and _is_an_end(later):
         return claim(later)[2] == claim(earlier)[2]
+    if later.is_an_ending and _VEGAN.search(later.object) and not _VEGAN.search(earlier.object):
+        return False
     if earlier.kind is PreferenceKind.DEALBREAKER and _is_a_hint(later, earlier):
         return False
     if later.slot == "budget" and _are_for_other_things(later, earlier):
@@ -106,6 +118,13 @@ def _is_a_hint(later: Preference, limit: Preference) -> bool:
     if prescribed or limit.slot.startswith(_MEDICAL):
         return True
     return later.kind is not PreferenceKind.DEALBREAKER and limit.polarity > 0 and later.polarity > 0
+
+
+def _is_freed(said: Preference) -> bool:
+    """An appointment's end, or "Fridays are fine again": without its last word, Friday's rehearsal may well go on."""
+    if said.kind is not PreferenceKind.AVAILABILITY:
+        return False
+    return _is_an_end(said) or (said.polarity > 0 and "days" in said.object and bool(_AGAIN.search(said.quote)))
 
 
 def _calls_off(end: Preference, earlier: Preference) -> bool:
@@ -140,3 +159,61 @@ def _is_doubtful_end(said: Preference) -> bool:
     goes_on = told & vocabulary("tells of no change") or _NOT_STOPPED.search(said.quote)
     denied = re.search(rf"\b(?:not|nicht|keine?) (?:an? )?{re.escape(claim(said)[2])}", said.quote, re.IGNORECASE)
     return bool(goes_on) or not (told & vocabulary("tells of change") or (denied and said.slot.startswith("diet:")))
+
+
+def _is_ended_by(said: Preference, end: Preference) -> bool:
+    """By a word that something is over, wherever that stands.
+
+    Tastes and appointments end so; no food or need does.
+    """
+    if not _follows(end, said):
+        return False
+    thing = end.slot.partition(":")[2]
+    if said.kind in BINDING and said.polarity < 0:
+        is_a_time = said.kind is PreferenceKind.AVAILABILITY or only_time(said.object, said.valid_from.date())
+        return is_a_time and _is_that_appointment(said, end, thing)
+    if said.kind not in _LIKED or said.polarity <= 0 or not end.slot.startswith(GIVEN_UP):
+        return False
+    return bool(stems(thing)) and stems(said.object.rpartition(" ")[2]) <= stems(thing) <= stems(said.object)
+
+
+def _follows(end: Preference, said: Preference) -> bool:
+    """By its date, or further down the same entry."""
+    if end.valid_from == said.valid_from and end.span and said.span:
+        return end.span.document == said.span.document and end.span.start > said.span.start
+    return end.valid_from > said.valid_from
+
+
+def _is_that_appointment(said: Preference, end: Preference, thing: str) -> bool:
+    """It has to be the same matter: who quits Thursday's choir still has Thursday's dialysis."""
+    taken, over = patterns(said.object, said.valid_from.date()), patterns(thing, end.valid_from.date())
+    matter, reason = _matter(thing, end), _matter(said.quote, said)
+    if not taken or not matter:
+        return False
+    if not over:
+        is_weekly = not any(each.dated for each in taken)
+        is_the_new_time = _on_days_of(taken, patterns(end.quote, end.valid_from.date())) and end.slot.startswith(FREED)
+        return is_weekly and matter <= reason and not is_the_new_time
+    untold = reason <= stems(" ".join(vocabulary("tells no reason"))) or (
+        _is_german(said) != _is_german(end) and not said.private
+    )
+    return _on_days_of(taken, over) and (bool(matter & reason) or (untold and end.slot.startswith(FREED)))
+
+
+def _on_days_of(taken: tuple[TimePattern, ...], named: tuple[TimePattern, ...]) -> bool:
+    return all(any(_is_on(each, one) for one in named) for each in taken)
+
+
+def _is_on(taken: TimePattern, named: TimePattern) -> bool:
+    if taken.dated or named.dated:
+        return taken.dates == named.dates
+    return bool(taken.weekdays) and taken.weekdays <= named.weekdays and taken.touches(named)
+
+
+def _matter(text: str, said: Preference) -> frozenset[str]:
+    """What it names beside its times."""
+    return stems(without_hours(without_weekdays(read_days(folded(text), said.valid_from.date())[1])))
+
+
+def _is_german(said: Preference) -> bool:
+    return language_of(said.quote) == "de"

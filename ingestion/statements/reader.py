@@ -103,7 +103,7 @@ class _Reader:
         self.authors = Authors(text, self.flat, person, letters=not said.turn, hearsay=said.hearsay)
         self.head: list[Passage] = []  # of the table at hand
         self.last = said.before  # the same for the next block
-        self.endings = Endings()
+        self.endings = Endings(person)
         self.third = is_about_owner(text, person)
         self.named = False  # the text speaks of its owner in the third person: "she" may be the owner
 
@@ -138,7 +138,6 @@ class _Reader:
         asked = [each for each, _ in self.asked]
         told = (wishes(asked, self.person, addressed=self.said.turn) if asked else None) or [[] for _ in asked]
         for (each, dated), heard in zip(self.asked, told, strict=True):
-            self.endings.hear(each.sentence, dated[0], lambda sentence: _overlaps(self._confided, sentence))
             stated = stated_condition(before_question(each.sentence))
             certain = read_certain(stated, self.person, pronouns=each.pronouns)
             if certain and not (is_meant(stated) and worth_asking(stated.text, self.person, named=each.pronouns)):
@@ -151,6 +150,7 @@ class _Reader:
             ):
                 noted = with_schedule(noted, schedule)
                 certain = schedule if certain else []
+            noted = self.endings.hear(each.sentence, noted, dated[0], lambda said: _overlaps(self._confided, said))
             found += [(one, dated) for one in noted if one in certain or not is_bygone(one, dated[0].date())]
         found = [(one, dated) for one, dated in found if not is_looked_back_on(one, self.flat, dated[0].date())]
         return sorted(found, key=lambda pair: pair[0].start)

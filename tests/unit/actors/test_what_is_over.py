@@ -1,0 +1,70 @@
+"""An end reaches what was said in another file or message, and nothing that still holds."""
+
+import pytest
+
+from actors.card.card import for_a_room
+from tests.unit.actors.village import Village
+
+FENCING = "I can't do Wednesdays, I have fencing."
+
+
+@pytest.fixture
+def village() -> Village:
+    return Village({"ana": "Ana Sousa", "ben": "Ben Okafor"})
+
+
+async def holding(village: Village) -> set[str]:
+    return {known.preference.quote for known in (await (await village.twin("ana")).current_card()).current}
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "holds"),
+    [
+        (FENCING, "I quit the Wednesday fencing.", False),
+        (FENCING, "I've stopped going to fencing.", False),
+        (FENCING, "Fencing has moved to Saturdays.", False),
+        (FENCING, "Fechten ist jetzt immer freitags, nicht mehr mittwochs.", False),
+        ("I can't do Wednesdays.", "I quit the Wednesday fencing.", False),
+        ("I can't do Wednesday evenings.", "Wednesdays are fine again.", False),
+        ("I can't do 9 July, I'm at a hearing.", "The hearing on 9 July has been postponed to August.", False),
+        ("I can't do 9 July, I'm at a funeral.", "The hearing on 9 July has been postponed to August.", True),
+        ("I can't do Wednesdays, I have dialysis.", "I quit the Wednesday fencing.", True),
+        ("I can't do Wednesday evenings.", "I don't drive on Wednesdays any more.", True),
+        (FENCING, "Fencing has moved to the school gym.", True),
+        (FENCING, "Fencing has moved to 8 pm.", True),
+        (FENCING, "Ben thinks I quit fencing.", True),
+        (FENCING, "I quit fencing and then joined again.", True),
+        ("I love sailing.", "I gave up sailing.", False),
+        ("I love sailing.", "I sold my sailing jacket.", True),
+        ("I love chocolate.", "Ben gave up chocolate.", True),
+        ("I'm allergic to celery.", "I gave up celery.", True),
+        ("I'm vegetarian.", "I eat meat again.", False),
+        ("I'm pescatarian.", "I stopped being pescatarian in May.", False),
+        ("I'm vegetarian.", "I'm not vegan any more.", True),
+        ("I'm vegetarian.", "People think I eat meat again.", True),
+        ("I'm coeliac.", "I gave up being coeliac.", True),
+    ],
+)
+async def test_a_message_ends_what_a_file_said(village: Village, before: str, after: str, holds: bool) -> None:
+    await village.upload("ana", "notes.md", f"2026-05-02\n\n{before}")
+    await village.talk("ana", after)
+    assert (before in await holding(village)) is holds
+
+
+async def test_an_end_in_confidence_is_private(village: Village) -> None:
+    await village.upload("ana", "notes.md", f"2026-05-02\n\n{FENCING}")
+    await village.talk("ana", "Between us, I quit fencing.")
+    card = await (await village.twin("ana")).current_card()
+    assert {known.preference.private for known in card.current} == {True}
+
+
+async def test_what_was_given_up_is_no_experience_in_a_room(village: Village) -> None:
+    await village.talk("ana", "I dropped out of bookkeeping.")
+    card = await (await village.twin("ana")).current_card()
+    assert card.current and not for_a_room(card).current
+
+
+async def test_the_day_that_was_given_up_is_no_appointment(village: Village) -> None:
+    await village.upload("ana", "notizen.md", "Dienstags-Rudern hab ich im Mai gekündigt, der Abend ist wieder frei.")
+    card = await (await village.twin("ana")).current_card()
+    assert not [known for known in card.current if known.preference.polarity < 0]
