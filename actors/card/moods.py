@@ -3,6 +3,8 @@
 from collections.abc import Iterable
 
 from actors.matching.similarity import Meaning
+from actors.matching.words import vocabulary
+from parley.language.words import words
 from parley.preferences import PreferenceKind
 from parley.records import Draft, Episode, EpisodeKind
 
@@ -28,8 +30,13 @@ async def passed(episodes: Iterable[Episode], meaning: Meaning, *, of_files: boo
             payload={"item": f"mood:{wish.id}", "ids": [str(wish.id)]},
         )
         for wish in wishes
-        if judgements.passing(vectors[str(wish.payload["quote"])]) > 0
+        if judgements.passing(vectors[str(wish.payload["quote"])]) > 0 and _is_of_the_hour(wish)
     ]
+
+
+def _is_of_the_hour(wish: Episode) -> bool:
+    """The judgement never read a chat with others, which is all exclamations: there a word has to say so too."""
+    return not wish.payload.get("span") or not vocabulary("tells of the hour").isdisjoint(words(wish.payload["quote"]))
 
 
 def _may_pass(episode: Episode) -> bool:

@@ -68,3 +68,14 @@ async def test_the_day_that_was_given_up_is_no_appointment(village: Village) -> 
     await village.upload("ana", "notizen.md", "Dienstags-Rudern hab ich im Mai gekündigt, der Abend ist wieder frei.")
     card = await (await village.twin("ana")).current_card()
     assert not [known for known in card.current if known.preference.polarity < 0]
+
+
+@pytest.mark.parametrize(
+    ("said", "lasts"), [("I could watch otters all day", True), ("I'm craving noodles right now", False)]
+)
+async def test_a_wish_in_a_chat_with_others_passes_only_by_a_word_of_the_hour(
+    village: Village, said: str, lasts: bool
+) -> None:
+    chat = f"30/04/2026, 10:00 - Ben Okafor: Any ideas?\n30/04/2026, 10:01 - Ana Sousa: {said}\n"
+    await village.upload("ana", "WhatsApp Chat with Ben.txt", chat)
+    assert (said in await holding(village)) is lasts
