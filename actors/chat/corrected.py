@@ -18,27 +18,6 @@ from parley.records import Evidence
 _CORRECTS = re.compile(r"(?:(?:sorry|oops|no|wait|actually|correction|I meant?|make that)\b\W*)+", re.IGNORECASE)
 _VALUES = (WRITTEN, re.compile(rf"\b{WEEKDAY}\b", re.IGNORECASE), re.compile(r"\b\d+(?:[:.,]\d+)?(?: ?[ap]m)?\b"))
 _AT_ONCE = timedelta(minutes=5)
-_LEFT = re.compile(
-    r"I(?:'ve| have)? (?:left|quit|resigned from) ([A-Z]\w+)(?=[.,]|$| and (?:joined|moved|now|started)| for good)"
-)
-_NOW = r"(?:now|nowadays|these days|jetzt|nun|inzwischen|mittlerweile)"
-_PLACE = r"((?-i:[A-ZÄÖÜ])[\w-]+(?: (?-i:[A-Z])\w+)?)"
-_LIVES = r"(?:I|we|ich|wir) (?:live|wohnen?|leben?)"
-_MOVED = re.compile(
-    rf"(?:{_LIVES} in {_PLACE} {_NOW}|(?:{_NOW} {_LIVES}|{_LIVES} {_NOW}|(?:I|we) now live) in {_PLACE}"
-    rf"|(?:ich bin|wir sind) nach {_PLACE} (?:um)?gezogen)(?:[.!]|$)",
-    re.IGNORECASE,
-)
-
-
-def ended_by(sentence: str) -> re.Pattern[str] | None:
-    """The sentences that it ends in so many words: "I left Siemens" ends "I work at Siemens", a new home the old."""
-    if left := _LEFT.match(sentence):
-        return re.compile(rf"I(?:'m| am| work| study| live)\b[\w ]* (?:at|for|in) {left[1]}\W*")
-    if moved := _MOVED.match(sentence):
-        place = next(filter(None, moved.groups()))
-        return re.compile(rf"{_LIVES} in (?!{place}\b){_PLACE}(?: {_NOW})?\W*", re.IGNORECASE)
-    return None
 
 
 def amended(asked: Asked) -> tuple[Asked, dict[str, datetime]]:

@@ -19,7 +19,8 @@ from actors.card.attribution import may_answer_for_owner, sentences
 from actors.card.card import CardFold
 from actors.card.corrections import fingerprint
 from actors.card.supersession import is_overtaken
-from actors.chat.corrected import amended, as_corrected, ended_by
+from actors.chat.changes import ends, leaves_alone, tells_a_change
+from actors.chat.corrected import amended, as_corrected
 from actors.chat.finding.outline import entry_day
 from actors.chat.question_context import Asked
 from actors.matching.availability import zone_of
@@ -115,9 +116,9 @@ def _given_up(said: Sequence[DatedSentence]) -> dict[str, datetime]:
     return {
         _bare(before.text): after.at
         for after in said
-        if (over := ended_by(after.text))
+        if tells_a_change(after.text)
         for before in said
-        if before.whose == after.whose and before.at < after.at and over.fullmatch(before.text)
+        if before.whose == after.whose and before.at < after.at and ends(after.text, before.text)
     }
 
 
@@ -193,9 +194,8 @@ def _judged(
             continue
         if before.in_file and len(after.text.split()) < 3:  # "Go on." corrects no file
             continue
-        if judgements.overtaken(rows[old], rows[new]) >= (
-            SURE if answering[new] > answering[old] - _AS_WELL else PLAIN
-        ):
+        bound = SURE if answering[new] > answering[old] - _AS_WELL else PLAIN
+        if judgements.overtaken(rows[old], rows[new]) >= bound and not leaves_alone(after.text, before.text):
             ended[_bare(before.text)] = min(after.at, ended.get(_bare(before.text), after.at))
     return ended
 

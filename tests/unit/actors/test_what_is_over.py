@@ -1,5 +1,7 @@
 """An end reaches what was said in another file or message, and nothing that still holds."""
 
+from datetime import timedelta
+
 import pytest
 
 from actors.card.card import for_a_room
@@ -79,3 +81,25 @@ async def test_a_wish_in_a_chat_with_others_passes_only_by_a_word_of_the_hour(
     chat = f"30/04/2026, 10:00 - Ben Okafor: Any ideas?\n30/04/2026, 10:01 - Ana Sousa: {said}\n"
     await village.upload("ana", "WhatsApp Chat with Ben.txt", chat)
     assert (said in await holding(village)) is lasts
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "question", "holds"),
+    [
+        ("Tom is my boyfriend.", "Tom and I almost broke up.", "Who is my boyfriend?", True),
+        ("I have a camper.", "We might sell the camper.", "Do I have a camper?", True),
+        ("I have a helmet for my motorbike.", "I sold my motorbike.", "Do I have a helmet?", True),
+        ("I have a piano stool.", "We gave away the piano.", "Do I have a piano stool?", True),
+        ("I live in Berlin.", "We moved to Leipzig.", "Where do I live?", False),
+        ("I live in Berlin.", "We moved to Linux.", "Where do I live?", True),
+        ("I live in Berlin.", "I live in Kreuzberg.", "Do I live in Berlin?", True),
+        ("I live in Spain.", "I live in Madrid now.", "Do I live in Spain?", True),
+    ],
+)
+async def test_only_what_happened_ends_a_state_and_only_its_own(
+    village: Village, before: str, after: str, question: str, holds: bool
+) -> None:
+    await village.talk("ana", before)
+    village.clock.wait(timedelta(hours=1))
+    *_, answer = await village.talk("ana", after, question)
+    assert (before in answer) is holds
