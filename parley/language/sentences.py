@@ -60,6 +60,7 @@ CAPITALS = re.compile(r"^\s*[^\Wa-z\d_][^a-z]{2,50}$")
 CONNECTOR = re.compile(rf"(?:,|\b{in_any(lambda each: each.connectors)})\s*$", re.I)
 UNDER = 100  # added to the indent of an item that is the heading of a list of its own
 WRAP_WIDTH = 56  # a line shorter than this was probably ended on purpose
+_RAGGED = 30  # and so was one that is by this much shorter than the next
 
 
 def blocks(text: str) -> list[Block]:
@@ -162,6 +163,8 @@ def _continues(found: list[Block], text: str, line: str) -> bool:
         return True
     if found[-1].kind is BlockKind.ITEM and line[:1] in " \t":
         return True
+    if len(before) + _RAGGED < len(stripped):
+        return False
     if stripped[:1].islower() and not re.match(r"i\b", stripped):
         return len(before) > 30
     return len(before.rstrip()) >= WRAP_WIDTH
