@@ -175,10 +175,11 @@ def _diet(clause: _Clause, place: int, lexicon: Lexicon, text: str, code: str) -
     own = _I_AM.search(before)
     denied = own is not None and "N" in before[max(0, own.start() - 2) :]
     follows = lexicon.adjectives_follow and language_of(text) != ENGLISH  # "me a kosher meal" is no Spanish
-    of_a_thing = after in ("X", "F") and not follows and not (denied and before.endswith("N"))
+    name = token.names[0]
+    theirs = after == "O" and _DIETS.get(name) == "animal"  # "I have a vegan sister"
+    of_a_thing = (after in ("X", "F") or theirs) and not follows and not (denied and before.endswith("N"))
     if (own is None and not token.own) or of_a_thing:
         return
-    name = token.names[0]
     kind, strength = (PreferenceKind.LIKE, _OVER) if denied else (PreferenceKind.DEALBREAKER, 1.0)
     yield Noted(kind, int(not denied), strength, _object(token, text, code), f"diet:{_DIETS.get(name, name)}")
 

@@ -32,7 +32,7 @@ from parley.preferences import PreferenceKind
 
 _I = r"(?:i|we|ich|wir)"
 _IS = r"(?:am|is|are|have|has|been|bin|ist|sind|habe?|hat|eat|eats|esse|isst|live|lebe|ernähre|react|reagiere|follow|keep|went|became|turned)"
-_DEGREES = r"(?:(?!(?:(?!diagnosed|living|born)\w+ with|the|my|our|who|that|and|or|he|she|they|you|if|like|mein\w*|die|der|das|er|sie|und|oder)\b)[\w'-]+ ){0,4}?"
+_DEGREES = r"(?:(?!(?:(?!diagnosed|living|born)\w+ with|\w+ mit|the|my|our|who|that|and|or|he|she|they|you|if|like|mein\w*|die|der|das|er|sie|und|oder)\b)[\w'-]+ ){0,4}?"
 _SCRAP = r"^(?:(?:\w+ly|and|also|very|so|sorry|strict|deathly|a|ps|,) )*"
 _SAYS = rf"(?P<says>{_SCRAP}|(?:\b{_I} (?:[\w-]+ )?{_IS} |\b{_IS} {_I} |^(?!is |are |ist |sind ){_IS} ){_DEGREES})"
 _ALLERGIC = r"(?:allergic|anaphylactic|allergisch|intolerant)"
@@ -46,8 +46,9 @@ ALLERGIES = tuple(
         rf"{_SAYS}(?:gegen|auf) (?P<what>\w.*?) {_ALLERGIC}\b",
         rf"^(?P<says>)(?:gegen|auf) (?P<what>\w.*?) (?:bin|reagiere) {_I}\b.* {_ALLERGIC}\b",
         rf"^(?P<says>)(?P<what>{_NAMED}[\w-]*(?: (?:und|,) [\w-]+)*) vertrage? ich (?:(?:gar|leider|überhaupt) )*nicht$",
+        rf"^(?P<says>)(?:i have )?no (?:\w+ )?{_ALLERGY}(?: ,)? (?:except|besides|apart from|other than)(?: for| to)? (?P<what>{_NAMED}.*)",
         rf"{_SAYS}{_ALLERGY} (?:to|gegen) (?P<what>{_NAMED}.*)",
-        rf"{_SAYS}(?P<what>(?!(?:an?|eine|no|keine|his|her|their|your|any|other|{_VERY})\b)[^\W\d_]+?)[ -]?(?:{_ALLERGY}|{_ALLERGIC}(?! to\b))\b",
+        rf"{_SAYS}(?P<what>(?!(?:an?|eine|no|keine|his|her|their|your|any|other|{_VERY}|\w+ly(?= allergic))\b)[^\W\d_]+?)[ -]?(?:{_ALLERGY}|{_ALLERGIC}(?! to\b))\b",
     )
 )
 _NAMES = "|".join(sorted(map(re.escape, {**DIETS, **GERMAN_DIETS}), key=len, reverse=True))

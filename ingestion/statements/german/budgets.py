@@ -9,7 +9,7 @@ BUDGET = re.compile(
     rf"\b(?:max\.?|maximal|höchstens|bis(?: zu)?|nicht (?:mehr|teurer) als|mehr als|über|unter|budget(?! (?:des|der|von|vom|für))(?: \w+){{0,3}}|obergrenze(?: \w+){{0,2}}|limit(?: \w+){{0,2}}|nicht über)(?: \.)?(?: von| ist| sind| liegt bei| beträgt)?(?: so| etwa| ca| rund)?(?: \.)? (?P<money>{PRICE.pattern})"
 )
 _SPENDING = re.compile(
-    r"\b(?:max\w*|höchstens|budget|obergrenze|limit|ausgeben|zahlen|zahle ich(?=.* nicht)|bezahlen|kosten|drin|leisten|nicht mehr als|bis zu|teurer)\b"
+    r"\b(?:max\w*|höchstens|budget|obergrenze|limit|ausgeben|zahlen|zahle? ich(?=.* nich)|bezahlen|kosten|drin|leisten|nicht mehr als|bis zu|teurer)\b"
 )
 
 

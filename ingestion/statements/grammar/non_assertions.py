@@ -45,7 +45,7 @@ ASKS = re.compile(
     re.IGNORECASE,
 )
 STATES = re.compile(
-    r"(?:and |so |but |well )*(?:(?:what|which|where) i (?:\w+ ){1,6}(?:is|are|was) |when (?:i|we|he|she|they) .* , |which is (?:also )?(?:why|to say) )|(?:can|could|will) (?:also )?do (?!you|i |we |they|he |she )"
+    r"(?:and |so |but |well )*(?:(?:what|which|where) (?:i|we) (?:\w+ ){1,6}(?:is|are|was) |when (?:i|we|he|she|they) .* , |which is (?:also )?(?:why|to say) )|(?:can|could|will) (?:also )?do (?!you|i |we |they|he |she )"
 )
 HEDGE = re.compile(
     r"\b(?:maybe|perhaps|possibly|i guess|i suppose|i suspect|i assume|i imagine|i wonder|i think i|i think that i|not (?:really |quite |entirely |so )?sure|unsure|"

@@ -34,15 +34,16 @@ def said_in(passage: Passage, noted: Iterable[Noted]) -> list[Noted]:
 
 
 NOT_A_THING = re.compile(
-    r"^(?:how|what|why|that|your|you|is|are|was) |\bthen$|^(?:\w+ ){0,3}(?:it|them|you|him|there|this|that)$|\b(?:you|he|she|they) \w"
+    r"^(?:how|what|why|that|your|you|is|are|was) |\bthen$|^(?:\w+ ){0,3}(?:it|them|you|him|there|this|that|of us)$|\b(?:you|he|she|they) \w"
 )
 
 
 ASIDE = re.compile(
     r"\w+ly$|too (?:much|many) |turn out |wrote |my (?:eyes|head|back|ears|heart|brain|nerves)\b|please |(?:(?:always|not|never|just|right|whatever|whoever|less|don't|do not|send|strange|honestly|huge|sadly|believe|trust|sorry|seriously|even|still|only|ideally|preferably|obviously|apparently|usually|hence|no matter|in (?:that|this|no|any)|at (?:least|last|all)|for (?:once|now|me)|you|he|she|they|there|its?|it's|if|when|where|because|since|but|yes|no to|in for|out for|find|bring|otherwise)\b)"
-    r"|.*\b(?:gets?|hurts?|calms?|claims?|says?|makes?|drives?|is|are|will|would|has|had|can't|can not|guess|plans?|judge)\b"
+    r"|.*\b(?:gets?|hurts?|calms?|claims?|says?|makes?|drives?|is|are|will|would|has|had|me(?= )|can't|can not|guess|plans?|judge)\b"
 )
 """What stands after a comma and is no further thing: "a brass band, always gets me"."""
+_WHICH = re.compile(r" (?:where|which|who) .*")  # "a novel where somebody is found" is a thing
 NONE_OF = re.compile(r"no (?P<what>[\w' -]{2,40}?)(?: at all| though| whatsoever| sorry| sry)*$", re.IGNORECASE)
 """One of a list that is not: "Mandarin and some German, no French"."""
 ONLY_WHEN = re.compile(r"(?:every|each|all) (?:day|week|weekend|month|year|time|night|morning|summer|winter)s?$")
@@ -68,7 +69,7 @@ def objects(
             not text
             or ONLY_WHEN.match(text.lower())
             or NOT_A_THING.search(text.lower())
-            or (number and (re.search(r"\w (?:was|were) \w", text) or ASIDE.match(text.lower())))
+            or (number and (re.search(r"\w (?:was|were) \w", text) or ASIDE.match(_WHICH.sub("", text.lower()))))
             or (number and re.match(r"(?:so|then|that|it|i|we|my (?:\w+ )?(?:loves?|hates?|is))\b", text))
         ):
             continue

@@ -43,7 +43,7 @@ SEPARATORS = frozenset(
 NO_OBJECT = frozenset(
     "it that this them him her you me us one ones things thing something anything everything someone people so "
     "everyone what there here these those both all none much more way time to how and or the i we he she they is "
-    "not a an be do stuff lot bit any same sort kind most others other which who if when being him/her why".split()
+    "not a an be do stuff lot bit any same sort kind most others other which who if when being him/her why with without for on in at".split()
 )
 FILLERS = frozenset(
     "the a an some any all my our your his her their this that these those of very really so too quite super extremely "
