@@ -14,6 +14,7 @@ from ingestion.statements.grammar.non_assertions import is_question
 from ingestion.statements.grammar.noted import Noted, budget, objects, said_in
 from ingestion.statements.grammar.objects import slot_of
 from ingestion.statements.grammar.passage import Passage
+from ingestion.statements.grammar.trades import OCCUPATION, trade_in
 from ingestion.statements.structure import german_sections
 from ingestion.statements.structure.checkboxes import BOX, is_ticked, read_ticked
 from ingestion.statements.structure.day_lines import read_day
@@ -304,7 +305,8 @@ def fact_of(line: Passage, key: str, value: Passage) -> list[Noted]:
     text = re.sub(r"\s+", " ", value.text).strip(" .*_")[:160]
     if not text or NOTHING.match(text):
         return []
-    return said_in(line, [Noted(FACT, 0, 0.5, f"{key.lower()}: {text}", f"fact:{slot_of(key)}")])
+    trade = trade_in(text) if OCCUPATION.fullmatch(key) else []
+    return said_in(line, [Noted(FACT, 0, 0.5, f"{key.lower()}: {text}", f"fact:{slot_of(key)}"), *trade])
 
 
 def _without_marks(value: Passage) -> Passage:
