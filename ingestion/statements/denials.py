@@ -55,10 +55,11 @@ _HAS_NOT = re.compile(
 _NEEDS_NOT = re.compile(
     r"(?:\bi do(?:n'?t| not) (?:keep|need|follow)(?: an?)?|\bich muss nicht) (?:halal|kosc?her|veg[ae]\w*|\w+[ -]?fre[ei])"
     r"(?: \w+)?\W*$|\b(?:but not to|aber nicht gegen) [\w-]+\W*$|"
-    r"\b(?:sometimes|occasionally|former|fine with|manchmal|ab und zu|gerne? mal) (?:eat )?veg[ae]\w*(?: food)?\W*$",
+    r"\b(?:sometimes|occasionally|former|fine with|manchmal|ab und zu|gerne? mal) (?:eat )?veg[ae]\w*(?: food)?\W*$|"
+    r"^no [\w-]+ (?:allergy|allergies|intolerance)(?: here| for me)?[.!]*$",
     re.IGNORECASE,
 )
-"""A diet that somebody does not keep or not always, or what an allergy spares; as the last words, so that nothing takes it back."""
+"""A diet that somebody does not keep or not always, an allergy that they lack, or what an allergy spares; as the last words, so that nothing takes it back."""
 
 _TODAY = re.compile(
     r"\b(?:now|today|nowadays|these days|since|any ?more|still|heute|jetzt|inzwischen|mittlerweile|seit|mehr)\b",
@@ -80,6 +81,14 @@ def is_meant(sentence: Passage) -> bool:
     if sentence.language == "de":
         return german.is_meant(sentence.text)
     return not (is_question(sentence.text, sentence.norm) or not_meant(sentence.norm, sentence.text))
+
+
+def may_be_meant(sentence: Passage) -> bool:
+    """Whether it is meant, or only sounds like a guess or a question: "I'd ski daily if I could", "Did my taxes"."""
+    if is_meant(sentence):
+        return True
+    asked = sentence.text.rstrip(" \"')*_").endswith("?")
+    return not (sentence.language == "de" or asked or IRONY.search(sentence.text) or ORDER.search(sentence.norm))
 
 
 def before_question(sentence: Passage) -> Passage:

@@ -10,6 +10,7 @@ from dataclasses import replace
 from datetime import date
 
 from ingestion.statements.denials import is_over
+from ingestion.statements.doubts import believed
 from ingestion.statements.german.things import DIETS as GERMAN_DIETS
 from ingestion.statements.german.things import read_listed
 from ingestion.statements.grammar.availability import leaning, listed_times
@@ -31,6 +32,7 @@ from ingestion.statements.grammar.noted import Noted, budget, objects, said_in
 from ingestion.statements.grammar.objects import phrase, slot_of
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import KIN
+from ingestion.statements.grammar.trades import tells_of_work, trade_in
 from ingestion.statements.privacy import is_sensitive
 from ingestion.statements.spans import HARD, SOFTER, TaggedSpan
 from ingestion.statements.tagger import SentenceInContext
@@ -43,11 +45,6 @@ from parley.language.temporal.dates import read_days
 from parley.language.temporal.phrases import as_a_time, is_lasting, names_a_day, time_spans
 from parley.preferences import PreferenceKind
 
-LEAST: dict[str, float] = {
-    "like": 0.5, "dislike": 0.55, "refuse": 0.4, "require": 0.45, "interest": 0.45, "skill": 0.45, "unskilled": 0.4,
-    "relation": 0.45, "available": 0.6, "unavailable": 0.4, "over": 0.4, "fact": 0.55,
-}  # fmt: skip
-"""How sure the tagger has to be of the side; below, under half were right in the held-out `sets/running`."""
 _RATHER = 0.6  # strength of a time that is only leant to or against
 _ATTITUDES: dict[str, Attitude] = {
     "like": likes(0.7), "dislike": dislikes(0.75), "refuse": refuses(0.95), "require": requires(0.9),
@@ -85,13 +82,15 @@ _BUT_NOT = re.compile(r"\bi (?:\w+ly )?(?:hate|dislike|detest) (?:[\w-]+ ){0,3}[
 _MOVED = re.compile(r"\b(?:mov|chang|switch|shift)(?:e?[sd]|ing) from [\w ]{1,30}?(?P<to> to )", re.IGNORECASE)
 _OTHERWISE = re.compile(r"\s*(?:otherwise|sonst)\b", re.IGNORECASE)
 _NO_LONGER = re.compile(r"\b(?:no longer|nicht mehr) (?:(?:on|the|am|der|die|das) )?$")
-_I_LIKE = re.compile(
-    r"(?:^|[,:;] |and |but )i (?:really |also )?(?:love|like|enjoy|don't mind) (?:(?:[\w-]+,? ){1,3}and )?$",
-    re.IGNORECASE,
-)
 _EXCEPT = re.compile(
     rf"\b(?:(?:any|every) ?\w+ but|{in_any(lambda each: each.availability.get('except', ()))}) (?:{around('on')} )?$"
 )
+_ABSENT = re.compile(
+    r"(?:no|nothing(?: with)?|without|ohne|kein\w*) (?!\w+ than|but\b|except\b|short of)", re.IGNORECASE
+)
+"""Who requires "no stairs" refuses stairs."""
+_ANEW = re.compile(r";|\b(?:but|aber|[au]nd (?:i|ich|no\w*|nicht\w*)|never|nie|otherwise|sonst)\b", re.IGNORECASE)
+"""After these a sentence may be about every day again."""
 _NEXT = 50  # chars after a sentence in which its verdict may stand
 _SURE, _BEYOND_DOUBT = 0.9, 0.95
 _SPENT = re.compile(
@@ -107,12 +106,12 @@ _PRESENT = re.compile(
 
 def together(asked: SentenceInContext, certain: Sequence[Noted], wishes: Sequence[TaggedSpan]) -> list[Noted]:
     """What one sentence notes: what is certain, and of the tagger's wishes those that it is sure of and that are new."""
-    wishes = [_literal(asked.sentence, wish) for wish in wishes]
-    new = [wish for wish in wishes if wish.score >= LEAST[wish.kind] and wish.kind != "over"]
+    over = next((asked.sentence.flat[wish.start : wish.end] for wish in wishes if wish.kind == "over"), None)
+    new = [wish for wish in believed(asked, wishes) if wish.kind != "over"]
+    certain = [each for each in certain if not any(_corrects(wish, each, asked.sentence) for wish in new)]
     new = [wish for wish in new if wish.kind in ("relation", "fact") or not _is_past(asked.sentence, wish)]
     flat = asked.sentence.flat
     new = [wish for wish in new if not any(_same_thing(each, flat[wish.start : wish.end]) for each in certain)]
-    over = next((flat[wish.start : wish.end] for wish in wishes if wish.kind == "over"), None)
     added = (one for wish in _with_whole_times(asked.sentence, new) for one in _of_span(asked.sentence, wish, over))
     said = {(each.kind, each.slot) for each in certain}
     return [*certain, *said_in(asked.sentence, (each for each in added if (each.kind, each.slot) not in said))]
@@ -124,13 +123,16 @@ def with_schedule(noted: Sequence[Noted], schedule: Sequence[Noted]) -> list[Not
     return [*schedule, *others]
 
 
-def _literal(sentence: Passage, wish: TaggedSpan) -> TaggedSpan:
-    """A bare "I love fado" is believed: the tagger has learned irony, and suspects it of any odd taste."""
-    bare = not sentence.part(wish.end).text.strip(" .!")
-    doubted = wish.kind == "like" or (wish.kind == "dislike" and bare)
-    if doubted and _I_LIKE.search(sentence.part(sentence.start, wish.start).text):
-        return replace(wish, kind="like", score=max(wish.score, LEAST["like"]))
-    return wish
+def _corrects(wish: TaggedSpan, certain: Noted, sentence: Passage) -> bool:
+    """Whether a pattern took for a refusal what is none: "I can't do | sums", "allergic to eggs and | love figs"."""
+    if wish.score < _SURE or certain.kind is not PreferenceKind.DEALBREAKER:
+        return False
+    named, refused = sentence.flat[wish.start : wish.end].lower(), certain.object.lower()
+    if wish.kind == "unskilled":
+        return ":" not in certain.slot and named in refused and " can not do " in sentence.norm
+    return (
+        wish.kind == "like" and re.match(rf"(?:\w+ )?(?:love|like|adore|enjoy) {re.escape(named)}", refused) is not None
+    )
 
 
 def is_bygone(noted: Noted, written: date) -> bool:
@@ -175,6 +177,8 @@ def _of_span(sentence: Passage, wish: TaggedSpan, over: str | None) -> list[Note
         return list(objects(Passage.whole(named).words, _shaded(_ATTITUDES["like"], sentence.text)))
     if wish.kind == "dislike" and _SYMPTOM.match(sentence.flat, wish.end, sentence.end):
         return as_noted("refuse", named, sentence.text)
+    if wish.kind == "require" and (absent := _ABSENT.match(named)) and not _diet(named):
+        named, wish = named[absent.end() :], replace(wish, kind="refuse")
     declines = sentence.text.endswith("?") and "count me out" in nearby.lower()  # one offer, and not for ever
     binds = _ALLERGIC.search(nearby) or (not declines and (wish.score >= _BEYOND_DOUBT or _BINDING.search(nearby)))
     return as_noted(wish.kind if binds else SOFTER.get(wish.kind, wish.kind), named, sentence.text, over)
@@ -220,7 +224,7 @@ def _of_time(sentence: Passage, wish: TaggedSpan) -> list[Noted]:
     """A month or an hour that is only mentioned says nothing; in doubt nothing is ruled out."""
     if wish.kind == "available" and _is_excepted(sentence, wish):
         return []
-    noted = as_noted(wish.kind, sentence.flat[wish.start : wish.end], sentence.text)
+    noted = as_noted(wish.kind, _on_its_day(sentence, wish), sentence.text)
     days = [each for each in noted if names_a_day(each.object)]
     outright = wish.score >= HARD and (_BINDING.search(sentence.text) or leaning(sentence.norm, "en"))
     if outright or (wish.score >= _BEYOND_DOUBT and not days):
@@ -228,6 +232,15 @@ def _of_time(sentence: Passage, wish: TaggedSpan) -> list[Noted]:
     if not days and wish.score >= _SURE and wish.kind == "unavailable":
         return [replace(each, strength=_RATHER) for each in noted if is_lasting(each.object)]
     return days if wish.score >= HARD else [replace(each, strength=_RATHER) for each in days]
+
+
+def _on_its_day(sentence: Passage, wish: TaggedSpan) -> str:
+    """Hours are of the one day that was named before them, not of every day: "Friday is the fair, 9 to 12"."""
+    named = sentence.flat[wish.start : wish.end]
+    before = _ANEW.split(sentence.flat[sentence.start : wish.start])[-1]
+    days = [before[start:end] for start, end in time_spans(before) if names_a_day(before[start:end].lower())]
+    hours = re.search(r"\d", named) and not names_a_day(named.lower())
+    return f"{days[0]} {named}" if hours and len(days) == 1 else named
 
 
 def _is_excepted(sentence: Passage, wish: TaggedSpan) -> bool:
@@ -272,7 +285,8 @@ def as_noted(kind: str, named: str, sentence: str, over: str | None = None, lang
     if limits and (money := PRICE.search(in_digits(text.lower()))) is not None:
         return [budget(money.group(), in_digits(sentence.lower()))]
     if kind == "fact":
-        return [Noted(PreferenceKind.FACT, 0, 0.5, text, f"fact:{slot_of(text)}")] if len(text) > 2 else []
+        trade = trade_in(text) if tells_of_work(sentence) else []
+        return [Noted(PreferenceKind.FACT, 0, 0.5, text, f"fact:{slot_of(text)}"), *trade] if len(text) > 2 else []
     attitude = _ATTITUDES[kind]
     if attitude.axis == "availability":
         return listed_times(as_a_time(named.strip()), attitude.polarity, attitude.strength)

@@ -15,7 +15,7 @@ from pathlib import Path
 
 import numpy as np
 
-from ingestion.statements.denials import is_meant
+from ingestion.statements.denials import may_be_meant
 from ingestion.statements.grammar.coreference import names_a_thing
 from ingestion.statements.grammar.non_assertions import names_a_topic
 from ingestion.statements.grammar.passage import Passage
@@ -63,7 +63,7 @@ class SentenceInContext:
 
     @property
     def meant(self) -> bool:
-        return is_meant(self.sentence)
+        return may_be_meant(self.sentence)
 
     @property
     def complete(self) -> bool:
@@ -78,8 +78,11 @@ class SentenceInContext:
 
     @property
     def topic(self) -> bool:
-        """It only names what the next sentence is about: "Karaoke?" """
-        return names_a_topic(self.sentence.text)
+        """It only names what the next sentence is about: "Karaoke?", "Are there nuts in it? I'm allergic." """
+        text = self.sentence.text
+        return names_a_topic(text) or (
+            text.endswith("?") and bool(_ALLERGIC.match(self.sentence.flat, self.sentence.end))
+        )
 
 
 @dataclass(slots=True)
@@ -108,9 +111,12 @@ _HEADING = 40  # chars
 _MESSAGE = 3  # sentences
 _SCRAP = 9  # words: what is shorter needs no "I" to be somebody's wish
 _TELLING = Keywords(
-    r"\b(?:lov(?:e|es|ed|ing)|luv|lik(?:e|es)|hat(?:e|es)|prefers?|rather|enjoys?|ador\w+|fan|keen|fond|allerg\w+|intoleran\w+|vegan|veggie|vegetarian|halal|kosher|lactose|favou?rites?|fave|avoids?|pls|plz|please|yay|nope|nah|deal-?breakers?|"
+    r"\b(?:lov(?:e|es|ed|ing)|luv|lik(?:e|es)|hat(?:e|es)|prefers?|rather|enjoys?|ador\w+|fan|keen|fond|allerg\w+|intoleran\w+|vegan|veggie|vegetarian|halal|kosher|lactose|favou?rites?|fave|avoids?|pls|plz|please|yay|nope|nah|nor|deal-?breakers?|"
     r"non-negotiable|unavailable|good at|fluent|hobb(?:y|ies)|interests?|obsess\w+|curious|passion\w*|vote|"
     r"lieb\w+|mag|mags|hass\w*|gern\w*|ungern|nervt|nerven|bitte|lust|bock|lieber|vertrag\w*|allergi\w*|unverträglich\w*|brauch\w*|möchte|interess\w*|leidenschaft|liebling\w*|no-?gos?)\b"
+)
+_ALLERGIC = re.compile(
+    r" +(?:i'?m|i am|ich bin) (?:\w+ly |very |sehr )?allergi(?:c|sch)(?: to (?:it|them))?(?:[.!]|$)", re.I
 )
 _COMPLETE = re.compile(
     r"\b(?:i|we|ich|wir) (?:[\w']+ ){0,2}(?:love|like|hate|dislike|enjoy|prefer|stand|need|mag|liebe|hasse|brauche) "

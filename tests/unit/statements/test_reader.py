@@ -89,7 +89,7 @@ COMMON: list[tuple[str, list[tuple[str, int, str]]]] = [
     ("Thai or sushi, please.", [("like", 1, "Thai"), ("like", 1, "sushi")]),
     ("Do you have any allergies? None", []),
     ("Do you have any allergies? Kiwi", [("dealbreaker", -1, "Kiwi")]),
-    ("What do you do? Bike courier", [("fact", 0, "occupation: Bike courier")]),
+    ("What do you do? Bike courier", [("fact", 0, "occupation: Bike courier"), ("skill", 1, "Bike courier")]),
     ("Can we show your surname? No", [("dealbreaker", -1, "surname")]),
     ("sat nights = gigs so im out", [("availability", -1, "sat nights")]),
     ("Swimming I still do every morning.", [("like", 1, "Swimming")]),

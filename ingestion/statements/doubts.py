@@ -1,0 +1,61 @@
+"""Where the tagger is taken at its word, and where not: its odds, weighed against the sentence that they are of."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import replace
+
+from ingestion.statements.denials import is_meant
+from ingestion.statements.grammar.passage import Passage
+from ingestion.statements.spans import SOFTER, TaggedSpan
+from ingestion.statements.tagger import SentenceInContext
+
+LEAST: dict[str, float] = {
+    "like": 0.5, "dislike": 0.55, "refuse": 0.4, "require": 0.45, "interest": 0.45, "skill": 0.45, "unskilled": 0.4,
+    "relation": 0.45, "available": 0.6, "unavailable": 0.4, "over": 0.4, "fact": 0.55,
+}  # fmt: skip
+"""How sure the tagger has to be of the side; below, under half were right in the held-out `sets/running`."""
+CONVINCED = 0.8
+_UNSUSPECTING = 0.75  # of praise that is meant it is surer than this, nearly always
+_I_LIKE = re.compile(
+    r"(?:^|[,:;] |and |but )i (?:really |also )?(?:love|like|enjoy|don't mind) (?:(?:[\w-]+,? ){1,3}and )?$",
+    re.IGNORECASE,
+)
+_PRAISE = re.compile(r"\b(?:i|ich) (?:\w+ ){0,2}(?:love|adore|enjoy|liebe) $", re.IGNORECASE)
+_NOT_TOLD = re.compile(
+    r"(?:n't|\b(?:dont|not|never)) (?:tell(?:ing)?|(?:say|mention|breathe) (?:\w+ ){1,2}to) "
+    r"(?:[\w-]+(?:,| or| and) ){0,3}$|\btell(?:ing)? (?:nobody|no one)\b[^.;:]*\bnot $",
+    re.IGNORECASE,
+)
+"""What stands before those from whom something is kept."""
+
+
+def believed(asked: SentenceInContext, wishes: Sequence[TaggedSpan]) -> list[TaggedSpan]:
+    """The wishes of a sentence that are noted."""
+    sentence = asked.sentence
+    if wishes and not (asked.topic or is_meant(sentence)):
+        wishes = _despite_a_guess(wishes)
+    literal = (_literal(sentence, wish) for wish in wishes)
+    return [wish for wish in literal if wish.score >= LEAST[wish.kind] and not _is_misheard(sentence, wish)]
+
+
+def _despite_a_guess(wishes: Sequence[TaggedSpan]) -> list[TaggedSpan]:
+    """An "if" or a "maybe" is seldom about all of its sentence: tastes and skills that the tagger is sure of stay."""
+    sure = (replace(wish, kind=SOFTER.get(wish.kind, wish.kind)) for wish in wishes if wish.score >= CONVINCED)
+    return [wish for wish in sure if wish.kind in ("like", "dislike", "interest", "skill", "unskilled")]
+
+
+def _literal(sentence: Passage, wish: TaggedSpan) -> TaggedSpan:
+    """A bare "I love fado" is believed: the tagger has learned irony, and suspects it of any odd taste."""
+    bare = not sentence.part(wish.end).text.strip(" .!")
+    doubted = wish.kind == "like" or (wish.kind == "dislike" and bare)
+    if doubted and _I_LIKE.search(sentence.part(sentence.start, wish.start).text):
+        return replace(wish, kind="like", score=max(wish.score, _UNSUSPECTING))
+    return wish
+
+
+def _is_misheard(sentence: Passage, wish: TaggedSpan) -> bool:
+    """Praise that leaves the tagger in doubt is irony, "oh yes I adore queues"; "don't tell Mia" refuses nobody."""
+    before = sentence.part(sentence.start, wish.start).text
+    if wish.kind == "like":
+        return wish.score < _UNSUSPECTING and _PRAISE.search(before) is not None
+    return wish.kind in ("dislike", "refuse") and _NOT_TOLD.search(before) is not None
