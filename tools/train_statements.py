@@ -27,6 +27,7 @@ import torch
 from ingestion.statements.grammar.english import plain
 from ingestion.statements.spans import LABELS
 from ingestion.statements.tagger import BEFORE, ENGLISH, GATE, MODEL, MULTILINGUAL, NEEDY, OWNER, RUN, SEPARATOR
+from ingestion.tagging.gate import buckets
 from memory.encoders.foreign import is_foreign
 from scenarios.benchmarks.preferences.marked_sentences import Line, read_lines
 from tools.build_pretrained import build
@@ -204,7 +205,8 @@ def with_stories(lines: Sequence[Line], chance: random.Random) -> list[Line]:
 def train_gate(lines: Sequence[Line], whole: Sequence[Line], given: argparse.Namespace) -> None:
     chance = random.Random(given.seed)
     every = [owned(line, chance) for line in (*with_stories(lines, chance), *whole)]
-    np.save(given.into / GATE, gate.fitted(every, chance).astype(np.float16))
+    examples = ((buckets(line.text), bool(line.spans)) for line in every)
+    np.save(given.into / GATE, gate.fitted(examples, chance).astype(np.float16))
 
 
 def train_multilingual(lines: Sequence[Line], whole: Sequence[Line], given: argparse.Namespace) -> None:

@@ -15,12 +15,10 @@ LEAST: dict[str, float] = {
 }  # fmt: skip
 """How sure the tagger has to be of the side; below, under half were right in the held-out `sets/running`."""
 CONVINCED = 0.8
-_UNSUSPECTING = 0.75  # of praise that is meant it is surer than this, nearly always
 _I_LIKE = re.compile(
     r"(?:^|[,:;] |and |but )i (?:really |also )?(?:love|like|enjoy|don't mind) (?:(?:[\w-]+,? ){1,3}and )?$",
     re.IGNORECASE,
 )
-_PRAISE = re.compile(r"\b(?:i|ich) (?:\w+ ){0,2}(?:love|adore|enjoy|liebe) $", re.IGNORECASE)
 _NOT_TOLD = re.compile(
     r"(?:n't|\b(?:dont|not|never)) (?:tell(?:ing)?|(?:say|mention|breathe) (?:\w+ ){1,2}to) "
     r"(?:[\w-]+(?:,| or| and) ){0,3}$|\btell(?:ing)? (?:nobody|no one)\b[^.;:]*\bnot $",
@@ -35,7 +33,7 @@ def believed(asked: SentenceInContext, wishes: Sequence[TaggedSpan]) -> list[Tag
     if wishes and not (asked.topic or is_meant(sentence)):
         wishes = _despite_a_guess(wishes)
     literal = (_literal(sentence, wish) for wish in wishes)
-    return [wish for wish in literal if wish.score >= LEAST[wish.kind] and not _is_misheard(sentence, wish)]
+    return [wish for wish in literal if wish.score >= LEAST[wish.kind] and not _is_kept_from(sentence, wish)]
 
 
 def _despite_a_guess(wishes: Sequence[TaggedSpan]) -> list[TaggedSpan]:
@@ -49,13 +47,11 @@ def _literal(sentence: Passage, wish: TaggedSpan) -> TaggedSpan:
     bare = not sentence.part(wish.end).text.strip(" .!")
     doubted = wish.kind == "like" or (wish.kind == "dislike" and bare)
     if doubted and _I_LIKE.search(sentence.part(sentence.start, wish.start).text):
-        return replace(wish, kind="like", score=max(wish.score, _UNSUSPECTING))
+        return replace(wish, kind="like", score=max(wish.score, LEAST["like"]))
     return wish
 
 
-def _is_misheard(sentence: Passage, wish: TaggedSpan) -> bool:
-    """Praise that leaves the tagger in doubt is irony, "oh yes I adore queues"; "don't tell Mia" refuses nobody."""
+def _is_kept_from(sentence: Passage, wish: TaggedSpan) -> bool:
+    """Who writes "don't tell Mia" refuses nobody."""
     before = sentence.part(sentence.start, wish.start).text
-    if wish.kind == "like":
-        return wish.score < _UNSUSPECTING and _PRAISE.search(before) is not None
     return wish.kind in ("dislike", "refuse") and _NOT_TOLD.search(before) is not None

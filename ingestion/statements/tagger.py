@@ -10,7 +10,8 @@ import threading
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
-from itertools import chain
+from itertools import chain, takewhile
+from operator import attrgetter
 from pathlib import Path
 
 import numpy as np
@@ -24,6 +25,7 @@ from ingestion.statements.keywords import Keywords
 from ingestion.statements.spans import SIDES, TaggedSpan, spans_of
 from ingestion.tagging.english_tagger import EnglishTagger
 from ingestion.tagging.gate import SentenceGate
+from ingestion.tagging.irony import IronyDetector
 from ingestion.tagging.multilingual_tagger import MultilingualTagger
 from memory.encoders.foreign import is_foreign
 from parley.errors import RetrievalError
@@ -31,7 +33,9 @@ from parley.language.detect import language_of
 from parley.language.temporal.phrases import names_a_day
 
 MODEL = Path(__file__).parent.parent / "tagging" / "statement_model"
-GATE, ENGLISH, MULTILINGUAL = "gate.npy", "english", "multilingual.onnx"  # in it
+GATE, IRONY, ENGLISH, MULTILINGUAL = "gate.npy", "irony.npy", "english", "multilingual.onnx"  # in it
+PRAISE = ("like", "interest")
+"""The kinds that irony can turn round."""
 PROMISING, IMPERSONAL = -2.0, -0.5
 """The gate's log odds from which a sentence is read; the second where `worth_asking` sees nobody in it."""
 OWNER = "@me"
@@ -109,6 +113,7 @@ _FIRST = Keywords(
 _HINT = 1.5  # log odds that a telling word or a day adds
 _HEADING = 40  # chars
 _MESSAGE = 3  # sentences
+_AFTER = 2  # sentences in which irony may show
 _SCRAP = 9  # words: what is shorter needs no "I" to be somebody's wish
 _TELLING = Keywords(
     r"\b(?:lov(?:e|es|ed|ing)|luv|lik(?:e|es)|hat(?:e|es)|prefers?|rather|enjoys?|ador\w+|fan|keen|fond|allerg\w+|intoleran\w+|vegan|veggie|vegetarian|halal|kosher|lactose|favou?rites?|fave|avoids?|pls|plz|please|yay|nope|nah|nor|deal-?breakers?|"
@@ -156,7 +161,14 @@ def wishes(
             at = max(at for at in run if asked[at].sentence.start <= start)
             if not (asked[at].topic and at == run[-1]):
                 found[at].append(replace(span, start=start, end=min(each.place(span.end), asked[at].sentence.end)))
-    return found
+    return [_without_irony(spans, asked[at : at + 1 + _AFTER]) for at, spans in enumerate(found)]
+
+
+def _without_irony(spans: list[TaggedSpan], asked: Sequence[SentenceInContext]) -> list[TaggedSpan]:
+    """`spans` are of the first of these sentences. Ironic praise notes nothing: what is disliked instead is a guess."""
+    rest = [span for span in spans if span.kind not in PRAISE]
+    after = " ".join(each.sentence.text for each in takewhile(attrgetter("follows"), asked[1:]))
+    return rest if rest != spans and _irony().is_ironic(asked[0].sentence.text, after[:RUN]) else spans
 
 
 def _tagged(shown: Sequence[_Shown], tagger: EnglishTagger) -> dict[str, list[TaggedSpan]]:
@@ -208,6 +220,11 @@ def _runs(asked: Sequence[SentenceInContext], promising: Sequence[bool]) -> Iter
 @lru_cache(maxsize=1)
 def _gate() -> SentenceGate:
     return SentenceGate(MODEL / GATE)
+
+
+@lru_cache(maxsize=1)
+def _irony() -> IronyDetector:
+    return IronyDetector(MODEL / IRONY)
 
 
 @lru_cache(maxsize=1)

@@ -1,19 +1,18 @@
-"""Fits the gate before the taggers of wishes (ingestion/tagging/gate.py), in seconds."""
+"""Fits a logistic regression over hashed words, as of the gate before the taggers (ingestion/tagging/gate.py)."""
 
 import random
-from collections.abc import Sequence
+from collections.abc import Iterable
 
 import numpy as np
 
-from ingestion.tagging.gate import BUCKETS, buckets
-from scenarios.benchmarks.preferences.marked_sentences import Line
+from ingestion.tagging.gate import BUCKETS
 
 RATE, EPOCHS = 0.12, 3
 
 
-def fitted(lines: Sequence[Line], chance: random.Random) -> np.ndarray:
-    """Weights, (BUCKETS,), by AdaGrad."""
-    rows = [(np.array(buckets(line.text)), bool(line.spans)) for line in lines]
+def fitted(examples: Iterable[tuple[list[int], bool]], chance: random.Random) -> np.ndarray:
+    """Weights, (BUCKETS,), by AdaGrad. An example: its buckets, and its label."""
+    rows = [(np.array(features), marked) for features, marked in examples]
     weights, squares = np.zeros(BUCKETS), np.full(BUCKETS, 0.3)
     for _ in range(EPOCHS):
         chance.shuffle(rows)

@@ -27,9 +27,11 @@ def test_an_if_does_not_silence_a_plain_taste(text: str, expected: Read) -> None
     assert read(text) == expected
 
 
-@pytest.mark.parametrize("text", ["Oh I LOVE roadworks.", "Au ja, ich LIEBE Bügeln."])
-def test_praise_that_the_tagger_doubts_is_no_taste(text: str) -> None:
-    assert not any(kind == "like" for kind, _, _ in read(text))
+def test_praise_is_irony_or_not_by_what_its_writer_goes_on_to_say() -> None:
+    praise, liked = "I do love coach trips.", ("like", 1, "coach trips")
+    assert liked not in read(f"{praise} Nothing like twelve hours without a toilet.")
+    assert liked in read(f"{praise} You see a lot and I can read.")
+    assert liked in read(f"{praise}\n\n> Nothing like twelve hours without a toilet.")
 
 
 def test_those_from_whom_something_is_kept_are_not_refused() -> None:

@@ -1,0 +1,28 @@
+"""Whether praise is ironic: logistic regression over its words and those that follow it.
+
+The tagger seldom sees what follows, which is where irony shows: "I adore camping. Nothing like a wet field at three."
+The weights are fitted by tools/encoders/irony.py.
+"""
+
+from pathlib import Path
+
+import numpy as np
+
+from ingestion.tagging.gate import BUCKETS, buckets
+
+IRONIC = 0.15
+"""The log odds that one in seventy sincere likings reaches."""
+
+
+def features(praise: str, after: str) -> list[int]:
+    """Places among `BUCKETS` weights: of all the words, and counted from the other end, of the praise's alone."""
+    return sorted({*buckets(f"{praise} {after}"), *(BUCKETS - 1 - each for each in buckets(praise))})
+
+
+class IronyDetector:
+    def __init__(self, file: Path) -> None:
+        self._weights = np.load(file).astype(np.float32)
+
+    def is_ironic(self, praise: str, after: str) -> bool:
+        """`after`: the writer's next sentence or two, if any."""
+        return float(self._weights[features(praise, after)].sum()) > IRONIC
