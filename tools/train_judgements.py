@@ -42,12 +42,12 @@ class Example(NamedTuple):
 def main() -> None:
     embedder = ShippedEmbedder()
     sets = {"passing": _sentences("passing"), "forgetting": _sentences("forgetting"), "overtaken": _pairs()}
-    sets["trade"] = _sentences("trade") + _everyday()
+    sets |= {name: _sentences(name) + _everyday() for name in ("trade", "home")}
     examples = (each for some in sets.values() for each in some)
     texts = list(dict.fromkeys([PROBE, *(text for each in examples for text in each.texts)]))
     vectors = np.asarray(asyncio.run(embedder.embed(texts)), dtype=np.float32)
     known = dict(zip(texts, vectors, strict=True))
-    ridges = {"passing": 3, "forgetting": 1, "trade": 10}
+    ridges = {"passing": 3, "forgetting": 1, "trade": 10, "home": 10}
     weights = {name: _of_one(name, sets[name], known, ridge) for name, ridge in ridges.items()}
     hidden, out = _of_two([*sets["overtaken"], *_everyday_pairs(known)], known)
     np.savez(FILE, probe=known[PROBE], hidden=hidden.astype(np.float16), out=out, **weights)

@@ -14,6 +14,7 @@ from actors.card.corrections import correction_drafts
 from actors.card.golden import Examined, GoldenFact
 from actors.card.memories import evidence_of, memories_of
 from actors.card.voice import in_voice
+from actors.chat.answers.biography import asks_for_trade
 from actors.chat.answers.card_sentences import Statements
 from actors.chat.answers.portrait import ABOUT_ONESELF, asks_for_portrait
 from actors.chat.confiding import confided
@@ -174,7 +175,8 @@ class Conversation:
 
     async def _recalled(self, hearing: Hearing) -> Recalled:
         with suppress(RetrievalError):  # the embedder is away, which retrieval will tell
-            if await self._meaning.judge(partial(asks_for_portrait, hearing.text, self._me.name)):
+            asks = [partial(each, hearing.text, self._me.name) for each in (asks_for_portrait, asks_for_trade)]
+            if await self._meaning.judge(lambda similarity: any(each(similarity) for each in asks)):
                 hearing = replace(hearing, text=f"{hearing.text} {ABOUT_ONESELF}")
         return await self._retrieval.gather(hearing)
 

@@ -5,11 +5,13 @@ What is not in the card or the evidence is not known, and is said so. The answer
 
 import re
 from collections.abc import Sequence
+from functools import partial
 
+from actors.chat.answers.biography import OwnSentence, asks_for_trade, career, home, working_life
 from actors.chat.answers.decisions import decided
 from actors.chat.answers.opinions import opinion, yes_or_no
 from actors.chat.answers.plain_facts import asked_for
-from actors.chat.answers.portrait import Said, career, portrait, working_life
+from actors.chat.answers.portrait import asks_for_portrait, portrait
 from actors.chat.answers.preferences import budget, dealbreakers, meal, past, relations, skills, tastes
 from actors.chat.answers.time import about_time
 from actors.chat.finding import cascade
@@ -28,8 +30,8 @@ _OF_FREE_TIME = re.compile(r"\b(?:free|availab\w+|busy|(?:have|got) time|suits?|
 async def read_and_compose(asked: Asked, meaning: Meaning, reader: Reader | None) -> Reply:
     """From the card, or from the place that answers; "I don't know" when neither does. Raises RetrievalError."""
     context = QuestionContext(asked, lambda _, __: 0.0)
-    work = await working_life(context, meaning)
-    by_card = await meaning.judge(lambda similarity: _by_card(QuestionContext(asked, similarity), work))
+    life = await _life(context, meaning)
+    by_card = await meaning.judge(lambda similarity: _by_card(QuestionContext(asked, similarity), life))
     if _settles(by_card, context) or (ranking := cascade.by_words(context)) is None:
         return _best(by_card)
     ranking = cascade.shortlist(ranking)
@@ -53,6 +55,15 @@ def compose(asked: Asked, similarity: Similarity) -> Reply:
     return _best(by_card, found if found and found.known else None)
 
 
+async def _life(context: QuestionContext, meaning: Meaning) -> list[OwnSentence]:
+    """As much of it as is asked for."""
+    if await meaning.judge(partial(asks_for_portrait, context.question, context.card.name)):
+        return [*(await working_life(context, meaning))[:2], *await home(context, meaning)]
+    if await meaning.judge(partial(asks_for_trade, context.question, context.card.name)):
+        return await working_life(context, meaning)
+    return []
+
+
 def _settles(by_card: Reply | None, context: QuestionContext) -> bool:
     """Whether nothing has to be looked for. A frame also fits long questions that ask something else."""
     if by_card is None or not by_card.known:
@@ -67,13 +78,13 @@ def _best(by_card: Reply | None, found: Reply | None = None) -> Reply:
     return found if found and found.known else by_card or found or unknown(DONT_KNOW)
 
 
-def _by_card(context: QuestionContext, work: Sequence[Said] = ()) -> Reply | None:
+def _by_card(context: QuestionContext, life: Sequence[OwnSentence] = ()) -> Reply | None:
     """What has to be worked out of typed values: free time, all that is ruled out, a portrait."""
     if context.reading.kind == "hello":
         return Reply(answer=f"Hello! I'm {context.card.name}'s twin. What would you like to know?")
     if context.another:
         return None
-    return asked_for(context) or career(context, work) or portrait(context, work) or _by_kind(context) or _past(context)
+    return asked_for(context) or portrait(context, life) or career(context, life) or _by_kind(context) or _past(context)
 
 
 def _past(context: QuestionContext) -> Reply | None:

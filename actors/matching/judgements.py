@@ -33,8 +33,9 @@ class Network(NamedTuple):
 class Judgements:
     """Each score is above 0 for a yes, around 1 where it is plain. Vectors are the embedder's, of length 1."""
 
-    def __init__(self, passing: Vector, forgetting: Vector, overtaken: Network, trade: Vector) -> None:
-        self._passing, self._forgetting, self._overtaken, self._trade = passing, forgetting, overtaken, trade
+    def __init__(self, passing: Vector, forgetting: Vector, overtaken: Network, trade: Vector, home: Vector) -> None:
+        self._passing, self._forgetting, self._overtaken = passing, forgetting, overtaken
+        self._trade, self._home = trade, home
 
     @classmethod
     @lru_cache(maxsize=1)
@@ -42,7 +43,8 @@ class Judgements:
         """The judgements, and the vector that `PROBE` has where they may be used."""
         with np.load(FILE) as stored:
             overtaken = Network(*(stored[name].astype(np.float32) for name in Network._fields))
-            return cls(stored["passing"], stored["forgetting"], overtaken, stored["trade"]), stored["probe"]
+            judgements = cls(stored["passing"], stored["forgetting"], overtaken, stored["trade"], stored["home"])
+            return judgements, stored["probe"]
 
     @classmethod
     def for_embedder(cls, probe: Vector) -> Self | None:
@@ -61,6 +63,10 @@ class Judgements:
     def trade(self, sentence: Vector) -> float:
         """Whether it tells what its writer does or did for a living: "Twenty years on the buses teach patience"."""
         return float(alone(sentence) @ self._trade)
+
+    def home(self, sentence: Vector) -> float:
+        """Whether it tells where its writer comes from or lives: "Born and bred in Hull"."""
+        return float(alone(sentence) @ self._home)
 
     def overtaken(self, said: Vector, later: Vector) -> float:
         """Whether what was said is no longer so after what was said later: "I live in London", "I moved to Lisbon"."""

@@ -1,6 +1,7 @@
 """The likeliest place as an answer: with as much around it as it needs, and as sure as it is (pure)."""
 
 import re
+from collections.abc import Iterable
 from typing import NamedTuple
 
 from actors.card.attribution import is_told_as_own, told
@@ -13,6 +14,7 @@ from actors.chat.finding.outline import APPOINTMENT
 from actors.chat.question_context import Reply
 from memory.encoders.foreign import is_foreign
 from parley.language.quotation import FIRST_PERSON, quoted
+from parley.records import Evidence
 
 SURE = 0.65
 """Likelihood that an excerpt holds the answer, from which it is told as the answer (chosen by `bench answers`)."""
@@ -57,6 +59,10 @@ def telling(ranking: Ranking) -> Reply | None:
     if likely >= SURE:
         return Reply(answer=" Also: ".join(map(_attributed, found)), evidence=evidence)
     shown = (quoted(each.text) if is_told_as_own(each.place.evidence) else _attributed(each) for each in found)
+    return not_sure(shown, evidence)
+
+
+def not_sure(shown: Iterable[str], evidence: tuple[Evidence, ...]) -> Reply:
     answer = f"I'm not sure. What comes nearest is this: {' Or this: '.join(shown)}"
     return Reply(answer=answer, evidence=evidence, known=False)
 

@@ -249,3 +249,15 @@ async def test_a_question_that_only_shares_a_word_with_a_frame_is_not_answered_f
 async def test_a_sentence_that_speaks_of_them_is_told_with_what_it_means() -> None:
     note = NOTES.model_copy(update={"quote": "I got six tulip bulbs. I planted them on Friday."})
     assert "tulip" in (await ask("What did I plant on Friday?", card(), note)).answer
+
+
+async def test_a_trade_that_is_named_in_passing_is_shown_to_who_asks_for_it() -> None:
+    text = "I could live on soup.\n\nThe view was grand; I service lifts for a hotel chain and felt at home up there."
+    reply = await ask("What do I do for a living?", card(), NOTES.model_copy(update={"quote": text}))
+    assert "I service lifts" in reply.answer
+    assert "soup" not in reply.answer
+
+
+async def test_a_portrait_tells_where_somebody_grew_up() -> None:
+    note = NOTES.model_copy(update={"quote": "Grew up outside Perth.\n\nWe had a week in Crete."})
+    assert (await ask("Describe me.", card(), note)).answer == "Grew up outside Perth."
