@@ -22,6 +22,7 @@ _YOU = re.compile(r"\byour?s?\b", re.IGNORECASE)
 _I = re.compile(r"\b(?:i|my)\b", re.IGNORECASE)
 _KIN = re.compile(rf"\b(?:{people('en')}|family)s?\b", re.IGNORECASE)
 _PLAIN = (PreferenceKind.FACT, PreferenceKind.RELATION, PreferenceKind.SKILL)
+_OF_A_TRAIT = ("", "allergic to", "afraid of", "scared of", "like", "love", "hate", "eat", "drink")  # "": "am I vegan?"
 _STATED = 60  # of the card's plain statements, the latest; recall finds the others
 _UNRANKED = 5  # the rank at which a statement counts that recall did not bring
 _LABEL = 30  # characters of a heading; a longer one drowns its sentence
@@ -123,7 +124,14 @@ def _tells(fact: Fact, asked: Asked) -> bool:
 def _is_of_you(context: QuestionContext) -> bool:
     """Whether "you" is the twin's person. Who asks "do you know where I parked?" means the twin."""
     to_twin = context.asked.asker == context.card.person and _I.search(context.question)
-    return _YOU.search(context.question) is not None and not to_twin
+    return _asks_own_trait(context) or (_YOU.search(context.question) is not None and not to_twin)
+
+
+def _asks_own_trait(context: QuestionContext) -> bool:
+    """Of what only its bearer can answer for: "Do I have any allergies?", not "Who mended my roof?"."""
+    kind, _, verb = context.reading
+    trait = kind in ("dealbreakers", "likes", "dislikes", "skills") or (kind == "judgement" and verb in _OF_A_TRAIT)
+    return trait and not context.another and re.search(r"(?i)\b(?:do|can|am|would) i\b", context.question) is not None
 
 
 def _sentences(evidence: Evidence) -> Sequence[Sentence]:
@@ -144,7 +152,8 @@ def _follows(reply: Evidence, question: Evidence) -> bool:
 
 
 def _sections(context: QuestionContext, evidence: Evidence, said: Sequence[Sentence]) -> list[list[Sentence]]:
-    alone = _is_of_you(context) and re.search(r"(?i)\byou\b", context.question) and not _KIN.search(context.question)
+    you = _is_of_you(context) and re.search(r"(?i)\byou\b", context.question)
+    alone = (you or _asks_own_trait(context)) and not _KIN.search(context.question)
     found: dict[int, list[Sentence]] = {}
     for each in said:
         if (told := _own_part(context, each, evidence) if alone else each) is not None:

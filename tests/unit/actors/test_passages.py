@@ -251,6 +251,19 @@ async def test_a_sentence_that_speaks_of_them_is_told_with_what_it_means() -> No
     assert "tulip" in (await ask("What did I plant on Friday?", card(), note)).answer
 
 
+@pytest.mark.parametrize(
+    ("text", "question"),
+    [
+        ("Ben is allergic to cats.", "Do I have any allergies?"),
+        ("My husband is allergic to wasps.", "Am I allergic to wasps?"),
+        ("Tilda loves marzipan.", "Do I like marzipan?"),
+    ],
+)
+async def test_somebody_elses_trait_is_not_told_to_who_asks_for_their_own(text: str, question: str) -> None:
+    asked = Asked(question, card(), NOW, [NOTES.model_copy(update={"quote": text})], asker=card().person)
+    assert not (await read_and_compose(asked, MEANING, ShippedReader())).evidence
+
+
 async def test_a_trade_that_is_named_in_passing_is_shown_to_who_asks_for_it() -> None:
     text = "I could live on soup.\n\nThe view was grand; I service lifts for a hotel chain and felt at home up there."
     reply = await ask("What do I do for a living?", card(), NOTES.model_copy(update={"quote": text}))
