@@ -19,6 +19,7 @@ _LISTED = 6
 _NOTHING_REFUSED = "I don't know: I haven't ruled anything out."
 _HEALTH = re.compile(r"allergy:|diet:(?:gluten|lactos|dairy|sugar|fodmap)")
 _UNWELL = re.compile(r"\b(?:allerg|anaphyla|intoleran|coeliac|celiac)", re.IGNORECASE)
+_UNWILLING = re.compile(r"\b(?:won.?t|will not|don.?t|do not|never|avoid|refuse)\b", re.IGNORECASE)
 _TASTES = (PreferenceKind.LIKE, PreferenceKind.INTEREST, PreferenceKind.DISLIKE)
 _EATING = vocabulary("eating")
 _PASTIMES = vocabulary("pastimes")
@@ -27,13 +28,17 @@ _NEAR = 0.5
 
 
 def dealbreakers(context: QuestionContext) -> Reply | None:
-    """What the person rules out; only food and diets when the question is about eating."""
+    """What the person rules out; only food and diets when the question is about eating.
+
+    What they will not eat is also what they dislike; what they cannot eat is not.
+    """
     hard = [known for known in context.card.current if known.preference.kind is PreferenceKind.DEALBREAKER]
     if re.search(r"\b(?:allerg|intoleran)", context.question.lower()):
         return _allergies(context, hard)
     if _EATING & set(words(context.question)):
+        disliked = [known for known in context.card.current if _is_taste(known, -1) and _is_of_eating(known)]
         hard = [known for known in hard if _is_of_eating(known)]
-        return context.told(context.words.told(hard), hard) if hard else unknown(_NOTHING_REFUSED)
+        hard += disliked[:_LISTED] if _UNWILLING.search(context.question) else []
     return context.told(context.words.told(hard), hard) if hard else unknown(_NOTHING_REFUSED)
 
 

@@ -264,6 +264,16 @@ async def test_somebody_elses_trait_is_not_told_to_who_asks_for_their_own(text: 
     assert not (await read_and_compose(asked, MEANING, ShippedReader())).evidence
 
 
+async def test_what_one_will_not_eat_is_also_what_one_dislikes_and_what_one_cannot_is_not() -> None:
+    known = card(
+        said("dealbreaker", "shellfish", -1, 1.0, quote="I'm allergic to shellfish.", id="allergy"),
+        said("dislike", "celery", -1, 0.9, quote="I hate celery.", id="celery"),
+        said("dislike", "karaoke", -1, 0.9, quote="I hate karaoke.", id="karaoke"),
+    )
+    assert (await ask("Is there anything I don't eat?", known)).answer == "I'm allergic to shellfish. I hate celery."
+    assert (await ask("Is there anything I can't eat?", known)).answer == "I'm allergic to shellfish."
+
+
 async def test_a_trade_that_is_named_in_passing_is_shown_to_who_asks_for_it() -> None:
     text = "I could live on soup.\n\nThe view was grand; I service lifts for a hotel chain and felt at home up there."
     reply = await ask("What do I do for a living?", card(), NOTES.model_copy(update={"quote": text}))
