@@ -95,7 +95,7 @@ def _by_kind(context: QuestionContext) -> Reply | None:
     match context.reading.kind:
         case "decision":
             return decided(context)
-        case "availability":
+        case "availability" if _OF_FREE_TIME.search(context.question) or not asks_openly(context.question):
             return about_time(context)
         case "dealbreakers":
             return dealbreakers(context)

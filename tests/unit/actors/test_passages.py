@@ -251,6 +251,11 @@ async def test_a_sentence_that_speaks_of_them_is_told_with_what_it_means() -> No
     assert "tulip" in (await ask("What did I plant on Friday?", card(), note)).answer
 
 
+async def test_when_a_journey_is_asked_for_the_list_of_free_times_is_no_answer() -> None:
+    sundays = said("availability", "sundays", -1, quote="Sundays don't work for me.", id="sundays")
+    assert "Sundays" not in (await ask("Which week am I away with the rowing club?", card(sundays))).answer
+
+
 @pytest.mark.parametrize(
     ("text", "question"),
     [
