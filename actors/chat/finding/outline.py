@@ -21,6 +21,8 @@ _SET_APART = re.compile(r"\W*$|[.:]?\*\*[.:]?\s|\s*[:|\u2013\u2014-]\s|\s\s|\t")
 APPOINTMENT = re.compile(r"(\d{4}-\d\d-\d\d)( \d\d:\d\d) [\w/+-]+ to (?:\1|(\d{4}-\d\d-\d\d))( \d\d:\d\d) [\w/+-]+")
 """As the reader of calendars writes one."""
 
+_DAY = re.compile(r"\b\d{4}-\d\d-\d\d\b")
+
 _TITLE = 80  # characters
 _ANY_DAY = date(2000, 12, 31)  # dates are only found here, not reckoned with
 
@@ -54,7 +56,7 @@ def sentence(text: str, block: int = 0, section: int = 0, heading: str = "", dat
 def outline(text: str, own: bool) -> tuple[Sentence, ...]:
     """No quotation is cut. Of an `own` text, lines behind ">" are left out: they are somebody else's."""
     if APPOINTMENT.search(text):
-        lines = enumerate(APPOINTMENT.sub(_spelt_out, text).splitlines())
+        lines = enumerate(_DAY.sub(_day_spelt_out, APPOINTMENT.sub(_times, text)).splitlines())
         return tuple(sentence(line[:_LONGEST], number, number) for number, line in lines if ": " in line)
     found: list[Sentence] = []
     heading, marked, dated, section, end = "", False, "", 0, 0
@@ -86,12 +88,16 @@ def entry_day(line: str, today: date) -> date | None:
     return when and date(when.year, when.month, when.day)
 
 
-def _spelt_out(times: re.Match[str]) -> str:
+def _times(appointment: re.Match[str]) -> str:
+    first, begins, last, ends = appointment.groups()
+    return f"{first},{begins} to{f' {last},' if last else ''}{ends}"
+
+
+def _day_spelt_out(day: re.Match[str]) -> str:
     try:
-        first, last = (f"{date.fromisoformat(each):%A %-d %B %Y}," if each else "" for each in (times[1], times[3]))
+        return f"{date.fromisoformat(day[0]):%A %-d %B %Y}"
     except ValueError:
-        return times[0]
-    return f"{first}{times[2]} to {f'{last}{times[4]}'.strip()}"
+        return day[0]
 
 
 def _is_title(block: Block, text: str) -> bool:
@@ -104,7 +110,7 @@ def _is_title(block: Block, text: str) -> bool:
 
 def _is_caption(block: Block, text: str) -> bool:
     """A short line, mostly of names, that is no sentence and has more below it."""
-    line = text[block.start : block.end]
+    line = text[block.start : block.end].rstrip()
     if block.kind is not BlockKind.PARAGRAPH or len(line) > _TITLE or block.end == len(text) or line[-1] in ".!?,":
         return False
     capitals = [word[0].isupper() for word in line.split() if word[0].isalpha()]

@@ -5,6 +5,7 @@ from datetime import timedelta
 
 import pytest
 
+from actors.chat.finding.outline import outline
 from actors.chat.question_context import DONT_KNOW, Asked, Reply
 from actors.chat.reply import read_and_compose
 from actors.chat.retrieval import Hearing, Retrieval
@@ -277,6 +278,18 @@ async def test_what_one_will_not_eat_is_also_what_one_dislikes_and_what_one_cann
     )
     assert (await ask("Is there anything I don't eat?", known)).answer == "I'm allergic to shellfish. I hate celery."
     assert (await ask("Is there anything I can't eat?", known)).answer == "I'm allergic to shellfish."
+
+
+async def test_the_note_of_an_appointment_is_found_by_its_day() -> None:
+    text = "Vet: 2026-07-02 09:00 UTC to 2026-07-02 10:00 UTC\n\nVet (2026-07-02): Bring the vaccination card"
+    reply = await ask("What must I bring to the vet on 2 July?", card(), NOTES.model_copy(update={"quote": text}))
+    assert "Vet (Thursday 2 July 2026): Bring the vaccination card" in reply.answer
+
+
+@pytest.mark.parametrize("first", ["Dear Wanda,", "Called Dr Brandt."])
+def test_a_greeting_or_a_sentence_above_an_empty_line_is_no_heading(first: str) -> None:
+    said = outline(f"{first}\n\nThe hedge is cut.", True)
+    assert [(each.text, each.heading) for each in said] == [(first, ""), ("The hedge is cut.", "")]
 
 
 async def test_a_trade_that_is_named_in_passing_is_shown_to_who_asks_for_it() -> None:
