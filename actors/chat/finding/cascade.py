@@ -24,19 +24,19 @@ from parley.language.temporal.written_dates import WRITTEN
 
 WEIGHTS = Path(__file__).parents[2] / "knowledge" / "cascade.npz"
 
-SHORTLIST, ACROSS = 14, 48
+SHORTLIST, ACROSS = 20, 48
 """Places that are embedded; and more in or for another language, of which the word vectors know nothing."""
 
-READ, CHARACTERS = 6, 400
+READ, CHARACTERS = 6, 300
 """Places that are read at most, and their length: about 0.08 ms a character."""
 
-HOPELESS, SETTLED, SETTLED_VERBATIM = 0.05, 0.9, 0.65
+HOPELESS, SETTLED, SETTLED_VERBATIM = 0.1, 0.8, 0.65
 """Likelihoods of the best place beyond which nothing is read; the last, if it has every word of the question."""
 
 _OF_ONESELF = re.compile(r"\b(?:i|my|me|ich|mein\w*|mir|mich)\b", re.IGNORECASE)
 _ANOTHERS = 1.5  # log odds
 _BEHIND = 0.12  # of the best one's likelihood: what has less is not read
-_LOST = 4.0  # log odds behind the best one by words: not embedded
+_LOST = 6.0  # log odds behind the best one by words: not embedded
 _USUAL = 0.3  # the cosine of two places, for one that is alone
 _FAR = 0.1  # the cosine of a neighbour that was not embedded
 

@@ -31,7 +31,7 @@ LONGEST = 260
 SHOWN = 3
 """Excerpts at most, of a twin that is not sure."""
 
-_RIVAL, _RUNNER_UP = 0.35, 0.05  # of the best one's likelihood
+_RIVAL, _RUNNER_UP = 0.35, 0.07  # of the best one's likelihood
 _MOST_WORDS = 0.6
 _UNTOUCHED = 0.7  # what is left of a likelihood that no word bears out
 _POSSIBLE = 0.03
