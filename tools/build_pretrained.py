@@ -5,7 +5,6 @@
 tools/train_reader.py and tools/train_statements.py write theirs with it. Each holds what a `Transformer` reads:
     graph.onnx          the layers, without weights
     lower.onnx          of the multilingual one: the first six of them
-    depths.onnx         of the same: all of them, telling the states after each of `DEPTHS`
     layers.npz          their matrices in 7 bits with a scale a column, and the head as it is
     pieces.npz          a vector for each piece of a word, in 4 bits
     tokenizer.json.gz   the publisher's; of a multilingual one, the pieces in `SCRIPTS`
@@ -26,7 +25,7 @@ import safetensors.numpy
 from huggingface_hub import constants, snapshot_download
 from onnx import TensorProto, helper
 
-from memory.encoders.transformer import DEPTHS, GROUP, LOWER_LAYERS, PRETRAINED, Floats, ModelOrigin, is_lower
+from memory.encoders.transformer import GROUP, LOWER_LAYERS, PRETRAINED, Floats, ModelOrigin, is_lower
 from tools.build_embedder import FUSED, Graph, digest, external, serialised
 
 MODELS = {
@@ -59,21 +58,20 @@ class Layers(Graph):
         places = self.node("Slice", "positions", self.constant("zero", TensorProto.INT64, [0]), count, "zero")
         return self.node("Add", vectors, self.node("Cast", places, to=TensorProto.FLOAT))
 
-    def written(self, tensors: dict[str, Any], depths: tuple[int, ...] = ()) -> bytes:
+    def written(self, tensors: dict[str, Any]) -> bytes:
         """(vectors (batch, pieces, width), mask (batch, pieces)) -> states (batch, pieces, width), a width a depth."""
         width, floats = self._config["hidden_size"], TensorProto.FLOAT
         head_width = width // self._config["num_attention_heads"]
         x = self.normalise(self.placed("vectors"), "embeddings.LayerNorm")
-        mask, after = self.node("Cast", "mask", to=TensorProto.INT32), [x]
+        mask = self.node("Cast", "mask", to=TensorProto.INT32)
         for at in (f"encoder.layer.{layer}" for layer in range(self._config["num_hidden_layers"])):
             heads = len(tensors[f"{at}.attention.self.query.bias"]) // head_width  # some may be pruned
-            after.append(self.layer(after[-1], at, mask, heads))
-        x = self.node("Concat", *(after[depth] for depth in depths), axis=-1) if depths else after[-1]
+            x = self.layer(x, at, mask, heads)
         self.node("Identity", x, output="states")
         told, shape = helper.make_tensor_value_info, ["batch", "pieces", width]
         handed = [external(name, t.shape, helper.np_dtype_to_tensor_dtype(t.dtype)) for name, t in tensors.items()]
         inputs = [told("vectors", floats, shape), told("mask", floats, shape[:2])]
-        states = told("states", floats, [*shape[:2], width * (len(depths) or 1)])
+        states = told("states", floats, shape)
         return serialised(helper.make_graph(self.nodes, "bert", inputs, [states], self.constants + handed))
 
 
@@ -176,6 +174,10 @@ def published(model: str, revision: str) -> Checkpoint:
     )
 
 
+def shipped(name: str) -> Checkpoint:
+    return published(*MODELS[name]).with_pieces(lambda _, piece: SCRIPTS.fullmatch(piece))
+
+
 def build(checkpoint: Checkpoint, into: Path) -> None:
     model, revision, config, tokenizer, source = checkpoint
     layers, places = (DisentangledLayers, distance_tensors) if "distances" in source else (Layers, place_tensors)
@@ -187,11 +189,10 @@ def build(checkpoint: Checkpoint, into: Path) -> None:
     np.savez(into / "layers.npz", **tensors, **head)
     np.savez(into / "pieces.npz", **piece_table(source["embeddings.word_embeddings.weight"]))
     names = ("graph.onnx", "layers.npz", "pieces.npz", "tokenizer.json.gz")
-    if into.name == "multilingual":
+    if into == PRETRAINED / "multilingual":
         lower = {name: tensor for name, tensor in tensors.items() if is_lower(name)}
         (into / "lower.onnx").write_bytes(Layers(config | {"num_hidden_layers": LOWER_LAYERS}).written(lower))
-        (into / "depths.onnx").write_bytes(Layers(config).written(tensors, DEPTHS))
-        names += ("lower.onnx", "depths.onnx")
+        names += ("lower.onnx",)
     made = ModelOrigin(model=model, revision=revision, files={n: digest((into / n).read_bytes()) for n in names})
     (into / "manifest.json").write_text(made.model_dump_json(indent=1) + "\n")
     print(f"{into.name}: {sum((into / name).stat().st_size for name in names) / 1e6:.0f} MB")
@@ -201,7 +202,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description="Build memory/encoders/pretrained/ from the Hugging Face Hub.")
     parser.add_argument("names", nargs="*", help=f"of {', '.join(MODELS)}; all unless told")
     for name in parser.parse_args().names or MODELS:
-        build(published(*MODELS[name]).with_pieces(lambda _, piece: SCRIPTS.fullmatch(piece)), PRETRAINED / name)
+        build(shipped(name), PRETRAINED / name)
 
 
 if __name__ == "__main__":

@@ -2,13 +2,13 @@
 
     python -m tools.train_statements --cache FOLDER
 
-It writes the gate, the tagger of other languages and that of English: an hour and a half on two cores.
+It writes the gate, the tagger of other languages and that of English: two hours on two cores.
 The sentences are ours (tools/preference_sentences, one example a line):
 
     # style: group chat
     what should I bring? ||| idk but I can't get enough of {like|spicy ramen}
 
-Whole styles are kept out for measuring, in scenarios/benchmarks/preferences/sets. Each English epoch
+Whole styles are kept out for measuring, in scenarios/benchmarks/preferences/sets. Each epoch
 reads the sentences as other people might have written them: other objects of the same kind in the same frames, other
 names, without capitals, apostrophes or the final mark. The owner of a text is written as `@me` where a text speaks
 of them by name (ingestion/statements/tagger.py does the same). The environment: the head of tools/encoders/training.py.
@@ -18,7 +18,7 @@ import argparse
 import random
 import re
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 
 import numpy as np
@@ -30,14 +30,15 @@ from ingestion.statements.tagger import BEFORE, ENGLISH, GATE, MODEL, MULTILINGU
 from ingestion.tagging.gate import buckets
 from memory.encoders.foreign import is_foreign
 from scenarios.benchmarks.preferences.marked_sentences import Line, read_lines
-from tools.build_pretrained import build
-from tools.encoders import deberta, gate, recurrent
+from tools.build_pretrained import Checkpoint, build
+from tools.encoders import fine_tuning, gate
 from tools.encoders.stories import Stories, in_runs
 from tools.encoders.training import Example
 
 FOLDER = Path(__file__).parent / "preference_sentences"
 WHOLE = "documents_*.txt"
 """Whole documents, in which half says nothing, as in people's files. Their writers marked no relations."""
+_CARRIED = 0.15  # of the English lines, what an epoch of the multilingual tagger reads
 STORIES = 1_200  # lines an epoch that stories.grammar makes; with 5,000 any scrap became a wish
 NAMES = (
     "Mia", "Tom", "Sam", "Priya", "Lena", "Jonas", "Ben", "Carla", "Diego", "Emeka", "Farah", "Greta", "Hugo",
@@ -67,37 +68,44 @@ def kind_of(words: str) -> str:
 
 
 class Variations:
-    """The same lines as other people might have written them.
-
-    An epoch has all `fresh` lines, a `share` of the single ones and of those of other `whole` documents, and stories;
-    of each what passes for English, and short German, which both taggers read.
-    """
+    """The same lines as other people might have written them, anew in each epoch."""
 
     def __init__(self, lines: Sequence[Line], whole: Sequence[Line], fresh: Sequence[Line], seed: int, share: float):
         self._stories = Stories(FOLDER / "stories.grammar", lines)
-        lines = [line for line in lines if not is_foreign(line.text) or len(line.text) < NEEDY]
         self._lines, self._share, self._fresh = lines, share, fresh
         self._seed, self._whole = seed, whole
         self._objects: dict[tuple[bool, str, str], list[str]] = defaultdict(list)
         self._befores = [line.text for line in lines]
-        for line in (*lines, *whole, *fresh):
+        for line in (each for each in (*lines, *whole, *fresh) if each.is_german or not is_foreign(each.text)):
             for start, end, kind in line.spans:
                 words = line.text[start:end]
                 self._objects[line.is_german, kind, kind_of(words)].append(words)
 
-    def epoch(self, number: int) -> list[Example]:
+    def english(self, number: int) -> list[Example]:
+        """All `fresh` lines, a `share` of the single ones and of those of other `whole` documents, and stories."""
         chance = random.Random(self._seed * 1_000 + number)
         some = chance.sample(self._lines, round(self._share * len(self._lines)))
         lines = [self._varied(line, chance) for line in some]
         lines += [otherwise_written(self._stories.told(chance), chance) for _ in range(STORIES)]
         known = chance.sample(self._whole, round(self._share * len(self._whole)))
         fresh = [self._varied(line, chance) for line in (*known, *self._fresh)]
-        german = [as_example(line) for line in (*lines, *fresh) if is_foreign(line.text) and len(line.text) < NEEDY]
-        return [*english_runs(lines, chance), *german, *map(partly_marked, english_runs(fresh, chance))]
+        return [*english_runs(lines, chance), *map(partly_marked, english_runs(fresh, chance))]
+
+    def foreign(self, number: int) -> list[Example]:
+        """All lines that are not English, and a `share` of those that are: what is learned carries over."""
+        chance = random.Random(self._seed * 1_000 + number)
+
+        def runs(lines: Sequence[Line]) -> Iterator[Example]:
+            taught = (
+                line for line in lines if is_foreign(line.text) or line.is_german or chance.random() < self._share
+            )
+            return map(as_example, in_runs([self._varied(line, chance) for line in taught], RUN, chance))
+
+        return [*runs(self._lines), *map(partly_marked, runs(self._whole))]
 
     def _varied(self, line: Line, chance: random.Random) -> Line:
         line = owned(line, chance)
-        if chance.random() < 0.15:
+        if chance.random() < 0.15 and (line.is_german or not is_foreign(line.text)):
             line = self._other_objects(line, chance)
         if chance.random() < 0.4:
             line = other_names(line, chance)
@@ -191,12 +199,6 @@ def partly_marked(example: Example) -> Example:
     return Example(example.text, tuple(sorted({*example.spans} - {*lacks})), frozenset({"relation"}), unsure)
 
 
-def as_written(lines: Sequence[Line], seed: int) -> list[Example]:
-    chance = random.Random(seed)
-    varied = [otherwise_written(owned(line, chance), chance) for line in lines]
-    return [as_example(line) for line in in_runs(varied, RUN, chance)]
-
-
 def with_stories(lines: Sequence[Line], chance: random.Random) -> list[Line]:
     stories = Stories(FOLDER / "stories.grammar", lines)
     return [*lines, *(stories.told(chance) for _ in range(2 * STORIES))]
@@ -210,25 +212,31 @@ def train_gate(lines: Sequence[Line], whole: Sequence[Line], given: argparse.Nam
 
 
 def train_multilingual(lines: Sequence[Line], whole: Sequence[Line], given: argparse.Namespace) -> None:
-    """Of the single English lines half is enough."""
-    chance = random.Random(given.seed)
-    some = [line for line in with_stories(lines, chance) if line.is_german or chance.random() < 0.5]
-    rows = recurrent.encoded(
-        as_written(some, given.seed) + as_written(whole, given.seed), LABELS, given.cache / "states"
+    _fine_tune(
+        MULTILINGUAL, fine_tuning.multilingual, Variations(lines, whole, [], given.seed, _CARRIED).foreign, given
     )
-    recurrent.export(recurrent.train(rows, len(LABELS), 12, given.seed), given.into / MULTILINGUAL)
 
 
 def train_english(lines: Sequence[Line], whole: Sequence[Line], given: argparse.Namespace) -> None:
     fresh = read_lines(given.sentences, files=given.fresh)
     new = set(fresh)
-    examples = Variations(lines, [line for line in whole if line not in new], fresh, given.seed, given.share).epoch
+    lines = [line for line in lines if not is_foreign(line.text)]
+    variations = Variations(lines, [line for line in whole if line not in new], fresh, given.seed, given.share)
+    _fine_tune(ENGLISH, fine_tuning.english, variations.english, given)
+
+
+def _fine_tune(
+    name: str,
+    untrained: Callable[[int], Checkpoint],
+    examples: Callable[[int], Sequence[Example]],
+    given: argparse.Namespace,
+) -> None:
     torch.manual_seed(given.seed)
-    model = deberta.untrained(len(LABELS))
-    start = deberta.resumed(model, given.start) if given.start else model
-    trained = deberta.train(start, examples, LABELS, given.epochs, given.rate)
-    np.savez(given.cache / "english.npz", **trained.tensors)
-    build(trained, given.into / ENGLISH)
+    model = untrained(len(LABELS))
+    start = fine_tuning.resumed(model, given.start) if given.start else model
+    trained = fine_tuning.train(start, examples, LABELS, given.epochs, given.rate)
+    np.savez(given.cache / f"{name}.npz", **trained.tensors)
+    build(trained, given.into / name)
 
 
 PARTS = {"gate": train_gate, "multilingual": train_multilingual, "english": train_english}
@@ -236,14 +244,14 @@ PARTS = {"gate": train_gate, "multilingual": train_multilingual, "english": trai
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--cache", type=Path, required=True, help="a folder for states and weights (2 GB)")
+    parser.add_argument("--cache", type=Path, required=True, help="a folder for the weights in full")
     parser.add_argument("--into", type=Path, default=MODEL)
     parser.add_argument("--sentences", type=Path, default=FOLDER)
     parser.add_argument("--only", nargs="+", choices=PARTS, default=list(PARTS))
     parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--start", type=Path, help="English: go on from an earlier run's english.npz")
-    parser.add_argument("--epochs", type=int, default=4, help="English")
-    parser.add_argument("--rate", type=float, default=2e-4, help="English: the top layer's learning rate")
+    parser.add_argument("--start", type=Path, help="go on from the weights that an earlier run left in the cache")
+    parser.add_argument("--epochs", type=int, default=4)
+    parser.add_argument("--rate", type=float, default=2e-4, help="the top layer's learning rate")
     parser.add_argument("--share", type=float, default=1.0, help="English: of the other lines, what an epoch reads")
     parser.add_argument("--fresh", default=WHOLE, help="English: the documents that every epoch reads, as a pattern")
     given = parser.parse_args()

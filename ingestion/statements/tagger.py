@@ -14,8 +14,6 @@ from itertools import chain, takewhile
 from operator import attrgetter
 from pathlib import Path
 
-import numpy as np
-
 from ingestion.statements.denials import may_be_meant
 from ingestion.statements.grammar.coreference import names_a_thing
 from ingestion.statements.grammar.non_assertions import names_a_topic
@@ -23,17 +21,15 @@ from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.keywords import Keywords
 from ingestion.statements.spans import SIDES, TaggedSpan, spans_of
-from ingestion.tagging.english_tagger import EnglishTagger
 from ingestion.tagging.gate import SentenceGate
 from ingestion.tagging.irony import IronyDetector
-from ingestion.tagging.multilingual_tagger import MultilingualTagger
+from ingestion.tagging.word_tagger import WordTagger
 from memory.encoders.foreign import is_foreign
 from parley.errors import RetrievalError
-from parley.language.detect import language_of
 from parley.language.temporal.phrases import names_a_day
 
 MODEL = Path(__file__).parent.parent / "tagging" / "statement_model"
-GATE, IRONY, ENGLISH, MULTILINGUAL = "gate.npy", "irony.npy", "english", "multilingual.onnx"  # in it
+GATE, IRONY, ENGLISH, MULTILINGUAL = "gate.npy", "irony.npy", "english", "multilingual"  # in it
 PRAISE = ("like", "interest")
 """The kinds that irony can turn round."""
 PROMISING, IMPERSONAL = -2.0, -0.5
@@ -171,20 +167,15 @@ def _without_irony(spans: list[TaggedSpan], asked: Sequence[SentenceInContext]) 
     return rest if rest != spans and _irony().is_ironic(asked[0].sentence.text, after[:RUN]) else spans
 
 
-def _tagged(shown: Sequence[_Shown], tagger: EnglishTagger) -> dict[str, list[TaggedSpan]]:
-    """By text, so that what is said twice is read once; each by the tagger of its language.
-
-    Short German is read by both: the English one knows its set phrases.
-    """
+def _tagged(shown: Sequence[_Shown], tagger: WordTagger) -> dict[str, list[TaggedSpan]]:
+    """By text, so that what is said twice is read once; each by the tagger of its language."""
     foreign = {each.text: is_foreign(each.text[each.skip :]) for each in shown}
-    english = [text for text in foreign if not foreign[text] or (len(text) < NEEDY and language_of(text) == "de")]
+    english = [text for text in foreign if not foreign[text]]
     heard = dict(zip(english, tagger.odds(english), strict=True))
     if others := [text for text in foreign if foreign[text]]:
         with _LOADING:
             multilingual = _multilingual()
-        for text, (words, odds) in zip(others, multilingual.odds(others), strict=True):
-            same, also = heard.get(text, (words, odds))
-            heard[text] = words, np.mean([odds, also], axis=0) if same == words else odds
+        heard |= zip(others, multilingual.odds(others), strict=True)
     return {text: list(spans_of(words, odds)) for text, (words, odds) in heard.items()}
 
 
@@ -228,18 +219,18 @@ def _irony() -> IronyDetector:
 
 
 @lru_cache(maxsize=1)
-def _multilingual() -> MultilingualTagger:
-    return MultilingualTagger(MODEL / MULTILINGUAL)
+def _multilingual() -> WordTagger:
+    return WordTagger(MODEL / MULTILINGUAL)
 
 
 _LAST_WORD = re.compile(r"[^\W\d_]+(?=\s$)")
 
 
 @lru_cache(maxsize=1)
-def shipped() -> EnglishTagger | None:
+def shipped() -> WordTagger | None:
     """One a process, made when first needed; None where it cannot be: then only what is certain is read."""
     try:
-        return EnglishTagger(MODEL / ENGLISH)
+        return WordTagger(MODEL / ENGLISH)
     except (ImportError, RetrievalError) as error:
         log.warning("no tagger of wishes, only plain limits and lists are read: %s", type(error).__name__)
         return None

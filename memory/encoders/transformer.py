@@ -19,7 +19,6 @@ GROUP = 32
 """Numbers of a piece's vector that share a scale."""
 
 LOWER_LAYERS = 6
-DEPTHS = (4, 8, 12)
 
 _REBUILD = "restore the folder from the repository, or build it again: python -m tools.build_pretrained"
 
@@ -53,8 +52,8 @@ class Transformer:
     Loading takes about a second. Raises RetrievalError, not retryable, when a file is not the one that was shipped.
     """
 
-    def __init__(self, folder: Path, part: Literal["graph", "lower", "depths"] = "graph") -> None:
-        """`lower`: only its lower layers, which know more of grammar than the last. `depths`: `DEPTHS` abreast."""
+    def __init__(self, folder: Path, part: Literal["graph", "lower"] = "graph") -> None:
+        """`lower`: only its lower layers, which know more of grammar than the last."""
         _check(folder)
         pieces = gzip.decompress((folder / "tokenizer.json.gz").read_bytes())
         self.tokenizer: Any = Tokenizer.from_str(pieces.decode())

@@ -1,4 +1,4 @@
-"""English words tagged by DeBERTa-v3-xsmall, which tools/encoders/deberta.py fine-tunes."""
+"""Words tagged by a transformer that tools/encoders/fine_tuning.py has taught."""
 
 from collections.abc import Iterator, Sequence
 from itertools import batched
@@ -26,7 +26,7 @@ def cut(text: str, tokenizer: Any) -> tuple[list[int], list[WordSpan], list[int]
     return [pieces.ids[at] for at in kept], words, np.searchsorted(kept, firsts).tolist()
 
 
-class EnglishTagger:
+class WordTagger:
     """Takes half a second to load. Raises RetrievalError as `Transformer` does."""
 
     def __init__(self, folder: Path) -> None:
