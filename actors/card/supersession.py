@@ -1,13 +1,13 @@
 """Which of a person's statements hold, and which a later one has replaced or ended (pure)."""
 
 import re
-from datetime import datetime
+from datetime import date, datetime
+from functools import lru_cache
 
 from actors.matching.domains import meant_for
 from actors.matching.times import TimePattern, only_time, patterns
 from actors.matching.words import stems, vocabulary
 from parley.language.amounts import amounts
-from parley.language.detect import language_of
 from parley.language.temporal.dates import read_days
 from parley.language.temporal.hours import without_hours
 from parley.language.temporal.weekdays import without_weekdays
@@ -26,6 +26,9 @@ _MOST_ENDS = 100  # the latest: each is held against the whole card
 _MEDICAL = ("allergy:", "diet:gluten", "diet:sugar", "diet:dairy", "diet:fodmap")
 _LIKED = (PreferenceKind.LIKE, PreferenceKind.INTEREST)
 _AGAIN = re.compile(r"\b(?:again|after all|wieder)\b", re.I)
+_OWN = re.compile(r"\b(?:i|ich)\b", re.I)
+_AND = re.compile(r"\b[au]nd\b", re.I)
+_LASTING = re.compile(r"(?:days|tags|wochs|ended|folded|for good|last (?:month|term|year))\b", re.I)
 _VEGAN = re.compile(r"vegan|plant.based", re.I)
 _NOT_STOPPED = re.compile(
     r"(?:\b(?:not|never|nicht|nie)|n['\u2019]t) (?:\w+ )?(?:stop|quit|g[ai]v|end|over|aufge)", re.I
@@ -185,19 +188,23 @@ def _follows(end: Preference, said: Preference) -> bool:
 
 
 def _is_that_appointment(said: Preference, end: Preference, thing: str) -> bool:
-    """It has to be the same matter: who quits Thursday's choir still has Thursday's dialysis."""
+    """It has to be the same matter, and the only one: who quits Thursday's choir still has Thursday's dialysis."""
     taken, over = patterns(said.object, said.valid_from.date()), patterns(thing, end.valid_from.date())
-    matter, reason = _matter(thing, end), _matter(said.quote, said)
+    matter, reason = _matter(thing, end.valid_from.date()), _matter(said.quote, said.valid_from.date())
     if not taken or not matter:
         return False
     if not over:
-        is_weekly = not any(each.dated for each in taken)
-        is_the_new_time = _on_days_of(taken, patterns(end.quote, end.valid_from.date())) and end.slot.startswith(FREED)
-        return is_weekly and matter <= reason and not is_the_new_time
-    untold = reason <= stems(" ".join(vocabulary("tells no reason"))) or (
-        _is_german(said) != _is_german(end) and not said.private
-    )
-    return _on_days_of(taken, over) and (bool(matter & reason) or (untold and end.slot.startswith(FREED)))
+        return matter == reason and not any(each.dated for each in taken) and _ends_a_habit(end, taken)
+    if not reason:
+        return _on_days_of(taken, over) and end.slot.startswith(FREED) and bool(_OWN.search(end.quote))
+    return _on_days_of(taken, over) and (reason <= matter or (matter <= reason and not _AND.search(said.quote)))
+
+
+def _ends_a_habit(end: Preference, taken: tuple[TimePattern, ...]) -> bool:
+    """ "Moved to Monday" and "has finished" may be said of one week; and no move frees the day that it is to."""
+    if end.slot.startswith(GIVEN_UP):
+        return True
+    return bool(_LASTING.search(end.quote)) and not _on_days_of(taken, patterns(end.quote, end.valid_from.date()))
 
 
 def _on_days_of(taken: tuple[TimePattern, ...], named: tuple[TimePattern, ...]) -> bool:
@@ -210,10 +217,8 @@ def _is_on(taken: TimePattern, named: TimePattern) -> bool:
     return bool(taken.weekdays) and taken.weekdays <= named.weekdays and taken.touches(named)
 
 
-def _matter(text: str, said: Preference) -> frozenset[str]:
-    """What it names beside its times."""
-    return stems(without_hours(without_weekdays(read_days(folded(text), said.valid_from.date())[1])))
-
-
-def _is_german(said: Preference) -> bool:
-    return language_of(said.quote) == "de"
+@lru_cache(maxsize=4096)
+def _matter(text: str, written: date) -> frozenset[str]:
+    """What it names beside its times, and that they are taken."""
+    named = stems(without_hours(without_weekdays(read_days(folded(text), written)[1])))
+    return named - stems(" ".join(vocabulary("tells no reason")))
