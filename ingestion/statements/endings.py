@@ -29,7 +29,7 @@ from parley.preferences import FREED, GIVEN_UP, PreferenceKind
 _I = r"(?:^\W*|\b(?:i|we) )(?:(?:i|have|am|are|so|just|now|\w+ly) )*"
 _WEEKLY = r"(?:\w+days|\w+(?:tags|wochs))"
 _THING = rf"(?P<thing>[\w' -]+?(?: on {_WEEKLY})?)(?= (?:for|to|at|in|on|after|because|since|and|but|when|with|so|last|today|yesterday|now|again|completely|altogether|(?:\w+ )?(?:week|month|year)s? ago)\b| ?[^\w' -]|$)"
-_DOING = r"(?:(?:going|go) to |(?:do|play|eat|drink)(?:ing)? )?"
+_DOING = r"(?!like )(?:(?:going|go) to |(?:do|play|eat|drink)(?:ing)? )?"
 _DAS = r"(?:mit )?(?:(?:de[mnr]|das|die|mein\w*) )?"
 _LET_GO = r"(?:aufgegeben|aufgehört|gekündigt|verkauft|verschenkt|an den nagel gehängt)"
 _QUIT = tuple(
@@ -63,8 +63,8 @@ _CUE = re.compile(
 )
 _OTHERS = re.compile(r"\b(?:he|she|his|her|their|if|wenn|nearly|almost|fast|nie)\b|\bnicht (?!mehr)")
 _FOR_A_WHILE = re.compile(
-    r"\bfor (?:to(?:day|night)|now|lent|(?:the|an?) (?:day|night|week|month|summer|winter|while|bit)s?)\b|\b(?:this|next) week|\b(?:after|before|at) (?:\d\d?|noon|lunch|dinner|bed)\b|"
-    r"\b(?:(?:joined|started|up) again|rejoined|went back|wieder angefangen|für heute|diese woche)"
+    r"\bfor (?:to(?:day|night)|now|lent|(?:a few|\w+) (?:day|night|week|month|summer|winter|while|bit)s?)\b|\bnow (?:too|as well)\b|\b(?:this|next) week|\b(?:after|before|at) (?:\d\d?|noon|lunch|dinner|bed)\b|"
+    r"\b(?:(?:joined|started|up) again|rejoined|(?:went|am) back|took it up|wieder angefangen|für heute|diese woche)"
 )
 _CHOSEN = "|".join(
     name
