@@ -85,6 +85,7 @@ _MEAT_AGAIN = re.compile(
 _SOLD = re.compile(r"(?!.*(?:\bup\b|quit|stopped|aufge)).*\b(?:sold|away|verkauft|verschenkt)\b")
 _OF_FOOD = re.compile(r"\b(?:eat(?:ing)?|drink(?:ing)?|off|esse|trinke)\b")
 _GOES_ON = re.compile(r"\b(?:still|again|back|stay|bleibe|noch)\b")
+_STILL_OUT = re.compile(r"\b(?:can not|still|kann|trotzdem)\b")
 _MOST = 50  # endings that share a stem: a hostile text stays linear
 _SHORTEST = 3  # letters of a stem that names something
 _LONGEST = 300  # chars of a sentence that is noted as an end
@@ -139,7 +140,7 @@ class Endings:
             if len(known := self._by_stem[stem]) < _MOST:
                 known[ending] = max(known.get(ending, at), at)
         over = {each.object for each in diets}
-        left = [each for each in noted if each.object not in over and not _is_named_as_over(each, ending)]
+        left = [each for each in noted if each.object not in over and not _is_named_as_over(each, ending, sentence)]
         if any(_needs_no_end(each, diets, sentence) for each in left):
             return left
         return left + said_in(sentence, diets or ending.noted(sentence))
@@ -189,11 +190,11 @@ def _needs_no_end(noted: Noted, diets: Sequence[Noted], sentence: Passage) -> bo
     )
 
 
-def _is_named_as_over(noted: Noted, ending: _Ending) -> bool:
+def _is_named_as_over(noted: Noted, ending: _Ending, sentence: Passage) -> bool:
     """Whether the sentence names it only to say that it has ended."""
     if noted.kind is PreferenceKind.AVAILABILITY:
-        days = weekdays_in(noted.object)
-        return noted.polarity < 0 and bool(days) and days <= weekdays_in(ending.freed)
+        days, refused = weekdays_in(noted.object), _STILL_OUT.search(sentence.norm)
+        return noted.polarity < 0 and bool(days) and not refused and days <= weekdays_in(ending.freed)
     return noted.polarity > 0 and ending.ends(noted, "")
 
 

@@ -84,6 +84,10 @@ def test_hours_that_are_never_free_stay_so_on_every_day() -> None:
     assert ("availability", -1, "before 9") in read("I can't do Monday, and never before 9.")
 
 
+def test_a_day_that_is_refused_beside_an_end_stays_refused() -> None:
+    assert ("availability", -1, "mondays") in read("I quit the Monday choir and can't do Mondays because of work.")
+
+
 def test_a_number_of_people_is_no_thing() -> None:
     assert read("It has to be the four of us.") == []
 
