@@ -30,6 +30,8 @@ _OWN = re.compile(r"\b(?:i|ich)\b", re.I)
 _AND = re.compile(r"\b[au]nd\b", re.I)
 _LASTING = re.compile(r"(?:days|tags|wochs|ended|folded|for good|last (?:month|term|year))\b", re.I)
 _VEGAN = re.compile(r"vegan|plant.based", re.I)
+_FISH = re.compile(r"pes[ck]", re.I)
+_NO_DIET = re.compile(r"\b(?:meat|fleisch|no longer|not|nicht|kein)", re.I)
 _NOT_STOPPED = re.compile(
     r"(?:\b(?:not|never|nicht|nie)|n['\u2019]t) (?:\w+ )?(?:stop|quit|g[ai]v|end|over|aufge)", re.I
 )
@@ -91,7 +93,7 @@ def _supersedes(later: Preference, earlier: Preference) -> bool:
         return False
     if later.slot.startswith("diet:") and _is_an_end(later):
         return claim(later)[2] == claim(earlier)[2]
-    if later.is_an_ending and _VEGAN.search(later.object) and not _VEGAN.search(earlier.object):
+    if later.is_an_ending and _is_another_diet(later, earlier):
         return False
     if earlier.kind is PreferenceKind.DEALBREAKER and _is_a_hint(later, earlier):
         return False
@@ -99,6 +101,12 @@ def _supersedes(later: Preference, earlier: Preference) -> bool:
         return False
     refusal = earlier.kind is PreferenceKind.DEALBREAKER and earlier.polarity < 0
     return not (refusal and later.kind is PreferenceKind.DISLIKE)
+
+
+def _is_another_diet(end: Preference, held: Preference) -> bool:
+    """Who "was vegetarian until 2019" may be vegan since; who eats meat, or is "not vegetarian any more", is not."""
+    over, kept = ([bool(diet.search(each.object)) for diet in (_VEGAN, _FISH)] for each in (end, held))
+    return end.slot == "diet:animal" and over != kept and (any(over) or not _NO_DIET.search(end.quote))
 
 
 def _are_for_other_things(later: Preference, earlier: Preference) -> bool:

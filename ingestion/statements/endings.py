@@ -80,7 +80,8 @@ _DIET_OVER = tuple(
     )
 )
 _MEAT_AGAIN = re.compile(
-    r"\bi (?:am |have started )?eat(?:ing)? meat (?:again|now)\b|\b(?:ich esse|esse ich) (?:(?!kein|nicht)\w+ ){0,3}wieder fleisch\b(?!-)"
+    r"(?:^\W*|[,:;-] |\b(?:[au]nd|but|so|aber) )(?:(?:since|seit) (?:\w+ ){1,2}|jetzt |inzwischen |mittlerweile |actually )?"
+    r"(?:i (?:am |have started )?eat(?:ing)? meat (?:again|now)\b|(?:ich esse|esse ich) (?:(?!kein|nicht)\w+ ){0,3}wieder fleisch\b(?!-))"
 )
 _SOLD = re.compile(r"(?!.*(?:\bup\b|quit|stopped|aufge)).*\b(?:sold|away|verkauft|verschenkt)\b")
 _OF_FOOD = re.compile(r"\b(?:eat(?:ing)?|drink(?:ing)?|off|esse|trinke)\b")

@@ -56,6 +56,13 @@ async def holding(village: Village) -> set[str]:
         ("I'm pescatarian.", "I stopped being pescatarian in May.", False),
         ("I'm vegetarian.", "I'm not vegan any more.", True),
         ("I'm vegetarian.", "People think I eat meat again.", True),
+        ("I'm vegetarian.", "No way I eat meat again.", True),
+        ("I'm vegetarian.", "I'll be dead before I eat meat again.", True),
+        ("I'm vegetarian.", "Auf keinen Fall esse ich wieder Fleisch.", True),
+        ("I'm vegetarian.", "I was pescatarian until 2019.", True),
+        ("I'm vegan.", "I was vegetarian until 2019.", True),
+        ("I'm vegan.", "I eat meat again.", False),
+        ("I'm vegetarian.", "Seit Mai esse ich wieder Fleisch.", False),
         ("I'm coeliac.", "I gave up being coeliac.", True),
     ],
 )
