@@ -32,7 +32,7 @@ from parley.preferences import PreferenceKind
 
 _I = r"(?:i|we|ich|wir)"
 _IS = r"(?:am|is|are|have|has|been|bin|ist|sind|habe?|hat|eat|eats|esse|isst|live|lebe|ernähre|react|reagiere|follow|keep|went|became|turned)"
-_DEGREES = r"(?:(?!(?:(?!diagnosed|living|born)\w+ with|\w+ mit|the|my|our|who|that|and|or|he|she|they|you|if|like|mein\w*|die|der|das|er|sie|und|oder)\b)[\w'-]+ ){0,4}?"
+_DEGREES = r"(?:(?!(?:(?!diagnosed|living|born)\w+ with|(?:(?<=habe )|(?<=hab ))ein\w* (?!problem)\w+ mit|the|my|our|who|that|and|or|he|she|they|you|if|like|mein\w*|die|der|das|er|sie|und|oder)\b)[\w'-]+ ){0,4}?"
 _SCRAP = r"^(?:(?:\w+ly|and|also|very|so|sorry|strict|deathly|a|ps|,) )*"
 _SAYS = rf"(?P<says>{_SCRAP}|(?:\b{_I} (?:[\w-]+ )?{_IS} |\b{_IS} {_I} |^(?!is |are |ist |sind ){_IS} ){_DEGREES})"
 _ALLERGIC = r"(?:allergic|anaphylactic|allergisch|intolerant)"

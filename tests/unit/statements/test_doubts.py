@@ -57,6 +57,8 @@ def test_a_trade_is_a_skill(text: str, trades: list[str]) -> None:
     [
         ("I have a vegan brother.", []),
         ("Ich habe einen Sohn mit Zöliakie.", []),
+        ("Ich lebe seit Jahren mit Zöliakie.", [(1, "Zöliakie (coeliac)")]),
+        ("Ich bin eine Frau mit Zöliakie.", [(1, "Zöliakie (coeliac)")]),
         ("No egg allergy here.", []),
         ("I'm seriously allergic", []),
         ("I can't do maths to save my life.", []),
