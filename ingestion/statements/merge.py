@@ -89,7 +89,9 @@ _ABSENT = re.compile(
     r"(?:no|nothing(?: with)?|without|ohne|kein\w*) (?!\w+ than|but\b|except\b|short of)", re.IGNORECASE
 )
 """Who requires "no stairs" refuses stairs."""
-_ANEW = re.compile(r";|\b(?:but|aber|[au]nd (?:i|ich|no\w*|nicht\w*)|never|nie|otherwise|sonst)\b", re.IGNORECASE)
+_ANEW = re.compile(
+    r";|\b(?:but|aber|[au]nd (?:i|ich|no\w*|nicht\w*)|never|nie|otherwise|sonst|that|dass|generally)\b", re.IGNORECASE
+)
 """After these a sentence may be about every day again."""
 _NEXT = 50  # chars after a sentence in which its verdict may stand
 _SURE, _BEYOND_DOUBT = 0.9, 0.95

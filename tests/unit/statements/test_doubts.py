@@ -84,6 +84,7 @@ def test_hours_are_of_the_day_that_was_named_before_them() -> None:
 
 def test_hours_that_are_never_free_stay_so_on_every_day() -> None:
     assert ("availability", -1, "before 9") in read("I can't do Monday, and never before 9.")
+    assert ("availability", -1, "after 6pm") in read("I told Tom on Friday that I can't work after 6pm.")
 
 
 def test_a_day_that_is_refused_beside_an_end_stays_refused() -> None:
