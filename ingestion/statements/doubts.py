@@ -19,6 +19,7 @@ _I_LIKE = re.compile(
     r"(?:^|[,:;] |and |but )i (?:really |also )?(?:love|like|enjoy|don't mind) (?:(?:[\w-]+,? ){1,3}and )?$",
     re.IGNORECASE,
 )
+_UNREAL = re.compile(r"\b(?:wish|not sure) i\b", re.IGNORECASE)
 _NOT_TOLD = re.compile(
     r"(?:n't|\b(?:dont|not|never)) (?:tell(?:ing)?|(?:say|mention|breathe) (?:\w+ ){1,2}to) "
     r"(?:[\w-]+(?:,| or| and) ){0,3}$|\btell(?:ing)? (?:nobody|no one)\b[^.;:]*\bnot $",
@@ -31,7 +32,7 @@ def believed(asked: SentenceInContext, wishes: Sequence[TaggedSpan]) -> list[Tag
     """The wishes of a sentence that are noted."""
     sentence = asked.sentence
     if wishes and not (asked.topic or is_meant(sentence)):
-        wishes = _despite_a_guess(wishes)
+        wishes = [] if _UNREAL.search(sentence.text) else _despite_a_guess(wishes)
     literal = (_literal(sentence, wish) for wish in wishes)
     return [wish for wish in literal if wish.score >= LEAST[wish.kind] and not _is_kept_from(sentence, wish)]
 

@@ -19,6 +19,8 @@ def limits(text: str) -> list[tuple[int, str]]:
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
+        ("I wish I liked olives.", []),
+        ("I'm not sure I like oysters.", []),
         ("I'd ski every weekend if I could.", [("like", 1, "ski")]),
         ("It would have been fine if the bus had come, I hate waiting.", [("dislike", -1, "waiting")]),
     ],
