@@ -1,5 +1,6 @@
 """One series told consistently: programs write its end, its exceptions and its start in forms that do not compare."""
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from datetime import UTC, date, datetime, time, tzinfo
 from typing import Any
@@ -38,6 +39,8 @@ def exceptions_apart(events: Sequence[Any]) -> tuple[list[Any], list[Any], set[t
     frequent -= {
         str(each["UID"]) for each in events for id in _listed(each.get("RECURRENCE-ID")) if "RANGE" in id.params
     }
+    versions = Counter(str(each["UID"]) for each in events if "RECURRENCE-ID" not in each)
+    frequent = {uid for uid in frequent if versions[uid] == 1}  # which of several holds, the library knows
     rest: list[Any] = []
     changes: list[Any] = []
     excepted: set[tuple[str, datetime]] = set()
