@@ -26,8 +26,8 @@ _MOVED = re.compile(
     re.IGNORECASE,
 )
 _UNDONE = re.compile(
-    r"[^,;]*?\b(?:(?:I|we)(?:'ve| have| very)? (?:almost|nearly|might|may)|(?:thinking (?:of|about)|considering) \w+ing"
-    r"|beinahe)\b[^,;]*$",
+    r"(?=[^,;]*$).*?\b(?:(?:I|we)(?:'ve| have| very)? (?:almost|nearly|might|may)|(?:thinking (?:of|about)|considering) \w+ing"
+    r"|beinahe)\b",
     re.IGNORECASE,
 )
 _PARTED_WITH = re.compile(r"\b(?:sold|gave away|given away|got rid of|scrapped|stolen?|lost)\b", re.IGNORECASE)

@@ -1,10 +1,12 @@
 """An end reaches what was said in another file or message, and nothing that still holds."""
 
 from datetime import timedelta
+from time import process_time
 
 import pytest
 
 from actors.card.card import for_a_room
+from actors.chat.changes import leaves_alone
 from tests.unit.actors.village import Village
 
 FENCING = "I can't do Wednesdays, I have fencing."
@@ -122,3 +124,9 @@ async def test_only_what_happened_ends_a_state_and_only_its_own(
     village.clock.wait(timedelta(hours=1))
     *_, answer = await village.talk("ana", after, question)
     assert (before in answer) is holds
+
+
+def test_a_hostile_sentence_is_read_in_linear_time() -> None:
+    began = process_time()
+    assert not leaves_alone("I may " * 10_000 + ",", "I have a camper.")
+    assert process_time() - began < 1
