@@ -22,7 +22,7 @@ _NEW_HOME = re.compile(
 )
 _MOVED = re.compile(
     rf"(?:I|we)(?:'ve| have)? (?:just |finally |recently )?(?:moved|relocated) (?:back |up |down )?to {_PLACE}"
-    r"(?: (?:in (?:the )?[a-z]+|(?:last|this) \w+|\w+ (?:day|week|month)s? ago|yesterday|recently))?(?:[.!]|,\D*$|$)",
+    r"(?: (?:in (?:the )?[a-z]+|(?:last|this) \w+|\w+ (?:day|week|month)s? ago|yesterday|recently))?(?:[.!]|,(?!.*\b(?:left|back)\b)\D*$|$)",
     re.IGNORECASE,
 )
 _UNDONE = re.compile(
@@ -70,9 +70,12 @@ def _places(name: str) -> set[int]:
 
 
 def _overlap(old: str, new: str) -> bool:
-    """Whether the new place is the old one, or lies in it."""
-    around = (Hypernyms.shipped().ancestors(place) for place in _places(new))
-    return old.lower() == new.lower() or any(each & _places(old) for each in around)
+    """Whether they are one place, or one lies in the other."""
+    return old.lower() == new.lower() or _lies_in(new, old) or _lies_in(old, new)
+
+
+def _lies_in(part: str, whole: str) -> bool:
+    return any(Hypernyms.shipped().ancestors(place) & _places(whole) for place in _places(part))
 
 
 def _is_of_an_accessory(said: str, gone: frozenset[str]) -> bool:

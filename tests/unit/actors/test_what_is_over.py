@@ -112,6 +112,8 @@ async def test_a_wish_in_a_chat_with_others_passes_only_by_a_word_of_the_hour(
         ("I have a helmet for my motorbike.", "I sold my motorbike.", "Do I have a helmet?", True),
         ("I have a piano stool.", "We gave away the piano.", "Do I have a piano stool?", True),
         ("I live in Berlin.", "We moved to Leipzig.", "Where do I live?", False),
+        ("I live in Berlin.", "I moved to Germany last year.", "Where do I live?", True),
+        ("I live in Berlin.", "We moved to Paris, hated it and left.", "Where do I live?", True),
         ("I live in Berlin.", "We moved to Linux.", "Where do I live?", True),
         ("I live in Berlin.", "I live in Kreuzberg.", "Do I live in Berlin?", True),
         ("I live in Spain.", "I live in Madrid now.", "Do I live in Spain?", True),
