@@ -22,12 +22,13 @@ _NEW_HOME = re.compile(
 )
 _MOVED = re.compile(
     rf"(?:I|we)(?:'ve| have)? (?:just |finally |recently )?(?:moved|relocated) (?:back |up |down )?to {_PLACE}"
-    r"(?: (?:in (?:the )?[a-z]+|(?:last|this) \w+|\w+ (?:day|week|month)s? ago|yesterday|recently))?(?:[.!]|,(?!.*\b(?:left|back)\b)\D*$|$)",
+    r"(?: (?:in (?:the )?[a-z]+|(?:last|this) \w+|\w+ (?:day|week|month)s? ago|yesterday|recently))?"
+    r"(?:[.!]|,(?!.*\b(?:left|back)\b)\D*$|$)",
     re.IGNORECASE,
 )
 _UNDONE = re.compile(
-    r"(?=[^,;]*$).*?\b(?:(?:I|we)(?:'ve| have| very)? (?:almost|nearly|might|may)|(?:thinking (?:of|about)|considering) \w+ing"
-    r"|beinahe)\b",
+    r"(?=[^,;]*$).*?\b(?:(?:I|we)(?:'ve| have| very)? (?:almost|nearly|might|may)"
+    r"|(?:thinking (?:of|about)|considering) \w+ing|beinahe)\b",
     re.IGNORECASE,
 )
 _PARTED_WITH = re.compile(r"\b(?:sold|gave away|given away|got rid of|scrapped|stolen?|lost)\b", re.IGNORECASE)

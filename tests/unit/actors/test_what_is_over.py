@@ -64,7 +64,7 @@ async def holding(village: Village) -> set[str]:
         ("I'm vegetarian.", "I was pescatarian until 2019.", True),
         ("I'm vegan.", "I was vegetarian until 2019.", True),
         ("I'm vegan.", "I eat meat again.", False),
-        ("I'm vegetarian.", "Seit Mai esse ich wieder Fleisch.", False),
+        ("I'm vegetarian.", "Inzwischen esse ich wieder Fleisch.", False),
         ("I'm coeliac.", "I gave up being coeliac.", True),
     ],
 )
