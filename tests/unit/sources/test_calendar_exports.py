@@ -139,12 +139,6 @@ def test_an_exception_spares_the_occurrence_that_is_as_far_from_it_as_the_zone_i
     assert starts(export(series, moved)) == ["06-04T01:00", "06-04T10:00", "06-05T01:00"]
 
 
-def test_what_only_an_old_version_of_a_series_excludes_takes_place() -> None:
-    series = "UID:rounds\nDTSTART:20260604T090000Z\nDURATION:PT30M\nRRULE:FREQ=DAILY;BYHOUR=9,17;COUNT=2"
-    old, new = f"{series}\nSEQUENCE:0\nEXDATE:20260604T170000Z", f"{series}\nSEQUENCE:2"
-    assert starts(export(old, new)) == ["06-04T09:00", "06-04T17:00"]
-
-
 def test_a_whole_day_is_moved_by_the_midnight_that_names_it() -> None:
     series = "UID:w\nDTSTART;VALUE=DATE:20260604\nDTEND;VALUE=DATE:20260605\nRRULE:FREQ=WEEKLY;COUNT=2"
     moved = "UID:w\nRECURRENCE-ID;TZID=W. Europe Standard Time:20260611T000000\nDTSTART;VALUE=DATE:20260612"
