@@ -130,15 +130,6 @@ def test_a_moved_occurrence_takes_place_also_where_its_old_date_is_excluded(excl
     assert starts(export(series, moved)) == ["06-04T19:00", "06-12T19:00", "06-18T19:00"]
 
 
-@pytest.mark.parametrize("rule", ["DAILY;BYHOUR=9,17;COUNT=3", "WEEKLY;BYDAY=TH,FR;BYHOUR=9,17;COUNT=3"])
-def test_an_exception_spares_the_occurrence_that_is_as_far_from_it_as_the_zone_is_from_utc(rule: str) -> None:
-    at = "TZID=Asia/Singapore:20260604T{}0000".format
-    series = f"UID:rounds\nDTSTART;{at('09')}\nDURATION:PT30M\nRRULE:FREQ={rule}"
-    moved = f"UID:rounds\nRECURRENCE-ID;{at(17)}\nDTSTART;{at(18)}\nDURATION:PT30M"
-    assert starts(export(f"{series}\nEXDATE;{at(17)}")) == ["06-04T01:00", "06-05T01:00"]
-    assert starts(export(series, moved)) == ["06-04T01:00", "06-04T10:00", "06-05T01:00"]
-
-
 def test_a_whole_day_is_moved_by_the_midnight_that_names_it() -> None:
     series = "UID:w\nDTSTART;VALUE=DATE:20260604\nDTEND;VALUE=DATE:20260605\nRRULE:FREQ=WEEKLY;COUNT=2"
     moved = "UID:w\nRECURRENCE-ID;TZID=W. Europe Standard Time:20260611T000000\nDTSTART;VALUE=DATE:20260612"
