@@ -185,7 +185,7 @@ def called_off(sentence: str, said: date) -> tuple[TimePattern, ...]:
     found: list[TimePattern] = []
     for clause, days in timed:
         if moved := _MOVED_AWAY.fullmatch(clause):
-            found += _days_in(moved["old"], said) if patterns(f"in {moved['new']}", said) else ()
+            found += _days_in(moved["old"], said) if _days_in(f"in {moved['new']}", said) else ()
         elif (old := _INSTEAD.search(clause)) and (len(timed) > 1 or _days_in(clause[: old.start()], said)):
             found += _days_in(old["old"], said)
         elif _ENDED.search(clause) or (len(timed) == 1 and _ENDED.search(plain) and _FREED.search(plain)):
@@ -277,14 +277,15 @@ _OVER = re.compile(
     r"\b(?:instead of|statt|no longer|(?<!kann )nicht mehr|(?<!the )last(?! \S+ (?:of|in)\b))"
     r" (?:on |am |der )?[a-z]+"
 )
-_CLAUSES = re.compile(r"[,;(] ?| - |\b(?:but|so|because|aber|also|weil|dafur)\b")
+_CLAUSES = re.compile(r"[,;(] ?| - |\b(?:but|so|because|since|and (?:i|have)|aber|also|weil|dafur)\b")
 _ENDED = re.compile(
-    r"\b(?:cancell?ed|called off|(?:given|gave) up(?! (?:my|our|a|every)\b)|quit|finished for good|used to"
+    r"\b(?:cancell?ed|called off|(?:given|gave) up(?! (?:my|our|a|every)\b)|quit|finished for good|used to(?! be free)"
     r"|abgesagt|gekundigt|aufgegeben|aufgehort|fallt(?: \S+){0,4} aus|free (?:again|after all)|wieder frei)\b"
 )
 _FREED = re.compile(r"\b(?:free|frei|back|wieder|any ?more|after all)\b")
 _STANDS = re.compile(
     r"\?|\b(?:if|unless|might|may be|wenn|falls|can't|cannot|cant|kann|geht|(?:am|i'm|get|got|getting) used to)\b"
+    r"|\b(?:(?:am|i'm) (?:away|busy)|(?:is|are) out|no \w+days|don't work|works? but|fine|(?:fur|bei) mi(?:ch|r))\b"
     r"|(?:\bnot|n't|\bnever|\bnicht|\bnie)(?: \w+)? (?:cancel|called|giv|gave|quit|mov|postp|free|frei|abges|versch)"
 )
 _MOVED_AWAY = re.compile(

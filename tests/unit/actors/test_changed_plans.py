@@ -29,6 +29,16 @@ BEFORE = SAID - timedelta(days=30)
         ("tuesdays", "I gave up my Tuesdays to coach the juniors.", True),
         ("tuesdays", "I can't do Tuesdays any more.", True),
         ("tuesdays", "Ich kann nicht mehr dienstags, nur noch mittwochs.", True),
+        ("9 june", "My exam on 9 June was moved to the evening.", True),
+        ("9 june", "I'm in hospital on 9 June and have cancelled everything else.", True),
+        ("8 to 12 june", "I'm away from 8 to 12 June, then free again.", True),
+        ("tuesdays", "I work on Tuesdays since I quit my old job.", True),
+        ("tuesdays", "My babysitter quit, so Tuesdays don't work any more.", True),
+        ("tuesdays", "No Tuesdays, I go to the quit smoking group on Tuesdays.", True),
+        ("tuesdays", "Not on Tuesdays any more, Wednesdays are fine.", True),
+        ("tuesdays", "Wednesdays work but not Tuesdays any more.", True),
+        ("tuesdays", "I used to be free on Tuesdays.", True),
+        ("dienstags", "Dienstags fällt bei mir immer aus.", True),
     ],
 )
 def test_a_sentence_that_calls_its_day_off_takes_none(when: str, quote: str, taken: bool) -> None:
