@@ -235,8 +235,8 @@ def is_incidental(when: str, sentence: str, said: date) -> bool:
 
 
 def is_outright(sentence: str) -> bool:
-    """Whether it says that a time is out or that no other will do, and not only what is on then."""
-    return any(each.search(_plain(sentence)) for each in (_OUTRIGHT, _REFUSED))
+    """Whether it says that a time is out or that no other will do, or names a duty that nobody skips."""
+    return any(each.search(_plain(sentence)) for each in (_OUTRIGHT, _REFUSED, _DUTY))
 
 
 def is_of_one_week(when: str, sentence: str, said: date) -> bool:
@@ -300,6 +300,11 @@ _OUTRIGHT = re.compile(r"n't\b|\b(?:no|not|never|cannot|out|away|gone|day|until 
 _REFUSED = re.compile(
     r"\b(?:cant|busy|unavailable|impossible|booked|taken|kein\w*|raus|(?:can|kann|geht)(?: \w+)? (?:only|nur))\b"
     r"|\b(?:only|nur)\b.*\b(?:free|available|possible|works?|zeit)\b|\b(?:free|available) only\b"
+    r"|\b(?:off limits|blocked|tied up|avoid|verhindert|belegt)\b"
+)
+_DUTY = re.compile(
+    r"\b(?:work(?:ing)?(?! ?out)|shifts?|on call|teach|kids|children|dialys\w+|chemo\w*|\w*therap\w+|hospital"
+    r"|arbeite|\w*schicht|\w*dienst|kinder)\b"
 )
 _WEEKS = 26  # days
 _FRAME = vocabulary("around times")

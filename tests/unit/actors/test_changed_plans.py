@@ -99,6 +99,10 @@ def test_one_weekday_of_long_ago_is_only_leant_against(quote: str, at: datetime,
     [
         ("tuesdays", "Tuesdays at the gym with Jo.", False),
         ("tuesdays", "Tuesdays are out, I'm at the gym.", True),
+        ("tuesdays", "Tuesdays are off limits.", True),
+        ("tuesdays", "I have dialysis on Tuesdays.", True),
+        ("tuesdays", "I work late on Tuesdays.", True),
+        ("dienstags", "Dienstags habe ich Spätschicht.", True),
         ("9 june", "At the clinic with Jo on 9 June.", True),
     ],
 )
