@@ -188,7 +188,7 @@ def _recurring(heard: Sequence[TimeRule], candidate: Candidate, said: date) -> A
     against = [each for each in covering if each.firm and each.sign < 0 and each in touching] + outside
     leaning, leanings = _lean([each for each in touching if each not in against])
     if against:
-        return Availability("busy", 0.0, (against[0].known.evidence_id,))
+        return Availability("busy", 0.0, tuple(each.known.evidence_id for each in against))
     for each in covering:
         if each.firm and each.sign > 0:
             return Availability("free", 1.0, (each.known.evidence_id,), leaning, leanings)

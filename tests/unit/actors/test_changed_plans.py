@@ -6,8 +6,9 @@ import pytest
 
 from actors.matching.availability import availability
 from actors.voting.cues.changes import matters
+from actors.voting.positions import take_position
 from parley.ballots import NO_OPINION
-from tests.unit.actors.cards import NOW, SAID, card, said
+from tests.unit.actors.cards import NOW, SAID, card, issue, nothing_is_near, proposal, said
 from tests.unit.actors.test_cues import EVENINGS, stances, wrote
 
 BEFORE = SAID - timedelta(days=30)
@@ -128,3 +129,12 @@ def test_later_sentences_are_sought_by_what_takes_the_time() -> None:
     assert matters(card(said("availability", "tuesdays", -1, quote="No Tuesdays in June, I have fencing."))) == [
         "fencing"
     ]
+
+
+def test_a_habit_hides_no_refusal_of_a_weekday_without_a_date() -> None:
+    habit = said("availability", "tuesdays", -1, quote="Tuesdays at the gym with Jo.", id="a")
+    refusal = said("availability", "tuesday evenings", -1, quote="I can't do Tuesday evenings.", id="b")
+    asked = proposal("When?", issue("day", "Tuesday evening", "Friday evening"))
+    tuesday, _ = take_position(card(habit, refusal), asked, nothing_is_near).stances[0].stances
+    assert tuesday.veto is not None
+    assert tuesday.veto.evidence_id == "b"
