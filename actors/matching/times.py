@@ -193,12 +193,6 @@ def called_off(sentence: str, said: date) -> tuple[TimePattern, ...]:
     return tuple(found)
 
 
-def tells_an_end(sentence: str) -> bool:
-    """Whether something was cancelled or given up."""
-    plain = _plain(sentence)
-    return _ENDED.search(plain) is not None and _STANDS.search(plain) is None
-
-
 def _days_in(text: str, said: date) -> list[TimePattern]:
     """Beside a weekday a month only tells since when: "I quit the Monday class in May"."""
     return [

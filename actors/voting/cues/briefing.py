@@ -31,7 +31,7 @@ _ROOMS = 32  # whose briefs are kept from the position to the ballot
 
 
 class Brief(NamedTuple):
-    """`doubted`: the strength that is left of entries which a later sentence seems to have overtaken."""
+    """`doubted`: the strength that is left of entries which a later sentence calls off."""
 
     cues: CuesByKey
     doubted: dict[str, float]

@@ -1,11 +1,13 @@
-"""Absences that a later sentence of their person puts in doubt (pure). They veto no more, and the room may ask."""
+"""Absences whose very day a later sentence of their person calls off (pure). They veto no more; the room may ask.
 
-from collections.abc import Iterator, Mapping, Sequence
-from datetime import date
+An end that does not name the day is the card's: ingestion/statements/endings.py.
+"""
+
+from collections.abc import Mapping, Sequence
 from zoneinfo import ZoneInfo
 
 from actors.matching.availability import TimeRule, statements, zone_of
-from actors.matching.times import called_off, local_date, patterns, tells_an_end
+from actors.matching.times import called_off, local_date, patterns
 from actors.matching.words import stems, vocabulary
 from actors.voting.cues.remarks import Remark
 from memory.recall.word_vectors import content
@@ -13,11 +15,8 @@ from parley.language.locale import WEEKDAYS
 from parley.language.words import words
 from parley.preferences import KnownPreference, PreferenceCard
 
-_CALLED_OFF, _CHANGED = 0.2, 0.6
-"""The strength that is left where its very day was given back, and where only its matter has moved or ended."""
-
+_CALLED_OFF = 0.2  # the strength that is left
 _RARE = 0.45  # see `Word.rarity`
-_MOVING = frozenset(["now", "moved", "switched", "changed", "jetzt", "verschoben", "verlegt"])
 
 
 def matters(card: PreferenceCard) -> list[str]:
@@ -33,8 +32,8 @@ def in_doubt(card: PreferenceCard, remarks: Sequence[Remark]) -> dict[str, float
         said = rule.known.preference
         stated = (said.valid_from, place.get(said.quote, len(remarks)))
         later = [each for at, each in enumerate(remarks) if (each.at, at) > stated and each.text not in said.quote]
-        if left := list(_doubts(rule, later, zone)):
-            found[rule.known.evidence_id] = min(said.strength, *left)
+        if any(_calls_off(each, rule, zone) for each in later):
+            found[rule.known.evidence_id] = min(said.strength, _CALLED_OFF)
     return found
 
 
@@ -47,15 +46,9 @@ def weakened(card: PreferenceCard, left: Mapping[str, float]) -> PreferenceCard:
     return card.model_copy(update={"preferences": entries})
 
 
-def _doubts(rule: TimeRule, later: Sequence[Remark], zone: ZoneInfo) -> Iterator[float]:
-    matter = stems(_matter(rule))
-    for remark in later:
-        day, same = local_date(remark.at, zone), not matter.isdisjoint(stems(remark.text))
-        off = called_off(remark.text, day)
-        if all(each.is_among(off) for each in rule.times) and _reaches(rule, remark.text, same_matter=same):
-            yield _CALLED_OFF
-        elif same and _has_changed(rule, remark.text, day):
-            yield _CHANGED
+def _calls_off(remark: Remark, rule: TimeRule, zone: ZoneInfo) -> bool:
+    off = called_off(remark.text, local_date(remark.at, zone))
+    return all(each.is_among(off) for each in rule.times) and _reaches(rule, remark.text)
 
 
 def _matter(rule: TimeRule) -> str:
@@ -65,19 +58,11 @@ def _matter(rule: TimeRule) -> str:
     return " ".join(word for word in rare if not patterns(f"1 {word}", said.valid_from.date()))
 
 
-def _reaches(rule: TimeRule, sentence: str, *, same_matter: bool) -> bool:
-    """Of a date it has to name the same matter or call it free; of a weekday, to speak of more than one week."""
-    told = set(words(sentence))
-    if rule.dated:
-        return same_matter or not told.isdisjoint({"free", "frei"})
+def _reaches(rule: TimeRule, sentence: str) -> bool:
+    """It has to name the same matter or call the day free; and of a weekday, to speak of more than one week."""
+    told, matter = set(words(sentence)), stems(_matter(rule))
+    meant = not matter.isdisjoint(stems(sentence)) or not told.isdisjoint({"free", "frei"})
+    if rule.dated or (matter and not meant):
+        return meant
     plural = any(word.endswith("s") and len(word) > 5 and word[:-1] in WEEKDAYS for word in told)
     return plural or not told.isdisjoint(vocabulary("tells of change"))
-
-
-def _has_changed(rule: TimeRule, sentence: str, said: date) -> bool:
-    """ "Choir is on Fridays now" and "I have quit the choir" do not name the day that they give back."""
-    days = [each for each in patterns(sentence, said) if each.weekdays or each.dated]
-    if not days:
-        return tells_an_end(sentence)
-    alike = all(each.dated == rule.dated for each in days)
-    return alike and not _MOVING.isdisjoint(words(sentence)) and not any(each.is_among(days) for each in rule.times)

@@ -51,8 +51,11 @@ def test_a_sentence_that_calls_its_day_off_takes_none(when: str, quote: str, tak
     ("when", "quote", "later", "vetoed"),
     [
         ("9 june", "Inspection on 9 June.", "The inspection on 9 June was pushed to August.", False),
-        ("tuesdays", "No Tuesdays, I have fencing.", "Fencing is on Fridays now.", False),
-        ("tuesdays", "No Tuesdays, I have fencing.", "I have quit fencing.", False),
+        ("tuesdays", "No Tuesdays, I have fencing.", "Fencing on Tuesdays is cancelled.", False),
+        ("tuesdays", "No Tuesdays, I have fencing.", "Tom quit fencing.", True),
+        ("tuesdays", "No Tuesdays, I have fencing.", "I now have fencing on Fridays too.", True),
+        ("tuesdays", "No Tuesdays, I have dialysis.", "I gave up coffee because of the dialysis.", True),
+        ("tuesdays", "No Tuesdays, I have dialysis.", "Ben's yoga on Tuesdays is cancelled.", True),
         ("tuesdays", "No Tuesdays, I have fencing.", "I have not quit fencing.", True),
         ("tuesdays", "No Tuesdays, I have fencing.", "Pottery is on Fridays now.", True),
         ("tuesdays", "No Tuesdays, I have fencing.", "The fencing final is now on 20 June.", True),

@@ -28,6 +28,8 @@ async def holding(village: Village) -> set[str]:
         (FENCING, "I've stopped going to fencing.", False),
         (FENCING, "Fencing has moved to Saturdays.", False),
         (FENCING, "Fechten ist jetzt immer freitags, nicht mehr mittwochs.", True),
+        (FENCING, "Fencing is on Fridays now.", False),
+        (FENCING, "I have quit fencing.", False),
         ("I can't do Wednesdays.", "I quit the Wednesday fencing.", False),
         ("I can't do Wednesday evenings.", "Wednesdays are fine again.", False),
         ("I can't do 9 July, I'm at a hearing.", "The hearing on 9 July has been postponed to August.", False),
