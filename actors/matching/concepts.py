@@ -202,7 +202,7 @@ def _eaten(text: str, wanted: str, lifts: frozenset[str], kinds: Kinds) -> Match
     """A food among what is offered, but for the parts said to be without it. A nut that is named is no imitation."""
     offered, left = phrase(text), list[Content]()
     lifts |= {f"{each}-free" for each in offered.lacks if kinds.is_a(wanted, each, edible=True)}
-    filling = [term for segment in offered.segments if segment[-1].name == "filling" for term in segment]
+    filling = [term for segment in offered.segments if segment[-1].parts[-1] == "fillings" for term in segment]
     for segment, marks in zip(offered.segments, offered.marks, strict=True):
         inside = _segment_contents(segment, filling, kinds)
         left += (

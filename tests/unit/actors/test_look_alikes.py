@@ -43,3 +43,8 @@ def test_who_keeps_a_diet_may_choose_among_fillings() -> None:
 def test_another_sort_of_the_same_thing_is_not_near_a_dealbreaker() -> None:
     (other,) = stances("shared room", -1, "Inn, double rooms")
     assert other.score == 2.5
+
+
+@pytest.mark.parametrize("dish", ["Schnitzel, cheese filling", "Bolognese, ravioli with spinach filling"])
+def test_one_filling_takes_the_meat_out_of_no_dish(dish: str) -> None:
+    assert stances("vegetarian", 1, dish)[0].veto is not None
