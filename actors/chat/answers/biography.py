@@ -9,6 +9,7 @@ from actors.chat.finding.excerpts import not_sure
 from actors.chat.finding.outline import APPOINTMENT, Sentence, outline
 from actors.chat.question import other_subject
 from actors.chat.question_context import QuestionContext, Reply
+from actors.chat.reported_speech import is_of_another
 from actors.matching.similarity import Meaning, Similarity
 from memory.recall.query import first_person
 from parley.language.quotation import quoted, unquoted
@@ -56,6 +57,7 @@ _MAY_BE_WORK = re.compile(
 """How it is said in passing or in a CV. Far too wide to decide anything."""
 
 _CLAUSE_END = re.compile(r"[;,:] | (?:and|but|so|und|aber|[-\u2013\u2014]) ")
+_MAY_BE_OWN = re.compile(r"\bI\b|^(?:She|He)\b")  # a short biography calls its owner so
 _OF_ONESELF = re.compile(r"(?:i|we|ich|wir) \w", re.IGNORECASE)
 
 
@@ -93,7 +95,7 @@ def asks_for_trade(question: str, name: str, similarity: Similarity) -> bool:
 
 async def working_life(context: QuestionContext, meaning: Meaning) -> list[OwnSentence]:
     """The sentences that tell best what they do or did for a living. Raises RetrievalError."""
-    said = own_sentences(context)
+    said = _of_oneself(context)
     if (judgements := await meaning.judgements()) is None:
         return [each for each in said if each.states_work][:1]
     said = [each for each in said if each.clauses]
@@ -110,7 +112,7 @@ async def working_life(context: QuestionContext, meaning: Meaning) -> list[OwnSe
 
 async def home(context: QuestionContext, meaning: Meaning) -> list[OwnSentence]:
     """Where they say that they live, and the sentence that tells best where they are from. Raises RetrievalError."""
-    said = [each for each in own_sentences(context) if each.sentence.offers & {"name", "place"}]
+    said = [each for each in _of_oneself(context) if each.sentence.offers & {"name", "place"}]
     stated = [each for each in said if _STATES_HOME.search(unquoted(each.sentence.text))][:1]
     if (judgements := await meaning.judgements()) is None:
         return stated
@@ -129,6 +131,11 @@ def career(context: QuestionContext, work: Sequence[OwnSentence]) -> Reply | Non
 
 def _cited(said: Sequence[OwnSentence]) -> tuple[Evidence, ...]:
     return tuple({each.evidence.id: each.evidence for each in said}.values())
+
+
+def _of_oneself(context: QuestionContext) -> list[OwnSentence]:
+    said, name = own_sentences(context), context.card.name
+    return [x for x in said if _MAY_BE_OWN.search(x.sentence.text) or not is_of_another(x.sentence.text, name)]
 
 
 def own_sentences(context: QuestionContext) -> list[OwnSentence]:

@@ -302,3 +302,9 @@ async def test_a_trade_that_is_named_in_passing_is_shown_to_who_asks_for_it() ->
 async def test_a_portrait_tells_where_somebody_grew_up() -> None:
     note = NOTES.model_copy(update={"quote": "Grew up outside Perth.\n\nWe had a week in Crete."})
     assert (await ask("Describe me.", card(), note)).answer == "Grew up outside Perth."
+
+
+@pytest.mark.parametrize("question", ["Describe me.", "What do you do for a living?"])
+async def test_nobody_elses_trade_or_home_is_told_as_a_part_of_ones_life(question: str) -> None:
+    text = "My husband has worked as a plumber for twenty years.\n\nPriya was born in Mumbai and raised in Leicester."
+    assert not (await ask(question, card(), NOTES.model_copy(update={"quote": text}))).evidence
