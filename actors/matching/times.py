@@ -273,7 +273,8 @@ _OVER = re.compile(
 )
 _CLAUSES = re.compile(r"[,;(] ?| - |\b(?:but|so|because|since|and (?:i|have)|aber|also|weil|dafur)\b")
 _ENDED = re.compile(
-    r"\b(?:cancell?ed|called off|(?:given|gave) up(?! (?:my|our|a|every)\b)|quit|finished for good|used to(?! be free)"
+    r"\b(?:cancell?ed(?! \w+ plans)|called off|(?:given|gave) up(?! (?:my|our|a|every)\b)|quit|finished for good"
+    r"|used to(?! be free)"
     r"|abgesagt|gekundigt|aufgegeben|aufgehort|fallt(?: \S+){0,4} aus|free (?:again|after all)|wieder frei)\b"
 )
 _FREED = re.compile(r"\b(?:free|frei|back|wieder|any ?more|after all)\b")

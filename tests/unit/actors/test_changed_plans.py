@@ -32,6 +32,7 @@ BEFORE = SAID - timedelta(days=30)
         ("tuesdays", "Ich kann nicht mehr dienstags, nur noch mittwochs.", True),
         ("9 june", "My exam on 9 June was moved to the evening.", True),
         ("9 june", "I'm in hospital on 9 June and have cancelled everything else.", True),
+        ("9 june", "I cancelled my plans for 9 June because I have surgery.", True),
         ("8 to 12 june", "I'm away from 8 to 12 June, then free again.", True),
         ("tuesdays", "I work on Tuesdays since I quit my old job.", True),
         ("tuesdays", "My babysitter quit, so Tuesdays don't work any more.", True),
