@@ -3,7 +3,7 @@
 import logging
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
-from datetime import timedelta
+from datetime import UTC, date, datetime, timedelta
 from typing import Any
 
 import recurring_ical_events
@@ -68,12 +68,18 @@ def _between(name: str, events: list[Component], intake: Intake) -> Iterator[Com
     count = 0
     while start < end:
         span = start, min(start + STEP, end)
-        some = [each for each in rules.between(*span) if (str(each["UID"]), each["DTSTART"].dt) not in excepted]
+        some = [each for each in rules.between(*span) if _name(each) not in excepted]
         some += singles.between(*span)
         count += len(some)
         _refuse_many(name, count, intake)
         yield from some
         start += STEP
+
+
+def _name(occurrence: Component) -> tuple[str, date]:
+    """In UTC: a time of the hour that comes twice in autumn equals none of another zone."""
+    start = occurrence["DTSTART"].dt
+    return str(occurrence["UID"]), start.astimezone(UTC) if isinstance(start, datetime) else start
 
 
 def _query(events: Iterable[Component]) -> Any:

@@ -18,3 +18,9 @@ def test_an_exception_spares_the_occurrence_that_is_as_far_from_it_as_the_zone_i
     moved = f"UID:rounds\nRECURRENCE-ID;{at(17)}\nDTSTART;{at(18)}\nDURATION:PT30M"
     assert starts(export(f"{series}\nEXDATE;{at(17)}")) == ["06-04T01:00", "06-05T01:00"]
     assert starts(export(series, moved)) == ["06-04T01:00", "06-04T10:00", "06-05T01:00"]
+
+
+def test_an_occurrence_in_the_hour_that_comes_twice_is_excluded_too() -> None:
+    at = "TZID=Europe/Berlin:20261025T{}3000".format
+    series = f"UID:rounds\nDTSTART;{at('00')}\nDURATION:PT10M\nRRULE:FREQ=DAILY;BYHOUR=0,2,9;COUNT=3\nEXDATE;{at('02')}"
+    assert starts(export(series)) == ["10-24T22:30", "10-25T08:30"]
