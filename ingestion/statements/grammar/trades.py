@@ -14,8 +14,9 @@ _AT_WORK = re.compile(
     r"been an? .* years|gelernte?r?|beruf|arbeite als)\b",
     re.IGNORECASE,
 )
+_NO_TRADE = "member|customer|supporter|owner|resident|tenant|smoker|drinker|user|patient|survivor|widower|prisoner"
 _TRADE = re.compile(
-    rf"(?:an? |eine? )?(?P<trade>(?:(?!(?:no|not|my|the|in|at|of|kein\w*)\b)[\w-]+ ){{0,2}}?(?!(?:{KIN}|member)\b)"
+    rf"(?:an? |eine? )?(?P<trade>(?:(?!(?:no|not|my|the|in|at|of|kein\w*)\b)[\w-]+ ){{0,2}}?(?!(?:{KIN}|{_NO_TRADE})\b)"
     r"[\w-]{2,}(?:er|or|ist|ian|ant|ect|anic|nurse|eur|erin|istin|eurin))"
     r"(?=$|[,.;(]| (?:at|in|for|by|with|since|bei|im|seit)\b)",
     re.IGNORECASE,

@@ -45,6 +45,7 @@ def test_those_from_whom_something_is_kept_are_not_refused() -> None:
     ("text", "trades"),
     [
         ("I've been a plumber for nine years.", ["plumber"]),
+        ("I've been a widower for nine years.", []),
         ("Profession: landscape architect, part time", ["landscape architect"]),
         ("I've been a member for nine years.", []),
         ("I own a scooter.", []),
