@@ -65,7 +65,7 @@ _CONCEDED = re.compile(
     re.IGNORECASE,
 )
 _BARRED = re.compile(r"\b(\w+) (?:are |is )?(?:not (?:allowed|welcome|permitted)|forbidden|banned)\b", re.IGNORECASE)
-_WITHOUT = re.compile(r"\b(?i:ohne|kein(?:e[nmrs]?)?|nicht) (?!nur |ohne )((?:[a-zäöüß]+ (?=[A-ZÄÖÜ]))?[\w-]+)")
+_WITHOUT = re.compile(r"\b(?i:ohne|kein(?:e[nmrs]?)?|nicht) (?!nur |ohne |wenig)((?:[a-zäöüß]+ (?=[A-ZÄÖÜ]))?[\w-]+)")
 _LIFT = re.compile(r"\b(?:lift|elevator|ramp|aufzug)(?= *(?:$|[,;)]|and|or|to|und))", re.IGNORECASE)
 _STAIRS = re.compile(r"\b(?:stairs|steps|treppen?|stufen)\b", re.IGNORECASE)
 _EITHER = re.compile(r"\b([\w-]+) (?:or|oder) ([\w-]+)", re.IGNORECASE)

@@ -19,6 +19,7 @@ def stances(thing: str, polarity: int, *labels: str, name: str = "choice") -> tu
         ("two-stroke", "Mower, two-stroke, €300", "Mower, four-stroke, €2,100"),
         ("unheated pool", "Villa, unheated outdoor pools", "Villa, warm pool, unheated garage"),
         ("Katzen", "Hof mit Katzen", "Pension, keine Katzen"),
+        ("Katzen", "Hof mit nicht wenigen Katzen", "Pension ohne Katzen"),
     ],
 )
 def test_a_refusal_vetoes_its_thing_alone(refused: str, vetoed: str, allowed: str) -> None:
