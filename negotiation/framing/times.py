@@ -82,7 +82,8 @@ def is_time(text: str) -> bool:
 def is_clock(text: str, *, alone: bool = True) -> bool:
     """Whether it names a clock time, and if `alone` no day."""
     dated = read_days(folded(text), date(2000, 1, 1))[0] or find("<weekday>|<short_weekday>", text)
-    return find(rf"{_CLOCK}|\b{hour_word('at')} \w", text) is not None and not (alone and dated)
+    clocked = pattern(CLOCK).search(text) or find(rf"\b{hour_word('at')} \w", text)  # `find` would see "14·00"
+    return clocked is not None and not (alone and dated)
 
 
 def with_months(items: Sequence[str], elsewhere: str = "") -> list[str]:
