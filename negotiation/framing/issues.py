@@ -18,7 +18,7 @@ from negotiation.framing.reader.outline import Outline
 from negotiation.framing.reader.tagger import marks_in
 from negotiation.framing.time_windows import DayWindow, read_window
 from negotiation.framing.times import TIME_BEGINS, Interval, Setting, hours_of, is_time, span, spans_of
-from negotiation.framing.wording import find, pattern, without
+from negotiation.framing.wording import find, pattern, split, without
 from negotiation.options.candidates import MOST_CANDIDATES, local_midnight
 from parley.ballots import Candidate, Issue, IssueKind
 from parley.errors import RequestError
@@ -62,7 +62,8 @@ def read_issues(asked: OpenQuestion) -> tuple[Issue, ...]:
     """
     if max(len(pattern(each).findall(asked.question)) for each in ("[,;?]|: |<or>", r"\d[\d:.-]*")) > _MOST_PARTS:
         raise RequestError("the question lists too much to be read", what_to_do="give its options in `issues`")
-    outline = Outline(asked.question, marks_in(asked.question))
+    question, shortlists = _shortlists(asked)
+    outline = Outline(question, marks_in(question))
     setting = Setting(outline.rest, asked.today, asked.timezone)
     around = asked.model_copy(update={"question": outline.rest})
     issues: list[Issue] = []
@@ -81,7 +82,7 @@ def read_issues(asked: OpenQuestion) -> tuple[Issue, ...]:
             "the question asks who does what, but not what there is to do",
             what_to_do="list the tasks after a colon, as in: Who does what: website, budget, catering?",
         )
-    return named_apart(issues) or (Issue(name="answer"),)
+    return named_apart(_shortlisted(each, shortlists) for each in issues) or (Issue(name="answer"),)
 
 
 def with_their_facts(given: Sequence[Candidate], asked: OpenQuestion) -> tuple[Candidate, ...]:
@@ -167,6 +168,24 @@ def _tasks(items: Sequence[ListItem]) -> list[Ask]:
     unit = " hours" if efforts else ""
     told = (x.text if x.text in efforts else shared or ", ".join(x.facts) + unit for x in items)
     return [Ask(item.label, "task", effort) for item, effort in zip(items, told, strict=True)]
+
+
+def _shortlists(asked: OpenQuestion) -> tuple[str, dict[str, tuple[Candidate, ...]]]:
+    """The question without the brackets of "who drives (Ana or Ben)", and each such clause with its people."""
+    question, found = asked.question, dict[str, tuple[Candidate, ...]]()
+    for hit in pattern(r"<who> (?!<modal> <we>)([^(),;:?]+) \(([^()]+)\)").finditer(question):
+        ids = {asked.first_names.get(each.casefold(), "") for each in split(",|<or>", hit[2])}
+        if len(ids) > 1 and all(ids):
+            found[hit[1]] = tuple(Candidate(id=uid, label=asked.participants[uid]) for uid in sorted(ids))
+            question = question.replace(hit[0], hit[0].partition(" (")[0])
+    return question, found
+
+
+def _shortlisted(issue: Issue, shortlists: Mapping[str, tuple[Candidate, ...]]) -> Issue:
+    meant = [people for clause, people in shortlists.items() if stems(issue.name) <= stems(clause)]
+    if len(meant) != 1 or issue.kind is IssueKind.DAY or (issue.candidates and issue.kind is not IssueKind.ASSIGNMENT):
+        return issue
+    return issue.model_copy(update={"kind": IssueKind.ASSIGNMENT, "candidates": meant[0]})
 
 
 def _only_lists_people(ask: Ask, asked: OpenQuestion) -> bool:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 import numpy as np
 
 from negotiation.framing.asks import Ask, ListItem, Wanted, asks_in
-from negotiation.framing.reader.clauses import with_whole_clauses
+from negotiation.framing.reader.clauses import with_appositions, with_whole_clauses
 from negotiation.framing.reader.exclusions import without_excluded
 from negotiation.framing.reader.names import is_yes_or_no, name_lists, name_of_open, stems
 from negotiation.framing.reader.prices import share_currency
@@ -31,7 +31,7 @@ class Outline:
 
     def __init__(self, question: str, marks: Sequence[MarkedSpan]) -> None:
         self._question = question
-        self._marks = straightened(question, with_whole_clauses(question, marks))
+        self._marks = straightened(question, with_appositions(question, with_whole_clauses(question, marks)))
         found = self._lists()
         listed = {item.mark.start for each in found for item in each}
         self._marks = [each for each in self._marks if not each.is_item or each.start in listed]

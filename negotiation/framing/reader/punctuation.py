@@ -32,7 +32,7 @@ def straightened(question: str, marks: Sequence[MarkedSpan]) -> list[MarkedSpan]
         if mark.tag == "first" and items and _is_second(question, items[-1], mark):
             mark = mark._replace(tag="next")
         if mark.tag == "next" and items:
-            if kept[-1].is_item and _goes_on(question, kept[-1], mark):
+            if (kept[-1].is_item and _goes_on(question, kept[-1], mark)) or _is_inner_or(question, items, mark):
                 kept[-1] = kept[-1]._replace(end=mark.end)
                 continue
             mark = mark._replace(tag=_tag_of_next(question, items, mark))
@@ -103,6 +103,9 @@ def _with_every_clock(question: str, marks: Sequence[MarkedSpan]) -> list[Marked
         own_later = any(each.is_item and is_clock(each.words(question), alone=False) for each in marks[at + 1 :])
         if lead and is_clock(lead[1]) and own_later and not is_clock(mark.words(question), alone=False):
             mark = mark._replace(start=lead.start())
+        shared = pattern(r"(.+) <preposition> (?=<weekday>|<month>)").match(question, mark.start, mark.end)
+        if shared and mark.tag == "first" and is_clock(shared[1]) and not own_later:
+            mark = mark._replace(start=shared.end())  # "at 9 on Monday or Friday": the hours are those of all
         spanned = find(around("between"), question[free : mark.end])
         for joint in () if spanned else pattern(_BETWEEN_CLOCKS).finditer(question, mark.start, mark.end):
             found.append(mark._replace(end=joint.start()))
@@ -141,6 +144,12 @@ def _goes_on(question: str, before: MarkedSpan, mark: MarkedSpan) -> bool:
     other = pattern(r"\d+ <or> ([^\s,]+(?: [^\s,]+)?)").match(question, mark.start)  # "10 or 11 o'clock"
     hour = is_clock(mark.words(question)) or (other is not None and is_clock(other[1]))
     return between in (",", "") and hour and is_time(said) and not is_clock(said, alone=False)
+
+
+def _is_inner_or(question: str, items: Sequence[MarkedSpan], mark: MarkedSpan) -> bool:
+    """In "a, b, or a van with ham or cheese rolls" the list has had its "or"."""
+    last = len(items) > 2 and find(", <or> (?:<article> )?$", question[: items[-1].start])
+    return bool(last and find(r"<with> [^\W\d]+ <or> $", question[items[-1].start : mark.start]))
 
 
 def _tag_of_next(question: str, items: Sequence[MarkedSpan], mark: MarkedSpan) -> str:

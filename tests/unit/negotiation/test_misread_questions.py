@@ -2,10 +2,13 @@
 
 from datetime import UTC, datetime
 
+import numpy as np
 import pytest
 
 from negotiation.framing.asks import Ask, ListItem
+from negotiation.framing.reader.outline import Outline
 from negotiation.framing.reader.prices import share_currency
+from negotiation.framing.reader.tagger import KINDS, MarkedSpan
 from negotiation.framing.understanding import understanding_of
 from parley.ballots import Proposal
 from tests.fakes.room_people import charter_for
@@ -216,3 +219,52 @@ def test_a_holiday_that_is_only_the_topic_sets_no_day() -> None:
 def test_a_window_is_one_issue_between_its_bounds(question: str, first: str, after: str) -> None:
     (issue,) = read(question).issues
     assert (f"{issue.not_before:%m-%d}", f"{issue.not_after:%m-%d}") == (first, after)
+
+
+@pytest.mark.parametrize(
+    ("question", "labels"),
+    [
+        (
+            "Where do we eat? There's Marlowe's, a wine bar at £30 a head, Okra with its set menu at £45, "
+            "Tiflis, a small dumpling place at £22, or Big Sky, ribs at £28.",
+            ["Marlowe's", "Okra", "Tiflis", "Big Sky"],
+        ),
+        (
+            "Where do we go: the Science Museum, Kew Gardens, or Hobbledown, an adventure farm near Epsom?",
+            ["Science Museum", "Kew Gardens", "Hobbledown"],
+        ),
+        (
+            "Lunch: the noodle bar at £9, the salad place at £8, or Gino's van with ham or mushroom pizza at £7?",
+            ["noodle bar", "salad place", "Gino's van with ham or mushroom pizza"],
+        ),
+        ("Shall we play Catan, a quiz or Azul?", ["Catan", "quiz", "Azul"]),
+        ("What do we do: Netflix, a pizza night at £12 or bowling at £9?", ["Netflix", "pizza night", "bowling"]),
+    ],
+)
+def test_what_describes_an_option_is_no_option(question: str, labels: list[str]) -> None:
+    assert list(options(question)) == labels
+
+
+@pytest.mark.parametrize(
+    ("question", "people"),
+    [
+        ("Wer kocht (Tom oder Kasia) und wer kauft ein (Priya oder Tom)?", [["kasia", "tom"], ["priya", "tom"]]),
+        ("Who would be the better treasurer (Tom or Kasia)?", [["kasia", "tom"]]),
+        ("Who drives (there and back)?", [["kasia", "priya", "tom"]]),
+    ],
+)
+def test_a_task_goes_to_one_of_those_in_its_brackets(question: str, people: list[list[str]]) -> None:
+    assert [[each.id for each in issue.candidates] for issue in read(question).issues] == people
+
+
+def test_a_bare_clock_time_belongs_to_the_day_behind_it() -> None:
+    (issue,) = read("10:00 on Monday 11 January or 14:00 on Tuesday 12 January?").issues
+    assert [f"{each.start:%d %H:%M}" for each in issue.candidates] == ["11 10:00", "12 14:00"]
+
+
+def test_hours_that_were_marked_with_the_first_day_hold_for_all() -> None:
+    question, time = "from 17:30 to 19:00 on Monday 11 or Friday 15 January", np.eye(len(KINDS))[KINDS.index("time")]
+    marks = [MarkedSpan("first", 0, 32, time), MarkedSpan("next", 36, len(question), time)]
+    outline = Outline(question, marks)
+    assert [each.label for each in outline.asks[0].items] == ["Monday 11 January", "Friday 15 January"]
+    assert "17:30 to 19:00" in outline.rest
