@@ -75,16 +75,16 @@ def run(bench: Bench, progress: Progress) -> Result:
     """`--limit`: the size of the crowd, 1,000 without. Raises ValueError when a house does not start or answer."""
     parts, commit = bench.options["only"], bench.options["beside"]
     progress.begin(len(parts) * (1 if commit == "none" else 2))
+    before: dict[str, Measured] = {}
+    if commit != "none":  # first: one that cannot run with our packages says so at once
+        with checked_out(commit) as folder:
+            before[commit] = _measured(folder, bench, _CROWD_BEFORE, progress)
     now = _measured(REPOSITORY, bench, max(4, bench.limit or 1000), progress)
     if "door" in parts:
         with bench_house(_SETTINGS | {"RAY__ADDRESS": "none"}) as house:
             now.figures["of_uvicorn"] = now.figures["gets"] / plain_gets(house)[1].rate
     if "rooms" in parts:
         now.figures["turn"] = asyncio.run(turn_overhead())["over_bare_autogen_ms"] or 0
-    before: dict[str, Measured] = {}
-    if commit != "none":
-        with checked_out(commit) as folder:
-            before[commit] = _measured(folder, bench, _CROWD_BEFORE, progress)
     for name in now.curves:
         lines = {label: each.curves[name] for label, each in {"now": now, **before}.items()}
         write_chart(bench.options["charts"] / f"scale-{name}.svg", Chart(*CHARTS[name], lines))
