@@ -59,7 +59,7 @@ class Layers(Graph):
         return self.node("Add", vectors, self.node("Cast", places, to=TensorProto.FLOAT))
 
     def written(self, tensors: dict[str, Any]) -> bytes:
-        """(vectors (batch, pieces, width), mask (batch, pieces)) -> states (batch, pieces, width), a width a depth."""
+        """(vectors (batch, pieces, width), mask (batch, pieces)) -> states (batch, pieces, width)."""
         width, floats = self._config["hidden_size"], TensorProto.FLOAT
         head_width = width // self._config["num_attention_heads"]
         x = self.normalise(self.placed("vectors"), "embeddings.LayerNorm")
