@@ -8,7 +8,7 @@ from ingestion.sources.reading import Intake, Reading, Refused
 from parley.language.temporal.written_dates import header_date
 
 MARKDOWN = frozenset({".md", ".markdown", ".mdown", ".mkd"})
-PLAIN = frozenset({".txt", ".text"})
+PLAIN = frozenset({".txt", ".text", ".org", ".rst", ".adoc"})
 UTF16 = (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)
 UTF32 = (codecs.BOM_UTF32_LE, codecs.BOM_UTF32_BE)
 

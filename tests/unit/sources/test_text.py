@@ -97,6 +97,12 @@ def test_the_header_dates_the_text(text: str, dated: date | None) -> None:
     assert read("n.md", text.encode(), intake()).dated == dated
 
 
+@pytest.mark.parametrize("name", ["notes.org", "about.rst", "CV.ADOC"])
+def test_notes_in_another_light_markup_are_read_as_plain_text(name: str) -> None:
+    reading = read(name, b"* Food\nI love dal.\n", intake())
+    assert (reading.media_type, reading.text) == ("text/plain", "* Food\nI love dal.\n")
+
+
 @pytest.mark.parametrize(
     ("name", "data", "code", "status"),
     [
