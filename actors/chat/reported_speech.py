@@ -23,20 +23,19 @@ _IRONY = re.compile(
     r"^\W*(?:oh,? (?:sure|great|yes,? sure|joy)|yeah,? right|sure,? because|as if)\b|[,;] not[.!]*$|\byeah,? right\b",
     re.IGNORECASE,
 )
-_TITLE_WORD = re.compile(r"^(?:what|how|why|when|where|who|which) ", re.IGNORECASE)
+_TITLE = re.compile(r"(?:what|how|why|when|where|who|which) (?!.*(?:[,:] \S|\b(?:is|are|was)\b.*[.!]$))", re.I)
+_BARE = re.compile(r"[A-Z][\w'/&-]*(?: [\w'/&-]+)?")
 
 
-def speaks(sentence: str) -> bool:
-    """Whether it states something: no question, and no heading such as "What I like to eat"."""
+def speaks(sentence: str, *, replying: bool = False) -> bool:
+    """Whether it states something: no question, and no heading such as "What I like to eat".
+
+    `replying`: it stands behind a question or under a heading, where a word or two are an answer.
+    """
     text = sentence.strip()
-    if text.endswith(":") or asks(text):
+    if text.endswith(":") or asks(text) or _IRONY.search(text) or _TITLE.match(text):
         return False
-    if _IRONY.search(text):
-        return False
-    titled = _TITLE_WORD.match(text) is not None and re.search(r"\b(?:is|are|was)\b.*[.!]$", text) is None
-    bare = re.fullmatch(r"[A-Z][\w'/&-]*(?: [\w'/&-]+)?", text) is not None
-    capitals = text.isupper() and len(text.split()) < 6
-    return not (titled or bare or capitals)
+    return replying or not (_BARE.fullmatch(text) or (text.isupper() and len(text.split()) < 6))
 
 
 def is_of_another(sentence: str, owner: str) -> bool:

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from actors.card.attribution import may_answer_for_owner, sentences
 from actors.chat.finding.outline import Sentence, outline, sentence
 from actors.chat.question_context import HOUSEKEEPING, Asked, QuestionContext, recorded
-from actors.chat.reported_speech import own_parts
+from actors.chat.reported_speech import own_parts, speaks
 from memory.recall.word_vectors import StemmedWord, content
 from parley.language.locale import people
 from parley.language.quotation import FIRST_PERSON
@@ -16,7 +16,9 @@ from parley.preferences import PreferenceKind
 from parley.records import Evidence, Fact
 
 LEANS_BACK = re.compile(
-    r"\W*(?:it|its|he|his|she|her|they|that|this|those|there|so|but|and|then|which|er|sie|es|das|da)\b", re.IGNORECASE
+    r"\W*(?:(?:it|its|he|his|she|her|they|that|this|those|there|so|but|and|then|which|er|sie|es|das|da)\b|"
+    r"(?:yes|no|ja|nein)[,.])",
+    re.IGNORECASE,
 )
 _YOU = re.compile(r"\byour?s?\b", re.IGNORECASE)
 _I = re.compile(r"\b(?:i|my)\b", re.IGNORECASE)
@@ -51,6 +53,15 @@ class Place(NamedTuple):
         return self.sentence.words + (inline.words if inline else ())
 
     @property
+    def bare(self) -> str:
+        """What two places have in common if they say the same: a "Yes" to another question does not."""
+        return (
+            self.sentence.bare
+            if self.sentence.states or not self.prompt
+            else f"{self.prompt.bare} {self.sentence.bare}"
+        )
+
+    @property
     def labelled(self) -> str:
         """As networks are given it: with what it is not understood without."""
         said = self.sentence
@@ -80,15 +91,19 @@ def places(context: QuestionContext) -> list[Place]:
         signed = [each._replace(words=each.words + name) for each in said] if name else said
         for section in _sections(context, evidence, signed):
             prompts = [prompt, *(each if "?" in each.text[-6:] else None for each in section)]
-            stating = (at for at, each in enumerate(section) if each.states)
+            stating = (at for at, each in enumerate(section) if _states(each, prompts[at]))
             found += [Place(evidence, rank, section, at, prompts[at], author) for at in stating]
     best: dict[tuple[bool, str], Place] = {}
     for place in sorted(found, key=lambda each: (not each.sentence.above, -len(each.section))):
-        key = (may_answer_for_owner(place.evidence), place.sentence.bare)
+        key = (may_answer_for_owner(place.evidence), place.bare)
         if best.setdefault(key, place).rank > place.rank:
             best[key] = best[key]._replace(rank=place.rank)
     found = [place for (own, bare), place in best.items() if own or (True, bare) not in best]
     return _of_the_named(found, context)
+
+
+def _states(said: Sentence, prompt: Sentence | None) -> bool:
+    return said.states or (prompt is not None and speaks(said.text, replying=True))
 
 
 def _of_the_named(found: list[Place], context: QuestionContext) -> list[Place]:

@@ -47,7 +47,7 @@ class Sentence(NamedTuple):
 
 
 def sentence(text: str, block: int = 0, section: int = 0, heading: str = "", dated: str = "") -> Sentence:
-    states = speaks(text) or (bool(heading) and speaks(f"{text}.") and not text.endswith(("?", ":")))
+    states = speaks(text, replying=bool(heading))
     said = (" ".join(words(text)), content(text), content(f"{heading} {dated}"))
     return Sentence(text, block, section, heading, dated, *said, offered(text), states, is_foreign(text))
 

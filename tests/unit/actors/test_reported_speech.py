@@ -15,6 +15,11 @@ def test_a_line_without_a_full_stop_may_still_say_something(sentence: str) -> No
     assert speaks(sentence)
 
 
+@pytest.mark.parametrize("sentence", ["When I cook, I use no salt.", "What I need at work: quiet"])
+def test_a_statement_may_begin_like_a_question(sentence: str) -> None:
+    assert speaks(sentence)
+
+
 def test_irony_is_no_statement() -> None:
     assert not speaks("Oh sure, I just love being woken at five.")
 

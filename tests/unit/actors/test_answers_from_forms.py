@@ -1,0 +1,30 @@
+"""A filled-in form answers questions: each of its lines by itself, however few words it has."""
+
+import pytest
+
+from parley.records import Evidence
+from tests.unit.actors.cards import card
+from tests.unit.actors.test_passages import ask
+
+FORM = Evidence(
+    id="form",
+    source="document",
+    whose="own",
+    quote="Do you own a tent? Yes\n"
+    "Do you hold a boating licence? Yes, inland waters, valid until June 2031\n"
+    "Can you cook for twenty? Yes\n"
+    "Who should we call in an emergency? Wilhelmina",
+)
+
+
+@pytest.mark.parametrize(
+    ("question", "answer"),
+    [
+        ("Until when is my boating licence valid?", "June 2031"),
+        ("Who should be called in an emergency?", "Wilhelmina"),
+        ("Do I own a tent?", "tent? Yes"),
+        ("Did I say that I could cook for twenty?", "twenty? Yes"),
+    ],
+)
+async def test_the_answer_is_told_with_its_question(question: str, answer: str) -> None:
+    assert answer in (await ask(question, card(), FORM)).answer
