@@ -117,13 +117,6 @@ def make_option(choices: Iterable[Choice]) -> Option:
     return Option(id=option_id(settled), choices=settled)
 
 
-def spoken_label(option: Option, issues: Iterable[Issue]) -> str:
-    """The option's label with tasks named: "website: Zoe · budget: Adam"; other issues speak for themselves."""
-    tasks = {issue.name for issue in issues if issue.kind is IssueKind.ASSIGNMENT}
-    told = (f"{each.issue}: {each.label}" if each.issue in tasks else each.label for each in option.choices)
-    return " · ".join(told)
-
-
 class Veto(Value):
     """Why an option cannot be accepted. The room learns kind, id and one line; never the quote."""
 

@@ -1,7 +1,8 @@
 """When a room is counted again for something a twin has learned, and how it tells what changed. Pure."""
 
 from negotiation.history import History, Sheet
-from parley.ballots import Ballot, Position, Stance, Verdict, spoken_label
+from parley.ballots import Ballot, Position, Stance, Verdict
+from parley.labels import spoken_label
 
 _CAUSES = {
     "vote": "{} voted in person",

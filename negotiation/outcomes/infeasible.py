@@ -6,7 +6,8 @@ from itertools import combinations
 from negotiation.options.assignment import Splits
 from negotiation.options.opinions import Opinions
 from negotiation.tally.proceedings import Proceedings
-from parley.ballots import NO_OPINION, Option, Verdict, Veto, make_option, spoken_label
+from parley.ballots import NO_OPINION, Option, Verdict, Veto, make_option
+from parley.labels import spoken_label
 from parley.language.amounts import amounts
 from parley.outcomes import Remedy, Subgroup
 

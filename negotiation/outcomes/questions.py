@@ -10,8 +10,9 @@ from negotiation.people.mandate import FINE, implied_ballot
 from negotiation.people.submissions import BEST, NO, YES
 from negotiation.tally.proceedings import Proceedings
 from negotiation.tally.voting_rules import Lot, count, decide
-from parley.ballots import NO_OPINION, Candidate, Issue, IssueKind, Option, Proposal, Verdict, spoken_label
+from parley.ballots import NO_OPINION, Candidate, Issue, IssueKind, Option, Proposal, Verdict
 from parley.identity import derived_id
+from parley.labels import spoken_label
 from parley.outcomes import Question
 
 MOST_QUESTIONS = 3

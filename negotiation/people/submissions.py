@@ -5,8 +5,9 @@ from typing import Literal
 
 from pydantic import Field
 
-from parley.ballots import Candidate, Issue, Option, spoken_label
+from parley.ballots import Candidate, Issue, Option
 from parley.errors import RequestError
+from parley.labels import spoken_label
 from parley.outcomes import Question
 from parley.records import Value
 

@@ -31,8 +31,8 @@ from parley.ballots import (
     Verdict,
     VetoRecord,
     Winners,
-    spoken_label,
 )
+from parley.labels import spoken_label
 from parley.outcomes import Outcome
 
 

@@ -8,7 +8,8 @@ from negotiation.options.assignment import loads, tasks_of
 from negotiation.options.candidates import left_open, too_dear
 from negotiation.options.opinions import Opinions
 from negotiation.tally.proceedings import Proceedings
-from parley.ballots import NO_OPINION, Ballot, IssueKind, Option, Rule, Verdict, VetoRecord, spoken_label
+from parley.ballots import NO_OPINION, Ballot, IssueKind, Option, Rule, Verdict, VetoRecord
+from parley.labels import spoken_label
 
 _DISSENT_BELOW = 2.5
 _MOST_NAMED = 6

@@ -7,7 +7,8 @@ from functools import cached_property
 from negotiation.charter import Charter
 from negotiation.options.assignment import Splits, best_splits, tasks_of
 from negotiation.options.opinions import Opinions
-from parley.ballots import Absence, Ballot, Move, Option, Position, Proposal, spoken_label
+from parley.ballots import Absence, Ballot, Move, Option, Position, Proposal
+from parley.labels import spoken_label
 
 
 @dataclass(frozen=True)

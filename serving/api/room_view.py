@@ -6,7 +6,8 @@ from typing import Any
 from negotiation.charter import Charter
 from negotiation.framing.understanding import understanding_of
 from negotiation.history import History, Sheet, Waiting, carried
-from parley.ballots import Ballot, Move, Verdict, spoken_label
+from parley.ballots import Ballot, Move, Verdict
+from parley.labels import spoken_label
 from parley.records import Episode, EpisodeKind
 from serving.api.room_shapes import Counted, RoomState
 

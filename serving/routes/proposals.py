@@ -7,9 +7,9 @@ from fastapi import APIRouter, Query
 from graph.ontology import Relation
 from negotiation.charter import Charter, read_charter
 from negotiation.history import History
-from parley.ballots import spoken_label
 from parley.errors import RequestError
 from parley.identity import project_group
+from parley.labels import spoken_label
 from parley.records import Episode, Fact
 from serving.access.guard import TheAccess
 from serving.api.dependencies import Replica

@@ -20,9 +20,9 @@ from parley.ballots import (
     Option,
     Proposal,
     Stance,
-    spoken_label,
 )
 from parley.identity import derived_id
+from parley.labels import spoken_label
 from parley.language.quotation import named, quoted
 from parley.preferences import PreferenceCard
 

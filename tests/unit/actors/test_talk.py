@@ -1,8 +1,11 @@
 """What an objection reaches, what it moves, and how moves are told."""
 
+import pytest
+
 from actors.voting.revision import next_move, revise
 from actors.voting.stance import take_stances
-from parley.ballots import Ballot, Choice, Move, Option, make_option, spoken_label
+from parley.ballots import Ballot, Choice, Move, Option, make_option
+from parley.labels import spoken_label
 from parley.preferences import PreferenceCard
 from tests.unit.actors.cards import card, issue, nothing_is_near, proposal, said
 
@@ -57,3 +60,17 @@ def test_a_task_is_told_with_who_does_it() -> None:
     tasks = [issue(name, "Ana", "Ben", kind="assignment") for name in ("budget", "website")]
     option = make_option([Choice(issue=each.name, candidates=each.candidates[:1]) for each in tasks])
     assert spoken_label(option, tasks) == "budget: Ana · website: Ana"
+
+
+@pytest.mark.parametrize(
+    ("task", "people", "told"),
+    [
+        ("feeds the goats", ("Ana Reis", "Ben Holt"), "Ana feeds the goats"),
+        ("feeds the goats", ("Ana Reis", "Ana Holt"), "Ana Reis feeds the goats"),
+        ("feeds the goats", ("Ana goes", "Ben goes"), "feeds the goats: Ana goes"),
+        ("drinks for the band", ("Ana Reis", "Ben Holt"), "drinks for the band: Ana Reis"),
+    ],
+)
+def test_who_does_a_deed_is_told_in_a_sentence(task: str, people: tuple[str, ...], told: str) -> None:
+    asked = issue(task, *people, kind="assignment")
+    assert spoken_label(make_option([Choice(issue=task, candidates=asked.candidates[:1])]), [asked]) == told
