@@ -19,9 +19,9 @@ from actors.card.attribution import may_answer_for_owner, sentences
 from actors.card.card import CardFold
 from actors.card.corrections import fingerprint
 from actors.card.supersession import is_overtaken
-from actors.chat.changes import ends, leaves_alone, tells_a_change
 from actors.chat.corrected import amended, as_corrected
 from actors.chat.finding.outline import entry_day
+from actors.chat.overtaking import ends, leaves_alone, tells_a_change
 from actors.chat.question_context import Asked
 from actors.matching.availability import zone_of
 from actors.matching.judgements import Judgements, Vector

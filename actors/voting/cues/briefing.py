@@ -8,7 +8,7 @@ from actors.card.card import CardFold
 from actors.dependencies import Counsel
 from actors.matching.availability import zone_of
 from actors.matching.similarity import Meaning
-from actors.voting.cues.changes import in_doubt, matters, weakened
+from actors.voting.cues.cancellations import in_doubt, matters, weakened
 from actors.voting.cues.consultation import Consultation, notes_for
 from actors.voting.cues.engagements import engagements_in, not_read_as_free, taken, touching
 from actors.voting.cues.mentions import mentioned

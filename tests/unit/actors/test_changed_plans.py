@@ -5,7 +5,7 @@ from datetime import datetime, timedelta
 import pytest
 
 from actors.matching.availability import availability
-from actors.voting.cues.changes import matters
+from actors.voting.cues.cancellations import matters
 from actors.voting.positions import take_position
 from parley.ballots import NO_OPINION
 from tests.unit.actors.cards import NOW, SAID, card, issue, nothing_is_near, proposal, said

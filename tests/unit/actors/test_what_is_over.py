@@ -6,7 +6,7 @@ from time import process_time
 import pytest
 
 from actors.card.card import for_a_room
-from actors.chat.changes import leaves_alone
+from actors.chat.overtaking import leaves_alone
 from tests.unit.actors.village import Village
 
 FENCING = "I can't do Wednesdays, I have fencing."
