@@ -143,6 +143,7 @@ class Stance(Value):
     veto: Veto | None = None
     cost: float | None = None
     predicted: bool = False  # a guess at the person, as sure as `confidence`: counted, but no opinion
+    engaged: bool = Field(default=False, exclude_if=lambda engaged: not engaged)  # usually has something else on then
 
     @property
     def is_opinion(self) -> bool:

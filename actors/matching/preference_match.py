@@ -63,6 +63,7 @@ class Impression(NamedTuple):
     veto: Veto | None = None
     plain: bool = False  # it is about the very words of the preference
     guess: bool = False  # it rests on no entry of the card
+    engaged: bool = False  # a habit takes the time
 
 
 def impression(known: KnownPreference, offer: Offer, similarity: Similarity) -> Impression | None:

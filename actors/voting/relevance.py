@@ -28,7 +28,8 @@ def is_in_the_way(said: Preference, choice: Choice, proposal: Proposal, whose: P
     alone = (KnownPreference(evidence_id="audited", preference=said),)
     card = PreferenceCard(person=whose.person, name=whose.name, timezone=whose.timezone, position=0, preferences=alone)
     frame = frame_of(card, proposal, next(each for each in proposal.issues if each.name == choice.issue))
-    if any(judge(card, each, frame, near).veto for near in (_far, _near) for each in choice.candidates):
+    stances = (judge(card, each, frame, near) for near in (_far, _near) for each in choice.candidates)
+    if any(each.veto or each.engaged for each in stances):
         return True
     elsewhere = (choice.issue, proposal.question) if frame.answers else (choice.issue,)  # a task's time, a yes's
     times = (each.model_copy(update={"label": text}) for each in choice.candidates for text in (each.label, *elsewhere))

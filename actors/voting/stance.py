@@ -211,12 +211,14 @@ def time_impressions(card: PreferenceCard, at: Availability, candidate: Candidat
 
 
 def _when_busy(card: PreferenceCard, evidence: Sequence[str], label: str) -> list[Impression]:
-    """A veto, unless nothing but habits are in the way: then the lowest score, and the room may ask."""
+    """A veto, unless nothing but habits are in the way: then the person is `engaged`, and the room may ask."""
     said = {each.known.evidence_id: each for each in statements(card)}
     first = next((each for each in evidence if each not in said or not _is_a_habit(said[each])), None)
     if first is None:
         unknown = f"whether {label} is possible"
-        return [Impression(-1.0, 0.8, each, "usually has something on then", unknown) for each in evidence]
+        return [
+            Impression(-1.0, 0.8, each, "usually has something on then", unknown, engaged=True) for each in evidence
+        ]
     kind = "dealbreaker" if first in said and not _is_calendar_like(said[first]) else "calendar"
     veto = Veto(kind=kind, evidence_id=first, reason="not free at that time")
     return [Impression(-1.0, 0.95, each, "is not free then", veto=veto if each == first else None) for each in evidence]
@@ -264,6 +266,7 @@ def _stance(option: str, found: Sequence[Impression]) -> Stance:
         unknowns=tuple(dict.fromkeys(each.unknown for each in ranked if each.unknown)),
         veto=vetoes[0] if vetoes else None,
         predicted={each.guess for each in ranked if each.weight} == {True},
+        engaged=any(each.engaged for each in ranked),
     )
 
 
@@ -323,6 +326,7 @@ def _merged(option: str, stances: Sequence[Stance]) -> Stance:
         cost=sum(costs) if costs else None,
         predicted=any(each.predicted for each in stances)
         and all(each.predicted or not each.evidence for each in stances),
+        engaged=any(each.engaged for each in stances),
     )
 
 

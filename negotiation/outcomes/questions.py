@@ -20,11 +20,11 @@ _RIVALS = 3  # options behind the winner that an answer is tried on
 
 
 def questions(held: Proceedings, verdict: Verdict, answered: Collection[str]) -> tuple[Question, ...]:
-    """First what may rule the winner out, then missing opinions, then what may lift a rival."""
+    """First what may rule the winner out, the gravest doubt ahead; then missing opinions, then what may lift a rival."""
     if verdict.winner is not None:
         rivals = _rivals(held, verdict.winner)
         found = chain(
-            (question for question, _ in _unknowns(held, verdict.winner)),
+            (question for question, _ in sorted(_unknowns(held, verdict.winner), key=lambda each: -each[1])),
             _opinions_that_matter(held, verdict.winner, rivals),
             _opinions(held, _left_open(held), held.charter.electors),
             _unknowns_that_matter(held, verdict.winner, rivals),

@@ -128,4 +128,5 @@ def _implied(person: str, opinions: Opinions, option: Option) -> Stance:
         veto=veto,
         cost=sum(costs) if costs else None,
         predicted=any(part.predicted for part in parts) and not any(part.is_opinion for part in parts),
+        engaged=any(part.engaged for part in parts),
     )

@@ -44,7 +44,7 @@ class _Ground(NamedTuple):
 
 
 class Audited:
-    """A `Participant` whose vetoes are checked. One that fails becomes `Stance.struck`; its score stays."""
+    """A `Participant` whose vetoes and engagements are checked. A veto that fails is `struck`; its score stays."""
 
     def __init__(self, participant: Participant, records: Records, terms: Terms) -> None:
         self._participant, self._records, self._terms = participant, records, terms
@@ -91,11 +91,13 @@ class Audited:
 
         audited: list[IssueStance] = []
         for one in judged:
-            stances = [await checked(one.issue, each) if each.veto else each for each in one.stances]
+            stances = [await checked(one.issue, each) if each.veto or each.engaged else each for each in one.stances]
             audited.append(IssueStance(issue=one.issue, stances=tuple(stances)))
         return tuple(audited)
 
     async def _audited(self, stance: Stance, against: Sequence[Choice], proposal: Proposal) -> Stance:
+        if stance.engaged and not await self._is_engaged(stance.evidence, against, proposal):
+            stance = stance.model_copy(update={"engaged": False})
         if (veto := stance.veto) is None:
             return stance
         ground = await self._ground(veto.evidence_id)
@@ -105,6 +107,15 @@ class Audited:
         if holds and not (late and self._terms.late_vetoes == "strike"):
             return stance.model_copy(update={"veto": veto})
         return stance.model_copy(update={"veto": None, "struck": veto})
+
+    async def _is_engaged(self, evidence: Sequence[str], against: Sequence[Choice], proposal: Proposal) -> bool:
+        for id in evidence:
+            ground = await self._ground(id)
+            if ground is None or (ground.known_since > proposal.asked_at and self._terms.late_vetoes == "strike"):
+                continue
+            if await self._is_in_the_way(id, ground, against, proposal):
+                return True
+        return False
 
     async def _ground(self, id: str) -> _Ground | None:
         if id not in self._grounds:

@@ -44,7 +44,7 @@ def _decided(held: Proceedings, verdict: Verdict) -> list[str]:
         tied = tied if len(certificate.lot) <= _MOST_NAMED else f"{len(certificate.lot)} equal options"
         said.append(f"It was a tie, and a lot drawn from the charter's hash decided among: {tied}.")
     said += [*_in_favour(held, winner.id), *_dissent(held, winner.id), *_to_be_asked(held, winner.id)]
-    said += [*_ruled_out(held, verdict), *_struck(held, verdict), *_predicted(held)]
+    said += [*_ruled_out(held, verdict), *_engaged(held, winner.id), *_struck(held, verdict), *_predicted(held)]
     if certificate.contested:
         said.append(f"The rules do not agree: {_other_winners(verdict, labels)}.")
     if certificate.dominated_by is not None:
@@ -73,6 +73,14 @@ def _hours(held: Proceedings, winner: Option) -> list[str]:
     given = {person: f" of {hours:g}" for person, hours in held.proposal.hours.items()}
     taken = loads(held.proposal, winner.choices)
     return [f"Hours: {', '.join(f'{held.name(each)} {taken[each]:g}{given.get(each, "")}' for each in taken)}."]
+
+
+def _engaged(held: Proceedings, winner: str) -> list[str]:
+    """Who can come to what was decided, and not to something else that nobody ruled out."""
+    vetoed = {each.option for ballot in held.ballots for each in ballot.stances if each.veto}
+    taken = {one.person: {each.option for each in one.stances if each.engaged} - vetoed for one in held.ballots}
+    people = [person for person, options in taken.items() if options and winner not in options]
+    return [f"Times that are usually taken came last, for {held.charter.named(people)}."] if people else []
 
 
 def _struck(held: Proceedings, verdict: Verdict) -> list[str]:

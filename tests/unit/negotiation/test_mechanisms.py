@@ -13,8 +13,9 @@ from negotiation.options.assignment import best_splits
 from negotiation.options.opinions import Opinions
 from negotiation.talk.autogen_chat import converse
 from parley.ballots import Choice, Stance
-from parley.preferences import Busy, PreferenceKind
+from parley.preferences import Busy, Preference, PreferenceKind
 from parley.records import EpisodeKind
+from scenarios.simulation.card_twin import CardTwin
 from scenarios.simulation.delegate import Delegate, dealbreaker
 from scenarios.simulation.games import issues_of, numbered, random_game
 from scenarios.simulation.liars import INVENTED, Liar, Persuader
@@ -101,6 +102,40 @@ def test_the_audit_knows_what_an_entry_is_about(kind: str, thing: str, meant: st
     choices = [Choice(issue="dinner", candidates=(each,)) for each in asked.issues[0].candidates]
     entry = said(kind, thing, -1, 1.0).preference
     assert [is_in_the_way(entry, each, asked, card()) for each in choices] == [True, False]
+
+
+SHED = said("availability", "tuesdays", -1, quote="Tuesdays I'm at the boat shed till late.").preference
+
+
+def twin(person: str, *told: Preference) -> CardTwin:
+    return CardTwin(person, [remembered(person, str(at), each) for at, each in enumerate(told)], NOW)
+
+
+async def evening(*people: Simulated) -> Sitting:
+    return await sit(people, issues=[issue("evening", "Tuesday", "Friday")])
+
+
+def fans() -> list[CardTwin]:
+    return [twin(each, said("like", "tuesdays", 1).preference) for each in ("ana", "ben", "cem")]
+
+
+async def test_no_taste_outvotes_a_habit_while_a_time_suits_everybody() -> None:
+    held = await evening(*fans(), twin("eve", SHED))
+    assert (held.picks, held.verdict.certificate.vetoes) == ({"evening": "Friday"}, ())
+    assert "usually taken came last, for Eve." in held.verdict.explanation
+
+
+async def test_a_habit_gives_way_to_a_refusal_and_is_asked_about() -> None:
+    held = await evening(*fans(), twin("eve", SHED), twin("max", said("dealbreaker", "fridays", -1).preference))
+    assert (held.picks, held.verdict.questions[0].person) == ({"evening": "Tuesday"}, "eve")
+
+
+async def test_an_engagement_without_evidence_is_only_a_low_score() -> None:
+    def lie(stances: Sequence[Stance]) -> list[Stance]:
+        return [each.model_copy(update={"engaged": each.score < 2}) for each in stances]
+
+    held = await evening(*fans(), Liar(twin("eve", said("dislike", "tuesdays", -1).preference), lie))
+    assert held.picks == {"evening": "Tuesday"}
 
 
 @pytest.mark.parametrize(("size", "mode"), [(5, "deliberate"), (2, "bargain")])
