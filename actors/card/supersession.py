@@ -140,7 +140,7 @@ def _is_freed(said: Preference) -> bool:
 
 def _calls_off(end: Preference, earlier: Preference) -> bool:
     """Whether "Mondays are over" means this appointment. Nobody repeats the hours, so the slots differ."""
-    if earlier.kind is not PreferenceKind.AVAILABILITY or earlier.polarity > 0 or earlier.valid_from >= end.valid_from:
+    if not _is_an_absence(earlier) or earlier.valid_from >= end.valid_from:
         return False
     over, taken = (patterns(each.object, each.valid_from.date()) for each in (end, earlier))
     return bool(taken) and all(
@@ -150,6 +150,13 @@ def _calls_off(end: Preference, earlier: Preference) -> bool:
         )
         for each in taken
     )
+
+
+def _is_an_absence(said: Preference) -> bool:
+    """Also a dealbreaker that is nothing but a time."""
+    if said.kind is PreferenceKind.AVAILABILITY:
+        return said.polarity <= 0
+    return said.kind in BINDING and said.polarity < 0 and only_time(said.object, said.valid_from.date())
 
 
 def _is_an_end(said: Preference) -> bool:
@@ -181,8 +188,7 @@ def _is_ended_by(said: Preference, end: Preference) -> bool:
         return False
     thing = end.slot.partition(":")[2]
     if said.kind in BINDING and said.polarity < 0:
-        is_a_time = said.kind is PreferenceKind.AVAILABILITY or only_time(said.object, said.valid_from.date())
-        return is_a_time and _is_that_appointment(said, end, thing)
+        return _is_an_absence(said) and _is_that_appointment(said, end, thing)
     if said.kind not in _LIKED or said.polarity <= 0 or not end.slot.startswith(GIVEN_UP):
         return False
     return bool(stems(thing)) and stems(said.object.rpartition(" ")[2]) <= stems(thing) <= stems(said.object)

@@ -13,7 +13,7 @@ from actors.voting.cues.remarks import Remark
 from memory.recall.word_vectors import content
 from parley.language.locale import WEEKDAYS
 from parley.language.words import words
-from parley.preferences import KnownPreference, PreferenceCard
+from parley.preferences import KnownPreference, PreferenceCard, PreferenceKind
 
 _CALLED_OFF = 0.2  # the strength that is left
 _RARE = 0.45  # see `Word.rarity`
@@ -38,8 +38,11 @@ def in_doubt(card: PreferenceCard, remarks: Sequence[Remark]) -> dict[str, float
 
 
 def weakened(card: PreferenceCard, left: Mapping[str, float]) -> PreferenceCard:
+    """A day that was refused as a dealbreaker is then an absence like any other."""
+
     def weaker(known: KnownPreference) -> KnownPreference:
-        preference = known.preference.model_copy(update={"strength": left[known.evidence_id]})
+        kind = PreferenceKind.AVAILABILITY
+        preference = known.preference.model_copy(update={"kind": kind, "strength": left[known.evidence_id]})
         return known.model_copy(update={"preference": preference})
 
     entries = tuple(weaker(each) if each.evidence_id in left else each for each in card.preferences)

@@ -73,6 +73,18 @@ async def test_a_later_sentence_turns_a_veto_into_a_question(when: str, quote: s
     assert (tuesday.veto is not None, tuesday.unknowns) == (vetoed, () if vetoed else ("whether 9 June is possible",))
 
 
+async def test_a_day_that_was_refused_as_a_dealbreaker_is_called_off_too() -> None:
+    refused = said("dealbreaker", "9 June", -1, quote="Sorry, not 9 June, fire drill.", at=BEFORE)
+    tuesday, _ = await stances(EVENINGS, refused, wrote("The fire drill on 9 June is cancelled."))
+    assert tuesday.veto is None
+
+
+async def test_a_weekday_that_is_free_again_ends_its_dealbreaker() -> None:
+    refused = said("dealbreaker", "Tuesdays", -1, at=BEFORE)
+    tuesday, _ = await stances(EVENINGS, refused, said("availability", "tuesdays", 1, quote="Tuesdays are fine again."))
+    assert tuesday.score > NO_OPINION
+
+
 async def test_an_earlier_sentence_lifts_nothing() -> None:
     earlier = wrote("I quit darts on Tuesdays.", created_at=BEFORE.isoformat())
     tuesday, _ = await stances(EVENINGS, said("availability", "tuesdays", -1), earlier)
