@@ -275,10 +275,14 @@ def _covered(term: Term, offered: Phrase, stems: set[str], kinds: Kinds) -> bool
 
 
 def _is_anothers(qualifier: Term, head: Term | None, offered: Phrase) -> bool:
-    """Whether it is said of something else, and the head is otherwise: "warm pool" of "cold pool, warm towels"."""
+    """Whether it is said of something else, and the head is otherwise: "warm pool" of "cold pool, warm towels".
+
+    What is done outdoors is all one outing: a hike with a steep climb is a steep hike.
+    """
     names = [[term.name for term in segment] for segment in offered.segments]
     own = [each for each in names if head is not None and head.name in each[1:]]
-    elsewhere = any(qualifier.name in each[:-1] for each in names)
+    others = [each[-1] for each in names if qualifier.name in each[:-1]]
+    elsewhere = any(not Kinds.shipped().is_a(each, "outdoor activity") for each in others)
     return bool(own) and elsewhere and not any(qualifier.name in each for each in own)
 
 

@@ -18,6 +18,8 @@ def stances(thing: str, polarity: int, *labels: str, name: str = "choice") -> tu
         ("water", "A day on the lake", "A quiz, red team against blue team"),
         ("two-stroke", "Mower, two-stroke, €300", "Mower, four-stroke, €2,100"),
         ("unheated pool", "Villa, unheated outdoor pools", "Villa, warm pool, unheated garage"),
+        ("long walks", "Coast walk, long climb", "Short walk, long lunch"),
+        ("boats", "Punting on the river", "Picnic by the river"),
         ("Katzen", "Hof mit Katzen", "Pension, keine Katzen"),
         ("Katzen", "Hof mit nicht wenigen Katzen", "Pension ohne Katzen"),
     ],
