@@ -6,7 +6,7 @@ A `TimePattern` says when; `within` gives its stretches inside a span, in the pe
 
 import re
 from collections.abc import Iterator, Sequence
-from datetime import date, datetime, time
+from datetime import date, datetime, time, timedelta
 from functools import lru_cache
 from typing import NamedTuple
 from zoneinfo import ZoneInfo
@@ -161,6 +161,7 @@ def absence(when: str, sentence: str, said: date) -> tuple[TimePattern, ...]:
     if (moved := _MOVED.search(plain)) and moved[1] in _plain(when) and (now := patterns(moved[2], said)):
         return now
     standing = patterns(_OVER.sub(" ", plain), said)
+    days = tuple(_in_full(each, standing) for each in days)
     over = {day for hit in _OVER.finditer(plain) for day in weekdays_in(hit[0])}
     over = over.difference(*(each.weekdays for each in standing))
     days = tuple(each for each in days if not (each.weekdays and each.weekdays <= over))
@@ -172,6 +173,14 @@ def absence(when: str, sentence: str, said: date) -> tuple[TimePattern, ...]:
     from_to = any(each.kind == "span" and each.marked for each in clock_times(plain))
     hours = hours_told(plain) if from_to or not _OUTRIGHT.search(plain) else None
     return (days[0]._replace(minutes=hours),)
+
+
+def _in_full(cut: TimePattern, named: Sequence[TimePattern]) -> TimePattern:
+    """A month that its sentence names only as a part of a date is that date: "April" of "the tenth of April"."""
+    if len(cut.dates) != 1 or (month := cut.dates[0]).last - month.first < timedelta(_WEEKS) or not named:
+        return cut
+    inside = tuple(each for each in named[0].dates if month.first <= each.first and each.last <= month.last)
+    return cut._replace(dates=inside) if inside and month not in inside else cut
 
 
 @lru_cache(maxsize=4096)
@@ -220,11 +229,13 @@ def is_incidental(when: str, sentence: str, said: date) -> bool:
     So is "14:30", a month, "the weekend" or one "Friday", unless the sentence repeats it or says that it is out.
     """
     times, told, named = patterns(when, said), set(words(sentence)), words(when)
+    wide = all((last - first).days > _WEEKS for each in times for first, last in each.dates)
+    if wide and all(each.dated for each in times) and called_off(sentence, said):
+        return True  # "postponed to October"
     if len(told) <= len(named) + 2 or told & vocabulary("weekly") or told & vocabulary("absent"):
         return False
     if any(each.weekdays and not each.dated for each in times):
         return len(named) < 4 and not any(word.endswith("s") or word.isdigit() for word in named)
-    wide = all((last - first).days > _WEEKS for each in times for first, last in each.dates)
     return wide and not any(word.endswith("n't") or word in vocabulary("bounds of time") for word in told)
 
 
@@ -243,14 +254,18 @@ def is_of_one_week(when: str, sentence: str, said: date) -> bool:
 def is_aside(when: str, sentence: str, beside: Sequence[TimePattern]) -> bool:
     """Whether a time only tells more of another that its sentence names, and is no rule of its own.
 
-    Of a weekday, its hour or how long it goes on: "Sundays, till March". Of a date, when on that day: "I fly on the
+    Of a weekday, its hour, since when or how long: "Sundays, till March". Of a date, when on that day: "I fly on the
     8th, at six in the morning". Of either, the hours that follow it: "Monday evenings this term, 6:30 to 9".
     """
     before, found, _ = _plain(sentence).partition(_plain(when).partition(" ")[0])
     before = re.split(r"\b(?:but|and|though|except|aber|und)\b", before)[-1]
     if found and _FROM_TO.fullmatch(when) and any(x.weekdays or x.dated for x in patterns(before, date(2000, 1, 1))):
         return any(each.weekdays or each.dated for each in beside)
-    if any(each.weekdays for each in beside) and _OF_A_WEEKDAY.fullmatch(when):
+    since = any(
+        x.last == date.max for each in patterns(when, date(2000, 1, 1)) for x in each.dates if not each.weekdays
+    )
+    since = since and vocabulary("absent").isdisjoint([*words(before)[-3:], *words(when)])  # not "away from 1 May"
+    if any(each.weekdays for each in beside) and (since or _OF_A_WEEKDAY.fullmatch(when)):
         return True
     return any(each.dated for each in beside) and _OF_A_DATE.fullmatch(when) is not None
 

@@ -85,6 +85,7 @@ class Locale(BaseModel):
     shorthand: Mapping[str, Mapping[str, str]] = {}  # times, durations: folded pattern (with groups) -> plain words
     availability: Mapping[str, tuple[str, ...]] = {}  # how one says free and taken; en.toml explains each key
     ordinal_endings: tuple[str, ...] = ()  # behind digits: "rd"
+    days_spelled: tuple[str, ...] = ()  # of a month, from its first: "tenth"
     dotted_ordinals: bool = False  # "3. Mai": that dot ends no sentence
     abbreviations: tuple[str, ...] = ()  # nor does theirs
     connectors: tuple[str, ...] = ()  # a line that ends in one goes on in the next

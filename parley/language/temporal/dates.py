@@ -54,7 +54,8 @@ def read_days(text: str, said: date, missing_year: MissingYear = "near") -> tupl
     and names nothing.
     """
     found: list[Days] = []
-    rest = _each_with_its_month(_weekdays_of_a_span().sub(r"\1", _weekday_of_an_end().sub(r"\1", text)))
+    rest = _spelled().sub(lambda hit: f"{hit[1]}{value_of(_days_spelled(), hit[2])}", text)
+    rest = _each_with_its_month(_weekdays_of_a_span().sub(r"\1", _weekday_of_an_end().sub(r"\1", rest)))
     when = DateContext(said, missing_year)
     for expression, reading in _readers():
         while hit := expression.search(rest):
@@ -182,6 +183,13 @@ def _this_or_next(parts: Parts, said: DateContext) -> Days | None:
     return Days(first, month_end(first))
 
 
+def _day_of_this_or_next(parts: Parts, said: DateContext) -> Days | None:
+    """ "the 15th of next month"."""
+    month = said.on if parts.get("this") else month_end(said.on) + _DAY
+    day = DayOfMonth(month.month, number_of(parts["day"])).of(month.year)
+    return day and Days(day, day)
+
+
 def _within(parts: Parts, said: DateContext) -> Days | None:
     """ "within the next two weeks": from tomorrow on."""
     number = parts["number"]
@@ -221,6 +229,19 @@ def _up_to(first: date, day: int) -> Days:
 @cache
 def _ordinals() -> dict[str, int]:
     return {name: number for locale in locales() for name, number in locale.ordinals.items()}
+
+
+@cache
+def _days_spelled() -> dict[str, int]:
+    return {name: day for locale in locales() for day, name in enumerate(locale.days_spelled, 1)}
+
+
+@cache
+def _spelled() -> re.Pattern[str]:
+    """ "the tenth of April", and "the third" of "the third to the tenth of April"."""
+    day, article = one_of(_days_spelled()), around("article")
+    another = rf" (?:{around('to')}|{around('and')}|{around('or')}) (?:{article} )?{day}"
+    return re.compile(rf"\b({article} )({day})(?=(?:{another})? (?:{around('of')} {MONTH}|{SURE_MONTH})\b)")
 
 
 @cache
@@ -272,6 +293,7 @@ def _readers() -> tuple[_Reader, ...]:
          rf"|(?P<tomorrow>{day_word('tomorrow')}))\b", _near),
         (rf"\b{around('within')} (?:{around('article')} )?(?:{around('next')} )?(?P<number>\d{{1,3}}|{numbers}) "
          rf"(?:(?P<days>{unit('day')})|(?P<weeks>{unit('week')})|{unit('month')})\b", _within),
+        (rf"\b(?P<day>\d\d?){ORDINAL} (?:{around('of')} )?{which} {unit('month')}\b", _day_of_this_or_next),
         (rf"\b{which} (?:{units})\b", _this_or_next),
         (rf"\b{which} {weekday}\b", _coming_weekday),
     )  # fmt: skip

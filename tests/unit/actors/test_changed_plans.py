@@ -129,6 +129,23 @@ async def test_a_habit_scores_nothing_and_is_asked_about(when: str, quote: str, 
     assert vetoed or (tuesday.unknowns and tuesday.cost)
 
 
+@pytest.mark.parametrize(
+    ("times", "quote", "vetoed"),
+    [
+        (["june"], "I can't make the ninth of June.", [True, False]),
+        (["june"], "I'm away in June, and on 9 June I'm even at sea.", [True, True]),
+        (["june"], "The audit on 28 May was postponed to June, so that day is free.", [False, False]),
+        (["tuesdays", "from 2 june"], "No Tuesdays: rowing is every week from 2 June.", [True, False]),
+        (["tuesdays", "from 2 june"], "No Tuesdays, and I'm abroad from 2 June.", [True, True]),
+    ],
+)
+async def test_a_month_or_a_beginning_that_frames_a_day_takes_no_other(
+    times: list[str], quote: str, vetoed: list[bool]
+) -> None:
+    found = await stances(EVENINGS, *(said("availability", each, -1, quote=quote) for each in times))
+    assert [each.veto is not None for each in found] == vetoed
+
+
 @pytest.mark.parametrize(("quote", "vetoed"), [("I can only do Fridays.", True), ("I only bake on Fridays.", False)])
 async def test_an_only_vetoes_the_rest_where_it_is_of_ones_time(quote: str, vetoed: bool) -> None:
     tuesday, _ = await stances(EVENINGS, said("availability", "fridays", 1, quote=quote))
