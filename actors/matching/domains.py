@@ -9,6 +9,7 @@ from actors.matching.taxonomy import Kinds
 from actors.matching.wordnet import LOCATION, OBJECT
 from actors.matching.words import STOP_WORDS, vocabulary
 from parley.language.amounts import amounts
+from parley.language.numerals import in_digits
 from parley.language.words import PIECE
 from parley.preferences import Preference
 
@@ -107,7 +108,7 @@ def occasions(text: str) -> set[str]:
 
 def meant_for(limit: Preference) -> set[str]:
     """By the clause that names the amount: in "the rent went up, so 30 euros at most" the rent is only the reason."""
-    clauses = re.split(r"[,;.] |\n| (?:but|so|because|since|aber|weil) ", limit.quote)
+    clauses = re.split(r"[,;.] |\n| (?:but|so|because|since|aber|weil) ", in_digits(limit.quote.lower()))
     own = [clause for clause in clauses if set(amounts(clause)) & set(amounts(limit.object))]
     said = " ".join([limit.object, *own])
     return occasions(said) or ({"travel", "meals", "outings"} if _FOR_A_WHILE.search(said) else set())

@@ -6,8 +6,16 @@ looked for in more of the label than what they like: "Cake (nuts are in it)" is 
 
 import re
 from functools import lru_cache
+from itertools import pairwise
 
+from actors.matching.concepts import is_food_object, match
+from actors.matching.phrases import SEPARATORS, phrase, words_of
+from actors.matching.taxonomy import Kinds
+from actors.matching.words import vocabulary
 from memory.encoders.foreign import is_foreign
+from parley.language.words import words
+
+OWN_ROOM = "private room"
 
 _ENDS = r"$|[;:()|·]|\.\s|\s[-\u2013\u2014]\s"
 _INSTEAD = re.compile(
@@ -76,6 +84,12 @@ _BOTH_ON_OFFER = re.compile(  # nothing is both, or each takes one
     rf"|\b({_MEATS}(?= and {_PLANTS} {_CHOICES})|{_PLANTS}(?= and {_MEATS} {_CHOICES})) and ",
     re.IGNORECASE,
 )
+_NO_STEPS = vocabulary("needs no steps")
+_OPPOSITES = ((vocabulary("needs a roof"), vocabulary("has no roof")), (_NO_STEPS, vocabulary("has steps")))
+_WAYS_UP = vocabulary("gets round steps")
+NO_WAY_UP = re.compile(
+    rf"(?i)\b(?:not?|without(?: an?)?|nicht|ohne|kein\w*)(?:[ -](?:step-free|{'|'.join(_WAYS_UP)})\b)+"
+)
 
 
 @lru_cache(maxsize=20_000)
@@ -122,6 +136,29 @@ def unavoidable(label: str) -> list[str]:
 def plainly_lacking(label: str) -> str:
     """The label with "no" before what it bars or, in German, lacks. Not for foods, which have their own tables."""
     return _WITHOUT.sub(r", no \1,", _BARRED.sub(r", no \1,", label))
+
+
+def contradicts(text: str, thing: str) -> bool:
+    """The text says that it lacks the thing, or names its opposite and no way round that."""
+    kinds, needed, there = Kinds.shipped(), words_of(thing), words_of(offered(" ".join(unavoidable(text))))
+    for need, opposite in _OPPOSITES:
+        opposed = there & opposite or (need is _NO_STEPS and NO_WAY_UP.search(text))
+        if needed & need and opposed and not there & {*need, *_WAYS_UP}:
+            return True
+    if thing == OWN_ROOM and (shared := match(offered(text), "shared room")) and shared.certain:
+        return not names_own_room(offered(text))
+    head = re.escape("".join(words(thing)[-1:]))  # "fast wifi" is no more there than any
+    plain = not SEPARATORS & set(words(thing)) and not is_food_object(thing)
+    if head and plain and re.search(rf"\b(?:no|without) {head} *(?:[,;.)]|$|n?or )", text, re.IGNORECASE):
+        return True
+    return any(kinds.is_a(kinds.familiar(thing), lacking) for lacking in phrase(text).lacks)
+
+
+def names_own_room(text: str) -> bool:
+    """Word by word, for "own" is too small a word to begin a term of a phrase."""
+    kinds, said = Kinds.shipped(), words(text)
+    terms = map(kinds.term, (*said, *map(" ".join, pairwise(said))))
+    return any(OWN_ROOM in {each, *kinds.above(each)} for each in terms)
 
 
 def conceded(sentence: str) -> str:

@@ -6,13 +6,24 @@ from typing import NamedTuple
 
 from actors.matching.concepts import Match, among, bare, excluded_by, is_food_object, match, serves_only
 from actors.matching.domains import Domain
-from actors.matching.offers import aspects, chosen, conceded, offered, plainly_lacking, unavoidable
-from actors.matching.phrases import SEPARATORS, phrase, words_of
+from actors.matching.offers import (
+    NO_WAY_UP,
+    OWN_ROOM,
+    aspects,
+    chosen,
+    conceded,
+    contradicts,
+    names_own_room,
+    offered,
+    plainly_lacking,
+    unavoidable,
+)
+from actors.matching.phrases import words_of
 from actors.matching.taxonomy import Diet, Kinds
 from actors.matching.words import overlap, shares_a_root, vocabulary
 from memory.encoders.foreign import is_foreign
 from parley.ballots import Veto
-from parley.language.amounts import amounts, limit_of, price_like, shared
+from parley.language.amounts import amounts, counted_alike, limit_of, price_like, shared
 from parley.language.foods import food_named
 from parley.language.words import words
 from parley.preferences import KnownPreference, Preference, PreferenceKind
@@ -27,12 +38,6 @@ SAME = 0.66
 FOODS_NEAR = 0.5
 """The same for two foods, which are near each other whatever they are."""
 
-_NO_STEPS = vocabulary("needs no steps")
-_OPPOSITES = ((vocabulary("needs a roof"), vocabulary("has no roof")), (_NO_STEPS, vocabulary("has steps")))
-_WAYS_UP = vocabulary("gets round steps")
-_NO_WAY_UP = re.compile(
-    rf"(?i)\b(?:not?|without(?: an?)?|nicht|ohne|kein\w*)(?:[ -](?:step-free|{'|'.join(_WAYS_UP)})\b)+"
-)
 _UNSAID = re.compile(r"(?i)(?<=\w)[ -](?:are )?(?:allowed|welcome|permitted|friendly)$|^(?:proper|decent|plain) ")
 _ONLY = re.compile(r"\b(?:only|nothing but|nur|ausschließlich)\b(?! \W?\d)", re.IGNORECASE)
 _SOFT = 0.6
@@ -195,6 +200,9 @@ def _of_dealbreaker(known: KnownPreference, offer: Offer, similarity: Similarity
     limited = _of_limit(known, offer, wanted)
     if limited is not None or limit_of(preference.object, wanted) is not None:
         return limited
+    if counted := counted_alike(preference.object, wanted, offer.text):
+        limit, stated = counted
+        return _within_the_limit(known) if any(map(limit.allows, stated)) else _ruled_out(known, offer, limit=True)
     without = _without(preference.object)
     if without is not None:
         return _of_requirement(known, without, offer, similarity) if not wanted else _ruling(known, without, offer)
@@ -210,6 +218,10 @@ def _ruled_out(known: KnownPreference, offer: Offer, *, limit: bool = False, pla
     told = "finds it beyond the limit" if limit else "cannot have it" if of_food else "cannot accept it"
     veto = Veto(kind="dealbreaker", evidence_id=known.evidence_id, reason=reason)
     return Impression(-1.0, 0.95, known.evidence_id, told, veto=veto, plain=plain)
+
+
+def _within_the_limit(known: KnownPreference) -> Impression:
+    return Impression(0.15, 0.5, known.evidence_id, "finds it within the limit")
 
 
 def _is_diet(thing: str) -> bool:
@@ -276,11 +288,13 @@ def _of_near_dealbreaker(known: KnownPreference, offer: Offer, similarity: Simil
 def _of_requirement(known: KnownPreference, thing: str, offer: Offer, similarity: Similarity) -> Impression | None:
     """A condition that has to be met: stated, contradicted, or (where it could apply) not known."""
     needed, text = _UNSAID.sub("", thing.split(" (")[0]), plainly_lacking(offer.text)
-    if any((it := match(_NO_WAY_UP.sub("", text), each, offer.domain)) and it.certain for each in (thing, needed)):
+    if offer.domain is not Domain.VENUE and names_own_room(needed):  # a restaurant's private room has no bed
+        thing = needed = OWN_ROOM
+    if any((it := match(NO_WAY_UP.sub("", text), each, offer.domain)) and it.certain for each in (thing, needed)):
         return Impression(
             0.5, 0.8, known.evidence_id, f"sees a condition met: {named(known.preference) or 'a private one'}"
         )
-    if _contradicted(text, needed):
+    if contradicts(text, needed):
         return _ruled_out(known, offer)
     if _seems_met(needed, offer._replace(text=text), similarity):
         unknown = f"whether '{offer.text}' meets this: {named(known.preference) or 'a condition'}"
@@ -299,20 +313,6 @@ def _seems_met(thing: str, offer: Offer, similarity: Similarity) -> bool:
             return True
     others = (aspect for aspect in aspects(offer.text) if not overlap(thing, aspect))
     return not is_food_object(thing) and any(similarity(thing, aspect) >= SAME for aspect in others)
-
-
-def _contradicted(text: str, thing: str) -> bool:
-    """The text says that it lacks the thing, or names its opposite and no way round that."""
-    kinds, needed, there = Kinds.shipped(), words_of(thing), words_of(offered(" ".join(unavoidable(text))))
-    for need, opposite in _OPPOSITES:
-        opposed = there & opposite or (need is _NO_STEPS and _NO_WAY_UP.search(text))
-        if needed & need and opposed and not there & {*need, *_WAYS_UP}:
-            return True
-    head = re.escape("".join(words(thing)[-1:]))  # "fast wifi" is no more there than any
-    plain = not SEPARATORS & set(words(thing)) and not is_food_object(thing)
-    if head and plain and re.search(rf"\b(?:no|without) {head} *(?:[,;.)]|$|n?or )", text, re.IGNORECASE):
-        return True
-    return any(kinds.is_a(kinds.familiar(thing), lacking) for lacking in phrase(text).lacks)
 
 
 def _applies(thing: str, offer: Offer, similarity: Similarity) -> bool:
@@ -341,7 +341,7 @@ def _of_limit(known: KnownPreference, offer: Offer, wanted: bool) -> Impression 
     if limit.amount.is_money:
         stated = [price_like(limit.amount, known.preference.object, offer.text, offer.people)]
     if all(limit.allows(amount) for amount in stated):
-        return Impression(0.15, 0.5, known.evidence_id, "finds it within the limit")
+        return _within_the_limit(known)
     if shared(known.preference.object) and not shared(offer.text):
         unknown = f"what '{offer.text}' comes to for each"
         return Impression(-0.2, 0.3, known.evidence_id, "is not sure about the cost", unknown)

@@ -18,6 +18,7 @@ _OF_DOMAIN = {Domain.FOOD: {"meals"}, Domain.VENUE: {"meals", "outings"}}
 _OF_MEASURE = vocabulary("measuring")
 _PAY = vocabulary("paid to somebody")
 _EXTENTS = ("hours", "distance")
+_RUNNING = re.compile(r"(?i)(?:\b(?:a|per|im|pro) |/ ?)(?:month|year|monat|jahr)\b|\bmonthly\b|\bmonatlich\b")
 _ALIKE = 0.45
 _SCALE = 3
 
@@ -50,6 +51,8 @@ def _is_spent_on(preference: Preference, offer: Offer) -> bool:
     meant = meant_for(preference)
     question = offer.asked.partition("?")[0]  # before the options: a hotel "with breakfast" is no meal
     asked = (occasions(question) or occasions(f"{offer.asked} {offer.text}")) | _OF_DOMAIN.get(offer.domain, set[str]())
+    if not asked and _RUNNING.search(offer.text):
+        asked = {"living"}
     if not (asked or words_of(question) & vocabulary("buying")):
         asked = {"travel", "outings", *(["meals"] if offer.domain is Domain.PLACE else [])}
     return not meant or bool(meant & asked) or ("outings" in meant and "meals" in asked)

@@ -129,9 +129,21 @@ def limit_of(text: str, wanted: bool) -> Limit | None:
     """The limit a condition sets; None when it sets none. `wanted`: the text says what has to be, not what must not."""
     plain = folded(text)
     found = amounts(plain) or _bare_amount(plain)
-    if not found:
+    return _limit(plain, found[0], wanted) if found else None
+
+
+def counted_alike(text: str, wanted: bool, offer: str) -> tuple[Limit, list[Amount]] | None:
+    """A limit in a unit that no table has, "under 200 Mbps", and what the offer has of it; None where it has none."""
+    plain = folded(text)
+    if limit_of(text, wanted) or not (hit := re.search(rf"{_NUMBER}[ -]?([a-z]{{2,}}?)[ens]?\b", plain)):
         return None
-    amount = found[0]
+    limit = _limit(plain, Amount(_value(hit[1], hit[2]), hit[3]), wanted)
+    stated = re.finditer(rf"{_NUMBER}[ -]?{hit[3]}[ens]{{0,2}}\b", folded(offer))
+    found = [Amount(_value(each[1], each[2]), hit[3]) for each in stated]
+    return (limit, found) if limit and found else None
+
+
+def _limit(plain: str, amount: Amount, wanted: bool) -> Limit | None:
     if re.search(rf"\b{_bound('at_most')}\b", plain):
         return Limit("at most", amount)
     if re.search(rf"\b{_bound('at_least')}\b", plain):

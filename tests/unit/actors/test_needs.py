@@ -16,6 +16,8 @@ BEDS = "Where do we stay? Hostel (€40) or Hotel (€90, with breakfast)"
 SALE = "Tom sells his bike. Which price, €100 or €200?"
 LAMPS = "Which lamps do we buy? Lumo (€360) or Stagepro (€690)"
 WASHERS = "Which washing machine? Bora (7 kg, €420) or Titan (10 kg, €690)"
+PLANS = "Which plan? Tello (5 GB, €19 a month, 24-month contract) or Funk (40 GB, €29 a month, 6-month contract)"
+LODGES = "Where do we sleep? Alm (dormitory) or Post (single rooms) or Mill (dormitory or private room) or Barn (cosy)"
 WEEKS = "Which week do we take, 4-11 July (€620) or 15-22 August (€780)?"
 
 
@@ -41,6 +43,12 @@ WEEKS = "Which week do we take, 4-11 July (€620) or 15-22 August (€780)?"
         ("more than 25 euros", -1, "25 euros, not a cent more.", LAMPS, "lumo? stagepro?"),
         ("more than 250 euros", -1, "250 euros, not a cent more.", LAMPS, "lumo stagepro"),
         ("9 kg minimum", 1, "", WASHERS, "bora"),
+        ("more than 15 euros", -1, "Fifteen euros at most for lunch.", BEDS, ""),
+        ("less than 20 GB", -1, "", PLANS, "tello"),
+        ("nothing longer than 12 months", 1, "", PLANS, "tello"),
+        ("more than 20 euros", -1, "20 euros at most for a concert.", PLANS, ""),
+        ("more than 20 euros", -1, "20 euros at most.", PLANS, "funk"),
+        ("my own bedroom", 1, "", LODGES, "alm barn?"),
         ("dark mode", 1, "", HOLIDAY, ""),
         ("indoors", 1, "", WORKSHOP, "climbing"),
         ("step-free access", 1, "", HOLIDAY, "crete? tyrol"),
