@@ -5,11 +5,12 @@ from collections.abc import Sequence
 
 from negotiation.framing.asks import Ask, ListItem
 from negotiation.framing.wording import find, pattern
-from parley.language.amounts import CURRENCY, DIGITS, amounts
+from parley.language.amounts import CURRENCY, DIGITS, amounts, prices_in
 
 _LEAD = r"(?:^|(?P<lead><priced>) )"
 _PRICE = rf"{_LEAD}(?:(?P<sign>[€£$]) ?)?(?P<number>{DIGITS})(?P<name> ?{CURRENCY}(?!\w))?"
 _BARE = rf"{_LEAD}(?P<number>{DIGITS})(?:(?= (?P<each><each>$|<a_head>|<a_night>))|\.?$)"
+_LAST = rf"[^\W\d] {DIGITS}$"
 _ALIKE, _ALIKE_EACH = 4, 10  # times dearer or cheaper than a price that has its currency
 
 
@@ -19,7 +20,26 @@ def share_currency(asks: Sequence[Ask]) -> None:
     if len({each.unit for fact in facts for each in amounts(fact) if each.is_money}) != 1:
         return
     for ask in (each for each in asks if each.wanted != "tasks"):
-        ask.items = [_with_currency(item, _prices(facts), ask.items) for item in ask.items]
+        ask.items = _with_last_numbers_apart(ask.items)
+        for _ in range(2):  # "at 32" is like "at 85 a night" once that has its currency
+            ask.items = [_with_currency(item, _prices(facts), ask.items) for item in ask.items]
+
+
+def _with_last_numbers_apart(items: list[ListItem]) -> list[ListItem]:
+    """In "rafting is 20 euro, the zoo 11, the museum 16" all that have no price end in a number: that is a fact."""
+    bare = [each for each in items if not prices_in(each.text)]
+    if not 1 < len(bare) < len(items) or not all(pattern(_LAST).search(each.text) for each in bare):
+        return items
+
+    def apart(item: ListItem) -> ListItem:
+        *told, last = item.label, *item.facts
+        rest, _, number = last.rpartition(" ")
+        label, *facts = (*told, rest, number)
+        return ListItem(label, tuple(facts))
+
+    priced = _prices([fact for each in items for fact in each.facts])
+    parted = [_with_currency(apart(each), priced, items) if each in bare else each for each in items]
+    return parted if all(prices_in(each.text) for each in parted) else items
 
 
 def _prices(facts: Sequence[str]) -> list[re.Match[str]]:

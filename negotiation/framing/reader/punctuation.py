@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Sequence
+from itertools import pairwise
 
 from negotiation.framing.provisos import zones_named
 from negotiation.framing.reader.names import stems
@@ -19,12 +20,15 @@ _BETWEEN_CLOCKS = (
     r"(?:(?<=:\d\d)|(?<=[ap]m))(?:,| <and>) (?=\d\d?(?::\d\d| ?[ap]m)(?: uhr)?(?:,|$| <and>))"
     r"|(?:(?<=\b(?:at|um) \d)|(?<=\b(?:at|um) \d\d)), (?=(?:at|um) (?:\d\d?|noon)(?:,|$))"
 )
+_PRICE_AHEAD = r", (?:<or> )?(\S+(?: \w+)?) (?:for|für) (?:<article> )?([^,;]+)"
+_NOUN_BEFORE = r"<article> (\w+) (?:from|to|via|ab|nach) $"
 _BULLET = re.compile(r"\n\W*(?:\w[.):] )?\W*$")
 
 
 def straightened(question: str, marks: Sequence[MarkedSpan]) -> list[MarkedSpan]:
     kept: list[MarkedSpan] = []
-    marks = _with_every_clock(question, _by_semicolons(question, _with_the_skipped(question, marks)))
+    marks = _with_its_noun(question, _by_prices_ahead(question, _with_the_skipped(question, marks)))
+    marks = _with_every_clock(question, _by_semicolons(question, marks))
     for mark in (each for each in marks if re.search(r"[\w€£$]", each.words(question))):
         items = [each for each in kept if each.is_item]
         if kept and _is_stray(question, kept[-1], mark, items):
@@ -77,6 +81,32 @@ def _with_the_skipped(question: str, marks: Sequence[MarkedSpan]) -> list[Marked
     return found
 
 
+def _by_prices_ahead(question: str, marks: Sequence[MarkedSpan]) -> list[MarkedSpan]:
+    """In "€9 for a, €7 for b, €5 for c" a price after a comma begins an item, and is no fact of the one before."""
+    found: list[MarkedSpan] = []
+    for mark in marks:
+        items = [at for at, each in enumerate(found) if each.is_item]
+        priced = bool(items) and items[-1] > 0 and found[items[-1] - 1].tag == "ahead" and mark.tag == "fact"
+        while priced and (hit := pattern(_PRICE_AHEAD).search(question, mark.start, mark.end)) and prices_in(hit[1]):
+            kinds = found[items[-1]].kinds
+            found += [mark._replace(end=hit.start()), MarkedSpan("ahead", *hit.span(1), kinds)]
+            found.append(MarkedSpan("next", *hit.span(2), kinds))
+            mark = mark._replace(start=hit.end())
+        found.append(mark)
+    return found
+
+
+def _with_its_noun(question: str, marks: Sequence[MarkedSpan]) -> list[MarkedSpan]:
+    """In "the ferry from Calais or the tunnel" the first is no town, for the next is none."""
+    found = list(marks)
+    for (at, mark), (_, after) in pairwise(each for each in enumerate(marks) if each[1].is_item):
+        noun = pattern(_NOUN_BEFORE).search(question, marks[at - 1].end if at else 0, mark.start)
+        unlike = question[mark.start].isupper() and question[after.start].islower() and after.tag == "next"
+        if noun and unlike and mark.kind != "time" and find("<article> $", question[: after.start]):
+            found[at] = mark._replace(start=noun.start(1))
+    return found
+
+
 def _by_semicolons(question: str, marks: Sequence[MarkedSpan]) -> list[MarkedSpan]:
     """In "a, big, €9; b, small, €7; or c, €5" each part has one price, and so one item: the rest are its facts."""
     items = [each for each in marks if each.is_item and each.kind != "time"]
@@ -96,6 +126,8 @@ def _with_every_clock(question: str, marks: Sequence[MarkedSpan]) -> list[Marked
         if not mark.is_item or mark.kind != "time":
             found.append(mark)
             continue
+        if mark.tag == "first" and (heading := re.search(r"\d: (?=\S)", question[mark.start : mark.end])):
+            mark = mark._replace(start=mark.start + heading.end())  # "9 to 5: 3 May or 4 May"
         free = found[-1].end if found else 0
         lead = pattern(r"(?<![\w:.])(\d[\d:.]*(?: ?[a-z]{1,3})??)(?: <preposition>)? $").search(
             question, free, mark.start

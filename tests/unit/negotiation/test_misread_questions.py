@@ -268,3 +268,36 @@ def test_hours_that_were_marked_with_the_first_day_hold_for_all() -> None:
     outline = Outline(question, marks)
     assert [each.label for each in outline.asks[0].items] == ["Monday 11 January", "Friday 15 January"]
     assert "17:30 to 19:00" in outline.rest
+
+
+def outlined(question: str, *marked: tuple[str, str], kind: str = "one") -> list[str]:
+    """The items of a question whose words the tagger marked so."""
+    kinds = np.array([each == kind for each in KINDS], np.float32)
+    spans = [MarkedSpan(tag, at := question.index(said), at + len(said), kinds) for tag, said in marked]
+    return [item.text for ask in Outline(question, spans).asks for item in ask.items]
+
+
+def test_a_price_that_stands_ahead_begins_an_option() -> None:
+    marked = [("ahead", "€9"), ("first", "soup"), ("fact", "with bread, €7 for a salad"), ("ahead", "€5")]
+    found = outlined("It is €9 for soup with bread, €7 for a salad or €5 for toast.", *marked, ("next", "toast"))
+    assert found == ["soup, €9, with bread", "salad, €7", "toast, €5"]
+
+
+def test_a_way_to_travel_is_not_cut_down_to_its_town() -> None:
+    found = outlined("Do we take the ferry from Calais or the tunnel?", ("first", "Calais"), ("next", "tunnel"))
+    assert found == ["ferry from Calais", "tunnel"]
+
+
+def test_hours_before_a_colon_are_no_part_of_the_first_day() -> None:
+    marked = [("first", "10 to 4: 3 May"), ("next", "4 May")]
+    assert outlined("Which day, 10 to 4: 3 May or 4 May?", *marked, kind="time") == ["3 May", "4 May"]
+
+
+@pytest.mark.parametrize(
+    ("others", "priced"),
+    [(("zoo 11", "museum 16"), True), (("zoo 11", "museum"), False), (("bus 7", "bus 900"), False)],
+)
+def test_numbers_that_end_all_other_options_are_their_prices(others: tuple[str, ...], priced: bool) -> None:
+    ask = Ask("outing", "one", items=[ListItem("rafting", ("20 euro",)), *map(ListItem, others)])
+    share_currency([ask])
+    assert ask.items[1] == (ListItem("zoo", ("11 euro",)) if priced else ListItem(others[0]))
