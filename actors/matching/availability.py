@@ -18,12 +18,14 @@ from actors.matching.times import (
     is_aside,
     is_incidental,
     is_of_a_habit,
-    is_of_one_week,
+    is_stale,
     local_date,
     makes_exception,
     only_time,
     patterns,
     scope_of_only,
+    seconds_in,
+    subtracted,
 )
 from parley.ballots import Candidate
 from parley.preferences import Busy, KnownPreference, PreferenceCard, PreferenceKind
@@ -43,7 +45,6 @@ WEEKEND = timedelta(days=3)
 LONGEST = timedelta(days=366)
 """What names more days than this is no time to meet, and its days are not looked at one by one."""
 
-_STALE = timedelta(weeks=3)  # by then "I can't do Friday" may have been of a Friday that is past
 _ONLY = re.compile(r"(?<!not )(?<!if )\b(?:only|nothing but) ")
 
 Status = Literal["free", "busy", "partly", "unknown"]
@@ -125,7 +126,7 @@ def _statement(known: KnownPreference, zone: ZoneInfo, today: date) -> TimeRule 
         return rule._replace(scope=scope_of_only(preference.object, said) or rule.scope) if only else rule
     times = absence(preference.object, preference.quote, said)
     told = preference.object, preference.quote, said
-    doubtful = preference.strength < 1 and (is_incidental(*told) or (today - said > _STALE and is_of_one_week(*told)))
+    doubtful = preference.strength < 1 and (is_incidental(*told) or is_stale(*told, today))
     return TimeRule(known, times, False, -1, doubtful) if times else None
 
 
@@ -214,10 +215,10 @@ def _in_span(
         if statement.firm and (statement.dated or statement.only or not long):
             taken += _ruled_out(statement, heard, start, end, zone)
     hits = [(key, max(a, start), min(b, end)) for key, a, b in taken if a < end and b > start]
-    free = _subtract(windows, [(a, b) for _, a, b in hits])
+    free = subtracted(windows, [(a, b) for _, a, b in hits])
     leant = (each for each in heard if each.dated or not long or not any(one.minutes for one in each.times))
     leaning, leanings = _lean([each for each in leant if not each.firm or each.sign > 0], start, end, zone)
-    share = _length(free) / _length(windows) if _length(windows) else 0.0
+    share = seconds_in(free) / seconds_in(windows) if seconds_in(windows) else 0.0
     displaced = sum((min(b, end) - max(a, start)).total_seconds() / 3600
                     for known, a, b in entries if not known.busy.unsure and a < end and b > start)  # fmt: skip
     evidence = tuple(dict.fromkeys(key for key, a, b in hits if _covers_any(windows, a, b)))
@@ -236,7 +237,9 @@ def _when(busy: Busy, zone: ZoneInfo) -> Stretch:
 
 def _spoken_for(card: PreferenceCard, unsure: Sequence[Stretch]) -> list[tuple[str, datetime, datetime]]:
     """The times of which the calendars say that what is not busy is free."""
-    return [(span.evidence_id, a, b) for span in card.calendars for a, b in _subtract([(span.start, span.end)], unsure)]
+    return [
+        (span.evidence_id, a, b) for span in card.calendars for a, b in subtracted([(span.start, span.end)], unsure)
+    ]
 
 
 def _is_possible(free: Sequence[Stretch], windows: Sequence[Stretch], length: timedelta) -> bool:
@@ -264,12 +267,12 @@ def _ruled_out(
     if statement.sign < 0:
         excused = [stretch for later in heard if _excuses(later, statement) for pattern in later.times
                    for stretch in pattern.within(start, end, zone)]  # fmt: skip
-        taken = _subtract(named, excused)
+        taken = subtracted(named, excused)
     else:
         others = (pattern for each in heard if _widens(each, statement) for pattern in each.times)
         named += [stretch for pattern in others for stretch in pattern.within(start, end, zone)]
         reach = (stretch for pattern in statement.scope for stretch in pattern.within(start, end, zone))
-        taken = _subtract(reach, named) if statement.only else []
+        taken = subtracted(reach, named) if statement.only else []
     return [(statement.known.evidence_id, a, b) for a, b in taken]
 
 
@@ -304,8 +307,8 @@ def _known_free(
         if each.firm and each.sign > 0:
             for start, end in windows:
                 covering += [(each.known.evidence_id, a, b) for p in each.times for a, b in p.within(start, end, zone)]
-    left = _subtract(windows, [(a, b) for _, a, b in covering])
-    if left and not (_length(windows) - _length(left) >= NEEDED.total_seconds() and len(windows) == 1):
+    left = subtracted(windows, [(a, b) for _, a, b in covering])
+    if left and not (seconds_in(windows) - seconds_in(left) >= NEEDED.total_seconds() and len(windows) == 1):
         return ()
     used = [key for key, a, b in covering if any(a < end and b > start for start, end in windows)]
     return tuple(dict.fromkeys(used))
@@ -323,8 +326,8 @@ def _lean(
     taken = False  # "any evening" does not make up for "choir on Tuesdays"
     for each in heard:
         if start is not None and end is not None and zone is not None:
-            inside = _length([s for p in each.times for s in p.within(start, end, zone)])
-            share = inside / min(_length([(start, end)]), 24 * 3600.0)
+            inside = seconds_in([s for p in each.times for s in p.within(start, end, zone)])
+            share = inside / min(seconds_in([(start, end)]), 24 * 3600.0)
             if share < 0.1 or (end - start > timedelta(hours=20) and share < 0.9 and each.sign < 0):
                 continue
         weights.append(each.sign * each.known.preference.strength)
@@ -335,16 +338,3 @@ def _lean(
 
 def _covers_any(windows: Iterable[Stretch], start: datetime, end: datetime) -> bool:
     return any(start < b and end > a for a, b in windows)
-
-
-def _subtract(windows: Iterable[Stretch], taken: Iterable[Stretch]) -> list[Stretch]:
-    left = list(windows)
-    for a, b in taken:
-        left = [piece for start, end in left for piece in ((start, min(end, a)), (max(start, b), end))
-                if piece[0] < piece[1]]  # fmt: skip
-    return left
-
-
-def _length(stretches: Iterable[Stretch]) -> float:
-    """Seconds."""
-    return sum((end - start).total_seconds() for start, end in stretches)

@@ -5,7 +5,7 @@ A `TimePattern` says when; `within` gives its stretches inside a span, in the pe
 """
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, datetime, time, timedelta
 from functools import lru_cache
 from typing import NamedTuple
@@ -102,6 +102,18 @@ def at_minute(midnight: datetime, minute: int) -> datetime:
 def local_day(day: date, zone: ZoneInfo) -> Stretch:
     midnight = datetime.combine(day, time(), zone)
     return midnight, at_minute(midnight, DAY_MINUTES)
+
+
+def subtracted(windows: Iterable[Stretch], taken: Iterable[Stretch]) -> list[Stretch]:
+    left = list(windows)
+    for a, b in taken:
+        left = [piece for start, end in left for piece in ((start, min(end, a)), (max(start, b), end))
+                if piece[0] < piece[1]]  # fmt: skip
+    return left
+
+
+def seconds_in(stretches: Iterable[Stretch]) -> float:
+    return sum((end - start).total_seconds() for start, end in stretches)
 
 
 def patterns(text: str, said: date) -> tuple[TimePattern, ...]:
@@ -244,11 +256,14 @@ def is_outright(sentence: str) -> bool:
     return any(each.search(_plain(sentence)) for each in (_OUTRIGHT, _REFUSED, _DUTY))
 
 
-def is_of_one_week(when: str, sentence: str, said: date) -> bool:
-    """Whether it is one weekday that nothing makes a weekly one: "can't do Friday", and not "Fridays"."""
+def is_stale(when: str, sentence: str, said: date, today: date) -> bool:
+    """Whether it may be past: "can't do Friday", which nothing makes weekly, after weeks; a mere habit after a year."""
     times, told = patterns(when, said), words(sentence)
+    if any(each.dated for each in times) or today - said <= timedelta(weeks=3):
+        return False
     weekly = vocabulary("weekly").intersection(told) or any(word.endswith(("days", "tags", "wochs")) for word in told)
-    return not weekly and all(len(each.weekdays) == 1 and not each.dated for each in times)
+    old_habit = today - said > timedelta(days=365) and not (is_outright(sentence) or only_time(sentence, said))
+    return old_habit or (not weekly and all(len(each.weekdays) == 1 for each in times))
 
 
 def is_aside(when: str, sentence: str, beside: Sequence[TimePattern]) -> bool:

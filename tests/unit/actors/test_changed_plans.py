@@ -102,6 +102,9 @@ async def test_the_day_that_something_moved_to_is_avoided_and_not_the_one_it_lef
         ("Can't do Tuesday, sorry.", SAID, True),
         ("Can't do Tuesday, sorry.", BEFORE, False),
         ("I can never do Tuesday, sorry.", BEFORE, True),
+        ("Tuesdays at the pool with Jo.", BEFORE, True),
+        ("Tuesdays at the pool with Jo.", BEFORE - timedelta(days=400), False),
+        ("I have dialysis on Tuesdays.", BEFORE - timedelta(days=400), True),
     ],
 )
 def test_one_weekday_of_long_ago_is_only_leant_against(quote: str, at: datetime, taken: bool) -> None:
