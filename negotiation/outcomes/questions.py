@@ -20,7 +20,7 @@ _RIVALS = 3  # options behind the winner that an answer is tried on
 
 
 def questions(held: Proceedings, verdict: Verdict, answered: Collection[str]) -> tuple[Question, ...]:
-    """First what may rule the winner out, the gravest doubt ahead; then missing opinions, then what may lift a rival."""
+    """First what may rule the winner out, the gravest ahead; then missing opinions, then what may lift a rival."""
     if verdict.winner is not None:
         rivals = _rivals(held, verdict.winner)
         found = chain(

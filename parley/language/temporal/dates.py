@@ -187,7 +187,7 @@ def _day_of_this_or_next(parts: Parts, said: DateContext) -> Days | None:
     """ "the 15th of next month"."""
     month = said.on if parts.get("this") else month_end(said.on) + _DAY
     day = DayOfMonth(month.month, number_of(parts["day"])).of(month.year)
-    return day and Days(day, day)
+    return Days(day, day) if day else None
 
 
 def _within(parts: Parts, said: DateContext) -> Days | None:

@@ -102,9 +102,6 @@ async def test_the_day_that_something_moved_to_is_avoided_and_not_the_one_it_lef
         ("Can't do Tuesday, sorry.", SAID, True),
         ("Can't do Tuesday, sorry.", BEFORE, False),
         ("I can never do Tuesday, sorry.", BEFORE, True),
-        ("Tuesdays at the pool with Jo.", BEFORE, True),
-        ("Tuesdays at the pool with Jo.", BEFORE - timedelta(days=400), False),
-        ("I have dialysis on Tuesdays.", BEFORE - timedelta(days=400), True),
     ],
 )
 def test_one_weekday_of_long_ago_is_only_leant_against(quote: str, at: datetime, taken: bool) -> None:
@@ -153,6 +150,16 @@ async def test_a_month_or_a_beginning_that_frames_a_day_takes_no_other(
 async def test_an_only_vetoes_the_rest_where_it_is_of_ones_time(quote: str, vetoed: bool) -> None:
     tuesday, _ = await stances(EVENINGS, said("availability", "fridays", 1, quote=quote))
     assert (tuesday.veto is not None) is vetoed
+
+
+@pytest.mark.parametrize(
+    ("quote", "days", "taken"),
+    [("Tuesdays at the pool.", 200, True), ("Tuesdays at the pool.", 400, False), ("Dialysis on Tuesdays.", 400, True)],
+)
+def test_a_habit_of_over_a_year_ago_is_only_leant_against(quote: str, days: int, taken: bool) -> None:
+    known = card(said("availability", "tuesdays", -1, quote=quote, at=NOW - timedelta(days)))
+    found = availability(known, EVENINGS.candidates[0], NOW.date())
+    assert (found.status == "busy", found.leaning < 0) == (taken, not taken)
 
 
 async def test_a_habit_hides_no_appointment() -> None:
