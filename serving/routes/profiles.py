@@ -17,6 +17,7 @@ from parley.style import describe, voice
 from serving.api.dependencies import Replica
 from serving.api.shapes import Moment, Recommendation
 from serving.learning.metrics import watched
+from serving.learning.routines import routines
 from serving.learning.shapes import ProfileEntry, ProfileOut, ProfileStats
 from serving.routes.people import TheReplica, Uid
 
@@ -34,7 +35,7 @@ async def profile(
     """What the twin believes of its person, since when, how surely and from which words; and how right it has been."""
     person = await replica.adapters.registry.person(uid)
     card = await replica.twin(uid).card()
-    entries, stream = entries_of(card), twin_address(uid)
+    entries, stream = [*entries_of(card), *routines(card, replica.adapters.clock.now())], twin_address(uid)
     counts = await replica.adapters.journal.counts(stream)
     stats = ProfileStats(
         entries=len(entries),

@@ -86,7 +86,9 @@ function belief(me, entry, reload) {
   return h("li.stack.belief", { "aria-label": entry.object },
     h(".spread", h("h3", named(entry)), entry.private && tag("private", "fair"), entry.confirmed && tag("confirmed", "good"), standing),
     quotation(me, entry.evidence),
-    h(".actions.corrections", !entry.superseded && changes.filter(Boolean).map(correct), quiet("Erase", erase)));
+    entry.evidence.source === "calendar"
+      ? h("small", "To change it, change your calendar.")
+      : h(".actions.corrections", !entry.superseded && changes.filter(Boolean).map(correct), quiet("Erase", erase)));
 }
 
 const note = (title, lines) => lines.some(Boolean) && h(".card", h("h2.kicker", title), lines.map((line) => h("p", line)));

@@ -1,0 +1,55 @@
+"""What a calendar has week after week, as entries of the profile (pure)."""
+
+from collections import defaultdict
+from collections.abc import Iterator
+from datetime import datetime, timedelta
+from itertools import pairwise
+
+from actors.matching.availability import zone_of
+from parley.preferences import KnownBusy, PreferenceCard, PreferenceKind
+from parley.records import Evidence
+from serving.learning.shapes import ProfileEntry
+
+_WEEKS_IN_A_ROW = 3
+
+
+def routines(card: PreferenceCard, now: datetime) -> Iterator[ProfileEntry]:
+    """Appointments of one title, weekday and hour. They are changed in their calendar, not by a correction."""
+    zone = zone_of(card.timezone)
+    alike: dict[str, list[KnownBusy]] = defaultdict(list)
+    for known in (each for each in card.busy if not each.busy.unsure):
+        start, end = (at if known.busy.all_day else at.astimezone(zone) for at in (known.busy.start, known.busy.end))
+        hours = "" if known.busy.all_day else f" {start:%H:%M} to {end:%H:%M}"
+        alike[f"{start:%A}s{hours} ({known.busy.title})"].append(known)
+    for told, series in alike.items():
+        gaps = (later.busy.start - earlier.busy.start for earlier, later in pairwise(series))
+        if sum(round(gap / timedelta(weeks=1)) == 1 for gap in gaps) >= _WEEKS_IN_A_ROW - 1:
+            yield _entry(told, series[0], series[-1].busy.end if series[-1].busy.end <= now else None)
+
+
+def _entry(told: str, first: KnownBusy, ended: datetime | None) -> ProfileEntry:
+    busy = first.busy
+    return ProfileEntry(
+        id=first.evidence_id,
+        kind=PreferenceKind.AVAILABILITY,
+        object=told,
+        polarity=-1,
+        strength=1.0,
+        confidence=1.0,
+        confirmed=False,
+        private=True,  # as every appointment: its time counts, and its title is told to nobody
+        private_about="other",
+        valid_from=busy.start,
+        dated_by="calendar",
+        superseded=ended is not None,
+        superseded_at=ended,
+        evidence=Evidence(
+            id=first.evidence_id,
+            source="calendar",
+            whose="record",
+            quote=told,
+            source_file=busy.source_file,
+            valid_from=busy.start,
+            span=busy.span,
+        ),
+    )
