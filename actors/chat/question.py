@@ -71,6 +71,12 @@ _SUBJECT = re.compile(
     rf"(?:\b{_AUXILIARY}|'s|\bof) ({_SOMEBODY})\b|^\w+ ({_SOMEBODY}) {_AUXILIARY}\b|\b(his|her|their)\b",
     re.IGNORECASE,
 )
+_SERVED = re.compile(
+    rf"\b(?:(?:serv|feed|offer|giv)\w*(?: to)?|(?:cook|mak|bak|order|buy|bring)\w* for) "
+    rf"(him|her|them|{_KIN}|{_NAME})\b(?! (?:and|or) (?:me|i)\b)\W*$",
+    re.IGNORECASE,
+)
+"""Who asks what to serve a guest is its subject, and the limits are the guest's."""
 _ONESELF = re.compile(rf"\b(?:i|me|we|any(?:one|body)|(?!{_KIN}\b)my)\b", re.IGNORECASE)
 _EMBEDDED = re.compile(r"^.*\b(?:know|remember|me) (?=wh|if |how )", re.IGNORECASE)
 
@@ -92,7 +98,7 @@ def read(question: str, own: bool = False) -> QuestionIntent:
 def other_subject(question: str, owner: str) -> str:
     """Whom a question in the first person asks about instead of its `owner`, by name: "Tom", "my son"; else ""."""
     asked = _EMBEDDED.sub("", question.replace("\u2019", "'").partition("?")[0])
-    hit = None if _ONESELF.search(asked) else _SUBJECT.search(asked)
+    hit = _SERVED.search(asked) or (None if _ONESELF.search(asked) else _SUBJECT.search(asked))
     who = hit[hit.lastindex or 0] if hit else ""
     return "" if folded(who) in folded(owner).split() else who
 

@@ -4,7 +4,7 @@
 import re
 
 from actors.card.asking import asks
-from parley.language.locale import people
+from parley.language.locale import language, one_of, people
 
 _VERB = (
     r"(?:(?:also|really|just|never|always|still|often|usually|absolutely) )*(?:loves?|likes?|hates?|prefers?|enjoys?|adores?|dislikes?|says?|said|thinks?|"
@@ -12,10 +12,11 @@ _VERB = (
     r"doesn't|is (?:\w+ )?(?:allergic|vegetarian|vegan|free|away|busy|an?|afraid|fond|keen|fine|in|on|from|not)|was|might|should|must)\b"
 )
 _KIN = people("en")
+_CLOSEST = one_of(" ".join(language("en").closest).split())
 _NAMED = re.compile(rf"^(?P<name>[A-Z][\w'-]+)(?: [A-Z][\w'-]+)?,?(?: and [A-Z]\w+)? {_VERB}")
 _SPOKEN = re.compile(r"^(?P<name>[A-Z][a-z\w'-]+): ")
 _TIED = re.compile(
-    rf"^(?:[Mm]y|[Oo]ur|[Hh]er|[Hh]is|[Tt]he) (?:\w+ )?{_KIN}\b(?! (?:\w+ )?and (?:I|me)\b)|^(?:Aunt|Uncle|Mr|Mrs|Ms|Dr)\.? [A-Z]|^(?:She|He|They|Her|His|Their|Everyone|People)\b|"
+    rf"^(?:[Mm]y|[Oo]ur|[Hh]er|[Hh]is|[Tt]he) (?:\w+ )?{_KIN}\b(?! (?:\w+ )?and (?:I|me)\b)|^(?i:{_CLOSEST}) (?:\w+ed|taught)\b|^(?:Aunt|Uncle|Mr|Mrs|Ms|Dr)\.? [A-Z]|^(?:She|He|They|Her|His|Their|Everyone|People)\b|"
     r"^[\"\u201c].*[\"\u201d,] (?:said|says)\b|^[A-Z][\w']+'d rather\b"
 )
 _OWN = re.compile(r"\b(?:I|I'm|I've|I'd|I'll|me|my|we|our|us)\b")

@@ -308,3 +308,8 @@ async def test_a_portrait_tells_where_somebody_grew_up() -> None:
 async def test_nobody_elses_trade_or_home_is_told_as_a_part_of_ones_life(question: str) -> None:
     text = "My husband has worked as a plumber for twenty years.\n\nPriya was born in Mumbai and raised in Leicester."
     assert not (await ask(question, card(), NOTES.model_copy(update={"quote": text}))).evidence
+
+
+async def test_a_parents_trade_is_no_part_of_a_portrait() -> None:
+    note = NOTES.model_copy(update={"quote": "Dad retired from the post office after forty years as a sorter."})
+    assert not (await ask("Describe me.", card(), note)).evidence

@@ -3,7 +3,7 @@
 import pytest
 
 from actors.chat.prompt import ModelAnswer, checked, messages, quotable
-from actors.chat.question import read
+from actors.chat.question import other_subject, read
 from actors.chat.question_context import DONT_KNOW, Asked, Reply
 from actors.chat.reply import compose
 from parley.ports import ChatMessage
@@ -117,6 +117,7 @@ def test_a_time_is_answered_with_the_calendars_span_and_without_a_title() -> Non
         "Is Tom free on Saturday 13 June?",
         "Is your little sister free on 20 June?",
         "What's Tom's budget?",
+        "What should I not cook for my sister?",
     ],
 )
 def test_another_persons_limits_and_time_are_not_told_by_ones_own(question: str) -> None:
@@ -136,6 +137,11 @@ def test_another_persons_limits_and_time_are_not_told_by_ones_own(question: str)
 )
 def test_a_name_in_a_question_need_not_make_it_anothers(question: str) -> None:
     assert ask(question).known
+
+
+def test_what_a_guest_must_not_be_served_is_asked_of_the_guest() -> None:
+    assert other_subject("What mustn't I serve Noor?", "Ana") == "Noor"
+    assert other_subject("What mustn't I serve Ana?", "Ana") == ""
 
 
 WITH_OTHERS = "My wife Klara can't eat dairy; I can, but nuts send me to hospital."

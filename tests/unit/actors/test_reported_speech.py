@@ -20,6 +20,11 @@ def test_a_statement_may_begin_like_a_question(sentence: str) -> None:
     assert speaks(sentence)
 
 
+def test_who_is_a_mum_of_two_speaks_of_herself() -> None:
+    assert is_of_another("Mum taught for thirty years.", "Ana Sousa")
+    assert not is_of_another("Mum of two, teacher.", "Ana Sousa")
+
+
 def test_irony_is_no_statement() -> None:
     assert not speaks("Oh sure, I just love being woken at five.")
 
