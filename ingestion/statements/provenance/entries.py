@@ -68,6 +68,8 @@ class EntryDates:
         if (leading := leading_date(line, self._near)) is None:
             return None
         when, end = leading
+        if block.kind is not BlockKind.HEADING and not _is_over(when, self._said.today):
+            return None  # a plan: nothing was written on that day
         logged = not listed and (BRANDED.match(self._text, block.line, block.end) or _COLUMN.match(line, end))
         return when if logged or block.kind is BlockKind.HEADING or _APART.match(line, end) else None
 

@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 from parley.language import locale
 from parley.language.locale import WEEKDAYS, in_any, one_of
 from parley.language.temporal.date_forms import DateContext, DayOfMonth, day_of, month_of, one_date, placed
+from parley.language.temporal.weekdays import weekdays_in
 
 MONTH = rf"(?P<{{0}}>{locale.MONTH})\.?"
 TIME = (
@@ -35,7 +36,7 @@ Moment = date | datetime
 
 
 def dates_in(text: str, near: date) -> Iterator[tuple[int, int, Moment]]:
-    """Every date written in the text: (start, end, when), char offsets. Without a year: the latest not after `near`."""
+    """Every date written in the text: (start, end, when), char offsets. Without a year: mostly the latest by `near`."""
     for found in WRITTEN.finditer(text):
         when = _moment(found, near)
         if when is not None:
@@ -112,11 +113,15 @@ def header_date(text: str, near: date) -> Moment | None:
     """The date the head of a text states: in its first lines, alone, labelled, or in its title."""
     lines = [line for line in text[:4000].lstrip("\ufeff").splitlines() if line.strip()][:8]
     for line in lines:
-        if (leading := leading_date(line, near)) is not None:
+        if (leading := leading_date(line, near)) is not None and not _is_planned(leading[0], line, near):
             rest = line[leading[1] :].strip(" \t#*_)]|.:-\u2013\u2014")
             if len(rest) < 60 or re.match(r"(?i)[\s#*_]*(?:date|dated|written|updated|last)", line):
                 return leading[0]
     return _in_title(lines, near)
+
+
+def _is_planned(when: Moment, line: str, near: date) -> bool:
+    return when.toordinal() > near.toordinal() and str(when.year) not in line
 
 
 def _in_title(lines: list[str], near: date) -> Moment | None:
@@ -179,7 +184,14 @@ def _moment(found: re.Match[str], near: date) -> Moment | None:
     else:
         day = day_of({"iso": f"{found['iso_month']}-01"} if found["iso_month"] else found.groupdict(""))
     days = day and placed(day, day, DateContext(near, "latest"))
-    return _timed(found, days.first) if days else None
+    return _timed(found, days.first if day.year else _by_weekday(found, days.first, near)) if day and days else None
+
+
+def _by_weekday(found: re.Match[str], latest: date, near: date) -> date:
+    """ "Fri 9 Apr" is of next spring where that one is a Friday, and nearer. Any other weekday may be a slip."""
+    named = weekdays_in(" ".join(found.string[max(0, found.start() - 12) : found.start()].lower().split()[-1:]))
+    coming = DayOfMonth(latest.month, latest.day).of(latest.year + 1)
+    return coming if coming and named == {coming.weekday()} and coming - near < near - latest else latest
 
 
 def _timed(found: re.Match[str], day: date) -> Moment:
