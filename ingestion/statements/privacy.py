@@ -24,6 +24,10 @@ _MUST_NOT_LEARN = (
     r"\b(?:darf|dürfen|soll|sollen) (?!ich\b|wir\b)(?:\w+ ){0,4}(?:nichts?|nie|niemals|auf keinen fall) (?:davon )?(?:erfahren|wissen|mitbekommen|herausfinden)\b(?! (?:sein|wirken|genug)\b)"
 )
 """Somebody is to be kept in the dark: "Ben must not find out", and not "Ben must not know much about wine"."""
+_ONLY_YOU = (
+    r"\b(?:you(?:'re| are) the (?:only|first) (?:one|person) (?:(?:who|that) knows|to know|i(?:'ve| have) told)|only \w+ knows,? and (?:now )?you|"
+    r"du bist d(?:er|ie) einzige,? d(?:er|ie) (?:es|das|davon) weiß)(?=(?: this| it| so far| yet)?\s*(?:$|[.,;:!)]))"
+)
 IN_CONFIDENCE = Keywords(
     rf"{_MUST_NOT_LEARN}|"
     r"\b(?:do not|don't|dont|never|pls no|not) (?:ever )?(?:tell|mention (?:this|it|that|any of this)|repeat (?:this|it|that)|share (?:this|that|it)|pass (?:this|that|it) on|spread (?:this|that|it)|forward (?:this|that|it)|let (?:this|that|it) (?:get|slip|leave))\b(?! (?:me|the difference|apart|how|if|whether|by)\b)|"
@@ -33,6 +37,7 @@ IN_CONFIDENCE = Keywords(
     r"\btell no[ -]?(?:one|body)\b|\b(?:not|don't (?:say|breathe)) a word (?:of (?:this|it) )?to\b|\bkein wort (?:davon )?zu\b|\bverrate?(?:'?s| es| das) (?:bitte )?nicht\b|"
     r"\boff the record\b|\bin (?:strict |the strictest |total )?confidence\b(?! (?:in|that|about)\b)|\bconfidentially\b|\bfor your (?:eyes|ears) only\b|"
     r"\bno ?(?:one|body)(?: else| at \w+)? (?:should|must|can|has to|needs to|may|is (?:supposed|allowed) to|knows?|is to) (?:know|hear|find out|about)\b|\bnobody else knows\b|\bmum's the word\b|\bmy lips are sealed\b|"
+    rf"{_ONLY_YOU}|"
     r"\b(?:i (?:have not|haven't|never) told (?:anyone|anybody|a soul|many people)|(?:only|just) (?:you|a few people) know)\b|"
     r"^\W*(?:strictly |please )?(?:private|confidential|secret|entre nous)\b(?! \w+ (?:is|are)\b)(?=\W*(?:$|[:,;.!|]))|\((?:private|confidential|secret|between us)\)|"
     r"\b(?:bleibt|nur|das|ganz|mal|jetzt|bitte|aber) (?:bitte |aber |jetzt |mal )*unter uns\b|^\W*(?:mal |ganz |jetzt mal |nur )?unter uns(?: gesagt)?\b|"
@@ -42,6 +47,7 @@ IN_CONFIDENCE = Keywords(
     r"\b(?:muss|soll|darf|braucht) (?:sonst |das |es |davon )*(?:niemand|keiner|kein mensch)(?: sonst)? (?:davon |zu )*(?:wissen|erfahren|mitbekommen)\b|\bweiß (?:sonst |bisher |noch )*(?:niemand|keiner)\b|^\W*(?:privat|geheim)\b(?=\W*(?:$|[:,;.!|]))|\((?:privat|vertraulich|geheim)\)"
 )
 ABOUT_THAT = re.compile(
+    rf"^\W*{_ONLY_YOU}|"
     rf"^\W*(?:[\w']+ ){{1,4}}(?:{_MUST_NOT_LEARN})(?: (?:about|of|this|that|it|yet|though|please))*\s*(?:$|[.!)])|"
     r"^\W*(?:(?:but|and|so|also|ok|pls|please|pssst|psst|btw|oh|aber|und|also|bitte|das|dass) )*(?:do not|don't|dont|never|not|keep|this|that|that's|it|it's|between|just between|only between|off the record|strictly|private|confidential|"
     r"secret|in (?:strict )?confidence|no ?one|nobody|mum's|for your|i have|i haven't|only you|unter uns|bleibt|nicht|nichts|niemand|tell no|kein wort|sag|erzähl|verrat|behalt|im vertrauen|streng|vertraulich|nur|muss|soll|darf|weiß|privat|geheim)",
