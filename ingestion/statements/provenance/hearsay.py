@@ -60,4 +60,4 @@ def is_home_page(title: str, text: str, owner: Speaker) -> bool:
         return True
     introduced = rf"\b(?:I['\u2019]m|I am|name is|ich bin|ich heiße) (?:{called})\b|^\W*(?:{called})\W*$"
     opens = " " in owner.name and owner.name in text[: _TOP // 5]
-    return opens or re.search(introduced, text, re.IGNORECASE | re.MULTILINE) is not None
+    return opens or re.search(introduced, f"{title}\n{text}", re.IGNORECASE | re.MULTILINE) is not None
