@@ -13,10 +13,11 @@ from ingestion.statements.grammar.non_assertions import retracts
 from ingestion.statements.grammar.noted import Noted, said_in
 from ingestion.statements.grammar.objects import slot_of
 from ingestion.statements.grammar.passage import Passage
-from ingestion.statements.grammar.speakers import Speaker, tells_of_other
+from ingestion.statements.grammar.speakers import KIN, Speaker, tells_of_other
+from ingestion.statements.structure.speaker_turns import is_called
 from parley.language.detect import language_of
 from parley.language.foods import ENGLISH, Lexicon, Token, lexicons, spoken
-from parley.language.locale import locales, one_of
+from parley.language.locale import locales, one_of, people
 from parley.language.sentences import errand_in
 from parley.language.words import folded
 from parley.preferences import PreferenceKind
@@ -55,6 +56,20 @@ _OUTGROWN = tuple(
 )
 """Whole sentences: with any more words it may be hoped, denied or somebody else's, and a veto would be lost."""
 
+_CONDITION = (
+    r"(?:(?!my |mein|i |ich |[au]nd )[\w-]+ ){0,2}?"
+    r"(?:[\w-]*(?:allerg|intoleran|unverträglich)\w*(?: (?:to|gegen|auf) [\w-]+)?|"
+    r"co?eliac|zöliakie|veg(?:an|etari|gie)\w*|\w+[ -]fre[ei]\b)"
+)
+_SOMEBODY = rf"(?:{KIN}|{people('de')})(?: \(\d+\))?"
+_OF_ANOTHER = re.compile(
+    rf"\b(?:an?|one|my|our|(?:m?ein|unser)\w*) (?:\w+ )?{_SOMEBODY} (?:with|mit) (?:an? |einer )?{_CONDITION}|"
+    rf"(?:^\W*|[,;:] ){_SOMEBODY} (?=\S*(?:allerg|veg|co?eliac)){_CONDITION}|"
+    rf"(?:^\W*|[,;:] )(?P<name>(?-i:[A-Z])\w+)(?: \((?:\d+, )?| - ){_CONDITION}",
+    re.IGNORECASE,
+)
+_ONESELF_TOO = re.compile(r"\b(?:i'?m|am|me|as|being|too|also|both|same|bin|als|auch|beide|ebenfalls)\b", re.IGNORECASE)
+
 
 class _Clause(NamedTuple):
     """Words up to the next full stop or "but", and what each does, a letter each (parley/language/foods.py)."""
@@ -71,6 +86,18 @@ def plainly_said(block: Passage, person: Speaker) -> Iterator[Noted]:
         stated = _ended(sentence, told[number + 1 : number + 2]) or _stated(sentence.text, after)
         if stated and not retracts(after) and is_meant(sentence) and not tells_of_other(sentence.text, person):
             yield from said_in(sentence, stated)
+
+
+def is_anothers_condition(sentence: str, thing: str, person: Speaker) -> bool:
+    """Whether it is named only in what no verb gives to somebody else: "a son with a nut allergy", "Leo (vegan)"."""
+
+    def unless_own(found: re.Match[str]) -> str:
+        name = found["name"]
+        return found[0] if name and (name.lower() in person.names or not is_called(name)) else ""
+
+    named = thing.partition(" (")[0].lower()
+    rest = _OF_ANOTHER.sub(unless_own, sentence).lower()
+    return named in sentence.lower() and named not in rest and not _ONESELF_TOO.search(sentence)
 
 
 def _without_errand(sentence: Passage) -> Passage:

@@ -56,6 +56,7 @@ _NEEDS_NOT = re.compile(
     r"(?:\bi do(?:n'?t| not) (?:keep|need|follow)(?: an?)?|\bich muss nicht) (?:halal|kosc?her|veg[ae]\w*|\w+[ -]?fre[ei])"
     r"(?: \w+)?\W*$|\b(?:but not to|aber nicht gegen) [\w-]+\W*$|"
     r"\b(?:sometimes|occasionally|former|fine with|manchmal|ab und zu|gerne? mal) (?:eat )?veg[ae]\w*(?: food)?\W*$|"
+    r"\b(?:still|old \w+) (?:ha(?:s|ve)|got|lists?|shows?) me (?:down )?as (?:an? )?[\w-]+(?: free)?(?=,| from\b)(?!.*\b(?:correct|right|true|i am|i'm)\b)|"
     r"^no [\w-]+ (?:allergy|allergies|intolerance)(?: here| for me)?[.!]*$",
     re.IGNORECASE,
 )
@@ -66,6 +67,7 @@ _TODAY = re.compile(
     re.IGNORECASE,
 )
 _JOINT = re.compile(r"(?:[,;]* (?:(?P<but>but|aber)|so|and|und)|[,;]+) |$", re.IGNORECASE)
+_NEW_CLAUSE = re.compile(r",? so |, (?:and|because) |; ", re.IGNORECASE)
 _CONDITION = re.compile(
     rf"(?:i (?:can|do) not eat|ich (?:esse|vertrage) kein|(?:i (?:am|have|use)|ich (?:bin|habe?|sitze)) (?:(?!{_NO})\S+ ){{0,4}}"
     r"\S*(?:allerg|intoleran|unverträglich|co?eliac|zöliakie|gluten.free|wheelchair|rollstuhl|veg(?:an|etari)\w*\b(?! (?!so |and |but |und )\w)))"
@@ -114,6 +116,13 @@ def stated_condition(sentence: Passage) -> Passage:
             stated = sentence.part((stated or part).start, part.end)
         sure = sure or joint["but"] is not None
     return stated or sentence
+
+
+def before_doubt(sentence: Passage) -> int:
+    """The char up to which it states: what a new clause guesses ("..., and they think I'm mean") undoes nothing."""
+    ends = (each.start() for each in _NEW_CLAUSE.finditer(sentence.flat, sentence.start, sentence.end))
+    stated = (end for end in ends if is_meant(sentence.part(sentence.start, end)))
+    return max((end for end in stated if not _DOUBTS.match(sentence.part(end).text)), default=sentence.start)
 
 
 def is_over(sentence: Passage) -> bool:

@@ -4,8 +4,9 @@ import re
 from collections.abc import Sequence
 from dataclasses import replace
 
-from ingestion.statements.denials import is_meant
+from ingestion.statements.denials import before_doubt, is_meant
 from ingestion.statements.grammar.passage import Passage
+from ingestion.statements.privacy import only_asks
 from ingestion.statements.spans import SOFTER, TaggedSpan
 from ingestion.statements.tagger import SentenceInContext
 
@@ -16,7 +17,8 @@ LEAST: dict[str, float] = {
 """How sure the tagger has to be of the side; below, under half were right in the held-out `sets/running`."""
 CONVINCED = 0.8
 _I_LIKE = re.compile(
-    r"(?:^|[,:;] |and |but )i (?:really |also )?(?:love|like|enjoy|don't mind) (?:(?:[\w-]+,? ){1,3}and )?$",
+    r"(?:^|[,:;] |and |but )(?:i (?:really |also )?(?:love|like|enjoy|don't mind)|ich liebe) "
+    r"(?:(?:[\w-]+,? ){1,3}and )?$",
     re.IGNORECASE,
 )
 _UNREAL = re.compile(r"\b(?:wish|not sure) i\b", re.IGNORECASE)
@@ -26,15 +28,18 @@ _NOT_TOLD = re.compile(
     re.IGNORECASE,
 )
 """What stands before those from whom something is kept."""
+_NOR = re.compile(r"(?:and |und )?(?:not|nicht)\b", re.IGNORECASE)
 
 
 def believed(asked: SentenceInContext, wishes: Sequence[TaggedSpan]) -> list[TaggedSpan]:
     """The wishes of a sentence that are noted."""
     sentence = asked.sentence
     if wishes and not (asked.topic or is_meant(sentence)):
-        wishes = [] if _UNREAL.search(sentence.text) else _despite_a_guess(wishes)
+        stated = before_doubt(sentence)
+        early, late = ([wish for wish in wishes if (wish.end <= stated) is side] for side in (True, False))
+        wishes = early + ([] if _UNREAL.search(sentence.text) else _despite_a_guess(late))
     literal = (_literal(sentence, wish) for wish in wishes)
-    return [wish for wish in literal if wish.score >= LEAST[wish.kind] and not _is_kept_from(sentence, wish)]
+    return [wish for wish in literal if wish.score >= LEAST[wish.kind] and not _is_kept_from(asked, wish)]
 
 
 def _despite_a_guess(wishes: Sequence[TaggedSpan]) -> list[TaggedSpan]:
@@ -52,7 +57,8 @@ def _literal(sentence: Passage, wish: TaggedSpan) -> TaggedSpan:
     return wish
 
 
-def _is_kept_from(sentence: Passage, wish: TaggedSpan) -> bool:
-    """Who writes "don't tell Mia" refuses nobody."""
-    before = sentence.part(sentence.start, wish.start).text
-    return wish.kind in ("dislike", "refuse") and _NOT_TOLD.search(before) is not None
+def _is_kept_from(asked: SentenceInContext, wish: TaggedSpan) -> bool:
+    """Who writes "don't tell Mia" refuses nobody; nor does who goes on with "Not even the office."."""
+    before = asked.sentence.part(asked.sentence.start, wish.start).text
+    goes_on = _NOR.match(before) and only_asks(asked.before)
+    return wish.kind in ("dislike", "refuse") and bool(goes_on or _NOT_TOLD.search(before))

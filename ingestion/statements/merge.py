@@ -130,6 +130,8 @@ def _corrects(wish: TaggedSpan, certain: Noted, sentence: Passage) -> bool:
     if wish.score < _SURE or certain.kind is not PreferenceKind.DEALBREAKER:
         return False
     named, refused = sentence.flat[wish.start : wish.end].lower(), certain.object.lower()
+    if wish.kind == "require":  # "I can't eat anywhere that has no | vegan dish"
+        return re.search(rf"(?:n't|\bnot?|\bwithout) .*{re.escape(named)}", refused) is not None
     if wish.kind == "unskilled":
         return ":" not in certain.slot and named in refused and " can not do " in sentence.norm
     return (

@@ -3,7 +3,6 @@
 Structure is read by rule, sentences by the tagger; what must not be missed in them by rule too (`certainties`).
 """
 
-import re
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -11,7 +10,7 @@ from datetime import date, datetime
 from functools import cached_property
 from typing import Self
 
-from ingestion.statements.allergies import beside, plainly_said
+from ingestion.statements.allergies import beside, is_anothers_condition, plainly_said
 from ingestion.statements.certainties import read_certain
 from ingestion.statements.denials import (
     before_question,
@@ -34,8 +33,8 @@ from ingestion.statements.provenance.entries import Dated, EntryDates
 from ingestion.statements.statement import Own, Said, Statement
 from ingestion.statements.structure.attribution import Authors
 from ingestion.statements.structure.interviews import read_answer
-from ingestion.statements.structure.lists import DOES_NOT_APPLY, read_entry, read_item, read_pairs
-from ingestion.statements.structure.sections import MIXED, section_of
+from ingestion.statements.structure.lists import DOES_NOT_APPLY, read_entry, read_item
+from ingestion.statements.structure.sections import MIXED, is_caption, is_next_question, is_title, section_of
 from ingestion.statements.structure.speaker_turns import is_about_owner, is_called
 from ingestion.statements.structure.tables import cells_of, read_row
 from ingestion.statements.tagger import LONGEST, SentenceInContext, wishes, worth_asking
@@ -61,9 +60,6 @@ def others_and_entries(
 def statements(text: str, person: Speaker, said: Said) -> list[Statement]:
     """Everything the text says about `person`, in order. Pure: same text, same statements."""
     return _Reader(text, person, said).read()
-
-
-CAPTION = re.compile(r"[A-Z][\w'/&-]*(?: [\w'/&-]+){0,4}$")
 
 
 @dataclass(slots=True)
@@ -119,7 +115,8 @@ class _Reader:
         once: set[tuple[str, str]] = set()
         told = self._noted()
         for noted, dated in beside(self.needs, told):
-            if noted.polarity and is_denied_condition(self.flat[noted.start : noted.end], noted.object):
+            said, thing = self.flat[noted.start : noted.end], noted.object
+            if noted.polarity and (is_denied_condition(said, thing) or is_anothers_condition(said, thing, self.person)):
                 continue
             if (statement := self._found(noted, dated)) is None:
                 continue
@@ -184,7 +181,10 @@ class _Reader:
         """Take a date or a heading. True when the block is nothing else."""
         if self.days.take(block, line, lists_times=self._lists_times()):
             return True
-        if not (block.kind is BlockKind.HEADING or self._is_title(block, line) or self._is_caption(block, line)):
+        if not self.section.level and self.last != self.section.title and is_next_question(self.text, block):
+            self.section = self.outer = _Section()
+        captioned = self.section.title and is_caption(self.text, block, line)
+        if not (block.kind is BlockKind.HEADING or is_title(block, line) or captioned):
             return False
         if self.section.level < UNDER:
             self.outer = self.section
@@ -241,30 +241,11 @@ class _Reader:
             return False
         return _overlaps(self._confided, last) == _overlaps(self._confided, sentence)
 
-    def _is_title(self, block: Block, line: str) -> bool:
-        """A line of its own that names a section ("Wish list"), without any mark of a heading."""
-        return (
-            block.kind is BlockKind.PARAGRAPH
-            and len(line) < 50
-            and not line.endswith((".", "!", "?", ","))
-            and section_of(line) is not None
-        )
-
     def _is_keyed(self, kind: BlockKind, line: str) -> bool:
         """An item that brings its own key: "- must have: a balcony"."""
         key, colon, value = line.partition(": ")
         keyed = kind is BlockKind.ITEM and bool(colon and value.strip()) and len(key) < 40
         return keyed and section_of(key) not in (None, MIXED)
-
-    def _is_caption(self, block: Block, line: str) -> bool:
-        """A short line right above a whole sentence, after an empty line: it ends the section before it."""
-        return (
-            block.kind is BlockKind.PARAGRAPH
-            and bool(self.section.title)
-            and CAPTION.match(line) is not None
-            and re.search(r"(?:\n|[.!?])[ \t]*\r?\n\s*$", self.text[: block.start]) is not None
-            and re.match(r"[ \t]*\r?\n[ \t]*[A-Z\d][^\n]*[.!:][ \t]*(?:\r?\n|$)", self.text[block.end :]) is not None
-        )
 
     def _prose(self, kind: BlockKind, block: Passage) -> Iterator[Noted]:
         spoken = list(block.sentences())
@@ -273,7 +254,7 @@ class _Reader:
             before = spoken[number - 1].text if number else ""
             if retracts(following) or retracts(before, joined=True) or tells_of_other(sentence.text, self.person):
                 continue
-            if (keyed := self._keyed_sentence(sentence) or read_pairs(sentence)) is not None:
+            if keyed := self._keyed_sentence(sentence):
                 yield from keyed
                 continue
             lead = "- " if kind is BlockKind.ITEM and not number else ""

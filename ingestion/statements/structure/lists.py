@@ -59,13 +59,6 @@ TAIL = re.compile(
     r"\s*(?:[;(]|\b(?:because|since|but|so|which|when|if|although|though|cause|cos)\b|, (?:but|because|so|which|though) ).*$",
     re.IGNORECASE,
 )
-YES_NO = re.compile(r"(?:[\w' -]{2,24} (?:yes|no)\b[,;.! ]*){2,}", re.IGNORECASE)
-PAIRS = re.compile(
-    r"(?:^|[:,;.] ?|and |but )(?P<what>[\w' -]{2,24}?) (?P<verdict>yes|no|ja|nein)(?= ?(?:[,;.!]|$| but| and| aber| und))",
-    re.IGNORECASE,
-)
-"""Several short verdicts in one sentence: "about the cabin: sauna yes, hot tub no"."""
-LONGEST_ROW = 400  # chars of a sentence of verdicts
 SKILL_VERB = re.compile(r"(?:knows?|speaks?|can|uses?|does|masters?)$")
 LACK = re.compile(
     r"(?:(?:a |the )?(?:lack|absence) of|missing|(?:no|without(?: an?)?)(?= (?:\w+[ -])*(?:options?|choices?|alternatives?|access|accessibility|wifi|wi-fi|internet|"
@@ -119,22 +112,11 @@ def _valued(value: Passage, title: str, ask: Ask) -> list[Noted] | None:
         # only the first sentence leans on the heading: "Ramen. I can't eat shrimp though."
         lacking = attitude.kind is PreferenceKind.DEALBREAKER and LACK.match(member.text.lower()) is not None
         later = number > 0 and value.flat[member.start - 2 : member.start].strip() != ";"
-        if not lacking and (later or SPEAKS.search(member.text)):
-            ask(member)
+        speaks = not lacking and (later or SPEAKS.search(member.text))
+        if not speaks and (named := items_named(member, attitude, title)):
+            found += said_in(member, named)
         else:
-            found += said_in(member, items_named(member, attitude, title))
-    return found
-
-
-def read_pairs(sentence: Passage) -> list[Noted] | None:
-    """The verdicts of a sentence that is a row of them; None for any other."""
-    pairs = list(PAIRS.finditer(sentence.text)) if len(sentence.text) < LONGEST_ROW else []
-    if len(pairs) < 2:
-        return None
-    found: list[Noted] = []
-    for pair in pairs:
-        attitude = likes(0.7) if pair["verdict"].lower() in ("yes", "ja") else dislikes(0.7)
-        found += said_in(sentence, objects(sentence.named(pair, "what").words, attitude))
+            ask(member)
     return found
 
 
@@ -244,10 +226,6 @@ def _relations(sentence: list[Word]) -> list[Noted]:
 
 def _verdict(line: Passage) -> list[Noted] | None:
     """ "Karaoke: hate it", "✅ sushi", "Hiking 5/5"."""
-    if YES_NO.fullmatch(line.text):
-        pairs = re.finditer(r"(?P<what>[\w' -]+?) (?P<verdict>yes|no)\b", line.text, re.IGNORECASE)
-        told = [(pair, likes(0.7) if pair["verdict"].lower() == "yes" else dislikes(0.7)) for pair in pairs]
-        return [noted for pair, attitude in told for noted in things_in(line, line.named(pair, "what"), attitude)]
     if (marked := MARKED.match(line.text)) is not None:
         attitude = MARKS.get(marked["mark"].rstrip("\ufe0f"), dislikes(0.8))
         return things_in(line, line.named(marked, "what"), attitude)

@@ -18,6 +18,7 @@ from ingestion.statements.grammar.lexicon import (
 from ingestion.statements.structure import german_sections
 from ingestion.statements.structure.form_questions import asked_title
 from parley.language.locale import language, one_of
+from parley.language.sentences import Block, BlockKind
 from parley.preferences import PreferenceKind
 
 FREE = Attitude(PreferenceKind.AVAILABILITY, 1, 0.8, "availability")
@@ -40,7 +41,7 @@ _SECTIONS: tuple[tuple[str, Attitude], ...] = (
      r"(?:eat|do|accept|drink|tolerate|have|go|wear|touch|compromise on)(?: or drink| again)?|not negotiable no.*|not an option|absolutely not|definitely not|"
      r"hide|hidden|keep (?:private|hidden)|(?:fields? |things )?(?:to (?:hide|keep private)|not to (?:show|share|publish))|(?:do not|don'?t) (?:show|share|publish)(?: .*)?|"
      r"vetoe?s?|out of the question|forbidden(?: foods?)?|off[ -]limits|(?:please )?(?:absolutely )?no|banned", refuses()),
-    (r"must[ -]haves?|musts?|non[ -]?negotiables?|requirements?|hard requirements|essentials?|(?:i )?(?:need|require|must have)|"
+    (r"must[ -]haves?|musts?|non[ -]?negotiables?|requirements?|hard requirements|essentials?|i need|(?:i )?(?:require|must have)|"
      r"(?:accessibility|access) (?:needs|requirements)|needs", requires()),
     (r"diet(?:ary)?(?: requirements?| restrictions?| needs?| preferences?| type| info(?:rmation)?)?|eating(?: style| habits)?|food restrictions", DIET),
     (r"(?:max(?:imum)? )?rent(?: limit| max(?:imum)?)?|price limit|(?:max(?:imum)? )?budget(?: limit| per .*| max.*)?|spending limit|max(?:imum)? (?:spend|price|cost)", BUDGET),
@@ -91,6 +92,8 @@ _REFERENCES = re.compile(
     r"(?:professional |personal |character )*(?:references?|referees?|testimonials?|endorsements?)|(?:linkedin )?recommendations?(?: (?:received|given))?|kudos|praise|what (?:others|people|clients|colleagues|they) (?:say|said)(?: about me)?|referenz(?:en|geber)?|empfehlungen|empfehlungsschreiben|(?:das |was )?(?:andere|kunden|kollegen) (?:sagen|über mich)(?: über mich)?",
     re.IGNORECASE,
 )
+_CAPTION = re.compile(r"[A-Z][\w'/&-]*(?: [\w'/&-]+){0,4}$")
+_BELOW_CAPTION = re.compile(r'[ \t]*\r?\n[ \t]*(?:["“„]|[A-Z\d][^\n]*[.!:][ \t]*(?:\r?\n|$))')
 _EDGES = re.compile(r"^[\W_]+|[\W_]+$")
 _BY_NAME = {"diet": DIET, "budget": BUDGET, "mixed": MIXED}
 
@@ -115,6 +118,34 @@ def section_of(title: str) -> Attitude | None:
             return _BY_NAME[meant] if isinstance(meant, str) else meant
     asked = asked_title(bare)
     return section_of(asked) if asked else None
+
+
+def is_title(block: Block, line: str) -> bool:
+    """A line of its own that names a section ("Wish list"), without any mark of a heading."""
+    return (
+        block.kind is BlockKind.PARAGRAPH
+        and len(line) < 50
+        and not line.endswith((".", "!", "?", ","))
+        and section_of(line) is not None
+    )
+
+
+def is_caption(text: str, block: Block, line: str) -> bool:
+    """A short line right above a whole sentence or a quotation, after an empty line: it ends the section before it."""
+    return (
+        block.kind is BlockKind.PARAGRAPH
+        and _CAPTION.match(line) is not None
+        and re.search(r"(?:\n|[.!?])[ \t]*\r?\n\s*$", text[: block.start]) is not None
+        and _BELOW_CAPTION.match(text, block.end) is not None
+    )
+
+
+def is_next_question(text: str, block: Block) -> bool:
+    """A question after an empty line: in a form without marks of headings, it ends the field before it."""
+    line = text[block.start : block.end].partition("\n")[0].rstrip()
+    return (
+        block.kind is BlockKind.PARAGRAPH and line.endswith("?") and text.endswith(("\n\n", "\n\r\n"), 0, block.start)
+    )
 
 
 def is_career(title: str) -> bool:

@@ -1,0 +1,117 @@
+"""What looks like a limit of the writer and is none; and limits that a text's layout hid."""
+
+from datetime import UTC, date, datetime
+
+import pytest
+
+from ingestion.statements.grammar.speakers import Speaker
+from ingestion.statements.privacy import confided_spans
+from ingestion.statements.provenance.hearsay import is_home_page
+from ingestion.statements.reader import Said, statements
+from parley.language.temporal.written_dates import header_date
+
+ANA = Speaker(uid="ana", name="Ana Sousa")
+SAID = Said(at=datetime(2026, 3, 14, tzinfo=UTC), by="upload")
+
+
+def noted(text: str, kind: str = "dealbreaker") -> list[str]:
+    return [each.object.lower() for each in statements(text, ANA, SAID) if each.kind == kind]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Ich habe einen Sohn mit Erdnussallergie.",
+        "Bruder allergisch gegen Fisch.",
+        "Wife vegetarian, kids fussy.",
+        "Leo (sesame allergy), Mia (vegan)",
+    ],
+)
+def test_a_condition_without_a_verb_may_be_somebody_elses(text: str) -> None:
+    assert noted(text) == []
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "I'm a dad with a nut allergy.",
+        "Ich bin eine Frau mit Nussallergie.",
+        "Wife vegetarian, me too.",
+        "Married, one son, vegetarian.",
+        "Ana (sesame allergy), Mia (vegan)",
+        "I have a sister with coeliac disease and an egg allergy of my own, I can't eat eggs.",
+        "You still have me down as vegan, which is correct, I am vegan.",
+    ],
+)
+def test_a_condition_beside_other_people_may_be_ones_own(text: str) -> None:
+    assert noted(text)
+
+
+def test_errands_and_stale_records_require_nothing() -> None:
+    assert noted("Need: bread, lemons, string.") == []
+    assert noted("The canteen still has me down as vegan from years back.") == []
+
+
+def test_those_from_whom_a_confidence_is_kept_are_not_disliked() -> None:
+    assert noted("Only Sam knows and now you. Not Dad, not my sister, and certainly not the office.", "dislike") == []
+
+
+def test_what_a_place_must_not_lack_is_required_and_not_refused() -> None:
+    [need] = statements("I can't eat anywhere without a halal kitchen.", ANA, SAID)
+    assert (need.object, need.polarity) == ("halal kitchen", 1)
+
+
+def test_a_sentence_that_its_heading_makes_nothing_of_is_read_as_a_sentence() -> None:
+    assert noted("Pets\nNo dogs, sorry. Very allergic.") == ["dogs"]
+
+
+def test_a_limit_stands_beside_what_others_are_said_to_think() -> None:
+    assert noted("I won't pay over $45 for a concert, and people think I am mean about it.") == ["more than $45"]
+
+
+def test_pounds_are_money_in_german_too() -> None:
+    assert noted("Mehr als 70 Pfund zahle ich nicht.") == ["more than 70 pfund"]
+
+
+def test_a_question_or_a_caption_over_a_quotation_ends_the_section_before_it() -> None:
+    assert noted("Experience\nNine years.\n\nDo you own a tent?\nSadly not.", "fact") == ["nine years"]
+    assert noted('Hobbies\nDarts.\n\nWord from my landlord\n"I never had a better tenant."', "interest") == ["darts"]
+
+
+def test_a_question_right_below_a_heading_asks_for_its_list() -> None:
+    assert noted("Allergies\n\nAnything we should know?\n\nCelery") == ["celery"]
+
+
+def test_a_day_that_is_spelled_out_is_not_its_whole_month() -> None:
+    assert noted("I can't do the twenty-third of May.", "availability") == ["23rd of may"]
+
+
+def test_a_weekday_tells_that_a_date_without_a_year_is_still_to_come() -> None:
+    plan = "gigs\nfri 8 may - playing in Hull all night, signed, can't get out of it"
+    assert header_date(plan, SAID.today) is None
+    assert noted(plan, "availability") == ["fri 8 may"]
+    assert header_date("Thu 8 May\nRain.", SAID.today) == date(2025, 5, 8)
+    assert header_date("Wed 11 Feb\nRain.", date(2026, 2, 20)) == date(2026, 2, 11)
+    assert header_date("Thu 11 Feb\nA slip of the pen.", date(2026, 2, 20)) == date(2026, 2, 11)
+
+
+def test_a_plain_declaration_of_love_is_believed_in_german() -> None:
+    assert noted("Ja, ich liebe Camping!", "like") == ["camping"]
+
+
+def test_a_page_whose_title_introduces_its_owner_is_theirs() -> None:
+    assert is_home_page("index.html Hello, I'm Ana", "I repair clocks.", ANA)
+    assert not is_home_page("index.html Ana's Bakery", "I bake.", ANA)
+
+
+@pytest.mark.parametrize(
+    ("after", "confided"),
+    [
+        ("You're the only one who knows.", True),
+        ("Only Tom knows, and now you.", True),
+        ("Du bist die Einzige, die es weiß.", True),
+        ("You're the only one who knows the way.", False),
+    ],
+)
+def test_who_is_the_only_one_to_know_is_told_in_confidence(after: str, confided: bool) -> None:
+    assert [start for start, _ in confided_spans(f"I'm moving to Oslo. {after}")][:1] == [0] * confided
