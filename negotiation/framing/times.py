@@ -92,7 +92,7 @@ def with_months(items: Sequence[str], elsewhere: str = "") -> list[str]:
         find(r"(?:(?<=\d)|(?<=\d\S)|(?<=\d\w\w))(?: of)? (<month>(?: \d{4})?)|(<month>)(?= \d)", x) for x in items
     ]
     named = find(r"<preposition> (<month>)()", elsewhere)
-    dotted = re.fullmatch(r".*\d\.\d\d?\.", items[0])  # then the last one's dot was taken for the sentence's
+    dotted = items and re.fullmatch(r".*\d\.\d\d?\.", items[0])  # then the last dot was taken for the sentence's
     items = [each + "." if dotted and re.fullmatch(r"\D*\d\d?\.\d\d?", each) else each for each in items]
     completed: list[str] = []
     for at, item in enumerate(items):

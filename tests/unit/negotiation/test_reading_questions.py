@@ -131,3 +131,9 @@ def test_a_draft_shares_its_currency_and_loses_what_the_planner_rules_out() -> N
     told = QuestionDraft.model_validate({"issues": [{"name": "food", "asks": "one", "options": options}]})
     [issue] = checked(told, WORKSHOP.asked.model_copy(update={"question": question}))
     assert [each.described for each in issue.candidates] == ["Tapas, €30", "ramen, €18"]
+
+
+@pytest.mark.parametrize("asks", ["task", "whether", "time", "one"])
+def test_a_drafted_issue_needs_no_options(asks: str) -> None:
+    told = QuestionDraft.model_validate({"issues": [{"name": "mow the lawn", "asks": asks}]})
+    assert [each.name for each in checked(told, WORKSHOP.asked)] == ["mow the lawn"]
