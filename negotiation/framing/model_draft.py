@@ -118,7 +118,7 @@ def checked(draft: QuestionDraft, asked: OpenQuestion) -> tuple[Issue, ...]:
 
 
 def _ask(draft: DraftIssue, asked: OpenQuestion) -> tuple[Ask, list[Interval | None]]:
-    """With the time of each item."""
+    """With the time of each item. One that all have is settled: who has noted it down must not veto them all."""
     spans = [_span(option, asked) for option in draft.options]
     for option, when in zip(draft.options, spans, strict=True):
         _check_words(option.label, asked, in_a_row=when is None)
@@ -128,7 +128,8 @@ def _ask(draft: DraftIssue, asked: OpenQuestion) -> tuple[Ask, list[Interval | N
         _check_words(draft.words, asked, in_a_row=False)
     labels = with_months([" ".join(option.label.split()) for option in draft.options])
     items = [ListItem(label, o.facts) for label, o in zip(labels, draft.options, strict=True)]
-    return Ask(draft.name, draft.asks, _clause(draft), draft.seats, items), spans
+    settled = draft.asks != "time" and len(spans) > 1 == len(set(spans))
+    return Ask(draft.name, draft.asks, _clause(draft), draft.seats, items), [None if settled else x for x in spans]
 
 
 def _clause(draft: DraftIssue) -> str:

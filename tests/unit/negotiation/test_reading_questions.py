@@ -137,3 +137,11 @@ def test_a_draft_shares_its_currency_and_loses_what_the_planner_rules_out() -> N
 def test_a_drafted_issue_needs_no_options(asks: str) -> None:
     told = QuestionDraft.model_validate({"issues": [{"name": "mow the lawn", "asks": asks}]})
     assert [each.name for each in checked(told, WORKSHOP.asked)] == ["mow the lawn"]
+
+
+@pytest.mark.parametrize(("second", "timed"), [("2026-03-03", False), ("2026-03-04", True)])
+def test_a_time_that_all_drafted_options_share_is_not_voted_on(second: str, timed: bool) -> None:
+    options = [{"label": "Pottery", "start": "2026-03-03"}, {"label": "Climbing", "start": second}]
+    told = QuestionDraft.model_validate({"issues": [{"name": "it", "asks": "one", "options": options}]})
+    [issue] = checked(told, WORKSHOP.asked)
+    assert [each.start is not None for each in issue.candidates] == [timed, timed]
