@@ -19,7 +19,7 @@ from ingestion.statements.reader import Said, Statement, statements
 from parley.errors import LlmError
 from parley.language.temporal.written_dates import at_midnight, since_date
 from parley.ports import ChatMessage, ChatModel
-from parley.preferences import PreferenceKind
+from parley.preferences import FREED, PreferenceKind
 from parley.records import Value
 
 log = logging.getLogger(__name__)
@@ -145,10 +145,13 @@ def _strength(noted: Noted, told: ToldStatement) -> float:
 
 
 def _without_twice(found: Sequence[Statement]) -> tuple[Statement, ...]:
-    """Where one sentence ends a taste and states the new one, the new one stays."""
+    """Where one sentence ends a taste and states the new one, the new one stays; of a time that is free again, both."""
     kept: dict[tuple[int, PreferenceKind, str], Statement] = {}
     lasting = {(one.start, one.slot) for one in found if one.valid_until != one.valid_from}
     for one in sorted(found, key=lambda one: one.start):
         if one.valid_until != one.valid_from or (one.start, one.slot) not in lasting:
             kept.setdefault((one.start, one.kind, one.slot), one)
+        elif one.kind is PreferenceKind.AVAILABILITY:
+            end = one.model_copy(update={"slot": FREED + one.slot.partition(":")[2]})
+            kept.setdefault((end.start, end.kind, end.slot), end)
     return tuple(kept.values())

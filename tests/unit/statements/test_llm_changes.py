@@ -109,3 +109,12 @@ async def test_a_skill_is_not_lost_for_how_it_is_put(text: str, thing: str, note
 )
 async def test_neither_a_bracket_nor_a_choice_of_needs_is_cut_apart(kind: str, thing: str, noted: list[str]) -> None:
     assert [each for _, each in await holding(tells(kind, thing, f"For me: {thing}."))] == noted
+
+
+async def test_a_day_that_is_told_both_as_over_and_as_free_calls_off_its_appointment() -> None:
+    exam, off = "Exam on 9 June 10:00 to 12:00.", "No exam after all, 9 June is mine."
+    told = (
+        tells("unavailable", "9 June 10:00 to 12:00", exam),
+        *(tells(x, "9 June", off) for x in ("ended", "available")),
+    )
+    assert await holding(*told) == [("availability", "9 june")]
