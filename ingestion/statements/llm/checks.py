@@ -24,6 +24,8 @@ _FULL_STOP = re.compile(r"\w\.[\s\"\u201c\u201d»«]+$")
 _KIN = re.compile(rf"\b{KIN}\b")
 _AROUND_A_SKILL = re.compile(r"^(?:speak\w*|how to) | language$", re.IGNORECASE)
 _AGAINST = ("dislike", "refuse", "unskilled", "unavailable")
+_OF_TIME = ("available", "unavailable", "ended")
+_YEAR = re.compile(r"(?<=[a-z]),? (20\d\d)\b")
 _ALIKE = ("'\u2018\u2019", '"\u201c\u201d\u201e', "-\u2013\u2014")  # marks that models copy as one another
 
 
@@ -40,7 +42,10 @@ class QuotePlace:
 
 
 def in_the_texts_words(passage: Sequence[Piece], told: ToldStatement) -> ToldStatement:
-    """Without what a model adds to a skill of its own accord: "speaking Italian", "Italian (fluent)"."""
+    """Without what a model adds of its own accord: "speaking Italian", "Italian (fluent)", an undated text's year."""
+    if told.english and told.kind in _OF_TIME and not any(piece.day for piece in passage):
+        english = _YEAR.sub(lambda year: year[0] if year[1] in shown(passage) else "", told.english)
+        return told.model_copy(update={"english": english})
     if told.kind != "skill":
         return told
     skill = _AROUND_A_SKILL.sub("", told.object)

@@ -71,7 +71,8 @@ that changes what is meant ("a little salt"); never "that" or "the other one".
 `english`: the thing's common English name, as on a menu or a programme ("camping" for "under canvas"), unless \
 `object` is that already. Every time, also one that ended, like "Wednesday evenings", "Mondays 18:00 to 21:00" (one \
 weekday a statement), "after 22:00" (any day) or "16 to 20 July 2026": what happens once by its date, never by its \
-weekday; no hours past 24:00. Every price with what it is for, like "40 euros a night for a hotel".
+weekday, one date or stretch of days a statement; hours only within one day; no year that you have to guess. \
+Every price with what it is for, like "40 euros a night for a hotel".
 `strength`: 0 to 1; of a time 1 for "cannot" and 0.5 for "rather not" or "not every week"; in a list by rank it \
 falls from the first to the last, and `ranked` is its place, from 1.
 `over`: what it was preferred to, if they compare.

@@ -118,3 +118,9 @@ async def test_a_day_that_is_told_both_as_over_and_as_free_calls_off_its_appoint
         *(tells(x, "9 June", off) for x in ("ended", "available")),
     )
     assert await holding(*told) == [("availability", "9 june")]
+
+
+@pytest.mark.parametrize(("text", "noted"), [("Away 3.9.", "3 september"), ("Away 3.9.2024", "3 september 2024")])
+async def test_a_year_that_the_model_had_to_guess_is_left_out(text: str, noted: str) -> None:
+    told = tells("unavailable", "Away", text).model_copy(update={"english": "3 September 2024"})
+    assert [each.object for each in (await read(text, told)).found] == [noted]
