@@ -73,6 +73,15 @@ class Preference(Value):
         """A fact that was noted for what it ends: "I gave up driving"."""
         return self.slot.startswith((GIVEN_UP, FREED))
 
+    @property
+    def begins_later(self) -> bool:
+        """It was told ahead: "from September I teach on Tuesdays"."""
+        return self.written_at is not None and self.written_at < self.valid_from
+
+    def reaches(self, start: datetime, end: datetime) -> bool:
+        """Whether, by its own word, it holds at some time in [start, end)."""
+        return (self.valid_until or end) > start and not (self.begins_later and self.valid_from >= end)
+
 
 class Busy(Value):
     """A time the person is taken, [start, end). Opaque and not cancelled; the title stays with its twin.

@@ -207,10 +207,10 @@ def _covers(rule: TimePattern, asked: TimePattern) -> bool:
 def _in_span(
     card: PreferenceCard, heard: Sequence[TimeRule], start: datetime, end: datetime, zone: ZoneInfo
 ) -> Availability:
-    windows = _windows(start, end, zone)
+    windows, long = _windows(start, end, zone), end - start > WEEKEND
+    heard = [each for each in heard if each.known.preference.reaches(start, end)]
     entries = [(known, *_when(known.busy, zone)) for known in card.busy]
     taken = [(known.evidence_id, a, b) for known, a, b in entries if not known.busy.unsure]
-    long = end - start > WEEKEND
     for statement in heard:
         if statement.firm and (statement.dated or statement.only or not long):
             taken += _ruled_out(statement, heard, start, end, zone)

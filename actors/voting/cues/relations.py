@@ -79,7 +79,10 @@ def note_of(said: Preference | Remark, timezone: str) -> str:
         return f"{local_date(said.at, zone_of(timezone))} wrote: {around}"
     noted = _NOTED.get((said.kind, said.polarity > 0), said.kind.value)
     quote = "" if said.private else f" | {' '.join(said.quote.split())[:300]}"
-    return f"{local_date(said.written_at or said.valid_from, zone_of(timezone))} {noted}: {said.object}{quote}"
+    zone = zone_of(timezone)
+    since = f" (from {local_date(said.valid_from, zone)})" if said.begins_later else ""
+    until = f" (over on {local_date(said.valid_until, zone)})" if said.valid_until else ""
+    return f"{local_date(said.written_at or said.valid_from, zone)} {noted}: {said.object}{since}{until}{quote}"
 
 
 def batches(subjects: Sequence[Subject]) -> list[list[Subject]]:

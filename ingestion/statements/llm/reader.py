@@ -6,6 +6,7 @@ times and privacy are computed here.
 
 import asyncio
 import logging
+import re
 from collections.abc import Sequence
 from datetime import date, datetime, timedelta
 
@@ -23,6 +24,8 @@ from parley.preferences import FREED, PreferenceKind
 from parley.records import Value
 
 log = logging.getLogger(__name__)
+
+_WEEKLY = re.compile(r"[a-z]+day(?:s| [a-z]+s)\b", re.IGNORECASE)  # "Mondays", "Monday evenings"
 
 
 class ModelReading(Value):
@@ -124,8 +127,10 @@ def _statements(place: QuotePlace, told: ToldStatement) -> list[Statement]:
 
 
 def _begun(told: ToldStatement, written: datetime) -> date | None:
+    """Only a time of every week can be still to begin: a date tells itself when it is."""
     since = day_of(told.since)
-    return since if since is not None and since < written.date() else None
+    weekly = told.kind == "unavailable" and _WEEKLY.match(told.english or told.object)
+    return since if since is not None and (since < written.date() or weekly) else None
 
 
 def _ends(noted: Noted, told: ToldStatement, begun: datetime, timezone: str) -> datetime | None:

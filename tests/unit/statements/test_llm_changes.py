@@ -3,7 +3,11 @@
 import pytest
 
 from actors.card.supersession import fold_preferences
+from actors.matching.availability import availability
+from actors.voting.cues.relations import note_of
 from ingestion.statements.llm.prompt import ToldStatement
+from parley.preferences import KnownPreference
+from tests.unit.actors.cards import at, candidate, card
 from tests.unit.statements.test_llm_reader import SAID, read, tells
 
 
@@ -11,8 +15,8 @@ async def holding(*told: ToldStatement) -> list[tuple[str, str]]:
     """Each quote is the entry of a day."""
     quotes = enumerate(dict.fromkeys(each.quote for each in told), 1)
     found = (await read("\n\n".join(f"## 2026-03-0{day}\n\n{quote}" for day, quote in quotes), *told)).found
-    card = fold_preferences({str(at): each.stored() for at, each in enumerate(found)}, SAID.at)
-    return [(each.preference.kind.value, each.preference.object) for each in card if each.superseded_at is None]
+    folded = fold_preferences({str(n): each.stored() for n, each in enumerate(found)}, SAID.at)
+    return [(each.preference.kind.value, each.preference.object) for each in folded if each.superseded_at is None]
 
 
 @pytest.mark.parametrize("kind", ["like", "interest"])
@@ -124,3 +128,15 @@ async def test_a_day_that_is_told_both_as_over_and_as_free_calls_off_its_appoint
 async def test_a_year_that_the_model_had_to_guess_is_left_out(text: str, noted: str) -> None:
     told = tells("unavailable", "Away", text).model_copy(update={"english": "3 September 2024"})
     assert [each.object for each in (await read(text, told)).found] == [noted]
+
+
+@pytest.mark.parametrize(("june", "status"), [(2, "unknown"), (9, "busy"), (16, "busy"), (23, "unknown")])
+async def test_a_course_takes_its_evening_only_from_its_first_day_to_its_last(june: int, status: str) -> None:
+    text = "I must teach Tuesday evenings for a fortnight."
+    told = tells("unavailable", "Tuesday evenings", text).model_copy(
+        update={"since": "2026-06-08", "until": "2026-06-16"}
+    )
+    [found] = (await read(text, told)).found
+    known = KnownPreference(evidence_id="course", preference=found.stored())
+    assert availability(card(known), candidate("then", at(june, 19), at(june, 21)), SAID.at.date()).status == status
+    assert "(from 2026-06-08) (over on 2026-06-17)" in note_of(found, SAID.timezone)
