@@ -4,7 +4,7 @@ import re
 from datetime import date, datetime
 from functools import lru_cache
 
-from actors.matching.domains import meant_for
+from actors.matching.domains import meant_for, purpose_of
 from actors.matching.times import TimePattern, only_time, patterns
 from actors.matching.words import stems, vocabulary
 from parley.language.amounts import amounts
@@ -111,7 +111,7 @@ def _is_another_diet(end: Preference, held: Preference) -> bool:
 
 def _are_for_other_things(later: Preference, earlier: Preference) -> bool:
     """A limit for dinner leaves that for holidays; 4,000 for what is not said leaves 120 for a bed, and is left."""
-    new, old = meant_for(later), meant_for(earlier)
+    new, old = (meant_for(each) or stems(purpose_of(each)) for each in (later, earlier))
     if bool(new) == bool(old):
         return bool(new) and not new & old
     named, unnamed = (amounts(each.object) for each in ((later, earlier) if new else (earlier, later)))

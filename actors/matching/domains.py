@@ -112,3 +112,9 @@ def meant_for(limit: Preference) -> set[str]:
     own = [clause for clause in clauses if set(amounts(clause)) & set(amounts(limit.object))]
     said = " ".join([limit.object, *own])
     return occasions(said) or ({"travel", "meals", "outings"} if _FOR_A_WHILE.search(said) else set())
+
+
+def purpose_of(limit: Preference) -> str:
+    """What a model said that a limit of money is for, where that is no known occasion: "a wetsuit"; else ""."""
+    told = re.search(r"\(for (.+)\)$", limit.object)
+    return told[1] if told and not meant_for(limit) else ""

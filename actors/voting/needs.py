@@ -7,7 +7,7 @@ import re
 from collections.abc import Sequence
 
 from actors.matching.concepts import match
-from actors.matching.domains import Domain, meant_for, occasions
+from actors.matching.domains import Domain, meant_for, occasions, purpose_of
 from actors.matching.phrases import words_of
 from actors.matching.preference_match import Offer, Similarity
 from actors.matching.words import content_words, overlap, vocabulary
@@ -39,6 +39,11 @@ def is_of_another_scale(preference: Preference, offers: Sequence[str], people: i
     priced = [each for each in offers if any(map(limit.amount.compares, amounts(each)))]
     prices = [price_like(limit.amount, preference.object, each, people).value for each in priced]
     return len(prices) == len(offers) > 1 and min(prices) > _SCALE * limit.amount.value
+
+
+def is_for_another_purchase(preference: Preference, asked: str) -> bool:
+    """Whether a limit of money names a thing of which the room does not speak: only a model can tell if it holds."""
+    return bool(purpose := purpose_of(preference)) and not overlap(purpose, asked)
 
 
 def _is_a_price_to_get(offer: Offer) -> bool:

@@ -15,7 +15,7 @@ from actors.prediction.crowd import predicted
 from actors.prediction.precedents import Asking, Wording, after_decisions, after_wordings
 from actors.voting.cues.weighing import with_cues
 from actors.voting.frame import Frame, frame_of, is_a_time, names_a_time
-from actors.voting.needs import is_about, is_of_another_scale
+from actors.voting.needs import is_about, is_for_another_purchase, is_of_another_scale
 from actors.voting.tasks import asked_first, burdened, others_share, task_impressions
 from actors.voting.yes_no import declined, thing_asked
 from parley.ballots import (
@@ -175,7 +175,9 @@ def _of_offer(card: PreferenceCard, candidate: Candidate, frame: Frame, similari
 def _unless_of_another_scale(vetoing: Impression, card: PreferenceCard, frame: Frame) -> Impression:
     """Such a limit still speaks against each of them, and the room may ask."""
     said = next(known.preference for known in card.current if known.evidence_id == vetoing.evidence)
-    if not is_of_another_scale(said, [each.described for each in frame.issue.candidates], frame.people):
+    offers = [each.described for each in frame.issue.candidates]
+    asked = " ".join([frame.issue.name, frame.question, *offers])
+    if not (is_of_another_scale(said, offers, frame.people) or is_for_another_purchase(said, asked)):
         return vetoing
     return Impression(-0.3, 0.3, vetoing.evidence, "is not sure about the cost", "whether a limit holds for this")
 

@@ -17,10 +17,12 @@ from ingestion.statements.grammar.speakers import KIN, tells_of_other
 from ingestion.statements.llm.passages import Piece, SourceText, shown
 from ingestion.statements.llm.prompt import ToldStatement
 from ingestion.statements.structure.speaker_turns import FIRST, is_called
+from parley.language.amounts import amounts
 
 _RUN_ON = 200  # chars of a sentence that is many: dictated, or typed without stops
 _REACH = 40  # chars around a quote that bear on it there
 _FULL_STOP = re.compile(r"\w\.[\s\"\u201c\u201d»«]+$")
+_CLAUSES = re.compile(r".*(?:[,;]| and| und) ", re.DOTALL)
 _KIN = re.compile(rf"\b{KIN}\b")
 _AROUND_A_SKILL = re.compile(r"^(?:speak\w*|how to) | language$", re.IGNORECASE)
 _AGAINST = ("dislike", "refuse", "unskilled", "unavailable")
@@ -96,8 +98,14 @@ def _bearing(sentence: tuple[int, int], quote: re.Match[str]) -> tuple[int, int]
 
 
 def evidence_start(place: QuotePlace, told: ToldStatement) -> int:
-    """Where the evidence begins: one sentence earlier where only that one names what "lovely" is said of."""
+    """Where the evidence begins: one sentence earlier where only that one names what "lovely" is said of.
+
+    That of a sentence's second price begins with its clause: two entries of one slot cannot begin at one place.
+    """
     page, (start, end) = place.piece.page, place.before
+    lead, price, _ = page.text[place.start : place.end].partition(told.object)
+    if amounts(price) and (clauses := _CLAUSES.match(lead)) and any(each.is_money for each in amounts(clauses[0])):
+        return place.start + clauses.end()
     named = named_in(told.object, page.text[start:end]) and not named_in(
         told.object, page.text[place.start : place.end]
     )

@@ -10,7 +10,7 @@ from pydantic import Field
 from ingestion.statements.grammar.noted import Noted
 from ingestion.statements.grammar.objects import slot_of
 from ingestion.statements.merge import as_noted
-from parley.language.amounts import PRICE
+from parley.language.amounts import PRICE, amounts
 from parley.language.locale import MONTHS
 from parley.preferences import PreferenceKind, PrivateMatter
 from parley.records import Value
@@ -117,8 +117,8 @@ def _named(told: ToldStatement, quote: str, over: str | None) -> list[Noted]:
         return plain or written
     certain = [each for each in written if each.slot.startswith(("allergy:", "diet:")) or "budget" in each.slot]
     if any("budget" in each.slot for each in plain):  # the English may know what it is for: "a night"
-        amounts = {tuple(re.findall(r"\d+", each.object)) for each in (*certain, *plain)}
-        return plain if len(amounts) == 1 else certain
+        sums = {tuple(one.value for one in amounts(each.object)) for each in (*certain, *plain)}
+        return plain if len(sums) == 1 else certain
     theirs = [told.object] if len(plain) == 1 else [each.object for each in written]
     if len(theirs) == len(plain):
         plain = [replace(a, object=f"{a.object} ({b})"[:300]) for a, b in zip(plain, theirs, strict=True)]

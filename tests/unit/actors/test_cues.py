@@ -211,3 +211,14 @@ async def test_a_model_is_asked_only_about_tasks_that_may_fall_to_its_person(peo
 async def test_who_no_longer_does_a_thing_has_not_got_over_it(text: str, avoided: bool) -> None:
     flight, _ = await stances(issue("travel", "By air", "By rail"), wrote(text))
     assert bool(flight.unknowns) is avoided
+
+
+@pytest.mark.parametrize(
+    ("name", "linked", "vetoed"), [("wetsuit", "\0", True), ("guide", "\0", False), ("neoprene", "Orca", True)]
+)
+async def test_a_limit_for_one_purchase_vetoes_another_only_if_the_model_says_so(
+    name: str, linked: str, vetoed: bool
+) -> None:
+    limit = said("dealbreaker", "more than 80 euros (for a wetsuit)", -1)
+    dear, _ = await stances(issue(name, "Orca, 120 euros", "Seal, 70 euros"), limit, model=Model(linked))
+    assert bool(dear.veto) is vetoed

@@ -140,3 +140,12 @@ async def test_a_course_takes_its_evening_only_from_its_first_day_to_its_last(ju
     known = KnownPreference(evidence_id="course", preference=found.stored())
     assert availability(card(known), candidate("then", at(june, 19), at(june, 21)), SAID.at.date()).status == status
     assert "(from 2026-06-08) (over on 2026-06-17)" in note_of(found, SAID.timezone)
+
+
+@pytest.mark.parametrize("other", ["for a meal", "for a helmet"])
+async def test_two_limits_of_one_sentence_both_hold_each_for_its_own_thing(other: str) -> None:
+    text = "A wetsuit may cost €1,200, and the other thing €900."
+    limits = (("€1,200", "1200 euros for a wetsuit"), ("€900", f"900 euros {other}"))
+    told = (tells("require", a, text).model_copy(update={"english": b}) for a, b in limits)
+    held = ["more than 1200 euros (for a wetsuit)", f"more than 900 euros ({other})"]
+    assert [thing for _, thing in await holding(*told)] == held
