@@ -9,8 +9,15 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from ingestion.statements.denials import before_question, is_cut_out, is_meant, others_clauses, sounds_against
-from ingestion.statements.grammar.non_assertions import IRONY, retracts
+from ingestion.statements.denials import (
+    before_question,
+    is_cut_out,
+    is_meant,
+    may_be_meant,
+    others_clauses,
+    sounds_against,
+)
+from ingestion.statements.grammar.non_assertions import HEDGE, IF_I, IRONY, WISH, retracts
 from ingestion.statements.grammar.objects import slot_of
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import KIN, tells_of_other
@@ -159,8 +166,11 @@ def _is_left(left: str, place: QuotePlace, span: tuple[int, int]) -> bool:
 
 
 def _is_meant(page: SourceText, span: tuple[int, int]) -> bool:
+    """What only sounds like a question or a dream is the model's to judge: "Would sail daily if I could"."""
     sentence = before_question(Passage(page.flat, *span))
-    return is_meant(sentence) and not tells_of_other(sentence.text, page.person)
+    guessed = HEDGE.search(sentence.norm) or WISH.search(sentence.norm) or IF_I.search(sentence.norm.partition("would")[0])
+    meant = is_meant(sentence) or (may_be_meant(sentence) and not guessed)
+    return meant and not tells_of_other(sentence.text, page.person)
 
 
 def named_in(thing: str, text: str) -> bool:

@@ -149,3 +149,16 @@ async def test_two_limits_of_one_sentence_both_hold_each_for_its_own_thing(other
     told = (tells("require", a, text).model_copy(update={"english": b}) for a, b in limits)
     held = ["more than 1200 euros (for a wetsuit)", f"more than 900 euros ({other})"]
     assert [thing for _, thing in await holding(*told)] == held
+
+
+@pytest.mark.parametrize(
+    ("text", "kept"),
+    [
+        ("I'd be sailing all summer if I had the time.", True),
+        ("How I love sailing.", True),
+        ("If I liked sailing I would say so.", False),
+        ("Maybe I like sailing.", False),
+    ],
+)
+async def test_what_only_sounds_like_a_question_or_a_dream_is_left_to_the_model(text: str, kept: bool) -> None:
+    assert bool((await read(text, tells("like", "sailing", text))).found) is kept
