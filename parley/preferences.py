@@ -215,7 +215,10 @@ class Cue(Value):
 
 
 class Cues(Value):
-    """Of one option: `guessed` from sentences that mention it; `related` to it by a model, None if none answered."""
+    """Of one option: `guessed` from sentences that mention it; `related` to it by a model, None if none answered.
+
+    Among those, one of no weight is an entry in which the model saw no bearing.
+    """
 
     guessed: tuple[Cue, ...] = ()
     related: tuple[Cue, ...] | None = None

@@ -2,13 +2,14 @@
 
 import asyncio
 import logging
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from itertools import chain, zip_longest
 
 from actors.dependencies import Counsel
 from actors.matching.availability import zone_of
 from actors.matching.similarity import Similarity
+from actors.matching.words import overlap
 from actors.voting.cues.engagements import engagements_in, touching
 from actors.voting.cues.mentions import mentions_of
 from actors.voting.cues.relations import Related, Relation, batches, note_of, related, rules_out
@@ -81,7 +82,8 @@ class Consultation:
             log.warning("the model failed, voting without it", extra={"code": error.code})
             return
         for subject in subjects:
-            self._found[subject.key] = [self._cue(each) for each in links if each.subject is subject]
+            own = [each for each in links if each.subject is subject]
+            self._found[subject.key] = [*map(self._cue, own), *self._passed_over(subject, own)]
         await asyncio.gather(*(self._confirm([each for each in links if each.subject is one]) for one in subjects))
 
     def _cue(self, link: Related) -> Cue:
@@ -89,6 +91,15 @@ class Consultation:
         if isinstance(note, Remark):
             return Cue(evidence=note.evidence, weight=weight, said_at=note.at)
         return Cue(evidence=note.evidence_id, weight=weight, said_at=note.preference.valid_from)
+
+    def _passed_over(self, subject: Subject, links: Sequence[Related]) -> Iterator[Cue]:
+        """Of no weight: the entries that the model saw and did not link, unless the option has their very words."""
+        linked = {link.note for link in links}
+        for at, note in enumerate(self._notes):
+            if at not in linked and isinstance(note, KnownPreference):
+                said = note.preference
+                if all(overlap(name, subject.text) < 1 for name in said.object.split("(")):
+                    yield Cue(evidence=note.evidence_id, weight=0, said_at=said.valid_from)
 
     async def _confirm(self, links: Sequence[Related]) -> None:
         """Of one subject's links, the first that could be a veto. The room's audit asks the very same."""

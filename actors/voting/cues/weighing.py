@@ -1,7 +1,8 @@
-"""How cues count beside what the words of the card say (pure). They lift no veto, and outdo nothing that is plain."""
+"""How cues count beside what the words of the card say (pure). They lift no veto; no guess outdoes what is plain."""
 
 from collections.abc import Iterator, Sequence
 
+from actors.matching.availability import statements
 from actors.matching.preference_match import Impression, of_wish
 from parley.ballots import Veto
 from parley.preferences import Cue, Cues, KnownPreference, PreferenceCard, PreferenceKind
@@ -18,10 +19,11 @@ def with_cues(found: Sequence[Impression], cues: Cues | None, card: PreferenceCa
     if cues is None:
         return list(found)
     entries = {known.evidence_id: known for known in card.current}
+    found = list(_overruled(found, cues.related or (), card))
     plain = {each.evidence for each in found if each.sure > _LOOSE and abs(each.weight) >= _OPINION} & entries.keys()
     found = [each for each in found if each.sure >= _LOOSE or each.unknown or abs(each.weight) >= _FAINT]
     if cues.related is not None:
-        heard = [cue for cue in cues.related if cue.vetoes or cue.evidence not in plain]
+        heard = [cue for cue in cues.related if cue.vetoes or (cue.weight and cue.evidence not in plain)]
         found = [each for each in found if each.sure > _LOOSE or each.unknown]
         found = [each._replace(weight=each.weight / 4) if each.sure < _LOOSE else each for each in found]
         found += [_related(cue, entries.get(cue.evidence), label) for cue in heard]
@@ -33,6 +35,21 @@ def with_cues(found: Sequence[Impression], cues: Cues | None, card: PreferenceCa
     things = [cue for cue in cues.guessed if not cue.hinders]
     silent = all(each.kind is PreferenceKind.AVAILABILITY for each in said)
     return [*found, *(_doubt(cue, label) for cue in hindrances), *_guesses(things if silent else ())]
+
+
+def _overruled(found: Sequence[Impression], related: Sequence[Cue], card: PreferenceCard) -> Iterator[Impression]:
+    """A match of words that the model passed over counts a quarter, a liking that it turns round nothing.
+
+    Vetoes, times and what is to be asked stay as they are; and no option talks itself out of a dislike.
+    """
+    times = {each.known.evidence_id for each in statements(card)} if related else set[str]()
+    told = {cue.evidence: cue.weight for cue in related if cue.evidence not in times}
+    for each in found:
+        weight = told.get(each.evidence)
+        if weight is None or each.veto or each.unknown:
+            yield each
+        elif not weight < 0 < each.weight:
+            yield each if weight else each._replace(weight=each.weight / 4)
 
 
 def _doubt(cue: Cue, label: str) -> Impression:

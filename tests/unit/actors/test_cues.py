@@ -222,3 +222,18 @@ async def test_a_limit_for_one_purchase_vetoes_another_only_if_the_model_says_so
     limit = said("dealbreaker", "more than 80 euros (for a wetsuit)", -1)
     dear, _ = await stances(issue(name, "Orca, 120 euros", "Seal, 70 euros"), limit, model=Model(linked))
     assert bool(dear.veto) is vetoed
+
+
+async def test_a_match_by_kind_counts_little_if_the_model_passes_it_over_and_the_very_words_in_full() -> None:
+    dishes, fish = issue("menu", "Salmon", "Fish pie"), said("dislike", "fish", -1)
+    (salmon, pie), by_words = await stances(dishes, fish, model=Model("\0")), await stances(dishes, fish)
+    assert by_words[0].score + 1 < salmon.score < NO_OPINION
+    assert pie == by_words[1]
+
+
+async def test_a_model_turns_round_a_match_of_words() -> None:
+    asked, liked = issue("outing", "Lecture against hunting", "Pottery"), said("like", "hunting", 1)
+    [by_words, _], [told, _] = [await stances(asked, liked, model=x) for x in (None, Model("Lecture", "against"))]
+    assert told.score < NO_OPINION < by_words.score
+    praised, _ = await stances(asked, said("dislike", "hunting", -1), model=Model("Lecture", "favourite"))
+    assert praised.score < NO_OPINION
