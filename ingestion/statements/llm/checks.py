@@ -30,6 +30,7 @@ _RUN_ON = 200  # chars of a sentence that is many: dictated, or typed without st
 _REACH = 40  # chars around a quote that bear on it there
 _FULL_STOP = re.compile(r"\w\.[\s\"\u201c\u201d»«]+$")
 _CLAUSES = re.compile(r".*(?:[,;]| and| und) ", re.DOTALL)
+_BEFORE_A_QUOTATION = re.compile(r"[^\x00]+(?= (?:and |und |\()[^\x00]*\x00)")
 _KIN = re.compile(rf"\b{KIN}\b")
 _AROUND_A_SKILL = re.compile(r"^(?:speak\w*|how to) | language$", re.IGNORECASE)
 _AGAINST = ("dislike", "refuse", "unskilled", "unavailable")
@@ -137,13 +138,22 @@ def _holds(place: QuotePlace, told: ToldStatement) -> bool:
     if is_cut_out(sentence, quoted, page.person, negative=told.kind in _AGAINST):
         return False
     doubtful = [span for span in place.spans if span not in meant and not page.flat[slice(*span)].endswith("?")]
-    others = (clause for span in meant for clause in others_clauses(Passage(page.flat, *span), page.person))
+    clauses = (clause for span in meant for clause in others_clauses(Passage(page.flat, *span), page.person))
+    others = (_from_its_quotation(clause, page) for clause in clauses)
     left = quoted.text
     for begin, stop in (*doubtful, *((clause.start, clause.end) for clause in others)):
         if (start := max(begin, place.start)) < (end := min(stop, place.end)):
             left = left[: start - place.start] + "\x00" * (end - start) + left[end - place.start :]
     own_verdict = any(_is_left(left, place, span) for span in meant)
     return "\x00" not in left or own_verdict or named_in(told.object, left)
+
+
+def _from_its_quotation(clause: Passage, page: SourceText) -> Passage:
+    """In `I am vegan and still Tom said "..."` the words before the last "and", or a bracket, stay the owner's."""
+    if (lead := _BEFORE_A_QUOTATION.match(clause.text)) is None:
+        return clause
+    end = clause.start + lead.end()
+    return clause if any(others_clauses(clause.part(clause.start, end), page.person)) else clause.part(end)
 
 
 def _is_owners_irony(place: QuotePlace) -> bool:
@@ -168,7 +178,9 @@ def _is_left(left: str, place: QuotePlace, span: tuple[int, int]) -> bool:
 def _is_meant(page: SourceText, span: tuple[int, int]) -> bool:
     """What only sounds like a question or a dream is the model's to judge: "Would sail daily if I could"."""
     sentence = before_question(Passage(page.flat, *span))
-    guessed = HEDGE.search(sentence.norm) or WISH.search(sentence.norm) or IF_I.search(sentence.norm.partition("would")[0])
+    guessed = (
+        HEDGE.search(sentence.norm) or WISH.search(sentence.norm) or IF_I.search(sentence.norm.partition("would")[0])
+    )
     meant = is_meant(sentence) or (may_be_meant(sentence) and not guessed)
     return meant and not tells_of_other(sentence.text, page.person)
 

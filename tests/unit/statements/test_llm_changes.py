@@ -162,3 +162,16 @@ async def test_two_limits_of_one_sentence_both_hold_each_for_its_own_thing(other
 )
 async def test_what_only_sounds_like_a_question_or_a_dream_is_left_to_the_model(text: str, kept: bool) -> None:
     assert bool((await read(text, tells("like", "sailing", text))).found) is kept
+
+
+@pytest.mark.parametrize(
+    ("text", "kept"),
+    [
+        ('I have always been vegan and yet the waiter said "I only put a little ham in".', True),
+        ('I am strictly vegan (as Tom says, "I have never met a bigger bore").', True),
+        ('Tom says I am vegan and Eva said "I never knew that of her".', False),
+        ('I laughed and Tom the vegan said "I will not touch that".', False),
+    ],
+)
+async def test_a_quotation_takes_only_its_own_part_of_a_clause(text: str, kept: bool) -> None:
+    assert bool((await read(text, tells("require", "vegan", text))).found) is kept
