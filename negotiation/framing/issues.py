@@ -86,7 +86,10 @@ def read_issues(asked: OpenQuestion) -> tuple[Issue, ...]:
 
 
 def with_their_facts(given: Sequence[Candidate], asked: OpenQuestion) -> tuple[Candidate, ...]:
-    """Options that the planner gave by name, each with what the question says about it; a label's price holds."""
+    """Options that the planner gave by name, each with what the question says about it; a label's price holds.
+
+    The long name of another is no fact of this one; a short one may be an ingredient.
+    """
     question, said = asked.question, stems(asked.question)
     things = (each for each in given if not (each.facts or (each.start and is_time(each.label))))
     priced = {each.id for each in given if prices_in(each.label)}
@@ -98,7 +101,9 @@ def with_their_facts(given: Sequence[Candidate], asked: OpenQuestion) -> tuple[C
         alike = [item for called, item in read if called & name and name <= stems(item.text)]
         meant = [item for called, item in read if called == name] or alike
         told = (each for each in meant[0].facts if stems(each) - name) if len(meant) == 1 else ()
-        return tuple(each for each in told if not (id in priced and prices_in(each)))
+        others = [other for other in bare.values() if len(other) > 2 and other != name]
+        own = (each for each in told if not any(other <= stems(each) for other in others))
+        return tuple(each for each in own if not (id in priced and prices_in(each)))
 
     return tuple(x.model_copy(update={"facts": facts(x.id, bare[x.id])}) if x.id in bare else x for x in given)
 

@@ -3,14 +3,16 @@
 import json
 from datetime import datetime
 from typing import Any, cast
+from unittest.mock import Mock
 from zoneinfo import ZoneInfo
 
 import pytest
 
-from negotiation.framing.asks import ListItem
-from negotiation.framing.issues import read_issues
+from negotiation.framing.asks import Ask, ListItem
+from negotiation.framing.issues import read_issues, with_their_facts
 from negotiation.framing.model_draft import QuestionDraft, checked, drafted_issues
 from negotiation.framing.times import Setting, spans_of
+from parley.ballots import Candidate
 from parley.errors import LlmError, RequestError
 from scenarios.benchmarks.questions.scoring import QUESTIONS, Case, faults, read_cases
 from tests.fakes.room_people import charter_for
@@ -145,3 +147,13 @@ def test_a_time_that_all_drafted_options_share_is_not_voted_on(second: str, time
     told = QuestionDraft.model_validate({"issues": [{"name": "it", "asks": "one", "options": options}]})
     [issue] = checked(told, WORKSHOP.asked)
     assert [each.start is not None for each in issue.candidates] == [timed, timed]
+
+
+def test_an_option_is_not_taken_for_a_fact_of_the_one_before_it(monkeypatch: pytest.MonkeyPatch) -> None:
+    misread = Ask("cake", "one", "", None, [ListItem("walnut loaf", ("warm cheese scones without nuts", "€4"))])
+    monkeypatch.setattr("negotiation.framing.issues.Outline", Mock(return_value=Mock(asks=[misread])))
+    asked = WORKSHOP.asked.model_copy(update={"question": "Cake: walnut loaf, €4, warm cheese scones without nuts?"})
+    loaf, _ = with_their_facts(
+        [Candidate(id=each, label=each) for each in ("walnut loaf", "warm cheese scones")], asked
+    )
+    assert loaf.facts == ("€4",)
