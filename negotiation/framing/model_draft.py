@@ -38,10 +38,11 @@ An issue is one thing to be settled, with a short `name` ("workshop", "menu", "p
 - a "time"; "whether" to do what its name says (no options);
 - who takes a "task": one issue a task, named by the task. Options only if the question names who could, each \
 beginning with that person's name.
-Several out of a list of dates are "some" too. Name a task in two to four of the question's own words; `hours`: how \
-long it takes, if that is said. For a time without options, `first_day` and `last_day` ("2026-03-02") bound the days \
-that the question speaks of (a week is Monday to Sunday), and `words` copies what it says of hours, length or weekday \
-("an evening", "two hours"). Where they do not apply: null, and "".
+Several out of a list of dates are "some" too. Name a task in the question's own few words, as a deed where it is \
+told as one ("mows the lawn"); `hours`: how long it takes, if that is said. For a time without options, \
+`first_day` and `last_day` ("2026-03-02") bound the days that the question speaks of (a week is Monday to Sunday), \
+and `words` copies what it says of hours, length or weekday ("an evening", "two hours"). Where they do not apply: \
+null, and "".
 
 `options` are those that the question names; none if it leaves that to the group. Never invent one.
 - `label`: its short name, copied word for word, without the remarks on it. Keep the order of the question.

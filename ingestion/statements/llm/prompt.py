@@ -77,9 +77,10 @@ Every price with what it is for, like "40 euros a night for a hotel".
 falls from the first to the last, and `ranked` is its place, from 1.
 `over`: what it was preferred to, if they compare.
 `since`, `until`: its first and last day (YYYY-MM-DD), only where the text tells them.
-`private`: only what {name} asks to keep quiet or plainly hides; it then counts in no decision. `private_about`: where \
-the quote tells of {name}'s own health, money, beliefs or trouble with the law, hidden or not. A bare allergy, diet or \
-price limit is neither.
+`private`: only what {name} asks to keep quiet or plainly hides; it then counts in no decision. A limit that they \
+mean to stand by is not, if only its reason is the secret: that has a `private_about`. So has any quote that tells of \
+{name}'s own health, money, beliefs or trouble with the law, hidden or not. A bare allergy, diet or price limit is \
+neither.
 An empty list is a good answer."""
 
 
