@@ -40,6 +40,7 @@ from parley.language.temporal.date_forms import (
     suffixed,
     years,
 )
+from parley.language.temporal.spelled_days import days_in_digits
 
 _DAY = timedelta(days=1)
 _WEEK = timedelta(days=7)
@@ -54,8 +55,7 @@ def read_days(text: str, said: date, missing_year: MissingYear = "near") -> tupl
     and names nothing.
     """
     found: list[Days] = []
-    rest = _spelled().sub(lambda hit: f"{hit[1]}{value_of(_days_spelled(), hit[2])}", text)
-    rest = _each_with_its_month(_weekdays_of_a_span().sub(r"\1", _weekday_of_an_end().sub(r"\1", rest)))
+    rest = _each_with_its_month(_weekdays_of_a_span().sub(r"\1", _weekday_of_an_end().sub(r"\1", days_in_digits(text))))
     when = DateContext(said, missing_year)
     for expression, reading in _readers():
         while hit := expression.search(rest):
@@ -229,19 +229,6 @@ def _up_to(first: date, day: int) -> Days:
 @cache
 def _ordinals() -> dict[str, int]:
     return {name: number for locale in locales() for name, number in locale.ordinals.items()}
-
-
-@cache
-def _days_spelled() -> dict[str, int]:
-    return {name: day for locale in locales() for day, name in enumerate(locale.days_spelled, 1)}
-
-
-@cache
-def _spelled() -> re.Pattern[str]:
-    """ "the tenth of April", and "the third" of "the third to the tenth of April"."""
-    day, article = one_of(_days_spelled()), around("article")
-    another = rf" (?:{around('to')}|{around('and')}|{around('or')}) (?:{article} )?{day}"
-    return re.compile(rf"\b({article} )({day})(?=(?:{another})? (?:{around('of')} {MONTH}|{SURE_MONTH})\b)")
 
 
 @cache

@@ -14,34 +14,18 @@ from parley.language.words import TOKEN, Word
 ENGLISH = language("en")
 _AROUND = "on between and or before until after from to this next early mid late".split()  # noqa: SIM905
 _TURNS = {"only": "only", "not": "not", "excepting": "except"}
-_NTH = (
-    *("first", "second", "third", "fourth", "fifth", "sixth", "seventh", "eighth", "ninth", "tenth", "eleventh"),
-    *("twelfth", "thirteenth", "fourteenth", "fifteenth", "sixteenth", "seventeenth", "eighteenth", "nineteenth"),
-)
-_DAYS = (*_NTH, "twentieth", *(f"twenty-{each}" for each in _NTH[:9]), "thirtieth", "thirty-first")
-_OF_MONTH = re.compile(rf" of {one_of(full_names(ENGLISH.months))}\b", re.IGNORECASE)
 _PARTS = ("morning", "noon", "afternoon", "evening", "night")
 
 
 def glossed(text: str, code: str) -> list[Word]:
     """The tokens of a text that is taken to be in this language. `norm` is the gloss, "?" where there is none."""
     if code == ENGLISH.code:
-        return [
-            Word(_day_of_month(hit) or _english(hit[0].lower()), hit[0], *hit.span()) for hit in TOKEN.finditer(text)
-        ]
+        return [Word(_english(hit[0].lower()), hit[0], *hit.span()) for hit in TOKEN.finditer(text)]
     pattern, meanings = _glossary(code)
     return [
         Word(meanings[hit.lastindex - 1] if hit.lastindex else _unlisted(hit[0]), hit[0], *hit.span())
         for hit in pattern.finditer(text)
     ]
-
-
-def _day_of_month(token: re.Match[str]) -> str:
-    """ "10th" for "the tenth of April", which else would be all of April."""
-    word = token[0].lower()
-    if word not in _DAYS or not _OF_MONTH.match(token.string, token.end()):
-        return ""
-    return f"{_DAYS.index(word) + 1}{word[-2:]}"
 
 
 def _english(word: str) -> str:

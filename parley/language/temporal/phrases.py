@@ -16,6 +16,7 @@ from parley.language.locale import SHORT_WEEKDAYS, full_names, locales, one_of
 from parley.language.temporal.date_forms import one_date
 from parley.language.temporal.gloss import ENGLISH, glossed
 from parley.language.temporal.hours import clock_times
+from parley.language.temporal.spelled_days import days_in_digits
 from parley.language.words import Word, spelled
 
 _CLASS = {name: frozenset(words.split()) for name, words in ENGLISH.phrases.items()}
@@ -74,7 +75,7 @@ def times_in(text: str) -> list[TimePhrase]:
 
     An "only" anywhere goes with each: it excludes the rest.
     """
-    tokens, runs, code = _parsed(text)
+    tokens, runs, code = _parsed(days_in_digits(text))
     runs = [run for run in runs if tokens[run.start - 1].norm not in _CLASS["pointing"]]
     only = [each for before, each in pairwise(tokens) if each.norm == "only" and before.norm != "not"][:1]
     found: list[TimePhrase] = []

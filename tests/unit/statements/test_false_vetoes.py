@@ -84,6 +84,8 @@ def test_a_question_right_below_a_heading_asks_for_its_list() -> None:
 
 def test_a_day_that_is_spelled_out_is_not_its_whole_month() -> None:
     assert noted("I can't do the twenty-third of May.", "availability") == ["23rd of may"]
+    assert noted("I can't do the twenty first of May.", "availability") == ["21st of may"]
+    assert noted("I'm away from the third to the tenth of May.", "availability") == ["3rd to the 10th of may"]
 
 
 def test_a_weekday_tells_that_a_date_without_a_year_is_still_to_come() -> None:
