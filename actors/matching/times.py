@@ -276,13 +276,21 @@ def is_aside(when: str, sentence: str, beside: Sequence[TimePattern]) -> bool:
     before = re.split(r"\b(?:but|and|though|except|aber|und)\b", before)[-1]
     if found and _FROM_TO.fullmatch(when) and any(x.weekdays or x.dated for x in patterns(before, date(2000, 1, 1))):
         return any(each.weekdays or each.dated for each in beside)
-    since = any(
-        x.last == date.max for each in patterns(when, date(2000, 1, 1)) for x in each.dates if not each.weekdays
-    )
-    since = since and vocabulary("absent").isdisjoint([*words(before)[-3:], *words(when)])  # not "away from 1 May"
-    if any(each.weekdays for each in beside) and (since or _OF_A_WEEKDAY.fullmatch(when)):
+    if any(each.weekdays for each in beside) and (_OF_A_WEEKDAY.fullmatch(when) or _begins_a_habit(when, sentence)):
         return True
     return any(each.dated for each in beside) and _OF_A_DATE.fullmatch(when) is not None
+
+
+def _begins_a_habit(when: str, sentence: str) -> bool:
+    """In one clause with what is weekly: "every week from 2 June", and not "choir on Mondays; abroad from 2 June"."""
+
+    def begins(text: str) -> bool:
+        return any(x.last == date.max for each in patterns(text, date(2000, 1, 1)) for x in each.dates)
+
+    clauses = re.split(r"[,;:] | (?:but|and|or|aber|und|oder) ", _plain(sentence))
+    weekly = (each for each in clauses if weekdays_in(each) or vocabulary("weekly").intersection(words(each)))
+    bare = _plain(when) in (each.strip(" .") for each in clauses)
+    return begins(when) and not weekdays_in(_plain(when)) and (bare or any(map(begins, weekly)))
 
 
 def is_of_a_habit(when: str, sentence: str) -> bool:

@@ -137,6 +137,10 @@ async def test_a_habit_scores_nothing_and_is_asked_about(when: str, quote: str, 
         (["june"], "The audit on 28 May was postponed to June, so that day is free.", [False, False]),
         (["tuesdays", "from 2 june"], "No Tuesdays: rowing is every week from 2 June.", [True, False]),
         (["tuesdays", "from 2 june"], "No Tuesdays, and I'm abroad from 2 June.", [True, True]),
+        (["tuesdays", "from 2 june"], "I can't do Tuesdays, from 2 June.", [True, False]),
+        (["tuesdays", "from 2 june"], "From 2 June I can't do Tuesdays.", [True, False]),
+        (["tuesdays", "from 2 june"], "Tuesdays I have choir; from 2 June I am abroad.", [True, True]),
+        (["tuesdays", "from 2 june"], "I can't do Tuesdays or anything from 2 June.", [True, True]),
     ],
 )
 async def test_a_month_or_a_beginning_that_frames_a_day_takes_no_other(
