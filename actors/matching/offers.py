@@ -11,7 +11,7 @@ from itertools import pairwise
 from actors.matching.concepts import is_food_object, match
 from actors.matching.phrases import SEPARATORS, phrase, words_of
 from actors.matching.taxonomy import Kinds
-from actors.matching.words import vocabulary
+from actors.matching.words import STOP_WORDS, vocabulary
 from memory.encoders.foreign import is_foreign
 from parley.language.words import words
 
@@ -146,7 +146,7 @@ def contradicts(text: str, thing: str) -> bool:
         if needed & need and opposed and not there & {*need, *_WAYS_UP}:
             return True
     if thing == OWN_ROOM and (shared := match(offered(text), "shared room")) and shared.certain:
-        return not names_own_room(offered(text))
+        return not _own_rooms(offered(text))
     head = re.escape("".join(words(thing)[-1:]))  # "fast wifi" is no more there than any
     plain = not SEPARATORS & set(words(thing)) and not is_food_object(thing)
     if head and plain and re.search(rf"\b(?:no|without) {head} *(?:[,;.)]|$|n?or )", text, re.IGNORECASE):
@@ -154,11 +154,16 @@ def contradicts(text: str, thing: str) -> bool:
     return any(kinds.is_a(kinds.familiar(thing), lacking) for lacking in phrase(text).lacks)
 
 
-def names_own_room(text: str) -> bool:
+def is_own_room(need: str) -> bool:
+    """And nothing besides: "own room with wheelchair access" is not met by any single room."""
+    return any(set(words(need)) - STOP_WORDS <= set(each.split()) for each in _own_rooms(need))
+
+
+def _own_rooms(text: str) -> list[str]:
     """Word by word, for "own" is too small a word to begin a term of a phrase."""
     kinds, said = Kinds.shipped(), words(text)
-    terms = map(kinds.term, (*said, *map(" ".join, pairwise(said))))
-    return any(OWN_ROOM in {each, *kinds.above(each)} for each in terms)
+    terms = {each: kinds.term(each) for each in (*said, *map(" ".join, pairwise(said)))}
+    return [each for each, term in terms.items() if OWN_ROOM in {term, *kinds.above(term)}]
 
 
 def conceded(sentence: str) -> str:

@@ -13,7 +13,7 @@ from actors.matching.offers import (
     chosen,
     conceded,
     contradicts,
-    names_own_room,
+    is_own_room,
     offered,
     plainly_lacking,
     unavoidable,
@@ -288,7 +288,7 @@ def _of_near_dealbreaker(known: KnownPreference, offer: Offer, similarity: Simil
 def _of_requirement(known: KnownPreference, thing: str, offer: Offer, similarity: Similarity) -> Impression | None:
     """A condition that has to be met: stated, contradicted, or (where it could apply) not known."""
     needed, text = _UNSAID.sub("", thing.split(" (")[0]), plainly_lacking(offer.text)
-    if offer.domain is not Domain.VENUE and names_own_room(needed):  # a restaurant's private room has no bed
+    if offer.domain is not Domain.VENUE and is_own_room(needed):  # a restaurant's private room has no bed
         thing = needed = OWN_ROOM
     if any((it := match(NO_WAY_UP.sub("", text), each, offer.domain)) and it.certain for each in (thing, needed)):
         return Impression(

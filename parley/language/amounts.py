@@ -4,7 +4,7 @@ import re
 from functools import cache, lru_cache
 from typing import Literal, NamedTuple
 
-from parley.language.locale import in_any, locales, one_of
+from parley.language.locale import MONTH, in_any, locales, one_of
 from parley.language.numerals import count_of
 from parley.language.words import folded
 
@@ -133,9 +133,14 @@ def limit_of(text: str, wanted: bool) -> Limit | None:
 
 
 def counted_alike(text: str, wanted: bool, offer: str) -> tuple[Limit, list[Amount]] | None:
-    """A limit in a unit that no table has, "under 200 Mbps", and what the offer has of it; None where it has none."""
+    """A limit in a unit that no table has, "under 200 Mbps", and what the offer has of it; None where it has none.
+
+    The unit ends the condition: "2 in a room" and "the 2nd floor" have none. An hour or a month is none either.
+    """
     plain = folded(text)
-    if limit_of(text, wanted) or not (hit := re.search(rf"{_NUMBER}[ -]?([a-z]{{2,}}?)[ens]?\b", plain)):
+    end = rf"(?: of \w+| {_bound('at_most')}| {_bound('at_least')})?$"
+    counted = rf"{_NUMBER}[ -]?(?!(?:[ap]m|{MONTH})\b)([a-z]{{2,}}?)[ens]?{end}"
+    if limit_of(text, wanted) or not (hit := re.search(counted, plain)) or ", " in plain:
         return None
     limit = _limit(plain, Amount(_value(hit[1], hit[2]), hit[3]), wanted)
     stated = re.finditer(rf"{_NUMBER}[ -]?{hit[3]}[ens]{{0,2}}\b", folded(offer))

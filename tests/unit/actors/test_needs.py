@@ -7,6 +7,7 @@ from actors.matching.availability import availability
 from actors.voting.positions import open_candidates, take_position
 from negotiation.framing.issues import OpenQuestion, read_issues
 from parley.ballots import Issue, IssueKind
+from parley.language.amounts import counted_alike
 from parley.language.temporal.written_dates import header_date
 from tests.unit.actors.cards import NOW, at, candidate, card, issue, nothing_is_near, proposal, said
 
@@ -18,6 +19,7 @@ LAMPS = "Which lamps do we buy? Lumo (€360) or Stagepro (€690)"
 WASHERS = "Which washing machine? Bora (7 kg, €420) or Titan (10 kg, €690)"
 PLANS = "Which plan? Tello (5 GB, €19 a month, 24-month contract) or Funk (40 GB, €29 a month, 6-month contract)"
 LODGES = "Where do we sleep? Alm (dormitory) or Post (single rooms) or Mill (dormitory or private room) or Barn (cosy)"
+STAIRS = "Where do we sleep? Alm (single rooms, many stairs) or Post (single rooms)"
 WEEKS = "Which week do we take, 4-11 July (€620) or 15-22 August (€780)?"
 
 
@@ -49,6 +51,7 @@ WEEKS = "Which week do we take, 4-11 July (€620) or 15-22 August (€780)?"
         ("more than 20 euros", -1, "20 euros at most for a concert.", PLANS, ""),
         ("more than 20 euros", -1, "20 euros at most.", PLANS, "funk"),
         ("my own bedroom", 1, "", LODGES, "alm barn?"),
+        ("own room with wheelchair access", 1, "", STAIRS, "alm post?"),
         ("dark mode", 1, "", HOLIDAY, ""),
         ("indoors", 1, "", WORKSHOP, "climbing"),
         ("step-free access", 1, "", HOLIDAY, "crete? tyrol"),
@@ -206,3 +209,17 @@ def test_a_taste_for_an_hour_decides_among_hours_and_says_nothing_of_a_week() ->
     known = card(said("dislike", "early mornings", -1), said("availability", "fridays 12:00 to 14:00", -1))
     hours, weeks = take_position(known, asked, nothing_is_near).stances
     assert hours.stances[0].score < hours.stances[1].score == weeks.stances[0].score == 2.5
+
+
+@pytest.mark.parametrize(
+    ("condition", "offer"),
+    [
+        ("more than 2 in a room", "opens at 9 in the morning"),
+        ("more than 20 for lunch", "€30 for two"),
+        ("anything beyond 10 pm", "Call at 12 pm"),
+        ("anything beyond 15 June", "Trip on 20 June"),
+        ("peanuts, even under 1 gram", "Satay (200 grams)"),
+    ],
+)
+def test_not_every_word_behind_a_number_is_the_unit_of_a_limit(condition: str, offer: str) -> None:
+    assert counted_alike(condition, False, offer) is None
