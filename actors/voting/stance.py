@@ -137,7 +137,7 @@ def judge(card: PreferenceCard, candidate: Candidate, frame: Frame, similarity: 
     asked = candidate.model_copy(update={"label": thing_asked(frame.issue, frame.question)[:300]})
     accepting = _of_offer(card, asked, frame, similarity)
     own_time = (each.replace(asked.label, "that time") for each in accepting.unknowns)
-    accepting = accepting.model_copy(update={"unknowns": tuple(own_time)})
+    accepting = accepting.model_copy(update={"unknowns": tuple(own_time), "engaged": False})  # no is no other time
     return accepting if answer == "yes" else declined(accepting, candidate.id)
 
 

@@ -47,5 +47,5 @@ def declined(accepting: Stance, candidate: str) -> Stance:
     against = tuple(reason for reason in accepting.reasons if not reason.startswith(_SPEAKS_FOR))
     reasons = against if score > accepting.score else accepting.reasons
     return accepting.model_copy(
-        update={"option": candidate, "score": score, "reasons": reasons, "veto": None, "cost": None, "engaged": False}
+        update={"option": candidate, "score": score, "reasons": reasons, "veto": None, "cost": None}
     )

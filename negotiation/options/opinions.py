@@ -38,6 +38,10 @@ class Opinions:
         """Of one candidate its score, of several what they are worth together: see `score_of_set`."""
         return score_of_set([self.score(person, choice.issue, candidate.id) for candidate in choice.candidates])
 
+    def is_engaged(self, person: str, choice: Choice) -> bool:
+        stances = (self.stance(person, choice.issue, candidate.id) for candidate in choice.candidates)
+        return any(stance is not None and stance.engaged for stance in stances)
+
     def cost(self, choice: Choice) -> float:
         """What everybody concerned pays together. A cost nobody named is none."""
         issue = self._issue(choice.issue)

@@ -20,10 +20,11 @@ _RIVALS = 3  # options behind the winner that an answer is tried on
 
 
 def questions(held: Proceedings, verdict: Verdict, answered: Collection[str]) -> tuple[Question, ...]:
-    """First what may rule the winner out, the gravest ahead; then missing opinions, then what may lift a rival."""
+    """A habit that decided; what may rule the winner out, the gravest ahead; missing opinions; what lifts a rival."""
     if verdict.winner is not None:
         rivals = _rivals(held, verdict.winner)
         found = chain(
+            _habits_that_matter(held, verdict),
             (question for question, _ in sorted(_unknowns(held, verdict.winner), key=lambda each: -each[1])),
             _opinions_that_matter(held, verdict.winner, rivals),
             _opinions(held, _left_open(held), held.charter.electors),
@@ -114,6 +115,17 @@ def _rivals(held: Proceedings, winner: Option) -> list[Option]:
     counted = count(list(options), held.ballots)
     ranked = sorted(zip(-counted.totals, counted.options, strict=True))
     return [options[id] for _, id in ranked if id != winner.id][:_RIVALS]
+
+
+def _habits_that_matter(held: Proceedings, verdict: Verdict) -> Iterator[Question]:
+    """Where nothing but one person's habit keeps an option from winning: it may have ended."""
+    options = {option.id: option for option in held.options}
+    decisive = {(flip.people[0], flip.option) for flip in verdict.certificate.flips if flip.by == "veto"}
+    for ballot in sorted(held.ballots, key=lambda each: each.person):
+        for stance in ballot.stances:
+            if stance.engaged and not stance.veto and (ballot.person, stance.option) in decisive:
+                own = (each for each in _unknowns(held, options[stance.option]) if each[0].person == ballot.person)
+                yield from (question for question, _ in sorted(own, key=lambda each: -each[1])[:1])
 
 
 def _opinions_that_matter(held: Proceedings, winner: Option, rivals: Sequence[Option]) -> Iterator[Question]:

@@ -66,7 +66,7 @@ class Mandate:
             return twins
         cast = implied_ballot(self._person, opinions, options) if self._marks else twins
         stances = tuple(
-            self._limited(_own(each.option, *self._scores[each.option]) if each.option in self._scores else each)
+            self._limited(_scored(each, *self._scores[each.option]) if each.option in self._scores else each)
             for each in cast.stances
         )
         return cast.model_copy(update={"stances": stances, "own": self.has_spoken, "predicted": self._guess})
@@ -102,7 +102,12 @@ def _marked(stance: Stance, mark: Mark, evidence: str) -> Stance:
         return _own(stance.option, 0, evidence).model_copy(update={"veto": veto})
     if stance.veto is not None and (mark.says == "fine" or mark.score <= NO_OPINION):
         return stance
-    return _own(stance.option, max(FINE, stance.score) if mark.says == "fine" else mark.score, evidence)
+    return _scored(stance, max(FINE, stance.score) if mark.says == "fine" else mark.score, evidence)
+
+
+def _scored(stance: Stance, score: float, evidence: str) -> Stance:
+    """Who gives little to a time that a habit takes has not said that they can come."""
+    return _own(stance.option, score, evidence).model_copy(update={"engaged": stance.engaged and score <= NO_OPINION})
 
 
 def implied_ballot(person: str, opinions: Opinions, options: Sequence[Option]) -> Ballot:

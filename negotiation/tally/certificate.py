@@ -185,7 +185,7 @@ def dominator(options: Sequence[str], liking: Points, winner: str) -> str | None
 
 
 def _regrets(charter: Charter, counted: BallotMatrix, winner: str) -> tuple[Regret, ...]:
-    """How far the winner is from what each person could have had best among the options nobody vetoes."""
+    """How far the winner is from what each person could have had best among the options that stand."""
     liking = counted.liking(charter.rule)
     at = counted.options.index(winner)
     regrets: list[Regret] = []

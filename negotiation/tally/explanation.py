@@ -8,6 +8,7 @@ from negotiation.options.assignment import loads, tasks_of
 from negotiation.options.candidates import left_open, too_dear
 from negotiation.options.opinions import Opinions
 from negotiation.tally.proceedings import Proceedings
+from negotiation.tally.voting_rules import count
 from parley.ballots import NO_OPINION, Ballot, IssueKind, Option, Rule, Verdict, VetoRecord
 from parley.labels import spoken_label
 
@@ -76,10 +77,12 @@ def _hours(held: Proceedings, winner: Option) -> list[str]:
 
 
 def _engaged(held: Proceedings, winner: str) -> list[str]:
-    """Who can come to what was decided, and not to something else that nobody ruled out."""
+    """Who can come to what was decided, and not to something else that did not stand for that reason."""
     vetoed = {each.option for ballot in held.ballots for each in ballot.stances if each.veto}
-    taken = {one.person: {each.option for each in one.stances if each.engaged} - vetoed for one in held.ballots}
-    people = [person for person, options in taken.items() if options and winner not in options]
+    last = {each.id for each in held.options} - vetoed
+    last -= set(count(sorted(last), held.ballots).options)
+    taken = {one.person: {each.option for each in one.stances if each.engaged} for one in held.ballots}
+    people = [person for person, options in taken.items() if options & last and winner not in options]
     return [f"Times that are usually taken came last, for {held.charter.named(people)}."] if people else []
 
 

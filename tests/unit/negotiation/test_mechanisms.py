@@ -11,7 +11,10 @@ import pytest
 from actors.voting.relevance import is_in_the_way
 from negotiation.options.assignment import best_splits
 from negotiation.options.opinions import Opinions
+from negotiation.people.mandate import Mandate
+from negotiation.people.submissions import BallotPaper
 from negotiation.talk.autogen_chat import converse
+from negotiation.terms import Terms
 from parley.ballots import Choice, Stance
 from parley.preferences import Busy, Preference, PreferenceKind
 from parley.records import EpisodeKind
@@ -128,6 +131,38 @@ async def test_no_taste_outvotes_a_habit_while_a_time_suits_everybody() -> None:
 async def test_a_habit_gives_way_to_a_refusal_and_is_asked_about() -> None:
     held = await evening(*fans(), twin("eve", SHED), twin("max", said("dealbreaker", "fridays", -1).preference))
     assert (held.picks, held.verdict.questions[0].person) == ({"evening": "Tuesday"}, "eve")
+
+
+async def test_a_habit_that_alone_decides_is_told_and_asked_about() -> None:
+    verdict = (await evening(*fans(), twin("eve", SHED))).verdict
+    assert "Tuesday would win if Eve did not mind it." in [each.text for each in verdict.certificate.flips]
+    assert ("eve", "Tuesday") in [(each.person, each.candidate) for each in verdict.questions]
+
+
+async def test_habits_that_cancel_out_are_not_said_to_have_come_last() -> None:
+    pool = said("availability", "fridays", -1, quote="Fridays I'm at the pool till late.").preference
+    assert "came last" not in (await evening(*fans(), twin("eve", SHED), twin("max", pool))).verdict.explanation
+
+
+async def test_one_habit_does_not_say_no_for_everybody() -> None:
+    asked = {"question": "Shall we meet on Tuesday?", "issues": [issue("Tuesday", "yes", "no")]}
+    held = await sit([*fans(), twin("eve", SHED)], **asked)
+    assert (held.picks, held.verdict.questions[0].person) == ({"Tuesday": "yes"}, "eve")
+
+
+async def test_the_mediator_composes_no_time_that_cannot_stand() -> None:
+    issues = [issue("evening", "Tuesday", "Friday"), issue("place", *"ABCDEFGHIJKL")]
+    held = await sit([*fans(), twin("eve", SHED)], issues=issues)
+    assert sum(not each.engaged for each in held.ballots["eve"].stances) == len("ABCDEFGHIJKL")
+
+
+@pytest.mark.parametrize(("score", "engaged"), [(0, True), (4, False)])
+async def test_a_low_score_in_person_lifts_no_habit(score: float, engaged: bool) -> None:
+    eve = twin("eve", SHED)
+    asked = (await evening(eve, *fans())).proposal
+    vote = BallotPaper(asked.issues, ()).vote("eve", None, {"Tuesday": score})
+    position = Mandate("eve", Terms(), {"id": vote}).position(await eve.take_position(asked), asked)
+    assert [each.engaged for each in position.stances[0].stances] == [engaged, False]
 
 
 async def test_an_engagement_without_evidence_is_only_a_low_score() -> None:
