@@ -29,7 +29,7 @@ def _names(uid: str, name: str, aliases: tuple[str, ...]) -> frozenset[str]:
 
 
 KIN = (
-    r"(?:(?:step|half|grand|great|god|twin|younger|older|elder|little|big|late|best|old|good|close|ex|ex-|former|new|business|team|room) ?-?)*"
+    r"(?:(?:step|half|grand|great|god|twin|younger|older|elder|little|big|late|best|old|good|close|ex|former|new|business|team|room) ?-?){0,4}"
     rf"(?:{people('en')}|dog|cat)"
 )
 DOCTOR = re.compile(

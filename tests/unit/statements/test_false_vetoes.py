@@ -1,9 +1,11 @@
 """What looks like a limit of the writer and is none; and limits that a text's layout hid."""
 
 from datetime import UTC, date, datetime
+from time import process_time
 
 import pytest
 
+from ingestion.statements.allergies import is_anothers_condition
 from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.privacy import confided_spans
 from ingestion.statements.provenance.hearsay import is_home_page
@@ -117,3 +119,9 @@ def test_a_page_whose_title_introduces_its_owner_is_theirs() -> None:
 )
 def test_who_is_the_only_one_to_know_is_told_in_confidence(after: str, confided: bool) -> None:
     assert [start for start, _ in confided_spans(f"I'm moving to Oslo. {after}")][:1] == [0] * confided
+
+
+def test_a_long_row_of_words_for_kin_is_read_at_once() -> None:
+    began = process_time()
+    assert not is_anothers_condition(f"a {'ex-' * 22}nut", "nut", ANA)
+    assert process_time() - began < 1
