@@ -65,10 +65,14 @@ _SOMEBODY = rf"(?:{KIN}|{people('de')})(?: \(\d+\))?"
 _OF_ANOTHER = re.compile(
     rf"\b(?:an?|one|my|our|(?:m?ein|unser)\w*) (?:\w+ )?{_SOMEBODY} (?:with|mit) (?:an? |einer )?{_CONDITION}|"
     rf"(?:^\W*|[,;:] ){_SOMEBODY} (?=\S*(?:allerg|veg|co?eliac)){_CONDITION}|"
-    rf"(?:^\W*|[,;:] )(?P<name>(?-i:[A-Z])\w+)(?: \((?:\d+, )?| - ){_CONDITION}",
+    rf"(?:^\W*|[,;:] )(?P<name>(?-i:[A-Z])\w+) \((?:\d+, )?{_CONDITION}",
     re.IGNORECASE,
 )
-_ONESELF_TOO = re.compile(r"\b(?:i'?m|am|me|as|being|too|also|both|same|bin|als|auch|beide|ebenfalls)\b", re.IGNORECASE)
+_ONESELF_TOO = re.compile(
+    r"\b(?:i'?m|am|me|myself|as|being|been|too|also|both|same|(?:do|have) i|i need|"
+    r"bin|als|auch|beide|eben\w+|genauso)\b",
+    re.IGNORECASE,
+)
 
 
 class _Clause(NamedTuple):
@@ -92,8 +96,10 @@ def is_anothers_condition(sentence: str, thing: str, person: Speaker) -> bool:
     """Whether it is named only in what no verb gives to somebody else: "a son with a nut allergy", "Leo (vegan)"."""
 
     def unless_own(found: re.Match[str]) -> str:
-        name = found["name"]
-        return found[0] if name and (name.lower() in person.names or not is_called(name)) else ""
+        if not (name := found["name"]):
+            return ""
+        nickname = any(name[:3].lower() in each for each in person.names)
+        return found[0] if nickname or not is_called(name) or name.lower() in named else ""
 
     named = thing.partition(" (")[0].lower()
     rest = _OF_ANOTHER.sub(unless_own, sentence).lower()

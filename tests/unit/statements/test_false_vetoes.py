@@ -125,3 +125,19 @@ def test_a_long_row_of_words_for_kin_is_read_at_once() -> None:
     began = process_time()
     assert not is_anothers_condition(f"a {'ex-' * 22}nut", "nut", ANA)
     assert process_time() - began < 1
+
+
+@pytest.mark.parametrize(
+    ("text", "limit"),
+    [
+        ("Lizzie (nut allergy)", "nut"),
+        ("Allergies\n- Cherry (mild allergy)", "cherry"),
+        ("I have been a mum with a nut allergy for years.", "nut"),
+        ("I have a son with a nut allergy and so do I.", "nut"),
+        ("Kind allergisch gegen Nüsse, ich ebenso.", "nüsse"),
+        ("I need a partner with a smoke-free home.", "smoke-free home"),
+    ],
+)
+def test_a_limit_holds_under_a_nickname_and_beside_kin(text: str, limit: str) -> None:
+    found = statements(text, Speaker(uid="e1", name="Elizabeth Sousa"), SAID)
+    assert limit in [each.object.lower() for each in found if each.kind == "dealbreaker"]
