@@ -56,7 +56,7 @@ _NEEDS_NOT = re.compile(
     r"(?:\bi do(?:n'?t| not) (?:keep|need|follow)(?: an?)?|\bich muss nicht) (?:halal|kosc?her|veg[ae]\w*|\w+[ -]?fre[ei])"
     r"(?: \w+)?\W*$|\b(?:but not to|aber nicht gegen) [\w-]+\W*$|"
     r"\b(?:sometimes|occasionally|former|fine with|manchmal|ab und zu|gerne? mal) (?:eat )?veg[ae]\w*(?: food)?\W*$|"
-    r"\b(?:still|old \w+) (?:ha(?:s|ve)|got|lists?|shows?) me (?:down )?as (?:an? )?[\w-]+(?: free)?(?=,| from\b)(?!.*\b(?:correct|right|true|i am|i'm)\b)|"
+    r"\b(?:still|old \w+) (?:ha(?:s|ve)|got|lists?|shows?) me (?:down )?as (?:an? )?(?!co?eliac|allerg)[\w-]+(?: free)?(?=,| from\b)(?=.*\b(?:back|ago|but|wrong|delete|remove|out of date)\b)(?!.*\b(?:correct|right|true|i am|i'm)\b)|"
     r"^no [\w-]+ (?:allergy|allergies|intolerance)(?: here| for me)?[.!]*$",
     re.IGNORECASE,
 )

@@ -43,6 +43,8 @@ def test_a_condition_without_a_verb_may_be_somebody_elses(text: str) -> None:
         "Ana (sesame allergy), Mia (vegan)",
         "I have a sister with coeliac disease and an egg allergy of my own, I can't eat eggs.",
         "You still have me down as vegan, which is correct, I am vegan.",
+        "The caterer still has me down as vegan, thankfully.",
+        "The airline still has me down as vegetarian, which is good.",
     ],
 )
 def test_a_condition_beside_other_people_may_be_ones_own(text: str) -> None:
