@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from ingestion.statements.denials import before_doubt, is_meant
 from ingestion.statements.grammar.passage import Passage
+from ingestion.statements.grammar.speakers import KIN
 from ingestion.statements.privacy import only_asks
 from ingestion.statements.spans import SOFTER, TaggedSpan
 from ingestion.statements.tagger import SentenceInContext
@@ -28,7 +29,11 @@ _NOT_TOLD = re.compile(
     re.IGNORECASE,
 )
 """What stands before those from whom something is kept."""
-_NOR = re.compile(r"(?:and |und )?(?:not|nicht)\b", re.IGNORECASE)
+_NOR = re.compile(
+    rf"(?:[au]nd )?(?:not|nicht) (?:even |mal |to )?(?:(?:my |mein\w* )?{KIN}\b|the \w+[,.!]|(?-i:[A-Z]))",
+    re.IGNORECASE,
+)
+"""A sentence that goes on with whom else not to tell."""
 
 
 def believed(asked: SentenceInContext, wishes: Sequence[TaggedSpan]) -> list[TaggedSpan]:
@@ -60,5 +65,5 @@ def _literal(sentence: Passage, wish: TaggedSpan) -> TaggedSpan:
 def _is_kept_from(asked: SentenceInContext, wish: TaggedSpan) -> bool:
     """Who writes "don't tell Mia" refuses nobody; nor does who goes on with "Not even the office."."""
     before = asked.sentence.part(asked.sentence.start, wish.start).text
-    goes_on = _NOR.match(before) and only_asks(asked.before)
+    goes_on = _NOR.match(asked.sentence.text) and only_asks(asked.before)
     return wish.kind in ("dislike", "refuse") and bool(goes_on or _NOT_TOLD.search(before))

@@ -143,3 +143,15 @@ def test_a_long_row_of_words_for_kin_is_read_at_once() -> None:
 def test_a_limit_holds_under_a_nickname_and_beside_kin(text: str, limit: str) -> None:
     found = statements(text, Speaker(uid="e1", name="Elizabeth Sousa"), SAID)
     assert limit in [each.object.lower() for each in found if each.kind == "dealbreaker"]
+
+
+@pytest.mark.parametrize(
+    ("text", "limit"),
+    [
+        ("Don't tell Mia. Not eating pork is important to me.", "pork"),
+        ("Please don't tell anyone. Not allowed alcohol any more.", "alcohol"),
+        ("Das bleibt unter uns. Nicht essen darf ich Nüsse.", "nüsse"),
+    ],
+)
+def test_a_limit_that_follows_a_request_for_silence_holds(text: str, limit: str) -> None:
+    assert noted(text) == [limit]
