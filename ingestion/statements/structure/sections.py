@@ -94,6 +94,7 @@ _REFERENCES = re.compile(
 )
 _CAPTION = re.compile(r"[A-Z][\w'/&-]*(?: [\w'/&-]+){0,4}$")
 _BELOW_CAPTION = re.compile(r'[ \t]*\r?\n[ \t]*(?:["“„]|[A-Z\d][^\n]*[.!:][ \t]*(?:\r?\n|$))')
+_FOR_MORE = re.compile(r"(?:\w+ ){0,3}(?:else|others?|more|weitere|andere|(?:sonst|noch) (?:et)?was)\?", re.IGNORECASE)
 _EDGES = re.compile(r"^[\W_]+|[\W_]+$")
 _BY_NAME = {"diet": DIET, "budget": BUDGET, "mixed": MIXED}
 
@@ -143,9 +144,8 @@ def is_caption(text: str, block: Block, line: str) -> bool:
 def is_next_question(text: str, block: Block) -> bool:
     """A question after an empty line: in a form without marks of headings, it ends the field before it."""
     line = text[block.start : block.end].partition("\n")[0].rstrip()
-    return (
-        block.kind is BlockKind.PARAGRAPH and line.endswith("?") and text.endswith(("\n\n", "\n\r\n"), 0, block.start)
-    )
+    asks = block.kind is BlockKind.PARAGRAPH and line.endswith("?") and not _FOR_MORE.fullmatch(line)
+    return asks and text.endswith(("\n\n", "\n\r\n"), 0, block.start)
 
 
 def is_career(title: str) -> bool:

@@ -155,3 +155,7 @@ def test_a_limit_holds_under_a_nickname_and_beside_kin(text: str, limit: str) ->
 )
 def test_a_limit_that_follows_a_request_for_silence_holds(text: str, limit: str) -> None:
     assert noted(text) == [limit]
+
+
+def test_a_question_for_more_goes_on_with_its_list() -> None:
+    assert noted("Allergies\nPeanuts\n\nAny others?\nKiwi and celery") == ["peanuts", "kiwi", "celery"]
