@@ -157,7 +157,8 @@ def _continues(found: list[Block], text: str, line: str) -> bool:
     if ITEM.match(line) or _LOGGED.match(line):
         return False
     stripped = line.strip()
-    if (found[-1].kind is BlockKind.ENTRY or "? " in before) and stripped[:1].isupper() and "? " in stripped:
+    answered = "? " in before and not CONNECTOR.search(before)
+    if (found[-1].kind is BlockKind.ENTRY or answered) and stripped[:1].isupper() and "? " in stripped:
         return False  # the next question of a form
     if CONNECTOR.search(before):
         return True

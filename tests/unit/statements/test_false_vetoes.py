@@ -159,3 +159,7 @@ def test_a_limit_that_follows_a_request_for_silence_holds(text: str, limit: str)
 
 def test_a_question_for_more_goes_on_with_its_list() -> None:
     assert noted("Allergies\nPeanuts\n\nAny others?\nKiwi and celery") == ["peanuts", "kiwi", "celery"]
+
+
+def test_a_wrapped_sentence_between_two_questions_is_one() -> None:
+    assert noted("Is that ok? I am allergic to\nBrazil nuts, did you know? Thanks.") == ["nuts"]
