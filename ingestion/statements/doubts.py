@@ -9,6 +9,7 @@ from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import KIN
 from ingestion.statements.privacy import only_asks
 from ingestion.statements.spans import SOFTER, TaggedSpan
+from ingestion.statements.structure.lists import MARKED, MARKS
 from ingestion.statements.tagger import SentenceInContext
 
 LEAST: dict[str, float] = {
@@ -56,6 +57,9 @@ def _despite_a_guess(wishes: Sequence[TaggedSpan]) -> list[TaggedSpan]:
 def _literal(sentence: Passage, wish: TaggedSpan) -> TaggedSpan:
     """A bare "I love fado" is believed: the tagger has learned irony, and suspects it of any odd taste."""
     bare = not sentence.part(wish.end).text.strip(" .!")
+    mark = sentence.part(sentence.start, wish.start).text.strip(" \ufe0f")
+    if bare and wish.kind in ("like", "dislike") and MARKED.match(f"{mark} it") and len(mark) == 1:  # "✅ sushi"
+        return replace(wish, kind="like" if mark in MARKS else "dislike")
     doubted = wish.kind == "like" or (wish.kind == "dislike" and bare)
     if doubted and _I_LIKE.search(sentence.part(sentence.start, wish.start).text):
         return replace(wish, kind="like", score=max(wish.score, LEAST["like"]))

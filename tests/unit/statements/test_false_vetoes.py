@@ -163,3 +163,8 @@ def test_a_question_for_more_goes_on_with_its_list() -> None:
 
 def test_a_wrapped_sentence_between_two_questions_is_one() -> None:
     assert noted("Is that ok? I am allergic to\nBrazil nuts, did you know? Thanks.") == ["nuts"]
+
+
+def test_a_mark_tells_the_side_also_outside_a_list() -> None:
+    assert (noted("✅ sushi\n❌ olives", "like"), noted("✅ sushi\n❌ olives", "dislike")) == (["sushi"], ["olives"])
+    assert noted("✅ Pay rent", "like") == []
