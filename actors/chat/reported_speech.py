@@ -57,7 +57,7 @@ def is_of_another(sentence: str, owner: str) -> bool:
 
 
 _PARTS = re.compile(
-    r"\s*[;:]\s+|,?\s+(?:but|and|so|because|though|although|while|whereas|yet)\s+(?!(?:I|me)\b(?! \w)|\w+$)"
+    r"\s*[;:]\s+|,?\s+(?:but|and|so|because|though|although|while|whereas|yet)\s+(?!(?:I|me)\b(?! \w)|I (?:are|were|both)\b|\w+$)"
     r"|,\s+(?=(?:I|[Mm]y|[Oo]ur|[Ss]he|[Hh]e|[Tt]hey|[Ww]e|[A-Z][\w'-]+)\b)"
 )
 
