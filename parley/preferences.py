@@ -87,6 +87,7 @@ class Busy(Value):
     """A time the person is taken, [start, end). Opaque and not cancelled; the title stays with its twin.
 
     `unsure`: whole days that a program marked as free, which nobody may have chosen: neither taken nor free.
+    On a card also what is left of a series that its person has quit.
     """
 
     start: AwareDatetime

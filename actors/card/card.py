@@ -4,9 +4,9 @@ from collections.abc import Callable, Iterable
 from datetime import datetime
 
 from actors.card.feedback import Taught
-from actors.card.supersession import fold_preferences
+from actors.card.supersession import fold_busy, fold_preferences
 from actors.card.voice import own_writing, tuned
-from actors.matching.availability import statements
+from actors.matching.availability import statements, zone_of
 from parley.language.credentials import has_credentials
 from parley.preferences import (
     Busy,
@@ -277,13 +277,15 @@ class CardFold:
 
     def _fold(self, allowed: Callable[[str], bool]) -> PreferenceCard:
         preferences = {key: value for key, value in self._preferences.items() if allowed(key)}
+        said = fold_preferences(preferences, self._read_at)
+        busy = sorted((b for k, b in self._busy.items() if allowed(k)), key=_by_start)
         return PreferenceCard(
             person=self.person,
             name=self.name,
             timezone=self.timezone,
             position=self.position,
-            preferences=fold_preferences(preferences, self._read_at),
-            busy=tuple(sorted((b for k, b in self._busy.items() if allowed(k)), key=_by_start)),
+            preferences=said,
+            busy=fold_busy(busy, said, zone_of(self.timezone)),
             calendars=tuple(sorted((c for k, c in self._calendars.items() if allowed(k)), key=_by_span)),
             decisions={id: each for id, each in self._taught.in_order if allowed(id)},
             corrected={id: change for id, change in self._taught.corrected.items() if allowed(id)},

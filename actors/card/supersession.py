@@ -1,8 +1,11 @@
 """Which of a person's statements hold, and which a later one has replaced or ended (pure)."""
 
 import re
-from datetime import date, datetime
+from collections import defaultdict
+from collections.abc import Sequence
+from datetime import date, datetime, time
 from functools import lru_cache
+from zoneinfo import ZoneInfo
 
 from actors.matching.domains import meant_for, purpose_of
 from actors.matching.times import TimePattern, only_time, patterns
@@ -10,9 +13,18 @@ from actors.matching.words import stems, vocabulary
 from parley.language.amounts import amounts
 from parley.language.temporal.dates import read_days
 from parley.language.temporal.hours import without_hours
-from parley.language.temporal.weekdays import without_weekdays
+from parley.language.temporal.weekdays import weekdays_in, without_weekdays
 from parley.language.words import folded, words
-from parley.preferences import BINDING, FREED, GIVEN_UP, KnownPreference, Preference, PreferenceCard, PreferenceKind
+from parley.preferences import (
+    BINDING,
+    FREED,
+    GIVEN_UP,
+    KnownBusy,
+    KnownPreference,
+    Preference,
+    PreferenceCard,
+    PreferenceKind,
+)
 
 # Statements of one family about one thing answer the same question, so the latest of them holds.
 _FAMILY = {
@@ -29,6 +41,8 @@ _AGAIN = re.compile(r"\b(?:again|after all|wieder)\b", re.I)
 _OWN = re.compile(r"\b(?:i|ich)\b", re.I)
 _AND = re.compile(r"\b[au]nd\b", re.I)
 _LASTING = re.compile(r"(?:days|tags|wochs|ended|folded|for good|last (?:month|term|year))\b", re.I)
+_MOVES = re.compile(r"\b(?:mov|pushed|postponed|now\b|jetzt)", re.I)
+_SERIES = 3  # appointments of one title, weekday and hour
 _VEGAN = re.compile(r"vegan|plant.based", re.I)
 _FISH = re.compile(r"pes[ck]", re.I)
 _NO_DIET = re.compile(r"\b(?:meat|fleisch|no longer|not|nicht|kein)", re.I)
@@ -85,6 +99,48 @@ def fold_preferences(
         known.append(KnownPreference(evidence_id=evidence, preference=preference, superseded_at=since))
         rivals.append(preference)
     return tuple(reversed(known))
+
+
+def fold_busy(busy: Sequence[KnownBusy], said: Sequence[KnownPreference], zone: ZoneInfo) -> tuple[KnownBusy, ...]:
+    """`busy`, earliest first. What is left of a weekly series after its person quit it is neither taken nor free."""
+    told = [each.preference for each in said if each.superseded_at is None]
+    ends = [each for each in told if _ends_a_series(each)][-_MOST_ENDS:]
+    alike: dict[tuple[str, int, time], list[KnownBusy]] = defaultdict(list)
+    for known in busy if ends else ():
+        start = known.busy.start if known.busy.all_day else known.busy.start.astimezone(zone)
+        alike[known.busy.title, start.weekday(), start.time()].append(known)
+    over = {
+        known.evidence_id
+        for (title, weekday, _), series in alike.items()
+        for end in (ends if len(series) >= _SERIES else ())
+        if series[0].busy.start < end.valid_from and _is_that_series(title, weekday, end, told)
+        for known in series
+        if known.busy.start > end.valid_from
+    }
+    return tuple(
+        each.model_copy(update={"busy": each.busy.model_copy(update={"unsure": True})})
+        if each.evidence_id in over
+        else each
+        for each in busy
+    )
+
+
+def _ends_a_series(said: Preference) -> bool:
+    """A text without a date may be older than the series; a move may be of one week."""
+    if not said.tells_what_is_over or said.dated_by == "upload":
+        return False
+    lasts = _OWN.search(said.quote) or _LASTING.search(said.quote)
+    return said.slot.startswith(GIVEN_UP) or bool(lasts and not _MOVES.search(said.quote))
+
+
+def _is_that_series(title: str, weekday: int, end: Preference, told: Sequence[Preference]) -> bool:
+    """By its whole title: who gave up smoking still has the "Stop smoking group". Who names it again may be back."""
+    thing, day = end.slot.partition(":")[2], end.valid_from.date()
+    matter = _matter(thing, day)
+    if not matter or matter != _matter(title, day) or weekday not in (weekdays_in(thing) or {weekday}):
+        return False
+    later = (each for each in told if each.valid_from > end.valid_from and not each.tells_what_is_over)
+    return not any(matter <= stems(each.quote) for each in later)
 
 
 def _supersedes(later: Preference, earlier: Preference) -> bool:
