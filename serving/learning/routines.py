@@ -22,9 +22,9 @@ def routines(card: PreferenceCard, now: datetime) -> Iterator[ProfileEntry]:
         hours = "" if known.busy.all_day else f" {start:%H:%M} to {end:%H:%M}"
         alike[f"{start:%A}s{hours} ({known.busy.title})"].append(known)
     for told, series in alike.items():
-        gaps = (later.busy.start - earlier.busy.start for earlier, later in pairwise(series))
-        if sum(round(gap / timedelta(weeks=1)) == 1 for gap in gaps) >= _WEEKS_IN_A_ROW - 1:
-            yield _entry(told, series[0], series[-1].busy.end if series[-1].busy.end <= now else None)
+        weekly = [b.busy for a, b in pairwise(series) if round((b.busy.start - a.busy.start) / timedelta(weeks=1)) == 1]
+        if len(weekly) >= _WEEKS_IN_A_ROW - 1:
+            yield _entry(told, series[0], weekly[-1].end if weekly[-1].end <= now else None)
 
 
 def _entry(told: str, first: KnownBusy, ended: datetime | None) -> ProfileEntry:

@@ -60,3 +60,8 @@ def test_a_series_that_was_quit_is_over_on_the_profile_and_in_rooms(title: str, 
     assert [each.superseded for each in routines(fold.card, WINTER)] == [over]
     next_week = candidate("Dinner", WINTER + timedelta(weeks=1))
     assert availability(fold.open_card, next_week, WINTER.date()).status == ("unknown" if over else "busy")
+
+
+def test_a_single_reunion_does_not_keep_a_routine_going() -> None:
+    starts = [WINTER + timedelta(weeks=week) for week in (-9, -8, -7, 1)]
+    assert told(starts) == [("Thursdays 19:00 to 21:00 (dentist)", True)]
