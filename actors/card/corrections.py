@@ -20,6 +20,8 @@ _STEP = 0.2
 def correction_drafts(fold: CardFold, entry: str, change: Change, key: str, at: datetime) -> list[Draft]:
     """For the person's stream, and for each project that was given the words. Raises RequestError (404)."""
     said, decided = _repetitions(fold.card, entry), fold.card.decisions.get(entry)
+    if any(each.evidence_id == entry for each in fold.card.busy):
+        raise RequestError("An appointment is not corrected here.", 404, "Change your calendar, and upload it again.")
     if not said and decided is None:
         raise RequestError(
             f"The profile has no entry {entry!r}.", 404, f"Take an id of GET /twin/{fold.person}/profile."

@@ -5,7 +5,9 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from actors.card.card import CardFold
+from actors.card.corrections import correction_drafts
 from actors.matching.availability import availability
+from parley.errors import RequestError
 from scenarios.simulation.card_twin import read_files
 from scenarios.simulation.sitting import recorded
 from serving.learning.routines import routines
@@ -65,3 +67,10 @@ def test_a_series_that_was_quit_is_over_on_the_profile_and_in_rooms(title: str, 
 def test_a_single_reunion_does_not_keep_a_routine_going() -> None:
     starts = [WINTER + timedelta(weeks=week) for week in (-9, -8, -7, 1)]
     assert told(starts) == [("Thursdays 19:00 to 21:00 (dentist)", True)]
+
+
+def test_who_corrects_a_routine_is_sent_to_their_calendar() -> None:
+    fold = with_a_calendar("Choir", "Rain.")
+    [routine] = routines(fold.card, WINTER)
+    with pytest.raises(RequestError, match="appointment"):
+        correction_drafts(fold, routine.id, "not_me", "key", WINTER)
