@@ -33,7 +33,7 @@ from ingestion.statements.provenance.entries import Dated, EntryDates
 from ingestion.statements.statement import Own, Said, Statement
 from ingestion.statements.structure.attribution import Authors
 from ingestion.statements.structure.interviews import read_answer
-from ingestion.statements.structure.lists import DOES_NOT_APPLY, read_entry, read_item
+from ingestion.statements.structure.lists import DOES_NOT_APPLY, read_entry, read_item, read_pairs
 from ingestion.statements.structure.sections import MIXED, is_caption, is_next_question, is_title, section_of
 from ingestion.statements.structure.speaker_turns import is_about_owner, is_called
 from ingestion.statements.structure.tables import cells_of, read_row
@@ -254,7 +254,7 @@ class _Reader:
             before = spoken[number - 1].text if number else ""
             if retracts(following) or retracts(before, joined=True) or tells_of_other(sentence.text, self.person):
                 continue
-            if keyed := self._keyed_sentence(sentence):
+            if keyed := self._keyed_sentence(sentence) or read_pairs(sentence):
                 yield from keyed
                 continue
             lead = "- " if kind is BlockKind.ITEM and not number else ""

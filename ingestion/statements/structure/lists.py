@@ -59,6 +59,12 @@ TAIL = re.compile(
     r"\s*(?:[;(]|\b(?:because|since|but|so|which|when|if|although|though|cause|cos)\b|, (?:but|because|so|which|though) ).*$",
     re.IGNORECASE,
 )
+PAIRS = re.compile(
+    r"(?:^|[:,;.] ?|and |but )(?P<what>[\w' -]{2,24}?) (?P<verdict>yes|no|ja|nein)(?= ?(?:[,;.!]|$| but| and| aber| und))",
+    re.IGNORECASE,
+)
+"""Several short verdicts in one sentence: "about the cabin: sauna yes, hot tub no"."""
+LONGEST_ROW = 400  # chars of a sentence of verdicts
 SKILL_VERB = re.compile(r"(?:knows?|speaks?|can|uses?|does|masters?)$")
 LACK = re.compile(
     r"(?:(?:a |the )?(?:lack|absence) of|missing|(?:no|without(?: an?)?)(?= (?:\w+[ -])*(?:options?|choices?|alternatives?|access|accessibility|wifi|wi-fi|internet|"
@@ -117,6 +123,18 @@ def _valued(value: Passage, title: str, ask: Ask) -> list[Noted] | None:
             found += said_in(member, named)
         else:
             ask(member)
+    return found
+
+
+def read_pairs(sentence: Passage) -> list[Noted] | None:
+    """The verdicts of a sentence that is a row of them; None for any other."""
+    pairs = list(PAIRS.finditer(sentence.text)) if len(sentence.text) < LONGEST_ROW else []
+    if len(pairs) < 2:
+        return None
+    found: list[Noted] = []
+    for pair in pairs:
+        attitude = likes(0.7) if pair["verdict"].lower() in ("yes", "ja") else dislikes(0.7)
+        found += said_in(sentence, objects(sentence.named(pair, "what").words, attitude))
     return found
 
 

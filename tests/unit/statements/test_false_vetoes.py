@@ -168,3 +168,8 @@ def test_a_wrapped_sentence_between_two_questions_is_one() -> None:
 def test_a_mark_tells_the_side_also_outside_a_list() -> None:
     assert (noted("✅ sushi\n❌ olives", "like"), noted("✅ sushi\n❌ olives", "dislike")) == (["sushi"], ["olives"])
     assert noted("✅ Pay rent", "like") == []
+
+
+@pytest.mark.parametrize("text", ["Camping no, hotel yes, hostel no", "Camping nein, Hotel ja"])
+def test_a_row_of_verdicts_tells_tastes(text: str) -> None:
+    assert (noted(text), noted(text, "like"), noted(text, "dislike")[0]) == ([], ["hotel"], "camping")
