@@ -99,7 +99,9 @@ def _own_sentence(preference: Preference, owner: str) -> str:
         named = (part for part in own if stems(preference.object) <= stems(part))
         text = next((part for part in named if re.match(r"(?:I|My|We)\b", part)), "")
     elif not re.match(r"(?:I|My|We)\b", text):
-        clauses = re.split(r"[,;]? (?:but|and|so|because|though) (?=I\b|my\b)|[;:] (?=I\b)", text)
+        clauses = re.split(
+            r"[,;]? (?:but|and|so|because|though) (?=I\b(?! (?:are|were|both)\b)|my\b)|[;:] (?=I\b)", text
+        )
         text = next((c for c in clauses if re.match(r"I\b", c) and stems(preference.object) <= stems(c)), "")
     if not 8 <= len(text) <= 200 or text.endswith("?") or not re.match(r"(?:I|My|We)\b", text):
         return ""
