@@ -16,6 +16,8 @@ from parley.records import Value
 POLL = "poll"
 """The task that reads a remote source once; its arguments are `person`, `kind` and `name`."""
 
+_AFTER_FILES = -5  # of a job: what is here is read before more is fetched, and while other servers are waited for
+
 
 class ConnectionName(Value):
     """One source of one person: a kind ("twitter", "website") and what it is called there (a handle, an address)."""
@@ -27,7 +29,8 @@ class ConnectionName(Value):
     @property
     def job(self) -> NewJob:
         lock = f"poll:{derived_id('connection', self.person, self.kind, self.name).hex}"
-        return NewJob(task=POLL, args=self.model_dump(include={"person", "kind", "name"}), lock=lock, only=lock)
+        args = self.model_dump(include={"person", "kind", "name"})
+        return NewJob(task=POLL, args=args, lock=lock, only=lock, priority=_AFTER_FILES)
 
 
 class SourceConnection(ConnectionName):

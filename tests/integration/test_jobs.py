@@ -8,6 +8,9 @@ from datetime import UTC, datetime, timedelta
 import pytest
 
 from memory.jobs import Handler, Job, JobRunner, NewJob, RetryJob, count_jobs, enqueue
+from memory.journal.connections import POLL, ConnectionName
+from memory.journal.name_search import FIND_NAMES, names_job
+from memory.journal.uploads import READ_FILE, FilePlace
 from memory.postgres import Connection, Postgres
 from tests.integration.test_documents import conninfo_of
 
@@ -55,6 +58,19 @@ async def test_a_job_is_worked_with_its_arguments_and_leaves_the_queue(postgres:
     assert (heard[0].task, heard[0].args, heard[0].attempts) == ("greet", {"name": "ö", "n": 3}, 0)
     counts = await postgres.run(count_jobs)
     assert (counts.waiting, counts.running) == (0, 0)
+
+
+async def test_a_file_is_read_before_the_polls_that_waited_longer(postgres: Postgres) -> None:
+    worked: list[str] = []
+
+    async def handle(job: Job) -> None:
+        worked.append(job.task)
+
+    site = ConnectionName(person="ana", kind="website", name="https://ana.example")
+    await queue(postgres, names_job("ana"), site.job, FilePlace(upload="u", place=0).job)
+    async with running(postgres, dict.fromkeys((FIND_NAMES, POLL, READ_FILE), handle), concurrency=1):
+        await until(lambda: len(worked) == 3)
+    assert worked == [READ_FILE, POLL, FIND_NAMES]
 
 
 async def test_a_job_that_is_to_come_again_comes_again_and_counts(postgres: Postgres) -> None:
