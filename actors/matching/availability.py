@@ -45,7 +45,11 @@ WEEKEND = timedelta(days=3)
 LONGEST = timedelta(days=366)
 """What names more days than this is no time to meet, and its days are not looked at one by one."""
 
-_ONLY = re.compile(r"(?<!not )(?<!if )\b(?:only|nothing but) ")
+_ONLY = re.compile(
+    r"(?<!not )(?<!if )(?<!the )(?<!my )(?<!our )\b(?:only|nothing but) (?!(?:have )?(?:an?|one) |because |if |not )|"
+    r"\bonly (?:free )?(?:(?P<part>evening|night|morning)|day|time|slot|date)s?\b(?! (?:i|we) (?!can|could|have|am))"
+)
+"""Of the time, and not of a "short walk" or "the only thing that I do". "My only free evening" says nothing of noon."""
 
 Status = Literal["free", "busy", "partly", "unknown"]
 
@@ -118,12 +122,14 @@ def _statement(known: KnownPreference, zone: ZoneInfo, today: date) -> TimeRule 
     if not times or is_of_a_habit(preference.object, preference.quote):
         return None
     clauses = [preference.object, *re.split(r"[,;.!?] | but ", preference.quote.lower())]
-    only = preference.polarity > 0 and any(_ONLY.search(each) and patterns(each, said) for each in clauses)
+    only = next(filter(None, (_ONLY.search(each) for each in clauses if patterns(each, said))), None)
     if stated and preference.polarity > 0 and (left_out := excepted(preference.object, said)):
         return TimeRule(known, left_out, False, -1)
     if not stated or preference.polarity > 0:
-        rule = TimeRule(known, times, only, preference.polarity)
-        return rule._replace(scope=scope_of_only(preference.object, said) or rule.scope) if only else rule
+        if not only or preference.polarity <= 0:
+            return TimeRule(known, times, False, preference.polarity)
+        scope = patterns(only["part"], said) if only["part"] else scope_of_only(preference.object, said)
+        return TimeRule(known, times, True, 1, scope=scope or (TimePattern(),))
     times = absence(preference.object, preference.quote, said)
     told = preference.object, preference.quote, said
     doubtful = preference.strength < 1 and (is_incidental(*told) or is_stale(*told, today))

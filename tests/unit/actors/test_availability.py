@@ -1,6 +1,6 @@
 """When somebody is free: their calendar and their words against a candidate's time."""
 
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, timedelta
 from itertools import pairwise
 from zoneinfo import ZoneInfo
 
@@ -8,6 +8,7 @@ import pytest
 
 from actors.matching.availability import availability
 from actors.matching.times import TimePattern, only_time, patterns
+from parley.ballots import Candidate
 from parley.preferences import Busy, KnownBusy
 from tests.unit.actors.cards import at, candidate, card, day, said
 
@@ -131,6 +132,24 @@ def test_a_date_that_was_said_later_is_an_exception_to_a_rule_of_weekdays() -> N
     assert availability(card(rule, exception), day(20), MONDAY).status == "busy"
     earlier = said("availability", "13 June", 1, at=datetime(2026, 4, 1, tzinfo=UTC))
     assert availability(card(rule, earlier), day(13), MONDAY).status == "busy"
+
+
+@pytest.mark.parametrize(
+    ("quote", "taken"),
+    [
+        ("Tuesday is the only day I can do.", [True, True]),
+        ("Tuesday is my only free evening.", [False, True]),
+        ("Tuesday is the only day I wear a tie, so I could come straight from work.", [False, False]),
+        ("Tuesdays suit me as the only driver.", [False, False]),
+        ("Tuesdays I only have a short class and am free after it.", [False, False]),
+        ("On Tuesdays it's only a stroll from my office.", [False, False]),
+    ],
+)
+def test_an_only_that_is_of_something_else_rules_out_no_other_day(quote: str, taken: list[bool]) -> None:
+    known = card(said("availability", "tuesdays", 1, quote=quote))
+    starts = [datetime(2026, 6, 13, hour, tzinfo=UTC) for hour in (10, 19)]  # a Saturday
+    offered = [Candidate(id="t", label="t", start=each, end=each + timedelta(hours=1)) for each in starts]
+    assert [availability(known, each, MONDAY).status == "busy" for each in offered] == taken
 
 
 def test_only_on_weekends_rules_out_the_rest_of_the_week() -> None:
