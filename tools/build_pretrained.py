@@ -24,6 +24,7 @@ import numpy as np
 import safetensors.numpy
 from huggingface_hub import constants, snapshot_download
 from onnx import TensorProto, helper
+from tokenizers import ByteLevelBPETokenizer
 
 from memory.encoders.transformer import GROUP, LOWER_LAYERS, PRETRAINED, Floats, ModelOrigin, is_lower
 from tools.build_embedder import FUSED, Graph, digest, external, serialised
@@ -163,15 +164,19 @@ class Checkpoint(NamedTuple):
 
 def published(model: str, revision: str) -> Checkpoint:
     constants.HF_HUB_OFFLINE = False  # to import Parley's settings switches the hub off
-    wanted = ["config.json", "tokenizer.json", "model.safetensors"]
+    wanted = ["config.json", "model.safetensors", "tokenizer.json", "vocab.json", "merges.txt"]
     fetched = Path(snapshot_download(model, revision=revision, allow_patterns=wanted))
-    config, tokenizer = (json.loads((fetched / name).read_bytes()) for name in wanted[:2])
-    source = {
-        re.sub(r"^(?:ro|de)berta\.", "", n): t for n, t in safetensors.numpy.load_file(fetched / wanted[2]).items()
-    }
-    return Checkpoint(
-        model, revision, config, tokenizer | {"truncation": None, "padding": None, "added_tokens": []}, source
-    )
+    config, tensors = json.loads((fetched / wanted[0]).read_bytes()), safetensors.numpy.load_file(fetched / wanted[1])
+    tokenizer = json.loads(_tokenizer(fetched)) | {"truncation": None, "padding": None, "added_tokens": []}
+    source = {re.sub(r"^(?:ro|de)berta\.", "", name): tensor for name, tensor in tensors.items()}
+    return Checkpoint(model, revision, config, tokenizer, source)
+
+
+def _tokenizer(folder: Path) -> str:
+    """As JSON. Older RoBERTas have only their vocabulary and its merges."""
+    if (whole := folder / "tokenizer.json").exists():
+        return whole.read_text("utf-8")
+    return ByteLevelBPETokenizer(str(folder / "vocab.json"), str(folder / "merges.txt")).to_str()
 
 
 def shipped(name: str) -> Checkpoint:

@@ -1,4 +1,4 @@
-"""Makes the reader and fits the cascade around it: `python -m tools.train_reader`. A quarter of an hour on one core.
+"""Makes the reader and fits the cascade around it: `python -m tools.train_reader`. An hour on two cores.
 
 Needs torch, onnx and safetensors beside this repository's packages. Learns from the open half of `bench answers`, and
 prints what each stage gives on the styles that are held out.
@@ -6,42 +6,52 @@ prints what each stage gives on the styles that are held out.
 
 import argparse
 import asyncio
-import json
+import os
 import random
-from collections.abc import Iterator, Sequence
-
-from tokenizers import Tokenizer
+from collections.abc import Sequence
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
+from pathlib import Path
+from tempfile import TemporaryDirectory
 
 from actors.chat.finding import cascade
 from actors.matching.similarity import Meaning
 from memory.encoders.embedding import ShippedEmbedder
-from memory.encoders.reader import FOLDER, row_of
-from tools.build_pretrained import build, published
+from memory.encoders.reader import FOLDER, logits, row_of
+from memory.encoders.transformer import Transformer
+from tools.build_pretrained import Checkpoint, build, published
 from tools.reader import stages
 from tools.reader.network import Lesson, Network, fine_tune, importance, prune
 
-BASE = ("deepset/tinyroberta-squad2", "12b287c9df677e28b07f0a023850dba68c997dbf")
+BASE = ("deepset/roberta-base-squad2", "adc3b06f79f797d1c575d5479d6f5efe54a9e3b4")
 KEPT = 0.5  # of its layers' weights
-SAMPLE = 96  # questions by which it is pruned
+SAMPLE = 200  # questions by which it is pruned
 
 
-def lessons(found: Sequence[stages.Example], tokenizer: Tokenizer) -> Iterator[Lesson]:
+def lesson(example: stages.Example, teacher: Transformer) -> Lesson:
     """The places that the stages before take for the answer, and the right one where they missed it."""
-    for each in found:
-        ranking, right = each.ranking, each.right
-        easy = each.notes == "others" and ranking.likely.max() < 0.15
-        if each.style in stages.HELD_OUT or easy or not cascade.is_english(ranking):
-            continue
-        read = cascade.contenders(ranking)
-        if any(right) and not any(right[at] for at in read):
-            read = [*read[: max(1, len(read) - 1)], right.index(True)]
-        row = row_of(ranking.question, cascade.as_read(ranking, sorted(read)), tokenizer)
-        yield Lesson(row, [*(right[at] for at in sorted(read)), not any(right)])
+    ranking, right = example.ranking, example.right
+    read = cascade.contenders(ranking)
+    if any(right) and not any(right[at] for at in read):
+        read = [*read[: max(1, len(read) - 1)], right.index(True)]
+    row = row_of(ranking.question, cascade.as_read(ranking, sorted(read)), teacher.tokenizer)
+    return Lesson(row, [*(right[at] for at in sorted(read)), not any(right)], logits(teacher, row))
+
+
+def _teaches(example: stages.Example) -> bool:
+    easy = example.notes == "others" and example.ranking.likely.max() < 0.15
+    return not easy and example.style not in stages.HELD_OUT and cascade.is_english(example.ranking)
+
+
+def lessons(found: Sequence[stages.Example], base: Checkpoint) -> list[Lesson]:
+    with TemporaryDirectory() as folder, ThreadPoolExecutor(os.cpu_count()) as threads:
+        build(base, Path(folder))
+        return list(threads.map(partial(lesson, teacher=Transformer(Path(folder))), filter(_teaches, found)))
 
 
 def make_reader(found: Sequence[stages.Example]) -> None:
     base = published(*BASE)
-    network, taught = Network(base.tensors), list(lessons(found, Tokenizer.from_str(json.dumps(base.tokenizer))))
+    network, taught = Network(base.tensors), lessons(found, base)
     sample = random.Random(1).sample(taught, SAMPLE)
     prune(network, importance(network, sample), [each.row for each in sample], KEPT)
     fine_tune(network, taught)

@@ -1,4 +1,4 @@
-"""Which of some sentences answers a question: deepset/tinyroberta-squad2, pruned and fine-tuned on people's notes.
+"""Which of some sentences answers a question: deepset/roberta-base-squad2, pruned and fine-tuned on people's notes.
 
 It sees the question's words beside the sentences', which no nearness of two vectors does, and has learned that a text
 about the right thing may still not answer. Made by tools/train_reader.py; docs/decisions/answers-without-a-model.md.
@@ -11,7 +11,7 @@ from functools import cache
 from typing import Any, NamedTuple
 
 from memory.encoders.tokenizer import whole
-from memory.encoders.transformer import PRETRAINED, Transformer
+from memory.encoders.transformer import PRETRAINED, Floats, Transformer
 
 FOLDER = PRETRAINED / "reader"
 
@@ -53,9 +53,14 @@ def row_of(question: str, sentences: Sequence[str], tokenizer: Any) -> Row:
 def scores(question: str, sentences: Sequence[str]) -> list[float]:
     """Log odds of each against "none answers": of its likeliest start of an answer, and its likeliest end."""
     row = row_of(question, sentences, network().tokenizer)
-    [states] = network().states([row.pieces])
-    logits = (states - states[0]) @ network().head["qa_outputs.weight"].T
-    return [float(logits[at].max(axis=0).sum()) for at in row.sentences]
+    found = logits(network(), row)
+    return [float(found[at].max(axis=0).sum()) for at in row.sentences]
+
+
+def logits(reader: Transformer, row: Row) -> Floats:
+    """(pieces, 2): that an answer starts at a piece, and that it ends there, over the same of "none answers"."""
+    [states] = reader.states([row.pieces])
+    return (states - states[0]) @ reader.head["qa_outputs.weight"].T
 
 
 @cache

@@ -1,7 +1,8 @@
 """The reader in torch: cut to half its size, then fine-tuned to tell which sentence answers, or that none does.
 
 Pruning as in Kwon et al. 2022, "A fast post-training pruning framework for transformers": heads and neurons go by their
-Fisher information, and least squares lets those that stay stand in for them.
+Fisher information, and least squares lets those that stay stand in for them. While it learns, the whole network is its
+teacher (Hinton et al. 2015): that gives back what was cut, and keeps what our few thousand questions do not ask.
 """
 
 import random
@@ -15,9 +16,11 @@ from torch.nn import functional
 from memory.encoders.reader import Row
 from memory.encoders.transformer import Floats
 
-LAYERS, WIDTH, HEAD = 6, 768, 64
+LAYERS, WIDTH, HEAD = 12, 768, 64
 FROZEN = 2  # lowest layers
-BATCH, RATE = 8, 8e-5
+BATCH, RATE = 8, 5e-5
+SOFTER = 0.3  # of the published logits, which are far too sure outside Wikipedia
+TAUGHT = 2.0  # weight of the teacher's loss beside the labels'
 _FED_BY = {
     "attention.output.dense": ("attention.self.query", "attention.self.key", "attention.self.value"),
     "output.dense": ("intermediate.dense",),
@@ -30,10 +33,11 @@ type Tap = Callable[[tuple[str, str], Tensor], Tensor]
 
 
 class Lesson(NamedTuple):
-    """`right`: for each sentence of the row, and last for "none answers"."""
+    """`right`: for each sentence of the row, and last for "none answers". `taught`: the teacher's `logits`."""
 
     row: Row
     right: Sequence[bool]
+    taught: Floats
 
 
 class Network:
@@ -41,7 +45,7 @@ class Network:
 
     def __init__(self, source: dict[str, Floats]) -> None:
         self.weights = {name: torch.tensor(tensor) for name, tensor in source.items()}
-        self.weights["qa_outputs.weight"] *= 0.3  # far too sure outside Wikipedia
+        self.weights["qa_outputs.weight"] *= SOFTER
 
     def embedded(self, rows: Sequence[Row]) -> Tensor:
         words, places, kinds = (
@@ -63,16 +67,12 @@ class Network:
     def outer(self, x: Tensor, inner: Tensor, layer: str, half: str) -> Tensor:
         return self._normal(x + self.linear(inner, f"{layer}.{half}"), f"{layer}.{half.replace('dense', 'LayerNorm')}")
 
-    def scores(self, rows: Sequence[Row], tap: Tap = lambda _, inner: inner) -> list[Tensor]:
-        """As `memory.encoders.reader.scores`, and a 0 for "none answers"."""
+    def logits(self, rows: Sequence[Row], tap: Tap = lambda _, inner: inner) -> Sequence[Tensor]:
+        """Of each row, (pieces, 2): that an answer starts there, and that it ends there."""
         x = self.embedded(rows)
         for half in _HALVES:
             x = self.outer(x, tap(half, self.inner(x, rows, *half)), *half)
-        logits = (x @ self.weights["qa_outputs.weight"].T).split([len(row.pieces) for row in rows])
-        return [
-            torch.stack([(each[at] - each[0]).amax(0).sum() for at in (*row.sentences, slice(1))])
-            for row, each in zip(rows, logits, strict=True)
-        ]
+        return (x @ self.weights["qa_outputs.weight"].T).split([len(row.pieces) for row in rows])
 
     def linear(self, x: Tensor, name: str) -> Tensor:
         return functional.linear(x, self.weights[f"{name}.weight"], self.weights[f"{name}.bias"])
@@ -81,9 +81,15 @@ class Network:
         return functional.layer_norm(x, (WIDTH,), self.weights[f"{name}.weight"], self.weights[f"{name}.bias"])
 
 
-def _loss(scores: Sequence[Tensor], lessons: Sequence[Lesson]) -> Tensor:
-    both = zip(scores, lessons, strict=True)
-    return -torch.stack([each.log_softmax(0)[torch.tensor(lesson.right)].logsumexp(0) for each, lesson in both]).mean()
+def _loss(logits: Tensor, lesson: Lesson) -> Tensor:
+    """Of the sentences' scores, as `memory.encoders.reader.scores` has them; "none answers" has 0."""
+    scores = torch.stack([(logits[at] - logits[0]).amax(0).sum() for at in (*lesson.row.sentences, slice(1))])
+    return -scores.log_softmax(0)[torch.tensor(lesson.right)].logsumexp(0)
+
+
+def _divergence(logits: Tensor, lesson: Lesson) -> Tensor:
+    taught = (SOFTER * torch.tensor(lesson.taught)).softmax(0)
+    return functional.kl_div(logits.log_softmax(0), taught, reduction="sum")
 
 
 def importance(network: Network, lessons: Sequence[Lesson]) -> list[Tensor]:
@@ -92,8 +98,8 @@ def importance(network: Network, lessons: Sequence[Lesson]) -> list[Tensor]:
     inners: dict[tuple[str, str], Tensor] = {}
     for lesson in lessons:
         inners.clear()
-        scores = network.scores([lesson.row], lambda half, inner: inners.setdefault(half, inner.requires_grad_()))
-        slopes = torch.autograd.grad(_loss(scores, [lesson]), list(inners.values()))
+        [logits] = network.logits([lesson.row], lambda half, inner: inners.setdefault(half, inner.requires_grad_()))
+        slopes = torch.autograd.grad(_loss(logits, lesson), list(inners.values()))
         effects = [(x - x.mean(0)).detach() * slope for x, slope in zip(inners.values(), slopes, strict=True)]
         effects = [each.view(len(each), -1, HEAD).sum(2) if each.shape[1] == WIDTH else each for each in effects]
         squares = [each.square().sum(0) for each in effects]
@@ -109,23 +115,29 @@ def _cost(units: Tensor) -> int:
 
 @torch.no_grad()
 def prune(network: Network, worth: Sequence[Tensor], rows: Sequence[Row], share: float) -> None:
-    """Leaves about `share` of the layers' weights."""
+    """Leaves about `share` of the layers' weights. Each half also makes up for what was lost below it."""
     least = torch.cat([each.repeat_interleave(_cost(each)) for each in worth]).quantile(1 - share)
-    x, weights = network.embedded(rows), network.weights
+    whole = x = network.embedded(rows)
     for (layer, half), units in zip(_HALVES, worth, strict=True):
-        inner, name = network.inner(x, rows, layer, half), f"{layer}.{half}"
+        inner, name, weights = network.inner(whole, rows, layer, half), f"{layer}.{half}", network.weights
+        wanted, whole = whole + network.linear(inner, name) - x, network.outer(whole, inner, layer, half)
         size = inner.shape[1] // len(units)
         count = max(1, round(int((units >= least).sum()) * size / HEAD)) * HEAD // size
         kept = (units.topk(count).indices.sort().values[:, None] * size + torch.arange(size)).flatten()
-        wanted, inner = network.linear(inner, name), inner[:, kept]
-        matrix, centred = weights[f"{name}.weight"][:, kept], inner - inner.mean(0)
-        gram = centred.T @ centred
-        gram += 0.1 * gram.diag().mean() * torch.eye(len(gram))
-        matrix += torch.linalg.solve(gram, centred.T @ (wanted - inner @ matrix.T)).T
-        weights |= {f"{name}.weight": matrix.contiguous(), f"{name}.bias": wanted.mean(0) - matrix @ inner.mean(0)}
         for fed in (f"{layer}.{each}.{part}" for each in _FED_BY[half] for part in ("weight", "bias")):
             weights[fed] = weights[fed][kept]
+        inner = network.inner(x, rows, layer, half)
+        matrix = _least_squares(inner, wanted, weights[f"{name}.weight"][:, kept])
+        weights |= {f"{name}.weight": matrix, f"{name}.bias": wanted.mean(0) - matrix @ inner.mean(0)}
         x = network.outer(x, inner, layer, half)
+
+
+def _least_squares(given: Tensor, wanted: Tensor, matrix: Tensor) -> Tensor:
+    """Ridge regression that is drawn towards `matrix`, not towards 0."""
+    centred = given - given.mean(0)
+    gram = centred.T @ centred
+    gram += 0.1 * gram.diag().mean() * torch.eye(len(gram))
+    return (matrix + torch.linalg.solve(gram, centred.T @ (wanted - given @ matrix.T)).T).contiguous()
 
 
 def fine_tune(network: Network, lessons: Sequence[Lesson]) -> None:
@@ -137,7 +149,8 @@ def fine_tune(network: Network, lessons: Sequence[Lesson]) -> None:
     for start in range(0, len(lessons), BATCH):
         batch, done = lessons[start : start + BATCH], start / len(lessons)
         optimiser.param_groups[0]["lr"] = RATE * min(0.05 + 20 * done, 1, 1.4 * (1 - done))
-        loss = _loss(network.scores([each.row for each in batch]), batch)
+        both = zip(network.logits([each.row for each in batch]), batch, strict=True)
+        loss = torch.stack([_loss(*each) + TAUGHT * _divergence(*each) for each in both]).mean()
         optimiser.zero_grad()
         loss.backward()
         torch.nn.utils.clip_grad_norm_(learned, 1.0)

@@ -14,7 +14,7 @@ from parley.language.words import PIECE, words
 _THING = re.compile(r"(?:do|can) I (?:\w+ly |still )?(?:like|love|enjoy|hate|dislike|play|speak) (.+)", re.IGNORECASE)
 _HOUR = re.compile(r"\b(?:at|in the) (night|evening|morning)")
 _KIN = re.compile(rf"\bmy (?:little |big |older |younger )?({people('en')})\b", re.IGNORECASE)
-_AKIN, _RELATED = 0.7, 0.3  # as `alike` has them
+_AKIN = 0.7  # as `alike` has it
 
 
 def is_of_something_else(question: str, text: str) -> bool:
@@ -22,20 +22,15 @@ def is_of_something_else(question: str, text: str) -> bool:
     if YES_OR_NO.match(question) and (hour := _HOUR.search(question)) and "hour" not in offered(text):
         return hour[1] not in text.lower()
     if thing := _THING.match(question):
-        return not _mentions(text, thing[1], _AKIN)
+        return not _mentions(text, thing[1])
     asked, spoken_of = (_ties(_KIN.findall(each.lower())) for each in (question, text))
     return bool(asked and spoken_of) and asked.isdisjoint(_ties(PIECE.findall(text.lower())))
 
 
-def touches(question: str, text: str) -> bool:
-    """Whether any word of the one has to do with a word of the other."""
-    return _mentions(text, question, _RELATED)
-
-
 @lru_cache(maxsize=1024)
-def _mentions(text: str, thing: str, least: float) -> bool:
+def _mentions(text: str, thing: str) -> bool:
     """By a word that is alike, or by a kind of it: cats are pets."""
-    if not (asked := content(thing)) or (alike(content(text), asked) >= least).any():
+    if not (asked := content(thing)) or (alike(content(text), asked) >= _AKIN).any():
         return True
     return any(_is_a(word, kind) for kind in _things(thing)[-1:] for word in _things(text))
 

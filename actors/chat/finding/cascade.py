@@ -24,19 +24,19 @@ from parley.language.temporal.written_dates import WRITTEN
 
 WEIGHTS = Path(__file__).parents[2] / "knowledge" / "cascade.npz"
 
-SHORTLIST, ACROSS = 20, 48
+SHORTLIST, ACROSS = 32, 48
 """Places that are embedded; and more in or for another language, of which the word vectors know nothing."""
 
-READ, CHARACTERS = 6, 300
-"""Places that are read at most, and their length: about 0.08 ms a character."""
+READ, CHARACTERS = 12, 700
+"""Places that are read at most, and their length: about 0.1 ms a character."""
 
-HOPELESS, SETTLED, SETTLED_VERBATIM = 0.1, 0.8, 0.65
+HOPELESS, SETTLED, SETTLED_VERBATIM = 0.02, 0.8, 0.65
 """Likelihoods of the best place beyond which nothing is read; the last, if it has every word of the question."""
 
 _OF_ONESELF = re.compile(r"\b(?:i|my|me|ich|mein\w*|mir|mich)\b", re.IGNORECASE)
 _ANOTHERS = 1.5  # log odds
-_BEHIND = 0.12  # of the best one's likelihood: what has less is not read
-_LOST = 6.0  # log odds behind the best one by words: not embedded
+_BEHIND = 0.01  # of the best one's likelihood: what has less is not read
+_LOST = 7.0  # log odds behind the best one by words: not embedded
 _USUAL = 0.3  # the cosine of two places, for one that is alone
 _FAR = 0.1  # the cosine of a neighbour that was not embedded
 
@@ -113,8 +113,10 @@ def by_meaning(ranking: Ranking, vectors: Mapping[str, Vector]) -> Ranking:
 
 
 def by_reading(ranking: Ranking, read: Sequence[int], scores: Sequence[float]) -> Ranking:
-    """`scores`: the reader's, of the places that were `read`."""
-    return ranking._replace(scores=scorer("reading")(reading_features(ranking, read, scores)))
+    """`scores`: the reader's, of the places that were `read`. What it cannot read stays as likely as it was."""
+    foreign = [place.sentence.foreign for place in ranking.places]
+    thought = scorer("reading")(reading_features(ranking, read, scores))
+    return ranking._replace(scores=np.where(foreign, ranking.scores, thought))
 
 
 def shortlist(ranking: Ranking) -> Ranking:
@@ -149,22 +151,23 @@ def _hubness(vectors: Vector) -> Vector:
 
 
 def is_english(ranking: Ranking) -> bool:
-    """The question and its likeliest place: the reader knows no other language."""
+    """The question and its likeliest place."""
     return not (is_foreign(ranking.question) or ranking.places[ranking.order[0]].sentence.foreign)
 
 
 def worth_reading(ranking: Ranking) -> list[int]:
-    """In the order in which they stand. None where the matter is decided."""
+    """In the order in which they stand. None where the matter is decided, or asked in another language."""
     settled = SETTLED_VERBATIM if ranking.signs[ranking.order[0], VERBATIM] > 0.99 else SETTLED
-    return sorted(contenders(ranking)) if is_english(ranking) and HOPELESS <= ranking.likely.max() <= settled else []
+    is_open = HOPELESS <= ranking.likely.max() <= settled
+    return sorted(contenders(ranking)) if is_open and not is_foreign(ranking.question) else []
 
 
 def contenders(ranking: Ranking) -> list[int]:
-    """The likeliest first."""
+    """The likeliest first, of those in English."""
     chosen, room, likely = list[int](), CHARACTERS, ranking.likely
-    for at in ranking.order[:READ]:
+    for at in [at for at in ranking.order if not ranking.places[at].sentence.foreign][:READ]:
         length = len(ranking.places[at].labelled)
-        if not chosen or (length <= room and likely[at] >= _BEHIND * likely.max()):
+        if (not chosen or length <= room) and likely[at] >= _BEHIND * likely.max():
             chosen.append(at)
             room -= length
     return chosen

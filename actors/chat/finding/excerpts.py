@@ -5,24 +5,23 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from actors.card.attribution import is_told_as_own, told
-from actors.chat.finding.aboutness import is_of_something_else, touches
+from actors.chat.finding.aboutness import is_of_something_else
 from actors.chat.finding.answer_types import STRICT, AnswerType, expected, offered
 from actors.chat.finding.candidates import LEANS_BACK, Place
-from actors.chat.finding.cascade import Ranking
+from actors.chat.finding.cascade import SETTLED_VERBATIM, Ranking, is_english
 from actors.chat.finding.features import VERBATIM, YES_OR_NO
 from actors.chat.finding.outline import APPOINTMENT
 from actors.chat.question_context import Reply
-from memory.encoders.foreign import is_foreign
 from parley.language.quotation import FIRST_PERSON, quoted
 from parley.records import Evidence
 
-SURE = 0.65
-"""Likelihood that an excerpt holds the answer, from which it is told as the answer (chosen by `bench answers`)."""
+SURE = 0.8
+"""Likelihood that an excerpt holds the answer, from which it is told as the answer (chosen on the open worlds)."""
 
 WORTH = 0.05
 """The same, from which it is shown as what comes nearest."""
 
-ALONE = 0.75
+ALONE = 0.9
 """Likelihood from which a sentence needs none of its paragraph."""
 
 LONGEST = 260
@@ -31,9 +30,8 @@ LONGEST = 260
 SHOWN = 3
 """Excerpts at most, of a twin that is not sure."""
 
-_RIVAL, _RUNNER_UP = 0.35, 0.07  # of the best one's likelihood
+_RIVAL, _RUNNER_UP = 0.2, 0.07  # of the best one's likelihood
 _MOST_WORDS = 0.6
-_UNTOUCHED = 0.7  # what is left of a likelihood that no word bears out
 _POSSIBLE = 0.03
 _STANDS_ALONE = re.compile(r"(?:I|My|We|Our)\b")
 _OF_THEM = re.compile(r"(?:\S+ ){1,2}(?:it|them|him)\b")
@@ -70,14 +68,11 @@ def not_sure(shown: Iterable[str], evidence: tuple[Evidence, ...]) -> Reply:
 def _confidence(found: list[AnswerSpan], ranking: Ranking) -> float:
     """The likelihood that one of them answers, held against their words."""
     likely, question, place = sum(each.likely for each in found), ranking.question, found[0].place
-    if not (place.sentence.foreign or is_foreign(question)):
-        text = f"{place.labelled} {found[0].text}"
-        if is_of_something_else(question, text):
-            return 0.0
-        likely *= 1 if touches(question, text) else _UNTOUCHED
+    if is_english(ranking) and is_of_something_else(question, f"{place.labelled} {found[0].text}"):
+        return 0.0
     inside = [each.section is place.section and each.at in found[0].among for each in ranking.places]
     verbatim = float(ranking.signs[inside, VERBATIM].max())
-    if verbatim > 0.99 and YES_OR_NO.match(question):
+    if verbatim > 0.99 and (likely >= SETTLED_VERBATIM or YES_OR_NO.match(question)):
         return max(likely, SURE)
     return max(likely, WORTH) if verbatim >= _MOST_WORDS else likely  # "I haven't said anything" would be untrue
 

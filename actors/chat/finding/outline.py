@@ -22,6 +22,7 @@ APPOINTMENT = re.compile(r"(\d{4}-\d\d-\d\d)( \d\d:\d\d) [\w/+-]+ to (?:\1|(\d{4
 """As the reader of calendars writes one."""
 
 _DAY = re.compile(r"\b\d{4}-\d\d-\d\d\b")
+_NOTED_AT = re.compile(rf"(?<=\(){_DAY.pattern}(?=\): )")  # an appointment's own notes, behind its title
 
 _TITLE = 80  # characters
 _ANY_DAY = date(2000, 12, 31)  # dates are only found here, not reckoned with
@@ -58,6 +59,7 @@ def outline(text: str, own: bool) -> tuple[Sentence, ...]:
     if APPOINTMENT.search(text):
         lines = enumerate(_DAY.sub(_day_spelt_out, APPOINTMENT.sub(_times, text)).splitlines())
         return tuple(sentence(line[:_LONGEST], number, number) for number, line in lines if ": " in line)
+    text = _NOTED_AT.sub(_day_spelt_out, text)
     found: list[Sentence] = []
     heading, marked, dated, section, end = "", False, "", 0, 0
     quotations = [hit.span() for hit in QUOTATION.finditer(text)]
