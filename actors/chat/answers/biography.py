@@ -1,7 +1,7 @@
 """What somebody does for a living and where they are from, in whatever words they let it fall (pure)."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from actors.card.attribution import told
@@ -14,10 +14,14 @@ from actors.matching.similarity import Meaning, Similarity
 from memory.recall.query import first_person
 from parley.language.quotation import quoted, unquoted
 from parley.language.words import words
+from parley.ports import Reader
 from parley.records import Evidence
 
 TRADE, HOME = 0.1, 0.5
 """Scores from which a sentence tells of somebody's working life, and of where they are from."""
+
+PLAIN_TRADE = 1.35
+"""The score from which it is told as their work, however it is put: in 23 open worlds 15 of 16 such were."""
 
 ASKS_TRADE = 0.76
 """Nearness to one of `_ASKING` from which somebody's work is asked for."""
@@ -26,7 +30,8 @@ _ASKING = (
     *("What do I do for a living?", "What's my job?", "What is my profession?", "How do I earn my living?"),
     *("Was mache ich beruflich?", "Was bin ich von Beruf?"),
 )
-_STATIONS = 3
+_STATIONS, _READ = 3, 8
+_READING, _EVEN = 1 / 3, -0.6  # what the reader's log odds add to a score, from where on
 _LONGEST = 240  # characters
 _USUAL = 0.4  # what it adds to a score that a sentence is built as people tell their work
 _OF_CAREER = re.compile(
@@ -62,8 +67,11 @@ _OF_ONESELF = re.compile(r"(?:i|we|ich|wir) \w", re.IGNORECASE)
 
 
 class OwnSentence(NamedTuple):
+    """`trade`: its score as telling of their work, where that was judged."""
+
     sentence: Sentence
     evidence: Evidence
+    trade: float = 0.0
 
     @property
     def told(self) -> str:
@@ -71,7 +79,7 @@ class OwnSentence(NamedTuple):
 
     @property
     def states_work(self) -> bool:
-        return _STATES_WORK.search(unquoted(self.sentence.text)) is not None
+        return self.trade >= PLAIN_TRADE or _STATES_WORK.search(unquoted(self.sentence.text)) is not None
 
     @property
     def sounds_like_work(self) -> bool:
@@ -93,21 +101,34 @@ def asks_for_trade(question: str, name: str, similarity: Similarity) -> bool:
     return not other_subject(asked, name) and max(similarity(asked, each) for each in _ASKING) >= ASKS_TRADE
 
 
-async def working_life(context: QuestionContext, meaning: Meaning) -> list[OwnSentence]:
+async def working_life(context: QuestionContext, meaning: Meaning, reader: Reader | None) -> list[OwnSentence]:
     """The sentences that tell best what they do or did for a living. Raises RetrievalError."""
     said = _of_oneself(context)
     if (judgements := await meaning.judgements()) is None:
         return [each for each in said if each.states_work][:1]
-    said = [each for each in said if each.clauses]
-    vectors = await meaning.vectors(clause for each in said for clause in each.clauses)
-    trade = {clause: judgements.trade(vector) for clause, vector in vectors.items()}
-    scores = {each: max(trade[clause] for clause in each.clauses) + _USUAL * each.sounds_like_work for each in said}
+    read = reader is not None
+    texts = {each: [*each.clauses, *[each.sentence.text] * (read and not each.sentence.foreign)] for each in said}
+    vectors = await meaning.vectors(text for some in texts.values() for text in some)
+    scores = {
+        each: max(judgements.trade(vectors[text]) for text in some) + _USUAL * each.sounds_like_work
+        for each, some in texts.items()
+        if some
+    }
+    scores = scores if reader is None else await _read(scores, reader)
     found: list[OwnSentence] = []
-    for each in sorted(said, key=lambda each: -scores[each]):
+    for each in sorted(scores, key=lambda each: -scores[each]):
         known = {word for earlier in found for word in earlier.sentence.words}
         if scores[each] >= max(TRADE, max(scores.values()) / 3) and not known.issuperset(each.sentence.words):
-            found.append(each)
+            found.append(each._replace(trade=scores[each]) if read and not each.sentence.foreign else each)
     return found[:_STATIONS]
+
+
+async def _read(scores: Mapping[OwnSentence, float], reader: Reader) -> dict[OwnSentence, float]:
+    """Of those in English only the best, with what the reader thinks: forty years of picking out peas are no trade."""
+    best = sorted((each for each in scores if not each.sentence.foreign), key=lambda each: -scores[each])[:_READ]
+    thought = await reader.read(_ASKING[0], [f"- {each.sentence.text}" for each in best])
+    unread = {each: score for each, score in scores.items() if each.sentence.foreign}
+    return unread | {each: scores[each] + _READING * (odds - _EVEN) for each, odds in zip(best, thought, strict=True)}
 
 
 async def home(context: QuestionContext, meaning: Meaning) -> list[OwnSentence]:
@@ -122,10 +143,12 @@ async def home(context: QuestionContext, meaning: Meaning) -> list[OwnSentence]:
 
 
 def career(context: QuestionContext, work: Sequence[OwnSentence]) -> Reply | None:
-    """`work`: of `working_life`. It is told where several stations are asked for and found, else only shown."""
+    """`work`: of `working_life`. Told where it is plain, or several stations are asked for and found; else shown."""
     stations = [each for each in work if each.sounds_like_work]
     if len(stations) > 1 and _OF_CAREER.search(context.own_question):
         return Reply(answer=" ".join(each.told for each in stations), evidence=_cited(stations))
+    if work and work[0].trade >= PLAIN_TRADE:
+        return Reply(answer=work[0].told, evidence=_cited(work[:1]))
     return not_sure((quoted(each.sentence.text) for each in work), _cited(work)) if work else None
 
 

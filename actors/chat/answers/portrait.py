@@ -74,8 +74,8 @@ def portrait(context: QuestionContext, life: Sequence[OwnSentence]) -> Reply | N
     told: list[str] = []
     used: list[KnownPreference] = []
     for kinds, sign, most in _PARTS:
-        found = _strongest(context, kinds, sign)[:most]
-        if found:
+        new = (known for known in _strongest(context, kinds, sign) if context.words.told([known]) not in " ".join(told))
+        if found := list(new)[:most]:
             told.append(_sentence(context, kinds[0], found))
             used += found
     stated = any(each.states_work for each in life)
