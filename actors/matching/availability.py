@@ -10,6 +10,7 @@ from datetime import date, datetime, time, timedelta
 from typing import Literal, NamedTuple
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
+from actors.matching.domains import names_an_event
 from actors.matching.times import (
     Stretch,
     TimePattern,
@@ -119,7 +120,7 @@ def _statement(known: KnownPreference, zone: ZoneInfo, today: date) -> TimeRule 
     if not (stated or only_time(preference.object, said) or _about_doing(preference.object, said)):
         return None
     times = patterns(preference.object, said)
-    if not times or is_of_a_habit(preference.object, preference.quote):
+    if not times or any(test(preference.object, preference.quote) for test in (is_of_a_habit, names_an_event)):
         return None
     clauses = [preference.object, *re.split(r"[,;.!?] | but ", preference.quote.lower())]
     only = next(filter(None, (_ONLY.search(each) for each in clauses if patterns(each, said))), None)

@@ -2,10 +2,12 @@
 
 import re
 from collections.abc import Sequence
+from datetime import date
 from enum import StrEnum
 
 from actors.matching.phrases import phrase, words_of
 from actors.matching.taxonomy import Kinds
+from actors.matching.times import is_outright, patterns
 from actors.matching.wordnet import LOCATION, OBJECT
 from actors.matching.words import STOP_WORDS, vocabulary
 from parley.language.amounts import amounts
@@ -23,6 +25,7 @@ _EATING_OUT = vocabulary("eating out")
 _COOKED = vocabulary("cooked")
 _PROFILES = vocabulary("profile issues")
 _GENERIC = vocabulary("generic issues")
+_OF_TIME = STOP_WORDS.union(*map(vocabulary, ("around times", "bounds of time", "weekly", "absent")))
 
 
 class Domain(StrEnum):
@@ -99,6 +102,16 @@ def looks_like_food(label: str, kinds: Kinds) -> bool:
 
 def is_place_name(text: str) -> bool:
     return looks_like_place(text) and not words_of(text) & _COOKED
+
+
+def names_an_event(when: str, sentence: str) -> bool:
+    """Whether a part of the day only ends what something is called: a "quiz night" is not every night."""
+    if when not in ("morning", "afternoon", "evening", "night"):
+        return False
+    before = re.findall(rf"(\w*)\W*?\b{when}\b", sentence.lower())
+    nouns = [x for x in before if f"{x} {when}" in sentence.lower() and Kinds.shipped().hypernyms.senses(x)]
+    of_time = (x in _OF_TIME or is_outright(x) or patterns(x, date(2000, 1, 1)) for x in nouns)
+    return len(nouns) == len(before) > 0 and not any(of_time)
 
 
 def occasions(text: str) -> set[str]:

@@ -273,12 +273,16 @@ def is_aside(when: str, sentence: str, beside: Sequence[TimePattern]) -> bool:
     8th, at six in the morning". Of either, the hours that follow it: "Monday evenings this term, 6:30 to 9".
     """
     before, found, _ = _plain(sentence).partition(_plain(when).partition(" ")[0])
-    before = re.split(r"\b(?:but|and|though|except|aber|und)\b", before)[-1]
+    before = re.split(r"\b(?:but|and|though|except|aber|und)\b", _FELLOW_PART.sub("", before))[-1]
+    *earlier, own = re.split(r"[,;:] ", before)
+    framing = " ".join([*(each for each in earlier[-1:] if only_time(each, date(2000, 1, 1))), own])
+    on_a_date = any(x.dated and x.dates[0].first == x.dates[0].last for x in patterns(framing, date(2000, 1, 1)))
     if found and _FROM_TO.fullmatch(when) and any(x.weekdays or x.dated for x in patterns(before, date(2000, 1, 1))):
         return any(each.weekdays or each.dated for each in beside)
     if any(each.weekdays for each in beside) and (_OF_A_WEEKDAY.fullmatch(when) or _begins_a_habit(when, sentence)):
         return True
-    return any(each.dated for each in beside) and _OF_A_DATE.fullmatch(when) is not None
+    in_the_plural = found and on_a_date and re.fullmatch(rf"{_PART}s|\w+ \({_PART}s\)", when)
+    return any(each.dated for each in beside) and bool(in_the_plural or _OF_A_DATE.fullmatch(when))
 
 
 def _begins_a_habit(when: str, sentence: str) -> bool:
@@ -302,7 +306,9 @@ def is_of_a_habit(when: str, sentence: str) -> bool:
 _OF_A_WEEKDAY = re.compile(r"[\d:.]+|(?:till|until) [a-z ]+(?<!day)")
 _CLOCK, _TILL = r"\d[\d:.apm ]*", "(?:to|till|until|bis|-)"
 _FROM_TO = re.compile(rf"(?:(?:from |von )?{_CLOCK}{_TILL}|from|ab|at|um|{_TILL}) ?{_CLOCK}(?:uhr)?(?: \(.*\))?")
-_OF_A_DATE = re.compile(r"(?:in )?(?:the )?(?:morning|afternoon|evening|night)")
+_PART = "(?:morning|afternoon|evening|night)"
+_OF_A_DATE = re.compile(rf"(?:in )?(?:the )?{_PART}")
+_FELLOW_PART = re.compile(rf"\b(?:{_PART}s|\w*mittags|morgens|abends) (?:and|und) $")
 _APPOINTMENT = 4 * 60  # minutes
 _MOVED = re.compile(r"\b(?:mov|chang|switch|shift)\w+ from (.{3,25}?) to ([^,;]{3,40})")
 _OVER = re.compile(

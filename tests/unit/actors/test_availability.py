@@ -188,3 +188,34 @@ def test_a_leaning_is_welcome_and_rules_nothing_out() -> None:
     found = availability(known, candidate("run", at(13, 7), at(13, 8)), MONDAY)
     assert found.status == "free"
     assert found.leaning < 0
+
+
+@pytest.mark.parametrize(
+    ("quote", "times", "otherwise"),
+    [
+        ("On 14 June I can't do mornings and evenings.", ("14 june", "mornings", "evenings"), "unknown"),
+        ("Am 14. Juni, da geht es abends nicht.", ("14. juni (14 june)", "abends (evenings)"), "unknown"),
+        ("I'm away on 14 June and I can't do evenings.", ("14 june", "evenings"), "busy"),
+        ("I'm away on 14 June, I can't do evenings either.", ("14 june", "evenings"), "busy"),
+        ("From 14 June I can't do evenings.", ("from 14 june", "evenings"), "busy"),
+    ],
+)
+def test_parts_of_the_day_that_a_date_frames_are_of_that_date(quote: str, times: list[str], otherwise: str) -> None:
+    told = card(*(said("availability", when, -1, id=when, quote=quote) for when in times))
+    found = [availability(told, candidate("meeting", at(day, 19), at(day, 20)), MONDAY).status for day in (14, 16)]
+    assert found == ["busy", otherwise]
+
+
+@pytest.mark.parametrize(
+    ("quote", "status"),
+    [
+        ("Poker evening: no thanks.", "unknown"),
+        ("I can't in the evening.", "busy"),
+        ("I can't do evening.", "busy"),
+        ("I work evening shifts.", "busy"),
+        ("No poker evening, I am out every evening.", "busy"),
+    ],
+)
+def test_what_an_event_is_called_takes_no_time(quote: str, status: str) -> None:
+    told = card(said("availability", "evening", -1, quote=quote))
+    assert availability(told, candidate("meeting", at(16, 19), at(16, 20)), MONDAY).status == status
