@@ -78,9 +78,10 @@ _LIFT = re.compile(r"\b(?:lift|elevator|ramp|aufzug)(?= *(?:$|[,;)]|and|or|to|un
 _STAIRS = re.compile(r"\b(?:stairs|steps|treppen?|stufen)\b", re.IGNORECASE)
 _EITHER = re.compile(r"\b([\w-]+) (?:or|oder) ([\w-]+)", re.IGNORECASE)
 _MEATS, _PLANTS = "(?:meat|beef|pork|lamb|chicken)", "(?:bean|lentil|tofu|falafel|veggie|vegetable)"
+_MEATLESS = "(?:vegetarian|vegan|veggie|veg)"
 _CHOICES = "(?:fillings|options|versions|varieties)"
 _BOTH_ON_OFFER = re.compile(  # nothing is both, or each takes one
-    r"\b(meat|fish) and (?=(?:vegetarian|vegan) \w+s\b)|\b(vegetarian|vegan) and (?=(?:meat|fish) \w+s\b)"
+    rf"\b(meat|fish) and (?={_MEATLESS} \w+s\b)|\b({_MEATLESS}) and (?=(?:meat|fish) \w+s\b)"
     rf"|\b({_MEATS}(?= and {_PLANTS} {_CHOICES})|{_PLANTS}(?= and {_MEATS} {_CHOICES})) and ",
     re.IGNORECASE,
 )

@@ -51,3 +51,10 @@ def test_another_sort_of_the_same_thing_is_not_near_a_dealbreaker() -> None:
 @pytest.mark.parametrize("dish", ["Schnitzel, cheese filling", "Bolognese, ravioli with spinach filling"])
 def test_one_filling_takes_the_meat_out_of_no_dish(dish: str) -> None:
     assert stances("vegetarian", 1, dish)[0].veto is not None
+
+
+@pytest.mark.parametrize("label", ["Buffet with veggie and meat dishes", "Buffet with meat and veg options"])
+def test_meatless_dishes_beside_others_are_a_choice_by_their_short_name_too(label: str) -> None:
+    both, one = stances("vegetarian", 1, label, "Pie of meat and veg")
+    assert both.veto is None
+    assert one.veto is not None
