@@ -18,7 +18,7 @@ from negotiation.framing.reader.outline import Outline
 from negotiation.framing.reader.tagger import marks_in
 from negotiation.framing.time_windows import DayWindow, read_window
 from negotiation.framing.times import TIME_BEGINS, Interval, Setting, hours_of, is_time, span, spans_of
-from negotiation.framing.wording import find, pattern, split, without
+from negotiation.framing.wording import find, pattern, sentences, split, without
 from negotiation.options.candidates import MOST_CANDIDATES, local_midnight
 from parley.ballots import Candidate, Issue, IssueKind
 from parley.errors import RequestError
@@ -62,11 +62,11 @@ def read_issues(asked: OpenQuestion) -> tuple[Issue, ...]:
     """
     if max(len(pattern(each).findall(asked.question)) for each in ("[,;?]|: |<or>", r"\d[\d:.-]*")) > _MOST_PARTS:
         raise RequestError("the question lists too much to be read", what_to_do="give its options in `issues`")
+    asked, issues = _handed_out(asked)
     question, shortlists = _shortlists(asked)
     outline = Outline(question, marks_in(question))
     setting = Setting(outline.rest, asked.today, asked.timezone)
     around = asked.model_copy(update={"question": outline.rest})
-    issues: list[Issue] = []
     shares_work = any(ask.wanted == "tasks" for ask in outline.asks)
     for ask in outline.asks:
         if shares_work and _only_lists_people(ask, asked):
@@ -179,11 +179,28 @@ def _shortlists(asked: OpenQuestion) -> tuple[str, dict[str, tuple[Candidate, ..
     """The question without the brackets of "who drives (Ana or Ben)", and each such clause with its people."""
     question, found = asked.question, dict[str, tuple[Candidate, ...]]()
     for hit in pattern(r"<who> (?!<modal> <we>)([^(),;:?]+) \(([^()]+)\)").finditer(question):
-        ids = {asked.first_names.get(each.casefold(), "") for each in split(",|<or>", hit[2])}
-        if len(ids) > 1 and all(ids):
-            found[hit[1]] = tuple(Candidate(id=uid, label=asked.participants[uid]) for uid in sorted(ids))
+        if people := _shortlist(hit[2], asked):
+            found[hit[1]] = people
             question = question.replace(hit[0], hit[0].partition(" (")[0])
     return question, found
+
+
+def _shortlist(names: str, asked: OpenQuestion) -> tuple[Candidate, ...]:
+    """Of "Ana, Ben or Cleo"; empty unless all of them take part."""
+    ids = {asked.first_names.get(each.casefold(), "") for each in split(",|<or>", names)}
+    several = len(ids) > 1 and all(ids)
+    return tuple(Candidate(id=uid, label=asked.participants[uid]) for uid in sorted(ids)) if several else ()
+
+
+def _handed_out(asked: OpenQuestion) -> tuple[OpenQuestion, list[Issue]]:
+    """The question without "the slides go to Ana or Ben; the talk to Ben or Cleo", and those tasks, if several."""
+    rest, tasks = asked.question, list[Issue]()
+    for clause in (one for each in sentences(asked.question) for one in split("[;:]", each)):
+        hit = pattern(r"(?:<and> )?(?:<article> )?(.{1,80}?)(?: goes| go| geht| gehen)? (?:to|an) ((?:\w+,? ){2,}\w+)")
+        if (told := hit.fullmatch(clause)) and (people := _shortlist(told[2], asked)):
+            tasks.append(Issue(name=told[1], kind=IssueKind.ASSIGNMENT, candidates=people))
+            rest = rest.replace(clause, "")
+    return (asked.model_copy(update={"question": rest}), tasks) if len(tasks) > 1 else (asked, [])
 
 
 def _shortlisted(issue: Issue, shortlists: Mapping[str, tuple[Candidate, ...]]) -> Issue:

@@ -10,7 +10,7 @@ from negotiation.framing.asks import Ask, ListItem, Wanted, asks_in
 from negotiation.framing.reader.clauses import with_appositions, with_whole_clauses
 from negotiation.framing.reader.exclusions import without_excluded
 from negotiation.framing.reader.names import is_yes_or_no, name_lists, name_of_open, stems
-from negotiation.framing.reader.prices import share_currency
+from negotiation.framing.reader.prices import share_currency, share_rate
 from negotiation.framing.reader.punctuation import straightened
 from negotiation.framing.reader.tagger import KINDS, MarkedSpan
 from negotiation.framing.times import with_months
@@ -48,6 +48,7 @@ class Outline:
         self._heed_plain_words(list(lists.values()))
         self.asks = without_excluded(self.asks, question)
         share_currency(self.asks)
+        share_rate(self.asks, question)
 
     def _heed_plain_words(self, lists: Sequence[Ask]) -> None:
         """ "Who does what" and "when" mean what they say; where nothing is marked, question words are all there is."""

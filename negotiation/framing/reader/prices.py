@@ -1,16 +1,17 @@
-"""A currency that is said once holds for the other prices: "320 pounds each; 410 each". Pure."""
+"""A currency or a rate that is said once holds for the other prices: "320 pounds each; 410 each". Pure."""
 
 import re
 from collections.abc import Sequence
 
 from negotiation.framing.asks import Ask, ListItem
-from negotiation.framing.wording import find, pattern
-from parley.language.amounts import CURRENCY, DIGITS, amounts, prices_in
+from negotiation.framing.wording import find, pattern, sentences
+from parley.language.amounts import CURRENCY, DIGITS, amounts, prices_in, shared
 
 _LEAD = r"(?:^|(?P<lead><priced>) )"
 _PRICE = rf"{_LEAD}(?:(?P<sign>[€£$]) ?)?(?P<number>{DIGITS})(?P<name> ?{CURRENCY}(?!\w))?"
 _BARE = rf"{_LEAD}(?P<number>{DIGITS})(?:(?= (?P<each><each>$|<a_head>|<a_night>))|\.?$)"
 _LAST = rf"[^\W\d] {DIGITS}$"
+_RATE = r"(?=per |pro |je )(?:<a_head>|<a_night>)(?: <a_head>| <a_night>)?(?: <and> \w+(?=:|,))?"
 _ALIKE, _ALIKE_EACH = 4, 10  # times dearer or cheaper than a price that has its currency
 
 
@@ -23,6 +24,24 @@ def share_currency(asks: Sequence[Ask]) -> None:
         ask.items = _with_last_numbers_apart(ask.items)
         for _ in range(2):  # "at 32" is like "at 85 a night" once that has its currency
             ask.items = [_with_currency(item, _prices(facts), ask.items) for item in ask.items]
+
+
+def share_rate(asks: Sequence[Ask], question: str) -> None:
+    """In place: "per person and night", said ahead of a list in its sentence, holds for each of its prices."""
+    for ask in (each for each in asks if each.items):
+        leads = (each.partition(ask.items[0].label) for each in sentences(question))
+        lead = next((before for before, found, _ in leads if found), "")
+        if not prices_in(lead) and (rate := pattern(_RATE).search(lead)):
+            bare = [each for each in ask.items if prices_in(each.text) and not _is_counted(each.text)]
+            ask.items = [_at_rate(each, rate[0].lower()) if each in bare else each for each in ask.items]
+
+
+def _is_counted(text: str) -> bool:
+    return shared(text) or pattern("<in_all>").search(text) is not None
+
+
+def _at_rate(item: ListItem, rate: str) -> ListItem:
+    return item._replace(facts=tuple(f"{each} {rate}" if prices_in(each) else each for each in item.facts))
 
 
 def _with_last_numbers_apart(items: list[ListItem]) -> list[ListItem]:

@@ -301,3 +301,18 @@ def test_numbers_that_end_all_other_options_are_their_prices(others: tuple[str, 
     ask = Ask("outing", "one", items=[ListItem("rafting", ("20 euro",)), *map(ListItem, others)])
     share_currency([ask])
     assert ask.items[1] == (ListItem("zoo", ("11 euro",)) if priced else ListItem(others[0]))
+
+
+def test_tasks_that_each_go_to_one_of_a_few_are_given_away() -> None:
+    issues = read(
+        "Sharing out: the slides go to Priya or Tom; and the talk to Tom, Kasia or Priya. Who does what?"
+    ).issues
+    assert [(each.name, each.kind, len(each.candidates)) for each in issues] == [
+        ("slides", "assignment", 2),
+        ("talk", "assignment", 3),
+    ]
+
+
+def test_a_rate_said_ahead_of_a_list_holds_for_prices_without_their_own() -> None:
+    found = options("Where do we stay? Per head it is the Alm at €40, the Post at €90 or the Barn at €300 in total.")
+    assert ["per head" in " ".join(facts) for facts in found.values()] == [True, True, False]
