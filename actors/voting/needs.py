@@ -31,14 +31,19 @@ def is_about(preference: Preference, offer: Offer, similarity: Similarity) -> bo
     return limit is None or limit.amount.unit not in _EXTENTS or _is_measured(preference, offer, similarity)
 
 
-def is_of_another_scale(preference: Preference, offers: Sequence[str], people: int) -> bool:
-    """Whether a limit of money names no occasion, and is so far below every price that it seems set for another."""
+def is_of_another_scale(preference: Preference, offers: Sequence[str], people: int, *, plain: bool = True) -> bool:
+    """Whether a limit of money is so far below every price that it seems set for another occasion.
+
+    One that names its occasion seems so only where the room's own is not `plain`, and then at any distance.
+    """
     limit = limit_of(preference.object, wanted=preference.polarity > 0)
-    if limit is None or not limit.amount.is_money or limit.side != "at most" or meant_for(preference):
+    if limit is None or not limit.amount.is_money or limit.side != "at most":
+        return False
+    if (meant := meant_for(preference)) and plain:
         return False
     priced = [each for each in offers if any(map(limit.amount.compares, amounts(each)))]
     prices = [price_like(limit.amount, preference.object, each, people).value for each in priced]
-    return len(prices) == len(offers) > 1 and min(prices) > _SCALE * limit.amount.value
+    return len(prices) == len(offers) > 1 and min(prices) > (1 if meant else _SCALE) * limit.amount.value
 
 
 def is_for_another_purchase(preference: Preference, asked: str) -> bool:

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import timedelta
 
 from actors.matching.availability import Availability, TimeRule, availability, span_of, statements, zone_of
-from actors.matching.domains import Domain
+from actors.matching.domains import Domain, occasions
 from actors.matching.preference_match import Impression, Offer, Similarity, impression
 from actors.matching.times import is_outright, only_time, patterns
 from actors.prediction.crowd import predicted
@@ -177,7 +177,8 @@ def _unless_of_another_scale(vetoing: Impression, card: PreferenceCard, frame: F
     said = next(known.preference for known in card.current if known.evidence_id == vetoing.evidence)
     offers = [each.described for each in frame.issue.candidates]
     asked = " ".join([frame.issue.name, frame.question, *offers])
-    if not (is_of_another_scale(said, offers, frame.people) or is_for_another_purchase(said, asked)):
+    plain = frame.domain is not Domain.OTHER or bool(occasions(asked))
+    if not (is_of_another_scale(said, offers, frame.people, plain=plain) or is_for_another_purchase(said, asked)):
         return vetoing
     return Impression(-0.3, 0.3, vetoing.evidence, "is not sure about the cost", "whether a limit holds for this")
 

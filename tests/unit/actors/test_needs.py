@@ -20,6 +20,8 @@ WASHERS = "Which washing machine? Bora (7 kg, €420) or Titan (10 kg, €690)"
 PLANS = "Which plan? Tello (5 GB, €19 a month, 24-month contract) or Funk (40 GB, €29 a month, 6-month contract)"
 LODGES = "Where do we sleep? Alm (dormitory) or Post (single rooms) or Mill (dormitory or private room) or Barn (cosy)"
 STAIRS = "Where do we sleep? Alm (single rooms, many stairs) or Post (single rooms)"
+FUND = "What is the tip jar for? Kettle (€70) or Radio (€95)"
+NIGHTS = "Where do we stay? Per person per night we have the Alm at €40 or the Post at €90."
 WEEKS = "Which week do we take, 4-11 July (€620) or 15-22 August (€780)?"
 
 
@@ -38,6 +40,8 @@ WEEKS = "Which week do we take, 4-11 July (€620) or 15-22 August (€780)?"
         ("less than 150 euros", -1, "", SALE, "€100"),
         ("less than 150 euros", -1, "", BEDS, ""),
         ("more than 40 euros", -1, "The trip has to be 40 euros at most.", LAMPS, ""),
+        ("more than 40 euros", -1, "The trip has to be 40 euros at most.", FUND, "kettle? radio?"),
+        ("more than 80 euros a night", -1, "", NIGHTS, "post"),
         ("more than 400 euros", -1, "400 euros at most.", LAMPS, "stagepro"),
         ("more than 60 euros", -1, "It has to be 60 euros for the night at most.", LAMPS, ""),
         ("more than 50 euros", -1, "I can't spend more than 50 euros for the night.", WORKSHOP, "climbing"),
