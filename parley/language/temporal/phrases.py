@@ -188,6 +188,7 @@ def _names_time(tokens: Sequence[Word], at: int) -> bool:
         if hours or _A_DATE.match(_words(tokens[last : last + 3])):
             return True
     led = before in _CLASS["before_a_number"] or _words(tokens[at - 2 : at]) in ("later than", "earlier than")
+    led = led or (before in _TO and _A_DATE.fullmatch(_words(tokens[at - 3 : at - 1])) is not None)  # "May 3 through 7"
     nth = raw.endswith(".") and (before in ("on", "the", "-") or after not in ("", "?"))
     return led or nth or after in _CLASS["after_a_number"] or not _MONTHS.isdisjoint((before, after))
 
