@@ -28,6 +28,7 @@ _AROUND = vocabulary("around times") - {"not", "only", "best", "me"} | {"-", ":"
 _UNSAID = {True: 0.6, False: 0.35}  # the chance that a date, a weekly day is taken if the sentence takes no side
 _OVER = re.compile(r"\b(?:used to|cancell?ed|called off|no more|folded|finished|fruher|abgesagt|vorbei|fallt aus)\b")
 _FROM = re.compile(r"\b(?:from|vom) .{3,25}? (?:to|auf) ")  # where it is moved, the days between are not meant
+_BARE_DAY = re.compile(r"(?:the )?(\d\d?)(?:st|nd|rd|th)")
 _CLEAR, _MOVED_TO = 0.2, -0.8
 _LISTED = 3  # dates from which a sentence only lists them
 
@@ -55,7 +56,14 @@ def not_read_as_free(engagements: Sequence[Engagement], card: PreferenceCard, zo
         times = (time for text in read for time in patterns(text, local_date(guess.remark.at, zone)))
         return any(time.weekdays & guess.when.weekdays or set(time.dates) & set(guess.when.dates) for time in times)
 
-    return [each for each in engagements if each.weight > 0 or not is_read(each)]
+    def is_taken_back(guess: Engagement) -> bool:
+        """ "The 9th is fine after all" is of the month that the sentence before it named."""
+        bare = (_BARE_DAY.fullmatch(each.object) for each in free if each.quote in guess.remark.after)
+        return any(
+            first == last and first.day == int(day[1]) for day in bare if day for first, last in guess.when.dates
+        )
+
+    return [each for each in engagements if each.weight > 0 or not (is_read(each) or is_taken_back(each))]
 
 
 def touching(subject: Subject, engagements: Sequence[Engagement], zone: ZoneInfo) -> list[Engagement]:

@@ -237,3 +237,10 @@ async def test_a_model_turns_round_a_match_of_words() -> None:
     assert told.score < NO_OPINION < by_words.score
     praised, _ = await stances(asked, said("dislike", "hunting", -1), model=Model("Lecture", "favourite"))
     assert praised.score < NO_OPINION
+
+
+@pytest.mark.parametrize(("day", "avoided"), [("9th", False), ("12th", True)])
+async def test_a_bare_day_that_is_given_free_takes_back_the_date_before_it(day: str, avoided: bool) -> None:
+    free = said("availability", day, 1, quote=f"The {day} is fine after all.")
+    tuesday, _ = await stances(EVENINGS, wrote(f"I told you 9 June was out for me. The {day} is fine after all."), free)
+    assert (tuesday.score < NO_OPINION) is avoided
