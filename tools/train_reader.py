@@ -17,6 +17,7 @@ from tempfile import TemporaryDirectory
 from actors.chat.finding import cascade
 from actors.matching.similarity import Meaning
 from memory.encoders.embedding import ShippedEmbedder
+from memory.encoders.foreign import is_foreign
 from memory.encoders.reader import FOLDER, logits, row_of
 from memory.encoders.transformer import Transformer
 from tools.build_pretrained import Checkpoint, build, published
@@ -40,7 +41,8 @@ def lesson(example: stages.Example, teacher: Transformer) -> Lesson:
 
 def _teaches(example: stages.Example) -> bool:
     easy = example.notes == "others" and example.ranking.likely.max() < 0.15
-    return not easy and example.style not in stages.HELD_OUT and cascade.is_english(example.ranking)
+    best = example.ranking.places[example.ranking.order[0]].sentence
+    return not (easy or example.style in stages.HELD_OUT or best.foreign or is_foreign(example.ranking.question))
 
 
 def lessons(found: Sequence[stages.Example], base: Checkpoint) -> list[Lesson]:

@@ -30,8 +30,7 @@ _OF_FREE_TIME = re.compile(r"\b(?:free|availab\w+|busy|(?:have|got) time|suits?|
 async def read_and_compose(asked: Asked, meaning: Meaning, reader: Reader | None) -> Reply:
     """From the card, or from the place that answers; "I don't know" when neither does. Raises RetrievalError."""
     context = QuestionContext(asked, lambda _, __: 0.0)
-    of_oneself = await meaning.judge(partial(asks_for_portrait, context.question, context.card.name))
-    life = await _life(context, meaning, reader, whole=of_oneself)
+    life = await _life(context, meaning, reader)
     by_card = await meaning.judge(lambda similarity: _by_card(QuestionContext(asked, similarity), life))
     if _settles(by_card, context) or (ranking := cascade.by_words(context)) is None:
         return _best(by_card)
@@ -43,8 +42,7 @@ async def read_and_compose(asked: Asked, meaning: Meaning, reader: Reader | None
     if reader is not None and (read := cascade.worth_reading(ranking)):
         scores = await reader.read(ranking.question, cascade.as_read(ranking, read))
         ranking = cascade.by_reading(ranking, read, scores)
-    found = telling(ranking)
-    return _best(by_card, None if of_oneself and found and not found.known else found)  # nothing is near "Who am I?"
+    return _best(by_card, telling(ranking))
 
 
 def compose(asked: Asked, similarity: Similarity) -> Reply:
@@ -57,9 +55,9 @@ def compose(asked: Asked, similarity: Similarity) -> Reply:
     return _best(by_card, found if found and found.known else None)
 
 
-async def _life(context: QuestionContext, meaning: Meaning, reader: Reader | None, *, whole: bool) -> list[OwnSentence]:
+async def _life(context: QuestionContext, meaning: Meaning, reader: Reader | None) -> list[OwnSentence]:
     """As much of it as is asked for."""
-    if whole:
+    if await meaning.judge(partial(asks_for_portrait, context.question, context.card.name)):
         return [*(await working_life(context, meaning, reader))[:2], *await home(context, meaning)]
     if await meaning.judge(partial(asks_for_trade, context.question, context.card.name)):
         return await working_life(context, meaning, reader)

@@ -20,9 +20,6 @@ from parley.records import Evidence
 TRADE, HOME = 0.1, 0.5
 """Scores from which a sentence tells of somebody's working life, and of where they are from."""
 
-PLAIN_TRADE = 1.35
-"""The score from which it is told as their work, however it is put: in 23 open worlds 15 of 16 such were."""
-
 ASKS_TRADE = 0.76
 """Nearness to one of `_ASKING` from which somebody's work is asked for."""
 
@@ -31,7 +28,8 @@ _ASKING = (
     *("Was mache ich beruflich?", "Was bin ich von Beruf?"),
 )
 _STATIONS, _READ = 3, 8
-_READING, _EVEN = 1 / 3, -0.6  # what the reader's log odds add to a score, from where on
+_READING, _EVEN = 1 / 3, -0.6  # what the reader's log odds add to a score, and from where on
+_MOST_ADDED = 0.4  # or what it cannot read would never be told
 _LONGEST = 240  # characters
 _USUAL = 0.4  # what it adds to a score that a sentence is built as people tell their work
 _OF_CAREER = re.compile(
@@ -67,11 +65,8 @@ _OF_ONESELF = re.compile(r"(?:i|we|ich|wir) \w", re.IGNORECASE)
 
 
 class OwnSentence(NamedTuple):
-    """`trade`: its score as telling of their work, where that was judged."""
-
     sentence: Sentence
     evidence: Evidence
-    trade: float = 0.0
 
     @property
     def told(self) -> str:
@@ -79,7 +74,7 @@ class OwnSentence(NamedTuple):
 
     @property
     def states_work(self) -> bool:
-        return self.trade >= PLAIN_TRADE or _STATES_WORK.search(unquoted(self.sentence.text)) is not None
+        return _STATES_WORK.search(unquoted(self.sentence.text)) is not None
 
     @property
     def sounds_like_work(self) -> bool:
@@ -106,20 +101,18 @@ async def working_life(context: QuestionContext, meaning: Meaning, reader: Reade
     said = _of_oneself(context)
     if (judgements := await meaning.judgements()) is None:
         return [each for each in said if each.states_work][:1]
-    read = reader is not None
-    texts = {each: [*each.clauses, *[each.sentence.text] * (read and not each.sentence.foreign)] for each in said}
+    texts = {each: each.clauses for each in said if each.clauses}
+    if reader is not None:  # it sorts out what else would be too many
+        texts |= {each: [*each.clauses, each.sentence.text] for each in said if not each.sentence.foreign}
     vectors = await meaning.vectors(text for some in texts.values() for text in some)
-    scores = {
-        each: max(judgements.trade(vectors[text]) for text in some) + _USUAL * each.sounds_like_work
-        for each, some in texts.items()
-        if some
-    }
+    trade = {text: judgements.trade(vector) for text, vector in vectors.items()}
+    scores = {each: max(trade[text] for text in some) + _USUAL * each.sounds_like_work for each, some in texts.items()}
     scores = scores if reader is None else await _read(scores, reader)
     found: list[OwnSentence] = []
     for each in sorted(scores, key=lambda each: -scores[each]):
         known = {word for earlier in found for word in earlier.sentence.words}
         if scores[each] >= max(TRADE, max(scores.values()) / 3) and not known.issuperset(each.sentence.words):
-            found.append(each._replace(trade=scores[each]) if read and not each.sentence.foreign else each)
+            found.append(each)
     return found[:_STATIONS]
 
 
@@ -128,7 +121,8 @@ async def _read(scores: Mapping[OwnSentence, float], reader: Reader) -> dict[Own
     best = sorted((each for each in scores if not each.sentence.foreign), key=lambda each: -scores[each])[:_READ]
     thought = await reader.read(_ASKING[0], [f"- {each.sentence.text}" for each in best])
     unread = {each: score for each, score in scores.items() if each.sentence.foreign}
-    return unread | {each: scores[each] + _READING * (odds - _EVEN) for each, odds in zip(best, thought, strict=True)}
+    added = (min(_MOST_ADDED, _READING * (odds - _EVEN)) for odds in thought)
+    return unread | {each: scores[each] + more for each, more in zip(best, added, strict=True)}
 
 
 async def home(context: QuestionContext, meaning: Meaning) -> list[OwnSentence]:
@@ -143,12 +137,10 @@ async def home(context: QuestionContext, meaning: Meaning) -> list[OwnSentence]:
 
 
 def career(context: QuestionContext, work: Sequence[OwnSentence]) -> Reply | None:
-    """`work`: of `working_life`. Told where it is plain, or several stations are asked for and found; else shown."""
+    """`work`: of `working_life`. It is told where several stations are asked for and found, else only shown."""
     stations = [each for each in work if each.sounds_like_work]
     if len(stations) > 1 and _OF_CAREER.search(context.own_question):
         return Reply(answer=" ".join(each.told for each in stations), evidence=_cited(stations))
-    if work and work[0].trade >= PLAIN_TRADE:
-        return Reply(answer=work[0].told, evidence=_cited(work[:1]))
     return not_sure((quoted(each.sentence.text) for each in work), _cited(work)) if work else None
 
 

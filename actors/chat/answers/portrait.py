@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from actors.chat.answers.biography import OwnSentence, own_sentences
 from actors.chat.answers.card_sentences import listed
 from actors.chat.question import read
-from actors.chat.question_context import QuestionContext, Reply
+from actors.chat.question_context import DONT_KNOW, QuestionContext, Reply, unknown
 from actors.matching.preference_match import sign_of
 from actors.matching.similarity import Similarity
 from memory.recall.query import first_person
@@ -65,7 +65,7 @@ def asks_for_portrait(question: str, name: str, similarity: Similarity) -> bool:
 
 
 def portrait(context: QuestionContext, life: Sequence[OwnSentence]) -> Reply | None:
-    """Their `life` (trade, home) and the card's strongest; None when something else is asked or nothing is known."""
+    """Their `life` (trade, home) and the card's strongest; None when something else is or may be asked."""
     name = sum(context.similarity(context.own_question, each) for each in _NAMING) / len(_NAMING)
     if name >= NAMED and {word.stem for word in content(context.own_question)} in _NAME_ALONE:
         return Reply(answer=f"I'm {context.card.name}.")
@@ -83,7 +83,9 @@ def portrait(context: QuestionContext, life: Sequence[OwnSentence]) -> Reply | N
     traits = {each.told: each.evidence for each in life if each.told not in " ".join(told)}
     cited = (*traits.values(), *context.words.evidence(known.evidence_id for known in used))
     evidence = tuple({each.id: each for each in cited}.values())
-    return Reply(answer=" ".join([*doubt, *traits, *told]), evidence=evidence) if evidence else None
+    if not evidence:  # no sentence comes near "Describe me"
+        return unknown(DONT_KNOW) if _PLAINLY.search(context.own_question) else None
+    return Reply(answer=" ".join([*doubt, *traits, *told]), evidence=evidence)
 
 
 def _strongest(context: QuestionContext, kinds: tuple[PreferenceKind, ...], sign: int | None) -> list[KnownPreference]:

@@ -67,6 +67,7 @@ class Ranking(NamedTuple):
     places: Sequence[Place]
     signs: Vector
     scores: Vector
+    was_read: bool = False
 
     @property
     def likely(self) -> Vector:
@@ -116,7 +117,7 @@ def by_reading(ranking: Ranking, read: Sequence[int], scores: Sequence[float]) -
     """`scores`: the reader's, of the places that were `read`. What it cannot read stays as likely as it was."""
     foreign = [place.sentence.foreign for place in ranking.places]
     thought = scorer("reading")(reading_features(ranking, read, scores))
-    return ranking._replace(scores=np.where(foreign, ranking.scores, thought))
+    return ranking._replace(scores=np.where(foreign, ranking.scores, thought), was_read=True)
 
 
 def shortlist(ranking: Ranking) -> Ranking:
@@ -148,11 +149,6 @@ def meaning_features(ranking: Ranking, vectors: Mapping[str, Vector]) -> Vector:
 def _hubness(vectors: Vector) -> Vector:
     """Each one's mean cosine with the others. A title is near everything, and so near the question too."""
     return ((vectors @ vectors.sum(axis=0) - 1 + _USUAL) / len(vectors)).astype(np.float32)
-
-
-def is_english(ranking: Ranking) -> bool:
-    """The question and its likeliest place."""
-    return not (is_foreign(ranking.question) or ranking.places[ranking.order[0]].sentence.foreign)
 
 
 def worth_reading(ranking: Ranking) -> list[int]:

@@ -8,20 +8,21 @@ from actors.card.attribution import is_told_as_own, told
 from actors.chat.finding.aboutness import is_of_something_else
 from actors.chat.finding.answer_types import STRICT, AnswerType, expected, offered
 from actors.chat.finding.candidates import LEANS_BACK, Place
-from actors.chat.finding.cascade import SETTLED_VERBATIM, Ranking, is_english
+from actors.chat.finding.cascade import Ranking
 from actors.chat.finding.features import VERBATIM, YES_OR_NO
 from actors.chat.finding.outline import APPOINTMENT
 from actors.chat.question_context import Reply
+from memory.encoders.foreign import is_foreign
 from parley.language.quotation import FIRST_PERSON, quoted
 from parley.records import Evidence
 
-SURE = 0.8
-"""Likelihood that an excerpt holds the answer, from which it is told as the answer (chosen on the open worlds)."""
+SURE, SURE_UNREAD = 0.8, 0.65
+"""Likelihood that an excerpt holds the answer, from which it is told as the answer. Unread, hardly any gets to 0.8."""
 
 WORTH = 0.05
 """The same, from which it is shown as what comes nearest."""
 
-ALONE = 0.9
+ALONE = 0.75
 """Likelihood from which a sentence needs none of its paragraph."""
 
 LONGEST = 260
@@ -30,7 +31,7 @@ LONGEST = 260
 SHOWN = 3
 """Excerpts at most, of a twin that is not sure."""
 
-_RIVAL, _RUNNER_UP = 0.2, 0.07  # of the best one's likelihood
+_RIVAL, _RUNNER_UP = 0.35, 0.07  # of the best one's likelihood
 _MOST_WORDS = 0.6
 _POSSIBLE = 0.03
 _STANDS_ALONE = re.compile(r"(?:I|My|We|Our)\b")
@@ -52,9 +53,10 @@ def telling(ranking: Ranking) -> Reply | None:
     found = _excerpts(ranking)
     if (likely := _confidence(found, ranking)) < WORTH:
         return None
-    found = found if likely >= SURE else _nearest(found, ranking)
+    sure = likely >= (SURE if ranking.was_read else SURE_UNREAD)
+    found = found if sure else _nearest(found, ranking)
     evidence = tuple({each.place.evidence.id: each.place.evidence for each in found}.values())
-    if likely >= SURE:
+    if sure:
         return Reply(answer=" Also: ".join(map(_attributed, found)), evidence=evidence)
     shown = (quoted(each.text) if is_told_as_own(each.place.evidence) else _attributed(each) for each in found)
     return not_sure(shown, evidence)
@@ -68,11 +70,12 @@ def not_sure(shown: Iterable[str], evidence: tuple[Evidence, ...]) -> Reply:
 def _confidence(found: list[AnswerSpan], ranking: Ranking) -> float:
     """The likelihood that one of them answers, held against their words."""
     likely, question, place = sum(each.likely for each in found), ranking.question, found[0].place
-    if is_english(ranking) and is_of_something_else(question, f"{place.labelled} {found[0].text}"):
+    english = not (place.sentence.foreign or is_foreign(question))
+    if english and is_of_something_else(question, f"{place.labelled} {found[0].text}"):
         return 0.0
     inside = [each.section is place.section and each.at in found[0].among for each in ranking.places]
     verbatim = float(ranking.signs[inside, VERBATIM].max())
-    if verbatim > 0.99 and (likely >= SETTLED_VERBATIM or YES_OR_NO.match(question)):
+    if verbatim > 0.99 and (likely >= SURE_UNREAD or YES_OR_NO.match(question)):
         return max(likely, SURE)
     return max(likely, WORTH) if verbatim >= _MOST_WORDS else likely  # "I haven't said anything" would be untrue
 
@@ -121,7 +124,7 @@ def _widened(ranking: Ranking, place: Place, room: int) -> AnswerSpan:
 
     def belongs(at: int) -> bool:
         other, first = section[at], section[among.start]
-        if likely.get(at, 0) >= _RIVAL * likely[place.at] or (at == place.at - 1 and "?" in other.text[-6:]):
+        if likely.get(at, 0) >= _RIVAL * likely[place.at] or (at == among.start - 1 and "?" in other.text[-6:]):
             return True
         if other.heading == first.text:  # a title alone tells little
             return True
@@ -143,6 +146,8 @@ def _widened(ranking: Ranking, place: Place, room: int) -> AnswerSpan:
     ]:
         added = max(beside, key=lambda at: (likely.get(at, 0) + 0.02) / abs(at - place.at))
         among = range(min(added, among.start), max(added + 1, among.stop))
+    if among.start < place.at and among.start and "?" in section[among.start - 1].text[-6:]:
+        among = among[1:]  # a "Yes" whose question found no room
     dated = place.sentence.dated if kind == "date" else ""
     untyped = kind in STRICT and not dated and not any(kind in section[at].offers for at in among)
     held = sum(likely.get(at, 0) for at in among)

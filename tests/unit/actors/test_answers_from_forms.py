@@ -28,3 +28,9 @@ FORM = Evidence(
 )
 async def test_the_answer_is_told_with_its_question(question: str, answer: str) -> None:
     assert answer in (await ask(question, card(), FORM)).answer
+
+
+async def test_no_yes_is_told_without_its_question() -> None:
+    form = FORM.model_copy(update={"quote": "Are you allergic to nuts? Yes\nAre you allergic to fish? No"})
+    answer = (await ask("What am I allergic to?", card(), form)).answer
+    assert answer.count("Yes") == answer.count("nuts? Yes")

@@ -1,4 +1,4 @@
-"""What the reader adds to a portrait: which sentence tells of work, and whether plainly."""
+"""What the reader adds to a portrait: which sentence tells of work."""
 
 from tests.unit.actors.cards import card, said
 from tests.unit.actors.test_passages import NOTES, ask
@@ -10,10 +10,14 @@ async def test_many_years_of_a_dislike_are_no_trade() -> None:
     assert reply.answer == "I fit kitchens for a firm."
 
 
-async def test_a_trade_that_is_plain_is_told_without_doubt() -> None:
-    text = "It rained.\n\nTwenty years a freelance photographer and I still forget the spare battery."
-    reply = await ask("What do I do for a living?", card(), NOTES.model_copy(update={"quote": text}))
-    assert (reply.known, reply.answer) == (True, text.partition("\n\n")[2])
+async def test_a_job_of_long_ago_in_english_does_not_hide_todays_in_german() -> None:
+    note = NOTES.model_copy(update={"quote": "I worked as a waiter as a student.\n\nIch bin Ärztin."})
+    assert "Ärztin" in (await ask("Describe me.", card(), note)).answer
+
+
+async def test_a_neighbours_job_is_not_told_as_ones_own() -> None:
+    note = NOTES.model_copy(update={"quote": "My neighbour is called Joe. He works as an accountant."})
+    assert not (await ask("What do I do for a living?", card(), note)).known
 
 
 async def test_a_sentence_that_is_a_fact_and_a_limit_is_told_once() -> None:
