@@ -23,6 +23,7 @@ LEANS_BACK = re.compile(
 _YOU = re.compile(r"\byour?s?\b", re.IGNORECASE)
 _I = re.compile(r"\b(?:i|my)\b", re.IGNORECASE)
 _KIN = re.compile(rf"\b(?:{people('en')}|family)s?\b", re.IGNORECASE)
+_OWN_WORK = re.compile(r"\b(?:my (?:job|profession|occupation)|I do for (?:a living|work))\W*$", re.IGNORECASE)
 _PLAIN = (PreferenceKind.FACT, PreferenceKind.RELATION, PreferenceKind.SKILL)
 _OF_A_TRAIT = ("", "allergic to", "afraid of", "scared of", "like", "love", "hate", "eat", "drink")  # "": "am I vegan?"
 _STATED = 60  # of the card's plain statements, the latest; recall finds the others
@@ -144,6 +145,8 @@ def _is_of_you(context: QuestionContext) -> bool:
 
 def _asks_own_trait(context: QuestionContext) -> bool:
     """Of what only its bearer can answer for: "Do I have any allergies?", not "Who mended my roof?"."""
+    if _OWN_WORK.search(context.question):
+        return True
     kind, _, verb = context.reading
     trait = kind in ("dealbreakers", "likes", "dislikes", "skills") or (kind == "judgement" and verb in _OF_A_TRAIT)
     return trait and not context.another and re.search(r"(?i)\b(?:do|can|am|would) i\b", context.question) is not None

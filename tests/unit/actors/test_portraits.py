@@ -1,5 +1,7 @@
 """What the reader adds to a portrait: which sentence tells of work."""
 
+import pytest
+
 from tests.unit.actors.cards import card, said
 from tests.unit.actors.test_passages import NOTES, ask
 
@@ -15,9 +17,10 @@ async def test_a_job_of_long_ago_in_english_does_not_hide_todays_in_german() -> 
     assert "Ärztin" in (await ask("Describe me.", card(), note)).answer
 
 
-async def test_a_neighbours_job_is_not_told_as_ones_own() -> None:
-    note = NOTES.model_copy(update={"quote": "My neighbour is called Joe. He works as an accountant."})
-    assert not (await ask("What do I do for a living?", card(), note)).known
+@pytest.mark.parametrize("question", ["What do I do for a living?", "What's my job?"])
+async def test_a_visitors_job_is_not_told_as_ones_own(question: str) -> None:
+    note = NOTES.model_copy(update={"quote": "My mother is visiting. She works as a pharmacist in Derby."})
+    assert not (await ask(question, card(), note)).known
 
 
 async def test_a_sentence_that_is_a_fact_and_a_limit_is_told_once() -> None:
