@@ -1,4 +1,4 @@
-"""A filled-in form answers questions: each of its lines by itself, however few words it has."""
+"""A filled-in form or a calendar answers questions: each line by itself, however few words it has."""
 
 import pytest
 
@@ -34,3 +34,12 @@ async def test_no_yes_is_told_without_its_question() -> None:
     form = FORM.model_copy(update={"quote": "Are you allergic to nuts? Yes\nAre you allergic to fish? No"})
     answer = (await ask("What am I allergic to?", card(), form)).answer
     assert answer.count("Yes") == answer.count("nuts? Yes")
+
+
+async def test_an_appointments_notes_are_found_by_its_day() -> None:
+    quotes = (
+        "Night duty: 2026-05-06 21:00 UTC to 2026-05-07 06:00 UTC",
+        "Night duty (2026-05-06): Standing in for Wilhelmina",
+    )
+    entries = (FORM.model_copy(update={"id": quote, "quote": quote}) for quote in quotes)
+    assert "Wilhelmina" in (await ask("Who am I standing in for on 6 May?", card(), *entries)).answer
