@@ -5,6 +5,7 @@ about the right thing may still not answer. Made by tools/train_reader.py; docs/
 """
 
 import asyncio
+import os
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import cache
@@ -17,7 +18,7 @@ FOLDER = PRETRAINED / "reader"
 
 _QUESTION, _LONGEST = 64, 512  # pieces
 _BEGIN, _END = 0, 2  # <s>, </s>
-_ONE_AT_A_TIME = ThreadPoolExecutor(1, "reader")  # many questions must not take the embedder's threads
+_THREADS = ThreadPoolExecutor(os.cpu_count(), "reader")  # many questions must not take the embedder's threads
 
 
 class ShippedReader:
@@ -26,7 +27,7 @@ class ShippedReader:
     async def read(self, question: str, sentences: Sequence[str]) -> list[float]:
         if not sentences:
             return []
-        return await asyncio.get_running_loop().run_in_executor(_ONE_AT_A_TIME, scores, question, sentences)
+        return await asyncio.get_running_loop().run_in_executor(_THREADS, scores, question, sentences)
 
 
 class Row(NamedTuple):
