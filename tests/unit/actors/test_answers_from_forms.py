@@ -5,6 +5,7 @@ import pytest
 from parley.records import Evidence
 from tests.unit.actors.cards import card
 from tests.unit.actors.test_passages import ask
+from tests.unit.actors.village import Village
 
 FORM = Evidence(
     id="form",
@@ -31,8 +32,10 @@ async def test_the_answer_is_told_with_its_question(question: str, answer: str) 
 
 
 async def test_no_yes_is_told_without_its_question() -> None:
-    form = FORM.model_copy(update={"quote": "Are you allergic to nuts? Yes\nAre you allergic to fish? No"})
-    answer = (await ask("What am I allergic to?", card(), form)).answer
+    village = Village({"nora": "Nora"})
+    form = "Are you allergic to nuts?\nYes\nAre you allergic to fish?\nNo\nDo you drive?\nNo"
+    await village.upload("nora", "form.txt", form, shared=False)
+    [answer] = await village.talk("nora", "What am I allergic to?")
     assert answer.count("Yes") == answer.count("nuts? Yes")
 
 

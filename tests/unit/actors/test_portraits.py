@@ -4,6 +4,7 @@ import pytest
 
 from tests.unit.actors.cards import card, said
 from tests.unit.actors.test_passages import NOTES, ask
+from tests.unit.actors.village import Village
 
 
 async def test_many_years_of_a_dislike_are_no_trade() -> None:
@@ -13,8 +14,9 @@ async def test_many_years_of_a_dislike_are_no_trade() -> None:
 
 
 async def test_a_job_of_long_ago_in_english_does_not_hide_todays_in_german() -> None:
-    note = NOTES.model_copy(update={"quote": "I worked as a waiter as a student.\n\nIch bin Ärztin."})
-    assert "Ärztin" in (await ask("Describe me.", card(), note)).answer
+    village = Village({"nora": "Nora"})
+    *_, answer = await village.talk("nora", "I worked as a waiter as a student.", "Ich bin Ärztin.", "What's my job?")
+    assert "Ärztin" in answer
 
 
 @pytest.mark.parametrize("question", ["What do I do for a living?", "What's my job?"])
