@@ -91,7 +91,7 @@ def places(context: QuestionContext) -> list[Place]:
         author = (evidence.speaker or "").title() if name else ""
         signed = [each._replace(words=each.words + name) for each in said] if name else said
         for section in _sections(context, evidence, signed):
-            prompts = [prompt, *(each if "?" in each.text[-6:] else None for each in section)]
+            prompts = [prompt, *(each if each.asks else None for each in section)]
             stating = (at for at, each in enumerate(section) if _states(each, prompts[at]))
             found += [Place(evidence, rank, section, at, prompts[at], author) for at in stating]
     best: dict[tuple[bool, str], Place] = {}

@@ -124,7 +124,7 @@ def _widened(ranking: Ranking, place: Place, room: int) -> AnswerSpan:
 
     def belongs(at: int) -> bool:
         other, first = section[at], section[among.start]
-        if likely.get(at, 0) >= _RIVAL * likely[place.at] or (at == among.start - 1 and "?" in other.text[-6:]):
+        if likely.get(at, 0) >= _RIVAL * likely[place.at] or (at == among.start - 1 and other.asks):
             return True
         if other.heading == first.text:  # a title alone tells little
             return True
@@ -146,7 +146,7 @@ def _widened(ranking: Ranking, place: Place, room: int) -> AnswerSpan:
     ]:
         added = max(beside, key=lambda at: (likely.get(at, 0) + 0.02) / abs(at - place.at))
         among = range(min(added, among.start), max(added + 1, among.stop))
-    if among.start < place.at and among.start and "?" in section[among.start - 1].text[-6:]:
+    if among.start < place.at and among.start and section[among.start - 1].asks:
         among = among[1:]  # a "Yes" whose question found no room
     dated = place.sentence.dated if kind == "date" else ""
     untyped = kind in STRICT and not dated and not any(kind in section[at].offers for at in among)

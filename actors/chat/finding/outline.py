@@ -46,6 +46,11 @@ class Sentence(NamedTuple):
     states: bool
     foreign: bool
 
+    @property
+    def asks(self) -> bool:
+        """It ends in a question mark, or nearly: a bracket or a smiley may follow."""
+        return "?" in self.text[-6:]
+
 
 def sentence(text: str, block: int = 0, section: int = 0, heading: str = "", dated: str = "") -> Sentence:
     states = speaks(text, replying=bool(heading))
