@@ -31,8 +31,8 @@ _BACKOFF = Backoff(retries=6, first_s=0.125)
 def twin_hosts(settings: Settings, open_factory: OpenFactory) -> dict[str, Actor]:
     """By name, spread over the nodes. One that died is started again where there is room, by whoever next asks it."""
     return {
-        name: actor_named(settings, name, TwinActor, settings, name, open_factory, scheduling_strategy="SPREAD")
-        for name in host_names(settings)
+        name: actor_named(settings, name, TwinActor, settings, name, open_factory, turn=turn)
+        for turn, name in enumerate(host_names(settings))
     }
 
 

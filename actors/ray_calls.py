@@ -8,6 +8,7 @@ from typing import Any
 
 import ray
 from ray.exceptions import GetTimeoutError, RayActorError, RayError, RayTaskError, TaskCancelledError
+from ray.util.scheduling_strategies import NodeAffinitySchedulingStrategy
 
 from parley.errors import RequestError, TwinError
 from parley.liveness import Pulse, Shared, Silent
@@ -33,10 +34,15 @@ class Hangs(Gone):
 
 
 class RayActor:
-    """See `actors.runtime.Actor`. Async, so many calls may be under way; detached, so it outlives who started it."""
+    """See `actors.runtime.Actor`. Async, so many calls may be under way; detached, so it outlives who started it.
 
-    def __init__(self, name: str, kind: type, arguments: tuple[object, ...], options: Mapping[str, Any]) -> None:
-        self._kind, self._arguments = kind, arguments
+    `turn`: its number among actors that are dealt out to the nodes in turn.
+    """
+
+    def __init__(
+        self, name: str, kind: type, arguments: tuple[object, ...], options: Mapping[str, Any], turn: int | None = None
+    ) -> None:
+        self._kind, self._arguments, self._turn = kind, arguments, turn
         self._options = {"name": name, **_OPTIONS, **options}
         self._handle: Any = None
         self._finding = Shared(self._found)
@@ -64,13 +70,25 @@ class RayActor:
     def _found(self) -> Any:
         """Started if there is none. Blocks."""
         options_of_class: Any = {"concurrency_groups": {_ASIDE: 1}}  # Ray takes them here only
-        self._handle = ray.remote(**options_of_class)(self._kind).options(**self._options).remote(*self._arguments)
+        options = self._options | ({} if self._turn is None else _round_robin(self._turn))
+        self._handle = ray.remote(**options_of_class)(self._kind).options(**options).remote(*self._arguments)
         return self._handle
 
     async def _ping(self) -> None:
         """One that is still being started is given its time, minutes on a busy machine."""
         if (handle := self._handle) and await asyncio.to_thread(_state, handle) == "ALIVE":
             await handle.__ray_ready__.options(concurrency_group=_ASIDE).remote()
+
+
+def _round_robin(turn: int) -> dict[str, Any]:
+    """Options for the node whose turn it is, or any other once that is gone. A head without CPUs has no turn.
+
+    Ray heeds no strategy for an actor that asks for nothing (findings/ray-places-free-actors-at-random.sh): so a byte.
+    """
+    alive = sorted((node for node in ray.nodes() if node["Alive"]), key=lambda node: node["NodeID"])
+    working = [node for node in alive if node["Resources"].get("CPU")] or alive
+    node = working[turn % len(working)]["NodeID"]
+    return {"scheduling_strategy": NodeAffinitySchedulingStrategy(node, soft=True), "memory": 1}
 
 
 def _state(handle: Any) -> str:

@@ -32,11 +32,13 @@ _known: dict[tuple[Settings, str], Actor] = {}
 _finding = threading.Lock()
 
 
-def actor_named(settings: Settings, name: str, kind: type, *arguments: object, **ray_options: Any) -> Actor:
-    """The one `kind(*arguments)` of this name in the house. Does not block."""
+def actor_named(
+    settings: Settings, name: str, kind: type, *arguments: object, turn: int | None = None, **options: Any
+) -> Actor:
+    """The one `kind(*arguments)` of this name in the house. Does not block. `turn`, `options`: see `RayActor`."""
     with _finding:
         if (settings, name) not in _known:
-            made = RayActor(name, kind, arguments, ray_options) if settings.on_ray else LocalActor(kind(*arguments))
+            made = RayActor(name, kind, arguments, options, turn) if settings.on_ray else LocalActor(kind(*arguments))
             _known[settings, name] = made
         return _known[settings, name]
 

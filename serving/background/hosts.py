@@ -214,8 +214,8 @@ _FOR_EVER = {"max_restarts": -1, "max_task_retries": -1}
 
 
 def _room_host(settings: Settings, number: int) -> Actor:
-    name = f"rooms/{number % settings.ray.room_hosts}"
-    return actor_named(settings, name, RoomHost, Rooms(settings), scheduling_strategy="SPREAD", **_FOR_EVER)
+    turn = number % settings.ray.room_hosts
+    return actor_named(settings, f"rooms/{turn}", RoomHost, Rooms(settings), turn=turn, **_FOR_EVER)
 
 
 def _projector_host(settings: Settings) -> Actor:

@@ -95,7 +95,8 @@ def test_rooms_twins_and_files_outlive_their_node(cluster: Nodes, stores: dict[s
     with running_house(tmp_path, **settings) as house, (visitor := Visitor.at(house.url)).http:
         people = visitor.group("nodes", {name: {"me.md": f"I love {dish}."} for name, dish in LOVES.items()})
         node = House(house.state, house.url, cluster.forks)
-        assert node.descendants("ray::TwinActor"), "hosts are spread over the nodes"
+        assert len(node.descendants("ray::TwinActor")) in (1, 2), "hosts are spread over the nodes"
+        assert len(wait_for(lambda: node.descendants("ray::RoomHost"), "a host of rooms has started there")) == 1
         assert len(node.descendants("ray::ServeReplica")) == 1, "and so are the two replicas"
         with ThreadPoolExecutor() as clients:
             deciding = [clients.submit(keep_deciding, visitor, people, decided, enough) for _ in range(3)]
