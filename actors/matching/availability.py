@@ -4,13 +4,12 @@ No calendar and no statement is unknown, never free. A statement of one date out
 what is in the calendar outdoes "free on Saturdays".
 """
 
-import re
 from collections.abc import Iterable, Sequence
 from datetime import date, datetime, time, timedelta
 from typing import Literal, NamedTuple
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
-from actors.matching.domains import names_an_event
+from actors.matching.domains import names_an_event, only_of
 from actors.matching.times import (
     Stretch,
     TimePattern,
@@ -45,12 +44,6 @@ WEEKEND = timedelta(days=3)
 
 LONGEST = timedelta(days=366)
 """What names more days than this is no time to meet, and its days are not looked at one by one."""
-
-_ONLY = re.compile(
-    r"(?<!not )(?<!if )(?<!the )(?<!my )(?<!our )\b(?:only|nothing but) (?!(?:have )?(?:an?|one) |because |if |not )|"
-    r"\bonly (?:free )?(?:(?P<part>evening|night|morning)|day|time|slot|date)s?\b(?! (?:i|we) (?!can|could|have|am))"
-)
-"""Of the time, and not of a "short walk" or "the only thing that I do". "My only free evening" says nothing of noon."""
 
 Status = Literal["free", "busy", "partly", "unknown"]
 
@@ -122,19 +115,23 @@ def _statement(known: KnownPreference, zone: ZoneInfo, today: date) -> TimeRule 
     times = patterns(preference.object, said)
     if not times or any(test(preference.object, preference.quote) for test in (is_of_a_habit, names_an_event)):
         return None
-    clauses = [preference.object, *re.split(r"[,;.!?] | but ", preference.quote.lower())]
-    only = next(filter(None, (_ONLY.search(each) for each in clauses if patterns(each, said))), None)
     if stated and preference.polarity > 0 and (left_out := excepted(preference.object, said)):
         return TimeRule(known, left_out, False, -1)
     if not stated or preference.polarity > 0:
-        if not only or preference.polarity <= 0:
-            return TimeRule(known, times, False, preference.polarity)
-        scope = patterns(only["part"], said) if only["part"] else scope_of_only(preference.object, said)
-        return TimeRule(known, times, True, 1, scope=scope or (TimePattern(),))
+        if preference.polarity > 0 and (scope := _reach_of_only(preference.object, preference.quote, said)):
+            return TimeRule(known, times, True, 1, scope=scope)
+        return TimeRule(known, times, False, preference.polarity)
     times = absence(preference.object, preference.quote, said)
     told = preference.object, preference.quote, said
     doubtful = preference.strength < 1 and (is_incidental(*told) or is_stale(*told, today))
     return TimeRule(known, times, False, -1, doubtful) if times else None
+
+
+def _reach_of_only(when: str, sentence: str, said: date) -> tuple[TimePattern, ...]:
+    """Where all but this time is ruled out; empty without an "only" of it."""
+    if (only := only_of(when, sentence, said)) is None:
+        return ()
+    return (patterns(only["part"], said) if only["part"] else scope_of_only(when, said)) or (TimePattern(),)
 
 
 def _about_doing(text: str, said: date) -> bool:

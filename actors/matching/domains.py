@@ -12,6 +12,7 @@ from actors.matching.wordnet import LOCATION, OBJECT
 from actors.matching.words import STOP_WORDS, vocabulary
 from parley.language.amounts import amounts
 from parley.language.numerals import in_digits
+from parley.language.temporal.phrases import begins_with_time
 from parley.language.words import PIECE
 from parley.preferences import Preference
 
@@ -25,6 +26,15 @@ _EATING_OUT = vocabulary("eating out")
 _COOKED = vocabulary("cooked")
 _PROFILES = vocabulary("profile issues")
 _GENERIC = vocabulary("generic issues")
+_ONLY = re.compile(
+    r"(?<!not )(?<!if )(?<!the )(?<!my )(?<!our )\b(?:only|nothing but) (?!(?:have )?(?:an?|one) |because |if |not )|"
+    r"\bonly (?:free )?(?P<noun>(?P<part>evening|night|morning)|day|time|slot|date)s?\b"
+    r"(?! (?:i|we) (?!can|could|have|am))"
+)
+"""Of the time, and not of a "short walk" or "the only thing that I do". "My only free evening" says nothing of noon."""
+
+_ABLE = re.compile(r"\b(?:can|could|able|free|available|possible|around|off|time|works?|suits?)\b")
+_OPENS_A_TIME = ("for ", "from ", "after ", "before ", "until ")
 _OF_TIME = STOP_WORDS.union(*map(vocabulary, ("around times", "bounds of time", "weekly", "absent")))
 
 
@@ -112,6 +122,21 @@ def names_an_event(when: str, sentence: str) -> bool:
     nouns = [x for x in before if f"{x} {when}" in sentence.lower() and Kinds.shipped().hypernyms.senses(x)]
     of_time = (x in _OF_TIME or is_outright(x) or patterns(x, date(2000, 1, 1)) for x in nouns)
     return len(nouns) == len(before) > 0 and not any(of_time)
+
+
+def only_of(when: str, sentence: str, said: date) -> re.Match[str] | None:
+    """The "only" that leaves no other time: in a clause that names this one, before a time or of being able to come.
+
+    Not that of "Sundays I only garden", nor of "weekdays are fine, only Sunday is not".
+    """
+    own = patterns(when, said)
+    for clause in (when, *re.split(r"[,;.!?] | but ", sentence.lower())):
+        names_it = any((a.dated and b.dated) or a.touches(b) for a in own for b in patterns(clause, said))
+        if names_it and (only := _ONLY.search(clause)):
+            after = clause[only.end() :].removeprefix("have ")
+            if only["noun"] or _ABLE.search(clause) or begins_with_time(after) or after.startswith(_OPENS_A_TIME):
+                return only
+    return None
 
 
 def occasions(text: str) -> set[str]:

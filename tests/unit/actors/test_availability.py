@@ -143,6 +143,10 @@ def test_a_date_that_was_said_later_is_an_exception_to_a_rule_of_weekdays() -> N
         ("Tuesdays suit me as the only driver.", [False, False]),
         ("Tuesdays I only have a short class and am free after it.", [False, False]),
         ("On Tuesdays it's only a stroll from my office.", [False, False]),
+        ("Tuesdays are empty these days only pottering about the shed.", [False, False]),
+        ("Tuesdays are possible, only Sunday I cannot come.", [False, False]),
+        ("Only Tuesdays, sorry.", [True, True]),
+        ("I only have Tuesdays.", [True, True]),
     ],
 )
 def test_an_only_that_is_of_something_else_rules_out_no_other_day(quote: str, taken: list[bool]) -> None:
