@@ -9,7 +9,15 @@ from collections.abc import Iterator
 
 from ingestion.statements.german import non_assertions as german
 from ingestion.statements.grammar.coreference import as_owner
-from ingestion.statements.grammar.non_assertions import IRONY, ORDER, THEN_ASKS, is_past, is_question, not_meant
+from ingestion.statements.grammar.non_assertions import (
+    IRONY,
+    ORDER,
+    PERSONAL,
+    THEN_ASKS,
+    is_past,
+    is_question,
+    not_meant,
+)
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import DOCTOR, Speaker
 
@@ -123,6 +131,18 @@ def before_doubt(sentence: Passage) -> int:
     ends = (each.start() for each in _NEW_CLAUSE.finditer(sentence.flat, sentence.start, sentence.end))
     stated = (end for end in ends if is_meant(sentence.part(sentence.start, end)))
     return max((end for end in stated if not _DOUBTS.match(sentence.part(end).text)), default=sentence.start)
+
+
+def early_ends(sentence: Passage) -> Iterator[int]:
+    """The chars at which its owner could have stopped: a clause or a question of its own follows, and doubts nothing."""
+    attributed = any(found["say"] is None for found in _REPORTS.finditer(sentence.norm))  # "..., says Tom"
+    if attributed or IRONY.search(sentence.text) or ORDER.search(sentence.norm):
+        return
+    for joint in _JOINT.finditer(sentence.flat, sentence.start, sentence.end):
+        said, rest = sentence.part(sentence.start, joint.start()).text, sentence.part(joint.start()).text
+        follows = _NEW_CLAUSE.match(rest) or (rest.startswith(",") and rest.endswith("?"))
+        if follows and PERSONAL.search(said) and not _DOUBTS.match(sentence.part(joint.end()).text):
+            yield joint.start()
 
 
 def is_over(sentence: Passage) -> bool:

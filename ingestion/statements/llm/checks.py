@@ -7,10 +7,11 @@ joke.
 import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from ingestion.statements.denials import (
     before_question,
+    early_ends,
     is_cut_out,
     is_meant,
     may_be_meant,
@@ -73,7 +74,17 @@ def borne_out(passage: Sequence[Piece], told: ToldStatement) -> QuotePlace | Non
         parts = [sentence.text for line in lines for sentence in line.sentences()]
         parts.sort(key=lambda part: not named_in(told.object, part))
         places = [place for part in parts for place in _places(passage, part)]
-    return next((place for place in places if _holds(place, told)), None)
+    return next((place for place in places if any(_holds(each, told) for each in _with_shorter(place, told))), None)
+
+
+def _with_shorter(place: QuotePlace, told: ToldStatement) -> Iterator[QuotePlace]:
+    """The quote, and each beginning of it that names the thing: what a later clause guesses or asks undoes nothing."""
+    yield place
+    page = place.piece.page
+    for at, (start, stop) in enumerate(place.spans):
+        for end in early_ends(Passage(page.flat, start, stop)):
+            if end <= place.end and named_in(told.object, page.text[max(start, place.start) : end]):
+                yield replace(place, end=end, spans=[*place.spans[:at], (start, end)])
 
 
 def _pattern(quote: str) -> re.Pattern[str]:

@@ -248,3 +248,21 @@ async def test_indifference_ends_a_dislike_and_is_no_liking() -> None:
     stated = {str(at): each.stored() for at, each in enumerate(reading.found)}
     holding = [each.preference for each in fold_preferences(stated, SAID.at) if each.superseded_at is None]
     assert [(each.kind.value, each.object) for each in holding] == [("fact", "does not mind jazz")]
+
+
+@pytest.mark.parametrize(
+    ("text", "kept"),
+    [
+        ("I must avoid sesame, and if a cook does not get that I leave.", True),
+        ("Sesame puts me in hospital, so maybe bring something else.", True),
+        ("I react badly to sesame, does the bread have any?", True),
+        ("I react badly to sesame, is that true?", False),
+        ("Sesame, is it bad for the likes of me?", False),
+        ("I was at the baker's, and maybe sesame is the trouble.", False),
+        ("I must avoid sesame, and all seeds for ever, says Tom.", False),
+        ("I must avoid sesame, and the earth is flat, yeah right.", False),
+    ],
+)
+async def test_a_limit_stands_whatever_a_later_clause_guesses_or_asks(text: str, kept: bool) -> None:
+    found = (await read(text, tells("refuse", "sesame", text))).found
+    assert [each.quote for each in found] == [text] * kept
