@@ -196,7 +196,8 @@ class Conversation:
         """The model's answer with its citations checked; None without a model, when it failed or usurped words."""
         if self._ports.model is None:
             return None
-        showing = Showing(self._ports.evidence_tokens, recalled.private, recalled.titles, fold.undated)
+        undated = {**recalled.undated, **fold.undated}
+        showing = Showing(self._ports.evidence_tokens, recalled.private, recalled.titles, undated)
         wide = asked._replace(evidence=[*asked.evidence, *recalled.around], showing=showing)
         asked = await as_of_now(wide, self._meaning, fold)
         held = quotable(asked)

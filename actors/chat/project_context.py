@@ -1,6 +1,7 @@
 """What a project's members may all see, as a twin reads it: the project's stream, ranked by shared words."""
 
 import asyncio
+from datetime import datetime
 from typing import Any
 
 from actors.card.attribution import PROJECT
@@ -23,6 +24,7 @@ class SharedContext:
     def __init__(self, person: str, ports: TwinDependencies) -> None:
         """`person`: whose twin reads."""
         self._person, self._ports = person, ports
+        self.undated: dict[str, datetime] = {}  # files (sha256) without a date -> when they were shared
         self._following = asyncio.Lock()
         self._positions: dict[str, int] = {}
         self._texts: dict[str, dict[str, Episode]] = {}
@@ -85,6 +87,8 @@ class SharedContext:
                 for episode in news:
                     if episode.kind is EpisodeKind.CONTEXT:
                         self._keep(project, _without_secrets(episode))
+                    elif episode.kind is EpisodeKind.DOCUMENT and episode.payload.get("undated"):
+                        self.undated.setdefault(episode.payload["sha256"], episode.occurred_at)
                     elif episode.kind is EpisodeKind.CORRECTION:
                         said = episode.payload
                         self._withheld.setdefault(said["person"], {})[said["entry"]] = said["withheld"]

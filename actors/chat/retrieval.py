@@ -4,9 +4,9 @@ import asyncio
 import logging
 import time
 from bisect import bisect_right
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import timedelta
+from datetime import datetime, timedelta
 from functools import partial
 from itertools import accumulate, islice
 
@@ -60,6 +60,7 @@ class Recalled:
     """What was found, merged by evidence id, and which sources could not be asked.
 
     `around`: what a wide search adds, best first. By evidence id: what is `private`, and the `titles` of threads.
+    `undated`: of what projects share, see `SharedContext`.
     """
 
     turns: list[Episode] = field(default_factory=list[Episode])
@@ -69,6 +70,7 @@ class Recalled:
     around: list[Evidence] = field(default_factory=list[Evidence])
     private: set[str] = field(default_factory=set[str])
     titles: dict[str, str] = field(default_factory=dict[str, str])
+    undated: Mapping[str, datetime] = field(default_factory=dict[str, datetime])
 
     def noted(self, memory: Memory) -> Evidence:
         evidence = evidence_of(memory)
@@ -123,7 +125,7 @@ class Retrieval:
     async def gather(self, hearing: Hearing) -> Recalled:
         """Never raises: a source that cannot be asked is named in `missing`."""
         question = read_question(hearing.text, [self._me.name, *self._me.aliases])
-        recalled, began = Recalled(), time.perf_counter()
+        recalled, began = Recalled(undated=self._shared.undated), time.perf_counter()
         own, shared = Recalled(), Recalled()  # each leg fills its own, so that the order is always the same
         legs = [self._turns(hearing, recalled), self._memories(hearing, recalled)]
         if hearing.projects is None:

@@ -25,6 +25,7 @@ def _of(project: str, person: str, draft: Draft) -> Iterator[Draft]:
     payload = draft.payload
     if draft.kind is EpisodeKind.DOCUMENT:
         told = {"person": person, "sha256": payload["sha256"], "name": payload["name"]}
+        told |= {"undated": True} if payload.get("dated") is None else {}
         yield _shared(project, draft, EpisodeKind.DOCUMENT, f"document:{person}:{payload['sha256']}", told)
     elif draft.kind is EpisodeKind.CHUNK or (draft.kind is EpisodeKind.ITEM and not payload.get("private")):
         yield from _contexts(project, person, draft)

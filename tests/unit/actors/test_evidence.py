@@ -123,3 +123,10 @@ async def test_with_a_model_no_wish_of_a_file_is_taken_for_a_mood(village: Villa
         card = await (await each.twin("ana")).current_card()
         kept.append(any("pizza" in known.preference.object for known in card.current))
     assert kept == [True, False]
+
+
+async def test_what_another_shared_without_a_date_is_not_shown_as_written_today(village: Village) -> None:
+    await village.upload("ben", "note.txt", "The gate sticks.")
+    await village.upload("ben", "chat.txt", CHAT)
+    since = {each["text"]: each["since"] for each in await shown(village)}
+    assert (since["The gate sticks."], since["Stop number 1 it is."]) == (None, "2026-04-30")
