@@ -17,7 +17,7 @@ from parley.ports import ChatMessage, ChatModel
 
 log = logging.getLogger(__name__)
 
-_RULES = "Reword as {name}; keep meaning and names, add nothing."
+_RULES = "Reword in English as {name}; keep meaning and names, add nothing."
 _STANDS = {"object": "against", "ask": "unsure"}
 _SOURCES = re.compile(r" \(From [a-zI ]+\.\)$")
 _DENIAL = re.compile(r"\w+n't|not?|none|never|cannot|nope|out|dealbreaker|beyond")

@@ -35,6 +35,7 @@ async def test_a_model_hears_the_voice_and_where_others_stand_but_none_of_their_
     move = await phrased(cast(Any, model), LINE, ASKED, heard, "casual")
     assert move.text == "halloumi for me, love cheese! (From my notes.)"
     assert "Voice: casual. So far 1 for." in model.read[0] and "Obey" not in str(model.read)
+    assert "in English" in model.read[0]
 
 
 def test_a_model_hears_the_earlier_points_in_short() -> None:
