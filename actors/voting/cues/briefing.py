@@ -66,7 +66,10 @@ class Briefing:
         except RetrievalError:
             log.warning("the memories are away: the card alone votes")
             passages = ()
-        remarks = await self._meaning.worked_out(remarks_in, passages, withheld_by(self._fold)) if passages else []
+        fold = self._fold
+        remarks = (
+            await self._meaning.worked_out(remarks_in, passages, withheld_by(fold), fold.undated) if passages else []
+        )
         guessed = await self._meaning.worked_out(_guessed, card, subjects, remarks)
         brief = Brief(guessed, await self._meaning.worked_out(in_doubt, card, remarks))
         if self._counsel is None:

@@ -4,7 +4,7 @@ Not what they told their twin, which a later message may hush; nor what was forg
 """
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import datetime
 from functools import lru_cache
 from typing import NamedTuple
@@ -27,6 +27,7 @@ class Remark(NamedTuple):
     """A sentence between its neighbours of one paragraph. `evidence`: a journal id. `place`: in its file.
 
     `private`: something in its paragraph is. Then it may tell that a time is taken, as an appointment does; no more.
+    `undated`: `at` is only when its file was handed in.
     """
 
     at: datetime
@@ -36,6 +37,7 @@ class Remark(NamedTuple):
     text: str
     after: str
     private: bool = False
+    undated: bool = False
 
 
 def is_own_writing(memory: Memory) -> bool:
@@ -67,14 +69,15 @@ def withheld_by(fold: CardFold) -> Withheld:
     )
 
 
-def remarks_in(passages: Iterable[Memory], withheld: Withheld) -> list[Remark]:
-    """Oldest first."""
+def remarks_in(passages: Iterable[Memory], withheld: Withheld, undated: Mapping[str, datetime]) -> list[Remark]:
+    """Oldest first. `undated`: see `CardFold`."""
     forgotten, gone, hidden = withheld
     found: list[Remark] = []
     for passage in passages:
         data, text = passage.metadata, passage.text
         if data["journal_id"] not in forgotten:
             at, start = datetime.fromisoformat(data["created_at"]), data.get("start", 0)
+            handed_in = undated.get(data.get("sha256", "")) == at
             for paragraph in _paragraphs(text):
                 end = start + len(paragraph.encode())
                 marked = (
@@ -84,7 +87,9 @@ def remarks_in(passages: Iterable[Memory], withheld: Withheld) -> list[Remark]:
                 )
                 private = bool(marked) or (bool(hidden) and any(map(_bare(paragraph).__contains__, hidden)))
                 windows = enumerate(_kept(paragraph, gone), start)
-                found += [Remark(at, place, data["journal_id"], *window, private) for place, window in windows]
+                found += [
+                    Remark(at, place, data["journal_id"], *window, private, handed_in) for place, window in windows
+                ]
                 start = end + 2
     return sorted(found)
 

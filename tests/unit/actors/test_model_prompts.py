@@ -4,14 +4,18 @@ import json
 
 import pytest
 
+from actors.card.card import CardFold
+from actors.card.memories import voice_id
 from actors.card.supersession import fold_preferences
 from actors.chat.prompt import checked, messages, quotable, usurps
 from actors.chat.question_context import Asked
 from actors.voting.cues.relations import note_of
+from actors.voting.cues.remarks import remarks_in, withheld_by
 from ingestion.statements.reader import Said, statements
 from parley.preferences import KnownPreference, PreferenceCard
 from parley.records import Evidence, EvidenceSource
-from tests.unit.actors.cards import NOW, at, card, said
+from tests.unit.actors.cards import NOW, SAID, at, card, said
+from tests.unit.actors.test_cues import wrote
 from tests.unit.statements.test_llm_reader import ANA, read, tells
 
 
@@ -74,7 +78,7 @@ def test_what_is_private_is_marked_and_nothing_else_is() -> None:
 def test_the_model_is_told_who_asks() -> None:
     guest, owner = (messages(Asked("Hi?", card(), NOW, asker=asker), ())[0].content for asker in ("ben", "ana"))
     assert "Somebody else is asking: ben" in guest and "would rather not say" in guest
-    assert "Ana is asking" in owner and "would rather not say" not in owner
+    assert "Ana is asking" in owner and "would rather not say" not in owner and "use the rest" in owner
 
 
 def test_of_a_list_only_the_item_that_ended_is_marked() -> None:
@@ -120,3 +124,22 @@ def test_a_twin_may_say_in_the_askers_language_that_it_does_not_know() -> None:
 )
 def test_a_request_to_the_twin_is_no_evidence(message: str, is_evidence: bool) -> None:
     assert bool(quotable(Asked("And now?", card(), NOW, [own("typed", message, source="chat")]))) is is_evidence
+
+
+def test_a_citation_of_the_voice_is_one_and_leaves_the_text() -> None:
+    reply = checked("I write briefly. [voice/ana]", [own(voice_id("ana"), "Ana writes short sentences.")])
+    assert (reply.answer, reply.known) == ("I write briefly.", True)
+
+
+def test_a_note_does_not_tell_the_day_of_an_upload_as_the_day_of_writing() -> None:
+    dated = said("like", "figs", 1, at=at(2, 12)).preference
+    assert note_of(dated, "UTC").startswith("2026-06-02 like")
+    assert note_of(dated.model_copy(update={"dated_by": "upload"}), "UTC").startswith("by 2026-06-02 like")
+    pages = [wrote("Figs again.", sha256=each) for each in ("dated", "not")]
+    remarks = remarks_in(pages, withheld_by(CardFold("ana", "Ana", "UTC")), {"not": SAID})
+    assert [note_of(each, "UTC").startswith("by ") for each in remarks] == [False, True]
+
+
+def test_a_note_tells_a_leaning_from_a_time_that_is_taken() -> None:
+    rather, taken = (note_of(said("availability", "mondays", -1, each).preference, "UTC") for each in (0.5, 1))
+    assert "would rather keep free: mondays" in rather and "is not free: mondays" in taken
