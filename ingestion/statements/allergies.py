@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from ingestion.statements.conditions.bearers import may_be_called
 from ingestion.statements.denials import is_meant, stated_condition
 from ingestion.statements.grammar.non_assertions import retracts
 from ingestion.statements.grammar.noted import Noted, said_in
@@ -34,10 +35,16 @@ _AFTER = re.compile(rf"[SPMX,]{{0,4}}?(?P<foods>{_FOODS})")
 _BEFORE = re.compile(rf"(?P<foods>{_FOODS})[SPM]{{0,3}}$")
 _MINE = re.compile(r"Y[SPF]*$")  # "my nut allergy", and not "my sister's"
 _DENIED = re.compile(r"N[SPMX]{0,2}$")
+_DENIED_AFTER = {ENGLISH: re.compile(r"[SP]*N[SP]*(?:,|$)"), "de": re.compile(r"[SPM]*N[SP]*(?:,|$)")}
 _INSTEAD = re.compile(rf"N[SPF]{{0,6}}(?:A[SPF]{{0,8}}F|FA)(?P<but>,X|,?B(?=M*P))M*P*{_FOODS}(?=[.,]|$)")
 """An allergy is denied, and the next clause leaves its word out: "not allergic to nuts, but I am to eggs"."""
 _ON_AN_ERRAND = re.compile(
     r"\W*(?:can|could|will|would) you (?P<errand>.+?)(?:,? (?:as|because|since)|,| -+) (?P<told>I\b[^?]*)\?\W*", re.I
+)
+_PASSED_ON = re.compile(
+    r"\W*(?:(?:please )?(?:can|could|will|would) you (?:please )?(?:let [\w ]+ know|tell [\w ]+?|note|remember)|"
+    r"did i mention) (?:that )?(?P<told>I\b[^?]*)\?\W*",
+    re.IGNORECASE,
 )
 _I_AM = re.compile(r"M[SPMN]*$")
 _NEWS = r"(?:(?:good news|update|btw|\w+ly|gute nachrichten?|übrigens) (?:[:,!-] )?)?"
@@ -98,8 +105,7 @@ def is_anothers_condition(sentence: str, thing: str, person: Speaker) -> bool:
     def unless_own(found: re.Match[str]) -> str:
         if not (name := found["name"]):
             return ""
-        nickname = any(name[:3].lower() in each for each in person.names)
-        return found[0] if nickname or not is_called(name) or name.lower() in named else ""
+        return found[0] if may_be_called(name, person) or not is_called(name) or name.lower() in named else ""
 
     named = thing.partition(" (")[0].lower()
     rest = _OF_ANOTHER.sub(unless_own, sentence).lower()
@@ -110,8 +116,8 @@ def _without_errand(sentence: Passage) -> Passage:
     """ "Can you find me a cake, as I'm allergic to nuts?" asks for the cake, and tells the rest."""
     asked = _ON_AN_ERRAND.fullmatch(sentence.text)
     if asked is None or not errand_in(asked["errand"]):
-        return sentence
-    return sentence.part(sentence.start + asked.start("told"), sentence.start + asked.end("told"))
+        asked = _PASSED_ON.fullmatch(sentence.text)
+    return sentence if asked is None else sentence.named(asked, "told")
 
 
 def _ended(sentence: Passage, following: Sequence[Passage]) -> list[Noted]:
@@ -182,7 +188,7 @@ def _needs(clause: _Clause, lexicon: Lexicon, text: str, code: str) -> Iterator[
         if token.role == "D":
             yield from _diet(clause, place, lexicon, text, code)
         elif token.role in "AR" and _is_own(clause, place):
-            if token.role == "A" and _is_denied(clause.roles, place):
+            if token.role == "A" and _is_denied(clause.roles, place, code):
                 yield from _denial(clause, place, lexicon, text, code)
             else:
                 yield from (
@@ -211,7 +217,7 @@ def _diet(clause: _Clause, place: int, lexicon: Lexicon, text: str, code: str) -
     name = token.names[0]
     theirs = after == "O" and _DIETS.get(name) == "animal"  # "I have a vegan sister"
     of_a_thing = (after in ("X", "F") or theirs) and not follows and not (denied and before.endswith("N"))
-    if (own is None and not token.own) or of_a_thing:
+    if (own is None and not token.own) or (of_a_thing and not folded(text)[: token.end].endswith("disease")):
         return
     kind, strength = (PreferenceKind.LIKE, _OVER) if denied else (PreferenceKind.DEALBREAKER, 1.0)
     yield Noted(kind, int(not denied), strength, _object(token, text, code), f"diet:{_DIETS.get(name, name)}")
@@ -227,9 +233,14 @@ def _is_own(clause: _Clause, place: int) -> bool:
     return who == "M" or (not who and re.search("[XY]", clause.roles[:place]) is None)
 
 
-def _is_denied(roles: str, place: int) -> bool:
-    """ "Nicht allergisch"; in languages that end with the verb, "alerjim yok"."""
-    return _DENIED.search(roles[:place]) is not None or re.match(r"[SPM]*N", roles[place + 1 :]) is not None
+def _is_denied(roles: str, place: int, code: str) -> bool:
+    """ "Nicht allergisch", "alerjim yok"; not "with a nut allergy I never ...", "nut allergy no pesto"."""
+    before, after = roles[:place], roles[place + 1 :]
+    if _DENIED.search(before):
+        return True
+    if code not in _DENIED_AFTER:
+        return re.match(r"[SPM]*N", after) is not None
+    return not _MINE.search(before) and _DENIED_AFTER[code].match(after) is not None
 
 
 def _foods(clause: _Clause, place: int) -> Sequence[Token]:

@@ -34,7 +34,7 @@ _I = r"(?:i|we|ich|wir)"
 _IS = r"(?:am|is|are|have|has|been|bin|ist|sind|habe?|hat|eat|eats|esse|isst|live|lebe|ernähre|react|reagiere|follow|keep|went|became|turned)"
 _DEGREES = r"(?:(?!(?:(?!diagnosed|living|born)\w+ with|(?:(?<=habe )|(?<=hab ))ein\w* (?!problem)\w+ mit|the|my|our|who|that|and|or|he|she|they|you|if|like|mein\w*|die|der|das|er|sie|und|oder)\b)[\w'-]+ ){0,4}?"
 _SCRAP = r"^(?:(?:\w+ly|and|also|very|so|sorry|strict|deathly|a|ps|,) )*"
-_SAYS = rf"(?P<says>{_SCRAP}|(?:\b{_I} (?:[\w-]+ )?{_IS} |\b{_IS} {_I} |^(?!is |are |ist |sind ){_IS} ){_DEGREES})"
+_SAYS = rf"(?P<says>{_SCRAP}|^as an? (?=\S+ (?:, )?i (?!would))|(?:\b{_I} (?:[\w-]+ )?{_IS} |\b{_IS} {_I} |^(?!is |are |ist |sind ){_IS} ){_DEGREES})"
 _ALLERGIC = r"(?:allergic|anaphylactic|allergisch|intolerant)"
 _VERY = r"(?:very|so|now|really|severely|highly|deathly|sadly|unfortunately)"
 _ALLERGY = r"(?:allerg(?:y|ies)|intolerances?|allergien?|unverträglichkeit|intoleranz)"
@@ -53,7 +53,7 @@ ALLERGIES = tuple(
 )
 _NAMES = "|".join(sorted(map(re.escape, {**DIETS, **GERMAN_DIETS}), key=len, reverse=True))
 DIET = re.compile(
-    rf"{_SAYS}(?P<what>{_NAMES})(?:$| (?:[^\w]|(?:and|but|or|so|since|for|now|here|btw|too|as|with|not|again|any|these|at|by|person|diet|und|aber|seit|geworden|ernährt)\b))"
+    rf"{_SAYS}(?P<what>{_NAMES})(?:$| (?:[^\w]|(?:i|and|but|or|so|since|for|now|here|btw|too|as|with|not|again|any|these|at|by|person|diet|und|aber|seit|geworden|ernährt)\b))"
 )
 """A diet whose word has another behind it is a thing's: "vegan friends", "kosher salt"."""
 _HOW = r"(?:and|or|when|while|if|unless|before|after|at|in|on|out|with|during|alone|much|enough|another|as|so|too|well|properly|fast|quickly|late|early|often|there|here)\b(?!-)"
@@ -80,7 +80,8 @@ _NONE_FOR_ME = re.compile(r", so no (?P<what>\w+(?: \w+)?) for me[.!]*$", re.IGN
 """Lasts where its reason is one of health or belief; not after "they ran out"."""
 _WHEELCHAIR = re.compile(
     r"\b(?:i (?P<over>no longer )?(?:use|need|am in|am|have been in) an? (?:(?:manual|electric|power|full-time) )?wheelchair(?: user)?|"
-    r"ich (?:sitze|bin) (?P<vorbei>nicht mehr )?(?:im rollstuhl|rollstuhlfahrer(?:in)?))(?=$| (?:[,:(]|and|so|since|now|und|seit))"
+    r"^as a wheelchair user(?= (?:, )?i\b)|(?<!\bwas )in my wheelchair|"
+    r"(?:ich (?:sitze|bin)|bin) (?P<vorbei>nicht mehr )?(?:im rollstuhl|rollstuhlfahrer(?:in)?|auf \w+ rollstuhl angewiesen))(?=$| (?:[,:(]|i\b|and|so|since|now|und|seit))"
 )
 _WAS = re.compile(r"\b(?:budget|limit|cap) was\b")
 _NOT = re.compile(r"\b(?:not|never|neither|no longer|nicht|weder|kein\w*)\b")

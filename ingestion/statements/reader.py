@@ -12,6 +12,8 @@ from typing import Self
 
 from ingestion.statements.allergies import beside, is_anothers_condition, plainly_said
 from ingestion.statements.certainties import read_certain
+from ingestion.statements.conditions.affirmed import Affirmed
+from ingestion.statements.conditions.bearers import is_not_theirs
 from ingestion.statements.denials import (
     before_question,
     is_denied_condition,
@@ -45,8 +47,7 @@ from parley.preferences import PreferenceKind
 
 def own_words(text: str, person: Speaker, said: Said) -> list[Own]:
     """The blocks of a text that its owner wrote or said, in order; none that gives orders to whatever reads it."""
-    reader = _Reader(text, person, said).attributed()
-    return [own for own in reader.own if not HIJACK.search(reader.flat, own.start, own.end)]
+    return _Reader(text, person, said).attributed().harmless
 
 
 def others_and_entries(
@@ -59,7 +60,9 @@ def others_and_entries(
 
 def statements(text: str, person: Speaker, said: Said) -> list[Statement]:
     """Everything the text says about `person`, in order. Pure: same text, same statements."""
-    return _Reader(text, person, said).read()
+    reader = _Reader(text, person, said)
+    affirmed = Affirmed(text, reader.flat, person, said, lambda told, when: _Reader(told, person, when).read())
+    return affirmed.among(reader.read(), reader.harmless)
 
 
 @dataclass(slots=True)
@@ -109,6 +112,10 @@ class _Reader:
             self._settle(block)
         return self
 
+    @property
+    def harmless(self) -> list[Own]:
+        return [own for own in self.own if not HIJACK.search(self.flat, own.start, own.end)]
+
     def read(self) -> list[Statement]:
         found: list[Statement] = []
         seen: set[tuple[int, str, str]] = set()
@@ -117,6 +124,8 @@ class _Reader:
         for noted, dated in beside(self.needs, told):
             said, thing = self.flat[noted.start : noted.end], noted.object
             if noted.polarity and (is_denied_condition(said, thing) or is_anothers_condition(said, thing, self.person)):
+                continue
+            if noted.kind is PreferenceKind.DEALBREAKER and is_not_theirs(self.text, noted.start, thing, self.person):
                 continue
             if (statement := self._found(noted, dated)) is None:
                 continue

@@ -66,7 +66,7 @@ DIET = re.compile(
     r"ha(?:ve|s) |go |went |gone |turned |become |became |now |on the )*"
     r"(?P<diet>"
     + "|".join(sorted(map(re.escape, DIETS), key=len, reverse=True))
-    + r")s?(?: diet| disease| food| person| only)?(?= |$)"
+    + r")s?(?: diet| disease| food| meals?| meat| person| only)?(?= |$)"
 )
 CEILING = re.compile(
     r"(?:can|could|will|would|do|does|must|should|may|want to|is|are) (?:not|never) (?:want to |like to |be able to |going to )?(?:spend|pay|go|cost|exceed|be|afford|budget|do)?(?: (?:any|anything))?(?: to)?(?: spend| pay)? ?"

@@ -20,7 +20,15 @@ from ingestion.statements.structure.checkboxes import BOX, is_ticked, read_ticke
 from ingestion.statements.structure.day_lines import read_day
 from ingestion.statements.structure.one_word_opinions import verdict_of
 from ingestion.statements.structure.resumes import read_career
-from ingestion.statements.structure.sections import CAREER, FACTS, MIXED, favourite_domain, is_career, section_of
+from ingestion.statements.structure.sections import (
+    CAREER,
+    FACTS,
+    MIXED,
+    bare_title,
+    favourite_domain,
+    is_career,
+    section_of,
+)
 from ingestion.statements.structure.sections import DIET as DIET_SECTION
 from ingestion.statements.structure.sections import OTHERS as OTHERS_SECTION
 from parley.language.amounts import PRICE
@@ -109,6 +117,8 @@ def _valued(value: Passage, title: str, ask: Ask) -> list[Noted] | None:
     if attitude is OTHERS_SECTION:
         return []
     line = value.text
+    if attitude.axis in ("allergy", "diet") and line.lower().strip(" .!") in ("yes", "y", "ja"):
+        return fact_of(value, bare_title(title), value)  # it does not say which
     if "? " in line and is_question(line, line.lower()):
         return None  # the next question of a form, with its answer
     if is_question(line, line.lower()) or NOTHING.match(line) or german_sections.NOTHING.match(line):
@@ -199,7 +209,7 @@ def with_domain(noted: Noted, domain: str) -> Noted:
 
 
 _REFUSED = re.compile(
-    r"(?:no|without|avoid|not|free of|(?P<allergic>(?:allergic|intolerant) to)) (?P<what>.+)|(?P<free>\w+)[ -]free"
+    r"(?:no|without|avoid|not|free of|(?P<allergic>(?:allergic|intolerant) to)) (?P<what>.+)|(?P<free>\w+)[ -](?:free|(?P<reacts>intoleran(?:t|ce)))"
 )
 
 
@@ -211,7 +221,7 @@ def _diets(norm: str) -> list[Noted]:
             found.append(Noted(PreferenceKind.DEALBREAKER, 1, 1.0, diet["diet"], DIETS[diet["diet"]]))
         elif (refused := _REFUSED.fullmatch(member)) is not None:
             what = refused["what"] or refused["free"]
-            axis = "allergy:" if refused["allergic"] else ""
+            axis = "allergy:" if refused["allergic"] or refused["reacts"] else ""
             found.append(Noted(PreferenceKind.DEALBREAKER, -1, 1.0 if axis else 0.95, what, axis + slot_of(what)))
     return found
 

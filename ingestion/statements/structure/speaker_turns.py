@@ -13,7 +13,7 @@ from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.grammar.transcript_keys import KEY, is_wordy
 from ingestion.statements.structure.one_word_opinions import verdict_of
 from ingestion.statements.structure.sections import section_of
-from ingestion.tagging.gazetteer import GIVEN, PLACE, PLACE_OF_WORDS, NameList
+from ingestion.tagging.gazetteer import GIVEN, PLACE, PLACE_OF_WORDS, SURNAME, NameList
 from parley.errors import NerError
 
 STAMP = r"(?:[\[(]?\d{1,4}[-/.:]\d{1,2}[^\]A-Za-z]{0,24}(?:[AaPp]\.?[Mm]\.?)?[\])]?\s*[-;]*\s*)?"
@@ -154,6 +154,12 @@ def is_called(name: str) -> bool:
     if names is None:
         return True
     return first not in WORDS_TOO and bool(names.marks_of([first.split("-")[0]])[0] & GIVEN)
+
+
+def is_surname(word: str) -> bool:
+    """Many a plain word is one too, and many a first name from outside America."""
+    names = _names()
+    return names is not None and bool(names.marks_of([word.lower()])[0] & SURNAME)
 
 
 def is_place(named: str) -> bool:

@@ -13,10 +13,13 @@ from ingestion.statements.structure.day_lines import read_day
 from ingestion.statements.structure.lists import NOTHING, items_named, things_in
 from ingestion.statements.structure.one_word_opinions import verdict_of
 from ingestion.statements.structure.sections import FACTS, MIXED, section_of
+from ingestion.statements.structure.speaker_turns import is_called
 from parley.preferences import PreferenceKind
 
 _CELL = re.compile(r"([^|]*)\|")
-_WHO = re.compile(r"(?:name|who|person|member|participant|wer|teilnehmer(?:in)?|mitglied)s?", re.IGNORECASE)
+WHO = re.compile(
+    r"(?:name|who|person|member|participant|guest|attendee|gast|wer|teilnehmer(?:in)?|mitglied)s?", re.IGNORECASE
+)
 _NOT = re.compile(
     r"(?:no|not|never|none|nope|barely|hardly|can't|cannot|zero|nein|nicht|nie|kaum|gar nicht|keine?)\b|0(?:/\d+)?$",
     re.IGNORECASE,
@@ -43,7 +46,7 @@ def read_row(row: Passage, section: Attitude | None, head: Sequence[Passage], pe
     cells = cells_of(row)
     if len(cells) < 2 or is_rule(cells) or _is_same(cells, head) or not cells[0].text:
         return []
-    if head and _WHO.fullmatch(head[0].text):
+    if head and WHO.fullmatch(head[0].text):
         return _of_person(row, cells, head) if cells[0].text.lower() in person.names else []
     value = cells[_column(head, person) if len(head) == len(cells) else 1]
     if times := read_day(row, cells[0], value):
@@ -51,6 +54,23 @@ def read_row(row: Passage, section: Attitude | None, head: Sequence[Passage], pe
     if (verdict := verdict_of(value.text)) is not None:
         return things_in(row, cells[0], verdict)
     return _field(row, cells[0].text, value) or _listed(row, cells[0], value, section)
+
+
+def fields_of(row: Passage, head: Sequence[Passage], person: Speaker) -> list[tuple[Passage, Passage]]:
+    """The keys of a row with the owner's cells. A cross says what stands at the head of its column."""
+    cells = cells_of(row)
+    if len(cells) < 2 or len(cells) != len(head):
+        return []
+    if WHO.fullmatch(head[0].text) and not _is_same(cells, head) and section_of(cells[0].text) is None:
+        if cells[0].text.lower() in person.names:
+            return list(zip(head[1:], cells[1:], strict=True))
+        if len(cells) > 2 or not is_called(head[1].text or "-"):  # else the head is a form's first field
+            return []
+    column = _column(head, person)
+    if is_called(head[column].text or "-") and len(head) > 2 and head[column].text.lower() not in person.names:
+        return []
+    crossed = [title for title, cell in zip(head, cells, strict=True) if cell.text in ("x", "X", "✓", "✔")]
+    return [(cells[0], crossed[0] if crossed else cells[column])]
 
 
 def _is_same(cells: Sequence[Passage], head: Sequence[Passage]) -> bool:
