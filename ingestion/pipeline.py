@@ -17,7 +17,7 @@ from ingestion.events.contents import contents_of
 from ingestion.events.drafts import Upload
 from ingestion.events.fault_isolation import heard, words_first
 from ingestion.events.items import Items, event_versions, names_of, stated_versions
-from ingestion.events.normalise import document_drafts, said_in, wish_drafts
+from ingestion.events.normalise import document_drafts, note_drafts, notes_in, said_in, wish_drafts
 from ingestion.events.removals import removed, series_of
 from ingestion.events.shared_context import shared_drafts
 from ingestion.events.versions import Version, decided, kept_quiet
@@ -166,6 +166,8 @@ class _Reading:
         if (said := said_in(reading, about)) is not None and not await self._was_asked(about):
             [found] = await self._statements([(reading.text, said)], about.person)
             await self._drafts(wish_drafts(reading, about, found))
+        if (notes := notes_in(reading, about)) and not await self._was_asked(about):
+            await self._drafts(note_drafts(reading, about, await self._statements(notes, about.person)))
         for some in batched(reading.items, _ITEMS):
             await self._items(some, items, about)
         await self._versions(list(stated_versions(reading, about)), len(reading.stated))

@@ -3,6 +3,7 @@
 Pure and deterministic: the keys depend on the content alone, never on the order in which things arrived.
 """
 
+import re
 from bisect import bisect_right
 from collections.abc import Sequence
 from datetime import date, datetime
@@ -17,6 +18,7 @@ from ingestion.events.fault_isolation import heard
 from ingestion.events.repairs import Before, is_repair, repaired
 from ingestion.sources import Reading
 from ingestion.sources.documents.table import SOURCE as TABLE
+from ingestion.sources.reading import CalendarNote
 from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.privacy import opens_with_asking, private_spans
 from ingestion.statements.reader import Said, Statement
@@ -25,6 +27,10 @@ from parley.language.sentences import ByteOffsets, errand_in
 from parley.language.temporal.written_dates import at_midnight
 from parley.preferences import Correction, Preference, PreferenceKind
 from parley.records import Draft, Episode, EpisodeKind, Evidence, Span, Value
+
+_OF_ONESELF = re.compile(r"\b(?:i|me|my|ich|mir|mich|mein\w*)\b", re.IGNORECASE)
+_LASTING = (PreferenceKind.LIKE, PreferenceKind.DISLIKE, PreferenceKind.DEALBREAKER, PreferenceKind.INTEREST)
+"""Times and facts in a note are its event's."""
 
 
 class Turn(Value):
@@ -94,6 +100,29 @@ def wish_drafts(reading: Reading, about: Upload, found: Sequence[Statement]) -> 
         span = Span(document=about.sha256, start=each.start, end=each.end, page=page_of(each.start, reading.pages))
         drafts += _preference(about.person, about.sha256, each, about.project, each.stored(about.name, span))
     return drafts
+
+
+def notes_in(reading: Reading, about: Upload) -> list[tuple[str, Said]]:
+    """What the person wrote of themselves on their calendar's events: on the event's day, or by now."""
+    days = ((note.text, at_midnight(note.day, about.timezone)) for note in _personal(reading, about))
+    return [(text, Said(at=min(day, about.uploaded_at), by="header", timezone=about.timezone)) for text, day in days]
+
+
+def note_drafts(reading: Reading, about: Upload, found: Sequence[Sequence[Statement]]) -> list[Draft]:
+    """`found`: what each of `notes_in` says. Like the notes it is shared with nobody; a limit counts unnamed."""
+    drafts: list[Draft] = []
+    for note, told in zip(_personal(reading, about), found, strict=True):
+        for each in (each for each in told if each.kind in _LASTING and _OF_ONESELF.search(each.quote)):
+            place = {"start": note.start + each.start, "end": note.start + each.end}
+            kept = each.model_copy(update=place | {"private": True, "confided": each.private and each.confided})
+            drafts += wish_drafts(reading, about.model_copy(update={"project": None}), [kept])
+    return drafts
+
+
+def _personal(reading: Reading, about: Upload) -> list[CalendarNote]:
+    """Most notes are errands, links and what was pasted from a booking. Of equal ones the latest counts."""
+    notes = () if about.own is False else sorted(reading.notes, key=lambda note: note.day)
+    return list({note.text: note for note in notes if _OF_ONESELF.search(note.text)}.values())
 
 
 def chat_drafts(turn: Turn) -> list[Draft]:
@@ -236,4 +265,13 @@ def _iso(when: date | None) -> str | None:
     return None if when is None else when.isoformat()
 
 
-__all__: Sequence[str] = ("Turn", "Upload", "chat_drafts", "document_drafts", "said_in", "wish_drafts")
+__all__: Sequence[str] = (
+    "Turn",
+    "Upload",
+    "chat_drafts",
+    "document_drafts",
+    "note_drafts",
+    "notes_in",
+    "said_in",
+    "wish_drafts",
+)

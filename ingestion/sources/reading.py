@@ -159,6 +159,14 @@ class CalendarWindow(Value):
     whole: bool = True
 
 
+class CalendarNote(Value):
+    """What a person wrote on an event of their own, and at which byte of the calendar's text it begins."""
+
+    text: str
+    start: int
+    day: date
+
+
 class Reading(Value):
     """One upload, read.
 
@@ -170,7 +178,8 @@ class Reading(Value):
     `items`: where it is not one text but many things written at many times, these, in the order of `text`.
     `stated`: what it says in fields. `events` are the busy times of a calendar, `calendar` the span it speaks for, and
     `cancelled` what it takes back, as sources/calendars/cancellations.py tells it; "" is the whole series.
-    `invitations`: bytes of a calendar's text that others wrote. From the char `private_from` on, nothing is shared.
+    `invitations`: bytes of a calendar's text that others wrote. From the char `private_from` on, nothing is shared:
+    there stand the `notes`.
     `left_out`: what of it was not read and why, a sentence a kind ("3 lines without a date were left out.").
     """
 
@@ -189,6 +198,7 @@ class Reading(Value):
     cancelled: tuple[tuple[str, str], ...] = ()
     invitations: tuple[tuple[int, int], ...] = ()
     private_from: int | None = None
+    notes: tuple[CalendarNote, ...] = ()
     left_out: tuple[str, ...] = ()
 
 

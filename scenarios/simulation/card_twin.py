@@ -21,7 +21,7 @@ from actors.voting.revision import next_move, revise
 from actors.voting.stance import take_stances
 from ingestion.events.drafts import Upload
 from ingestion.events.items import Items, event_versions
-from ingestion.events.normalise import document_drafts, said_in, wish_drafts
+from ingestion.events.normalise import document_drafts, note_drafts, notes_in, said_in, wish_drafts
 from ingestion.sources import read
 from ingestion.sources.reading import Intake
 from ingestion.statements.grammar.speakers import Speaker
@@ -56,6 +56,7 @@ def read_files(person: str, files: Mapping[str, bytes], now: datetime) -> list[D
         drafts += document_drafts(reading, about, pieces)
         if (said := said_in(reading, about)) is not None:
             drafts += wish_drafts(reading, about, statements(reading.text, owner, said))
+        drafts += note_drafts(reading, about, [statements(text, owner, at) for text, at in notes_in(reading, about)])
         drafts += [draft for version in event_versions(reading, about) for draft in version.drafts]
         items = Items(reading, about, pieces)
         for item in reading.items:

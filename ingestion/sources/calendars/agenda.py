@@ -1,6 +1,6 @@
 """A calendar as the text that is stored beside its file: a line an event, in the person's own time."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from datetime import date, datetime, timedelta
 from itertools import accumulate
@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 from ingestion.sources.calendars.occurrences import CalendarContext, on_one_line, recurrence_of, written
 from ingestion.sources.calendars.presence import is_invitation, owner_of
 from ingestion.sources.calendars.recurrence import Component
-from ingestion.sources.reading import Intake
+from ingestion.sources.reading import CalendarNote, Intake
 from parley.language.locale import full_names, language
 
 _NOTE = 400  # chars of a description
@@ -25,6 +25,7 @@ class Agenda(NamedTuple):
     lines: dict[tuple[str, str], tuple[int, int]]
     invitations: tuple[tuple[int, int], ...]
     notes_from: int
+    notes: tuple[CalendarNote, ...]
 
 
 def agenda(events: Sequence[Component], about: CalendarContext, intake: Intake) -> Agenda:
@@ -39,13 +40,22 @@ def agenda(events: Sequence[Component], about: CalendarContext, intake: Intake) 
         places.setdefault((str(event["UID"]), recurrence_of(event, about.zone)), (start, end - 1))
     text = "".join(lines)
     theirs = ((ends[len(own)], ends[-1]),) if invited else ()
-    return Agenda(text + "".join(_notes(own, home)), places, theirs, len(text))
+    noted, notes = _notes(own, home, ends[-1])
+    return Agenda(text + noted, places, theirs, len(text), notes)
 
 
-def _notes(events: Sequence[Component], home: ZoneInfo) -> Iterator[str]:
+def _notes(events: Sequence[Component], home: ZoneInfo, at: int) -> tuple[str, tuple[CalendarNote, ...]]:
+    """Their text, which begins at byte `at`, and each by itself."""
+    lines, notes = list[str](), list[CalendarNote]()
     for event in events:
         if note := on_one_line(event.get("DESCRIPTION"))[:_NOTE]:
-            yield f"\n{_title(event)} ({_local(event, 'DTSTART', home)[:10]}): {note}\n"
+            day = _local(event, "DTSTART", home)[:10]
+            head = f"\n{_title(event)} ({day}): "
+            with suppress(ValueError):  # an event without a start
+                notes.append(CalendarNote(text=note, start=at + len(head.encode()), day=date.fromisoformat(day)))
+            lines.append(f"{head}{note}\n")
+            at += len(lines[-1].encode())
+    return "".join(lines), tuple(notes)
 
 
 def _title(event: Component) -> str:

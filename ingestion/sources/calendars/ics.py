@@ -95,6 +95,7 @@ def _read(name: str, text: str, intake: Intake, frame: CalendarIdentity) -> Read
         text=written.text,
         invitations=written.invitations if signed else ((0, len(written.text.encode())),),
         private_from=written.notes_from,
+        notes=written.notes if signed else (),
         text_is_upload=False,
         source="calendar",
         events=tuple(found.events),

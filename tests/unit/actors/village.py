@@ -10,7 +10,7 @@ from actors.twin import Twin
 from graph.projection import shared_facts
 from ingestion.events.drafts import Upload
 from ingestion.events.items import Items
-from ingestion.events.normalise import Turn, chat_drafts, document_drafts, said_in, wish_drafts
+from ingestion.events.normalise import Turn, chat_drafts, document_drafts, note_drafts, notes_in, said_in, wish_drafts
 from ingestion.events.shared_context import shared_drafts
 from ingestion.sources import read
 from ingestion.statements.grammar.speakers import Speaker
@@ -155,6 +155,8 @@ class Village:
         drafts = document_drafts(reading, about, four_letter_pieces)
         if (said := said_in(reading, about)) is not None:
             drafts += wish_drafts(reading, about, statements(reading.text, about.person, said))
+        noted = [statements(note, about.person, when) for note, when in notes_in(reading, about)]
+        drafts += note_drafts(reading, about, noted)
         items = Items(reading, about, four_letter_pieces)
         for item in reading.items:
             when = items.said(item)

@@ -1,0 +1,52 @@
+"""What somebody affirms on a form, or notes in their calendar, vetoes in a room and is known to their twin."""
+
+import pytest
+
+from tests.unit.actors.village import Village
+
+CALENDAR = (
+    "BEGIN:VCALENDAR\nX-WR-CALNAME:Ana\nBEGIN:VEVENT\nUID:1\nDTSTART:20200506T180000Z\nDTEND:20200506T190000Z\n"
+    "SUMMARY:Café\n{}DESCRIPTION:Tell them that I am allergic to crab.\nEND:VEVENT\nEND:VCALENDAR\n"
+)
+
+
+async def vetoes(name: str, text: str, dish: str) -> bool:
+    village = Village({"ana": "Ana", "ben": "Ben"})
+    await village.upload("ana", name, text, shared=False)
+    await village.decide("What do we eat?", dish, "Apples")
+    [position] = [each.payload for each in await village.journal.read("room/r1") if each.key == "position:ana"]
+    return any(each["veto"] for each in position["stances"][0]["stances"])
+
+
+@pytest.mark.parametrize(
+    ("form", "dish", "vetoed"),
+    [
+        ("Are you allergic to nuts?\nYes", "Walnut cake", True),
+        ("Are you allergic to nuts?\nNo", "Walnut cake", False),
+        ("Benötigen Sie halal? Ja", "Roast pork", True),
+        ("Do you eat fish? No", "Grilled salmon", True),
+    ],
+)
+async def test_a_reply_vetoes_as_its_statement(form: str, dish: str, vetoed: bool) -> None:
+    assert await vetoes("form.txt", form, dish) is vetoed
+
+
+@pytest.mark.parametrize("question", ["Do I have any allergies?", "What am I allergic to?"])
+async def test_the_twin_tells_the_allergy_that_was_affirmed(question: str) -> None:
+    village = Village({"ana": "Ana"})
+    await village.upload("ana", "form.txt", "Are you allergic to nuts? Y\nAre you allergic to fish? N", shared=False)
+    [answer] = await village.talk("ana", question)
+    assert "nuts" in answer
+    assert "fish" not in answer
+
+
+@pytest.mark.parametrize(("organiser", "vetoed"), [("", True), ("ORGANIZER;CN=Otto:mailto:otto@example.org\n", False)])
+async def test_a_note_on_an_event_is_its_organisers(organiser: str, vetoed: bool) -> None:
+    assert await vetoes("ana.ics", CALENDAR.format(organiser), "Crab cakes") is vetoed
+
+
+async def test_a_note_in_a_shared_calendar_stays_with_its_owner() -> None:
+    village = Village({"ana": "Ana", "ben": "Ben"})
+    await village.upload("ana", "ana.ics", CALENDAR.format(""), shared=True)
+    assert "crab" in await village.ask("ana", "Do I have any allergies?", "m1", "ana")
+    assert "crab" not in await village.ask("ana", "Do you have any allergies?", "m2", "ben")
