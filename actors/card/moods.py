@@ -35,8 +35,13 @@ async def passed(episodes: Iterable[Episode], meaning: Meaning, *, of_files: boo
 
 
 def _is_of_the_hour(wish: Episode) -> bool:
-    """The judgement never read a chat with others, which is all exclamations: there a word has to say so too."""
-    return not wish.payload.get("span") or not vocabulary("tells of the hour").isdisjoint(words(wish.payload["quote"]))
+    """The judgement never read a chat with others, which is all exclamations: there a word has to say so too.
+
+    A bare "now" does not: it tells of a change as often.
+    """
+    quote = str(wish.payload["quote"]).lower()
+    tied = "right now" in quote or not vocabulary("tells of the hour").isdisjoint(words(quote))
+    return tied or not wish.payload.get("span")
 
 
 def _may_pass(episode: Episode) -> bool:

@@ -125,6 +125,16 @@ async def test_with_a_model_no_wish_of_a_file_is_taken_for_a_mood(village: Villa
     assert kept == [True, False]
 
 
+@pytest.mark.parametrize(
+    ("said", "kept"), [("I only want padel now.", True), ("I really want a pizza right now.", False)]
+)
+async def test_a_bare_now_makes_no_mood_of_a_wish_in_a_file(said: str, kept: bool) -> None:
+    village = Village(NAMES)
+    await village.upload("ana", "chat.txt", f"{CHAT}30/04/2026, 10:09 - Ana Sousa: {said}\n")
+    card = await (await village.twin("ana")).current_card()
+    assert any(known.preference.quote == said for known in card.current) is kept
+
+
 async def test_what_another_shared_without_a_date_is_not_shown_as_written_today(village: Village) -> None:
     await village.upload("ben", "note.txt", "The gate sticks.")
     await village.upload("ben", "chat.txt", CHAT)
