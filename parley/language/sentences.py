@@ -110,6 +110,9 @@ def _titled(block: Block, found: list[Block], number: int, text: str) -> Block:
 
 
 _LOGGED = re.compile(r"(?:(?:\w{2,3} )?\d{1,2} [^\W\d]{3}|\d{4}-\d\d-\d\d)(?: {2}|\t)")  # a log book's column of dates
+_DAY_FIRST = re.compile(
+    rf"\d{{1,2}}\.? {month_beginnings(locales())}[^\W\d]*(?: \d{{4}})?[.:] "
+)  # a diary's next entry
 _BREAK = Block(kind=BlockKind.PARAGRAPH, start=-1, end=-1, line=-1)
 
 
@@ -154,7 +157,7 @@ def _continues(found: list[Block], text: str, line: str) -> bool:
     if ITEM.match(line) and not line.lstrip().startswith(("–", "—", "-")):
         return False
     before = text[max(found[-1].line, text.rfind("\n", found[-1].line, found[-1].end) + 1) : found[-1].end]
-    if ITEM.match(line) or _LOGGED.match(line):
+    if ITEM.match(line) or _LOGGED.match(line) or (before.endswith((".", "!", "?")) and _DAY_FIRST.match(line)):
         return False
     stripped = line.strip()
     answered = "? " in before and not CONNECTOR.search(before)
@@ -208,10 +211,13 @@ def sentences(text: str, start: int, end: int) -> list[tuple[int, int]]:
 
 
 _DAY_AND_MONTH = re.compile(r"(?<![\w.€£$])[0-3]?\d\.(?:0?[1-9]|1[0-2])\.$")  # "am 5.1. kann ich"
+_NUMBERED = re.compile(r"\bno\. +\d", re.IGNORECASE)  # "No. 12"; any other "no." is an answer
 
 
 def _ends_sentence(text: str, mark: re.Match[str], end: int) -> bool:
     after = text[mark.end() : min(end, mark.end() + 12)].lstrip()
+    if _NUMBERED.match(text, max(0, mark.start() - 2), end):
+        return False
     if mark.group()[:1] in ".…" and after[:1].islower() and not re.match(r"i\b|i'", after):
         if mark.group().startswith(("..", "…")) or _DAY_AND_MONTH.search(text, max(0, mark.start() - 6), mark.end()):
             return False

@@ -65,13 +65,15 @@ class EntryDates:
         return False
 
     def _leading(self, block: Block, line: str, listed: bool) -> Moment | None:
+        """A full stop of the date's own sets it apart only where a diary goes on to a later day: "16 May. Rain."."""
         if (leading := leading_date(line, self._near)) is None:
             return None
         when, end = leading
         if block.kind is not BlockKind.HEADING and not _is_over(when, self._said.today):
             return None  # a plan: nothing was written on that day
         logged = not listed and (BRANDED.match(self._text, block.line, block.end) or _COLUMN.match(line, end))
-        return when if logged or block.kind is BlockKind.HEADING or _APART.match(line, end) else None
+        goes_on = not listed and line[end - 1] == "." and when.toordinal() > self.dated[0].toordinal()
+        return when if logged or goes_on or block.kind is BlockKind.HEADING or _APART.match(line, end) else None
 
     def _begin(self, char: int, when: Moment) -> None:
         at = at_midnight(when, self._said.timezone)

@@ -56,7 +56,7 @@ BESIDE = re.compile(rf"\W*$|\s*[,;@|·/(–—-]|\s+{in_any(lambda each: each.no
 SMALL = frozenset(word for each in locale.locales() for word in (*each.notes.place, *each.notes.beside))
 LONGEST_HEAD = 60  # chars of a line that is a date with what stands beside it
 BRANDED = re.compile(
-    r"[ \t]*[\[(]?(?:\d{4}[-/.]\d{1,2}[-/.]\d{1,2}|\d{1,2}\.\d{1,2}\.\d{4}|\d{1,2}/\d{1,2}/\d{4})[\])]?(?:[ \t]*[:;|–—-][ \t]*|[ \t]+)(?=[^\W\d_]|[\"'„“@#(*_]|\d+ )"
+    r"[ \t]*[\[(]?(?:\d{4}[-/.]\d{1,2}[-/.]\d{1,2}|\d{1,2}\.\d{1,2}\.(?:\d\d){1,2}|\d{1,2}/\d{1,2}/\d{4})[\])]?(?:[ \t]*[:;|–—-][ \t]*|[ \t]+)(?=[^\W\d_]|[\"'„“@#(*_]|\d+ )"
 )
 """The date that a line of a log begins with: "2026-08-21 I'm done with it."."""
 
