@@ -38,11 +38,11 @@ from ingestion.statements.spans import HARD, SOFTER, TaggedSpan
 from ingestion.statements.tagger import SentenceInContext
 from parley.language.amounts import PRICE, is_bare_budget
 from parley.language.detect import language_of
-from parley.language.locale import around, in_any
+from parley.language.locale import SURE_MONTH, around, in_any
 from parley.language.numerals import in_digits
 from parley.language.temporal.date_forms import NEAR
 from parley.language.temporal.dates import read_days
-from parley.language.temporal.phrases import as_a_time, is_lasting, names_a_day, time_spans
+from parley.language.temporal.phrases import as_a_time, is_lasting, names_a_day, time_spans, times_in
 from parley.preferences import PreferenceKind
 
 _RATHER = 0.6  # strength of a time that is only leant to or against
@@ -80,6 +80,7 @@ _BINDING = re.compile(
 _NOT_AGAINST = re.compile(r"(?:n't|\bnot|\bdont|no longer) (?:\w+ly )?(?:hate|dislike|mind) $", re.IGNORECASE)
 _BUT_NOT = re.compile(r"\bi (?:\w+ly )?(?:hate|dislike|detest) (?:[\w-]+ ){0,3}[\w-]+, not $", re.IGNORECASE)
 _MOVED = re.compile(r"\b(?:mov|chang|switch|shift)(?:e?[sd]|ing) from [\w ]{1,30}?(?P<to> to )", re.IGNORECASE)
+_PARTED = re.compile(r"(?<=[^\W\d])(?P<to>; )(?=[^\W\d])")
 _OTHERWISE = re.compile(r"\s*(?:otherwise|sonst)\b", re.IGNORECASE)
 _NO_LONGER = re.compile(r"\b(?:no longer|nicht mehr) (?:(?:on|the|am|der|die|das) )?$")
 _EXCEPT = re.compile(
@@ -93,6 +94,8 @@ _ANEW = re.compile(
     r";|\b(?:but|aber|[au]nd (?:i|ich|no\w*|nicht\w*)|never|nie|otherwise|sonst|that|dass|generally)\b", re.IGNORECASE
 )
 """After these a sentence may be about every day again."""
+_MONTH = re.compile(rf"\b{SURE_MONTH}\b", re.IGNORECASE)
+_DAYS_OF_A_MONTH = re.compile(rf"\d[a-z]{{2}} ?(?:-|{around('to')}) ?(?:the )?\d\d?(?:st|nd|rd|th)$")
 _NEXT = 50  # chars after a sentence in which its verdict may stand
 _SURE, _BEYOND_DOUBT = 0.9, 0.95
 _SPENT = re.compile(
@@ -101,6 +104,7 @@ _SPENT = re.compile(
 )
 _WAS = re.compile(r"\b(?:was|were|had|did|went|could not|war|waren|hatten?|konnten?)\b")
 _IS = re.compile(r"\b(?:am|is|are|will|can|bin|ist|sind|kann)\b")
+_ASIDE = re.compile(r", | \(")
 _PRESENT = re.compile(
     r"\W*(?:i(?:'m| am| can| love| like| hate| need| prefer| don't)|ich (?:bin|kann|mag|liebe|hasse))\b", re.IGNORECASE
 )
@@ -215,8 +219,8 @@ def _with_whole_times(sentence: Passage, wishes: Sequence[TaggedSpan]) -> list[T
 
 
 def _times_of(text: str) -> list[tuple[int, int]]:
-    """ "Moved from Wednesdays to Saturdays" names two times, and not the days between."""
-    moves = [each.span("to") for each in _MOVED.finditer(text)]
+    """ "Moved from Wednesdays to Saturdays" names two times, and not the days between; so does "nights; mornings"."""
+    moves = [each.span("to") for each in (*_MOVED.finditer(text), *_PARTED.finditer(text))]
     times: list[tuple[int, int]] = []
     for first, last in time_spans(text):
         to = next(((start, end) for start, end in moves if first < start and end < last), None)
@@ -239,11 +243,17 @@ def _of_time(sentence: Passage, wish: TaggedSpan) -> list[Noted]:
 
 
 def _on_its_day(sentence: Passage, wish: TaggedSpan) -> str:
-    """Hours are of the one day that was named before them, not of every day: "Friday is the fair, 9 to 12"."""
+    """Hours are of the one day that was named before them, not of every day: "Friday is the fair, 9 to 12".
+
+    So are days of the one month: "In July I am away the 3rd to the 9th".
+    """
     named = sentence.flat[wish.start : wish.end]
+    months = {each.lower() for each in _MONTH.findall(sentence.flat, sentence.start, wish.start)}
+    if len(months) == 1 and _DAYS_OF_A_MONTH.search(named) and not _MONTH.search(named):
+        return f"{named} {months.pop()}"
     before = _ANEW.split(sentence.flat[sentence.start : wish.start])[-1]
     days = [before[start:end] for start, end in time_spans(before) if names_a_day(before[start:end].lower())]
-    hours = re.search(r"\d", named) and not names_a_day(named.lower())
+    hours = re.search(r"\d", named) and not any(names_a_day(each.text) for each in times_in(named))
     return f"{days[0]} {named}" if hours and len(days) == 1 else named
 
 
@@ -258,6 +268,9 @@ def _is_past(sentence: Passage, wish: TaggedSpan) -> bool:
     """In "I used to row, I can steer too" only the rowing is; in "Tee mag ich, es war aber keiner da" nothing."""
     if sentence.language == "de" and (comma := sentence.flat.find(",", wish.end + 1, sentence.end)) > 0:
         return is_over(sentence) and is_over(sentence.part(sentence.start, comma))
+    is_taken = wish.kind == "unavailable" and wish.score >= _BEYOND_DOUBT
+    if is_taken and (aside := _ASIDE.search(sentence.flat, wish.end, sentence.end)):  # "(used to be Fridays)"
+        sentence = sentence.part(sentence.start, aside.start())
     clause = next((each for each in sentence.clauses() if wish.start < each.end), sentence)
     return is_over(sentence) and (is_over(clause) or _PRESENT.match(clause.text) is None)
 

@@ -140,7 +140,9 @@ def _clock_times(text: str, earliest: int) -> Iterator[ClockTime]:
             start += NOON * _is_after_noon(hit, earliest)
         if hit["b"] and end <= start:
             end += NOON if _is_vague(hit["b"]) and end + NOON > start else DAY_MINUTES
-        marked = marked or (kind == "span" and re.search(r"\d[.h]\d|(?:1[3-9]|2\d) ?h", hit[0]) is not None)
+        marked = marked or (
+            kind == "span" and re.search(rf"\d[.h]\d|(?:1[3-9]|2\d) ?h|{hour_word('noon')}", hit[0]) is not None
+        )
         sure = marked or hit.start() < hit.start("a")
         yield ClockTime(kind, start, end if hit["b"] else start, marked, sure, vague and not _is_early(hit))
 

@@ -46,6 +46,11 @@ _CERTAIN_DAY = re.compile(
 )
 _UNSURE = re.compile(rf"\b{one_of([*ENGLISH.unsure_weekdays, *ENGLISH.unsure_months])}\b")
 _SHORT_DAY = re.compile(rf"\b{one_of(SHORT_WEEKDAYS)}\b", re.IGNORECASE)
+_DAY_OF_MONTH = re.compile(
+    rf"(?<!every )\b{_DAY} (?P<day>1[3-9]|2\d|3[01])(?=[,.;:!?)]*$|[,.;:!?)]+ \D|  | (?:and|or) {_DAY}\b| (?:i|is)\b)",
+    re.IGNORECASE,
+)
+"""A number that is too high for an hour, with nothing behind it that makes it one: "Sat 20" is no every Saturday."""
 _EDGE = [Word("", "", 0, 0)] * 2  # around a text's tokens, so that each has neighbours
 
 type _Run = slice[int, int, None]
@@ -75,8 +80,8 @@ def times_in(text: str) -> list[TimePhrase]:
 
     An "only" anywhere goes with each: it excludes the rest.
     """
-    tokens, runs, code = _parsed(days_in_digits(text))
-    runs = [run for run in runs if tokens[run.start - 1].norm not in _CLASS["pointing"]]
+    tokens, runs, code = _parsed(_DAY_OF_MONTH.sub(_as_ordinal, days_in_digits(text)))
+    runs = [run for run in runs if not _is_pointed_at(tokens, run)]
     only = [each for before, each in pairwise(tokens) if each.norm == "only" and before.norm != "not"][:1]
     found: list[TimePhrase] = []
     for first, phrase in _completed(tokens, runs).items():
@@ -99,7 +104,7 @@ def as_a_time(text: str) -> str:
 def time_spans(text: str) -> list[tuple[int, int]]:
     """Chars [start, end) of every time expression, with a "that" before it."""
     tokens, runs, _ = _parsed(text)
-    firsts = (run.start - (tokens[run.start - 1].norm in _CLASS["pointing"]) for run in runs)
+    firsts = (run.start - _is_pointed_at(tokens, run) for run in runs)
     return [(tokens[first].start, tokens[run.stop - 1].end) for first, run in zip(firsts, runs, strict=True)]
 
 
@@ -117,6 +122,17 @@ def names_a_day(time: str) -> bool:
 def is_lasting(time: str) -> bool:
     """ "august", "the 14th", "afternoons"; not "till 12" or "evening", which are of a day that is not named."""
     return bool(_A_DAY.search(time) or re.search(rf"{_NTH}|\b{_PART}(?<=s)\b", time))
+
+
+def _as_ordinal(day: re.Match[str]) -> str:
+    return day[0] + {"21": "st", "22": "nd", "23": "rd", "31": "st"}.get(day["day"], "th")
+
+
+def _is_pointed_at(tokens: Sequence[Word], run: _Run) -> bool:
+    """A "that" points at no date and no plural: in "I said that Mondays are bad" it begins a clause."""
+    before, named = tokens[run.start - 1].norm, _words(tokens[run])
+    by_itself = _A_DATE.search(named) or re.search(rf"(?:{_FULL_DAY}|{_PART}|weekend)s\b", named)
+    return before in _CLASS["pointing"] and not (before == "that" and by_itself)
 
 
 @lru_cache(maxsize=256)
