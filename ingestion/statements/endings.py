@@ -75,7 +75,7 @@ _DIET_OVER = tuple(
     re.compile(pattern)
     for pattern in (
         rf"{_I}(?:(?:gave|given) up(?: on)?|quit|stopped) (?:being |eating )?(?:an? )?(?P<thing>{_CHOSEN})(?:ism)?(?:$| (?:\W|in|last|after|at|and|when)\b| \W)",
-        rf"(?:^(?:the |my |meine )?|\bmy |\byears (?:of )?(?:being )?)(?P<thing>{_CHOSEN})e?(?:[ -](?:phase|days|years|thing|experiment|diet|zeit))?(?: ,)? (?:is |are |has |ist )?(?:ended(?! (?:my|the|an?|up)\b)|(?:finished|over|vorbei)(?=$| \W| (?:since|now|seit)))",
+        rf"(?:^(?:(?:also|so|and|\w+ly) (?:, )?)?(?:the |my |meine )?|\bmy |\byears (?:of )?(?:being )?)(?P<thing>{_CHOSEN})(?:e|ism)?(?:[ -](?:phase|days|years|thing|experiment|diet|zeit))?(?: ,)? (?:is |are |has |ist )?(?:ended(?! (?:my|the|an?|up)\b)|(?:finished|over|vorbei)(?=$| \W| (?:since|now|seit)))",
         rf"{_I}(?:was|used to be) (?:an? )?(?P<thing>{_CHOSEN}) (?:until (?!.*\bvegan)|[\w ,]*but (?:i )?(?:stopped|gave (?:it )?up|quit|not any ?more)\W*$)",
     )
 )

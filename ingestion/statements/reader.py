@@ -24,7 +24,7 @@ from ingestion.statements.denials import (
 from ingestion.statements.endings import Endings
 from ingestion.statements.grammar.coreference import as_owner
 from ingestion.statements.grammar.english import plain
-from ingestion.statements.grammar.non_assertions import HIJACK, retracts, without_quotations
+from ingestion.statements.grammar.non_assertions import HIJACK, retracts, without_quotations, without_struck
 from ingestion.statements.grammar.noted import Noted
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.schedules import read_schedule
@@ -89,7 +89,7 @@ class _Reader:
     def __init__(self, text: str, person: Speaker, said: Said) -> None:
         self.text = text
         self.blocks = blocks(text)
-        self.flat = _quiet(plain(text), self.blocks)
+        self.flat = _quiet(plain(without_struck(text)), self.blocks)
         self.person = person
         self.said = said
         self.bytes = ByteOffsets(text)

@@ -22,6 +22,14 @@ OWN_WORDS = re.compile(
 PERSONAL = re.compile(r"\b(?:i|i'm|i've|i'd|i'll|my|me|we|we're|our|ich|mich|mir|mein\w*|wir|uns)\b", re.IGNORECASE)
 
 
+STRUCK = re.compile(r"~~(?<!~~~)[^\s~][^~\n]{0,200}(?<=\S)~~(?!~)")
+
+
+def without_struck(text: str) -> str:
+    """The same text, char for char, with what is ~~struck out~~ blanked."""
+    return STRUCK.sub(lambda mark: " " * len(mark.group()), text)
+
+
 def without_quotations(flat: str) -> str:
     """The same text, char for char, with what others are quoted saying blanked; quoted titles stay."""
 
