@@ -18,6 +18,7 @@ LEAST: dict[str, float] = {
 }  # fmt: skip
 """How sure the tagger has to be of the side; below, under half were right in the held-out `sets/running`."""
 CONVINCED = 0.8
+_ABILITIES = ("skill", "unskilled")
 _I_LIKE = re.compile(
     r"(?:^|[,:;] |and |but )(?:i (?:really |also )?(?:love|like|enjoy|don't mind)|ich liebe) "
     r"(?:(?:[\w-]+,? ){1,3}and )?$",
@@ -49,8 +50,12 @@ def believed(asked: SentenceInContext, wishes: Sequence[TaggedSpan]) -> list[Tag
 
 
 def _despite_a_guess(wishes: Sequence[TaggedSpan]) -> list[TaggedSpan]:
-    """An "if" or a "maybe" is seldom about all of its sentence: tastes and skills that the tagger is sure of stay."""
-    sure = (replace(wish, kind=SOFTER.get(wish.kind, wish.kind)) for wish in wishes if wish.score >= CONVINCED)
+    """An "if" or a "maybe" is seldom about all of its sentence: skills stay, and tastes that the tagger is sure of."""
+    sure = (
+        replace(wish, kind=SOFTER.get(wish.kind, wish.kind))
+        for wish in wishes
+        if wish.score >= CONVINCED or wish.kind in _ABILITIES
+    )
     return [wish for wish in sure if wish.kind in ("like", "dislike", "interest", "skill", "unskilled")]
 
 
@@ -60,7 +65,7 @@ def _literal(sentence: Passage, wish: TaggedSpan) -> TaggedSpan:
     mark = sentence.part(sentence.start, wish.start).text.strip(" \ufe0f")
     if bare and wish.kind in ("like", "dislike") and MARKED.match(f"{mark} it") and len(mark) == 1:  # "✅ sushi"
         return replace(wish, kind="like" if mark in MARKS else "dislike")
-    doubted = wish.kind == "like" or (wish.kind == "dislike" and bare)
+    doubted = wish.kind == "like" or (wish.kind == "dislike" and bare and not wish.mocked)
     if doubted and _I_LIKE.search(sentence.part(sentence.start, wish.start).text):
         return replace(wish, kind="like", score=max(wish.score, LEAST["like"]))
     return wish

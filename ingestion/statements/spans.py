@@ -36,6 +36,7 @@ class TaggedSpan:
     start: int
     end: int
     score: float
+    mocked: bool = False  # it is praised, and the praise is ironic
 
 
 def spans_of(words: Sequence[WordSpan], odds: Floats) -> Iterator[TaggedSpan]:

@@ -22,7 +22,7 @@ from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.keywords import Keywords
 from ingestion.statements.spans import SIDES, TaggedSpan, spans_of
 from ingestion.tagging.gate import SentenceGate
-from ingestion.tagging.irony import IronyDetector
+from ingestion.tagging.irony import IRONIC, PLAINLY_IRONIC, IronyDetector
 from ingestion.tagging.word_tagger import WordTagger
 from memory.encoders.foreign import is_foreign
 from parley.errors import RetrievalError
@@ -119,6 +119,8 @@ _TELLING = Keywords(
 _ALLERGIC = re.compile(
     r" +(?:i'?m|i am|ich bin) (?:\w+ly |very |sehr )?allergi(?:c|sch)(?: to (?:it|them))?(?:[.!]|$)", re.I
 )
+_SINCERE = 0.9  # the tagger's score of a liking
+_GUSHES = re.compile(r"\b(?:love|adore|enjoy|liebe) +$", re.IGNORECASE)
 _COMPLETE = re.compile(
     r"\b(?:i|we|ich|wir) (?:[\w']+ ){0,2}(?:love|like|hate|dislike|enjoy|prefer|stand|need|mag|liebe|hasse|brauche) "
     r"(?!(?:it|that|this|them|those|both|to\W*$|es|das|sie|ihn)\b)\w",
@@ -161,10 +163,20 @@ def wishes(
 
 
 def _without_irony(spans: list[TaggedSpan], asked: Sequence[SentenceInContext]) -> list[TaggedSpan]:
-    """`spans` are of the first of these sentences. Ironic praise notes nothing: what is disliked instead is a guess."""
-    rest = [span for span in spans if span.kind not in PRAISE]
+    """`spans` are of the first of these sentences. Ironic praise notes nothing; a plainly ironic "I love" a dislike.
+
+    Where the tagger has no doubt of the praise, only plain irony counts, and turns nothing round.
+    """
+    praise, sentence = [span for span in spans if span.kind in PRAISE], asked[0].sentence
+    if not praise:
+        return spans
     after = " ".join(each.sentence.text for each in takewhile(attrgetter("follows"), asked[1:]))
-    return rest if rest != spans and _irony().is_ironic(asked[0].sentence.text, after[:RUN]) else spans
+    odds, sure = _irony().log_odds(sentence.text, after[:RUN]), any(span.score >= _SINCERE for span in praise)
+    if odds <= (PLAINLY_IRONIC if sure else IRONIC):
+        return spans
+    loved = (span for span in praise if _GUSHES.search(sentence.flat, sentence.start, span.start))
+    mocked = [replace(span, kind="dislike", mocked=True) for span in loved if odds > PLAINLY_IRONIC and not sure]
+    return [span for span in spans if span not in praise] + mocked
 
 
 def _tagged(shown: Sequence[_Shown], tagger: WordTagger) -> dict[str, list[TaggedSpan]]:

@@ -12,6 +12,8 @@ from ingestion.tagging.gate import BUCKETS, buckets
 
 IRONIC = 0.15
 """The log odds that one in seventy sincere likings reaches."""
+PLAINLY_IRONIC = 0.75
+"""Those that outweigh a tagger without doubts, and from which the opposite is taken to be meant."""
 
 
 def features(praise: str, after: str) -> list[int]:
@@ -23,6 +25,6 @@ class IronyDetector:
     def __init__(self, file: Path) -> None:
         self._weights = np.load(file).astype(np.float32)
 
-    def is_ironic(self, praise: str, after: str) -> bool:
+    def log_odds(self, praise: str, after: str) -> float:
         """`after`: the writer's next sentence or two, if any."""
-        return float(self._weights[features(praise, after)].sum()) > IRONIC
+        return float(self._weights[features(praise, after)].sum())
