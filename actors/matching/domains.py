@@ -12,7 +12,6 @@ from actors.matching.wordnet import LOCATION, OBJECT
 from actors.matching.words import STOP_WORDS, vocabulary
 from parley.language.amounts import amounts
 from parley.language.numerals import in_digits
-from parley.language.temporal.phrases import begins_with_time
 from parley.language.words import PIECE
 from parley.preferences import Preference
 
@@ -34,7 +33,7 @@ _ONLY = re.compile(
 """Of the time, and not of a "short walk" or "the only thing that I do". "My only free evening" says nothing of noon."""
 
 _ABLE = re.compile(r"\b(?:can|could|able|free|available|possible|around|off|time|works?|suits?)\b")
-_OPENS_A_TIME = ("for ", "from ", "after ", "before ", "until ")
+_OF_WHAT_PRECEDES = ("for ", "from ", "after ", "before ", "until ", "please")
 _OF_TIME = STOP_WORDS.union(*map(vocabulary, ("around times", "bounds of time", "weekly", "absent")))
 
 
@@ -133,8 +132,8 @@ def only_of(when: str, sentence: str, said: date) -> re.Match[str] | None:
     for clause in (when, *re.split(r"[,;.!?] | but ", sentence.lower())):
         names_it = any((a.dated and b.dated) or a.touches(b) for a in own for b in patterns(clause, said))
         if names_it and (only := _ONLY.search(clause)):
-            after = clause[only.end() :].removeprefix("have ")
-            if only["noun"] or _ABLE.search(clause) or begins_with_time(after) or after.startswith(_OPENS_A_TIME):
+            after = clause[only.end() :]
+            if only["noun"] or _ABLE.search(clause) or patterns(after, said) or after.startswith(_OF_WHAT_PRECEDES):
                 return only
     return None
 

@@ -147,6 +147,10 @@ def test_a_date_that_was_said_later_is_an_exception_to_a_rule_of_weekdays() -> N
         ("Tuesdays are possible, only Sunday I cannot come.", [False, False]),
         ("Only Tuesdays, sorry.", [True, True]),
         ("I only have Tuesdays.", [True, True]),
+        ("I only do Tuesdays.", [True, True]),
+        ("I'm only in town on Tuesdays.", [True, True]),
+        ("I only have childcare on Tuesdays.", [True, True]),
+        ("Tuesdays only please", [True, True]),
     ],
 )
 def test_an_only_that_is_of_something_else_rules_out_no_other_day(quote: str, taken: list[bool]) -> None:
