@@ -8,14 +8,13 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from ingestion.statements.conditions.bearers import may_be_called
 from ingestion.statements.denials import is_meant, stated_condition
 from ingestion.statements.grammar.non_assertions import retracts
 from ingestion.statements.grammar.noted import Noted, said_in
 from ingestion.statements.grammar.objects import slot_of
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import KIN, Speaker, tells_of_other
-from ingestion.statements.structure.speaker_turns import is_called
+from ingestion.statements.structure.speaker_turns import is_called, may_be_called
 from parley.language.detect import language_of
 from parley.language.foods import ENGLISH, Lexicon, Token, lexicons, spoken
 from parley.language.locale import locales, one_of, people

@@ -7,14 +7,15 @@ from ingestion.statements.grammar.speakers import Speaker
 from ingestion.statements.grammar.transcript_keys import KEY
 from ingestion.statements.structure.checkboxes import BOX, is_ticked
 from ingestion.statements.structure.sections import section_of
-from ingestion.statements.structure.speaker_turns import FIRST, TOPIC, is_called, is_surname
+from ingestion.statements.structure.speaker_turns import FIRST, TOPIC, is_called, is_surname, may_be_called
 from ingestion.statements.structure.tables import WHO
 from parley.language.foods import DIET, ENGLISH, FOOD, lexicons
 from parley.language.words import folded
 
-_NAME = r"[A-ZÄÖÜ][^\W\d_]+(?: [A-ZÄÖÜ][\w'.-]+)?"
+_GIVEN = r"[A-ZÄÖÜ][^\W\d_]+"
+_NAME = rf"{_GIVEN}(?: [A-ZÄÖÜ][\w'.-]+)?"
 _LISTED = re.compile(rf"[\W\d]*(?P<name>{_NAME})[ *]*(?P<mark> [-–—] |[:(|\t])(?P<has>.+)")
-_WHO_HAS = re.compile(rf": (?P<names>{_NAME}(?:(?:,| and| und| &) {_NAME})*)\W*$")
+_WHO_HAS = re.compile(rf": (?P<names>{_GIVEN}(?:(?:,| and| und| &) {_GIVEN})*)\W*$")
 _ADDRESSES = re.compile(r"\b(?:here|hier|sorry|please|pls|bitte|we|wir|us|too|auch|both|beide)\b", re.IGNORECASE)
 _BLANK = re.compile(
     r"\((?:e\.? ?g\b|z\. ?b\b|for example|such as)[^)]*\)(?= ?[:?])|^[^:]*: *(?:yes|ja) ?/ ?(?:no|nein)\s*$",
@@ -23,7 +24,7 @@ _BLANK = re.compile(
 _FILLED_IN_FOR = re.compile(
     rf"(?m)^[^\w\n]*(?i:(?:(?P<child>child'?s name|name of (?:the )?child|name des kindes)|(?:full )?name)[*_]*:[*_]*|interview (?:with|mit)) +(?P<name>{_NAME})"
 )
-_NO_NAME = re.compile(r"(?:my)?self|selbst|severe|serious|mild|major|schwer|stark|medical|health", re.IGNORECASE)
+_NO_NAME = re.compile(r"(?:my)?self|selbst|severe|serious|mild|major|schwer|stark|medical|health|main\b", re.IGNORECASE)
 _HEAD = 200  # chars of a form in which it says whose it is
 _REACH = 400  # chars of a line
 
@@ -49,15 +50,6 @@ def is_anothers(text: str, at: int, person: Speaker) -> bool:
     return _is_anothers_form(text, at, person)
 
 
-def may_be_called(name: str, person: Speaker) -> bool:
-    """Whether it may be short for one of their names: "Liz", "Mike", "Tom" for Thomas."""
-    short = name.lower()
-    return any(
-        short[:3] in each or short[:2] == each[:2] or re.match(".?".join(map(re.escape, short[:3])), each)
-        for each in person.names
-    )
-
-
 def _line_around(text: str, at: int) -> tuple[str, str]:
     return text[max(0, at - _REACH) : at].rpartition("\n")[2], text[at : at + _REACH].partition("\n")[0]
 
@@ -66,7 +58,8 @@ def _is_only_offered(before: str, after: str, named: str) -> bool:
     """Behind a box that is empty, at the head of a column, among a question's examples, before "yes / no"."""
     line, boxes = before + after, list(BOX.finditer(before))
     if boxes and not before[: boxes[0].start()].strip(" -*") and not is_ticked(boxes[-1]):
-        return True
+        speaks = FIRST.search(line[boxes[-1].end() :].lstrip())
+        return speaks is None or speaks.start() == 0  # "[ ] I am vegan" is offered, "[ ] Say that I am" is to be done
     if line.startswith("|") and WHO.fullmatch(line.split("|")[1].strip(" *")):
         return not any(map(is_called, re.findall(_NAME, line)[1:2]))
     return named in line.lower() and named not in _BLANK.sub("", line).lower()
@@ -90,7 +83,7 @@ def _is_somebody(listed: re.Match[str], around: str, person: Speaker) -> bool:
         return False
     alike = (each for each in map(_LISTED.match, around.splitlines()) if each and each["mark"] == listed["mark"])
     people = (each["name"] for each in alike if _has_food(each["has"]) and not _has_food(each["name"]))
-    dashed = listed["mark"].startswith(" ") and is_surname(name)
+    dashed = listed["mark"].startswith(" ") and "," not in listed["has"] and is_surname(name)
     return dashed or any(is_called(each) or each.lower() in person.names for each in people)
 
 

@@ -162,6 +162,15 @@ def is_surname(word: str) -> bool:
     return names is not None and bool(names.marks_of([word.lower()])[0] & SURNAME)
 
 
+def may_be_called(name: str, person: Speaker) -> bool:
+    """Whether it may be short for one of their names: "Liz", "Mike", "Tom" for Thomas, their initials."""
+    short = name.lower()
+    return short == "".join(each[0] for each in person.name.lower().split()) or any(
+        short[:3] in each or short[:2] == each[:2] or re.match(".?".join(map(re.escape, short[:3])), each)
+        for each in person.names
+    )
+
+
 def is_place(named: str) -> bool:
     """Whether every part of "Porto, Portugal" begins with what places are called."""
     names = _names()

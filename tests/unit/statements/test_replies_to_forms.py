@@ -104,6 +104,7 @@ def test_a_yes_is_as_private_as_what_it_states_and_as_its_place() -> None:
         "Name: Otto Brandt\nAre you vegan? Yes",
         "[ ] Lupin allergy\n[x] None",
         "Lupin allergy: Yes / No",
+        "[ ] I am allergic to lupin",
     ],
 )
 def test_a_line_of_somebody_else_or_of_nobody_is_no_veto(text: str) -> None:
@@ -116,6 +117,11 @@ def test_a_line_of_somebody_else_or_of_nobody_is_no_veto(text: str) -> None:
         "Kay (lupin allergy)",
         "Karen - vegan\nKatherine - lupin allergy",
         "Severe - lupin allergy",
+        "Thai - lupin allergy, so careful with batter",
+        "Lupin allergy: Carry EpiPen",
+        "Otto - vegan\nKO - lupin allergy",
+        "- [ ] Tell the hotel I'm allergic to lupin",
+        "- [ ] renew EpiPen for my lupin allergy",
         "Next of kin\nName: Otto Brandt\n\nAllergies: lupin",
         "Lupin allergy\nSmoker: no",
         "I have a lupin allergy\nNo, really.",
