@@ -13,7 +13,7 @@ from ingestion.statements.structure.day_lines import read_day
 from ingestion.statements.structure.lists import NOTHING, items_named, things_in
 from ingestion.statements.structure.one_word_opinions import verdict_of
 from ingestion.statements.structure.sections import FACTS, MIXED, section_of
-from ingestion.statements.structure.speaker_turns import is_called
+from ingestion.statements.structure.speaker_turns import is_called, may_be_called
 from parley.preferences import PreferenceKind
 
 _CELL = re.compile(r"([^|]*)\|")
@@ -46,7 +46,7 @@ def read_row(row: Passage, section: Attitude | None, head: Sequence[Passage], pe
     cells = cells_of(row)
     if len(cells) < 2 or is_rule(cells) or _is_same(cells, head) or not cells[0].text:
         return []
-    if head and WHO.fullmatch(head[0].text):
+    if head and _is_of_others(head, person):
         return _of_person(row, cells, head) if cells[0].text.lower() in person.names else []
     value = cells[_column(head, person) if len(head) == len(cells) else 1]
     if times := read_day(row, cells[0], value):
@@ -61,16 +61,20 @@ def fields_of(row: Passage, head: Sequence[Passage], person: Speaker) -> list[tu
     cells = cells_of(row)
     if len(cells) < 2 or len(cells) != len(head):
         return []
-    if WHO.fullmatch(head[0].text) and not _is_same(cells, head) and section_of(cells[0].text) is None:
-        if cells[0].text.lower() in person.names:
-            return list(zip(head[1:], cells[1:], strict=True))
-        if len(cells) > 2 or not is_called(head[1].text or "-"):  # else the head is a form's first field
-            return []
+    if _is_of_others(head, person):
+        return list(zip(head[1:], cells[1:], strict=True)) if cells[0].text.lower() in person.names else []
     column = _column(head, person)
     if is_called(head[column].text or "-") and len(head) > 2 and head[column].text.lower() not in person.names:
         return []
     crossed = [title for title, cell in zip(head, cells, strict=True) if cell.text in ("x", "X", "✓", "✔")]
     return [(cells[0], crossed[0] if crossed else cells[column])]
+
+
+def _is_of_others(head: Sequence[Passage], person: Speaker) -> bool:
+    """Whether it lists people, or is the form of another. "| Guest | Kate |" is the first field of Kate's own."""
+    name = head[1].text if len(head) == 2 else ""
+    own = name.lower() in person.names or (name and is_called(name) and may_be_called(name, person))
+    return WHO.fullmatch(head[0].text) is not None and not own
 
 
 def _is_same(cells: Sequence[Passage], head: Sequence[Passage]) -> bool:

@@ -66,6 +66,8 @@ def test_no_silence_and_anothers_yes_veto_nothing(reply: str) -> None:
         ("Halal meal required: Y", ["diet:halal"]),
         ("Allergies ..... lupin", ["allergy:lupin"]),
         ("| Are you allergic to lupin? | Yes |\n| Crab allergy | No |", ["allergy:lupin"]),
+        ("| Guest | Katherine Oduya |\n| Budget | 50 euros |", ["budget"]),
+        ("| Name | Otto Brandt |\n| Allergies | lupin |", []),
         ("| Question | Otto | Katherine |\n| Are you vegan? | Yes | No |", []),
         ("| Name | Crab allergy | Vegan? |\n| Otto | yes | no |\n| Katherine | no | yes |", ["diet:animal"]),
     ],
