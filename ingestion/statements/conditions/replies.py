@@ -21,7 +21,10 @@ _CUE = re.compile(
 _ASKED = re.compile(
     r"(?:^(?:Q\d+|[a-z]\))?|(?<=[.?!:] ))[\W\d_]{0,12}(?P<asked>[^\W\d_](?:[^?:.!\t(]|\([^)]{0,60}\)){3,140}?)(?:[?:\t]|\.{3,}| [-–—] | {2,}|\s*$)"
 )
-_YES, _NO = r"(?:yes|y|yep|yeah|yup|true|ja|j)", r"(?:no|n|false|nope|nah|never|nein|nee|nö|nie)"
+_YES, _NO = (
+    r"(?:yes|y|yep|yeah|yup|true|ja|j(?!\. \w))",
+    r"(?:no(?!-\w|\. of\b)|n|false|nope|nah|never|nein|nee|nö|nie)",
+)
 _LEAD = re.compile(
     rf"(?:[\s?:*_.>•–—-]|\(?(?:{_YES} ?/ ?{_NO}|{_NO} ?/ ?{_YES})\b\)?){{0,80}}+(?P<label>(?P<who>\w+(?: \w+)?)[*_]*:[*_]* +)?",
     re.IGNORECASE,

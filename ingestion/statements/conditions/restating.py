@@ -16,17 +16,24 @@ from ingestion.statements.structure.lists import NOTHING
 from parley.language.foods import ENGLISH, FOOD, LIST, SMALL, STOP, WITH, lexicons
 from parley.language.words import folded
 
-_IS = rf"(?:(?:an?|on|in|im|\w+ly|still|streng|stark) )*(?:(?:gegen|auf) .+ |\w+ )?{CONDITION}.*"
-_HAS = rf"(?:\S+ ){{0,4}}{CONDITION}.*"
+_ITSELF = (
+    rf"{CONDITION}(?: disease| diet| user)?(?: (?:to|or|and|at|as|of|that|we|too|now|yourself|gegen|auf|oder|und)\b.*)?"
+)
+"""And no thing that is called after it: "vegan dishes", "a vegan chef"."""
+_IS = rf"(?:(?:an?|on|in|im|\w+ly|still|strict|streng|stark) )*(?:(?:gegen|auf) .+ |\w+ (?=intoleran))?{_ITSELF}"
+_SORT = r"(?:(?!with |for |mit |für )\S+ ){0,4}"
+_HAS, _NEEDS = _SORT + _ITSELF, rf"{_SORT}{CONDITION}.*"
+_FOODS = r"(?!out\b|breakfast|lunch|dinner|\w+ly\b)(?:any |red )?\w+(?:(?:,| or| oder) \w+)*(?: foods?| products)?"
+"""Without how much or when: who does not eat meat every day eats meat."""
 _AFFIRMED = (
     (rf"(?:are you|you're|you are) (?P<what>{_IS}?)(?:,? right)?", "I am {}"),
-    (rf"(?:do you have|have you got|have you|do you suffer from) (?:any )?(?P<what>{_HAS})", "I have {}"),
-    (rf"(?:do|will|would) you (?:need|require) (?P<what>{_HAS})", "I need {}"),
-    (rf"do you (?P<what>(?:use|follow|only eat|eat only|(?:eat|keep)(?= \S+$)) {_HAS})", "I {}"),
+    (rf"(?:do you have|have you got|have you(?= an?y? )|do you suffer from) (?:any )?(?P<what>{_HAS})", "I have {}"),
+    (rf"(?:do|will|would) you (?:need|require) (?P<what>{_NEEDS})", "I need {}"),
+    (rf"do you (?P<what>(?:use|follow|only eat|eat only|(?:eat|keep)(?= \S+$)) {_NEEDS})", "I {}"),
     (rf"(?:bist du|sind sie) (?P<what>{_IS})", "Ich bin {}"),
     (rf"(?:hast du|haben sie|besteht|leide(?:st du|n sie) (?:an|unter)) (?P<what>{_HAS})", "Ich habe {}"),
     (rf"(?:ernährst du dich|ernähren sie sich|(?:lebst|isst) du|(?:leben|essen) sie) (?P<what>{_IS})", "Ich lebe {}"),
-    (rf"(?:brauch|benötig)(?:s?t du|en sie) (?P<what>{_HAS})", "Ich brauche {}"),
+    (rf"(?:brauch|benötig)(?:s?t du|en sie) (?P<what>{_NEEDS})", "Ich brauche {}"),
     (r"(?:sitzt du|sitzen sie) (?P<what>im rollstuhl)", "Ich sitze {}"),
     (r"(?:any )?(?P<what>(?:\w+[ -]){0,2}\w*(?:allergy|allergies|intolerance|disease))", "I have {}"),
     (r"(?P<what>\w+(?:allergie|intoleranz|unverträglichkeit))", "Ich habe {}"),
@@ -37,10 +44,10 @@ _AFFIRMED = (
     (rf"(?P<what>allergic to .+|(?:\w+ (?=intolerant))?{CONDITION})", "I am {}"),
 )
 _DENIED = (
-    (r"do you (?P<what>(?:eat|drink)(?! out\b).*)", "I do not {}"),
-    (r"(?:can you|are you able to) (?P<what>(?:eat|drink) .+|\w+ stairs)", "I can not {}"),
-    (r"(?:isst du|essen sie) (?P<what>.+)", "Ich esse kein {}"),
-    (r"(?:trinkst du|trinken sie) (?P<what>.+)", "Ich trinke keinen {}"),
+    (rf"do you (?P<what>drink|(?:eat|drink) {_FOODS})", "I do not {}"),
+    (rf"(?:can you|are you able to) (?P<what>(?:eat|drink) {_FOODS}|\w+ stairs)", "I can not {}"),
+    (rf"(?:isst du|essen sie) (?P<what>{_FOODS})", "Ich esse kein {}"),
+    (rf"(?:trinkst du|trinken sie) (?P<what>{_FOODS})", "Ich trinke keinen {}"),
     (r"(?:verträgst du|vertragen sie) (?P<what>.+)", "Ich vertrage kein {}"),
 )
 _BY_THE_WAY = r"(?:(?:and|so|also|btw|oh|hey|wait|sorry|und),? )*"
@@ -55,12 +62,18 @@ _OF_OTHERS = re.compile(rf"\b(?:{KIN}s?|child\w*|guests?|he|she|they|his|her|kin
 _ONLY = re.compile(r"^(?:just|only|nur) |[.! ]+$", re.IGNORECASE)
 _HOW_MUCH = re.compile(r"sever|mild|schwer|leicht|\b(?:see|some|several|a few|siehe|mehrere)\b", re.IGNORECASE)
 _AT_TIMES = re.compile(r"sometimes|occasionally|manchmal|ab und zu", re.IGNORECASE)
+_TAKEN_BACK = re.compile(
+    r"(?:my |mein\w* )?(?!it |that |das |es )\w+ (?:is|has|ist|hat)\W*$|until \d|(?:i )?used to be\W*$|said |no,|.*\bi outgrew it",
+    re.IGNORECASE,
+)
+"""After a yes: it is somebody else's, over, or the first of the answers on offer."""
 _FEW = 4  # words of a reply that only names things
 
 
 def restated(reply: FormReply) -> Iterator[str]:
     """What was spelt out first, then what was affirmed. A "no" states something only of what one might eat or manage."""
-    if _OF_OTHERS.search(reply.asked) or (_AT_TIMES.match(reply.more) and "veg" in reply.asked.lower()):
+    at_times = _AT_TIMES.match(reply.more) and "veg" in reply.asked.lower()
+    if at_times or _OF_OTHERS.search(reply.asked) or (reply.sign > 0 and _TAKEN_BACK.match(reply.more)):
         return
     more = _ONLY.sub("", reply.more)
     is_diet = DIET.fullmatch(more.lower()) or more.lower() in GERMAN_DIETS

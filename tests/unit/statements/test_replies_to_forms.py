@@ -53,6 +53,7 @@ def test_no_silence_and_anothers_yes_veto_nothing(reply: str) -> None:
     [
         ("Are you a pescatarian? Yes", ["diet:animal"]),
         ("Do you have celiac disease? Yes", ["diet:gluten"]),
+        ("Are you vegetarian at the moment? Yes", ["diet:animal"]),
         ("Will you need a kosher meal? Yes please", ["diet:kosher"]),
         ("Do you use a wheelchair? Yes", ["mobility:wheelchair"]),
         ("Do you eat lamb? No", ["lamb"]),
@@ -148,3 +149,26 @@ def test_the_writers_own_stays(text: str) -> None:
 )
 def test_a_condition_that_is_told_in_passing_holds(text: str, slot: str) -> None:
     assert slot in slots(text)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Do you eat meat every day? No",
+        "Do you eat a lot of meat? No",
+        "Do you eat breakfast? No",
+        "Trinken Sie regelmäßig Alkohol? Nein",
+        "Have you been tested for nut allergy? Yes",
+        "Do you have experience with nut allergies? Yes",
+        "Have you ever been vegan? Yes",
+        "Do you have vegan dishes? Yes",
+        "Are you a vegan chef? Yes",
+        "Are you vegetarian? Yes, until 2019",
+        "Are you allergic to nuts? Yes, my son is",
+        "Are you vegan? Yes, No, Sometimes",
+        "Are you vegan?\nJ. Smith",
+        "Do you eat pork?\nNo. of guests: 2",
+    ],
+)
+def test_a_reply_about_something_else_is_no_veto(text: str) -> None:
+    assert slots(text) == []
