@@ -41,8 +41,9 @@ _ON_AN_ERRAND = re.compile(
     r"\W*(?:can|could|will|would) you (?P<errand>.+?)(?:,? (?:as|because|since)|,| -+) (?P<told>I\b[^?]*)\?\W*", re.I
 )
 _PASSED_ON = re.compile(
-    r"\W*(?:(?:please )?(?:can|could|will|would) you (?:please )?(?:let [\w ]+ know|tell [\w ]+?|note|remember)|"
-    r"did i mention) (?:that )?(?P<told>I\b[^?]*)\?\W*",
+    r"\W*(?:(?:please )?(?:can|could|will|would) you (?:please )?"
+    r"(?:let [\w ]{1,40} know|tell [\w ]{1,40}?|note|remember)|"
+    r"did i mention) (?:that )?(?<!if )(?<!whether )(?<!why )(?P<told>I\b[^?]*)\?\W*",
     re.IGNORECASE,
 )
 _I_AM = re.compile(r"M[SPMN]*$")

@@ -65,6 +65,7 @@ _NEEDS_NOT = re.compile(
     r"(?: \w+)?\W*$|\b(?:but not to|aber nicht gegen) [\w-]+\W*$|"
     r"\b(?:sometimes|occasionally|former|fine with|manchmal|ab und zu|gerne? mal) (?:eat )?veg[ae]\w*(?: food)?\W*$|"
     r"\b(?:still|old \w+) (?:ha(?:s|ve)|got|lists?|shows?) me (?:down )?as (?:an? )?(?!co?eliac|allerg)[\w-]+(?: free)?(?=,| from\b)(?=.*\b(?:back|ago|but|wrong|delete|remove|out of date)\b)(?!.*\b(?:correct|right|true|i am|i'm)\b)|"
+    r"^[\w-]+ ?allerg(?:y|ie):? (?:not present|none known|(?:nicht|keine) bekannt)\W*$|"
     r"^no [\w-]+ (?:allergy|allergies|intolerance)(?: here| for me)?[.!]*$",
     re.IGNORECASE,
 )

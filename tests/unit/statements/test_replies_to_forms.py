@@ -172,3 +172,16 @@ def test_a_condition_that_is_told_in_passing_holds(text: str, slot: str) -> None
 )
 def test_a_reply_about_something_else_is_no_veto(text: str) -> None:
     assert slots(text) == []
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Could you tell me if I am allergic to nuts?",
+        "As a vegan I was always tired, so I quit.",
+        "Nut allergy not present",
+        "Nussallergie nicht bekannt",
+    ],
+)
+def test_what_is_asked_over_or_absent_is_no_veto(text: str) -> None:
+    assert slots(text) == []
