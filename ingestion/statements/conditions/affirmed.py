@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
+from itertools import islice
 
 from ingestion.statements.conditions.bearers import is_anothers
 from ingestion.statements.conditions.replies import FormReply, replies
@@ -12,6 +13,8 @@ from ingestion.statements.privacy import confided_spans, matter_of, private_span
 from ingestion.statements.statement import Own, Said, Statement
 from parley.language.sentences import ByteOffsets
 from parley.preferences import PreferenceKind
+
+_MOST = 200  # replies of one text: each is read by the tagger, and held against all that was found
 
 
 @dataclass
@@ -26,7 +29,8 @@ class Affirmed:
 
     def among(self, found: list[Statement], owned: Sequence[Own]) -> list[Statement]:
         """In the order of the text."""
-        for reply in replies(self.text, self.person, self.said.before if self.said.turn else ""):
+        given = replies(self.text, self.person, self.said.before if self.said.turn else "")
+        for reply in islice((each for each in given if each.sign < 0 or any(restated(each))), _MOST):
             own = next((own for own in owned if own.start <= reply.at < own.end), None)
             if own is not None and "\x00" not in self.flat[reply.at : reply.whole.end]:
                 found = self._settled(found, reply, list(self._limits(reply, own)))

@@ -74,7 +74,8 @@ def replies(text: str, person: Speaker, before: str) -> Iterator[FormReply]:
         row = Passage(text, line.end() - len(line[0].lstrip()), line.end())
         head = (head or cells_of(row)) if ROW.match(line[0]) else []
         if head:
-            fields = (pair for pair in fields_of(row, head, person) if _CUE.search(pair[0].text.lower()))
+            short = (pair for pair in fields_of(row, head, person) if all(len(each.text) < _LONGEST for each in pair))
+            fields = (pair for pair in short if _CUE.search(pair[0].text.lower()))
             yield from (_signed(key.text.strip(" ?:"), cell.text, row.start, row) for key, cell in fields)
         elif len(line[0]) < _LONGEST and _CUE.search(line[0].lower()) and not _TOLD_ON.search(line[0]):
             for asked in (each for each in _ASKED.finditer(line[0]) if _CUE.search(each["asked"].lower())):

@@ -4,7 +4,9 @@ from datetime import UTC, datetime
 
 import pytest
 
-from ingestion.statements.reader import Said, Speaker, Statement, statements
+from ingestion.statements.conditions.affirmed import Affirmed
+from ingestion.statements.conditions.replies import replies
+from ingestion.statements.reader import Said, Speaker, Statement, own_words, statements
 
 KATE = Speaker(uid="kate", name="Katherine Oduya")
 SAID = Said(at=datetime(2026, 3, 14, tzinfo=UTC), by="upload")
@@ -185,3 +187,10 @@ def test_a_reply_about_something_else_is_no_veto(text: str) -> None:
 )
 def test_what_is_asked_over_or_absent_is_no_veto(text: str) -> None:
     assert slots(text) == []
+
+
+def test_a_flood_of_replies_or_an_endless_cell_is_bounded_work() -> None:
+    text, asked = "Are you vegan? Yes\n" * 400, list[str]()
+    Affirmed(text, text, KATE, SAID, lambda told, _: asked.append(told) or ()).among([], own_words(text, KATE, SAID))
+    assert len(asked) == 200
+    assert not list(replies(f"| vegan{' ' * 1000}x | yes |", KATE, ""))
