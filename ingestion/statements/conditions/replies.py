@@ -16,7 +16,7 @@ from parley.language.sentences import ROW
 
 CONDITION = rf"(?:\w*(?:allerg|intoleran|unverträglich)\w*|wheelchair|rollstuhl\w*|step.free|\w+[ -]?fre[ei]e?[nrs]?\b|{'|'.join([*DIETS, *GERMAN_DIETS])})"
 _CUE = re.compile(
-    rf"allerg|intoleran|unverträglich|wheelchair|rollstuhl|step.free|stairs|\b(?:diet|ernähr|verpfleg|vertr[aä]g|trink|(?:eat|drink|isst|essen)\b|{'|'.join([*DIETS, *GERMAN_DIETS])})"
+    rf"allerg|intoleran|unverträglich|wheelchair|rollstuhl|step.free|stairs|medical|health|\b(?:diet|ernähr|verpfleg|vertr[aä]g|trink|(?:eat|drink|isst|essen)\b|{'|'.join([*DIETS, *GERMAN_DIETS])})"
 )
 _ASKED = re.compile(
     r"(?:^(?:Q\d+|[a-z]\))?|(?<=[.?!:] ))[\W\d_]{0,12}(?P<asked>[^\W\d_](?:[^?:.!\t(]|\([^)]{0,60}\)){3,140}?)(?:[?:\t]|\.{3,}| [-–—] | {2,}|\s*$)"

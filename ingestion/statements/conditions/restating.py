@@ -58,6 +58,7 @@ _OF_ANY = re.compile(
 )
 """It names no allergen: "Any food allergies?"."""
 _OF_DIETS = re.compile(r"diet|veg[ae]|allerg|ernähr|verpfleg", re.IGNORECASE)
+_OF_HEALTH = re.compile(r"(?:any )?(?:medical|health)(?: (?:conditions?|info|information|notes))?", re.IGNORECASE)
 _OF_OTHERS = re.compile(rf"\b(?:{KIN}s?|child\w*|guests?|he|she|they|his|her|kind\w*)\b|\w's\b", re.IGNORECASE)
 _ONLY = re.compile(r"^(?:just|only|nur) |[.! ]+$", re.IGNORECASE)
 _HOW_MUCH = re.compile(r"sever|mild|schwer|leicht|\b(?:see|some|several|a few|siehe|mehrere)\b", re.IGNORECASE)
@@ -79,6 +80,8 @@ def restated(reply: FormReply) -> Iterator[str]:
     is_diet = DIET.fullmatch(more.lower()) or more.lower() in GERMAN_DIETS
     if is_diet and _OF_DIETS.search(reply.asked) and (reply.sign or _is_a_field(reply)):
         yield f"Diet: {more}" if DIET.fullmatch(more.lower()) else f"Ernährung: {more}"
+    elif reply.sign >= 0 and _OF_HEALTH.fullmatch(reply.asked) and _is_a_field(reply):
+        yield from (f"Diet: {each}" for each in more.lower().split(", ") if DIET.fullmatch(each))
     elif reply.sign >= 0 and _OF_ALLERGIES.search(reply.asked) and _names_allergens(reply, more):
         yield f"Allergies: {more}"
     if _OF_ANY.search(reply.asked):

@@ -194,3 +194,9 @@ def test_a_flood_of_replies_or_an_endless_cell_is_bounded_work() -> None:
     Affirmed(text, text, KATE, SAID, lambda told, _: asked.append(told) or ()).among([], own_words(text, KATE, SAID))
     assert len(asked) == 200
     assert not list(replies(f"| vegan{' ' * 1000}x | yes |", KATE, ""))
+
+
+def test_a_diet_among_medical_conditions_is_a_private_veto() -> None:
+    for text in ("Medical: coeliac", "Medical conditions: asthma, coeliac disease"):
+        assert [(each.slot, each.private) for each in limits(text)] == [("diet:gluten", True)]
+    assert slots("Family medical history: coeliac") == []
