@@ -82,7 +82,8 @@ _CONDITION = re.compile(
     r"\S*(?:allerg|intoleran|unverträglich|co?eliac|zöliakie|gluten.free|wheelchair|rollstuhl|veg(?:an|etari)\w*\b(?! (?!so |and |but |und )\w)))"
 )
 _DOUBTS = re.compile(
-    r"\W*(?:\S+ ?){0,2}$|.*\b(?:true|(?<!all )right|correct|confirm|sure|stimmt|sicher)(?: (?:about|that|it|das|\w+l(?:y|ich)))*\W*$"
+    r"\W*(?:\S+ ?){0,2}$|.*\b(?:true|(?<!all )right|correct|confirm|sure|stimmt|sicher)(?: (?:about|that|it|das|\w+l(?:y|ich)))*\W*$|"
+    r"or (?:am|do) [Ii]\W*$|.*\bdoubt it\W*$"
 )
 """What follows is about whether it is so: "..., I guess", "..., is that true?"."""
 

@@ -257,6 +257,8 @@ async def test_indifference_ends_a_dislike_and_is_no_liking() -> None:
         ("Sesame puts me in hospital, so maybe bring something else.", True),
         ("I react badly to sesame, does the bread have any?", True),
         ("I react badly to sesame, is that true?", False),
+        ("I am allergic to sesame, or am I?", False),
+        ("I must avoid sesame, so they say, but I doubt it.", False),
         ("Sesame, is it bad for the likes of me?", False),
         ("I was at the baker's, and maybe sesame is the trouble.", False),
         ("I must avoid sesame, and all seeds for ever, says Tom.", False),
