@@ -1,5 +1,6 @@
 """A calendar as the text that is stored beside its file: a line an event, in the person's own time."""
 
+import re
 from collections.abc import Sequence
 from contextlib import suppress
 from datetime import date, datetime, timedelta
@@ -14,6 +15,8 @@ from ingestion.sources.reading import CalendarNote, Intake
 from parley.language.locale import full_names, language
 
 _NOTE = 400  # chars of a description
+_PASTED = re.compile(r"(?m)^(?:>|.*:(?: .*)?\r?\n)")
+"""A quoted line, or a label with more below it: "From: Otto", "Otto wrote:". On one line nobody could tell."""
 _UNITS = {"daily": "day", "weekly": "week", "monthly": "month", "yearly": "year"}
 _WEEKDAYS = {name[:2].upper(): name.title() for name in full_names(language("en").weekdays)}
 
@@ -51,11 +54,21 @@ def _notes(events: Sequence[Component], home: ZoneInfo, at: int) -> tuple[str, t
         if note := on_one_line(event.get("DESCRIPTION"))[:_NOTE]:
             day = _local(event, "DTSTART", home)[:10]
             head = f"\n{_title(event)} ({day}): "
-            with suppress(ValueError):  # an event without a start
-                notes.append(CalendarNote(text=note, start=at + len(head.encode()), day=date.fromisoformat(day)))
+            if own := _own_words(event):
+                with suppress(ValueError):  # an event without a start
+                    notes.append(CalendarNote(text=own, start=at + len(head.encode()), day=date.fromisoformat(day)))
             lines.append(f"{head}{note}\n")
             at += len(lines[-1].encode())
     return "".join(lines), tuple(notes)
+
+
+def _own_words(event: Component) -> str:
+    """The beginning of a note, up to what was pasted or cut off. With guests it may be theirs: booking pages do so."""
+    note = event.get("DESCRIPTION")
+    if "ATTENDEE" in event or not isinstance(note, str):
+        return ""
+    whole = note if len(note) <= _NOTE else note[: note.rfind(". ", 0, _NOTE) + 1]
+    return on_one_line(_PASTED.split(whole)[0])
 
 
 def _title(event: Component) -> str:

@@ -2,6 +2,7 @@
 
 import pytest
 
+from parley.records import EpisodeKind
 from tests.unit.actors.village import Village
 
 CALENDAR = (
@@ -50,3 +51,18 @@ async def test_a_note_in_a_shared_calendar_stays_with_its_owner() -> None:
     await village.upload("ana", "ana.ics", CALENDAR.format(""), shared=True)
     assert "crab" in await village.ask("ana", "Do I have any allergies?", "m1", "ana")
     assert "crab" not in await village.ask("ana", "Do you have any allergies?", "m2", "ben")
+
+
+async def wishes_of(note: str, more: str = "") -> list[str]:
+    village = Village({"ana": "Ana"})
+    await village.upload("ana", "ana.ics", CALENDAR.format(more).replace("Tell them that I am allergic to crab.", note))
+    return [
+        each.payload["slot"] for each in await village.journal.read("twin/ana") if each.kind is EpisodeKind.PREFERENCE
+    ]
+
+
+async def test_what_others_may_have_written_in_a_note_is_not_read() -> None:
+    assert await wishes_of(r"Table at 7.\nI am vegan.\nOtto wrote:\n> I am allergic to crab.") == ["diet:animal"]
+    assert await wishes_of(r"From: Otto Brandt\nSubject: dinner\n\nHi Ana. I am allergic to crab.") == []
+    assert await wishes_of("I am vegan.", "ATTENDEE:mailto:otto@example.org\n") == []
+    assert await wishes_of(f"{'Go. ' * 94}I am allergic to peanuts, says Otto.") == []
