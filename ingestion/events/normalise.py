@@ -30,7 +30,7 @@ from parley.records import Draft, Episode, EpisodeKind, Evidence, Span, Value
 
 _OF_ONESELF = re.compile(r"\b(?:i|me|my|ich|mir|mich|mein\w*)\b", re.IGNORECASE)
 _LASTING = (PreferenceKind.LIKE, PreferenceKind.DISLIKE, PreferenceKind.DEALBREAKER, PreferenceKind.INTEREST)
-"""Times and facts in a note are its event's."""
+_FOR_ONCE = re.compile(r"\b(?:tonight|today|tomorrow|before|after|heute|morgen|vor|nach)\b", re.IGNORECASE)
 
 
 class Turn(Value):
@@ -112,11 +112,17 @@ def note_drafts(reading: Reading, about: Upload, found: Sequence[Sequence[Statem
     """`found`: what each of `notes_in` says. Like the notes it is shared with nobody; a limit counts unnamed."""
     drafts: list[Draft] = []
     for note, told in zip(_personal(reading, about), found, strict=True):
-        for each in (each for each in told if each.kind in _LASTING and _OF_ONESELF.search(each.quote)):
+        for each in (each for each in told if _outlasts_event(each) and _OF_ONESELF.search(each.quote)):
             place = {"start": note.start + each.start, "end": note.start + each.end}
             kept = each.model_copy(update=place | {"private": True, "confided": each.private and each.confided})
             drafts += wish_drafts(reading, about.model_copy(update={"project": None}), [kept])
     return drafts
+
+
+def _outlasts_event(found: Statement) -> bool:
+    """Times, facts and sums of money in a note are its event's, as is "no dairy before the scan"."""
+    for_once = _FOR_ONCE.search(found.object) and not found.slot.startswith("allergy:")
+    return found.kind in _LASTING and found.slot != "budget" and not for_once
 
 
 def _personal(reading: Reading, about: Upload) -> list[CalendarNote]:

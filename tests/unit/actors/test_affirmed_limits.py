@@ -66,3 +66,8 @@ async def test_what_others_may_have_written_in_a_note_is_not_read() -> None:
     assert await wishes_of(r"From: Otto Brandt\nSubject: dinner\n\nHi Ana. I am allergic to crab.") == []
     assert await wishes_of("I am vegan.", "ATTENDEE:mailto:otto@example.org\n") == []
     assert await wishes_of(f"{'Go. ' * 94}I am allergic to peanuts, says Otto.") == []
+
+
+@pytest.mark.parametrize("note", ["I can't spend more than 20 euros.", "I must not eat dairy before the scan."])
+async def test_a_limit_of_one_event_does_not_outlast_it(note: str) -> None:
+    assert await wishes_of(note) == []
