@@ -8,7 +8,7 @@ import re
 from functools import lru_cache
 from itertools import pairwise
 
-from actors.matching.concepts import is_food_object, match
+from actors.matching.concepts import is_food_object, match, serves_only
 from actors.matching.phrases import SEPARATORS, phrase, words_of
 from actors.matching.taxonomy import Kinds
 from actors.matching.words import STOP_WORDS, vocabulary
@@ -73,6 +73,8 @@ _CONCEDED = re.compile(
     re.IGNORECASE,
 )
 _BARRED = re.compile(r"\b(\w+) (?:are |is )?(?:not (?:allowed|welcome|permitted)|forbidden|banned)\b", re.IGNORECASE)
+_ONE_MEAL = re.compile(r"\b(?:only|nothing but|nur|ausschließlich)\b(?! \W?\d)|(?-i:(?<= )feast\b)", re.IGNORECASE)
+_NO_OPTION = re.compile(r"\bno (\w+[ -]free|veg\w+|halal|kosher) (?:options?|dishes|food)(?= *(?:[,;.)]|$))")
 _WITHOUT = re.compile(r"\b(?i:ohne|kein(?:e[nmrs]?)?|nicht) (?!nur |ohne |wenig)((?:[a-zäöüß]+ (?=[A-ZÄÖÜ]))?[\w-]+)")
 _LIFT = re.compile(r"\b(?:lift|elevator|ramp|aufzug)(?= *(?:$|[,;)]|and|or|to|und))", re.IGNORECASE)
 _STAIRS = re.compile(r"\b(?:stairs|steps|treppen?|stufen)\b", re.IGNORECASE)
@@ -153,6 +155,16 @@ def contradicts(text: str, thing: str) -> bool:
     if head and plain and re.search(rf"\b(?:no|without) {head} *(?:[,;.)]|$|n?or )", text, re.IGNORECASE):
         return True
     return any(kinds.is_a(kinds.familiar(thing), lacking) for lacking in phrase(text).lacks)
+
+
+def leaves_nothing(place: str, thing: str) -> bool:
+    """Whether it says that who rules out `thing` cannot eat there: "only fish", "fish feast", "no vegan option"."""
+    kinds = Kinds.shipped()
+    if (own := kinds.diet_of(thing)) is not None:
+        lacking = filter(None, map(kinds.diet_of, _NO_OPTION.findall(place.lower())))
+        if any(set(each.excludes) <= set(own.excludes) for each in lacking):
+            return True
+    return _ONE_MEAL.search(place) is not None and serves_only(place, thing)
 
 
 def is_own_room(need: str) -> bool:

@@ -14,6 +14,7 @@ from actors.matching.offers import (
     conceded,
     contradicts,
     is_own_room,
+    leaves_nothing,
     offered,
     plainly_lacking,
     unavoidable,
@@ -39,7 +40,6 @@ FOODS_NEAR = 0.5
 """The same for two foods, which are near each other whatever they are."""
 
 _UNSAID = re.compile(r"(?i)(?<=\w)[ -](?:are )?(?:allowed|welcome|permitted|friendly)$|^(?:proper|decent|plain) ")
-_ONLY = re.compile(r"\b(?:only|nothing but|nur|ausschließlich)\b(?! \W?\d)", re.IGNORECASE)
 _SOFT = 0.6
 _AKIN = 0.58
 _WARY = 0.45  # cosine from which something is near a dealbreaker
@@ -240,6 +240,8 @@ def _without(thing: str) -> str | None:
 
 
 def _ruling(known: KnownPreference, thing: str, offer: Offer) -> Impression | None:
+    if offer.domain is Domain.VENUE and leaves_nothing(offer.text, thing):
+        return _ruled_out(known, offer)
     eaten = offer.domain is Domain.FOOD or is_food_object(thing)
     found = excluded_by(offer.text if eaten else plainly_lacking(offer.text), thing, offer.domain)
     if found is None:
@@ -250,8 +252,6 @@ def _ruling(known: KnownPreference, thing: str, offer: Offer) -> Impression | No
     if found.certain and all((one := excluded_by(way, thing, offer.domain)) and one.certain for way in ways):
         return _ruled_out(known, offer, plain=found.how == "same")
     nothing_else = offer.domain is Domain.VENUE and serves_only(offer.text, thing)
-    if nothing_else and _ONLY.search(offer.text):
-        return _ruled_out(known, offer)
     return Impression(
         -0.85 if nothing_else else -0.35 if found.how == "maybe" else -0.25,
         0.5,

@@ -2,7 +2,10 @@
 
 import pytest
 
+from actors.matching.domains import Domain
+from actors.matching.preference_match import Offer, impression
 from parley.records import EpisodeKind
+from tests.unit.actors.cards import card, said
 from tests.unit.actors.village import Village
 
 CALENDAR = (
@@ -71,3 +74,22 @@ async def test_what_others_may_have_written_in_a_note_is_not_read() -> None:
 @pytest.mark.parametrize("note", ["I can't spend more than 20 euros.", "I must not eat dairy before the scan."])
 async def test_a_limit_of_one_event_does_not_outlast_it(note: str) -> None:
     assert await wishes_of(note) == []
+
+
+@pytest.mark.parametrize(
+    ("limit", "venue", "vetoed"),
+    [
+        ("shellfish", "Harbour House: shellfish feast", True),
+        ("shellfish", "Harbour House: shellfish feast, or pasta", False),
+        ("shellfish", "Oyster bar, no vegan option", False),
+        ("coeliac", "Luigi's, no gluten-free option", True),
+        ("coeliac", "Luigi's pizzeria (no gluten free options)", True),
+        ("coeliac", "Luigi's, gluten-free options", False),
+        ("vegan", "Grill, no vegetarian option", True),
+        ("vegetarian", "Grill, no vegan option", False),
+    ],
+)
+def test_a_venue_that_says_it_has_nothing_for_somebody_is_vetoed(limit: str, venue: str, vetoed: bool) -> None:
+    [known] = card(said("dealbreaker", limit, -1 if limit == "shellfish" else 1)).preferences
+    found = impression(known, Offer(venue, Domain.VENUE, "Where do we eat?"), lambda *_: 0.0)
+    assert bool(found and found.veto) is vetoed
