@@ -78,6 +78,13 @@ _NO_OPTION = re.compile(r"\bno (\w+[ -]free|veg\w+|halal|kosher) (?:options?|dis
 _WITHOUT = re.compile(r"\b(?i:ohne|kein(?:e[nmrs]?)?|nicht) (?!nur |ohne |wenig)((?:[a-zäöüß]+ (?=[A-ZÄÖÜ]))?[\w-]+)")
 _LIFT = re.compile(r"\b(?:lift|elevator|ramp|aufzug)(?= *(?:$|[,;)]|and|or|to|und))", re.IGNORECASE)
 _STAIRS = re.compile(r"\b(?:stairs|steps|treppen?|stufen)\b", re.IGNORECASE)
+_CLIMBED = re.compile(  # and no distance: "ten steps from the beach"
+    r"\b(?:up|down|steep|stone|entrance|\d{1,3}|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve"
+    r"|\w+teen|(?:twen|thir|for|fif|six)ty) (?:(?:a|the|some|few|of|small|narrow) )*"
+    r"steps?\b(?![ -](?:free|away|from|by|to (?!the (?:door|entrance))))",
+    re.IGNORECASE,
+)
+_STEP = re.compile(r"\bsteps?\b(?![ -]free)", re.IGNORECASE)
 _EITHER = re.compile(r"\b([\w-]+) (?:or|oder) ([\w-]+)", re.IGNORECASE)
 _MEATS, _PLANTS = "(?:meat|beef|pork|lamb|chicken)", "(?:bean|lentil|tofu|falafel|veggie|vegetable)"
 _MEATLESS = "(?:vegetarian|vegan|veggie|veg)"
@@ -90,7 +97,7 @@ _BOTH_ON_OFFER = re.compile(  # nothing is both, or each takes one
 _NO_STEPS = vocabulary("needs no steps")
 _OPPOSITES = ((vocabulary("needs a roof"), vocabulary("has no roof")), (_NO_STEPS, vocabulary("has steps")))
 _WAYS_UP = vocabulary("gets round steps")
-NO_WAY_UP = re.compile(
+_NO_WAY_UP = re.compile(
     rf"(?i)\b(?:not?|without(?: an?)?|nicht|ohne|kein\w*)(?:[ -](?:step-free|{'|'.join(_WAYS_UP)})\b)+"
 )
 
@@ -141,11 +148,17 @@ def plainly_lacking(label: str) -> str:
     return _WITHOUT.sub(r", no \1,", _BARRED.sub(r", no \1,", label))
 
 
+def without_barriers(label: str) -> str:
+    """The label without what only sounds like a way in: "no lift", and the "steps" that "step-free" is made of."""
+    return _NO_WAY_UP.sub("", _CLIMBED.sub("stairs", label))
+
+
 def contradicts(text: str, thing: str) -> bool:
     """The text says that it lacks the thing, or names its opposite and no way round that."""
-    kinds, needed, there = Kinds.shipped(), words_of(thing), words_of(offered(" ".join(unavoidable(text))))
+    kinds, needed = Kinds.shipped(), words_of(thing)
+    there = words_of(_STEP.sub(" ", offered(" ".join(unavoidable(_CLIMBED.sub("stairs", text))))))
     for need, opposite in _OPPOSITES:
-        opposed = there & opposite or (need is _NO_STEPS and NO_WAY_UP.search(text))
+        opposed = there & opposite or (need is _NO_STEPS and _NO_WAY_UP.search(text))
         if needed & need and opposed and not there & {*need, *_WAYS_UP}:
             return True
     if thing == OWN_ROOM and (shared := match(offered(text), "shared room")) and shared.certain:

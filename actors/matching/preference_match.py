@@ -7,7 +7,6 @@ from typing import NamedTuple
 from actors.matching.concepts import Match, among, bare, excluded_by, is_food_object, match, serves_only
 from actors.matching.domains import Domain
 from actors.matching.offers import (
-    NO_WAY_UP,
     OWN_ROOM,
     aspects,
     chosen,
@@ -18,6 +17,7 @@ from actors.matching.offers import (
     offered,
     plainly_lacking,
     unavoidable,
+    without_barriers,
 )
 from actors.matching.phrases import words_of
 from actors.matching.taxonomy import Diet, Kinds
@@ -290,7 +290,7 @@ def _of_requirement(known: KnownPreference, thing: str, offer: Offer, similarity
     needed, text = _UNSAID.sub("", thing.split(" (")[0]), plainly_lacking(offer.text)
     if offer.domain is not Domain.VENUE and is_own_room(needed):  # a restaurant's private room has no bed
         thing = needed = OWN_ROOM
-    if any((it := match(NO_WAY_UP.sub("", text), each, offer.domain)) and it.certain for each in (thing, needed)):
+    if any((it := match(without_barriers(text), each, offer.domain)) and it.certain for each in (thing, needed)):
         return Impression(
             0.5, 0.8, known.evidence_id, f"sees a condition met: {named(known.preference) or 'a private one'}"
         )

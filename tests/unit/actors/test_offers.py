@@ -74,3 +74,24 @@ def test_what_only_describes_the_offer_stays(label: str) -> None:
 
 def test_where_one_eats_is_on_offer() -> None:
     assert offered("Dinner at the sushi place") == "Dinner at the sushi place"
+
+
+@pytest.mark.parametrize("need", ["step-free", "step-free access", "wheelchair access"])
+@pytest.mark.parametrize(
+    ("label", "barred"),
+    [
+        ("Crypt bar, 14 steps, no elevator", True),
+        ("Wine cellar, down a few steps", True),
+        ("Old mill, three steps to the door, free entry", True),
+        ("Attic, many steps and no lift", True),
+        ("Old mill, three steps, ramp at the side", False),
+        ("Gallery, 30 steps or a lift", False),
+        ("Kiosk, ten steps from the tram", False),
+        ("Garden room, no steps", False),
+        ("Hall, one step-free entrance", False),
+    ],
+)
+def test_steps_that_have_to_be_climbed_are_stairs(need: str, label: str, barred: bool) -> None:
+    asked = proposal("Which venue?", issue("venue", label, "Library"))
+    stance = take_stance(card(said("dealbreaker", need, 1, 1.0)), candidate(label), asked, lambda a, b: 0.0)
+    assert (stance.veto is not None) == barred
