@@ -171,7 +171,9 @@ class Kinds:
         key = (thing, edible)
         if key not in self._reach:
             starts = [term for term in above if term not in self._opaque]
-            self._reach[key] = frozenset[int]().union(*(self.hypernyms.above(term, edible=edible) for term in starts))
+            foods = {term for term in starts if term in self._above and self.is_food(term)}
+            found = (self.hypernyms.above(term, edible=edible, placed=term in foods) for term in starts)
+            self._reach[key] = frozenset[int]().union(*found)
         return self._reach[key]
 
     def _targets(self, kind: str, below: frozenset[str], edible: bool) -> frozenset[int]:

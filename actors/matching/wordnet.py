@@ -91,9 +91,14 @@ class Hypernyms:
         """The lemma's likely senses, without those too general to say anything."""
         return frozenset(sense.synset for sense in self._likely(lemma, edible)) - self._general
 
-    def above(self, lemma: str, *, edible: bool) -> frozenset[int]:
-        """Everything one of the lemma's likely senses is a kind of."""
-        return frozenset[int]().union(*(self.ancestors(sense.synset) for sense in self._likely(lemma, edible)))
+    def above(self, lemma: str, *, edible: bool, placed: bool = False) -> frozenset[int]:
+        """Everything one of the lemma's likely senses is a kind of.
+
+        `placed`: it is known to be another food, so not the drink that is rarely called after it: corn, rye.
+        """
+        drink = self.senses("alcohol")[0].synset
+        found = ((sense.rank, self.ancestors(sense.synset)) for sense in self._likely(lemma, edible))
+        return frozenset[int]().union(*(up for rank, up in found if not (placed and rank > LIKELY and drink in up)))
 
     def _likely(self, lemma: str, edible: bool) -> list[Sense]:
         senses = self.senses(lemma)
