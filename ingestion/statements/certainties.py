@@ -87,7 +87,7 @@ _WAS = re.compile(r"\b(?:budget|limit|cap) was\b")
 _NOT = re.compile(r"\b(?:not|never|neither|no longer|nicht|weder|kein\w*)\b")
 _OWN = re.compile(r"\b(?:i|we|me|us|my|our|ich|wir|mir|mich|uns|mein\w*|unser\w*)\b")
 _CUE = re.compile(
-    rf"allerg|vertrag|anaphyla|intoleran|unverträglich|wheelchair|rollstuhl|[€£$]|\d ?h\b|(?<![a-z])(?:{_NAMES}|for me\b|eat|drink|esse|trinke|k?{CURRENCY}\b|"
+    rf"allerg|vertrag|anaphyla|intoleran|unverträglich|wheelchair|rollstuhl|[€£$₹¥]|\d ?h\b|(?<![a-z])(?:{_NAMES}|for me\b|eat|drink|esse|trinke|k?{CURRENCY}\b|"
     rf"{in_any(lambda each: each.availability.get('cues', ()))}|hour|hrs|stunde|std)"
 )
 """Each pattern above needs one of these words; most sentences have none, and are not taken apart."""

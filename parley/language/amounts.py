@@ -8,16 +8,19 @@ from parley.language.locale import MONTH, in_any, locales, one_of
 from parley.language.numerals import count_of
 from parley.language.words import folded
 
-CURRENCIES = frozenset(["eur", "usd", "gbp", "chf", "money"])
+CURRENCIES = frozenset(["eur", "usd", "gbp", "chf", "inr", "jpy", "money"])
 _FACTORS = {"minutes": 1 / 60, "miles": 1.609, "weeks": 7.0}
 _SAME = {"minutes": "hours", "miles": "distance", "weeks": "days"}
 _BEFORE = {"eur": r"(?:€|\beur )", "usd": r"(?:\$|\busd )", "gbp": r"(?:£|\bgbp )", "chf": r"\bchf "}
+_BEFORE |= {"inr": r"(?:₹|\brs\.?|\binr )", "jpy": r"(?:¥|\bjpy )"}
+_SCALES = {"k": 1000, "lakh": 100_000, "crore": 10_000_000}
+_SCALE = r"(?:k|lakhs?|crores?)\b"
 DIGITS = r"\d{1,15}(?:[.,]\d{3}){0,5}(?:[.,]\d{1,6})?"
 """Longer ones are no amounts, and looking for a unit behind each of their digits would take minutes."""
-_NUMBER = rf"(?<!\d)((?:\d{{1,3}} (?=\d{{3}}\b)){{0,4}}{DIGITS})\s?(k\b)?"
+_NUMBER = rf"(?<!\d)((?:\d{{1,3}} (?=\d{{3}}\b)){{0,4}}{DIGITS})\s?({_SCALE})?"
 CURRENCY = in_any(lambda locale: (*locale.currencies, *locale.money_slang))
 PRICE = re.compile(
-    rf"(?:[€£$] ?\d[\d.,]*k?|(?<!\d)\d[\d.,]*k? ?{CURRENCY})"
+    rf"(?:(?:[€£$₹¥]|\brs\.?) ?\d[\d.,]*(?: ?{_SCALE})?|(?<!\d)\d[\d.,]*(?: ?{_SCALE}|k)? ?{CURRENCY})"
     rf"(?: {in_any(lambda locale: locale.bounds.get('per', ()))}\b)?"
 )
 """A price as somebody writes it, in lower case: "40 euros a head"."""
@@ -109,6 +112,7 @@ class Limit(NamedTuple):
 def amounts(text: str) -> tuple[Amount, ...]:
     """Every amount with a unit in the text."""
     plain = re.sub(r"(?<=\d)[,.]--?", "", folded(text))  # "890,- €"
+    plain = re.sub(r"(?<=\d),(?=(?:\d\d,){1,3}\d{3}\b)", "", plain)  # "1,50,000"
     found: list[Amount] = []
     for name, unit in _units().items():
         after = rf"{_NUMBER}[ -]?{unit}(?![a-z])"
@@ -167,7 +171,7 @@ def _bare_amount(plain: str) -> tuple[Amount, ...]:
     return (Amount(_value(hit[1], hit[2]), "money"),) if hit else ()
 
 
-def _value(digits: str, thousand: str | None) -> float:
+def _value(digits: str, scale: str | None) -> float:
     """ "1,200" and "1.200" are thousands; "12.50" and "12,50" are not."""
     whole = re.sub(r"[ .,](?=\d{3}(?!\d))", "", digits)
-    return float(whole.replace(",", ".").replace(" ", "")) * (1000 if thousand else 1)
+    return float(whole.replace(",", ".").replace(" ", "")) * (_SCALES[scale.removesuffix("s")] if scale else 1)

@@ -22,7 +22,7 @@ LETTERS = re.compile(r"[^\W\d_]+")
 """A piece without digits."""
 
 TOKEN = re.compile(
-    r"[€£$]\s?\d[\d.,]*\d|[€£$]\s?\d+|\d{1,2}:\d{2}|\d+(?:[.,/-]\d+)*(?:st|nd|rd|th|am|pm|k|h|km|kg)?(?!\w)|[€£$%]|"
+    r"[€£$₹¥]\s?\d[\d.,]*\d|[€£$₹¥]\s?\d+|\d{1,2}:\d{2}|\d+(?:[.,/-]\d+)*(?:st|nd|rd|th|am|pm|k|h|km|kg)?(?!\w)|[€£$₹¥%]|"
     r"[^\W_]+(?:[-'&.+/#][^\W_]+)*[+#]*|\S"
 )
 """What a grammar takes for one: a word, a price, a number with its ending, a mark."""

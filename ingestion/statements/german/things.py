@@ -132,6 +132,6 @@ def phrase(words: Sequence[Word]) -> str:
 @lru_cache(maxsize=4096)
 def german_slot(thing: str) -> str:
     """Lower case, stem, without articles: "die gegrillten Pilze" and "gegrillter Pilz" are one."""
-    parts = re.findall(r"[^\W_]+(?:[.'-][^\W_]+)*|[€£$]", thing.lower())
+    parts = re.findall(r"[^\W_]+(?:[.'-][^\W_]+)*|[€£$₹¥]", thing.lower())
     kept = [part for part in parts if part not in EDGE] or parts
     return " ".join(stem(word, "german") for word in kept)[:200] or "?"

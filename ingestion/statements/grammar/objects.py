@@ -126,7 +126,7 @@ def _written(words: Sequence[Word]) -> str:
     last = -1
     for word in words:
         if word.start != last:
-            glue = "" if not parts or word.raw in ",.!%" or (parts[-1] in "€£$" and parts[-1]) else " "
+            glue = "" if not parts or word.raw in ",.!%" or (parts[-1] in "€£$₹¥" and parts[-1]) else " "
             parts.append(glue + (word.norm if "'" in word.raw and word.start == words[0].start else word.raw))
             last = word.start
     return "".join(parts).strip(" .,;:!?\"'()*_").replace(" '", "'")[:200]
@@ -135,6 +135,6 @@ def _written(words: Sequence[Word]) -> str:
 @lru_cache(maxsize=4096)
 def slot_of(thing: str) -> str:
     """Lower case, stem, without articles and degrees: "the Grilled Vegetables" and "grilled vegetable" are one."""
-    parts = re.findall(r"[^\W_]+(?:[.'][^\W_]+)*|[€£$]", thing.lower())
+    parts = re.findall(r"[^\W_]+(?:[.'][^\W_]+)*|[€£$₹¥]", thing.lower())
     kept = [part for part in parts if part not in FILLERS or (part == "more" and "than" in parts)] or parts
     return " ".join(map(stem, kept))[:200] or "?"

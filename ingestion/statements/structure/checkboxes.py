@@ -39,9 +39,9 @@ def _bare(label: Passage) -> Passage:
     """Without space and marks around it, and up to the end of its first sentence."""
     flat, start, end = label.flat, label.start, min(label.end, label.start + LONGEST)
     end = next((first.end for first in label.part(start, end).sentences()), end)
-    while start < end and not flat[start].isalnum() and flat[start] not in "€£$":
+    while start < end and not flat[start].isalnum() and flat[start] not in "€£$₹¥":
         start += 1
-    while end > start and not (flat[end - 1].isalnum() or flat[end - 1] in ")€£$"):
+    while end > start and not (flat[end - 1].isalnum() or flat[end - 1] in ")€£$₹¥"):
         end -= 1
     return label.part(start, end)
 

@@ -23,7 +23,7 @@ def hour_word(key: str) -> str:
     return in_any(lambda locale: locale.hours.get(key, ()))
 
 
-_HOUR = r"(?<![\d.:€£$])(?:2[0-4]|[01]?\d)"
+_HOUR = r"(?<![\d.:€£$₹¥])(?:2[0-4]|[01]?\d)"
 CLOCK_WORD = rf"(?:[ap]\.m\b\.?|[ap]m\b|{hour_word('clock')}\b)"
 CLOCK = rf"{_HOUR}(?:(?:[:.][0-5]\d){{0,2}} ?{CLOCK_WORD}|(?::[0-5]\d){{1,2}})"
 """A pattern for what can be nothing but a clock time: "6 pm", "18:30", "18.30 uhr"."""
