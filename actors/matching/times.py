@@ -128,7 +128,7 @@ def _plain(text: str) -> str:
 @lru_cache(maxsize=20_000)
 def _patterns(text: str, said: date) -> tuple[TimePattern, ...]:
     dates, rest = read_days(text, said)
-    weekdays, hours = weekdays_in(rest), hours_in(rest)
+    weekdays, hours = weekdays_in(rest), hours_in(rest, dated=any(first == last for first, last in dates))
     if not dates and not weekdays and not hours:
         return ()
     return tuple(TimePattern(weekdays, tuple(sorted(dates)), each) for each in hours or [None])

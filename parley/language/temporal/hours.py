@@ -76,9 +76,13 @@ def clocks_in_digits(text: str) -> str:
     return _SPOKEN.sub(clock, counts_in_digits(text))
 
 
-def hours_in(text: str) -> list[Minutes]:
-    """The times of day a text names, in order. A clock time outdoes a word for the part it is in. `text` folded."""
-    if clocked := [each.minutes() for each in clock_times(text) if each.is_sure]:
+def hours_in(text: str, *, dated: bool = False) -> list[Minutes]:
+    """The times of day a text names, in order. A clock time outdoes a word for the part it is in. `text` folded.
+
+    `dated`: it is what one day's date has left, where a range by itself can only be hours: "Wed 20 May 9-13".
+    """
+    bare = dated and re.fullmatch(rf"(?:{one_of(WEEKDAYS)})?\W*\d\d? ?(?:-|{around('to')}) ?\d\d?\W*", text)
+    if clocked := [each.minutes() for each in clock_times(text) if each.is_sure or bare]:
         return clocked[:1]
     found: set[Minutes] = set()
     for part, minutes in _parts().items():
