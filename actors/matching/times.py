@@ -23,6 +23,7 @@ from parley.language.temporal.hours import (
     hours_in,
     without_hours,
 )
+from parley.language.temporal.phrases import with_ordinals
 from parley.language.temporal.weekdays import weekdays_in, without_weekdays
 from parley.language.words import folded, words
 
@@ -169,7 +170,7 @@ def scope_of_only(when: str, said: date) -> tuple[TimePattern, ...]:
 @lru_cache(maxsize=4096)
 def absence(when: str, sentence: str, said: date) -> tuple[TimePattern, ...]:
     """What is taken of a time that a reader cut out of a sentence: not what that calls over, and only its hours."""
-    plain, days = _plain(sentence), patterns(when, said)
+    plain, days = _plain(with_ordinals(sentence)), patterns(when, said)
     if (moved := _MOVED.search(plain)) and moved[1] in _plain(when) and (now := patterns(moved[2], said)):
         return now
     standing = patterns(_OVER.sub(" ", plain), said)

@@ -12,10 +12,10 @@ from typing import NamedTuple
 
 from parley.language.amounts import COUNTED
 from parley.language.detect import language_of
-from parley.language.locale import SHORT_WEEKDAYS, full_names, locales, one_of
+from parley.language.locale import MONTH, SHORT_WEEKDAYS, around, full_names, locales, one_of
 from parley.language.temporal.date_forms import one_date
 from parley.language.temporal.gloss import ENGLISH, glossed
-from parley.language.temporal.hours import clock_times
+from parley.language.temporal.hours import ANY_CLOCK, CLOCK, CLOCK_WORD, clock_times
 from parley.language.temporal.spelled_days import days_in_digits
 from parley.language.words import Word, spelled
 
@@ -46,11 +46,15 @@ _CERTAIN_DAY = re.compile(
 )
 _UNSURE = re.compile(rf"\b{one_of([*ENGLISH.unsure_weekdays, *ENGLISH.unsure_months])}\b")
 _SHORT_DAY = re.compile(rf"\b{one_of(SHORT_WEEKDAYS)}\b", re.IGNORECASE)
+_NO_DAY = rf"{COUNTED.pattern}|(?:{CLOCK_WORD}|{MONTH}|{around('to')}|{around('and')}|{around('or')}|h|min\w*)\b"
 _DAY_OF_MONTH = re.compile(
-    rf"(?<!every )\b{_DAY} (?P<day>1[3-9]|2\d|3[01])(?=[,.;:!?)]*$|[,.;:!?)]+ \D|  | (?:and|or) {_DAY}\b| (?:i|is)\b)",
+    rf"(?<!every )\b{_DAY} (?P<day>1[3-9]|2\d|3[01])(?=[,.;:!?)]*$|[,.;:!?)]+ \D|  | (?:and|or) {_DAY}\b| (?:i|is)\b"
+    rf"| (?:working|away|all day)\b| (?!{_NO_DAY})(?:[a-z]+,? ){{0,4}}(?:{CLOCK}|{ANY_CLOCK} ?[-\u2013] ?{ANY_CLOCK}))",
     re.IGNORECASE,
 )
-"""A number that is too high for an hour, with nothing behind it that makes it one: "Sat 20" is no every Saturday."""
+"""A number that is too high for an hour, with nothing behind it that makes it one: "Sat 20" is no every Saturday.
+
+Nor is it an hour where the day's hours follow: "Sun 17 working 9-17"."""
 _EDGE = [Word("", "", 0, 0)] * 2  # around a text's tokens, so that each has neighbours
 
 type _Run = slice[int, int, None]
@@ -80,7 +84,7 @@ def times_in(text: str) -> list[TimePhrase]:
 
     An "only" anywhere goes with each: it excludes the rest.
     """
-    tokens, runs, code = _parsed(_DAY_OF_MONTH.sub(_as_ordinal, days_in_digits(text)))
+    tokens, runs, code = _parsed(with_ordinals(days_in_digits(text)))
     runs = [run for run in runs if not _is_pointed_at(tokens, run)]
     only = [each for before, each in pairwise(tokens) if each.norm == "only" and before.norm != "not"][:1]
     found: list[TimePhrase] = []
@@ -94,6 +98,11 @@ def times_in(text: str) -> list[TimePhrase]:
         behind = next(each.norm for each in reversed(tokens[:first]) if each.norm not in ("on", "in", "the"))
         found.append(TimePhrase(written, english, behind))
     return found
+
+
+def with_ordinals(text: str) -> str:
+    """ "Sat 20" -> "Sat 20th", where the number is no hour."""
+    return _DAY_OF_MONTH.sub(_as_ordinal, text)
 
 
 def as_a_time(text: str) -> str:

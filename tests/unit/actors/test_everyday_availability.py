@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 
 from actors.matching.availability import availability
+from actors.matching.times import absence
 from ingestion.statements.reader import Said, Speaker, statements
 from negotiation.charter import Circumstances, RoomRequest, make_charter
 from negotiation.minutes import Minutes
@@ -70,3 +71,14 @@ def test_a_weekday_with_its_number_is_the_coming_one_unless_it_is_told_as_past(m
     known = card(*(KnownPreference(evidence_id="e", preference=each.stored()) for each in told))
     offered = Candidate(id="time", label="time", start=start, end=start + timedelta(hours=1))
     assert (availability(known, offered, now.date()).status == "busy") is busy
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("message", ["Sat 16 working 8-14", "Sat 16 on shift 10:00-18:00", "Tue 19 away all day"])
+def test_a_weekday_with_its_day_of_the_month_is_not_every_week(message: str) -> None:
+    assert "x" not in marks(message)
+
+
+def test_a_weekday_with_its_day_of_the_month_keeps_its_hours() -> None:
+    [taken] = absence("sat 16th", "Sat 16 working 8-14", NOW.date())
+    assert taken.minutes == (8 * 60, 14 * 60)
