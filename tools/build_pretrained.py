@@ -2,7 +2,8 @@
 
     python -m tools.build_pretrained [NAME ...]
 
-tools/train_reader.py and tools/train_statements.py write theirs with it. Each holds what a `Transformer` reads:
+tools/train_reader.py, train_relations.py and train_statements.py write theirs with it.
+Each holds what a `Transformer` reads:
     graph.onnx          the layers, without weights
     lower.onnx          of the multilingual one: the first six of them
     layers.npz          their matrices in 7 bits with a scale a column, and the head as it is

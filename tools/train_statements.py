@@ -234,7 +234,9 @@ def _fine_tune(
     torch.manual_seed(given.seed)
     model = untrained(len(LABELS))
     start = fine_tuning.resumed(model, given.start) if given.start else model
-    trained = fine_tuning.train(start, examples, LABELS, given.epochs, given.rate)
+    trained = fine_tuning.train(
+        start, lambda epoch, tokenizer: fine_tuning.tagged(examples(epoch), LABELS, tokenizer), given.epochs, given.rate
+    )
     np.savez(given.cache / f"{name}.npz", **trained.tensors)
     build(trained, given.into / name)
 

@@ -1,9 +1,9 @@
-"""Fine-tunes a published encoder for `ingestion.tagging.word_tagger`. The environment: the head of training.py."""
+"""Fine-tunes a published encoder to label words, or whole texts. The environment: the head of training.py."""
 
 import json
 import random
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple, override
 
@@ -132,7 +132,8 @@ class Row(NamedTuple):
     allowed: np.ndarray
 
 
-def _rows(examples: Sequence[Example], labels: Sequence[str], tokenizer: Any) -> Iterator[Row]:
+def tagged(examples: Sequence[Example], labels: Sequence[str], tokenizer: Any) -> Iterator[Row]:
+    """As `ingestion.tagging.word_tagger` reads them."""
     for example in examples:
         ids, words, firsts = cut(example.text, tokenizer)
         if words and len(ids) <= LONGEST:
@@ -164,16 +165,14 @@ def _groups(network: Network, layers: int, rate: float) -> Iterator[dict[str, An
         yield {"params": learned, "base": own}
 
 
-def train(
-    model: Checkpoint, examples: Callable[[int], Sequence[Example]], labels: Sequence[str], epochs: int, rate: float
-) -> Checkpoint:
-    """`examples(epoch)` may differ from epoch to epoch. `rate`: of the top layer; it warms up, then falls."""
+def train(model: Checkpoint, rows: Callable[[int, Any], Iterable[Row]], epochs: int, rate: float) -> Checkpoint:
+    """`rows(epoch, tokenizer)` may differ from epoch to epoch. `rate`: of the top layer; it warms up, then falls."""
     network = DisentangledNetwork(model) if "distances" in model.tensors else Network(model)
     tokenizer = Tokenizer.from_str(json.dumps(model.tokenizer))
     groups = list(_groups(network, model.config["num_hidden_layers"], rate))
     optimiser = torch.optim.AdamW(groups, rate, betas=(0.9, 0.99), eps=1e-6, fused=True)
     for epoch in range(epochs):
-        batches = _batches(list(_rows(examples(epoch), labels, tokenizer)), random.Random(epoch))
+        batches = _batches(list(rows(epoch, tokenizer)), random.Random(epoch))
         began, losses = time.monotonic(), list[float]()
         for number, batch in enumerate(batches, start=1):
             done = (epoch + number / len(batches)) / epochs
