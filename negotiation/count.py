@@ -15,6 +15,7 @@ from negotiation.asking import Patience, absence, all_of, answer_of
 from negotiation.history import carried
 from negotiation.minutes import Minutes
 from negotiation.options.candidates import fill
+from negotiation.options.deadlock import following, given_way
 from negotiation.options.opinions import Opinions
 from negotiation.options.pool import Pool, gather
 from negotiation.outcomes.conclusion import conclude
@@ -57,9 +58,10 @@ class Count:
         proposal = await self._candidates()
         twins = await self._positions(proposal)
         positions = {person: self._mandates[person].position(each, proposal) for person, each in twins.items()}
+        positions = given_way(proposal, positions)
         pool = await self._pool(proposal, positions)
         await self._wait_for_people(Opinions(proposal, twins), pool)
-        sealed = await self._sealed_ballots(proposal, pool, positions)
+        sealed = await self._sealed_ballots(proposal, pool, positions, twins)
         moves = await self._moves(proposal, pool, sealed) if self._charter.talks else []
         ballots = await self._revised_ballots(proposal, pool, sealed, moves)
         absences = list(self._sheet.read(Absence, "absence:").values())
@@ -119,7 +121,7 @@ class Count:
             raise Overtaken
 
     async def _sealed_ballots(
-        self, proposal: Proposal, pool: Pool, positions: Mapping[str, Position]
+        self, proposal: Proposal, pool: Pool, positions: Mapping[str, Position], twins: Mapping[str, Position]
     ) -> dict[str, Ballot]:
         """Everybody's ballot, cast at once, seen by nobody until all are in or absent."""
         if not pool.options:
@@ -135,6 +137,8 @@ class Count:
                 if person not in positions or not self._has_voted(person):
                     raise
                 ballot = implied_ballot(person, opinions, pool.options)
+            if person in twins and any(each.veto and each.veto.doubt for each in ballot.stances):
+                ballot = following(ballot, implied_ballot(person, opinions, pool.options), twins[person])
             judged = positions[person].stances if person in positions else ()
             ballot = self._mandates[person].ballot(ballot.model_copy(update={"own": False}), opinions, pool.options)
             ballot = ballot.model_copy(update={"members": tuple(each for each in judged if each.issue in sets)})

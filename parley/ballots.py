@@ -124,6 +124,7 @@ class Veto(Value):
     evidence_id: str
     reason: str = Field(max_length=200)
     late: bool = Field(default=False, exclude_if=lambda late: not late)  # its evidence is younger than the room
+    doubt: float = Field(default=0, ge=0, lt=1, exclude_if=lambda doubt: not doubt)  # the chance that it was misread
 
 
 class Stance(Value):
@@ -143,7 +144,9 @@ class Stance(Value):
     veto: Veto | None = None
     cost: float | None = None
     predicted: bool = False  # a guess at the person, as sure as `confidence`: counted, but no opinion
-    engaged: bool = Field(default=False, exclude_if=lambda engaged: not engaged)  # usually has something else on then
+    engaged: bool = Field(
+        default=False, exclude_if=lambda engaged: not engaged
+    )  # a habit is in the way, or a veto gave way
 
     @property
     def is_opinion(self) -> bool:

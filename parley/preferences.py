@@ -218,11 +218,13 @@ class Cue(Value):
 class Cues(Value):
     """Of one option: `guessed` from sentences that mention it; `related` to it by a model, None if none answered.
 
-    Among those, one of no weight is an entry in which the model saw no bearing.
+    Among those, one of no weight is an entry in which the model saw no bearing. `doubts`: entry -> the chance that its
+    veto rests on a misreading.
     """
 
     guessed: tuple[Cue, ...] = ()
     related: tuple[Cue, ...] | None = None
+    doubts: dict[str, float] = Field(default_factory=dict[str, float])
 
 
 class PreferenceCard(Value):

@@ -13,7 +13,7 @@ from actors.matching.preference_match import Impression, Offer, Similarity, impr
 from actors.matching.times import is_outright, only_time, patterns
 from actors.prediction.crowd import predicted
 from actors.prediction.precedents import Asking, Wording, after_decisions, after_wordings
-from actors.voting.cues.weighing import with_cues
+from actors.voting.cues.weighing import with_cues, with_doubts
 from actors.voting.frame import Frame, frame_of, is_a_time, names_a_time
 from actors.voting.needs import is_about, is_for_another_purchase, is_of_another_scale
 from actors.voting.tasks import asked_first, burdened, others_share, task_impressions
@@ -42,7 +42,7 @@ _HABIT = 8.0  # hours that it costs to give up a weekly habit, where times are f
 
 _LEARNER = 0.3  # what wanting to learn a task counts for doing it
 
-_PASSED_BY = frozenset({"diet:animal", "diet:halal", "diet:kosher", "diet:alcohol", "meat", "alcohol"})
+PASSED_BY = frozenset({"diet:animal", "diet:halal", "diet:kosher", "diet:alcohol", "meat", "alcohol"})
 """Slots of what a person goes without, and is not harmed by on the next plate."""
 
 FAINT = 0.1
@@ -127,6 +127,10 @@ def importance(judged: Iterable[IssueStance]) -> dict[str, float]:
 
 def judge(card: PreferenceCard, candidate: Candidate, frame: Frame, similarity: Similarity) -> Stance:
     """What the person thinks of one candidate of one issue."""
+    return with_doubts(card, card.cues.get(frame.key(candidate)), lambda by: _judged(by, candidate, frame, similarity))
+
+
+def _judged(card: PreferenceCard, candidate: Candidate, frame: Frame, similarity: Similarity) -> Stance:
     if not frame.issue.concerns(card.person):
         return Stance(option=candidate.id, score=NO_OPINION, confidence=UNSURE)
     if frame.work:
@@ -147,7 +151,7 @@ def _as_member(card: PreferenceCard, candidate: Candidate, frame: Frame, similar
     has_room = issue.kind is IssueKind.SUBSET and issue.seats is None and issue.budget is None
     if stance.veto is None or not has_room or frame.domain is not Domain.FOOD:
         return stance
-    others = tuple(each for each in card.current if each.preference.slot not in _PASSED_BY)
+    others = tuple(each for each in card.current if each.preference.slot not in PASSED_BY)
     harmed = judge(card.model_copy(update={"preferences": others}), candidate, frame, similarity)
     return stance.model_copy(update={"veto": harmed.veto})
 
@@ -325,7 +329,7 @@ def _merged(option: str, stances: Sequence[Stance]) -> Stance:
         reasons=tuple(dict.fromkeys(reason for each in ranked for reason in each.reasons))[:4],
         evidence=tuple(dict.fromkeys(evidence for each in ranked for evidence in each.evidence)),
         unknowns=tuple(dict.fromkeys(unknown for each in ranked for unknown in each.unknowns)),
-        veto=next((each.veto for each in ranked if each.veto is not None), None),
+        veto=min((each.veto for each in ranked if each.veto), key=lambda veto: veto.doubt, default=None),
         cost=sum(costs) if costs else None,
         predicted=any(each.predicted for each in stances)
         and all(each.predicted or not each.evidence for each in stances),

@@ -15,13 +15,15 @@ _MOST_TOLD = 4
 
 
 def is_touched(before: Position, now: Position, *, was_asked: bool) -> bool:
-    """Whether a twin's word in a room no longer holds: its evidence is gone or weighs otherwise, or a veto is new.
+    """Whether a twin's word in a room no longer holds: its evidence is gone or weighs otherwise, a veto is new or sure.
 
     One more wish reopens nothing that was decided, unless the room `was_asked` this person for it.
     """
     earlier = _stances(before)
     for about, new in _stances(now).items():
         old = earlier.get(about)
+        if old and old.veto and new.veto and old.veto.doubt and not new.veto.doubt:  # it may have given way
+            return True
         if old is None or not (old.is_opinion or new.is_opinion) or _says(old) == _says(new):
             continue
         only_added = not old.is_opinion or set(old.evidence) < set(new.evidence)

@@ -65,11 +65,13 @@ class Mandate:
         if self.is_free:
             return twins
         cast = implied_ballot(self._person, opinions, options) if self._marks else twins
-        stances = tuple(
-            self._limited(_scored(each, *self._scores[each.option]) if each.option in self._scores else each)
-            for each in cast.stances
-        )
+        stances = tuple(self._limited(self._as_scored(each)) for each in cast.stances)
         return cast.model_copy(update={"stances": stances, "own": self.has_spoken, "predicted": self._guess})
+
+    def _as_scored(self, stance: Stance) -> Stance:
+        """A low score of a whole option lifts no veto: see `_marked`."""
+        said = self._scores.get(stance.option)
+        return stance if said is None or (stance.veto and said[0] <= NO_OPINION) else _scored(stance, *said)
 
     def _on(self, issue: Issue, candidate: Candidate, opinions: Opinions) -> Stance:
         stance = opinions.stance(self._person, issue.name, candidate.id) or _blank(candidate.id)
@@ -82,9 +84,10 @@ class Mandate:
         return self._limited(stance)
 
     def _limited(self, stance: Stance) -> Stance:
+        """A twin that may not decide alone gives up no veto."""
         if self._mute and stance.veto is None:
             return _blank(stance.option)
-        return stance.model_copy(update={"predicted": True}) if self._guess else stance
+        return _beyond_doubt(stance).model_copy(update={"predicted": True}) if self._guess else stance
 
 
 def _blank(option: str) -> Stance:
@@ -95,13 +98,20 @@ def _own(option: str, score: float, evidence: str) -> Stance:
     return Stance(option=option, score=score, confidence=1, reasons=_SAID, evidence=(evidence,))
 
 
+def _beyond_doubt(stance: Stance) -> Stance:
+    return stance.model_copy(update={"veto": stance.veto and stance.veto.model_copy(update={"doubt": 0})})
+
+
 def _marked(stance: Stance, mark: Mark, evidence: str) -> Stance:
-    """A low score lifts no veto: who gives 0 to what they are allergic to has not agreed to eat it."""
+    """A low score lifts no veto: who gives 0 to what they are allergic to has not agreed to eat it.
+
+    It ends a doubt, though. "Fine" lifts only a veto in doubt that is older than the room, and so than the answer.
+    """
     if mark.says == "impossible":
         veto = Veto(kind="dealbreaker", evidence_id=evidence, reason=_SAID[0])
         return _own(stance.option, 0, evidence).model_copy(update={"veto": veto})
-    if stance.veto is not None and (mark.says == "fine" or mark.score <= NO_OPINION):
-        return stance
+    if (cast := stance.veto) and (cast.late or not cast.doubt if mark.says == "fine" else mark.score <= NO_OPINION):
+        return stance if mark.says == "fine" else _beyond_doubt(stance)
     return _scored(stance, max(FINE, stance.score) if mark.says == "fine" else mark.score, evidence)
 
 

@@ -77,13 +77,18 @@ def _hours(held: Proceedings, winner: Option) -> list[str]:
 
 
 def _engaged(held: Proceedings, winner: str) -> list[str]:
-    """Who can come to what was decided, and not to something else that did not stand for that reason."""
+    """Who may be unable to come to what was decided; who can, and not to something that did not stand for that."""
     vetoed = {each.option for ballot in held.ballots for each in ballot.stances if each.veto}
     last = {each.id for each in held.options} - vetoed
     last -= set(count(sorted(last), held.ballots).options)
     taken = {one.person: {each.option for each in one.stances if each.engaged} for one in held.ballots}
     people = [person for person, options in taken.items() if options & last and winner not in options]
-    return [f"Times that are usually taken came last, for {held.charter.named(people)}."] if people else []
+    doubtful = [person for person, options in taken.items() if winner in options]
+    told = {
+        "Nothing suited everybody, and this may not be possible for {}.": doubtful,
+        "Times that are usually taken came last, for {}.": people,
+    }
+    return [sentence.format(held.charter.named(whom)) for sentence, whom in told.items() if whom]
 
 
 def _struck(held: Proceedings, verdict: Verdict) -> list[str]:

@@ -1,6 +1,6 @@
 """Who wins: STAR, Schulze, approval, Condorcet and least summed cost. Pure; the model never counts.
 
-Only options that nobody vetoes stand, and of them those at which the fewest are engaged elsewhere: no taste makes up
+Only options that nobody vetoes stand, and of them those at which the fewest are `engaged`: no taste makes up
 for somebody who cannot come. Absent people are in no count: they cost quorum, they are never a vote.
 Ties are broken by the higher sum of points, then by one lot over all options, drawn from the charter's hash.
 """

@@ -42,6 +42,7 @@ class Person:
     person: str
     likes: Mapping[str, float] = field(default_factory=dict[str, float])
     rules_out: frozenset[str] = frozenset()
+    doubts: Mapping[str, float] = field(default_factory=dict[str, float])  # of what it rules out
     proposes: Mapping[str, Sequence[Candidate]] = field(default_factory=dict[str, Sequence[Candidate]])
     costs: Mapping[str, float] = field(default_factory=dict[str, float])
     talks: bool = True
@@ -109,7 +110,7 @@ class Person:
             predicted=self.guesses,
             unknowns=tuple(f"whether {each.id} will do" for each in candidates if each.id in self.unsure_of),
             evidence=tuple(f"{self.person}-{each.id}" for each in candidates if each.id in self.likes),
-            veto=None if ruled_out is None else veto(f"no-{ruled_out}"),
+            veto=None if ruled_out is None else veto(f"no-{ruled_out}", doubt=self.doubts.get(ruled_out, 0)),
             cost=sum(costs) if costs else None,
         )
 
@@ -121,8 +122,8 @@ class Person:
             raise VoteError("the twin is not there")
 
 
-def veto(evidence: str, reason: str = "it cannot be") -> Veto:
-    return Veto(kind="dealbreaker", evidence_id=evidence, reason=reason)
+def veto(evidence: str, reason: str = "it cannot be", doubt: float = 0) -> Veto:
+    return Veto(kind="dealbreaker", evidence_id=evidence, reason=reason, doubt=doubt)
 
 
 def _candidates(option: Option) -> list[Candidate]:

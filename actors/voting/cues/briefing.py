@@ -15,6 +15,7 @@ from actors.voting.cues.mentions import mentioned
 from actors.voting.cues.remarks import Remark, is_own_writing, remarks_in, withheld_by
 from actors.voting.cues.subjects import Subject, subjects_of
 from actors.voting.cues.troubles import troubled
+from actors.voting.cues.verification import challenges, doubts
 from parley.ballots import IssueKind, Proposal
 from parley.errors import RetrievalError
 from parley.log import bound
@@ -31,10 +32,10 @@ _ROOMS = 32  # whose briefs are kept from the position to the ballot
 
 
 class Brief(NamedTuple):
-    """`doubted`: the strength that is left of entries which a later sentence calls off."""
+    """`weaker`: the strength that is left of entries which a later sentence calls off."""
 
     cues: CuesByKey
-    doubted: dict[str, float]
+    weaker: dict[str, float]
 
 
 class Briefing:
@@ -54,29 +55,32 @@ class Briefing:
             with bound(room=proposal.room):
                 brief = await self._brief(card, proposal)
             self._briefs = dict([*self._briefs.items(), (asked, brief)][-_ROOMS:])
-        return weakened(card, brief.doubted).model_copy(update={"cues": brief.cues})
+        return weakened(card, brief.weaker).model_copy(update={"cues": brief.cues})
 
     async def _brief(self, card: PreferenceCard, proposal: Proposal) -> Brief:
         subjects = await self._meaning.worked_out(subjects_of, card, proposal)
+        challenged = () if self._counsel else await self._meaning.worked_out(challenges, card, proposal)
         days = (f"{day:%A %a %B %b}" for each in subjects for span in each.spans for day in span)
         taking = await self._meaning.worked_out(matters, card) if any(map(_is_timed, subjects)) else ()
-        sought = " ".join([*(each.text for each in subjects), *days, *taking])
+        limits = (each.known.preference.quote for each in challenged)
+        remarks = await self._remarks(" ".join([*(each.text for each in subjects), *days, *taking, *limits]))
+        cues = await self._meaning.worked_out(_guessed, card, subjects, remarks)
+        if self._counsel is not None:
+            notes = await self._meaning.judge(lambda similarity: notes_for(card, subjects, remarks, similarity))
+            related = await Consultation(self._counsel, card, proposal, notes).held(subjects)
+            cues |= {key: Cues(related=tuple(links)) for key, links in related.items()}
+        for key, found in (await self._meaning.worked_out(doubts, challenged, remarks)).items():
+            cues[key] = cues.get(key, Cues()).model_copy(update={"doubts": found})
+        return Brief(cues, await self._meaning.worked_out(in_doubt, card, remarks))
+
+    async def _remarks(self, sought: str) -> list[Remark]:
         try:
             passages = await self._mentioning(sought, is_own_writing)
         except RetrievalError:
             log.warning("the memories are away: the card alone votes")
-            passages = ()
+            return []
         fold = self._fold
-        remarks = (
-            await self._meaning.worked_out(remarks_in, passages, withheld_by(fold), fold.undated) if passages else []
-        )
-        guessed = await self._meaning.worked_out(_guessed, card, subjects, remarks)
-        brief = Brief(guessed, await self._meaning.worked_out(in_doubt, card, remarks))
-        if self._counsel is None:
-            return brief
-        notes = await self._meaning.judge(lambda similarity: notes_for(card, subjects, remarks, similarity))
-        related = await Consultation(self._counsel, card, proposal, notes).held(subjects)
-        return brief._replace(cues=guessed | {key: Cues(related=tuple(cues)) for key, cues in related.items()})
+        return await self._meaning.worked_out(remarks_in, passages, withheld_by(fold), fold.undated) if passages else []
 
 
 def _is_timed(subject: Subject) -> bool:

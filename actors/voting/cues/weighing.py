@@ -1,10 +1,10 @@
 """How cues count beside what the words of the card say (pure). They lift no veto; no guess outdoes what is plain."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 
 from actors.matching.availability import statements
 from actors.matching.preference_match import Impression, of_wish
-from parley.ballots import Veto
+from parley.ballots import Stance, Veto
 from parley.preferences import Cue, Cues, KnownPreference, PreferenceCard, PreferenceKind
 
 _LOOSE = 0.5  # `sure` up to which an impression rests on a likeness
@@ -12,6 +12,18 @@ _OPINION = 0.35  # weight from which the card is not silent
 _FAINT = 0.15  # weight below which a likeness is dropped: in a runoff a hair's breadth is a whole vote
 _FOR, _AGAINST = 0.4, 0.55  # what a mention counts: things are named kindly far more often than they are wished for
 _FADING = 0.7  # each mention beside the next
+
+
+def with_doubts(card: PreferenceCard, cues: Cues | None, judged: Callable[[PreferenceCard], Stance]) -> Stance:
+    """Of all that rule the thing out, the veto that is cast is the one least in doubt."""
+    stance, doubts = judged(card), cues.doubts if cues else {}
+    if stance.veto is None or stance.veto.evidence_id not in doubts:
+        return stance
+    for most in (0, *sorted(doubts.values())):
+        entries = tuple(each for each in card.preferences if doubts.get(each.evidence_id, 0) <= most)
+        if veto := judged(card.model_copy(update={"preferences": entries})).veto:
+            return stance.model_copy(update={"veto": veto.model_copy(update={"doubt": most})})
+    return stance
 
 
 def with_cues(found: Sequence[Impression], cues: Cues | None, card: PreferenceCard, label: str) -> list[Impression]:
