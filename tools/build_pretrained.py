@@ -2,7 +2,7 @@
 
     python -m tools.build_pretrained [NAME ...]
 
-tools/train_reader.py, train_relations.py and train_statements.py write theirs with it.
+tools/train_reader.py, relations/train.py and train_statements.py write theirs with it.
 Each holds what a `Transformer` reads:
     graph.onnx          the layers, without weights
     lower.onnx          of the multilingual one: the first six of them

@@ -1,7 +1,7 @@
 """How what a person wrote bears on an option: nli-deberta-v3-xsmall, fine-tuned as a cross-encoder on such pairs.
 
 It has learned that a limit for a password manager says nothing of a hall's price, which no match of words can tell.
-English only. Made by tools/train_relations.py; docs/decisions/vetoes-in-doubt.md.
+English only. Made by tools/relations/train.py; docs/decisions/vetoes-in-doubt.md.
 """
 
 import logging

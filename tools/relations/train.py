@@ -1,8 +1,8 @@
 """Trains memory/encoders/relations.py: how what a person wrote bears on an option.
 
-    python -m tools.train_relations
+    python -m tools.relations.train
 
-The examples are ours (tools/relation_pairs, whose README tells the labels). Every `--out`th note is kept out and
+The examples are ours (tools/relations/pairs, whose README tells the labels). Every `--out`th note is kept out and
 measured on. It takes an hour on two cores. The environment: the head of tools/encoders/training.py.
 """
 
@@ -28,7 +28,7 @@ from tools.encoders import fine_tuning
 from tools.train_statements import FOLDER as SENTENCES
 from tools.train_statements import WHOLE
 
-FOLDER = Path(__file__).parent / "relation_pairs"
+FOLDER = Path(__file__).parent / "pairs"
 LABELS = "NRAF"
 """In the order of `Bearing`."""
 _INFERENCES, _HEAD = [2, 0, 0, 1], 0.3  # for each label the row of the published head; how sure it begins
