@@ -16,6 +16,8 @@ def given_way(proposal: Proposal, positions: Mapping[str, Position]) -> dict[str
     """The positions as they count."""
     opinions = Opinions(proposal, positions)
     yielding = {issue.name: _yielding(issue, opinions) for issue in proposal.issues}
+    if not any(yielding.values()):
+        return dict(positions)
     labels = {
         (issue.name, each.id): "the task" if issue.kind is IssueKind.ASSIGNMENT else each.label
         for issue in proposal.issues
@@ -31,8 +33,6 @@ def given_way(proposal: Proposal, positions: Mapping[str, Position]) -> dict[str
     def on(person: str, of: IssueStance) -> IssueStance:
         return IssueStance(issue=of.issue, stances=tuple(counted(person, of.issue, each) for each in of.stances))
 
-    if not any(yielding.values()):
-        return dict(positions)
     return {
         person: position.model_copy(update={"stances": tuple(on(person, each) for each in position.stances)})
         for person, position in positions.items()
