@@ -11,12 +11,14 @@ from typing import Any, NamedTuple
 import numpy as np
 
 from memory.encoders.tokenizer import whole
-from memory.encoders.transformer import PRETRAINED, Transformer
+from memory.encoders.transformer import PRETRAINED, Floats, Transformer
 from parley.errors import RetrievalError
 
 log = logging.getLogger(__name__)
 
 FOLDER = PRETRAINED / "relations"
+LABELS = "NRAF"
+"""No bearing, rules out, against, for."""
 DEARER = " $$"
 """Ends an option whose price is above the sum that the note names: code compares numbers, the network does not."""
 
@@ -30,29 +32,25 @@ class Pair(NamedTuple):
     option: str
 
 
-class Bearing(NamedTuple):
-    """Chances that add up to 1."""
-
-    none: float
-    rules_out: float
-    against: float
-    favours: float
-
-
 def pieces_of(pair: Pair, tokenizer: Any) -> list[int] | None:
     """A premise and a hypothesis. None for a pair that is too long: what would be cut off may be what matters."""
     note, option = (tokenizer.encode(whole(each)).ids for each in (pair.note, f"{pair.option} suits me"))
     return [*note, *option[1:]] if len(note) <= _NOTE and len(option) <= _OPTION else None
 
 
-@lru_cache(maxsize=20_000)
-def bearing(pair: Pair) -> Bearing | None:
-    """None for one that is too long, and where the network's files are damaged. About 12 ms."""
+def chances(pair: Pair) -> Floats | None:
+    """Of the `LABELS`. None for a pair that is too long, and where the network's files are damaged. About 12 ms."""
     if not _is_whole() or (pieces := pieces_of(pair, network().tokenizer)) is None:
         return None
     [states], head = network().states([pieces]), network().head
     odds = np.exp(head["classifier.weight"] @ states[0] + head["classifier.bias"])
-    return Bearing(*(odds / odds.sum()).tolist())
+    return odds / odds.sum()
+
+
+@lru_cache(maxsize=20_000)
+def rules_out(pair: Pair) -> float | None:
+    """The chance that the note rules the option out; None as of `chances`."""
+    return None if (found := chances(pair)) is None else float(found[LABELS.index("R")])
 
 
 @cache

@@ -20,7 +20,7 @@ import torch
 
 from memory.encoders import relations
 from memory.encoders.foreign import is_foreign
-from memory.encoders.relations import DEARER, Pair, pieces_of
+from memory.encoders.relations import DEARER, LABELS, Pair, pieces_of
 from memory.recall.word_vectors import content
 from scenarios.benchmarks.preferences.marked_sentences import read_lines
 from tools.build_pretrained import Checkpoint, build, published
@@ -29,8 +29,6 @@ from tools.train_statements import FOLDER as SENTENCES
 from tools.train_statements import WHOLE
 
 FOLDER = Path(__file__).parent / "pairs"
-LABELS = "NRAF"
-"""In the order of `Bearing`."""
 _INFERENCES, _HEAD = [2, 0, 0, 1], 0.3  # for each label the row of the published head; how sure it begins
 _SIDES = {"refuse": "R", "dislike": "A", "unskilled": "A", "like": "F", "interest": "F", "skill": "F"}
 _IDLE, _CROSSED, _OUTRIGHT = 0.06, 0.27, 0.4  # such pairs that are drawn for each example, anew in each epoch
@@ -127,7 +125,7 @@ def untrained() -> Checkpoint:
 def report(examples: Sequence[Labelled]) -> None:
     confusion = np.zeros((len(LABELS), len(LABELS)), int)
     for pair, label in examples:
-        if read := relations.bearing(pair):
+        if (read := relations.chances(pair)) is not None:
             confusion[label, np.argmax(read)] += 1
     print(f"right: {confusion.trace() / confusion.sum():.3f}; rows are the labels {LABELS}\n{confusion}")
 

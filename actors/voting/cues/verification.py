@@ -18,7 +18,7 @@ from actors.voting.cues.subjects import Subject, subject_of
 from actors.voting.frame import Frame, frame_of
 from actors.voting.stance import PASSED_BY, judge
 from memory.encoders.foreign import is_foreign
-from memory.encoders.relations import DEARER, Bearing, Pair, bearing
+from memory.encoders.relations import DEARER, Pair, rules_out
 from parley.ballots import Candidate, IssueKind, Proposal, Stance
 from parley.language.amounts import PRICE, limit_of
 from parley.language.words import words
@@ -108,19 +108,19 @@ def _in_context(quote: str, remarks: Sequence[Remark]) -> list[str]:
     return [quote, f"{found[0].before} {quote}", f"{quote} {found[0].after}"]
 
 
-def _least_doubt(readings: Iterable[Bearing | None]) -> float:
+def _least_doubt(readings: Iterable[float | None]) -> float:
     """None at all as soon as one bears the veto out, or cannot be read."""
     found: list[float] = []
     for read in readings:
-        if read is None or read.rules_out >= _BORNE_OUT:
+        if read is None or read >= _BORNE_OUT:
             return 0.0
-        found.append(min(0.9, round(1 - read.rules_out, 1)))
+        found.append(min(0.9, round(1 - read, 1)))
     return min(found, default=0.0)
 
 
-def _read(note: str, option: str) -> Bearing | None:
+def _read(note: str, option: str) -> float | None:
     pair = Pair(" ".join(note.split()), option)
-    return bearing(pair) if pair.note and not any(map(is_foreign, pair)) else None
+    return rules_out(pair) if pair.note and not any(map(is_foreign, pair)) else None
 
 
 def _as_a_thing(subject: Subject) -> str:

@@ -9,7 +9,7 @@ import pytest
 
 from actors.voting.cues import verification
 from memory.encoders import relations
-from memory.encoders.relations import Bearing, Pair, bearing
+from memory.encoders.relations import Pair, rules_out
 from memory.encoders.transformer import Transformer
 from parley.ballots import Stance
 from scenarios.simulation.card_twin import CardTwin, read_files
@@ -50,11 +50,11 @@ def believing(monkeypatch: pytest.MonkeyPatch) -> Believing:
     def believe(chance: float) -> list[Pair]:
         shown: list[Pair] = []
 
-        def read(pair: Pair) -> Bearing | None:
+        def read(pair: Pair) -> float | None:
             shown.append(pair)
-            return Bearing(1 - chance, chance, 0, 0) if len(pair.note.split()) < 88 else None
+            return chance if len(pair.note.split()) < 88 else None
 
-        monkeypatch.setattr(verification, "bearing", read)
+        monkeypatch.setattr(verification, "rules_out", read)
         return shown
 
     return believe
@@ -165,8 +165,8 @@ async def test_the_shipped_network_sees_that_a_limit_is_for_something_else() -> 
 
 
 def test_what_is_too_long_is_not_read() -> None:
-    assert bearing(Pair(BOAT, "travel: ferry")) is not None
-    assert bearing(Pair(BOAT, "travel: ferry" + ", lovely" * 40)) is None
+    assert rules_out(Pair(BOAT, "travel: ferry")) is not None
+    assert rules_out(Pair(BOAT, "travel: ferry" + ", lovely" * 40)) is None
 
 
 async def test_it_is_shown_no_private_neighbour(believing: Believing) -> None:
@@ -185,5 +185,5 @@ async def test_saying_it_again_puts_no_plain_limit_in_doubt(believing: Believing
 async def test_with_damaged_weights_the_words_vote_alone(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     monkeypatch.setattr(relations, "network", lambda: Transformer(tmp_path))
     monkeypatch.setattr(relations, "_is_whole", vars(relations)["_is_whole"].__wrapped__)
-    monkeypatch.setattr(verification, "bearing", bearing.__wrapped__)
+    monkeypatch.setattr(verification, "rules_out", rules_out.__wrapped__)
     assert await doubt(twin("ana", BOAT), "travel", "Ferry", "Train") == 0
