@@ -13,6 +13,7 @@ from actors.matching.phrases import SEPARATORS, phrase, words_of
 from actors.matching.taxonomy import Kinds
 from actors.matching.words import STOP_WORDS, vocabulary
 from memory.encoders.foreign import is_foreign
+from parley.language.numerals import numerals
 from parley.language.words import words
 
 OWN_ROOM = "private room"
@@ -79,8 +80,8 @@ _WITHOUT = re.compile(r"\b(?i:ohne|kein(?:e[nmrs]?)?|nicht) (?!nur |ohne |wenig)
 _LIFT = re.compile(r"\b(?:lift|elevator|ramp|aufzug)(?= *(?:$|[,;)]|and|or|to|und))", re.IGNORECASE)
 _STAIRS = re.compile(r"\b(?:stairs|steps|treppen?|stufen)\b", re.IGNORECASE)
 _CLIMBED = re.compile(  # and no distance: "ten steps from the beach"
-    r"\b(?:up|down|steep|stone|entrance|\d{1,3}|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve"
-    r"|\w+teen|(?:twen|thir|for|fif|six)ty) (?:(?:a|the|some|few|of|small|narrow) )*"
+    rf"\b(?:up|down|steep|stone|entrance|\d{{1,3}}|\w+teen|{'|'.join(numerals('en', range(1, 100)))}) "
+    r"(?:(?:a|the|some|few|of|small|narrow) )*"
     r"steps?\b(?![ -](?:free|away|from|by|to (?!the (?:door|entrance))))",
     re.IGNORECASE,
 )

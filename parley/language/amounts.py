@@ -8,11 +8,11 @@ from parley.language.locale import MONTH, in_any, locales, one_of
 from parley.language.numerals import count_of
 from parley.language.words import folded
 
-CURRENCIES = frozenset(["eur", "usd", "gbp", "chf", "inr", "jpy", "money"])
 _FACTORS = {"minutes": 1 / 60, "miles": 1.609, "weeks": 7.0}
 _SAME = {"minutes": "hours", "miles": "distance", "weeks": "days"}
 _BEFORE = {"eur": r"(?:€|\beur )", "usd": r"(?:\$|\busd )", "gbp": r"(?:£|\bgbp )", "chf": r"\bchf "}
 _BEFORE |= {"inr": r"(?:₹|\brs\.?|\binr )", "jpy": r"(?:¥|\bjpy )"}
+CURRENCIES = frozenset([*_BEFORE, "money"])
 _SCALES = {"k": 1000, "lakh": 100_000, "crore": 10_000_000}
 _SCALE = r"(?:k|lakhs?|crores?)\b"
 DIGITS = r"\d{1,15}(?:[.,]\d{3}){0,5}(?:[.,]\d{1,6})?"
