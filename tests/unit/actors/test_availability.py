@@ -227,3 +227,18 @@ def test_parts_of_the_day_that_a_date_frames_are_of_that_date(quote: str, times:
 def test_what_an_event_is_called_takes_no_time(quote: str, status: str) -> None:
     told = card(said("availability", "evening", -1, quote=quote))
     assert availability(told, candidate("meeting", at(16, 19), at(16, 20)), MONDAY).status == status
+
+
+@pytest.mark.parametrize(
+    ("when", "status"),
+    [("13 June", "busy"), ("Sunday 14 June", "busy"), ("13 June 10:00-12:00", "partly"), ("sundays", "partly")],
+)
+def test_a_date_away_rules_out_a_stay_that_begins_and_ends_at_an_hour(when: str, status: str) -> None:
+    stay = candidate("the hut", at(12, 17), at(14, 15))
+    assert availability(card(said("availability", when, -1, 0.9)), stay, MONDAY).status == status
+
+
+def test_so_does_a_whole_day_in_the_calendar() -> None:
+    away = KnownBusy(evidence_id="fair", busy=Busy(start=at(13), end=at(14), title="fair", all_day=True))
+    stay = candidate("the hut", at(12, 17), at(14, 15))
+    assert availability(card().model_copy(update={"busy": (away,)}), stay, MONDAY).status == "busy"
