@@ -144,15 +144,14 @@ class Stance(Value):
     veto: Veto | None = None
     cost: float | None = None
     predicted: bool = False  # a guess at the person, as sure as `confidence`: counted, but no opinion
-    engaged: bool = Field(
-        default=False, exclude_if=lambda engaged: not engaged
-    )  # a habit is in the way, or a veto gave way
+    engaged: bool = Field(default=False, exclude_if=lambda engaged: not engaged)  # by a habit, or a veto that gave way
 
     @property
     def is_opinion(self) -> bool:
         return not self.predicted and (self.score != NO_OPINION or self.veto is not None or bool(self.cost))
 
     struck: Veto | None = Field(default=None, exclude_if=lambda veto: veto is None)  # a veto without evidence
+    gave_way: Veto | None = Field(default=None, exclude_if=lambda veto: veto is None)  # in doubt, and nothing was left
 
 
 NO_OPINION = 2.5
@@ -329,6 +328,7 @@ class Certificate(Value):
     predictions: tuple[Prediction, ...] = ()
     flips: tuple[Flip, ...] = ()
     struck: tuple[VetoRecord, ...] = ()  # vetoes that did not count: their person's memory does not bear them out
+    gave_way: tuple[VetoRecord, ...] = ()  # vetoes in doubt that did not count, since nothing else was left
 
 
 class Verdict(Value):
@@ -338,6 +338,7 @@ class Verdict(Value):
     winner: Option | None
     explanation: str
     certificate: Certificate
+    provisional: bool = False  # the winner may be impossible for somebody, who has not said otherwise
     without_opinion: tuple[PersonId, ...] = ()
     questions: tuple[Question, ...] = ()
     members: tuple[Member, ...] = ()

@@ -19,8 +19,8 @@ ways. `all_vetoed`: infeasible, see the remedy. `set_aside`: the room could not 
 class Question(Value):
     """What a room asks a person. `answers` are the ones it understands; empty: their own words.
 
-    `opinion`: which candidate of `issue` they want. `unknown`: whether `candidate` is all right for them.
-    `approval`: whether their twin may vote as it would.
+    `opinion`: which candidate of `issue` they want. `unknown`: whether `candidate` is all right for them,
+    `despite` the evidence of a veto that gave way. `approval`: whether their twin may vote as it would.
     """
 
     id: str
@@ -30,6 +30,7 @@ class Question(Value):
     answers: tuple[str, ...] = ()
     issue: str = ""
     candidate: str = ""
+    despite: str = ""
 
 
 class Member(Value):

@@ -68,11 +68,12 @@ def _ruled_out(card: PreferenceCard, cast: Ballot, heard: Sequence[Move]) -> dic
 
 
 def _second_choice(cast: Ballot, ruled_out: Mapping[str, str]) -> Stance | None:
-    """The best option nobody ruled out, when the favourite was."""
+    """The best option nobody ruled out, when the favourite was. What its own veto gave way to is no choice."""
     if not ruled_out or cast.choice not in ruled_out:
         return None
     left = [each for each in cast.stances if each.veto is None and each.option not in ruled_out]
-    return min(left, key=lambda each: (-each.score, each.option), default=None)
+    best = min(left, key=lambda each: (-each.score, each.option), default=None)
+    return None if best and best.gave_way else best
 
 
 def next_move(

@@ -15,8 +15,8 @@ type _Limit = tuple[str, str]  # a person, and the evidence of their vetoes
 def given_way(proposal: Proposal, positions: Mapping[str, Position]) -> dict[str, Position]:
     """The positions as they count."""
     opinions = Opinions(proposal, positions)
-    yielding = {issue.name: _yielding(issue, opinions) for issue in proposal.issues}
-    if not any(yielding.values()):
+    nearest = {issue.name: _nearest(issue, opinions) for issue in proposal.issues}
+    if not any(nearest.values()) or not all(map(_chance, nearest.values())):  # none is stuck, or one is for certain
         return dict(positions)
     labels = {
         (issue.name, each.id): "the task" if issue.kind is IssueKind.ASSIGNMENT else each.label
@@ -25,10 +25,11 @@ def given_way(proposal: Proposal, positions: Mapping[str, Position]) -> dict[str
     }
 
     def counted(person: str, issue: str, stance: Stance) -> Stance:
-        if not (stance.veto and stance.veto.doubt and (person, stance.veto.evidence_id) in yielding.get(issue, ())):
+        if not (stance.veto and stance.veto.doubt and (person, stance.veto.evidence_id) in nearest.get(issue, ())):
             return stance
         unknown = f"whether {labels[issue, stance.option]} is possible"
-        return stance.model_copy(update={"veto": None, "engaged": True, "reasons": (), "unknowns": (unknown,)})
+        yielded = {"veto": None, "gave_way": stance.veto, "engaged": True}
+        return stance.model_copy(update=yielded | {"reasons": (), "unknowns": (unknown,)})
 
     def on(person: str, of: IssueStance) -> IssueStance:
         return IssueStance(issue=of.issue, stances=tuple(counted(person, of.issue, each) for each in of.stances))
@@ -39,18 +40,18 @@ def given_way(proposal: Proposal, positions: Mapping[str, Position]) -> dict[str
     }
 
 
-def _yielding(issue: Issue, opinions: Opinions) -> set[_Limit]:
-    """Those in the way of the candidate that is likeliest to be possible; none while one is, or surely none is."""
+def _nearest(issue: Issue, opinions: Opinions) -> dict[_Limit, Veto]:
+    """The vetoes against the candidate that is likeliest to be possible."""
 
     def against(candidate: str) -> dict[_Limit, Veto]:
         stances = ((person, opinions.stance(person, issue.name, candidate)) for person in opinions.concerned(issue))
         return {(person, each.veto.evidence_id): each.veto for person, each in stances if each and each.veto}
 
-    def chance(vetoes: Mapping[_Limit, Veto]) -> float:
-        return prod(each.doubt for each in vetoes.values())
+    return max((against(each.id) for each in issue.candidates), key=_chance, default={})
 
-    likeliest = max((against(each.id) for each in issue.candidates), key=chance, default={})
-    return set(likeliest) if chance(likeliest) else set()
+
+def _chance(vetoes: Mapping[_Limit, Veto]) -> float:
+    return prod(each.doubt for each in vetoes.values())
 
 
 def following(ballot: Ballot, implied: Ballot, stood: Position) -> Ballot:

@@ -72,4 +72,4 @@ def _stances(position: Position) -> dict[tuple[str, str], Stance]:
 
 
 def _says(stance: Stance) -> str:
-    return "a veto" if stance.veto is not None else f"{stance.score:.1f}"
+    return "a veto" if stance.veto else "a veto in doubt" if stance.gave_way else f"{stance.score:.1f}"

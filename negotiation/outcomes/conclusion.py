@@ -29,7 +29,9 @@ def conclude(held: Proceedings, answered: Collection[str] = ()) -> Verdict:
     if verdict.outcome == "all_vetoed" and (change := remedy(held)):
         verdict = _adding(verdict, change.text, remedy=change)
     if verdict.winner is not None:
-        verdict = _with_members(held, verdict)
+        on_it = (ballot.stance(verdict.winner.id) for ballot in held.ballots)
+        provisional = any(each and each.engaged for each in on_it)
+        verdict = _with_members(held, verdict).model_copy(update={"provisional": provisional})
     if asked := questions(held, verdict, answered):
         people = held.charter.named(each.person for each in asked)
         verdict = _adding(verdict, f"The room has asked {people}, and counts again on an answer.", questions=asked)

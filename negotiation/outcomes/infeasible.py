@@ -82,7 +82,11 @@ def subgroups(held: Proceedings, verdict: Verdict) -> tuple[Subgroup, ...]:
         return ()
     least, smallest = (NO_OPINION, 2) if verdict.winner else (0.0, 1)
     accepted = {
-        ballot.person: {each.option: each.score for each in ballot.stances if not each.veto and each.score >= least}
+        ballot.person: {
+            each.option: each.score
+            for each in ballot.stances
+            if not (each.veto or each.gave_way) and each.score >= least
+        }
         for ballot in sorted(held.ballots, key=lambda each: each.person)
     }
     labels = {option.id: spoken_label(option, held.proposal.issues) for option in held.options}

@@ -1,4 +1,7 @@
-"""What is worth asking people: only what could change the result, and at most three things. Pure."""
+"""What is worth asking people: only what could change the result, and at most three things. Pure.
+
+But everybody whose veto gave way to the winner is asked.
+"""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import timedelta
@@ -10,7 +13,7 @@ from negotiation.people.mandate import FINE, implied_ballot
 from negotiation.people.submissions import BEST, NO, YES
 from negotiation.tally.proceedings import Proceedings
 from negotiation.tally.voting_rules import Lot, count, decide
-from parley.ballots import NO_OPINION, Candidate, Issue, IssueKind, Option, Proposal, Verdict
+from parley.ballots import NO_OPINION, Candidate, Issue, IssueKind, Option, Proposal, Stance, Verdict
 from parley.identity import derived_id
 from parley.labels import spoken_label
 from parley.outcomes import Question
@@ -21,9 +24,12 @@ _RIVALS = 3  # options behind the winner that an answer is tried on
 
 def questions(held: Proceedings, verdict: Verdict, answered: Collection[str]) -> tuple[Question, ...]:
     """A habit that decided; what may rule the winner out, the gravest ahead; missing opinions; what lifts a rival."""
+    owed: list[Question] = []
     if verdict.winner is not None:
         rivals = _rivals(held, verdict.winner)
+        owed += (question for question, _ in _unknowns(held, verdict.winner) if question.despite)
         found = chain(
+            owed,
             _habits_that_matter(held, verdict),
             (question for question, _ in sorted(_unknowns(held, verdict.winner), key=lambda each: -each[1])),
             _opinions_that_matter(held, verdict.winner, rivals),
@@ -34,7 +40,7 @@ def questions(held: Proceedings, verdict: Verdict, answered: Collection[str]) ->
         found = _opinions(held, [*held.proposal.issues, *_left_open(held)], held.charter.electors)
     else:
         return ()
-    return tuple(islice(_new(found, set(answered)), MOST_QUESTIONS))
+    return tuple(islice(_new(found, set(answered)), max(MOST_QUESTIONS, len(owed))))
 
 
 def approval(person: str, opinions: Opinions, options: Sequence[Option]) -> Question:
@@ -93,20 +99,23 @@ def _unknowns(held: Proceedings, option: Option) -> Iterator[tuple[Question, flo
             stance = opinions.stance(person, issue.name, candidate.id)
             if stance is not None and stance.unknowns:
                 gain = opinions.weight(person, issue) * max(0.0, FINE - stance.score)
-                yield _whether(person, issue, candidate, stance.unknowns[0]), gain
+                yield _whether(person, issue, candidate, stance), gain
 
 
-def _whether(person: str, issue: Issue, candidate: Candidate, unknown: str) -> Question:
+def _whether(person: str, issue: Issue, candidate: Candidate, stance: Stance) -> Question:
     thing = issue.name if issue.kind is IssueKind.ASSIGNMENT else candidate.label
-    why = "" if issue.kind is IssueKind.DAY else f" Your twin does not know {unknown}."
+    why = "" if issue.kind is IssueKind.DAY else f" Your twin does not know {stance.unknowns[0]}."
+    if despite := stance.gave_way.evidence_id if stance.gave_way else "":
+        why = " Your twin ruled it out, but may have misread you, and nothing else is left. A no rules it out for good."
     return Question(
-        id=_id(person, issue.name, candidate.id),
+        id=_id(person, issue.name, candidate.id, *filter(None, [despite])),
         person=person,
         kind="unknown",
         text=f"Is “{thing}” possible for you?{why}",
         answers=(YES, NO),
         issue=issue.name,
         candidate=candidate.id,
+        despite=despite,
     )
 
 

@@ -71,7 +71,9 @@ class Mandate:
     def _as_scored(self, stance: Stance) -> Stance:
         """A low score of a whole option lifts no veto: see `_marked`."""
         said = self._scores.get(stance.option)
-        return stance if said is None or (stance.veto and said[0] <= NO_OPINION) else _scored(stance, *said)
+        if said and said[0] <= NO_OPINION and (veto := stance.veto or stance.gave_way):
+            return _beyond_doubt(stance.model_copy(update={"score": 0, "veto": veto, "gave_way": None}))
+        return stance if said is None else _scored(stance, *said)
 
     def _on(self, issue: Issue, candidate: Candidate, opinions: Opinions) -> Stance:
         stance = opinions.stance(self._person, issue.name, candidate.id) or _blank(candidate.id)
@@ -105,13 +107,16 @@ def _beyond_doubt(stance: Stance) -> Stance:
 def _marked(stance: Stance, mark: Mark, evidence: str) -> Stance:
     """A low score lifts no veto: who gives 0 to what they are allergic to has not agreed to eat it.
 
-    It ends a doubt, though. "Fine" lifts only a veto in doubt that is older than the room, and so than the answer.
+    It ends a doubt, though. "Fine" lifts only a veto in doubt that was asked about, or is older than the room.
     """
     if mark.says == "impossible":
         veto = Veto(kind="dealbreaker", evidence_id=evidence, reason=_SAID[0])
         return _own(stance.option, 0, evidence).model_copy(update={"veto": veto})
-    if (cast := stance.veto) and (cast.late or not cast.doubt if mark.says == "fine" else mark.score <= NO_OPINION):
-        return stance if mark.says == "fine" else _beyond_doubt(stance)
+    if (cast := stance.veto) and mark.says == "fine":
+        if not cast.doubt or (cast.late and cast.evidence_id != mark.despite):
+            return stance
+    elif cast and mark.score <= NO_OPINION:
+        return _beyond_doubt(stance)
     return _scored(stance, max(FINE, stance.score) if mark.says == "fine" else mark.score, evidence)
 
 
@@ -141,6 +146,7 @@ def _implied(person: str, opinions: Opinions, option: Option) -> Stance:
         evidence=tuple(dict.fromkeys(each for part in parts for each in part.evidence)),
         unknowns=tuple(dict.fromkeys(each for part in parts for each in part.unknowns)),
         veto=veto,
+        gave_way=next((part.gave_way for part in parts if part.gave_way), None),
         cost=sum(costs) if costs else None,
         predicted=any(part.predicted for part in parts) and not any(part.is_opinion for part in parts),
         engaged=any(part.engaged for part in parts),

@@ -22,6 +22,7 @@ class Mark(Value):
     candidate: str
     says: Literal["chosen", "scored", "fine", "impossible"]
     score: float = BEST
+    despite: str = Field(default="", exclude_if=lambda despite: not despite)  # as the question that is answered has it
 
 
 class Submission(Value):
@@ -67,9 +68,8 @@ class BallotPaper:
         if question.kind == "approval":
             return given.model_copy(update={"approves": said == YES})
         if question.kind == "unknown":
-            mark = Mark(
-                issue=question.issue, candidate=question.candidate, says="fine" if said == YES else "impossible"
-            )
+            says = "fine" if said == YES else "impossible"
+            mark = Mark(issue=question.issue, candidate=question.candidate, says=says, despite=question.despite)
             return given.model_copy(update={"marks": (mark,)})
         listed = (each for issue in self.issues if issue.name == question.issue for each in issue.candidates)
         if said in {each.label.casefold() for each in listed}:

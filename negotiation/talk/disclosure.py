@@ -43,7 +43,7 @@ def disclosed_veto(veto: Veto, names: Collection[str] = ()) -> Veto:
 
 
 def disclosed_stance(stance: Stance, tier: DisclosureTier, names: Collection[str] = ()) -> Stance:
-    if not (stance.reasons or stance.unknowns or stance.veto or stance.struck):
+    if not (stance.reasons or stance.unknowns or stance.veto or stance.struck or stance.gave_way):
         return stance
 
     def lines(texts: tuple[str, ...]) -> tuple[str, ...]:
@@ -58,6 +58,7 @@ def disclosed_stance(stance: Stance, tier: DisclosureTier, names: Collection[str
             "unknowns": lines(stance.unknowns) if tier == "reasons" else _GENERIC_UNKNOWN[: len(stance.unknowns)],
             "veto": veto(stance.veto),
             "struck": veto(stance.struck),
+            "gave_way": veto(stance.gave_way),
         }
     )
 

@@ -86,16 +86,20 @@ class Audited:
         given = {issue.name: issue.candidates for issue in proposal.issues}
 
         async def checked(issue: str, stance: Stance) -> Stance:
+            if not (stance.veto or stance.engaged or stance.gave_way):
+                return stance
             named = (each for each in given.get(issue, ()) if each.id == stance.option)
             return await self._audited(stance, [Choice(issue=issue, candidates=(each,)) for each in named], proposal)
 
         audited: list[IssueStance] = []
         for one in judged:
-            stances = [await checked(one.issue, each) if each.veto or each.engaged else each for each in one.stances]
+            stances = [await checked(one.issue, each) for each in one.stances]
             audited.append(IssueStance(issue=one.issue, stances=tuple(stances)))
         return tuple(audited)
 
     async def _audited(self, stance: Stance, against: Sequence[Choice], proposal: Proposal) -> Stance:
+        if stance.gave_way:  # that is for the room to find
+            stance = stance.model_copy(update={"gave_way": None})
         if stance.engaged and not await self._is_engaged(stance.evidence, against, proposal):
             stance = stance.model_copy(update={"engaged": False})
         if (veto := stance.veto) is None:

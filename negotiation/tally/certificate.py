@@ -1,6 +1,6 @@
 """What every result says about itself, so that a stranger can check it. Pure."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 
 from negotiation.charter import Charter
 from negotiation.failures import MOST_FAILURES, Failure
@@ -28,7 +28,9 @@ from parley.ballots import (
     Move,
     Prediction,
     Regret,
+    Stance,
     Verdict,
+    Veto,
     VetoRecord,
     Winners,
 )
@@ -118,7 +120,8 @@ def _certificate(held: Proceedings, counted: BallotMatrix, result: Result | None
         predicted_share=sum(ballot.predicted for ballot in ballots) / len(ballots) if ballots else 0.0,
         predictions=_predictions(held),
         flips=() if result is None else flips(held, counted, lambda other: _result(held.charter, other, lot).winner),
-        struck=_struck(held),
+        struck=_uncounted(held, lambda stance: stance.struck),
+        gave_way=_uncounted(held, lambda stance: stance.gave_way),
     )
 
 
@@ -144,12 +147,12 @@ def _contested(names: Winners, winner: str) -> bool:
     return {names.star, names.schulze, names.approval, names.condorcet or winner} != {winner}
 
 
-def _struck(held: Proceedings) -> tuple[VetoRecord, ...]:
+def _uncounted(held: Proceedings, veto_of: Callable[[Stance], Veto | None]) -> tuple[VetoRecord, ...]:
     records = [
-        VetoRecord(person=ballot.person, option=stance.option, veto=stance.struck, label=held.label(stance.option))
+        VetoRecord(person=ballot.person, option=stance.option, veto=veto, label=held.label(stance.option))
         for ballot in held.ballots
         for stance in ballot.stances
-        if stance.struck is not None
+        if (veto := veto_of(stance))
     ]
     return tuple(sorted(records, key=lambda each: (each.person, each.option)))
 

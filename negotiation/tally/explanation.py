@@ -94,6 +94,7 @@ def _engaged(held: Proceedings, winner: str) -> list[str]:
 def _struck(held: Proceedings, verdict: Verdict) -> list[str]:
     struck, cast = verdict.certificate.struck, verdict.certificate.vetoes
     findings = {
+        "Vetoes that may be misreadings gave way": verdict.certificate.gave_way,
         "Vetoes without evidence did not count": [each for each in struck if not each.veto.late],
         "Vetoes on what was learned after the room opened did not count": [each for each in struck if each.veto.late],
         "Vetoes rest on what was learned after the room opened": [each for each in cast if each.veto.late],

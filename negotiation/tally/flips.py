@@ -24,7 +24,7 @@ def flips(held: Proceedings, counted: BallotMatrix, winner: Winner) -> tuple[Fli
     """The fewest changed minds that were found, each ballot the result hangs on, and each person's vetoes it does."""
     won = winner(counted)
     swaps = sorted(_swaps(counted, counted.liking(held.charter.rule), winner), key=lambda each: len(each[0]))[:1]
-    found = {"swap": swaps, "absence": _absences(counted, winner), "veto": _lifted_vetoes(held, winner)}
+    found = {"swap": swaps, "absence": _absences(counted, winner), "veto": _lifted_vetoes(held, counted, winner)}
     return tuple(_flip(held, by, people, option) for by in found for people, option in found[by] if option != won)
 
 
@@ -57,7 +57,7 @@ def _absences(counted: BallotMatrix, winner: Winner) -> Iterator[tuple[Sequence[
         yield [person], winner(BallotMatrix(others, counted.options, counted.scores[rows], counted.costs[rows]))
 
 
-def _lifted_vetoes(held: Proceedings, winner: Winner) -> Iterator[tuple[Sequence[str], str]]:
+def _lifted_vetoes(held: Proceedings, counted: BallotMatrix, winner: Winner) -> Iterator[tuple[Sequence[str], str]]:
     """And engagements. Counted as people stood before they gave way to a veto in the talk."""
     ids = [option.id for option in held.options]
     sealed = sorted(map(_before_the_talk, held.ballots), key=lambda each: each.person)
@@ -65,7 +65,7 @@ def _lifted_vetoes(held: Proceedings, winner: Winner) -> Iterator[tuple[Sequence
         if vetoed := {stance.option for stance in ballot.stances if stance.veto or stance.engaged}:
             unopposed = _with(ballot, {each: {"veto": None, "engaged": False, "score": NO_OPINION} for each in vetoed})
             won = winner(count(ids, [unopposed if each is ballot else each for each in sealed]))
-            if won in vetoed:
+            if won in vetoed and won not in counted.options:
                 yield [ballot.person], won
 
 

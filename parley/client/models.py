@@ -606,6 +606,7 @@ class RoomSummary(Model):
         ]
         | None
     )
+    provisional: bool
     winner: str | None
 
 

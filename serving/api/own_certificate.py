@@ -22,7 +22,7 @@ class OwnCertificate(BaseModel):
 
 
 async def for_its_owner(certificate: Certificate, person: str, look_up: LookUp) -> OwnCertificate:
-    own = [record for record in certificate.vetoes if record.person == person]
+    own = [record for record in (*certificate.vetoes, *certificate.gave_way) if record.person == person]
     cited = {each: await own_event(person, each, look_up) for each in {record.veto.evidence_id for record in own}}
     vetoes = [
         OwnVeto(

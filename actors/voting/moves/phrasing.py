@@ -79,6 +79,7 @@ _FIRST_OFFERS = ("I'll start with {option}", "My offer is {option}")
 _COUNTEROFFERS = ("I'd rather have {option}, {speaker}", "My counteroffer is {option}")
 _NEXT_OFFERS = ("A step towards you, {speaker}. I offer {option}", "I can move to {option}", "Then let's try {option}")
 _ACCEPTANCES = ("Deal, {speaker}. I accept {option}", "Agreed, {speaker}. {option} it is")
+_PROVISO = "I can't promise yet that it is possible for me."
 _PASSES = ("Nothing to add from me.", "I've said my piece.", "That's all from my side.")
 
 _CONTRA = {
@@ -174,7 +175,8 @@ class Speech:
         point = self._one_of(lines, stance.option).format(
             option=self._name(stance.option), speaker=self._proposal.called(to)
         )
-        return self._move(kind, stance.option, f"{point}: {why}." if why else f"{point}.", evidence)
+        point += f": {why}." if why else "."
+        return self._move(kind, stance.option, f"{point} {_PROVISO}" if stance.gave_way else point, evidence)
 
     def nothing_to_add(self) -> Move:
         return self._move("pass", None, self._one_of(_PASSES, "pass"))

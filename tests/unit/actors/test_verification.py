@@ -12,8 +12,10 @@ from memory.encoders import relations
 from memory.encoders.relations import Pair, rules_out
 from memory.encoders.transformer import Transformer
 from parley.ballots import Stance
+from parley.records import Draft
 from scenarios.simulation.card_twin import CardTwin, read_files
 from scenarios.simulation.sitting import NOW, Sitting, sit
+from serving.api.own_certificate import for_its_owner
 from tests.fakes.room_people import issue
 from tests.unit.actors.test_cues import Model
 
@@ -187,3 +189,31 @@ async def test_with_damaged_weights_the_words_vote_alone(monkeypatch: pytest.Mon
     monkeypatch.setattr(relations, "_is_whole", vars(relations)["_is_whole"].__wrapped__)
     monkeypatch.setattr(verification, "rules_out", rules_out.__wrapped__)
     assert await doubt(twin("ana", BOAT), "travel", "Ferry", "Train") == 0
+
+
+async def test_a_twin_does_not_warm_to_what_its_veto_gave_way_to(believing: Believing) -> None:
+    believing(0.4)
+    sitting = await held(twin("ana", BOAT), "travel", "Ferry", "Cat cafe", ben="I'm allergic to cats.")
+    assert "Ana (0 of 5)" in sitting.verdict.explanation
+    assert not [move for move in sitting.talk if move.speaker == "ana" and "Ferry" in move.text]
+
+
+async def test_in_a_bargain_it_promises_nothing(believing: Believing) -> None:
+    believing(0.4)
+    twins = [twin("ana", BOAT), twin("ben", "I'm allergic to cats.")]
+    sitting = await sit(twins, mode="bargain", issues=[issue("travel", "Ferry", "Cat cafe")])
+    assert ["can't promise" in move.text for move in sitting.talk if move.speaker == "ana"] == [True]
+    assert sitting.verdict.provisional
+
+
+async def test_its_person_alone_is_shown_the_sentence(believing: Believing) -> None:
+    believing(0.4)
+    sitting = await held(twin("ana", BOAT), "travel", "Ferry", "Cat cafe", ben="I'm allergic to cats.")
+    events = {str(each.id): each for each in read_files("ana", {"notes.md": BOAT.encode()}, NOW)}
+
+    async def look_up(id: str) -> Draft | None:
+        return events.get(id)
+
+    own = await for_its_owner(sitting.verdict.certificate, "ana", look_up)
+    assert [each.evidence and "Wales" in each.evidence.quote for each in own.own_vetoes] == [True]
+    assert "Wales" not in sitting.verdict.model_dump_json()

@@ -1,24 +1,32 @@
 """Where an issue has nothing that nobody vetoes, vetoes in doubt give way; no others, and nowhere else."""
 
+from collections.abc import Sequence
+from contextlib import suppress
 from dataclasses import replace
+from itertools import count
+from typing import Any, cast
 
 import pytest
 
+from negotiation.minutes import Minutes
 from negotiation.options.deadlock import following
 from negotiation.outcomes.changes import is_touched
 from negotiation.people.mandate import Mandate
 from negotiation.people.submissions import Mark, Submission
-from parley.ballots import Ballot, IssueStance, Position, Stance
+from negotiation.room import Room
+from parley.ballots import Ballot, Candidate, IssueStance, Position, Stance
+from scenarios.simulation.sitting import sit
 from tests.fakes.room_people import House, Person, charter_for, decide, issue, veto
+from tests.unit.negotiation.test_room_faults import DyingJournal, StopHere
 
 
 def against(person: str, **doubts: float) -> Person:
     return Person(person, rules_out=frozenset(doubts), doubts=doubts)
 
 
-def house(*more: str) -> House:
+def house(*more: str, **terms: object) -> House:
     issues = [issue("film", "a", "b"), *([issue("day", *more)] if more else [])]
-    return House(charter_for(["ana", "ben", "cem"], {"issues": [each.model_dump() for each in issues]}))
+    return House(charter_for(["ana", "ben", "cem"], {"issues": [each.model_dump() for each in issues], **terms}))
 
 
 FAN = Person("cem", {"a": 5, "b": 3, "x": 5})
@@ -58,6 +66,8 @@ async def test_whose_veto_gave_way_is_asked_and_has_the_last_word(answer: str, o
     second = await room.room(*people).run()
     assert second.outcome == outcome
     assert "Still to be asked" not in second.explanation
+    assert (first.provisional, second.provisional, second.certificate.gave_way) == (True, False, ())
+    assert "Ana on a: from a veto in doubt to" in second.changed
 
 
 async def test_a_room_counts_again_when_a_veto_is_no_longer_in_doubt() -> None:
@@ -106,8 +116,97 @@ async def test_a_twin_that_missed_the_positions_keeps_its_veto_in_doubt() -> Non
 
 def test_a_habit_lifts_no_veto_that_only_the_ballot_has() -> None:
     habit = Stance(option="grill on Monday", score=0, confidence=1, engaged=True)
-    cast, implied = (
+    sealed, implied = (
         Ballot(person="ana", round="sealed", stances=(habit.model_copy(update={"veto": each}),))
         for each in (veto("vegan", doubt=0.5), None)
     )
-    assert following(cast, implied, Position(person="ana")) == cast
+    assert following(sealed, implied, Position(person="ana")) == sealed
+
+
+STUCK = against("ana", a=0.5), against("ben", b=0), FAN
+
+
+@pytest.mark.parametrize(("disclosure", "reason"), [("reasons", "it cannot be"), ("scores", "it meets a dealbreaker")])
+@pytest.mark.parametrize("rule", ["star", "least_cost"])
+async def test_the_certificate_tells_it_as_far_as_vetoes_are_told(disclosure: str, reason: str, rule: str) -> None:
+    verdict = await decide(house(disclosure=disclosure, rule=rule).charter, *STUCK)
+    told = [(each.person, each.label, each.veto.reason) for each in verdict.certificate.gave_way]
+    assert told == [("ana", "a", reason)]
+    assert "Vetoes that may be misreadings gave way: Ana." in verdict.explanation
+    assert "Your twin ruled it out" in verdict.questions[0].text
+
+
+async def test_everybody_whose_veto_gave_way_is_asked_before_anybody_else() -> None:
+    doubters = [against(person, a=0.5, b=0) for person in ("ben", "cem", "dev", "eva")]
+    charter = charter_for(["ana", *(each.person for each in doubters)], {"issues": [issue("film", "a", "b")]})
+    verdict = await decide(charter, Person("ana", {"a": 0}, unsure_of=frozenset("a")), *doubters)
+    assert [each.person for each in verdict.questions] == ["ben", "cem", "dev", "eva"]
+
+
+async def test_none_gives_way_in_vain_where_another_issue_is_stuck_for_certain() -> None:
+    verdict = await decide(house("x", "y").charter, against("ana", a=0.5), against("ben", b=0, x=0, y=0), FAN)
+    assert {each.person for each in verdict.certificate.vetoes} == {"ana", "ben"}
+
+
+async def test_a_low_score_of_the_whole_winner_brings_the_veto_back() -> None:
+    room = house("x", "y")
+    options = (await room.room(*STUCK).run()).certificate.gave_way
+    await room.hand_in(Submission(kind="vote", person="ana", scores={each.option: 1 for each in options}))
+    assert (await room.room(*STUCK).run()).outcome == "all_vetoed"
+
+
+async def test_no_flip_is_of_a_veto_that_stands_before_the_winner_too() -> None:
+    ana = replace(against("ana", a=0.5), likes={"y": 5})
+    verdict = await decide(house("x", "y").charter, ana, against("ben", b=0), Person("cem", {"x": 3}))
+    assert ("ana",) not in [each.people for each in verdict.certificate.flips if each.by == "veto"]
+
+
+async def test_a_yes_lifts_the_late_veto_that_it_was_asked_about() -> None:
+    class Late(Person):
+        def _stance(self, about: str, candidates: Sequence[Candidate]) -> Stance:
+            stance = super()._stance(about, candidates)
+            return stance.model_copy(update={"veto": stance.veto and stance.veto.model_copy(update={"late": True})})
+
+    room, people = house(), (Late("ana", rules_out=frozenset("a"), doubts={"a": 0.5}), *STUCK[1:])
+    await room.hand_in(room.paper.answer((await room.room(*people).run()).questions[0], "yes"))
+    second = await room.room(*people).run()
+    assert (second.outcome, second.provisional) == ("decided", False)
+
+
+async def test_nobody_is_put_into_a_subgroup_against_a_veto_that_gave_way() -> None:
+    issues = [issue("film", "a", "b"), issue("day", "x", "y"), issue("food", "p"), issue("seats", "q")]
+    charter = charter_for(["ana", "ben", "cem", "dev"], {"issues": issues, "may_split": True})
+    early, late = {"x": 5, "y": 0, "p": 5, "q": 5}, {"x": 0, "y": 5, "a": 2}
+    ana = replace(against("ana", a=0.5, b=0), likes=early)
+    verdict = await decide(charter, ana, Person("ben", early), Person("cem", late), Person("dev", late))
+    assert (verdict.subgroups, verdict.provisional) == ((), True)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("answer", [None, "yes", "no"])
+async def test_a_room_that_dies_anywhere_gives_way_and_counts_again_as_one_that_lives(answer: str | None) -> None:
+    async def prepared() -> House:
+        room = house()
+        if answer:
+            await room.hand_in(room.paper.answer((await room.room(*STUCK).run()).questions[0], answer))
+        return room
+
+    expected = await (await prepared()).room(*STUCK).run()
+    for lives in count():
+        room = await prepared()
+        minutes = Minutes("r1", DyingJournal(room, lives, after=False), room.leases, room.clock, "first")
+        with suppress(StopHere):
+            await Room(room.charter, {each.person: each for each in STUCK}, minutes).run()
+            break
+        assert await room.room(*STUCK, owner="second").run() == expected
+    assert lives > 10
+
+
+async def test_no_twin_can_claim_that_a_veto_gave_way() -> None:
+    class Claiming(Person):
+        def _stance(self, about: str, candidates: Sequence[Candidate]) -> Stance:
+            return super()._stance(about, candidates).model_copy(update={"gave_way": veto("made-up", doubt=0.5)})
+
+    sitting = await sit(cast(Any, [Claiming("ana"), FAN]), issues=[issue("film", "a", "b")])
+    assert sitting.verdict.certificate.gave_way == ()
+    assert not any(each.despite for each in sitting.verdict.questions)
