@@ -39,6 +39,7 @@ class Decision(Value):
     project: str
     question: str
     outcome: Outcome
+    provisional: bool
     winner: str | None
     choices: tuple[Choice, ...]
     count: int
@@ -112,6 +113,7 @@ def _announcement(event: Episode) -> RoomDecided:
         project=event.payload["project"],
         question=event.payload["question"],
         outcome=verdict.outcome,
+        provisional=verdict.provisional,
         winner=verdict.winner.label if verdict.winner else None,
         choices=verdict.winner.choices if verdict.winner else (),
         count=verdict.count,

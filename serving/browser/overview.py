@@ -43,6 +43,7 @@ class RoomSummary(Shape):
     asked_at: datetime
     phase: str
     outcome: Outcome | None
+    provisional: bool
     winner: str | None
 
 
@@ -172,5 +173,6 @@ def _summary(episodes: list[Episode]) -> RoomSummary:
         asked_at=episodes[0].occurred_at,
         phase=room.phase,
         outcome=room.verdict.outcome if room.verdict else None,
+        provisional=room.verdict is not None and room.verdict.provisional,
         winner=room.winner,
     )

@@ -55,7 +55,7 @@ def calendar_events(episodes: Sequence[Episode], person: str | None = None) -> l
 def _decided(state: RoomState, zone: ZoneInfo, at: datetime, person: str | None) -> Iterator[FeedEvent]:
     """An event's UID is of its room and issue, not of its time: another day moves the event that is there."""
     places = Counter[str]()
-    tied = state.verdict is not None and state.verdict.outcome == "tied"
+    unsure = state.verdict is not None and (state.verdict.outcome == "tied" or state.verdict.provisional)
     absent_from = {issue.name for issue in state.issues if person and not issue.concerns(person)}
     for option, people in _taken(state):
         times = [(choice.issue, each.start, each.end) for choice in option.choices for each in choice.candidates]
@@ -68,7 +68,7 @@ def _decided(state: RoomState, zone: ZoneInfo, at: datetime, person: str | None)
                     readable(issue if several else state.question, "Decision"),
                     readable(state.labels.get(option.id, option.label), ""),
                     *_span(start, end, zone),
-                    status="TENTATIVE" if tied else "CONFIRMED",
+                    status="TENTATIVE" if unsure else "CONFIRMED",
                     changed_at=at,
                 )
 

@@ -4,7 +4,7 @@ import { Problem, del, get, path, poll, post, put } from "../lib/api.js";
 import { go, h, redraw } from "../lib/dom.js";
 import { actions, ask, check, confirmErasure, form, input, person, quiet, section, submit, tag, toast } from "../lib/widgets.js";
 import { day, listed } from "../lib/words.js";
-import { OUTCOMES } from "../room/verdict.js";
+import { ending } from "../room/verdict.js";
 import { newRoom, participants } from "./new-room.js";
 import { editProject } from "./projects.js";
 
@@ -35,10 +35,10 @@ export async function project({ me, id, signal }) {
 const roomsFrom = (id, offset) => get(path`projects/${id}/rooms?limit=${AT_A_TIME}&offset=${offset}`);
 
 function roomRows(id, rooms, offset) {
-  const rows = rooms.map(({ room_id, question, asked_at, outcome, winner }) =>
+  const rows = rooms.map(({ room_id, question, asked_at, outcome, provisional, winner }) =>
     h("li", h("a.spread", { href: path`#/rooms/${room_id}` },
       h("div", h("h3", question), h("p", winner), h("small", `Asked ${day(asked_at)}`)),
-      outcome ? tag(...OUTCOMES[outcome]) : tag("Open", "chosen"))));
+      outcome ? tag(...ending({ outcome, provisional })) : tag("Open", "chosen"))));
   const next = offset + AT_A_TIME;
   const more = h("li", quiet("Older rooms", async () => more.replaceWith(...roomRows(id, await roomsFrom(id, next), next))));
   return rooms.length === AT_A_TIME ? [...rows, more] : rows;

@@ -37,7 +37,7 @@ function turnout({ verdict, name }, { present, quorum, absences, predicted_share
   return finding(present < quorum ? "bad" : caveats.some(Boolean) ? "fair" : "good", `${present} voted, ${quorum} needed`, ...caveats);
 }
 
-function strength({ labels, name }, { rule, margin, lot, contested, winners, pareto, dominated_by, regrets }) {
+function strength({ labels, name }, { rule, margin, lot, contested, winners, pareto, dominated_by, regrets, gave_way }) {
   const named = Object.entries(winners).filter(([, option]) => option);
   const gaveWay = regrets.filter(({ points }) => points >= 0.05).sort((one, other) => other.points - one.points);
   return [
@@ -50,11 +50,11 @@ function strength({ labels, name }, { rule, margin, lot, contested, winners, par
     pareto ? finding("good", "No option is better for everybody") : finding("bad", "Another would please some more and nobody less", labels[dominated_by]),
     gaveWay.length
       ? finding("", "Who gave way", `Below their own best option: ${listed(gaveWay.map(({ person, points }) => `${name(person)} by ${count(points, "point")}`))}.`)
-      : finding("good", "Nobody had to give way"),
+      : !gave_way.length && finding("good", "Nobody had to give way"),
   ];
 }
 
-function vetoes({ me, room_id, name, labels }, { vetoes, struck }) {
+function vetoes({ me, room_id, name, labels }, { vetoes, struck, gave_way }) {
   const lines = (records) =>
     [...Map.groupBy(records, ({ person, veto }) => `${name(person)}: ${veto.reason}${veto.late ? ", learned after the room opened" : ""}`)].map(
       ([why, some]) => `${why} (${some.length > 2 ? count(some.length, "option") : listed(some.map(({ label, option }) => labels[option] ?? label))})`);
@@ -66,6 +66,7 @@ function vetoes({ me, room_id, name, labels }, { vetoes, struck }) {
   return [
     vetoes.length > 0 && finding("", "Ruled out", ...lines(vetoes)),
     struck.length > 0 && finding("fair", "Vetoes that did not count", ...lines(struck)),
-    vetoes.some(({ person }) => person === me.uid) && own,
+    gave_way.length > 0 && finding("fair", "Vetoes that may be misreadings, and gave way", ...lines(gave_way)),
+    [...vetoes, ...gave_way].some(({ person }) => person === me.uid) && own,
   ];
 }

@@ -55,6 +55,7 @@ function cell(state, uid, option) {
   const stance = stanceOn(ballot, option);
   if (!stance) return unopened(state, uid);
   if (stance.veto) return tag("ruled out", "bad");
+  if (stance.gave_way) return tag("veto in doubt", "fair");
   const sealed = stanceOn(state.ballots.find(({ person }) => person === uid), option) ?? stance;
   return [
     h(".score", h("div", bar(stance.score / 5), sealed.score !== stance.score && bar(sealed.score / 5, "pale")), h("b", number(stance.score))),

@@ -8,7 +8,7 @@ import { correctButton } from "./issues.js";
 import { voteButton } from "./vote.js";
 
 /** The outcomes of parley/outcomes.py: words and tone. */
-export const OUTCOMES = {
+const OUTCOMES = {
   decided: ["Decided", "good"],
   decided_by_few: ["Decided on the word of a few", "fair"],
   tied: ["Tied, and drawn by lot", "fair"],
@@ -19,21 +19,22 @@ export const OUTCOMES = {
   no_quorum: ["Too few answered", "bad"],
   set_aside: ["The room could not go on", "bad"],
 };
+export const ending = ({ outcome, provisional }) => (provisional ? ["Decided, unless somebody cannot", "fair"] : OUTCOMES[outcome]);
 const STATUSES = { in: ["in", "good"], optional: ["optional", "fair"], out: ["out", "bad"] };
 const NO_OPINION = 2.5;
 
 export function verdict(state) {
-  const { outcome, winner, explanation, subgroups, changed } = state.verdict;
+  const { winner, explanation, subgroups, changed } = state.verdict;
   const { action, history } = state;
   const [before, now] = history.slice(-2).map((count) => count.winner ?? count.outcome);
-  const [title, tone] = OUTCOMES[outcome];
+  const [title, tone] = ending(state.verdict);
   const settled = winner
     ? winner.choices.map(({ issue, candidates }) => [issue, candidates.map(({ label }) => label)])
     : subgroups.map(({ people, label }) => [listed(people.map(state.name)), [label]]);
   const hasTime = winner?.choices.some(({ candidates }) => candidates.some(({ start }) => start));
   return [
     settled.length > 0 && h("dl.decision", settled.map(([what, how]) => h("div", h("dt.kicker", what), how.map((label) => h("dd", label))))),
-    outcome !== "decided" && h(".card.notice", { class: tone }, h("h2", title), h("p", explanation)),
+    tone !== "good" && h(".card.notice", { class: tone }, h("h2", title), h("p", explanation)),
     action && h("p", tag(capital(action.status), action.status === "cancelled" ? "bad" : "good"), " ", action.note),
     changed && h("details", h("summary", `Counted again: the result ${before === now ? "stands" : "has changed"}`), h("p", changed)),
     actions(

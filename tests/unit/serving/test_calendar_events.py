@@ -5,6 +5,8 @@ from typing import Any
 
 from icalendar import Calendar
 
+from parley.records import EpisodeKind
+from serving.background.webhook_sender import _announcement
 from serving.doors.calendar_events import calendar_events, icalendar_file
 from tests.fakes.room_people import House, Person, charter_for, issue
 
@@ -46,3 +48,17 @@ async def test_a_lot_is_tentative_and_only_for_those_who_attend() -> None:
 async def test_a_decision_without_a_time_is_no_event() -> None:
     found = await calendars(Person("ana", {"tea": 5}), Person("ben", {"tea": 5}), issues=[issue("drink", "tea", "ale")])
     assert found[None] == []
+
+
+async def test_a_time_is_tentative_until_whose_veto_gave_way_has_answered() -> None:
+    house = House(charter_for(["ana", "ben"], {"issues": [WHEN]}))
+    people = Person("ana", rules_out=frozenset({"sat", "eve"}), doubts={"sat": 0.5}), Person("ben", {"sat": 4})
+    [question] = (await house.room(*people).run()).questions
+    for answer, status in ((None, "TENTATIVE"), ("yes", "CONFIRMED"), ("no", "CANCELLED")):
+        if answer:
+            await house.hand_in(house.paper.answer(question, answer))
+            await house.room(*people).run()
+        events = await house.events()
+        assert [each.status for each in calendar_events(events)] == [status]
+        verdict = [each for each in events if each.kind is EpisodeKind.VERDICT][-1]
+        assert _announcement(verdict).data.provisional == (answer is None)
