@@ -174,9 +174,9 @@ async def test_a_yes_lifts_the_late_veto_that_it_was_asked_about() -> None:
 
 
 async def test_nobody_is_put_into_a_subgroup_against_a_veto_that_gave_way() -> None:
-    issues = [issue("film", "a", "b"), issue("day", "x", "y"), issue("food", "p"), issue("seats", "q")]
+    issues = [issue("film", "a", "b"), issue("day", "x", "y")]
     charter = charter_for(["ana", "ben", "cem", "dev"], {"issues": issues, "may_split": True})
-    early, late = {"x": 5, "y": 0, "p": 5, "q": 5}, {"x": 0, "y": 5, "a": 2}
+    early, late = {"x": 5, "y": 0}, {"x": 0, "y": 5, "a": 2}
     ana = replace(against("ana", a=0.5, b=0), likes=early)
     verdict = await decide(charter, ana, Person("ben", early), Person("cem", late), Person("dev", late))
     assert (verdict.subgroups, verdict.provisional) == ((), True)
