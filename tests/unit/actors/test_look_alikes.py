@@ -16,6 +16,9 @@ def stances(thing: str, polarity: int, *labels: str, name: str = "choice") -> tu
     ("refused", "vetoed", "allowed"),
     [
         ("water", "A day on the lake", "A quiz, red team against blue team"),
+        ("on the water", "Canoeing", "Walk to a waterfall"),
+        ("booze", "Cider", "Alcohol-free beer"),
+        ("alcohol", "Single malt", "Malt biscuits"),
         ("two-stroke", "Mower, two-stroke, €300", "Mower, four-stroke, €2,100"),
         ("unheated pool", "Villa, unheated outdoor pools", "Villa, warm pool, unheated garage"),
         ("long walks", "Coast walk, long climb", "Short walk, long lunch"),
