@@ -3,7 +3,7 @@
 
 import re
 
-from ingestion.statements.grammar.speakers import Speaker
+from ingestion.statements.grammar.speakers import MEDIC, Speaker
 from ingestion.statements.grammar.transcript_keys import KEY
 from ingestion.statements.structure.checkboxes import BOX, is_ticked
 from ingestion.statements.structure.sections import section_of
@@ -17,6 +17,9 @@ _NAME = rf"{_GIVEN}(?: [A-ZÄÖÜ][\w'.-]+)?"
 _LISTED = re.compile(rf"[\W\d]*(?P<name>{_NAME})[ *]*(?P<mark> [-–—] |[:(|\t])(?P<has>.+)")
 _WHO_HAS = re.compile(rf": (?P<names>{_GIVEN}(?:(?:,| and| und| &) {_GIVEN})*)\W*$")
 _ADDRESSES = re.compile(r"\b(?:here|hier|sorry|please|pls|bitte|we|wir|us|too|auch|both|beide)\b", re.IGNORECASE)
+_DIAGNOSED = re.compile(rf"\({MEDIC}\).*(?:allerg|intoleran)", re.IGNORECASE)
+_RECIPE = re.compile(r"(?im)^[^\w\n]*(?:ingredients|zutaten)[*_]*(?::|\s*$)")
+_SUITS = re.compile(r"(?i)(?!.*(?:allerg|intoleran))[^:]*(?:veg\w+|fre[ei])[*_]*:[*_ ]*(?:yes|ja)\W*")
 _BLANK = re.compile(
     r"\((?:e\.? ?g\b|z\. ?b\b|for example|such as)[^)]*\)(?= ?[:?])|^[^:]*: *(?:yes|ja) ?/ ?(?:no|nein)\s*$",
     re.IGNORECASE,
@@ -37,12 +40,15 @@ def is_not_theirs(text: str, start: int, thing: str, person: Speaker) -> bool:
 
 
 def is_anothers(text: str, at: int, person: Speaker) -> bool:
-    """Whether what is named at a char is somebody else's, by its line or by the head of its form."""
+    """Whether what is named at a char is somebody else's or a recipe's, by its line or by the head of its form."""
     before, after = _line_around(text, at)
     line = before + after
-    if FIRST.search(line) or _ADDRESSES.search(line) or _names_owner(line, person):
+    if FIRST.search(line) or _ADDRESSES.search(line) or _DIAGNOSED.search(line) or _names_owner(line, person):
         return False
-    if (listed := _LISTED.match(line)) and _is_somebody(listed, text[max(0, at - _REACH) : at + _REACH], person):
+    around = text[max(0, at - _REACH) : at + _REACH]
+    if _SUITS.fullmatch(line) and _RECIPE.search(around):
+        return True
+    if (listed := _LISTED.match(line)) and _is_somebody(listed, around, person):
         return _is_another(listed["name"], text, person)
     names = re.findall(_NAME, had["names"]) if (had := _WHO_HAS.search(after)) else []
     if any(map(is_called, names)) and all(_is_another(name, text, person) for name in names):

@@ -32,8 +32,11 @@ KIN = (
     r"(?:(?:step|half|grand|great|god|twin|younger|older|elder|little|big|late|best|old|good|close|ex|former|new|business|team|room) ?-?){0,4}"
     rf"(?:{people('en')}|dog|cat)"
 )
+MEDIC = (
+    r"(?:doctor|dentist|allergist|gp|physio|physiotherapist|nutritionist|cardiologist|therapist|dietitian|dietician)"
+)
 DOCTOR = re.compile(
-    r"(?:and |but )?(?:my|the) (?:doctor|dentist|allergist|gp|physio|physiotherapist|nutritionist|cardiologist|therapist|dietitian|dietician)s? "
+    rf"(?:and |but )?(?:my|the) {MEDIC}s? "
     r"(?:says?|said|told me|insists?|confirmed|warned me|tells me)(?: that)? (?=i )"
 )
 _TITLED = r"(?:mr|mrs|ms|miss|dr|prof|family|frau|herr|familie|dr)\.? (?P<titled>[A-Z][\w-]+)"

@@ -14,6 +14,7 @@ from ingestion.statements.grammar.transcript_keys import KEY, is_wordy
 from ingestion.statements.structure.one_word_opinions import verdict_of
 from ingestion.statements.structure.sections import section_of
 from ingestion.tagging.gazetteer import GIVEN, PLACE, PLACE_OF_WORDS, SURNAME, NameList
+from memory.recall.word_vectors import content
 from parley.errors import NerError
 
 STAMP = r"(?:[\[(]?\d{1,4}[-/.:]\d{1,2}[^\]A-Za-z]{0,24}(?:[AaPp]\.?[Mm]\.?)?[\])]?\s*[-;]*\s*)?"
@@ -43,6 +44,7 @@ WORDS_TOO = frozenset(
     "art hope summer winter autumn spring joy grace faith sky ocean river rain star olive ginger sage basil rosemary heather dance destiny harmony melody sunny love day money music page price rich wood ice love case dates long room young german irish".split()
 )
 """First names that are as often what a line is about."""
+_RARE = 0.75  # see `StemmedWord.rarity`
 INITIALS = re.compile(r"[A-Z]{2,3}")
 FULL_NAME = re.compile(r"\b[A-Z][a-z][\w'-]{0,20} (?:[A-Z][a-z][\w'-]{0,20} )?[A-Z][a-z][\w'-]{0,20}")
 TALK = re.compile(
@@ -157,9 +159,9 @@ def is_called(name: str) -> bool:
 
 
 def is_surname(word: str) -> bool:
-    """Many a plain word is one too, and many a first name from outside America."""
-    names = _names()
-    return names is not None and bool(names.marks_of([word.lower()])[0] & SURNAME)
+    """Many a first name from outside America is one. So is many a plain word, which is not counted: "Church"."""
+    names, is_rare = _names(), all(each.rarity >= _RARE for each in content(word))
+    return names is not None and is_rare and bool(names.marks_of([word.lower()])[0] & SURNAME)
 
 
 def may_be_called(name: str, person: Speaker) -> bool:

@@ -110,6 +110,7 @@ def test_a_yes_is_as_private_as_what_it_states_and_as_its_place() -> None:
         "[ ] Lupin allergy\n[x] None",
         "Lupin allergy: Yes / No",
         "[ ] I am allergic to lupin",
+        "# Bean stew\nVegan: yes\nGluten-free: yes\n\n## Ingredients\n- 200 g beans",
     ],
 )
 def test_a_line_of_somebody_else_or_of_nobody_is_no_veto(text: str) -> None:
@@ -123,6 +124,10 @@ def test_a_line_of_somebody_else_or_of_nobody_is_no_veto(text: str) -> None:
         "Karen - vegan\nKatherine - lupin allergy",
         "Severe - lupin allergy",
         "Thai - lupin allergy, so careful with batter",
+        "Thai - lupin allergy",
+        "Camp - lupin allergy",
+        "Greta (allergist): lupin allergy confirmed",
+        "Lupin allergy: yes\nIngredients: see the labels",
         "Lupin allergy: Carry EpiPen",
         "Otto - vegan\nKO - lupin allergy",
         "- [ ] Tell the hotel I'm allergic to lupin",
