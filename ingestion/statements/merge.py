@@ -36,10 +36,10 @@ from ingestion.statements.grammar.trades import tells_of_work, trade_in
 from ingestion.statements.privacy import is_sensitive
 from ingestion.statements.spans import HARD, SOFTER, TaggedSpan
 from ingestion.statements.tagger import SentenceInContext
-from parley.language.amounts import PRICE, is_bare_budget
+from parley.language.amounts import PRICE, is_bare_budget, is_bound
 from parley.language.detect import language_of
 from parley.language.locale import SURE_MONTH, around, in_any
-from parley.language.numerals import in_digits
+from parley.language.numerals import counts_in_digits, in_digits
 from parley.language.temporal.date_forms import NEAR
 from parley.language.temporal.dates import read_days
 from parley.language.temporal.phrases import as_a_time, is_lasting, names_a_day, time_spans, times_in
@@ -78,6 +78,12 @@ _BINDING = re.compile(
     re.IGNORECASE,
 )
 _NOT_AGAINST = re.compile(r"(?:n't|\bnot|\bdont|no longer) (?:\w+ly )?(?:hate|dislike|mind) $", re.IGNORECASE)
+_DENIED = re.compile(
+    r"(?:n't|\b(?:not|never|cannot|cant|wont|dont|nicht|nie))(?: (?!(?:and|but|so|unless|if|without|except|is|und|aber|ohne|außer) )\w+){0,6} $",
+    re.IGNORECASE,
+)
+"""Who cannot walk "more than 5 km" does not require it."""
+_FOND = re.compile(r"\bi (?:\w+ly |do )?(?:like|love|enjoy) $", re.IGNORECASE)
 _BUT_NOT = re.compile(r"\bi (?:\w+ly )?(?:hate|dislike|detest) (?:[\w-]+ ){0,3}[\w-]+, not $", re.IGNORECASE)
 _MOVED = re.compile(r"\b(?:mov|chang|switch|shift)(?:e?[sd]|ing) from [\w ]{1,30}?(?P<to> to )", re.IGNORECASE)
 _PARTED = re.compile(r"(?<=[^\W\d])(?P<to>; )(?=[^\W\d])")
@@ -162,15 +168,18 @@ def is_looked_back_on(noted: Noted, text: str, written: date) -> bool:
 
 def _of_span(sentence: Passage, wish: TaggedSpan, over: str | None) -> list[Noted]:
     """No veto rests on the tagger's word alone: without one of `_BINDING` nearby, a limit is noted as a taste."""
-    named = sentence.flat[wish.start : wish.end]
+    named, before = sentence.flat[wish.start : wish.end], sentence.flat[sentence.start : wish.start]
+    if is_bound(figures := counts_in_digits(in_digits(named.lower()))):
+        named = figures
+        wish = replace(wish, kind="refuse") if wish.kind == "require" and _DENIED.search(before) else wish
     nearby = sentence.text + _verdict(sentence)
     if wish.kind not in ("dislike", "refuse") and _is_replaced(sentence, wish):
         return []
     if wish.kind in ("available", "unavailable"):
         return _of_time(sentence, wish)
-    if PERSONAL.search(sentence.text) and is_bare_budget(named, sentence.text.lower()):
-        return [budget(named)]
-    if PRICE.search(in_digits(named.lower())):
+    if PERSONAL.search(sentence.text) and is_bare_budget(figures, in_digits(sentence.text.lower())):
+        return [budget(figures)]
+    if PRICE.search(figures):
         own = (
             (wish.score >= _SURE and PERSONAL.search(nearby))
             or CEILING.search(nearby.lower())
@@ -181,7 +190,7 @@ def _of_span(sentence: Passage, wish: TaggedSpan, over: str | None) -> list[Note
     spared = any(each.search(sentence.flat, sentence.start, wish.start) for each in (_NOT_AGAINST, _BUT_NOT))
     if spared and wish.kind in ("dislike", "refuse"):
         return []
-    if wish.kind == "like" and (diet := _diet(named)) and diet.slot == "diet:animal":  # "I love vegan food"
+    if wish.kind == "like" and (diet := _diet(named)) and (diet.slot == "diet:animal" or _FOND.search(before)):
         return list(objects(Passage.whole(named).words, _shaded(_ATTITUDES["like"], sentence.text)))
     if wish.kind == "dislike" and _SYMPTOM.match(sentence.flat, wish.end, sentence.end):
         return as_noted("refuse", named, sentence.text)

@@ -10,8 +10,8 @@ from parley.language.words import folded
 
 _FACTORS = {"minutes": 1 / 60, "miles": 1.609, "weeks": 7.0}
 _SAME = {"minutes": "hours", "miles": "distance", "weeks": "days"}
-_BEFORE = {"eur": r"(?:€|\beur )", "usd": r"(?:\$|\busd )", "gbp": r"(?:£|\bgbp )", "chf": r"\bchf "}
-_BEFORE |= {"inr": r"(?:₹|\brs\.?|\binr )", "jpy": r"(?:¥|\bjpy )"}
+_BEFORE = {"eur": r"(?:€|\beur)", "usd": r"(?:\$|\busd)", "gbp": r"(?:£|\bgbp)", "chf": r"\bchf"}
+_BEFORE |= {"inr": r"(?:₹|\brs\.?|\binr)", "jpy": r"(?:¥|\bjpy)"}
 CURRENCIES = frozenset([*_BEFORE, "money"])
 _SCALES = {"k": 1000, "lakh": 100_000, "crore": 10_000_000}
 _SCALE = r"(?:k|lakhs?|crores?)\b"
@@ -20,7 +20,7 @@ DIGITS = r"\d{1,15}(?:[.,]\d{3}){0,5}(?:[.,]\d{1,6})?"
 _NUMBER = rf"(?<!\d)((?:\d{{1,3}} (?=\d{{3}}\b)){{0,4}}{DIGITS})\s?({_SCALE})?"
 CURRENCY = in_any(lambda locale: (*locale.currencies, *locale.money_slang))
 PRICE = re.compile(
-    rf"(?:(?:[€£$₹¥]|\brs\.?) ?\d[\d.,]*(?: ?{_SCALE})?|(?<!\d)\d[\d.,]*(?: ?{_SCALE}|k)? ?{CURRENCY})"
+    rf"(?:{one_of(_BEFORE.values())} ?\d[\d.,]*(?: ?{_SCALE})?|(?<!\d)\d[\d.,]*(?: ?{_SCALE}|k)? ?{CURRENCY})"
     rf"(?: {in_any(lambda locale: locale.bounds.get('per', ()))}\b)?"
 )
 """A price as somebody writes it, in lower case: "40 euros a head"."""
@@ -64,6 +64,11 @@ def shared(text: str) -> bool:
 def is_floor(price: str, said: str) -> bool:
     """Whether a price is the least that somebody takes: "I won't sell below 150 euros". Both in lower case."""
     return re.search(_bound("floor"), said.replace(price, "¤")) is not None
+
+
+def is_bound(text: str) -> bool:
+    """Whether it begins as a comparison with a number: "more than 5 km". In lower case."""
+    return re.match(rf"(?:{_bound('above')}|{_bound('below')}) \d", text) is not None
 
 
 def is_bare_budget(number: str, said: str) -> bool:

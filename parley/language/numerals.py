@@ -9,7 +9,8 @@ _NUMERAL = "|".join(sorted(_VALUES, key=len, reverse=True))
 _CURRENCY = in_any(lambda locale: (name for name in locale.currencies if len(name) > 3))  # not "kr": "ein Kraftakt"
 _AND = around("and")  # a word of its own only after a hundred or a thousand: elsewhere it parts two numbers
 _LARGE = "|".join(f"(?<={name})" for name, value in _VALUES.items() if value >= 100)
-_AMOUNT = re.compile(rf"\b(?:{_NUMERAL})(?:(?:[ -]|(?:{_LARGE}) {_AND} |{_AND})?(?:{_NUMERAL})){{0,7}}(?= {_CURRENCY})")
+_SPELLED = rf"(?:{_NUMERAL})(?:(?:[ -]|(?:{_LARGE}) {_AND} |{_AND})?(?:{_NUMERAL})){{0,7}}"
+_AMOUNT = re.compile(rf"\b(?:a )?{_SPELLED}\b(?=(?P<money> {_CURRENCY})?)")
 _COUNTS = named({name: value for locale in locales() for name, value in locale.numbers.items()})
 _COUNT = re.compile(rf"\b(?!{in_any(lambda locale: locale.numbers_that_are_words)}\b){one_of(_COUNTS)}\b")
 
@@ -30,7 +31,7 @@ def numerals(code: str, values: range) -> list[str]:
 
 
 def in_digits(lowered: str) -> str:
-    """The text with its amounts of money in digits; other numbers stay."""
+    """The text with its amounts of money, and its numbers from a hundred on, in digits; other numbers stay."""
     return _AMOUNT.sub(_value, lowered)
 
 
@@ -41,4 +42,5 @@ def _value(amount: re.Match[str]) -> str:
             thousands, rest = max(rest, 1), 0
         else:
             rest = max(rest, 1) * 100 if value == 100 else rest + value
-    return str(1000 * thousands + rest)
+    value = 1000 * thousands + rest
+    return str(value) if amount["money"] or value >= 100 else amount[0]

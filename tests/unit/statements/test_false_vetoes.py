@@ -173,3 +173,8 @@ def test_a_mark_tells_the_side_also_outside_a_list() -> None:
 @pytest.mark.parametrize("text", ["Camping no, hotel yes, hostel no", "Camping nein, Hotel ja"])
 def test_a_row_of_verdicts_tells_tastes(text: str) -> None:
     assert (noted(text), noted(text, "like"), noted(text, "dislike")[0]) == ([], ["hotel"], "camping")
+
+
+def test_a_liking_for_the_food_of_a_diet_does_not_keep_it() -> None:
+    assert noted("I love kosher food.") == []
+    assert noted("I'd like kosher food.") == ["kosher"]

@@ -3,6 +3,7 @@
 import pytest
 
 from tests.unit.statements.test_allergies import slots
+from tests.unit.statements.test_replies_to_forms import limits
 
 
 @pytest.mark.parametrize(
@@ -111,3 +112,23 @@ def test_who_likes_a_meal_without_meat_does_not_refuse_meat(text: str) -> None:
 @pytest.mark.parametrize("text", ["I don't drink but I eat meat.", "I don't drink, so a pub is wasted on me."])
 def test_who_does_not_drink_may_go_on_talking(text: str) -> None:
     assert "alcohol" in slots(text)
+
+
+@pytest.mark.parametrize(
+    ("text", "refused"),
+    [
+        ("My limit is EUR 1500", "more than eur 1500"),
+        ("Budget: CHF 300", "more than chf 300"),
+        ("My budget is a hundred and sixty.", "more than 160"),
+        ("I can't pay more than a hundred and sixty.", "more than 160"),
+        ("I can't walk more than 5 km.", "more than 5 km"),
+        ("I can't sit for longer than two hours.", "longer than 2 hours"),
+    ],
+)
+def test_a_ceiling_refuses_what_is_above_it_however_it_is_written(text: str, refused: str) -> None:
+    assert [(each.polarity, each.object) for each in limits(text)] == [(-1, refused)]
+
+
+@pytest.mark.parametrize("text", ["I need more than 20 square metres.", "I won't come unless it is under 30 km."])
+def test_a_bound_that_is_not_denied_is_required(text: str) -> None:
+    assert [each.polarity for each in limits(text)] == [1]
