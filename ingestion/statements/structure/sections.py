@@ -126,7 +126,8 @@ def is_title(block: Block, line: str) -> bool:
     return (
         block.kind is BlockKind.PARAGRAPH
         and len(line) < 50
-        and not line.endswith((".", "!", "?", ","))
+        and not line.endswith((".", "!", ","))
+        and "?" not in line
         and section_of(line) is not None
     )
 

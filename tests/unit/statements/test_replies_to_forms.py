@@ -205,3 +205,8 @@ def test_a_diet_among_medical_conditions_is_a_private_veto() -> None:
     for text in ("Medical: coeliac", "Medical conditions: asthma, coeliac disease"):
         assert [(each.slot, each.private) for each in limits(text)] == [("diet:gluten", True)]
     assert slots("Family medical history: coeliac") == []
+
+
+def test_a_short_question_with_its_answer_is_no_heading() -> None:
+    found = statements("When are you away next? 3-9 May", KATE, SAID)
+    assert [(each.kind, each.polarity, each.object) for each in found] == [("availability", -1, "3-9 may")]
