@@ -9,7 +9,6 @@ from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.speakers import KIN
 from ingestion.statements.privacy import only_asks
 from ingestion.statements.spans import SOFTER, TaggedSpan
-from ingestion.statements.structure.lists import MARKED, MARKS
 from ingestion.statements.tagger import SentenceInContext
 
 LEAST: dict[str, float] = {
@@ -19,6 +18,7 @@ LEAST: dict[str, float] = {
 """How sure the tagger has to be of the side; below, under half were right in the held-out `sets/running`."""
 CONVINCED = 0.8
 _ABILITIES = ("skill", "unskilled")
+_MARKS = dict.fromkeys("✅✓✔👍❤💚😍", "like") | dict.fromkeys("❌✗✘👎🚫⛔🤮", "dislike")
 _I_LIKE = re.compile(
     r"(?:^|[,:;] |and |but )(?:i (?:really |also )?(?:love|like|enjoy|don't mind)|ich liebe) "
     r"(?:(?:[\w-]+,? ){1,3}and )?$",
@@ -63,8 +63,8 @@ def _literal(sentence: Passage, wish: TaggedSpan) -> TaggedSpan:
     """A bare "I love fado" is believed: the tagger has learned irony, and suspects it of any odd taste."""
     bare = not sentence.part(wish.end).text.strip(" .!")
     mark = sentence.part(sentence.start, wish.start).text.strip(" \ufe0f")
-    if bare and wish.kind in ("like", "dislike") and MARKED.match(f"{mark} it") and len(mark) == 1:  # "✅ sushi"
-        return replace(wish, kind="like" if mark in MARKS else "dislike")
+    if bare and wish.kind in ("like", "dislike") and mark in _MARKS:  # "✅ sushi"
+        return replace(wish, kind=_MARKS[mark])
     doubted = wish.kind == "like" or (wish.kind == "dislike" and bare and not wish.mocked)
     if doubted and _I_LIKE.search(sentence.part(sentence.start, wish.start).text):
         return replace(wish, kind="like", score=max(wish.score, LEAST["like"]))

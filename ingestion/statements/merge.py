@@ -18,6 +18,8 @@ from ingestion.statements.grammar.lexicon import (
     CEILING,
     DIET,
     DIETS,
+    FREE,
+    TAKEN,
     Attitude,
     dislikes,
     interests,
@@ -49,8 +51,7 @@ _RATHER = 0.6  # strength of a time that is only leant to or against
 _ATTITUDES: dict[str, Attitude] = {
     "like": likes(0.7), "dislike": dislikes(0.75), "refuse": refuses(0.95), "require": requires(0.9),
     "interest": interests(0.7), "skill": skilled(0.75), "unskilled": unskilled(0.7),
-    "available": Attitude(PreferenceKind.AVAILABILITY, 1, 0.8, "availability"),
-    "unavailable": Attitude(PreferenceKind.AVAILABILITY, -1, 0.9, "availability"),
+    "available": FREE, "unavailable": TAKEN,
 }  # fmt: skip
 _STRONG = re.compile(
     r"\b(?:lov(?:e|es|ed|ing)|luv|ador\w+|obsess\w*|crazy|mad about|favou?rite\w*|fave|best|absolutely|totally|so much|can't get enough|live for|hat(?:e|es|ed|ing)|loath\w+|detest\w*|despise\w*|can't stand|worst|"
@@ -77,21 +78,14 @@ _BINDING = re.compile(
     r"nicht\w*|nix|nie\w*|kein\w*|muss|müssen|brauch\w*|nur|ohne|sonst|pflicht|unbedingt|zwingend|tabu|ausgeschlossen|raus|weg|urlaub|frei|geht|passt|jamais|pas|mai|non|nunca)\b",
     re.IGNORECASE,
 )
-_NOT_AGAINST = re.compile(r"(?:n't|\bnot|\bdont|no longer) (?:\w+ly )?(?:hate|dislike|mind) $", re.IGNORECASE)
 _DENIED = re.compile(
     r"(?:n't|\b(?:not|never|cannot|cant|wont|dont|nicht|nie))(?: (?!(?:and|but|so|unless|if|without|except|is|und|aber|ohne|außer) )\w+){0,6} $",
     re.IGNORECASE,
 )
 """Who cannot walk "more than 5 km" does not require it."""
 _FOND = re.compile(r"\bi (?:\w+ly |do )?(?:like|love|enjoy) $", re.IGNORECASE)
-_BUT_NOT = re.compile(r"\bi (?:\w+ly )?(?:hate|dislike|detest) (?:[\w-]+ ){0,3}[\w-]+, not $", re.IGNORECASE)
 _MOVED = re.compile(r"\b(?:mov|chang|switch|shift)(?:e?[sd]|ing) from [\w ]{1,30}?(?P<to> to )", re.IGNORECASE)
 _PARTED = re.compile(r"(?<=[^\W\d])(?P<to>; )(?=[^\W\d])")
-_OTHERWISE = re.compile(r"\s*(?:otherwise|sonst)\b", re.IGNORECASE)
-_NO_LONGER = re.compile(r"\b(?:no longer|nicht mehr) (?:(?:on|the|am|der|die|das) )?$")
-_EXCEPT = re.compile(
-    rf"\b(?:(?:any|every) ?\w+ but|{in_any(lambda each: each.availability.get('except', ()))}) (?:{around('on')} )?$"
-)
 _ABSENT = re.compile(
     r"(?:no|nothing(?: with)?|without|ohne|kein\w*) (?!\w+ than|but\b|except\b|short of)", re.IGNORECASE
 )
@@ -172,9 +166,7 @@ def _of_span(sentence: Passage, wish: TaggedSpan, over: str | None) -> list[Note
     if is_bound(figures := counts_in_digits(in_digits(named.lower()))):
         named = figures
         wish = replace(wish, kind="refuse") if wish.kind == "require" and _DENIED.search(before) else wish
-    nearby = sentence.text + _verdict(sentence)
-    if wish.kind not in ("dislike", "refuse") and _is_replaced(sentence, wish):
-        return []
+    nearby = sentence.text + sentence.flat[sentence.end : sentence.end + _NEXT].partition("\n\n")[0]
     if wish.kind in ("available", "unavailable"):
         return _of_time(sentence, wish)
     if PERSONAL.search(sentence.text) and is_bare_budget(figures, in_digits(sentence.text.lower())):
@@ -187,9 +179,6 @@ def _of_span(sentence: Passage, wish: TaggedSpan, over: str | None) -> list[Note
         )
         is_limit = own and wish.score >= HARD and _SPENT.search(sentence.text) is None
         return as_noted(wish.kind, named, sentence.text) if is_limit or is_sensitive(sentence.text) else []
-    spared = any(each.search(sentence.flat, sentence.start, wish.start) for each in (_NOT_AGAINST, _BUT_NOT))
-    if spared and wish.kind in ("dislike", "refuse"):
-        return []
     if wish.kind == "like" and (diet := _diet(named)) and (diet.slot == "diet:animal" or _FOND.search(before)):
         return list(objects(Passage.whole(named).words, _shaded(_ATTITUDES["like"], sentence.text)))
     if wish.kind == "dislike" and _SYMPTOM.match(sentence.flat, wish.end, sentence.end):
@@ -199,20 +188,6 @@ def _of_span(sentence: Passage, wish: TaggedSpan, over: str | None) -> list[Note
     declines = sentence.text.endswith("?") and "count me out" in nearby.lower()  # one offer, and not for ever
     binds = _ALLERGIC.search(nearby) or (not declines and (wish.score >= _BEYOND_DOUBT or _BINDING.search(nearby)))
     return as_noted(wish.kind if binds else SOFTER.get(wish.kind, wish.kind), named, sentence.text, over)
-
-
-def _verdict(sentence: Passage) -> str:
-    """What follows a sentence and may bind it; "Otherwise I'm home" is about the other days."""
-    after = sentence.flat[sentence.end : sentence.end + _NEXT].partition("\n\n")[0]
-    if _OTHERWISE.match(after) and (lean := leaning(Passage.whole(after).norm, sentence.language)):
-        return "" if lean.polarity > 0 else after
-    return after
-
-
-def _is_replaced(sentence: Passage, wish: TaggedSpan) -> bool:
-    """Monday is, in "no longer on Monday but on Friday"."""
-    before, after = sentence.part(sentence.start, wish.start), sentence.part(wish.end)
-    return bool(_NO_LONGER.search(before.text) and re.match(r",? (?:but|sondern)\b", after.text))
 
 
 def _with_whole_times(sentence: Passage, wishes: Sequence[TaggedSpan]) -> list[TaggedSpan]:
@@ -239,8 +214,6 @@ def _times_of(text: str) -> list[tuple[int, int]]:
 
 def _of_time(sentence: Passage, wish: TaggedSpan) -> list[Noted]:
     """A month or an hour that is only mentioned says nothing; in doubt nothing is ruled out."""
-    if wish.kind == "available" and _is_excepted(sentence, wish):
-        return []
     noted = as_noted(wish.kind, _on_its_day(sentence, wish), sentence.text)
     days = [each for each in noted if names_a_day(each.object)]
     outright = wish.score >= HARD and (_BINDING.search(sentence.text) or leaning(sentence.norm, "en"))
@@ -264,13 +237,6 @@ def _on_its_day(sentence: Passage, wish: TaggedSpan) -> str:
     days = [before[start:end] for start, end in time_spans(before) if names_a_day(before[start:end].lower())]
     hours = re.search(r"\d", named) and not any(names_a_day(each.text) for each in times_in(named))
     return f"{days[0]} {named}" if hours and len(days) == 1 else named
-
-
-def _is_excepted(sentence: Passage, wish: TaggedSpan) -> bool:
-    """The tagger takes the Friday of "alles außer Freitag" for a good day; it is one only behind a refusal."""
-    lean = leaning(sentence.norm, sentence.language)
-    before = sentence.part(sentence.start, wish.start).text.lower()
-    return _EXCEPT.search(before) is not None and (lean is None or lean.polarity > 0)
 
 
 def _is_past(sentence: Passage, wish: TaggedSpan) -> bool:

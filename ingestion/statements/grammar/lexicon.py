@@ -49,6 +49,9 @@ def unskilled(strength: float) -> Attitude:
 
 
 ALLERGY = refuses(1.0, "allergy")
+FREE = Attitude(PreferenceKind.AVAILABILITY, 1, 0.8, "availability")
+TAKEN = Attitude(PreferenceKind.AVAILABILITY, -1, 0.9, "availability")
+RELATED = Attitude(PreferenceKind.RELATION, 0, 0.6, "relation")
 
 DIETS: dict[str, str] = {
     "vegetarian": "diet:animal", "vegan": "diet:animal", "pescatarian": "diet:animal", "pescetarian": "diet:animal",

@@ -46,7 +46,6 @@ ASIDE = re.compile(
 _WHICH = re.compile(r" (?:where|which|who) .*")  # "a novel where somebody is found" is a thing
 NONE_OF = re.compile(r"no (?P<what>[\w' -]{2,40}?)(?: at all| though| whatsoever| sorry| sry)*$", re.IGNORECASE)
 """One of a list that is not: "Mandarin and some German, no French"."""
-ONLY_WHEN = re.compile(r"(?:every|each|all) (?:day|week|weekend|month|year|time|night|morning|summer|winter)s?$")
 POINTS_BACK = re.compile(
     r"\b(?:change|fix|do|keep|see|say|know|make) (?:it|that|this)$|^(?:even )?(?:an? )?(?:traces?|hint|drop|crumb)s? in\b"
 )
@@ -56,8 +55,6 @@ def objects(
     words: Sequence[Word], attitude: Attitude, *, over: str | None = None, whole: bool = False
 ) -> Iterator[Noted]:
     """One note for each thing named."""
-    if words and words[0].norm == "neither" and attitude.polarity > 0:
-        attitude, words = Attitude(PreferenceKind.DISLIKE, -1, 0.6), words[1:]
     members = [tuple(words)] if whole else list(split_list(words))
     for number, member in enumerate(map(_without_clause, members)):
         if POINTS_BACK.search(" ".join(word.norm for word in member)):
@@ -67,7 +64,6 @@ def objects(
             text = text[3:] if text.lower().startswith("no ") else text
         if (
             not text
-            or ONLY_WHEN.match(text.lower())
             or NOT_A_THING.search(text.lower())
             or (number and (re.search(r"\w (?:was|were) \w", text) or ASIDE.match(_WHICH.sub("", text.lower()))))
             or (number and re.match(r"(?:so|then|that|it|i|we|my (?:\w+ )?(?:loves?|hates?|is))\b", text))
@@ -87,29 +83,14 @@ def objects(
         yield Noted(kind, polarity, attitude.strength, text, f"{attitude.axis}:{slot}" if attitude.axis else slot, over)
 
 
-QUIET = re.compile(r"how (?P<adjective>\w+) (?P<what>(?:the|my|our) [\w' -]+?) (?:is|are)\b")
+_GOES_ON = frozenset({"how", "what", "when", "that", "and", "or", "than", "like", "as", "way"})
 
 
 def _without_clause(member: tuple[Word, ...]) -> tuple[Word, ...]:
-    """ "the dress she picked for us": the dress; "how quiet the pool is": the pool."""
-    line = " ".join(word.norm for word in member)
-    if (quiet := QUIET.match(line)) is not None:
-        first = len(line[: quiet.start("what")].split())
-        return member[first : first + len(quiet["what"].split())]
+    """ "the dress she picked for us": the dress."""
     for number, word in enumerate(member):
         told = number > 0 and number + 1 < len(member) and word.norm in ("i", "he", "she", "they", "we")
-        if told and member[number - 1].norm not in (
-            "how",
-            "what",
-            "when",
-            "that",
-            "and",
-            "or",
-            "than",
-            "like",
-            "as",
-            "way",
-        ):
+        if told and member[number - 1].norm not in _GOES_ON:
             return member[:number]
     return member
 

@@ -56,13 +56,8 @@ def split_list(words: Sequence[Word]) -> Iterator[tuple[Word, ...]]:
     norm = " ".join(word.norm for word in words)
     held = [pair.span() for pair in PAIRS.finditer(norm)]
     position, member = 0, list[Word]()
-    inside_between = False
     for word in words:
-        whole = any(start <= position < end for start, end in held) or inside_between
-        if word.norm == "between":
-            inside_between = True
-        elif word.norm == "and" and inside_between:
-            inside_between = False
+        whole = any(start <= position < end for start, end in held)
         if word.norm in SEPARATORS and not whole:
             if member:
                 yield tuple(member)
@@ -83,24 +78,9 @@ def phrase(words: Sequence[Word]) -> str:
     norm = " ".join(word.norm for word in kept)
     if not KEEP.match(norm) and (lead := LEADING.match(norm + " ")) is not None:
         kept = kept[len(norm[: lead.end()].split()) :] or kept
-    if len(kept) > LONGEST:
-        kept = _head(kept)
     if len(kept) > LONGEST or not kept or all(word.norm in NO_OBJECT for word in kept):
         return ""
     return _written(kept)
-
-
-TOO_LONG = frozenset(
-    "that which who whose where involving including like such featuring containing with during from to".split()
-)
-
-
-def _head(kept: list[Word]) -> list[Word]:
-    """A long story cut where it begins to explain itself: "films that ..."."""
-    for number, word in enumerate(kept):
-        if number >= 1 and word.norm in TOO_LONG and all(other.norm not in NO_OBJECT for other in kept[:number]):
-            return kept[:number]
-    return kept
 
 
 FIELDS = (

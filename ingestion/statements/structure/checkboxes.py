@@ -9,7 +9,6 @@ from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.structure.sections import FACTS, MIXED
 
 BOX = re.compile(r"\[(?P<square>[ xX✓✔_]?)\]|\((?P<round>[ xX✓✔]?)\)|(?P<sign>[☐☑☒])")
-ASIDE = re.compile(r"\s*\((?:please )?(?:tick|check|cross|ankreuzen|bitte ankreuzen|mark)[^)]{0,40}\)", re.IGNORECASE)
 LONGEST = 120  # chars of what stands at a box
 
 

@@ -5,6 +5,9 @@ import re
 
 from ingestion.statements.grammar.lexicon import (
     ALLERGY,
+    FREE,
+    RELATED,
+    TAKEN,
     Attitude,
     dislikes,
     interests,
@@ -14,11 +17,6 @@ from ingestion.statements.grammar.lexicon import (
     skilled,
     unskilled,
 )
-from parley.preferences import PreferenceKind
-
-FREE = Attitude(PreferenceKind.AVAILABILITY, 1, 0.8, "availability")
-TAKEN = Attitude(PreferenceKind.AVAILABILITY, -1, 0.9, "availability")
-RELATED = Attitude(PreferenceKind.RELATION, 0, 0.6, "relation")
 
 _WHAT = r"(?:das |was |dinge,? die |sachen,? die |essen,? das |musik,? die )?"
 SECTIONS: tuple[tuple[str, Attitude | str], ...] = (

@@ -21,10 +21,6 @@ OFFERED = re.compile(
     r"(?:(?:yes|y|ja|j)\s*/\s*(?:no|n|nein)|(?:no|n|nein)\s*/\s*(?:yes|y|ja|j))\b[\s:;>)*_-]*", re.IGNORECASE
 )
 """The answers a form offers, before the one that is given: "Yes / No -> Yes, short ones"."""
-SHOWN = re.compile(
-    r"(?:can|may|could|should) (?:we|i|others|people) (?:show|share|publish|display|list|print) your (?P<field>[\w -]{3,30})$",
-    re.IGNORECASE,
-)
 YES = re.compile(
     r"(?:yes|y|yep|yeah|sure|of course|ok(?:ay)?|fine|gladly|happily|absolutely|definitely|always|ja|gern(?:e)?|klar|natürlich|sicher|immer)\b",
     re.IGNORECASE,
@@ -46,7 +42,7 @@ DONE = re.compile(
     r" (?:zeigen|verwenden|benutzen|veröffentlichen|teilen|nutzen|drucken|weitergeben|speichern)$", re.IGNORECASE
 )
 USED = re.compile(
-    r"(?:use|take|publish|share|show|print|keep|store|post|have|pass on|contact|call|ring|text|email) (?P<what>.+)"
+    r"(?:use|take|publish|share|show|display|list|print|keep|store|post|have|pass on|contact|call|ring|text|email) (?P<what>.+)"
 )
 
 
@@ -60,9 +56,6 @@ def read_answer(line: Passage, ask: Ask) -> list[Noted] | None:
     value = line.part(line.start + found.start("told") + (offered.end() if offered else 0))
     if not value.text or is_question(value.text, value.text.lower()):
         return None
-    if (shown := SHOWN.match(asked)) is not None:
-        field = line.part(line.start + found.start("asked") + shown.start("field"), line.start + found.end("asked"))
-        return _shown(line, field, found["told"])
     section = section_of(asked)
     if (boxed := read_ticked(value, section)) is not None:
         return boxed
@@ -145,10 +138,3 @@ def _asked_about(question: Passage, *, sign: int) -> tuple[Attitude, Passage] | 
         skip = len(what) - len(re.sub(r"^(?:do |make |come (?:to )?|join |be ok with )", "", what))
         return (likes(0.6) if sign > 0 else dislikes(0.7)), question.part(start + skip)
     return None
-
-
-def _shown(line: Passage, field: Passage, told: str) -> list[Noted]:
-    """ "Can we show your surname? No": a field of a profile, shown or hidden."""
-    answer = told.strip(" .!*_")
-    attitude = likes(0.6) if YES.match(answer) else refuses(0.95) if NO.match(answer) else None
-    return [] if attitude is None else said_in(line, objects(field.words, attitude))

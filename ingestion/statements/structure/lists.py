@@ -5,7 +5,6 @@ import re
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
-from ingestion.statements.german.things import DIETS as GERMAN_DIETS
 from ingestion.statements.german.things import read_listed
 from ingestion.statements.grammar.availability import listed_times, timings
 from ingestion.statements.grammar.english import Clause
@@ -37,16 +36,6 @@ from parley.language.words import Word, spelled
 from parley.preferences import PreferenceKind
 
 SPLIT = re.compile(r"^(?P<what>[^:;=|]{2,60}?)\s*(?:[:=|]|;+|\.{3})\s*(?P<verdict>[^:;|]{1,40})$")
-MARKED = re.compile(r"^(?P<mark>✅|✓|✔️?|👍|❤️?|💚|😍|❌|✗|✘|👎|🚫|⛔|🤮)\s*(?P<what>.+)$")
-MARKS = {
-    "✅": likes(0.75),
-    "✓": likes(0.75),
-    "✔": likes(0.75),
-    "👍": likes(0.75),
-    "❤": likes(0.95),
-    "💚": likes(0.9),
-    "😍": likes(0.95),
-}
 NOTHING = re.compile(
     r"^\W*(?:none|no|nope|n/?a|nothing|nil|not applicable|nothing special|no (?:known )?(?:allergies|restrictions|preferences?|dealbreakers?)|none (?:known|that i know of)|unknown|tbd|anything|everything|-|—|/)\W*$",
     re.IGNORECASE,
@@ -73,7 +62,6 @@ PAIRS = re.compile(
 )
 """Several short verdicts in one sentence: "about the cabin: sauna yes, hot tub no"."""
 LONGEST_ROW = 400  # chars of a sentence of verdicts
-SKILL_VERB = re.compile(r"(?:knows?|speaks?|can|uses?|does|masters?)$")
 LACK = re.compile(
     r"(?:(?:a |the )?(?:lack|absence) of|missing|(?:no|without(?: an?)?)(?= (?:\w+[ -])*(?:options?|choices?|alternatives?|access|accessibility|wifi|wi-fi|internet|"
     r"parking|heating|showers?|toilets?|lifts?|elevators?|kitchens?|windows?|transport|shade|ramps?|signal|privacy|contracts?|insurance)$)) "
@@ -189,8 +177,6 @@ def forced(sentence: Sequence[Word], attitude: Attitude, domain: str) -> list[No
     if attitude is FACTS:
         return []
     found: list[Noted] = []
-    if attitude.kind is PreferenceKind.SKILL and kept and SKILL_VERB.match(kept[0].norm):
-        kept = kept[1:]
     if attitude.kind is PreferenceKind.DEALBREAKER and attitude.polarity < 0 and (lack := LACK.match(norm)) is not None:
         return list(objects(kept[len(lack[0].split()) :], requires()))
     for noted in objects(kept, attitude):
@@ -253,17 +239,12 @@ def _relations(sentence: list[Word]) -> list[Noted]:
 
 
 def _verdict(line: Passage) -> list[Noted] | None:
-    """ "Karaoke: hate it", "✅ sushi", "Hiking 5/5"."""
-    if (marked := MARKED.match(line.text)) is not None:
-        attitude = MARKS.get(marked["mark"].rstrip("\ufe0f"), dislikes(0.8))
-        return things_in(line, line.named(marked, "what"), attitude)
+    """ "Karaoke: hate it", "Hiking 5/5"."""
     split = SPLIT.match(line.text) or re.match(
         r"^(?P<what>[^:;|]{2,60}?)\s+\(?(?P<verdict>\d{1,2}/(?:5|10)|★+|⭐+)\)?$", line.text
     )
     if split is None:
         return None
-    if split["verdict"].lower().strip(" .!") in ("yes", "ja") and split["what"].lower() in DIETS | GERMAN_DIETS:
-        return said_in(line, _diets(split["what"].lower()) or read_listed(line.named(split, "what"), DIET_SECTION))
     attitude = verdict_of(split["verdict"])
     if attitude is None or section_of(split["what"]) is not None:
         return None

@@ -6,6 +6,9 @@ from functools import lru_cache
 
 from ingestion.statements.grammar.lexicon import (
     ALLERGY,
+    FREE,
+    RELATED,
+    TAKEN,
     Attitude,
     dislikes,
     interests,
@@ -21,10 +24,7 @@ from parley.language.locale import language, one_of
 from parley.language.sentences import Block, BlockKind
 from parley.preferences import PreferenceKind
 
-FREE = Attitude(PreferenceKind.AVAILABILITY, 1, 0.8, "availability")
-TAKEN = Attitude(PreferenceKind.AVAILABILITY, -1, 0.9, "availability")
 FACTS = Attitude(PreferenceKind.FACT, 0, 0.5, "fact")
-RELATED = Attitude(PreferenceKind.RELATION, 0, 0.6, "relation")
 DIET = requires(1.0, "diet")
 BUDGET = refuses(1.0, "budget")
 CAREER = Attitude(PreferenceKind.FACT, 0, 0.5, "career")
