@@ -32,7 +32,7 @@ def build(settings: Settings) -> "Application":
         health_check_period_s=1,
         num_replicas=settings.serve.replicas,
         **_spread(settings.serve.replicas),
-        logging_config={"enable_access_log": False},
+        logging_config={"enable_access_log": False, "log_level": "WARNING"},  # or each request still makes a record
     )
     @serve.ingress(front_door)
     class FrontDoor:

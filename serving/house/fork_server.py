@@ -15,26 +15,31 @@ import socket
 import subprocess
 import sys
 import threading
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from itertools import islice
 from pathlib import Path
 from unittest.mock import patch
 
 from parley.processes import bound_to_us
 
-PRELOADED = (
-    ("serving.composition", "ray.serve._private.controller", "ray.serve._private.replica"),
+FIRST = (
+    ("ray.serve._private.controller", "ray.serve._private.replica"),
+    ("actors.card.card", "memory.postgres", "memory.streams"),
+    ("serving.composition",),
     ("ingestion.statements.reader",),
     ("ingestion.sources",),
-    ("negotiation.room",),
     ("serving.background.hosts",),
-    ("serving.front_door",),
-    ("actors.warm_up:warm_up", "numpy.ma"),  # the first `np.unique` would import it
-    ("serving.house.preloading:vendors",),
-    ("serving.house.preloading:embedder",),
-    ("serving.house.preloading:reader",),
-    ("serving.house.preloading:taggers",),
 )
-"""In short stages, as the house needs them: whoever waits is forked after each. `module:function` is also called."""
+"""In short stages, after each of which Serve's own workers are forked: they need only the first."""
+
+LATER = (
+    ("serving.front_door", "actors.warm_up:warm_up", "numpy.ma", "ingestion.statements.tagger:shipped"),
+    tuple(f"serving.house.preloading:{each}" for each in ("vendors", "embedder", "reader")),
+    ("serving.house.preloading:names",),
+)
+"""What replicas, hosts and jobs wait for, or each would load it too. `module:function` is also called."""
+
+_SERVES_OWN = 3  # workers: the driver, the controller, the proxy
 
 _READ_AT_IMPORT = {
     "OMP_NUM_THREADS": "1",
@@ -91,15 +96,32 @@ def _serve(listener: socket.socket) -> socket.socket:
     """Returns in each worker, with the connection of who asked for it; in the server never."""
     signal.signal(signal.SIGCHLD, signal.SIG_IGN)
     gc.disable()
-    stages = list(PRELOADED)
+    for asker in askers(listener):
+        if os.fork() == 0:
+            listener.close()
+            return asker
+        asker.close()
+    raise AssertionError("askers never end")
+
+
+def askers(listener: socket.socket) -> Iterator[socket.socket]:
+    """Who asks for a worker, once what that needs is preloaded."""
+
+    def waiting() -> Iterator[socket.socket]:
+        while select.select([listener], [], [], 0)[0]:
+            yield listener.accept()[0]
+
+    early = _SERVES_OWN
+    for stage in FIRST:
+        preload(stage)
+        for asker in islice(waiting(), early):
+            early -= 1
+            yield asker
+    for stage in LATER:
+        preload(stage)
+        yield from waiting()
     while True:
-        preload(stages.pop(0))
-        while not stages or select.select([listener], [], [], 0)[0]:
-            asker, _ = listener.accept()
-            if os.fork() == 0:
-                listener.close()
-                return asker
-            asker.close()
+        yield listener.accept()[0]
 
 
 def _become_worker(asker: socket.socket) -> None:

@@ -34,11 +34,9 @@ def reader() -> None:
             network()
 
 
-def taggers() -> None:
+def names() -> None:
     from ingestion.entities import encoder
-    from ingestion.statements import tagger
 
-    tagger.shipped()
     with suppress(TwinError):
         if load_settings().ingestion.entities:
             encoder.shipped(encoder.FOLDER)
