@@ -36,6 +36,7 @@ _QUIT = tuple(
     re.compile(pattern)
     for pattern in (
         rf"{_I}(?:(?:gave|given|giving) (?:up(?: on)?|away)|quit|sold|packed in|dropped out of|cancell?ed(?=[\w' -]+ for good)|(?:gone|went) (?:right )?off|lost (?:the taste for|interest in)|stopped(?= \w+ing)) {_DOING}{_THING}",
+        r"\b(?:my|the) (?P<thing>[\w -]+) (?:phase|days|craze) (?:is|are) (?:over|behind me)\b",
         rf"^{_DAS}(?P<thing>[\w -]+) habe? ich (?:\w+ ){{0,3}}{_LET_GO}",
         rf"(?:^|\bich )habe? {_DAS}(?P<thing>[\w -]+) {_LET_GO}\b",
     )
@@ -45,6 +46,9 @@ _NO_MORE = tuple(
     for pattern in (
         rf"{_I}no longer {_DOING}{_THING}",
         rf"{_I}do not {_DOING}(?P<thing>[\w' -]+) any ?more\b",
+        rf"{_I}used to (?:love |like |enjoy )?{_DOING}(?P<thing>[\w' -]+?)(?: ,)? but (?:not (?:any ?more|now|since)|no (?:more|longer)|i (?:stopped|quit)\W*$)",
+        r"^(?P<thing>[\w -]+) (?!habe)\w+e ich (?:\w+ ){0,2}nicht mehr\W*$",
+        rf"^ich (?!habe)\w+e (?P<thing>{_WEEKLY} kein\w* [\w-]+) mehr\W*$",
     )
 )
 _TAKEN_UP = (re.compile(r"\bi (?:do |actually )?(?:eat|drink|use|wear) (?!no\b)(?P<thing>[\w' -]+) (?:now|again)\W*$"),)

@@ -79,11 +79,12 @@ _BINDING = re.compile(
     re.IGNORECASE,
 )
 _DENIED = re.compile(
-    r"(?:n't|\b(?:not|never|cannot|cant|wont|dont|nicht|nie))(?: (?!(?:and|but|so|unless|if|without|except|is|und|aber|ohne|außer) )\w+){0,6} $",
+    r"(?!.*\b(?:that|which) \w+(?:n't| not) ).*(?:n't|\b(?:not|never|cannot|cant|wont|dont|nicht|nie))"
+    r"(?: (?!(?:and|but|so|because|provided|unless|if|without|except|is|needs?|und|aber|weil|ohne|außer) )\w+){0,6} $",
     re.IGNORECASE,
 )
-"""Who cannot walk "more than 5 km" does not require it."""
-_FOND = re.compile(r"\bi (?:\w+ly |do )?(?:like|love|enjoy) $", re.IGNORECASE)
+"""Who cannot walk "more than 5 km" does not require it; who takes nothing "that has not" as much, does."""
+_FOND = re.compile(r"(?!.*\b(?:only|exclusively)\b).*\bi (?:\w+ly |do )?(?:like|love|enjoy) ", re.IGNORECASE)
 _MOVED = re.compile(r"\b(?:mov|chang|switch|shift)(?:e?[sd]|ing) from [\w ]{1,30}?(?P<to> to )", re.IGNORECASE)
 _PARTED = re.compile(r"(?<=[^\W\d])(?P<to>; )(?=[^\W\d])")
 _ABSENT = re.compile(
@@ -165,7 +166,7 @@ def _of_span(sentence: Passage, wish: TaggedSpan, over: str | None) -> list[Note
     named, before = sentence.flat[wish.start : wish.end], sentence.flat[sentence.start : wish.start]
     if is_bound(figures := counts_in_digits(in_digits(named.lower()))):
         named = figures
-        wish = replace(wish, kind="refuse") if wish.kind == "require" and _DENIED.search(before) else wish
+        wish = replace(wish, kind="refuse") if wish.kind == "require" and _DENIED.match(before) else wish
     nearby = sentence.text + sentence.flat[sentence.end : sentence.end + _NEXT].partition("\n\n")[0]
     if wish.kind in ("available", "unavailable"):
         return _of_time(sentence, wish)
@@ -179,7 +180,7 @@ def _of_span(sentence: Passage, wish: TaggedSpan, over: str | None) -> list[Note
         )
         is_limit = own and wish.score >= HARD and _SPENT.search(sentence.text) is None
         return as_noted(wish.kind, named, sentence.text) if is_limit or is_sensitive(sentence.text) else []
-    if wish.kind == "like" and (diet := _diet(named)) and (diet.slot == "diet:animal" or _FOND.search(before)):
+    if wish.kind == "like" and (diet := _diet(named)) and (diet.slot == "diet:animal" or _FOND.match(sentence.text)):
         return list(objects(Passage.whole(named).words, _shaded(_ATTITUDES["like"], sentence.text)))
     if wish.kind == "dislike" and _SYMPTOM.match(sentence.flat, wish.end, sentence.end):
         return as_noted("refuse", named, sentence.text)

@@ -15,10 +15,12 @@ from parley.language.words import folded
 _GIVEN = r"[A-ZÄÖÜ][^\W\d_]+"
 _NAME = rf"{_GIVEN}(?: [A-ZÄÖÜ][\w'.-]+)?"
 _LISTED = re.compile(rf"[\W\d]*(?P<name>{_NAME})[ *]*(?P<mark> [-–—] |[:(|\t])(?P<has>.+)")
-_WHO_HAS = re.compile(rf": (?P<names>{_GIVEN}(?:(?:,| and| und| &) {_GIVEN})*)\W*$")
+_WHO_HAS = re.compile(rf": (?!Ja\b)(?P<names>{_GIVEN}(?:(?:,| and| und| &) {_GIVEN})*)\W*$")
 _ADDRESSES = re.compile(r"\b(?:here|hier|sorry|please|pls|bitte|we|wir|us|too|auch|both|beide)\b", re.IGNORECASE)
 _DIAGNOSED = re.compile(rf"\({MEDIC}\).*(?:allerg|intoleran)", re.IGNORECASE)
-_RECIPE = re.compile(r"(?im)^[^\w\n]*(?:ingredients|zutaten)[*_]*(?::|\s*$)")
+_INGREDIENTS = r"[^\w\n]*(?:ingredients|zutaten)[*_]*(?::|\s*$)"
+_RECIPE = re.compile(rf"(?im)^{_INGREDIENTS}")
+_HEADING = re.compile(rf"(?im)^#(?!{_INGREDIENTS})")
 _SUITS = re.compile(r"(?i)(?!.*(?:allerg|intoleran))[^:]*(?:veg\w+|fre[ei])[*_]*:[*_ ]*(?:yes|ja)\W*")
 _BLANK = re.compile(
     r"\((?:e\.? ?g\b|z\. ?b\b|for example|such as)[^)]*\)(?= ?[:?])|^[^:]*: *(?:yes|ja) ?/ ?(?:no|nein)\s*$",
@@ -45,15 +47,21 @@ def is_anothers(text: str, at: int, person: Speaker) -> bool:
     line = before + after
     if FIRST.search(line) or _ADDRESSES.search(line) or _DIAGNOSED.search(line) or _names_owner(line, person):
         return False
-    around = text[max(0, at - _REACH) : at + _REACH]
-    if _SUITS.fullmatch(line) and _RECIPE.search(around):
+    if _SUITS.fullmatch(line) and _is_in_a_recipe(text, at, person):
         return True
+    around = text[max(0, at - _REACH) : at + _REACH]
     if (listed := _LISTED.match(line)) and _is_somebody(listed, around, person):
         return _is_another(listed["name"], text, person)
     names = re.findall(_NAME, had["names"]) if (had := _WHO_HAS.search(after)) else []
     if any(map(is_called, names)) and all(_is_another(name, text, person) for name in names):
         return True
     return _is_anothers_form(text, at, person)
+
+
+def _is_in_a_recipe(text: str, at: int, person: Speaker) -> bool:
+    """Ingredients are listed under the same heading, and it is no form with the owner's name."""
+    part = _HEADING.split(text[max(0, at - _REACH) : at])[-1] + _HEADING.split(text[at : at + _REACH])[0]
+    return _RECIPE.search(part) is not None and not _names_owner(part, person, alone=True)
 
 
 def _line_around(text: str, at: int) -> tuple[str, str]:
@@ -88,8 +96,9 @@ def _is_somebody(listed: re.Match[str], around: str, person: Speaker) -> bool:
     if not _has_food(listed["has"]) or KEY.fullmatch(name) or TOPIC.fullmatch(name) or _NO_NAME.match(name):
         return False
     alike = (each for each in map(_LISTED.match, around.splitlines()) if each and each["mark"] == listed["mark"])
-    people = (each["name"] for each in alike if _has_food(each["has"]) and not _has_food(each["name"]))
-    dashed = listed["mark"].startswith(" ") and "," not in listed["has"] and is_surname(name)
+    people = [each["name"] for each in alike if _has_food(each["has"]) and not _has_food(each["name"])]
+    in_a_roll = len(set(people)) > 1 and all(is_surname(each, or_word=True) for each in people)
+    dashed = listed["mark"].startswith(" ") and "," not in listed["has"] and is_surname(name, or_word=in_a_roll)
     return dashed or any(is_called(each) or each.lower() in person.names for each in people)
 
 

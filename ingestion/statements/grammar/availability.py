@@ -26,6 +26,7 @@ class Leaning(NamedTuple):
 
 
 _AHEAD = 60  # chars behind a turn that are looked at
+_ALL_BUT = re.compile(r"\b((?:any|every) ?\w+) but\b(?! not?\b| only\b)", re.IGNORECASE)
 FREE, TAKEN = Leaning(1, 0.8), Leaning(-1, 0.9)
 
 
@@ -74,7 +75,8 @@ def available(time: TimePhrase, lean: Leaning, beside: str = "") -> Noted:
 def listed_times(text: str, polarity: int, strength: float) -> list[Noted]:
     """Times that a heading, a tick or a tagger calls good or bad; "not on Saturdays" is bad among the good."""
     turned = {"not": -1, "never": -1, "excepting": -polarity}
-    return [available(time, Leaning(turned.get(time.behind, polarity), strength)) for time in times_in(text)]
+    times = times_in(_ALL_BUT.sub(r"\1 excepting", text))
+    return [available(time, Leaning(turned.get(time.behind, polarity), strength)) for time in times]
 
 
 def timings(clause: Clause, code: Language) -> list[Noted]:

@@ -46,6 +46,7 @@ ASIDE = re.compile(
 _WHICH = re.compile(r" (?:where|which|who) .*")  # "a novel where somebody is found" is a thing
 NONE_OF = re.compile(r"no (?P<what>[\w' -]{2,40}?)(?: at all| though| whatsoever| sorry| sry)*$", re.IGNORECASE)
 """One of a list that is not: "Mandarin and some German, no French"."""
+ONLY_WHEN = re.compile(r"(?:every|each|all) (?:day|week|weekend|month|year|time|night|morning|summer|winter)s?$")
 POINTS_BACK = re.compile(
     r"\b(?:change|fix|do|keep|see|say|know|make) (?:it|that|this)$|^(?:even )?(?:an? )?(?:traces?|hint|drop|crumb)s? in\b"
 )
@@ -55,6 +56,8 @@ def objects(
     words: Sequence[Word], attitude: Attitude, *, over: str | None = None, whole: bool = False
 ) -> Iterator[Noted]:
     """One note for each thing named."""
+    if words and words[0].norm == "neither" and attitude.polarity > 0:
+        attitude, words = Attitude(PreferenceKind.DISLIKE, -1, 0.6), words[1:]
     members = [tuple(words)] if whole else list(split_list(words))
     for number, member in enumerate(map(_without_clause, members)):
         if POINTS_BACK.search(" ".join(word.norm for word in member)):
@@ -64,6 +67,7 @@ def objects(
             text = text[3:] if text.lower().startswith("no ") else text
         if (
             not text
+            or ONLY_WHEN.match(text.lower())
             or NOT_A_THING.search(text.lower())
             or (number and (re.search(r"\w (?:was|were) \w", text) or ASIDE.match(_WHICH.sub("", text.lower()))))
             or (number and re.match(r"(?:so|then|that|it|i|we|my (?:\w+ )?(?:loves?|hates?|is))\b", text))

@@ -49,12 +49,13 @@ FILLERS = frozenset(
     "the a an some any all my our your his her their this that these those of very really so too quite super extremely "
     "good great nice lovely proper real big huge little bit lot lots kind kinds sort sorts type types more most".split()
 )
+_BETWEEN = re.compile(r"\bbetween (?:[^ ,]+ ){1,4}?and\b")
 
 
 def split_list(words: Sequence[Word]) -> Iterator[tuple[Word, ...]]:
     """The members of "hiking, wine and old maps"; fixed pairs ("fish and chips") stay whole."""
     norm = " ".join(word.norm for word in words)
-    held = [pair.span() for pair in PAIRS.finditer(norm)]
+    held = [pair.span() for each in (PAIRS, _BETWEEN) for pair in each.finditer(norm)]
     position, member = 0, list[Word]()
     for word in words:
         whole = any(start <= position < end for start, end in held)

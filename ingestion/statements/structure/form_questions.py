@@ -30,6 +30,7 @@ ASKED: tuple[tuple[re.Pattern[str], str], ...] = tuple(
         (r"what i (?:really |absolutely )?need(?: .*)?|what i can't (?:do|live|work) without|was ich (?:unbedingt |wirklich )?brauche(?: .*)?", "Must-haves"),
         (r"what (?:i can|i'm able to|i could) (?:do|offer|bring|teach|help with|contribute)(?: .*)?|was ich (?:gut |besonders gut |alles )?(?:kann|mache)|was ich (?:\w+ )?(?:einbringen|anbieten|beitragen|mitbringen|machen) kann(?: .*)?|was ich für .* tun kann", "Skills"),
         (r"was ich nicht mehr (?:mache|esse|trinke|will|tue)|was ich (?:nie(?: wieder)?|niemals|auf keinen fall) .*|what i (?:won't|will not|refuse to|no longer|don't|never) (?:do|eat|drink|accept|take on)(?: any ?more| again)?", "Dealbreakers"),
+        (r"was ich mir wünsche(?: .*)?|was ich (?:gern|gerne|am liebsten) \w+|worüber ich mich freue|what i(?:'d| would) (?:like|love)(?: .*)?|what (?:makes me happy|i enjoy|i'm looking for|i look for)(?: .*)?", "Likes"),
     )
 )  # fmt: skip
 WHETHER = re.compile(

@@ -158,10 +158,10 @@ def is_called(name: str) -> bool:
     return first not in WORDS_TOO and bool(names.marks_of([first.split("-")[0]])[0] & GIVEN)
 
 
-def is_surname(word: str) -> bool:
-    """Many a first name from outside America is one. So is many a plain word, which is not counted: "Church"."""
+def is_surname(word: str, *, or_word: bool) -> bool:
+    """Many a first name from outside America is one. So is many a plain word, which counts only with `or_word`."""
     names, is_rare = _names(), all(each.rarity >= _RARE for each in content(word))
-    return names is not None and is_rare and bool(names.marks_of([word.lower()])[0] & SURNAME)
+    return names is not None and (is_rare or or_word) and bool(names.marks_of([word.lower()])[0] & SURNAME)
 
 
 def may_be_called(name: str, person: Speaker) -> bool:

@@ -11,6 +11,7 @@ from ingestion.statements.privacy import confided_spans
 from ingestion.statements.provenance.hearsay import is_home_page
 from ingestion.statements.reader import Said, statements
 from parley.language.temporal.written_dates import header_date
+from parley.preferences import GIVEN_UP
 
 ANA = Speaker(uid="ana", name="Ana Sousa")
 SAID = Said(at=datetime(2026, 3, 14, tzinfo=UTC), by="upload")
@@ -178,3 +179,44 @@ def test_a_row_of_verdicts_tells_tastes(text: str) -> None:
 def test_a_liking_for_the_food_of_a_diet_does_not_keep_it() -> None:
     assert noted("I love kosher food.") == []
     assert noted("I'd like kosher food.") == ["kosher"]
+
+
+@pytest.mark.parametrize(
+    ("text", "limits"),
+    [
+        ("Dealbreakers: deliveries between 1 and 3, dogs", ["deliveries between 1 and 3", "dogs"]),
+        ("Dealbreakers: overtime, every week", ["overtime"]),
+    ],
+)
+def test_no_piece_of_a_phrase_is_a_limit_of_its_own(text: str, limits: list[str]) -> None:
+    assert noted(text) == limits
+
+
+def test_neither_of_two_is_liked() -> None:
+    assert noted("Likes: neither tea nor coffee", "dislike") == ["tea", "coffee"]
+
+
+def test_what_stands_under_what_one_gladly_does_is_liked() -> None:
+    assert noted("Was ich gerne esse:\n- Pasta\n- Curry", "like") == ["pasta", "curry"]
+
+
+@pytest.mark.parametrize("text", ["Available: any day but Thursday", "I'm easy, anytime but Thursday morning."])
+def test_the_one_time_that_is_left_out_is_not_free(text: str) -> None:
+    assert [each.polarity for each in statements(text, ANA, SAID) if "thursday" in each.object] == [-1]
+
+
+@pytest.mark.parametrize(
+    ("text", "thing"),
+    [
+        ("My rowing days are behind me.", "rowing"),
+        ("I used to play squash but I stopped.", "squash"),
+        ("Handball spiele ich nicht mehr.", "handball"),
+        ("Ich spiele mittwochs kein Schach mehr.", "mittwochs kein schach"),
+    ],
+)
+def test_what_is_told_as_over_is_given_up(text: str, thing: str) -> None:
+    assert GIVEN_UP + thing in [each.slot for each in statements(text, ANA, SAID)]
+
+
+def test_who_likes_only_the_food_of_a_diet_keeps_it() -> None:
+    assert noted("I only like halal meat.") == ["halal"]

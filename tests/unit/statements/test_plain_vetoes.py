@@ -129,6 +129,14 @@ def test_a_ceiling_refuses_what_is_above_it_however_it_is_written(text: str, ref
     assert [(each.polarity, each.object) for each in limits(text)] == [(-1, refused)]
 
 
-@pytest.mark.parametrize("text", ["I need more than 20 square metres.", "I won't come unless it is under 30 km."])
+@pytest.mark.parametrize(
+    "text",
+    [
+        "I need more than 20 square metres.",
+        "I won't come unless it is under 30 km.",
+        "I can't come because I need more than 2 days notice.",
+        "I won't take a flat that does not have more than 50 square metres.",
+    ],
+)
 def test_a_bound_that_is_not_denied_is_required(text: str) -> None:
     assert [each.polarity for each in limits(text)] == [1]

@@ -111,6 +111,7 @@ def test_a_yes_is_as_private_as_what_it_states_and_as_its_place() -> None:
         "Lupin allergy: Yes / No",
         "[ ] I am allergic to lupin",
         "# Bean stew\nVegan: yes\nGluten-free: yes\n\n## Ingredients\n- 200 g beans",
+        "Guests:\nBrown - vegan\nJones - lupin allergy",
     ],
 )
 def test_a_line_of_somebody_else_or_of_nobody_is_no_veto(text: str) -> None:
@@ -210,3 +211,15 @@ def test_a_diet_among_medical_conditions_is_a_private_veto() -> None:
 def test_a_short_question_with_its_answer_is_no_heading() -> None:
     found = statements("When are you away next? 3-9 May", KATE, SAID)
     assert [(each.kind, each.polarity, each.object) for each in found] == [("availability", -1, "3-9 may")]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "# About me\nVegan: yes\n\n# Bean stew\nIngredients:\n- beans",
+        "Name: Katherine\nVegan: yes\nIngredients: none to avoid",
+        "Glutenfrei: Ja",
+    ],
+)
+def test_a_diet_that_the_owner_affirms_is_no_recipes_and_no_strangers(text: str) -> None:
+    assert [slot.partition(":")[0] for slot in slots(text)] == ["diet"]
