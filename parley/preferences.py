@@ -1,6 +1,7 @@
 """What a person wants, how much, how hard, since when, on what evidence; what they decided and corrected."""
 
-from datetime import datetime
+from collections import Counter
+from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import Literal
 
@@ -251,6 +252,13 @@ class PreferenceCard(Value):
     @property
     def current(self) -> tuple[KnownPreference, ...]:
         return tuple(known for known in self.preferences if known.superseded_at is None)
+
+    @property
+    def days_away(self) -> tuple[KnownBusy, ...]:
+        """Entries of whole days, but for single ones whose title comes again: bin day, work at home."""
+        whole = [known for known in self.busy if known.busy.all_day]
+        titles = Counter(known.busy.title for known in whole)
+        return tuple(x for x in whole if titles[x.busy.title] == 1 or x.busy.end - x.busy.start > timedelta(hours=25))
 
     @property
     def empty(self) -> bool:

@@ -230,7 +230,9 @@ def _in_span(
     known = _known_free(_spoken_for(card, unsure), heard, windows, zone)
     result = Availability("free", share, known, leaning, leanings, displaced)
     if evidence:
-        possible = _is_possible(free, windows, end - start) and _days_away(card, heard).isdisjoint(evidence)
+        away = _days_away(card, heard)
+        missed = seconds_in(windows) - seconds_in(subtracted(windows, [(a, b) for key, a, b in hits if key in away]))
+        possible = _is_possible(free, windows, end - start) and missed < NEEDED.total_seconds()
         return result._replace(status="partly" if possible else "busy", evidence=evidence, share=share * possible)
     return result if known else result._replace(status="unknown", share=0.5)
 
@@ -241,15 +243,13 @@ def _when(busy: Busy, zone: ZoneInfo) -> Stretch:
 
 def _spoken_for(card: PreferenceCard, unsure: Sequence[Stretch]) -> list[tuple[str, datetime, datetime]]:
     """The times of which the calendars say that what is not busy is free."""
-    return [
-        (span.evidence_id, a, b) for span in card.calendars for a, b in subtracted([(span.start, span.end)], unsure)
-    ]
+    return [(x.evidence_id, a, b) for x in card.calendars for a, b in subtracted([(x.start, x.end)], unsure)]
 
 
 def _days_away(card: PreferenceCard, heard: Sequence[TimeRule]) -> set[str]:
-    """The evidence of what takes whole dates: no hours before or after make up for one."""
+    """The evidence of what takes whole dates: no other hours make up for a good stretch of one."""
     told = (each for each in heard if each.sign < 0 and all(x.dated and not x.minutes for x in each.times))
-    return {each.known.evidence_id for each in told} | {each.evidence_id for each in card.busy if each.busy.all_day}
+    return {each.known.evidence_id for each in told} | {each.evidence_id for each in card.days_away}
 
 
 def _is_possible(free: Sequence[Stretch], windows: Sequence[Stretch], length: timedelta) -> bool:

@@ -242,3 +242,19 @@ def test_so_does_a_whole_day_in_the_calendar() -> None:
     away = KnownBusy(evidence_id="fair", busy=Busy(start=at(13), end=at(14), title="fair", all_day=True))
     stay = candidate("the hut", at(12, 17), at(14, 15))
     assert availability(card().model_copy(update={"busy": (away,)}), stay, MONDAY).status == "busy"
+
+
+@pytest.mark.parametrize(
+    ("when", "start", "end"), [("14 June", at(12, 15), at(14, 10)), ("12 June", at(12, 20), at(14, 18))]
+)
+def test_a_stay_that_only_grazes_a_date_away_is_not_ruled_out(when: str, start: datetime, end: datetime) -> None:
+    away = card(said("availability", when, -1, 0.9))
+    assert availability(away, candidate("the hut", start, end), MONDAY).status == "partly"
+
+
+@pytest.mark.parametrize(("days", "status"), [(1, "partly"), (2, "busy")])
+def test_a_single_day_that_comes_again_is_no_date_away(days: int, status: str) -> None:
+    entries = (Busy(start=at(end - days), end=at(end), title="again", all_day=True) for end in (13, 20))
+    busy = tuple(KnownBusy(evidence_id=str(each.start), busy=each) for each in entries)
+    stay = candidate("the hut", at(12, 17), at(14, 15))
+    assert availability(card().model_copy(update={"busy": busy}), stay, MONDAY).status == status
