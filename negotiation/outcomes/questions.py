@@ -97,14 +97,16 @@ def _unknowns(held: Proceedings, option: Option) -> Iterator[tuple[Question, flo
     for issue, candidate in ((issues[choice.issue], each) for choice in option.choices for each in choice.candidates):
         for person in opinions.concerned(issue):
             stance = opinions.stance(person, issue.name, candidate.id)
-            if stance is not None and stance.unknowns:
+            if stance is not None and (stance.unknowns or stance.engaged):
                 gain = opinions.weight(person, issue) * max(0.0, FINE - stance.score)
                 yield _whether(person, issue, candidate, stance), gain
 
 
 def _whether(person: str, issue: Issue, candidate: Candidate, stance: Stance) -> Question:
     thing = issue.name if issue.kind is IssueKind.ASSIGNMENT else candidate.label
-    why = "" if issue.kind is IssueKind.DAY else f" Your twin does not know {stance.unknowns[0]}."
+    why = (
+        "" if issue.kind is IssueKind.DAY or not stance.unknowns else f" Your twin does not know {stance.unknowns[0]}."
+    )
     if despite := stance.gave_way.evidence_id if stance.gave_way else "":
         why = " Your twin ruled it out, but may have misread you, and nothing else is left. A no rules it out for good."
     return Question(

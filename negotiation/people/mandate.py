@@ -33,7 +33,9 @@ class Mandate:
         own = {id: each for id, each in heard.items() if each.person == person and each.kind in ("vote", "answer")}
         latest = {each.question: id for id, each in own.items()}
         said = {id: each for id, each in own.items() if latest[each.question] == id}
-        self._marks = {(mark.issue, mark.candidate): (mark, id) for id, each in said.items() for mark in each.marks}
+        marks = [((mark.issue, mark.candidate), (mark, id)) for id, each in said.items() for mark in each.marks]
+        self._marks = dict(marks)
+        self._answers = {key: (mark, id) for key, (mark, id) in marks if mark.says in ("fine", "impossible")}
         self._scores = {option: (score, id) for id, each in said.items() for option, score in each.scores.items()}
         self.has_spoken = bool(self._marks or self._scores)
         approves = next((each.approves for each in said.values() if each.approves is not None), None)
@@ -78,6 +80,8 @@ class Mandate:
     def _on(self, issue: Issue, candidate: Candidate, opinions: Opinions) -> Stance:
         stance = opinions.stance(self._person, issue.name, candidate.id) or _blank(candidate.id)
         for name in (candidate.id, candidate.label.lower()):  # what a person proposed may stand under a twin's id
+            if (issue.name, name) in self._answers:  # a later score does not take back whether it is possible
+                stance = _marked(stance, *self._answers[issue.name, name])
             if (issue.name, name) in self._marks:
                 return self._limited(_marked(stance, *self._marks[issue.name, name]))
         passed_over = any(mark.issue == issue.name and mark.says == "chosen" for mark, _ in self._marks.values())

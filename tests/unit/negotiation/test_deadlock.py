@@ -210,3 +210,24 @@ async def test_no_twin_can_claim_that_a_veto_gave_way() -> None:
     sitting = await sit(cast(Any, [Claiming("ana"), FAN]), issues=[issue("film", "a", "b")])
     assert sitting.verdict.certificate.gave_way == ()
     assert not any(each.despite for each in sitting.verdict.questions)
+
+
+class Habitual(Person):
+    def _stance(self, about: str, candidates: Sequence[Candidate]) -> Stance:
+        stance = super()._stance(about, candidates)
+        return stance.model_copy(update={"engaged": [each.id for each in candidates] == ["a"]})
+
+
+async def test_who_keeps_a_verdict_provisional_is_asked_although_their_twin_names_no_unknown() -> None:
+    verdict = await decide(house().charter, Habitual("ana"), *STUCK[1:])
+    assert (verdict.provisional, [each.person for each in verdict.questions]) == (True, ["ana"])
+
+
+@pytest.mark.parametrize("ana", [Habitual("ana", unsure_of=frozenset("a")), STUCK[0]])
+@pytest.mark.parametrize(("answer", "outcome"), [("yes", "decided"), ("no", "all_vetoed")])
+async def test_a_low_score_takes_back_no_answer(ana: Person, answer: str, outcome: str) -> None:
+    room, people = house(), (ana, *STUCK[1:])
+    await room.hand_in(room.paper.answer((await room.room(*people).run()).questions[0], answer))
+    await room.hand_in(room.paper.vote("ana", None, {"a": 1}))
+    verdict = await room.room(*people).run()
+    assert (verdict.outcome, verdict.provisional) == (outcome, False)
