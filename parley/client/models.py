@@ -483,6 +483,7 @@ class ProposalStatus(Model):
     room_id: str
     question: str
     status: str
+    provisional: bool
     as_of: datetime
     votes: list[VoteOut]
     winner: str | None

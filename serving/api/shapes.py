@@ -255,6 +255,7 @@ class ProposalStatus(Shape):
     room_id: RoomId
     question: str
     status: str
+    provisional: bool
     as_of: datetime
     votes: list[VoteOut]
     winner: str | None

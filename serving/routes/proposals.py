@@ -63,6 +63,7 @@ async def proposal_status(
         room_id=charter.proposal.room,
         question=charter.proposal.question,
         status=state.verdict.outcome if state.verdict else "open",
+        provisional=state.verdict is not None and state.verdict.provisional,
         as_of=at,
         votes=sorted(votes, key=lambda vote: vote.person),
         winner=state.winner,

@@ -260,6 +260,7 @@ def test_votes_are_read_back_from_the_graph_now_and_as_they_were_before_the_revi
     cast = {(ballot["person"], ballot["round"]): ballot for ballot in moved["ballots"]}
     final = {person: cast.get((person, "revision"), cast[person, "sealed"]) for person in moved["participants"]}
     assert (now["status"], now["winner"]) == ("decided", winner(moved))
+    assert (now["provisional"], before["provisional"]) == (moved["verdict"]["provisional"], False)
     assert scores(now) == {person: told(ballot) for person, ballot in final.items()}
     assert before["status"] == "open" and before["winner"] is None
     assert scores(before) == {person: told(cast[person, "sealed"]) for person in moved["participants"]}
