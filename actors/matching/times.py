@@ -189,11 +189,11 @@ def absence(when: str, sentence: str, said: date) -> tuple[TimePattern, ...]:
 
 
 def _in_full(cut: TimePattern, named: Sequence[TimePattern]) -> TimePattern:
-    """A month that its sentence names only as a part of a date is that date: "April" of "the tenth of April"."""
-    if len(cut.dates) != 1 or (month := cut.dates[0]).last - month.first < timedelta(_WEEKS) or not named:
+    """What its sentence narrows down: "April" of "the tenth of April", "from 1 May" of "ten days from 1 May"."""
+    if len(cut.dates) != 1 or (wide := cut.dates[0]).last - wide.first < timedelta(_WEEKS) or not named:
         return cut
-    inside = tuple(each for each in named[0].dates if month.first <= each.first and each.last <= month.last)
-    return cut._replace(dates=inside) if inside and month not in inside else cut
+    inside = tuple(each for each in named[0].dates if wide.first <= each.first and each.last <= wide.last)
+    return TimePattern(cut.weekdays, inside, named[0].minutes and cut.minutes) if inside and wide not in inside else cut
 
 
 @lru_cache(maxsize=4096)

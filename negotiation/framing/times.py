@@ -128,8 +128,8 @@ def spans_of(items: Sequence[ListItem], setting: Setting) -> list[Interval | Non
     days = _days_in_turn(labels, texts, setting)
     late = is_late(setting.text) or find(r"\b(?:[6-9]|1[01])(?::\d\d)? ?pm$", texts[-1])
     hours = [
-        hours_of(text, minutes_of(", ".join(item.facts)) or length, late=bool(late))
-        for text, item in zip(texts, items, strict=True)
+        hours_of(text, minutes_of(", ".join(item.facts)) or minutes_of(label) or length, late=bool(late))
+        for label, text, item in zip(labels, texts, items, strict=True)
     ]
     usual = hours_of(setting.text, length, clocked=True)
     if not any(hours[:-1]) and hours[-1] and not (usual and find("<all>", setting.text)):
@@ -174,9 +174,9 @@ def _days_in_turn(labels: Sequence[str], texts: Sequence[str], setting: Setting)
 
 
 def _to_its_end(days: Days, label: str, today: date) -> Days:
-    """What names two days lasts from one to the other: "Friday to Sunday", "6 March, back 9 March"."""
-    if len(both := _dates(label, today)) == 2 and 0 < (both[1].last - days.first).days <= _STAY:
-        return Days(days.first, both[1].last)
+    """What names several days lasts from the first to the last: "Friday to Sunday", "6, 7 and 8 March"."""
+    if len(named := _dates(label, today)) > 1 and 0 < (named[-1].last - days.first).days <= _STAY:
+        return Days(days.first, named[-1].last)
     if days.first == days.last and (until := find(rf"<weekday>{_TO}(<weekday>)", label)):
         return Days(days.first, days.first + timedelta(days=(WEEKDAYS[until[1]] - days.first.weekday()) % 7))
     return days

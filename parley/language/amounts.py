@@ -13,14 +13,15 @@ _SAME = {"minutes": "hours", "miles": "distance", "weeks": "days"}
 _BEFORE = {"eur": r"(?:€|\beur)", "usd": r"(?:\$|\busd)", "gbp": r"(?:£|\bgbp)", "chf": r"\bchf"}
 _BEFORE |= {"inr": r"(?:₹|\brs\.?|\binr)", "jpy": r"(?:¥|\bjpy)"}
 CURRENCIES = frozenset([*_BEFORE, "money"])
-_SCALES = {"k": 1000, "lakh": 100_000, "crore": 10_000_000}
-_SCALE = r"(?:k|lakhs?|crores?)\b"
+_SCALES = {"k": 1000, "m": 1_000_000, "lakh": 100_000, "crore": 10_000_000}
+_SCALE = r"(?:k|lakhs?|crores?|(?:(?<=[$€£]\d)|(?<=[$€£]\d[.,]\d)|(?<=[$€£]\d[.,]\d\d))m)\b"  # "200m" is a walk
 DIGITS = r"\d{1,15}(?:[.,]\d{3}){0,5}(?:[.,]\d{1,6})?"
 """Longer ones are no amounts, and looking for a unit behind each of their digits would take minutes."""
 _NUMBER = rf"(?<!\d)((?:\d{{1,3}} (?=\d{{3}}\b)){{0,4}}{DIGITS})\s?({_SCALE})?"
 CURRENCY = in_any(lambda locale: (*locale.currencies, *locale.money_slang))
+_GROUPED = r"(?:\d{1,3}[ '\u2019](?=\d{3}\b)){0,4}\d[\d.,]*(?:(?<=,)--?)?"
 PRICE = re.compile(
-    rf"(?:{one_of(_BEFORE.values())} ?\d[\d.,]*(?: ?{_SCALE})?|(?<!\d)\d[\d.,]*(?: ?{_SCALE}|k)? ?{CURRENCY})"
+    rf"(?:{one_of(_BEFORE.values())} ?{_GROUPED}(?: ?{_SCALE})?|(?<!\d){_GROUPED}(?: ?{_SCALE}|k)? ?{CURRENCY})"
     rf"(?: {in_any(lambda locale: locale.bounds.get('per', ()))}\b)?"
 )
 """A price as somebody writes it, in lower case: "40 euros a head"."""
@@ -118,6 +119,7 @@ def amounts(text: str) -> tuple[Amount, ...]:
     """Every amount with a unit in the text."""
     plain = re.sub(r"(?<=\d)[,.]--?", "", folded(text))  # "890,- €"
     plain = re.sub(r"(?<=\d),(?=(?:\d\d,){1,3}\d{3}\b)", "", plain)  # "1,50,000"
+    plain = re.sub(r"(?<=\d)'(?=\d{3}\b)", "", plain)  # "CHF 1'200"
     found: list[Amount] = []
     for name, unit in _units().items():
         after = rf"{_NUMBER}[ -]?{unit}(?![a-z])"

@@ -82,7 +82,7 @@ class Locale(BaseModel):
     fractions_of_hours: Mapping[str, int] = {}  # minutes from the hour that follows: "half past" 30, "halb" -30
     gloss: Mapping[str, tuple[str, ...]] = {}  # English word of a time -> its own, where no other table tells
     phrases: Mapping[str, str] = {}  # English only: the word classes of temporal/phrases.py
-    shorthand: Mapping[str, Mapping[str, str]] = {}  # times, durations: folded pattern (with groups) -> plain words
+    shorthand: Mapping[str, Mapping[str, str]] = {}  # times, durations, sums: folded pattern with groups -> plain words
     availability: Mapping[str, tuple[str, ...]] = {}  # how one says free and taken; en.toml explains each key
     ordinal_endings: tuple[str, ...] = ()  # behind digits: "rd"
     days_spelled: tuple[str, ...] = ()  # of a month, from its first: "tenth"
@@ -140,7 +140,7 @@ def one_of(choices: Iterable[str]) -> str:
 @cache
 def around(key: str) -> str:
     """What any language says for "to", "before", "next" ..."""
-    return one_of(form for locale in locales() for form in locale.around[key])
+    return one_of(form for locale in locales() for form in locale.around.get(key, ()))
 
 
 def day_word(key: str) -> str:
@@ -156,6 +156,20 @@ def unit(key: str) -> str:
 def in_any(words_of: Callable[[Locale], Iterable[str]]) -> str:
     """A pattern for these words of every language."""
     return one_of(word for locale in locales() for word in words_of(locale))
+
+
+def rewritten(text: str, table: str) -> str:
+    """The text in the plain words that any language has in this table of `[shorthand]`."""
+    for written, meant in _rules(table):
+        text = written.sub(meant, text)
+    return text
+
+
+@cache
+def _rules(table: str) -> list[tuple[re.Pattern[str], str]]:
+    rules = (rule for locale in locales() for rule in locale.shorthand.get(table, {}).items())
+    month = rf"\b{MONTH}\b"
+    return [(re.compile(rf"\b(?:{written.replace('<month>', month)})\b"), meant) for written, meant in rules]
 
 
 def named(table: Mapping[str, int]) -> dict[str, int]:

@@ -2,15 +2,17 @@
 
 import re
 
-from parley.language.locale import around, in_any, language, locales, named, one_of
+from parley.language.locale import around, in_any, language, locales, named, one_of, rewritten
 
-_VALUES = {name: value for locale in locales() for name, value in locale.numerals.items()}
+_VALUES = {name: value for locale in locales() for name, value in locale.numerals.items()} | {"½": 0.5}
 _NUMERAL = "|".join(sorted(_VALUES, key=len, reverse=True))
 _CURRENCY = in_any(lambda locale: (name for name in locale.currencies if len(name) > 3))  # not "kr": "ein Kraftakt"
 _AND = around("and")  # a word of its own only after a hundred or a thousand: elsewhere it parts two numbers
 _LARGE = "|".join(f"(?<={name})" for name, value in _VALUES.items() if value >= 100)
 _SPELLED = rf"(?:{_NUMERAL})(?:(?:[ -]|(?:{_LARGE}) {_AND} |{_AND})?(?:{_NUMERAL})){{0,7}}"
-_AMOUNT = re.compile(rf"\b(?:a )?{_SPELLED}\b(?=(?P<money> {_CURRENCY})?)")
+_VAGUE = in_any(lambda locale: locale.bounds.get("vague", ()))
+_TIMES = rf"(?<![.,])(?P<digits>\d{{1,3}}(?:[.,]\d\d?)?) ?(?=½|{one_of(x for x in _VALUES if _VALUES[x] >= 100)})"
+_AMOUNT = re.compile(rf"\b(?:a |(?P<vague>{_VAGUE}) |{_TIMES})?(?P<spelled>{_SPELLED})\b(?=(?P<money> {_CURRENCY})?)")
 _COUNTS = named({name: value for locale in locales() for name, value in locale.numbers.items()})
 _COUNT = re.compile(rf"\b(?!{in_any(lambda locale: locale.numbers_that_are_words)}\b){one_of(_COUNTS)}\b")
 
@@ -31,16 +33,20 @@ def numerals(code: str, values: range) -> list[str]:
 
 
 def in_digits(lowered: str) -> str:
-    """The text with its amounts of money, and its numbers from a hundred on, in digits; other numbers stay."""
-    return _AMOUNT.sub(_value, lowered)
+    """The text with its amounts of money, and its numbers from a hundred on, in digits; other numbers stay.
+
+    "A few hundred" is no figure.
+    """
+    return _AMOUNT.sub(_value, rewritten(lowered, "sums"))
 
 
 def _value(amount: re.Match[str]) -> str:
-    thousands = rest = 0
-    for value in (_VALUES[name] for name in re.findall(_NUMERAL, amount.group())):
-        if value == 1000:
-            thousands, rest = max(rest, 1), 0
+    if amount["vague"]:
+        return amount[0]
+    total, rest = 0.0, float((amount["digits"] or "0").replace(",", "."))
+    for value in (_VALUES[name] for name in re.findall(_NUMERAL, amount["spelled"])):
+        if value >= 1000:
+            total, rest = total + (rest or 1) * value, 0
         else:
-            rest = max(rest, 1) * 100 if value == 100 else rest + value
-    value = 1000 * thousands + rest
-    return str(value) if amount["money"] or value >= 100 else amount[0]
+            rest = (rest or 1) * 100 if value == 100 else rest + value
+    return f"{total + rest:.15g}" if amount["money"] or total + rest >= 100 else amount[0]

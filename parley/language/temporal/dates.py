@@ -33,6 +33,7 @@ from parley.language.temporal.date_forms import (
     MissingYear,
     Parts,
     day_of,
+    days_in_digits,
     fits,
     number_of,
     one_date,
@@ -40,7 +41,7 @@ from parley.language.temporal.date_forms import (
     suffixed,
     years,
 )
-from parley.language.temporal.spelled_days import days_in_digits
+from parley.language.temporal.spans import plainly, widened
 
 _DAY = timedelta(days=1)
 _WEEK = timedelta(days=7)
@@ -55,17 +56,18 @@ def read_days(text: str, said: date, missing_year: MissingYear = "near") -> tupl
     and names nothing.
     """
     found: list[Days] = []
-    rest = _each_with_its_month(_weekdays_of_a_span().sub(r"\1", _weekday_of_an_end().sub(r"\1", days_in_digits(text))))
+    rest = plainly(days_in_digits(text))
     when = DateContext(said, missing_year)
     for expression, reading in _readers():
         while hit := expression.search(rest):
             parts = {name: part for name, part in hit.groupdict().items() if part}
             days = reading(parts, when)
-            before = rest[: hit.start()]
+            before, after = rest[: hit.start()], rest[hit.end() :]
             if days is not None:
-                week = _week_of().search(before)
-                found.append(_week_around(days, week[0]) if week else days)
-            rest = f"{before}{' ' if days else '_'}{rest[hit.end() :]}"
+                leading = f"{before}{parts['from']} " if "from" in parts else before
+                before, days, after = widened(leading, days, after) or (before, days, after)
+                found.append(days)
+            rest = f"{before}{' ' if days else '_'}{after}"
     return list(dict.fromkeys(found)), rest
 
 
@@ -198,6 +200,14 @@ def _within(parts: Parts, said: DateContext) -> Days | None:
     return Days(said.on + _DAY, said.on + timedelta(days=many * length))
 
 
+def _calendar_week(parts: Parts, said: DateContext) -> Days | None:
+    for year in years(said):
+        monday = date.fromisocalendar(year, 1, 1) + (int(parts["number"]) - 1) * _WEEK
+        if fits(monday, sunday := monday + 6 * _DAY, said):
+            return Days(monday, sunday)
+    return None
+
+
 def _coming_weekday(parts: Parts, said: DateContext) -> Days | None:
     weekday = WEEKDAYS[parts["weekday"]]
     ahead = (weekday - said.on.weekday()) % 7
@@ -250,6 +260,7 @@ def _readers() -> tuple[_Reader, ...]:
     date_a, date_b = suffixed(one_date(), "_a"), suffixed(one_date(), "_b")
     to = rf"\s*(?:-|\u2013|\u2014|\b{around('to')}\b)\s*"
     between, and_ = rf"\b{around('between')} ", rf"\s*(?:-|\b{around('and')}\b)\s*"
+    joined = rf"(?:{to}|{and_}| ?[/&] ?)"
     start, year = rf"(?:{around('article')} )?(?P<start>{NUMBER})", YEAR.format("year")
     month = rf"(?P<month>{MONTH})\b\.?"
     no_day_before = r"(?<!\b\d )(?<!\b\d\d )(?<!\d\. )(?<!\d[a-z]{2} )"  # "24 Feb 9-10" ends in hours
@@ -266,7 +277,7 @@ def _readers() -> tuple[_Reader, ...]:
         (rf"{date_a}{to}{date_b}", _two_dates),
         (rf"{between}{start}{and_}{date_b}", _days_of_one_month),
         (rf"\b{start}{to}{date_b}", _days_of_one_month),
-        (rf"\b{no_day_before}{month} {start}(?:{to}|{and_})(?P<end>{NUMBER})(?![:\d]){year}", _days_of_one_month),
+        (rf"\b{no_day_before}{month} {start}{joined}(?P<end>{NUMBER})(?![:\d]){year}", _days_of_one_month),
         (rf"\b(?:{bound}) {one_date()}", _bound),
         (rf"\b(?P<nth>{nth}) (?:(?P<week>{unit('week')})|{unit('weekend')}|{weekday}) {around('of')} {month}{year}",
          _nth_of_month),
@@ -281,50 +292,8 @@ def _readers() -> tuple[_Reader, ...]:
         (rf"\b{around('within')} (?:{around('article')} )?(?:{around('next')} )?(?P<number>\d{{1,3}}|{numbers}) "
          rf"(?:(?P<days>{unit('day')})|(?P<weeks>{unit('week')})|{unit('month')})\b", _within),
         (rf"\b(?P<day>\d\d?){ORDINAL} (?:{around('of')} )?{which} {unit('month')}\b", _day_of_this_or_next),
+        (rf"\b{around('calendar_week')} ?(?P<number>[1-4]\d|5[0-3]|0?[1-9])\b", _calendar_week),
         (rf"\b{which} (?:{units})\b", _this_or_next),
         (rf"\b{which} {weekday}\b", _coming_weekday),
     )  # fmt: skip
     return tuple((re.compile(pattern), reading) for pattern, reading in forms)
-
-
-@cache
-def _week_of() -> re.Pattern[str]:
-    return re.compile(rf"\b{around('week_of')} (?:{around('article')} )?$")
-
-
-def _week_around(days: Days, said: str) -> Days:
-    """Or its weekend, with the Friday where that is what was named."""
-    monday = days.first - timedelta(days=days.first.weekday())
-    if re.match(unit("weekend"), said):
-        return Days(monday + timedelta(days=4 if days.first.weekday() == 4 else 5), max(days.last, monday + 6 * _DAY))
-    return Days(monday, monday + timedelta(days=6))
-
-
-@cache
-def _weekdays_of_a_span() -> re.Pattern[str]:
-    """Those of "Friday 12 to Sunday 14 June" say nothing more, and do not leave the Saturday out."""
-    weekday = rf"\b{one_of(WEEKDAYS)},? (?:{around('article')} )?"
-    month = rf"(?: (?:{around('of')} )?{MONTH}\b|(?<=\.)\d\d?\.)"
-    return re.compile(rf"{weekday}({NUMBER}{month}? ?(?:-|{around('to')}) ?){weekday}(?={NUMBER}{month})")
-
-
-@cache
-def _weekday_of_an_end() -> re.Pattern[str]:
-    """That of "until Thursday 15 October" does not leave the Wednesday out."""
-    bound = rf"(?:^|\()(?:{around('until')}|{around('before')})"
-    return re.compile(rf"({bound} ){one_of(WEEKDAYS)},? (?={one_date()})")
-
-
-@cache
-def _listed() -> re.Pattern[str]:
-    joined = rf"(?:, ?(?:{around('and')} |{around('or')} )?| {around('and')} | {around('or')} )"
-    return re.compile(rf"\b({NUMBER}){joined}(?={NUMBER} ?(?:{around('of')} )?({MONTH})\b)")
-
-
-def _each_with_its_month(text: str) -> str:
-    """ "4, 11 and 18 June" -> "4 june, 11 june, 18 june": days that are listed, not a span."""
-    if re.search(rf"\b{around('between')}\b", text):
-        return text
-    while hit := _listed().search(text):
-        text = f"{text[: hit.start()]}{hit[1]} {hit[2]}, {text[hit.end() :]}"
-    return text

@@ -29,6 +29,7 @@ CLOCK = rf"{_HOUR}(?:(?:[:.][0-5]\d){{0,2}} ?{CLOCK_WORD}|(?::[0-5]\d){{1,2}})"
 """A pattern for what can be nothing but a clock time: "6 pm", "18:30", "18.30 uhr"."""
 ANY_CLOCK = rf"{_HOUR}(?:[:.h][0-5]\d){{0,2}}(?: ?(?:{CLOCK_WORD}|h\b))?(?![\w%]|[.:]\d)"
 """And for what may be one: "6", "18.30", "18h"."""
+PART_OF_DAY = rf"{in_any(lambda locale: locale.parts_of_day)}s?\b"
 _FRACTIONS = {name: minutes for locale in locales() for name, minutes in locale.fractions_of_hours.items()}
 _SPOKEN = re.compile(rf"\b({one_of(_FRACTIONS)}) ([1-9]\d?)\b")
 

@@ -13,10 +13,9 @@ from typing import NamedTuple
 from parley.language.amounts import COUNTED
 from parley.language.detect import language_of
 from parley.language.locale import MONTH, SHORT_WEEKDAYS, around, full_names, locales, one_of
-from parley.language.temporal.date_forms import one_date
+from parley.language.temporal.date_forms import days_in_digits, one_date
 from parley.language.temporal.gloss import ENGLISH, glossed
 from parley.language.temporal.hours import ANY_CLOCK, CLOCK, CLOCK_WORD, clock_times
-from parley.language.temporal.spelled_days import days_in_digits
 from parley.language.words import Word, spelled
 
 _CLASS = {name: frozenset(words.split()) for name, words in ENGLISH.phrases.items()}
@@ -204,7 +203,7 @@ def _names_time(tokens: Sequence[Word], at: int) -> bool:
         return True
     if not _NUMBER.fullmatch(word):
         return word == "week" and (
-            after == "of" or (after in ("before", "after") and _may_name_time(tokens[at + 2].norm))
+            after in _CLASS["after_a_week"] or (after in ("before", "after") and _may_name_time(tokens[at + 2].norm))
         )
     if after in _TO or "-" in word or after in ("and", "or") or (raw.endswith(".") and after in (",", "/")):
         near = _words(tokens[at - 1 : at + 4])  # "11 to 14 May", "4 to 5:30", "Sat 10-12"

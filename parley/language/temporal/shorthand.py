@@ -7,11 +7,11 @@ from functools import cache
 
 from dateutil.easter import easter
 
-from parley.language.amounts import amounts
-from parley.language.locale import MONTH, MONTHS, SHORT_WEEKDAYS, around, language, locales, one_of, value_of
+from parley.language.amounts import COUNTED, amounts
+from parley.language.locale import MONTH, MONTHS, SHORT_WEEKDAYS, around, language, locales, one_of, rewritten, value_of
 from parley.language.numerals import counts_in_digits
 from parley.language.temporal.date_forms import ORDINAL
-from parley.language.temporal.dates import month_end
+from parley.language.temporal.dates import month_end, read_days
 from parley.language.temporal.hours import CLOCK_WORD, clocks_in_digits, compounds_apart
 from parley.language.words import folded
 
@@ -28,18 +28,17 @@ _IN_A_TIME: Sequence[tuple[str, str | Callable[[re.Match[str]], str]]] = (  # wh
     (rf"({_HOUR})\.([03]0|[14]5)\b(?!\.)", r"\1:\2"),
     (rf"(\d\S* {_MONTH},? {_HOUR} ?- ?\d\d?)$", r"\1:00"),  # "5 March 10-12"
     (rf"({_MONTH} \d\w*(?:-\d+)?)|({_HOUR} ?(?:-|{_TO}) ?\d\d?)$", lambda hit: hit[1] or f"{hit[2]}:00"),
-    (rf"({_MONTH} \d\w*)|({_HOUR}){_NO_DATE}(?! ?(?:{CLOCK_WORD}|{_TO}))", lambda hit: hit[1] or f"{hit[2]}:00"),
 )
+_BARE_HOUR = rf"{_HOUR}{_NO_DATE}(?! ?(?:{CLOCK_WORD}|{_TO})|{COUNTED.pattern})"
 
 
 def written_out(text: str, today: date) -> str:
     """Folded, and partly in English."""
-    plain = _rewritten(compounds_apart(clocks_in_digits(folded(text))), "times")
+    plain = rewritten(compounds_apart(clocks_in_digits(folded(text))), "times")
     for written, meant in _SLASHED:
         plain = re.sub(written, meant, plain)
     plain = re.sub(rf"\b(?:(second half)|by end) of (?:({_MONTH})|the month)", lambda hit: _to_end(hit, today), plain)
-    plain = plain.replace("week after next", f"week of {today + timedelta(weeks=2)}")
-    return re.sub(r"\bcalendar week ?([1-4]?\d|5[0-2])\b", lambda hit: _week(int(hit[1]), today), plain)
+    return plain.replace("week after next", f"week of {today + timedelta(weeks=2)}")
 
 
 def time_written_out(label: str, today: date) -> str:
@@ -54,28 +53,24 @@ def time_written_out(label: str, today: date) -> str:
         plain = re.sub(rf"\b(\d\d?){ORDINAL}(?!\w)", lambda hit: _next_day(int(hit[1]), today), plain)
     for written, meant in _IN_A_TIME:
         plain = re.sub(written, meant, plain)
-    return plain
+    return re.sub(_BARE_HOUR, lambda hit: _as_an_hour(hit, today), plain)
+
+
+def _as_an_hour(number: re.Match[str], today: date) -> str:
+    """Unless the days, or an amount, are read from it: "2 nights from 5 June", "between 3 and 9 May"."""
+    text, hour = number.string, f"{number[0]}:00"
+    timed = text[: number.start()] + hour + text[number.end() :]
+    same = read_days(text, today)[0] == read_days(timed, today)[0] and amounts(text) == amounts(timed)
+    return hour if same else number[0]
 
 
 def minutes_of(text: str) -> int | None:
     """How long something is said to take: "an hour and a half", "2h30", "zwei Stunden"."""
-    plain = counts_in_digits(_rewritten(folded(text.replace("½", " and a half")), "durations"))
+    plain = counts_in_digits(rewritten(folded(text.replace("½", " and a half")), "durations"))
     plain = re.sub(r"(?<=\d) +and a half", ".5", plain)
     if both := re.search(r"\b(\d) ?h(?:ours?|rs?)? ?([1-5]\d)(?!\d)", plain):
         return 60 * int(both[1]) + int(both[2])
     return next((round(each.value * 60) for each in amounts(plain) if each.unit == "hours"), None) or None
-
-
-def _rewritten(plain: str, table: str) -> str:
-    for written, meant in _rules(table):
-        plain = written.sub(meant, plain)
-    return plain
-
-
-@cache
-def _rules(table: str) -> list[tuple[re.Pattern[str], str]]:
-    rules = (rule for locale in locales() for rule in locale.shorthand.get(table, {}).items())
-    return [(re.compile(rf"\b(?:{written.replace('<month>', _MONTH)})\b"), meant) for written, meant in rules]
 
 
 @cache
@@ -93,12 +88,6 @@ def _to_end(hit: re.Match[str], today: date) -> str:
     month = MONTHS[hit[2]] if hit[2] else today.month
     middle = date(today.year + (month < today.month), month, 16)
     return f"{middle if hit[1] else today} to {month_end(middle)}"
-
-
-def _week(number: int, today: date) -> str:
-    year, week, _ = today.isocalendar()
-    monday = date.fromisocalendar(year + (number < week), max(1, number), 1)
-    return f"{monday} to {monday + timedelta(days=6)}"
 
 
 def _next_day(day: int, today: date) -> str:
