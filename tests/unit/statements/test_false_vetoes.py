@@ -220,3 +220,16 @@ def test_what_is_told_as_over_is_given_up(text: str, thing: str) -> None:
 
 def test_who_likes_only_the_food_of_a_diet_keeps_it() -> None:
     assert noted("I only like halal meat.") == ["halal"]
+
+
+@pytest.mark.parametrize(
+    ("text", "taken"),
+    [
+        ("Ich kann nicht mehr am Montag, sondern am Freitag.", ["montag (monday)"]),
+        ("✅ Monday\n❌ Tuesday", ["tuesday"]),
+        ("✅ Dentist on Monday", ["monday"]),
+    ],
+)
+def test_the_good_side_of_a_contrast_is_not_taken(text: str, taken: list[str]) -> None:
+    times = (each for each in statements(text, ANA, SAID) if each.kind == "availability" and each.polarity < 0)
+    assert [each.object for each in times] == taken
