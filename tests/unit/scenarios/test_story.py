@@ -168,7 +168,8 @@ class FrontDoor:
             case ["GET ", "proposals", "p1", "status"]:
                 reading = self.run.sealed if "as_of" in request.url.params else self.run.now
                 told = [vote.model_dump(mode="json") for vote in reading.votes]
-                return httpx.Response(200, json=ROOM | {"status": "decided", "votes": told, "as_of": AT.isoformat()})
+                status = {"status": "decided", "provisional": False, "votes": told, "as_of": AT.isoformat()}
+                return httpx.Response(200, json=ROOM | status)
         raise AssertionError(f"the player asked for something that is not in the API: {called}")
 
     def _chat(self, person: str) -> httpx.Response:
