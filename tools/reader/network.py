@@ -33,11 +33,11 @@ type Tap = Callable[[tuple[str, str], Tensor], Tensor]
 
 
 class Lesson(NamedTuple):
-    """`right`: for each sentence of the row, and last for "none answers". `taught`: the teacher's `logits`."""
+    """`right`: for each sentence of the row, and last for "none answers". `taught`: a teacher's `logits`."""
 
     row: Row
     right: Sequence[bool]
-    taught: Floats
+    taught: Floats | None = None
 
 
 class Network:
@@ -87,7 +87,9 @@ def _loss(logits: Tensor, lesson: Lesson) -> Tensor:
     return -scores.log_softmax(0)[torch.tensor(lesson.right)].logsumexp(0)
 
 
-def _divergence(logits: Tensor, lesson: Lesson) -> Tensor:
+def _divergence(logits: Tensor, lesson: Lesson) -> Tensor | float:
+    if lesson.taught is None:
+        return 0.0
     taught = (SOFTER * torch.tensor(lesson.taught)).softmax(0)
     return functional.kl_div(logits.log_softmax(0), taught, reduction="sum")
 

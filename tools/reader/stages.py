@@ -1,7 +1,8 @@
-"""The open half of `bench answers` as examples, and the cascade's stages fitted on them."""
+"""The open half of `bench answers` and the people in `people/` as examples, and the cascade's stages fitted on them."""
 
 import random
 from collections.abc import Iterator, Sequence
+from pathlib import Path
 from typing import Literal, NamedTuple
 
 import numpy as np
@@ -18,6 +19,9 @@ from parley.language.words import words
 from scenarios.benchmarks.answers.people import Person, Question, read_people
 from scenarios.benchmarks.answers.scoring import PEOPLE, put_to
 
+OPEN, OURS = PEOPLE / "open", Path(__file__).with_name("people")
+OUR_STYLES = {file.stem for file in OURS.glob("*.txt")}
+
 ELSEWHERE = 0.3
 """Share of questions that are also put to notes about other things: else whatever is nearest is learned to answer."""
 
@@ -26,7 +30,7 @@ ALONE = 0.15
 
 HIDDEN = 12
 DECAY = (0.003, 0, 0.015, 0, 0.015)  # of each part of a Scorer
-HELD_OUT = ("voices", "unlearned", "plain_unlearned")
+HELD_OUT = ("voices", "unlearned", "strangers", "plain_unlearned")
 """Styles that only the last stage's few numbers are fitted on."""
 
 
@@ -57,7 +61,7 @@ def _unranked(asked: Asked) -> Ranking | None:
 
 async def examples(meaning: Meaning) -> list[Example]:
     found = list[Example]()
-    for file in sorted((PEOPLE / "open").glob("*.txt")):
+    for file in sorted([*OPEN.glob("*.txt"), *OURS.glob("*.txt")]):
         for person in read_people(file):
             for question in person.questions:
                 found += _variants(file.stem, person, question, await put_to(person, question, meaning))
@@ -107,7 +111,7 @@ def fitted(some: Sequence[tuple[Example, Floats]], hidden: int = HIDDEN) -> Scor
 
 def report(name: str, found: Sequence[Example]) -> None:
     """Of the strangers' styles that are held out, by the likeliest sentence alone."""
-    held = [each for each in found if each.style in HELD_OUT[:2] and each.notes == "all"]
+    held = [each for each in found if each.style in HELD_OUT[:-1] and each.notes == "all"]
     held.sort(key=lambda each: -each.ranking.likely.max())
     right = np.array([each.right[each.ranking.order[0]] for each in held])
     answered, wrong = right.cumsum() / sum(bool(each.answers) for each in held), (~right).cumsum() / len(held)
