@@ -16,8 +16,8 @@ from memory.encoders.foreign import is_foreign
 from parley.language.quotation import FIRST_PERSON, quoted
 from parley.records import Evidence
 
-SURE, SURE_UNREAD = 0.8, 0.65
-"""Likelihood that an excerpt holds the answer, from which it is told as the answer. Unread, hardly any gets to 0.8."""
+SURE, SURE_UNREAD = 0.85, 0.65
+"""Likelihood that an excerpt holds the answer, from which it is told as the answer. Unread, hardly any gets so far."""
 
 WORTH = 0.05
 """The same, from which it is shown as what comes nearest."""
