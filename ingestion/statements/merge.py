@@ -88,7 +88,8 @@ _FOND = re.compile(r"(?!.*\b(?:only|exclusively)\b).*\bi (?:\w+ly |do )?(?:like|
 _MOVED = re.compile(r"\b(?:mov|chang|switch|shift)(?:e?[sd]|ing) from [\w ]{1,30}?(?P<to> to )", re.IGNORECASE)
 _PARTED = re.compile(r"(?<=[^\W\d])(?P<to>; )(?=[^\W\d])")
 _ABSENT = re.compile(
-    r"(?:no|nothing(?: with)?|without|ohne|kein\w*) (?!\w+ than|but\b|except\b|short of)", re.IGNORECASE
+    r"\b(?:no|nothing(?: with)?|without|ohne|kein\w*|nada de|sin|sem|sans|pas de|senza|niente) (?!\w+ than|but\b|except\b|short of)",
+    re.IGNORECASE,
 )
 """Who requires "no stairs" refuses stairs."""
 _ANEW = re.compile(
@@ -107,7 +108,8 @@ _WAS = re.compile(r"\b(?:was|were|had|did|went|could not|war|waren|hatten?|konnt
 _IS = re.compile(r"\b(?:am|is|are|will|can|bin|ist|sind|kann)\b")
 _ASIDE = re.compile(r", | \(")
 _PRESENT = re.compile(
-    r"\W*(?:i(?:'m| am| can| love| like| hate| need| prefer| don't)|ich (?:bin|kann|mag|liebe|hasse))\b", re.IGNORECASE
+    r"\W*(?:and |so )?(?:i(?:'m|'ll| am| can| love| like| hate| need| prefer| don't| won't| will| shall)|ich (?:bin|kann|mag|liebe|hasse))\b",
+    re.IGNORECASE,
 )
 
 
@@ -184,8 +186,9 @@ def _of_span(sentence: Passage, wish: TaggedSpan, over: str | None) -> list[Note
         return list(objects(Passage.whole(named).words, _shaded(_ATTITUDES["like"], sentence.text)))
     if wish.kind == "dislike" and _SYMPTOM.match(sentence.flat, wish.end, sentence.end):
         return as_noted("refuse", named, sentence.text)
-    if wish.kind == "require" and (absent := _ABSENT.match(named)) and not _diet(named):
-        named, wish = named[absent.end() :], replace(wish, kind="refuse")
+    marks = _ABSENT.finditer(sentence.flat, sentence.start, wish.end) if wish.kind == "require" else ()
+    if (absent := next((each for each in marks if each.start() <= wish.start < each.end()), None)) and not _diet(named):
+        named, wish = named[absent.end() - wish.start :], replace(wish, kind="refuse")
     declines = sentence.text.endswith("?") and "count me out" in nearby.lower()  # one offer, and not for ever
     binds = _ALLERGIC.search(nearby) or (not declines and (wish.score >= _BEYOND_DOUBT or _BINDING.search(nearby)))
     return as_noted(wish.kind if binds else SOFTER.get(wish.kind, wish.kind), named, sentence.text, over)

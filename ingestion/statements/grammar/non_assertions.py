@@ -70,7 +70,7 @@ IF_I = re.compile(
     r"\bif (?:i|we|it|you|he|she|they|my|the|only|there|that) ?(?:\w+ ){0,3}?(?:were|was|had|liked|loved|could|did|would|hated|enjoyed|knew|lived|ate|won|felt|(?<!\ba )\w+[^\We]ed)\b"
 )
 IRONY = Keywords(
-    r"(?:^|\s)/s\b|#(?:not|sarcasm|irony|ironie|ironic)\b|🙃|\bsarcas(?:m|tic)\b|\bwhat (?:joy|fun|bliss|a joy|a treat|luck)\b[.! ]*$|\byeah,? sure\b|\bliving the dream\b|\byeah,? right\b|\bas if\b[!. ]*$|\bsaid no ?one ever\b|\bsaid nobody ever\b|\(sarcasm\)|\boh,? (?:sure|great|goody|good, my|joy|yay|yes,? sure|how i love)\b|"
+    r"(?:^|\s)/s\b|#(?:not|sarcasm|irony|ironie|ironic)\b|🙃|\bsarcas(?:m|tic)\b|\bwhat (?:joy|fun|bliss|a joy|a treat|luck)\b[.! ]*$|\byeah,? sure\b|\bliving the dream\b|\byeah,? right\b|\bas if\b[!. ]*$|\bsaid no ?one ever\b|\bsaid nobody ever\b|\(sarcasm\)|\boh,? (?:sure|great|goody|good, my|joy|yay|yes,? sure)\b|"
     r"^(?:sure|of course|yes),? because (?:i|nothing|who)\b|\bjust what i (?:needed|wanted|always wanted)\b|\bnothing says fun like\b|🙄|\bhow (?:lovely|wonderful|thrilling)\b|"
     r"\b(?:ha+|lol|haha),? (?:no|as if)\b|\bnot!$|[,;] not[.!]*$|\b(?:just )?kidding\b|\bjk\b|\bwhat could (?:possibly )?go wrong\b|\b(?:love|like) (?:\w+ )*(?:as much as|about as much as|almost as much as) (?:a )?(?:root canal|toothache|dentist|the dentist|taxes|a hole)\b|\bthat would be the day\b"
 )
@@ -130,7 +130,8 @@ def not_meant(norm: str, flat: str) -> bool:
 def retracts(flat: str, *, joined: bool = False) -> bool:
     """A sentence that only takes back the one before it: "Not.", "Yeah right.", "#not"; `joined`: the one after it too."""
     if joined:
-        return len(flat.split()) <= 3 and IRONY.search(flat) is not None
+        answers = flat.rstrip(".! ").lower().endswith(" no")  # "Ha, no." is followed by its reason
+        return len(flat.split()) <= 3 and not answers and IRONY.search(flat) is not None
     return RETRACTS.match(flat) is not None or (len(flat.split()) <= 6 and IRONY.search(flat) is not None)
 
 

@@ -2,11 +2,12 @@
 
 import re
 
-from ingestion.statements.grammar.availability import listed_times
+from ingestion.statements.grammar.availability import leaning, listed_times
 from ingestion.statements.grammar.lexicon import Attitude, likes
 from ingestion.statements.grammar.noted import Noted, objects, said_in
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.structure.sections import FACTS, MIXED
+from parley.language.temporal.phrases import begins_with_time
 
 BOX = re.compile(r"\[(?P<square>[ xX✓✔_]?)\]|\((?P<round>[ xX✓✔]?)\)|(?P<sign>[☐☑☒])")
 LONGEST = 120  # chars of what stands at a box
@@ -61,10 +62,15 @@ def read_ticked(line: Passage, attitude: Attitude | None) -> list[Noted] | None:
     return found
 
 
+def _offers_a_time(label: Passage) -> bool:
+    begins = any(map(begins_with_time, (label.text, label.text.rpartition(": ")[2])))
+    return begins or leaning(label.norm, label.language) is not None
+
+
 def read_ticked_times(line: Passage) -> list[Noted]:
-    """ "[x] Saturday morning": a time that is ticked is one they have, whatever was asked above."""
+    """ "[x] Saturday morning": a time that is ticked is one they have; "[x] book the van for Friday" is only done."""
     found: list[Noted] = []
-    for label in ticked(line.part(line.line)) or ():
+    for label in filter(_offers_a_time, ticked(line.part(line.line)) or ()):
         said = line.part(line.start, label.end)
         found += said_in(said, listed_times(label.text, 1, 0.85))
     return found

@@ -3,6 +3,7 @@
 
 import re
 
+from ingestion.statements.grammar.availability import listed_times
 from ingestion.statements.grammar.lexicon import FACT, Attitude, dislikes, likes, refuses, skilled, unskilled
 from ingestion.statements.grammar.non_assertions import is_question
 from ingestion.statements.grammar.noted import Noted, objects, said_in
@@ -12,6 +13,7 @@ from ingestion.statements.structure.checkboxes import BOX, is_ticked, read_ticke
 from ingestion.statements.structure.form_questions import WHETHER, asked_title
 from ingestion.statements.structure.lists import Ask, fact_of, read_item, with_key
 from ingestion.statements.structure.sections import MIXED, section_of
+from parley.language.temporal.phrases import begins_with_time
 
 ANSWERED = re.compile(
     r"^\W*(?P<asked>[^?\n]{6,120})\?[\s*_:;>-]*(?:\(?(?:please )?(?:tick|circle|y/n|yes/no|ja/nein)[^):]{0,20}[):]\s*)?(?P<told>\S[^\n]{0,900})$",
@@ -30,10 +32,11 @@ NO = re.compile(
     re.IGNORECASE,
 )
 ABILITY = re.compile(
-    r"(?:(?:able to|know how to) )?(?P<what>(?:drive|swim|ski|cook|bake|sail|ride|sing|dance|skate|surf|climb|dive|code|sew|knit|paint|draw|type|fly|lift|carry|repair|fix|use|operate|speak|play|read|write|do (?!you)|autofahren|schwimmen|kochen|backen|fahren|singen|tanzen)\b.*|.* (?:fahren|sprechen|spielen|kochen|schwimmen|backen|bedienen|reparieren))"
+    r"(?:(?:able to|know how to) )?(?P<what>(?:drive|swim|ski|cook|bake|sail|ride|sing|dance|skate|surf|climb|dive|code|sew|knit|paint|draw|type|fly|tow|lead|row|steer|lift|carry|repair|fix|use|operate|speak|play|read|write|do (?!you)|autofahren|schwimmen|kochen|backen|fahren|singen|tanzen)\b.*|.* (?:fahren|sprechen|spielen|kochen|schwimmen|backen|bedienen|reparieren))"
 )
 TASTE = re.compile(r"(?:like|enjoy|love|eat|drink|mind|want|fancy|prefer|mögen|magst) (?P<what>.+)")
 GRANTED = re.compile(r"(?:may|can|could|might|should|dürfen|können|sollen) (?:we|i|others|people|wir)\b", re.IGNORECASE)
+COMES = re.compile(r"(?:can|could|will) you (?:come|do|make|join)\b", re.IGNORECASE)
 OWNED = re.compile(
     r"(?:do you (?:have|own)|have you got|hast du) (?:an? |any |your own |eine?n? )?(?P<what>[\w' -]{2,40})$",
     re.IGNORECASE,
@@ -106,7 +109,9 @@ def _whether(line: Passage, value: Passage, question: Passage, ask: Ask) -> list
     rest = value.part(value.start + answer.end())
     for sentence in rest.part(rest.end - len(rest.text.lstrip(" \t\n\r\f\v,.;:!-"))).sentences():
         ask(sentence)
-    return said_in(line.part(line.start, rest.start), objects(thing.words, attitude, whole=True))
+    timed = COMES.match(question.text) and begins_with_time(thing.text)
+    times = listed_times(thing.text, sign, 0.9) if timed else []
+    return said_in(line.part(line.start, rest.start), times or objects(thing.words, attitude, whole=True))
 
 
 def _asked_about(question: Passage, *, sign: int) -> tuple[Attitude, Passage] | None:

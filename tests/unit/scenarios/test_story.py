@@ -167,9 +167,8 @@ class FrontDoor:
                 return httpx.Response(200, json=ROOM | self.run.room.model_dump(mode="json"))
             case ["GET ", "proposals", "p1", "status"]:
                 reading = self.run.sealed if "as_of" in request.url.params else self.run.now
-                told = [vote.model_dump(mode="json") for vote in reading.votes]
-                status = {"status": "decided", "provisional": False, "votes": told, "as_of": AT.isoformat()}
-                return httpx.Response(200, json=ROOM | status)
+                told = {"votes": [vote.model_dump(mode="json") for vote in reading.votes], "as_of": AT.isoformat()}
+                return httpx.Response(200, json=ROOM | told | {"status": "decided", "provisional": False})
         raise AssertionError(f"the player asked for something that is not in the API: {called}")
 
     def _chat(self, person: str) -> httpx.Response:

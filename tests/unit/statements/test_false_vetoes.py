@@ -233,3 +233,29 @@ def test_who_likes_only_the_food_of_a_diet_keeps_it() -> None:
 def test_the_good_side_of_a_contrast_is_not_taken(text: str, taken: list[str]) -> None:
     times = (each for each in statements(text, ANA, SAID) if each.kind == "availability" and each.polarity < 0)
     assert [each.object for each in times] == taken
+
+
+@pytest.mark.parametrize(
+    ("text", "kind", "polarity", "things"),
+    [
+        ("[x] book the dentist for Friday", "availability", 1, []),
+        ("[x] Option B: Saturday 14 June", "availability", 1, ["saturday 14 june"]),
+        ("Can you come on Saturday? No", "availability", -1, ["saturday"]),
+        ("Do you like Mondays? No", "availability", -1, []),
+        ("Ha, no. I'm awful at explaining rules.", "skill", -1, ["explaining rules"]),
+        ("Oh great, turns out I'm allergic to peanuts.", "dealbreaker", -1, ["peanuts"]),
+        ("Oh sure, I'm allergic to chocolate.", "dealbreaker", -1, []),
+        ("Soy celíaca, no es una moda: nada de gluten, ni un poquito.", "dealbreaker", 1, ["celíaca (coeliac)"]),
+        (
+            "I used to love camping, but my back is done, and I shall not sleep on the ground again.",
+            "dealbreaker",
+            -1,
+            ["sleep on the ground"],
+        ),
+    ],
+)
+def test_what_surrounds_a_statement_neither_hides_nor_turns_it(
+    text: str, kind: str, polarity: int, things: list[str]
+) -> None:
+    found = statements(text, ANA, SAID)
+    assert [each.object for each in found if (each.kind, each.polarity) == (kind, polarity)] == things
