@@ -11,6 +11,7 @@ from actors.chat.question import other_subject
 from actors.chat.question_context import QuestionContext, Reply
 from actors.chat.reported_speech import is_of_another
 from actors.matching.similarity import Meaning, Similarity
+from memory.encoders.foreign import is_foreign
 from memory.recall.query import first_person
 from parley.language.quotation import quoted, unquoted
 from parley.language.words import words
@@ -93,7 +94,8 @@ def asks_for_trade(question: str, name: str, similarity: Similarity) -> bool:
     asked = first_person(question, [name])
     if _OF_CAREER.search(asked):
         return True
-    return not other_subject(asked, name) and max(similarity(asked, each) for each in _ASKING) >= ASKS_TRADE
+    asking = (each for each in _ASKING if is_foreign(asked) or not is_foreign(each))  # English needs one encoder
+    return not other_subject(asked, name) and max(similarity(asked, each) for each in asking) >= ASKS_TRADE
 
 
 async def working_life(context: QuestionContext, meaning: Meaning, reader: Reader | None) -> list[OwnSentence]:

@@ -1,8 +1,15 @@
-"""What the reader adds to a portrait: which sentence tells of work."""
+"""Who asks for a portrait, and which sentence tells of work."""
+
+from collections.abc import Sequence
 
 import pytest
 
-from tests.unit.actors.cards import card, said
+from actors.chat.question_context import Asked
+from actors.chat.reply import read_and_compose
+from actors.matching.similarity import Meaning
+from memory.encoders.foreign import is_foreign
+from tests.encoders import RememberingEmbedder
+from tests.unit.actors.cards import NOW, card, said
 from tests.unit.actors.test_passages import NOTES, ask
 from tests.unit.actors.village import Village
 
@@ -29,3 +36,15 @@ async def test_a_sentence_that_is_a_fact_and_a_limit_is_told_once() -> None:
     quote = "I don't drink wine."
     known = card(said("fact", "don't drink", 0, quote=quote, id="a"), said("dealbreaker", "wine", -1, quote=quote))
     assert (await ask("Describe me.", known)).answer == quote
+
+
+async def test_an_english_question_has_nothing_foreign_embedded_which_would_load_a_second_encoder() -> None:
+    embedded: list[str] = []
+
+    class Watched(RememberingEmbedder):
+        async def embed(self, texts: Sequence[str]) -> list[list[float]]:
+            embedded.extend(texts)
+            return await super().embed(texts)
+
+    await read_and_compose(Asked("Where was the bakery?", card(), NOW, [NOTES]), Meaning(Watched()), None)
+    assert "Where was the bakery?" in embedded and not any(map(is_foreign, embedded))
