@@ -6,6 +6,7 @@ about the right thing may still not answer. Made by tools/train_reader.py; docs/
 
 import asyncio
 import os
+import threading
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import cache
@@ -18,16 +19,23 @@ FOLDER = PRETRAINED / "reader"
 
 _QUESTION, _LONGEST = 64, 512  # pieces
 _BEGIN, _END = 0, 2  # <s>, </s>
+_LOADING = threading.Lock()
 _THREADS = ThreadPoolExecutor(os.cpu_count(), "reader")  # many questions must not take the embedder's threads
 
 
 class ShippedReader:
-    """A `parley.ports.Reader`: about half a millisecond a word. Loaded by a process's first question."""
+    """A `parley.ports.Reader`: about half a millisecond a word. Loaded by a process's first question.
+
+    `threads` compute one reading: two take two thirds of the time. With them a process can no longer be forked.
+    """
+
+    def __init__(self, *, threads: int = 1) -> None:
+        self._threads = threads
 
     async def read(self, question: str, sentences: Sequence[str]) -> list[float]:
         if not sentences:
             return []
-        return await asyncio.get_running_loop().run_in_executor(_THREADS, scores, question, sentences)
+        return await asyncio.get_running_loop().run_in_executor(_THREADS, scores, question, sentences, self._threads)
 
 
 class Row(NamedTuple):
@@ -51,10 +59,12 @@ def row_of(question: str, sentences: Sequence[str], tokenizer: Any) -> Row:
     return Row([*row, _END], places)
 
 
-def scores(question: str, sentences: Sequence[str]) -> list[float]:
+def scores(question: str, sentences: Sequence[str], threads: int = 1) -> list[float]:
     """Log odds of each against "none answers": of its likeliest start of an answer, and its likeliest end."""
-    row = row_of(question, sentences, network().tokenizer)
-    found = logits(network(), row)
+    with _LOADING:
+        reader = network(threads)
+    row = row_of(question, sentences, reader.tokenizer)
+    found = logits(reader, row)
     return [float(found[at].max(axis=0).sum()) for at in row.sentences]
 
 
@@ -65,5 +75,5 @@ def logits(reader: Transformer, row: Row) -> Floats:
 
 
 @cache
-def network() -> Transformer:
-    return Transformer(FOLDER)
+def network(threads: int) -> Transformer:
+    return Transformer(FOLDER, threads=threads)

@@ -52,8 +52,8 @@ class Transformer:
     Loading takes about a second. Raises RetrievalError, not retryable, when a file is not the one that was shipped.
     """
 
-    def __init__(self, folder: Path, part: Literal["graph", "lower"] = "graph") -> None:
-        """`lower`: only its lower layers, which know more of grammar than the last."""
+    def __init__(self, folder: Path, part: Literal["graph", "lower"] = "graph", *, threads: int = 1) -> None:
+        """`lower`: only its lower layers, which know more of grammar than the last. `threads`: of one run."""
         _check(folder)
         pieces = gzip.decompress((folder / "tokenizer.json.gz").read_bytes())
         self.tokenizer: Any = Tokenizer.from_str(pieces.decode())
@@ -63,7 +63,7 @@ class Transformer:
         self.head: dict[str, Floats] = {
             name.removeprefix("head."): tensors.pop(name) for name in list(tensors) if name.startswith("head.")
         }
-        self._session = open_session(folder / f"{part}.onnx", tensors)
+        self._session = open_session(folder / f"{part}.onnx", tensors, threads)
 
     def states(self, rows: Sequence[Sequence[int]]) -> list[Floats]:
         """The last layer, (pieces, width), of each row; at most 512 pieces where places have vectors."""

@@ -34,7 +34,7 @@ FIRST = (
 
 LATER = (
     ("serving.front_door", "actors.warm_up:warm_up", "numpy.ma", "ingestion.statements.tagger:shipped"),
-    ("serving.house.preloading:vendors", "serving.house.preloading:embedder", "serving.house.preloading:reader"),
+    ("serving.house.preloading:vendors", "serving.house.preloading:embedder"),
     ("serving.house.preloading:names",),
 )
 """What replicas, hosts and jobs wait for, or each would load it too. `module:function` is also called."""

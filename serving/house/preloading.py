@@ -26,14 +26,6 @@ def embedder() -> None:
             make_embedder(settings)
 
 
-def reader() -> None:
-    from memory.encoders.reader import network
-
-    with suppress(TwinError):
-        if (settings := load_settings()).model.reader and not settings.has_model:
-            network()
-
-
 def names() -> None:
     from ingestion.entities import encoder
 

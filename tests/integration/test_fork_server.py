@@ -48,4 +48,4 @@ def test_only_serves_own_workers_are_forked_before_the_routes_are_loaded(monkeyp
         _, _, proxy, replica = (loaded_for_the_next() for _ in range(4))
 
     assert proxy == [*fork_server.FIRST[0]]
-    assert "serving.front_door" in replica and "serving.house.preloading:reader" not in replica
+    assert "serving.front_door" in replica and "serving.house.preloading:embedder" not in replica
