@@ -20,7 +20,8 @@ FOLDER = PRETRAINED / "reader"
 _QUESTION, _LONGEST = 64, 512  # pieces
 _BEGIN, _END = 0, 2  # <s>, </s>
 _LOADING = threading.Lock()
-_THREADS = ThreadPoolExecutor(os.cpu_count(), "reader")  # many questions must not take the embedder's threads
+_THREADS = ThreadPoolExecutor(os.cpu_count(), "reader", os.nice, (3,))
+"""Many questions must not take the embedder's threads. Short steps go first; files and views come after a reading."""
 
 
 class ShippedReader:
