@@ -104,6 +104,7 @@ _SPENT = re.compile(
     r"\b(?:paid|spent|lost|bought|sold|moved|transferred|lent|borrowed|owe[sd]?|debt|bezahlt|gezahlt|gekostet|gekauft|verkauft|schulden)\b",
     re.IGNORECASE,
 )
+_YEARS = re.compile(r"\b20(?P<first>\d\d) ?[-;] ?(?:20)?(?P<last>\d\d)\b(?! ?- ?\d)")  # "weekends, 2019-22"
 _WAS = re.compile(r"\b(?:was|were|had|did|went|could not|war|waren|hatten?|konnten?)\b")
 _IS = re.compile(r"\b(?:am|is|are|will|can|bin|ist|sind|kann)\b")
 _ASIDE = re.compile(r", | \(")
@@ -157,6 +158,8 @@ def is_bygone(noted: Noted, written: date) -> bool:
 def is_looked_back_on(noted: Noted, text: str, written: date) -> bool:
     """ "I couldn't make Saturday the 12th" is about the one that was a little while ago, not the one that is coming."""
     said = Passage.whole(text[noted.start : noted.end]).norm if noted.kind is PreferenceKind.AVAILABILITY else ""
+    if (years := _YEARS.search(said)) and int(years["first"]) < int(years["last"]) < written.year % 100:
+        return True
     if not _WAS.search(said) or _IS.search(said):
         return False
     coming, gone = (read_days(noted.object, written, year)[0] for year in ("near", "latest"))

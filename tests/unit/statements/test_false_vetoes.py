@@ -238,6 +238,8 @@ def test_the_good_side_of_a_contrast_is_not_taken(text: str, taken: list[str]) -
 @pytest.mark.parametrize(
     ("text", "kind", "polarity", "things"),
     [
+        ("Craft beer tour guide, Atlanta, weekends 2019-22", "availability", -1, []),
+        ("I work weekends 2025-27.", "availability", -1, ["weekends"]),
         ("[x] book the dentist for Friday", "availability", 1, []),
         ("[x] Option B: Saturday 14 June", "availability", 1, ["saturday 14 june"]),
         ("Can you come on Saturday? No", "availability", -1, ["saturday"]),
