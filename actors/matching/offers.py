@@ -9,6 +9,7 @@ from functools import lru_cache
 from itertools import pairwise
 
 from actors.matching.concepts import is_food_object, match, serves_only
+from actors.matching.domains import Domain
 from actors.matching.phrases import SEPARATORS, phrase, words_of
 from actors.matching.taxonomy import Kinds
 from actors.matching.words import STOP_WORDS, vocabulary
@@ -95,6 +96,8 @@ _BOTH_ON_OFFER = re.compile(  # nothing is both, or each takes one
     rf"|\b({_MEATS}(?= and {_PLANTS} {_CHOICES})|{_PLANTS}(?= and {_MEATS} {_CHOICES})) and ",
     re.IGNORECASE,
 )
+_DISHES = re.compile(r"([,;+&]|\b(?:and|plus|also|with)\b)", re.IGNORECASE)
+_MAINS, _NO_MEAT = vocabulary("main dishes"), vocabulary("plant based") | {"vegetarian", "vegan", "veggie"}
 _NO_STEPS = vocabulary("needs no steps")
 _OPPOSITES = ((vocabulary("needs a roof"), vocabulary("has no roof")), (_NO_STEPS, vocabulary("has steps")))
 _WAYS_UP = vocabulary("gets round steps")
@@ -140,8 +143,25 @@ def unavoidable(label: str) -> list[str]:
         rest = _STAIRS.sub(" ", rest)
     either = _EITHER.search(rest)
     if either is None or either[0] not in offered(rest):
-        return [rest]
+        return [_without_meat(rest) if _has_a_meatless_main(rest) else rest]
     return [rest.replace(either[0], each) for each in either.groups()]
+
+
+def _has_a_meatless_main(label: str) -> bool:
+    """As a dish of its own: "burgers and bean burgers", but not "steak and mushroom pie" or "ribs with bean stew"."""
+    single, pieces = Kinds.shipped().hypernyms.singular, _DISHES.split(f", {label}")
+    for before, joint, dish in zip(pieces[::2], pieces[1::2], pieces[2::2], strict=False):
+        last, said = "".join(words(before)[-1:]), words(dish)
+        apart = joint.lower() not in ("and", "&") or last != single(last) or last in _MAINS
+        named = len(said) == 2 and said[0] in _NO_MEAT and single(said[1]) in _MAINS | vocabulary("meat shapes")
+        if named and apart and joint.lower() != "with":
+            return True
+    return False
+
+
+def _without_meat(label: str) -> str:
+    meaty = ((each, match(each, "vegetarian", Domain.FOOD)) for each in _DISHES.split(label)[::2])
+    return ",".join(each for each, found in meaty if not (found and found.certain))
 
 
 def plainly_lacking(label: str) -> str:

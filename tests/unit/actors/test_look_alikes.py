@@ -61,3 +61,23 @@ def test_meatless_dishes_beside_others_are_a_choice_by_their_short_name_too(labe
     both, one = stances("vegetarian", 1, label, "Pie of meat and veg")
     assert both.veto is None
     assert one.veto is not None
+
+
+@pytest.mark.parametrize(
+    ("several", "one"),
+    [
+        ("Burgers and veggie burgers", "Steak and mushroom pie"),
+        ("Ribs, bean chilli", "Ribs with bean chilli"),
+        ("Chicken curry and chickpea curry", "Chicken, leek and chickpea curry"),
+        ("Sausages, halloumi skewers and salad", "Sausages, potato salad"),
+    ],
+)
+def test_a_meatless_main_dish_beside_the_meat_is_asked_about_and_not_vetoed(several: str, one: str) -> None:
+    choice, dish = stances("vegetarian", 1, several, one)
+    assert choice.veto is None and choice.unknowns
+    assert dish.veto is not None
+
+
+def test_a_meatless_dish_lifts_no_veto_of_what_else_is_served() -> None:
+    assert stances("coeliac", 1, "Ribs, bread, bean stew")[0].veto is not None
+    assert stances("vegan", 1, "Sausages, halloumi skewers")[0].veto is not None
