@@ -33,6 +33,8 @@ _BESIDE = re.compile(rf"{_FOODS}$")  # "Nussallergie"
 _AFTER = re.compile(rf"[SPMX,]{{0,4}}?(?P<foods>{_FOODS})")
 _BEFORE = re.compile(rf"(?P<foods>{_FOODS})[SPM]{{0,3}}$")
 _MINE = re.compile(r"Y[SPF]*$")  # "my nut allergy", and not "my sister's"
+_ANSWERS = re.compile(r"no (?!way |longer )(?:\w+ )?i(?:\W?m| am| have|\W?ve)\b")
+""" "No thanks I'm vegan" lacks its comma, and denies nothing."""
 _DENIED = re.compile(r"N[SPMX]{0,2}$")
 _DENIED_AFTER = {ENGLISH: re.compile(r"[SP]*N[SP]*(?:,|$)"), "de": re.compile(r"[SPM]*N[SP]*(?:,|$)")}
 _INSTEAD = re.compile(rf"N[SPF]{{0,6}}(?:A[SPF]{{0,8}}F|FA)(?P<but>,X|,?B(?=M*P))M*P*{_FOODS}(?=[.,]|$)")
@@ -161,7 +163,10 @@ def beside[D](needs: Sequence[tuple[Noted, D]], noted: Sequence[tuple[Noted, D]]
 
 
 def _clauses(lexicon: Lexicon, plain: str) -> Iterator[_Clause]:
-    tokens = list(lexicon.read(plain))
+    tokens = [
+        each._replace(role=",") if each.role == "N" and _ANSWERS.match(plain, each.start) else each
+        for each in lexicon.read(plain)
+    ]
     roles = "".join(token.role for token in tokens)
     instead = _INSTEAD.search(roles)
     turns = instead and plain[(turn := tokens[instead.end("but") - 1]).start : turn.end] in lexicon.instead
@@ -212,7 +217,7 @@ def _diet(clause: _Clause, place: int, lexicon: Lexicon, text: str, code: str) -
     """ "Sono celiaca", "I am vegan"; not "I am a vegan chef"."""
     token, before, after = clause.tokens[place], clause.roles[:place], clause.roles[place + 1 : place + 2]
     own = _I_AM.search(before)
-    denied = own is not None and "N" in before[max(0, own.start() - 2) :]
+    denied = own is not None and "N" in before[max(0, own.start() - 2) :].rpartition(",")[2]
     follows = lexicon.adjectives_follow and language_of(text) != ENGLISH  # "me a kosher meal" is no Spanish
     name = token.names[0]
     theirs = after == "O" and _DIETS.get(name) == "animal"  # "I have a vegan sister"

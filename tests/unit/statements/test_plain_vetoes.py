@@ -140,3 +140,18 @@ def test_a_ceiling_refuses_what_is_above_it_however_it_is_written(text: str, ref
 )
 def test_a_bound_that_is_not_denied_is_required(text: str) -> None:
     assert [each.polarity for each in limits(text)] == [1]
+
+
+@pytest.mark.parametrize(
+    ("text", "kept"),
+    [
+        ("No, I'm vegetarian.", True),
+        ("no thanks im vegan", True),
+        ("No I'm allergic to celery.", True),
+        ("No, soy vegetariana.", True),
+        ("No soy vegetariana.", False),
+        ("No I'm not vegetarian.", False),
+    ],
+)
+def test_a_no_that_answers_somebody_denies_no_condition(text: str, kept: bool) -> None:
+    assert bool(limits(text)) is kept
