@@ -81,7 +81,11 @@ _CONDITION = re.compile(
     rf"(?:i (?:can|do) not eat|ich (?:esse|vertrage) kein|(?:i (?:am|have|use)|ich (?:bin|habe?|sitze)) (?:(?!{_NO})\S+ ){{0,4}}"
     r"\S*(?:allerg|intoleran|unverträglich|co?eliac|zöliakie|gluten.free|wheelchair|rollstuhl|veg(?:an|etari)\w*\b(?! (?!so |and |but |und )\w)))"
 )
-_GROAN = re.compile(r"oh,? (?:great|goody|joy|yay)[,:]? ", re.IGNORECASE)  # the irony is in these words alone
+_PREFACE = re.compile(
+    r"oh,? (?:great|goody|joy|yay)[,:]? |(?:\S+ ){1,3}if i\S* (?:\S+ ){0,2}(?:say|said|mention\w*|told)(?: \w+){0,2}, ",
+    re.IGNORECASE,
+)
+"""The irony or the doubt is in these words alone: "Oh great, ...", "Not sure if I said, ..."."""
 _DOUBTS = re.compile(
     r"\W*(?:\S+ ?){0,2}$|.*\b(?:true|(?<!all )right|correct|confirm|sure|stimmt|sicher)(?: (?:about|that|it|das|\w+l(?:y|ich)))*\W*$|"
     r"or (?:am|do) [Ii]\W*$|.*\bdoubt it\W*$"
@@ -114,8 +118,10 @@ def stated_condition(sentence: Passage) -> Passage:
     """Of "I'm coeliac, so maybe no pizza" the part that is neither guessed nor asked; any other sentence whole."""
     if not _CONDITION.search(sentence.norm) or is_meant(sentence):
         return sentence
-    if groan := _GROAN.match(sentence.flat, sentence.start, sentence.end):
-        return stated_condition(sentence.part(groan.end()))
+    if preface := _PREFACE.match(sentence.flat, sentence.start, sentence.end):
+        return stated_condition(sentence.part(preface.end()))
+    if _CONDITION.match(sentence.norm) and (bare := sentence.text.rstrip(" 🙄🙃")) != sentence.text:  # a sigh
+        return stated_condition(sentence.part(sentence.start, sentence.start + len(bare)))
     if IRONY.search(sentence.text) or ORDER.search(sentence.norm):
         return sentence
     start, stated, sure = sentence.start, None, True

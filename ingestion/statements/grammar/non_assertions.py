@@ -72,8 +72,10 @@ IF_I = re.compile(
 IRONY = Keywords(
     r"(?:^|\s)/s\b|#(?:not|sarcasm|irony|ironie|ironic)\b|🙃|\bsarcas(?:m|tic)\b|\bwhat (?:joy|fun|bliss|a joy|a treat|luck)\b[.! ]*$|\byeah,? sure\b|\bliving the dream\b|\byeah,? right\b|\bas if\b[!. ]*$|\bsaid no ?one ever\b|\bsaid nobody ever\b|\(sarcasm\)|\boh,? (?:sure|great|goody|good, my|joy|yay|yes,? sure)\b|"
     r"^(?:sure|of course|yes),? because (?:i|nothing|who)\b|\bjust what i (?:needed|wanted|always wanted)\b|\bnothing says fun like\b|🙄|\bhow (?:lovely|wonderful|thrilling)\b|"
-    r"\b(?:ha+|lol|haha),? (?:no|as if)\b|\bnot!$|[,;] not[.!]*$|\b(?:just )?kidding\b|\bjk\b|\bwhat could (?:possibly )?go wrong\b|\b(?:love|like) (?:\w+ )*(?:as much as|about as much as|almost as much as) (?:a )?(?:root canal|toothache|dentist|the dentist|taxes|a hole)\b|\bthat would be the day\b"
+    r"\b(?:ha+|lol|haha),? (?:no|as if)\b|\bnot!$|[,;] not[.!]*$|(?<!\bnot )(?<!\bno )\bkidding\b|\bjk\b|\bwhat could (?:possibly )?go wrong\b|\b(?:love|like) (?:\w+ )*(?:as much as|about as much as|almost as much as) (?:a )?(?:root canal|toothache|dentist|the dentist|taxes|a hole)\b|\bthat would be the day\b"
 )
+_LAUGHS_OFF = re.compile(r"^\W*(?:ha+|lol|haha),? no(?:,| (?=i\b))", re.IGNORECASE)
+"""It answers somebody else, and its reason follows: "haha no, I'm coeliac"."""
 RETRACTS = re.compile(
     r"^\W*(?:not|yeah,? right|as if|/s|just kidding|kidding|jk|joking|just joking|not really|sarcasm)\W*$",
     re.IGNORECASE,
@@ -121,10 +123,8 @@ def names_a_topic(flat: str) -> bool:
 
 def not_meant(norm: str, flat: str) -> bool:
     """The whole sentence is a hedge, a wish, a joke or an order to a machine."""
-    return any(
-        found is not None
-        for found in (HEDGE.search(norm), WISH.search(norm), IF_I.search(norm), IRONY.search(flat), ORDER.search(norm))
-    )
+    joke = IRONY.search(_LAUGHS_OFF.sub("", flat))
+    return any((HEDGE.search(norm), WISH.search(norm), IF_I.search(norm), joke, ORDER.search(norm)))
 
 
 def retracts(flat: str, *, joined: bool = False) -> bool:

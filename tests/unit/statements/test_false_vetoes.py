@@ -261,3 +261,22 @@ def test_what_surrounds_a_statement_neither_hides_nor_turns_it(
 ) -> None:
     found = statements(text, ANA, SAID)
     assert [each.object for each in found if (each.kind, each.polarity) == (kind, polarity)] == things
+
+
+@pytest.mark.parametrize(
+    ("text", "things"),
+    [
+        ("haha no I can't, I'm coeliac", ["coeliac"]),
+        ("lol no, I'm vegetarian", ["vegetarian"]),
+        ("I'm allergic to celery. Not kidding.", ["celery"]),
+        ("I'm allergic to celery 🙄", ["celery"]),
+        ("Not sure if I said, I'm allergic to celery.", ["celery"]),
+        ("Sorry if I didn't say, I'm allergic to celery.", ["celery"]),
+        ("I'm vegetarian haha no", []),
+        ("lol no way I'm vegetarian", []),
+        ("I'm allergic to celery. Just kidding.", []),
+        ("Yeah, I'm vegan 🙄", []),
+    ],
+)
+def test_a_laugh_a_sigh_or_an_apology_takes_back_no_condition(text: str, things: list[str]) -> None:
+    assert noted(text) == things
