@@ -217,12 +217,12 @@ class _Reader:
             noted = read_entry(block, self._ask)
             yield from self._prose(kind, block) if noted is None else noted
             return
+        section = section_of(self.section.title) if self.section.title else None
         if kind in (BlockKind.PARAGRAPH, BlockKind.ITEM) and not self.said.turn:
-            answers = read_answer(block, self._ask)
+            answers = read_answer(block, section, self._ask)
             if answers is not None:
                 yield from answers
                 return
-        section = section_of(self.section.title) if self.section.title else None
         if kind is BlockKind.ROW:
             self.head = self.head or cells_of(block)
             yield from read_row(block, section, self.head, self.person)

@@ -67,10 +67,11 @@ def _offers_a_time(label: Passage) -> bool:
     return begins or leaning(label.norm, label.language) is not None
 
 
-def read_ticked_times(line: Passage) -> list[Noted]:
-    """ "[x] Saturday morning": a time that is ticked is one they have; "[x] book the van for Friday" is only done."""
+def read_ticked_times(line: Passage, section: Attitude | None) -> list[Noted]:
+    """ "[x] Saturday" is a time they have, or lack if its heading says so; "[x] book a van for Friday" is done."""
+    lean = section.polarity if section is not None and section.axis == "availability" else 1
     found: list[Noted] = []
     for label in filter(_offers_a_time, ticked(line.part(line.line)) or ()):
         said = line.part(line.start, label.end)
-        found += said_in(said, listed_times(label.text, 1, 0.85))
+        found += said_in(said, listed_times(label.text, lean, 0.85))
     return found

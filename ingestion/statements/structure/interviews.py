@@ -49,11 +49,11 @@ USED = re.compile(
 )
 
 
-def read_answer(line: Passage, ask: Ask) -> list[Noted] | None:
+def read_answer(line: Passage, heading: Attitude | None, ask: Ask) -> list[Noted] | None:
     """What a question with its answer notes; None when the line is not one that a form asks."""
     found = ANSWERED.match(line.text)
     if found is None:
-        return _chosen(line)
+        return _chosen(line, heading)
     asked = found["asked"].strip(" *_")
     offered = OFFERED.match(found["told"])
     value = line.part(line.start + found.start("told") + (offered.end() if offered else 0))
@@ -70,13 +70,13 @@ def read_answer(line: Passage, ask: Ask) -> list[Noted] | None:
     return _whether(line, value, line.part(start, start + len(asked)), ask)
 
 
-def _chosen(line: Passage) -> list[Noted] | None:
+def _chosen(line: Passage, heading: Attitude | None) -> list[Noted] | None:
     """A choice without a question: "Pace: slow ( ) steady (x)"; None for any other line, but a box left empty."""
     whole = line.part(line.line)
     begins = BOX.match(whole.text.lstrip(" -*+•;"))
     if begins is not None and not is_ticked(begins) and len(BOX.findall(whole.text)) == 1:
         return []
-    if begins is not None and (times := read_ticked_times(line)):
+    if begins is not None and (times := read_ticked_times(line, heading)):
         return times
     key = re.match(r"[^:?\[☐☑☒]{2,60}[:?](?=\s)", line.text)
     return read_ticked(line.part(line.start + (key.end() if key else 0)), section_of(key.group()) if key else None)

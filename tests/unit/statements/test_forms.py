@@ -121,3 +121,12 @@ def test_a_no_in_a_form_takes_the_time_that_it_is_said_of(text: str, times: list
 @pytest.mark.parametrize("line", ["Tuesday: choir at 19:00", "| Day | Plan |\n|---|---|\n| Tuesday | Dentist 15:00 |"])
 def test_an_appointment_in_a_weekly_plan_is_no_free_time(line: str) -> None:
     assert [each.object for each in statements(line, ANA, SAID) if each.polarity > 0] == []
+
+
+@pytest.mark.parametrize(
+    ("heading", "polarity"),
+    [("## Not available", -1), ("When are you away?", -1), ("Which dates can you NOT do?", -1), ("Dislikes", 1)],
+)
+def test_a_ticked_day_is_what_its_heading_asks_for(heading: str, polarity: int) -> None:
+    found = statements(f"{heading}\n- [x] 6 June\n- [ ] 13 June", ANA, SAID)
+    assert [(each.object, each.polarity) for each in found] == [("6 june", polarity)]
