@@ -189,11 +189,11 @@ def absence(when: str, sentence: str, said: date) -> tuple[TimePattern, ...]:
 
 
 def _in_full(cut: TimePattern, named: Sequence[TimePattern]) -> TimePattern:
-    """What its sentence narrows down: "April" of "the tenth of April", "from 1 May" of "ten days from 1 May"."""
-    if len(cut.dates) != 1 or (wide := cut.dates[0]).last - wide.first < timedelta(_WEEKS) or not named:
+    """As its sentence has it: "April" of "the tenth of April", "from 1 May" of "ten days from 1 May", "w/c 4 May"."""
+    if len(cut.dates) != 1 or not named or cut.dates[0] in named[0].dates:
         return cut
-    inside = tuple(each for each in named[0].dates if wide.first <= each.first and each.last <= wide.last)
-    return TimePattern(cut.weekdays, inside, named[0].minutes and cut.minutes) if inside and wide not in inside else cut
+    meant = tuple(each for each in named[0].dates if cut.dates[0].may_stand_for(each, wide=_WEEKS))
+    return TimePattern(cut.weekdays & named[0].weekdays, meant, named[0].minutes and cut.minutes) if meant else cut
 
 
 @lru_cache(maxsize=4096)

@@ -23,6 +23,12 @@ class Days(NamedTuple):
     first: date
     last: date
 
+    def may_stand_for(self, span: "Days", *, wide: int) -> bool:
+        """Cut out of its sentence, one day may be a span's first, and `wide` days or more the month around a span."""
+        if self.first == self.last:
+            return span.first == self.first and span.last < date.max
+        return (self.last - self.first).days >= wide and self.first <= span.first and span.last <= self.last
+
 
 class DateContext(NamedTuple):
     """When something was said, and how its dates are to be taken."""

@@ -13,6 +13,7 @@ from typing import NamedTuple
 from parley.language.amounts import COUNTED
 from parley.language.detect import language_of
 from parley.language.locale import MONTH, SHORT_WEEKDAYS, around, full_names, locales, one_of
+from parley.language.numerals import count_of
 from parley.language.temporal.date_forms import days_in_digits, one_date
 from parley.language.temporal.gloss import ENGLISH, glossed
 from parley.language.temporal.hours import ANY_CLOCK, CLOCK, CLOCK_WORD, clock_times
@@ -199,8 +200,8 @@ def _names_time(tokens: Sequence[Word], at: int) -> bool:
         return after != "?" or before not in ("", ".")
     if raw in ENGLISH.unsure_months:
         return before[:1].isdigit()
-    if _CORE.fullmatch(word):
-        return True
+    if _CORE.fullmatch(word):  # "for three nights" is how long, and not every night
+        return not (word == "nights" and tokens[at - 2].norm in ENGLISH.around["lasting"] and count_of(before))
     if not _NUMBER.fullmatch(word):
         return word == "week" and (
             after in _CLASS["after_a_week"] or (after in ("before", "after") and _may_name_time(tokens[at + 2].norm))

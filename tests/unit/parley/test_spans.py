@@ -83,6 +83,9 @@ def test_an_hour_before_the_next_date_is_no_listed_day() -> None:
         ("I'm away for three nights from 2 March.", 5),
         ("Ich bin ab dem 2. März für zwei Wochen weg.", 15),
         ("I'm abroad the week commencing 2 March.", 8),
+        ("I'm away w/c 2 March.", 8),
+        ("I'm away w/c Monday 2 March.", 8),
+        ("I'm away 2 March for 3 nights.", 5),
     ],
 )
 def test_an_absence_lasts_as_long_as_its_sentence_says(sentence: str, last: int) -> None:
