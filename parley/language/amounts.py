@@ -5,7 +5,7 @@ from functools import cache, lru_cache
 from typing import Literal, NamedTuple
 
 from parley.language.locale import MONTH, in_any, locales, one_of
-from parley.language.numerals import count_of
+from parley.language.numerals import count_of, in_digits
 from parley.language.words import folded
 
 _FACTORS = {"minutes": 1 / 60, "miles": 1.609, "weeks": 7.0}
@@ -117,7 +117,7 @@ class Limit(NamedTuple):
 @lru_cache(maxsize=20_000)
 def amounts(text: str) -> tuple[Amount, ...]:
     """Every amount with a unit in the text."""
-    plain = re.sub(r"(?<=\d)[,.]--?", "", folded(text))  # "890,- €"
+    plain = re.sub(r"(?<=\d)[,.]--?", "", folded(in_digits(text.lower())))  # "890,- €"
     plain = re.sub(r"(?<=\d),(?=(?:\d\d,){1,3}\d{3}\b)", "", plain)  # "1,50,000"
     plain = re.sub(r"(?<=\d)'(?=\d{3}\b)", "", plain)  # "CHF 1'200"
     found: list[Amount] = []

@@ -11,6 +11,7 @@ from ingestion.statements.grammar.noted import Noted, budget
 from ingestion.statements.grammar.passage import Passage
 from parley.language.amounts import PRICE
 from parley.language.locale import people
+from parley.language.numerals import in_digits
 from parley.language.stemming import stem
 from parley.language.words import TOKEN, Word, spelled
 from parley.preferences import PreferenceKind
@@ -63,7 +64,7 @@ def read_listed(item: Passage, attitude: Attitude) -> list[Noted]:
     if attitude.axis == "availability":
         return listed_times(spelled(words), attitude.polarity, attitude.strength)
     if attitude.axis == "budget":
-        money = PRICE.search(" ".join(word.norm for word in words))
+        money = PRICE.search(in_digits(" ".join(word.norm for word in words)))
         return [budget(money.group())] if money else []
     if attitude.axis == "diet":
         return _diets(words)

@@ -32,6 +32,7 @@ from ingestion.statements.structure.sections import DIET as DIET_SECTION
 from ingestion.statements.structure.sections import OTHERS as OTHERS_SECTION
 from parley.language.amounts import PRICE
 from parley.language.detect import language_of
+from parley.language.numerals import in_digits
 from parley.language.words import Word, spelled
 from parley.preferences import PreferenceKind
 
@@ -166,7 +167,7 @@ def forced(sentence: Sequence[Word], attitude: Attitude, domain: str) -> list[No
     if attitude.axis == "availability":
         return _times(sentence, attitude)
     if attitude.axis == "budget" or (CEILING.match(norm) and PRICE.search(norm)):
-        money = PRICE.search(norm)
+        money = PRICE.search(in_digits(norm))
         return [budget(money.group())] if money else []
     if attitude is DIET_SECTION:
         return _diets(norm)

@@ -115,3 +115,7 @@ def test_a_sum_is_read_whole_or_not_at_all(said: str, meant: list[int]) -> None:
 
 def test_a_grand_is_a_thousand_only_where_it_is_counted() -> None:
     assert in_digits("three grand for a grand piano, that's grand") == "3000 for a grand piano, that's grand"
+
+
+def test_an_option_has_its_price_also_in_words() -> None:
+    assert prices_in("Rome for two nights, Two hundred and fifty euros") == prices_in("Rome, €250")

@@ -130,3 +130,7 @@ def test_an_appointment_in_a_weekly_plan_is_no_free_time(line: str) -> None:
 def test_a_ticked_day_is_what_its_heading_asks_for(heading: str, polarity: int) -> None:
     found = statements(f"{heading}\n- [x] 6 June\n- [ ] 13 June", ANA, SAID)
     assert [(each.object, each.polarity) for each in found] == [("6 june", polarity)]
+
+
+def test_a_budget_may_be_filled_in_in_words() -> None:
+    assert said_of("Budget: two hundred euros") == [("dealbreaker", -1, "more than 200 euros")]
