@@ -128,6 +128,7 @@ def decides_the_barbecue(town: Town, tab: Tab) -> None:
     expect(tab.page.get_by_role("definition")).to_have_text([each["label"] for each in chosen])
     expect(tab.page.get_by_role("rowheader").first.locator("summary")).to_have_text(f"{chosen[0]['label']} chosen")
     tab.look("room", height=1000)
+    assert tab.page.locator(".score b").evaluate_all("all => all.every((each) => each.offsetHeight < 30)")  # one line
     said = [move for move in room["talk"] if move["kind"] != "pass"]
     for each in (said[-1], room["verdict"]["certificate"]["flips"][0]):
         tab.sees(each["text"])
