@@ -21,6 +21,7 @@ from parley.language.locale import (
     unit,
     value_of,
 )
+from parley.language.numerals import count_of
 from parley.language.temporal.date_forms import (
     ISO,
     NUMBER,
@@ -137,14 +138,14 @@ def _part_of_month(parts: Parts, said: DateContext) -> Days | None:
 
 
 def _nth_of_month(parts: Parts, said: DateContext) -> Days | None:
-    """ "the first weekend of July", "last Friday in August", "second week of June"."""
+    """ "the first weekend of July", "last Friday in August", "second week of June", "last two weeks of May"."""
     if (month := _month(parts, said)) is None:
         return None
     nth = value_of(_ordinals(), parts["nth"])
     if parts.get("week"):
-        if nth < 0:
-            return Days(month.last - _WEEK + _DAY, month.last)
-        return Days(month.first + nth * _WEEK, month.first + (nth + 1) * _WEEK - _DAY)
+        length = _WEEK * (count_of(parts.get("many", "1")) or 1)
+        first = month.last - length + _DAY if nth < 0 else month.first + nth * length
+        return Days(first, first + length - _DAY)
     weekday = WEEKDAYS[parts["weekday"]] if parts.get("weekday") else 5
     start = month.first + timedelta(days=(weekday - month.first.weekday()) % 7)
     starts = [day for number in range(5) if (day := start + number * _WEEK) <= month.last]
@@ -279,8 +280,8 @@ def _readers() -> tuple[_Reader, ...]:
         (rf"\b{start}{to}{date_b}", _days_of_one_month),
         (rf"\b{no_day_before}{month} {start}{joined}(?P<end>{NUMBER})(?![:\d]){year}", _days_of_one_month),
         (rf"\b(?:{bound}) {one_date()}", _bound),
-        (rf"\b(?P<nth>{nth}) (?:(?P<week>{unit('week')})|{unit('weekend')}|{weekday}) {around('of')} {month}{year}",
-         _nth_of_month),
+        (rf"\b(?P<nth>{nth}) (?:(?:(?P<many>[2-4]|{numbers}) )?(?P<week>{unit('week')})|{unit('weekend')}|{weekday}) "
+         rf"{around('of')} {month}{year}", _nth_of_month),
         (one_date(), _single),
         (rf"\b{weekday},? {counted}(?:{to}{suffixed(f'{weekday},? {counted}', '_b')})?(?!\w)", _weekday_and_day),
         (rf"\b(?:{early}|{mid}|{late})[ -]?(?:{around('article')} )?{month}{year}", _part_of_month),

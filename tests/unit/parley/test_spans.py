@@ -119,3 +119,9 @@ def test_a_grand_is_a_thousand_only_where_it_is_counted() -> None:
 
 def test_an_option_has_its_price_also_in_words() -> None:
     assert prices_in("Rome for two nights, Two hundred and fifty euros") == prices_in("Rome, €250")
+
+
+@pytest.mark.parametrize(("weeks", "first", "last"), [("first two", 1, 14), ("last 3", 11, 31)])
+def test_some_weeks_of_a_month_are_not_all_of_it(weeks: str, first: int, last: int) -> None:
+    [away] = absence("march", f"I'm away the {weeks} weeks of March.", TODAY)
+    assert away.dates == (Days(date(2026, 3, first), date(2026, 3, last)),)
