@@ -23,7 +23,7 @@ _RECIPE = re.compile(rf"(?im)^{_INGREDIENTS}")
 _HEADING = re.compile(rf"(?im)^#(?!{_INGREDIENTS})")
 _SUITS = re.compile(r"(?i)(?!.*(?:allerg|intoleran))[^:]*(?:veg\w+|fre[ei])[*_]*:[*_ ]*(?:yes|ja)\W*")
 _BLANK = re.compile(
-    r"\((?:e\.? ?g\b|z\. ?b\b|for example|such as)[^)]*\)(?= ?[:?])|^[^:]*: *(?:yes|ja) ?/ ?(?:no|nein)\s*$",
+    r"\((?:e\.? ?g\b|z\. ?b\b|for example|such as)[^)]*\)(?= ?[:?])|^[^:?]*[:?] *(?:yes|ja) ?/ ?(?:no|nein)\s*$",
     re.IGNORECASE,
 )
 _FILLED_IN_FOR = re.compile(

@@ -72,9 +72,9 @@ IF_I = re.compile(
 IRONY = Keywords(
     r"(?:^|\s)/s\b|#(?:not|sarcasm|irony|ironie|ironic)\b|🙃|\bsarcas(?:m|tic)\b|\bwhat (?:joy|fun|bliss|a joy|a treat|luck)\b[.! ]*$|\byeah,? sure\b|\bliving the dream\b|\byeah,? right\b|\bas if\b[!. ]*$|\bsaid no ?one ever\b|\bsaid nobody ever\b|\(sarcasm\)|\boh,? (?:sure|great|goody|good, my|joy|yay|yes,? sure)\b|"
     r"^(?:sure|of course|yes),? because (?:i|nothing|who)\b|\bjust what i (?:needed|wanted|always wanted)\b|\bnothing says fun like\b|🙄|\bhow (?:lovely|wonderful|thrilling)\b|"
-    r"\b(?:ha+|lol|haha),? (?:no|as if)\b|\bnot!$|[,;] not[.!]*$|(?<!\bnot )(?<!\bno )\bkidding\b|\bjk\b|\bwhat could (?:possibly )?go wrong\b|\b(?:love|like) (?:\w+ )*(?:as much as|about as much as|almost as much as) (?:a )?(?:root canal|toothache|dentist|the dentist|taxes|a hole)\b|\bthat would be the day\b"
+    r"\b(?:ha+|lol|haha),? (?:no(?! (?!thanks|way)\w)|as if)\b|\bnot!$|[,;] not[.!]*$|(?<!\bnot )(?<!\bno )\bkidding\b|\bjk\b|\bwhat could (?:possibly )?go wrong\b|\b(?:love|like) (?:\w+ )*(?:as much as|about as much as|almost as much as) (?:a )?(?:root canal|toothache|dentist|the dentist|taxes|a hole)\b|\bthat would be the day\b"
 )
-_LAUGHS_OFF = re.compile(r"^\W*(?:ha+|lol|haha),? no(?:,| (?=i\b))", re.IGNORECASE)
+_LAUGHS_OFF = re.compile(r"^\W*(?:ha+|lol|haha),? no,", re.IGNORECASE)
 """It answers somebody else, and its reason follows: "haha no, I'm coeliac"."""
 RETRACTS = re.compile(
     r"^\W*(?:not|yeah,? right|as if|/s|just kidding|kidding|jk|joking|just joking|not really|sarcasm)\W*$",

@@ -131,13 +131,16 @@ def _in_title(lines: list[str], near: date) -> Moment | None:
         written = REVISED.search(line)
         if len(line) < 90 and (titled or written):
             for start, end, when in dates_in(line, near):
-                if written or not (line[end:].strip(" \t#*_).]") or _BEGUN.search(line[:start])):
+                ends = not (line[end:].strip(" \t#*_).]") or _BEGUN.search(line[:start]))
+                coming = str(when.year) not in line and near.toordinal() - when.toordinal() > _HALF_A_YEAR
+                if written or (ends and not coming):
                     return when
             if titled and (when := date_in_heading(line, near)) is not None:
                 return when
     return None
 
 
+_HALF_A_YEAR = 182  # days: in May, "Barbecue 13 June" is of the June to come
 _BEGUN = re.compile(
     rf"\b(?:born|geboren|{in_any(lambda each: each.notes.since)}|{in_any(lambda each: each.notes.until)})\b\W*(?:\w+ )?$",
     re.IGNORECASE,

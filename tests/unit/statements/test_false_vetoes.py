@@ -240,6 +240,9 @@ def test_the_good_side_of_a_contrast_is_not_taken(text: str, taken: list[str]) -
     [
         ("Craft beer tour guide, Atlanta, weekends 2019-22", "availability", -1, []),
         ("I work weekends 2025-27.", "availability", -1, ["weekends"]),
+        ("I'm allergic to celery lol no soup for me", "dealbreaker", -1, ["celery"]),
+        ("I love queues, lol no thanks", "like", 1, []),
+        ("Vegetarian? Yes / No", "dealbreaker", 1, []),
         ("[x] book the dentist for Friday", "availability", 1, []),
         ("[x] Option B: Saturday 14 June", "availability", 1, ["saturday 14 june"]),
         ("Can you come on Saturday? No", "availability", -1, ["saturday"]),
@@ -280,3 +283,16 @@ def test_what_surrounds_a_statement_neither_hides_nor_turns_it(
 )
 def test_a_laugh_a_sigh_or_an_apology_takes_back_no_condition(text: str, things: list[str]) -> None:
     assert noted(text) == things
+
+
+@pytest.mark.parametrize(
+    ("title", "written"),
+    [
+        ("# Barbecue 13 June", None),
+        ("Can't do 6 April", None),
+        ("# Minutes 2 February", date(2026, 2, 2)),
+        ("# Barbecue 13 June 2025", date(2025, 6, 13)),
+    ],
+)
+def test_a_day_to_come_in_a_title_does_not_put_its_file_a_year_back(title: str, written: date | None) -> None:
+    assert header_date(f"{title}\nI can't do 20 June.", SAID.today) == written
