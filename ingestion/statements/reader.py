@@ -41,6 +41,7 @@ from ingestion.statements.structure.speaker_turns import is_about_owner, is_call
 from ingestion.statements.structure.tables import cells_of, read_row
 from ingestion.statements.tagger import LONGEST, SentenceInContext, wishes, worth_asking
 from parley.language.sentences import UNDER, Block, BlockKind, ByteOffsets, blocks
+from parley.language.temporal.dates import read_days
 from parley.language.temporal.written_dates import at_midnight, since_date
 from parley.preferences import PreferenceKind
 
@@ -321,8 +322,8 @@ class _Reader:
 
     def _when(self, noted: Noted, dated: Dated) -> Dated:
         when, by = dated
-        if noted.kind is PreferenceKind.AVAILABILITY and since_date(noted.object, when.date()):
-            return dated  # "away from 8 January" is the time itself, and still to come
+        if noted.kind is PreferenceKind.AVAILABILITY and read_days(noted.object, when.date())[0]:
+            return dated  # "away from 8 January to 12 January" is the time itself, and still to come
         since: date | datetime | None = since_date(self.flat[noted.start : noted.end], when.date())
         return (at_midnight(since, self.said.timezone), "header") if since is not None else (when, by)
 

@@ -15,12 +15,14 @@ from parley.language.temporal.written_dates import (
     dates_in,
     entry_head,
     leading_date,
+    recurs,
 )
 from parley.preferences import DatedBy
 
 Dated = tuple[datetime, DatedBy]
 
 _HALF_YEAR = 183  # days; a date without a year that would be older may as well be still to come
+_SOON_AGAIN = 245  # days; one that would be older comes within four months
 _FIRST_LINE = re.compile(r"(?:\A|\n[ \t\r]*\n)([^\n]{6,90}+)(?=\n\S)")
 _APART = re.compile(r"[\])]?\s*[:;|]|\s*[)\]]|\.\s")
 _COLUMN = re.compile(r"\s\s|\t")
@@ -36,6 +38,7 @@ class EntryDates:
         self._captions = {} if said.by == "message" else _captions(text, said.today)
         self._years = {*re.findall(r"\d{4}", text), *(f"20{end}" for end in re.findall(r"\d[./](\d\d)\b", text))}
         self._guessed: list[tuple[int, datetime]] = []  # entries after all, if a later day that is over follows them
+        self._plans: bool | None = None  # or days to come, where no weekday and no recent entry tells otherwise
         self.dated: Dated = (said.at, said.by)
         self.entries: list[tuple[int, datetime]] = []
 
@@ -78,6 +81,13 @@ class EntryDates:
     def _begin(self, char: int, when: Moment) -> None:
         at = at_midnight(when, self._said.timezone)
         guessed = str(at.year) not in self._years and (self._near - at.date()).days > _HALF_YEAR
+        if guessed and self._plans is None:
+            lines, near = self._text[char:].splitlines(), self._near
+            ages = (near.toordinal() - x[0].toordinal() for line in lines if (x := leading_date(line, near)))
+            soon = (near - at.date()).days > _SOON_AGAIN and recurs(at, lines[0], near)
+            self._plans = soon and not any(0 <= age <= _HALF_YEAR for age in ages)
+        if guessed and self._plans:
+            return
         if guessed:
             self._guessed.append((char, at))
         elif at != self.dated[0] and _is_over(when, self._said.today):  # a day to come heads a plan

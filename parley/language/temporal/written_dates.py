@@ -113,15 +113,23 @@ def header_date(text: str, near: date) -> Moment | None:
     """The date the head of a text states: in its first lines, alone, labelled, or in its title."""
     lines = [line for line in text[:4000].lstrip("\ufeff").splitlines() if line.strip()][:8]
     for line in lines:
-        if (leading := leading_date(line, near)) is not None and not _is_planned(leading[0], line, near):
+        if (leading := leading_date(line, near)) is not None and not _is_told(leading[0], line, near):
             rest = line[leading[1] :].strip(" \t#*_)]|.:-\u2013\u2014")
             if len(rest) < 60 or re.match(r"(?i)[\s#*_]*(?:date|dated|written|updated|last)", line):
                 return leading[0]
     return _in_title(lines, near)
 
 
-def _is_planned(when: Moment, line: str, near: date) -> bool:
-    return when.toordinal() > near.toordinal() and str(when.year) not in line
+def _is_told(when: Moment, line: str, near: date) -> bool:
+    """A day that may be still to come, or one that a sentence tells of: "On 3 May 2025, Tom wrote:"."""
+    told = re.match(r"(?i)(?:on|am) ", line) is not None and entry_head(line, near) is None
+    coming = when.toordinal() > near.toordinal() or recurs(when, line, near) or re.match(r"\s*[-*•] ", line)
+    return told or (str(when.year) not in line and bool(coming))
+
+
+def recurs(when: Moment, line: str, near: date) -> bool:
+    """Whether a day that is long over may be the next one: no weekday before it tells that it is not."""
+    return near.toordinal() - when.toordinal() > _HALF_A_YEAR and when.weekday() not in weekdays_in(line[:20].lower())
 
 
 def _in_title(lines: list[str], near: date) -> Moment | None:

@@ -1,0 +1,53 @@
+"""Which evenings and foods a whole note rules out: its dates, its lists, and days without their month."""
+
+from datetime import UTC, date, datetime, timedelta
+
+import pytest
+
+from actors.matching.availability import availability
+from ingestion.statements.reader import Said, Speaker, Statement, statements
+from parley.ballots import Candidate
+from parley.language.temporal.written_dates import at_midnight, header_date
+from parley.preferences import KnownPreference, PreferenceKind
+from tests.unit.actors.cards import NOW, card
+
+pytestmark = pytest.mark.slow
+
+
+def told(note: str) -> list[Statement]:
+    dated = header_date(note, NOW.date())
+    said = Said(at=at_midnight(dated or NOW, "UTC"), by="header" if dated else "upload", uploaded=NOW.date())
+    return statements(note, Speaker(uid="ana", name="Ana"), said)
+
+
+def taken(note: str, month: int = 6) -> list[int]:
+    known = card(*(KnownPreference(evidence_id=f"e{at}", preference=x.stored()) for at, x in enumerate(told(note))))
+    starts = (datetime(2026, month, day, 18, tzinfo=UTC) for day in range(2, 31))
+    offered = {x.day: Candidate(id="time", label="time", start=x, end=x + timedelta(hours=2)) for x in starts}
+    return [day for day, each in offered.items() if availability(known, each, NOW.date()).status == "busy"]
+
+
+def refused(note: str) -> list[str]:
+    return [each.object for each in told(note) if each.kind is PreferenceKind.DEALBREAKER]
+
+
+@pytest.mark.parametrize(
+    ("note", "days"),
+    [
+        ("## Away\n- 8-10 June\n- 20 June", [8, 9, 10, 20]),
+        ("20 June: away at a wedding\n\nI'm away 8-10 June.", [8, 9, 10, 20]),
+        ("Sounds good.\n\nOn 3 May 2025, Tom wrote:\n> Come!\n\nI'm away 8-10 June.", [8, 9, 10]),
+        ("20 June\nI'm away 23-25 June.\n\n3 May\nRain.", []),
+        ("3 October\nI'm away next week.", []),
+        ("## Away\n- 20 December\n\n## Work\nI'm away next week.", [8, 9, 10, 11, 12, 13, 14]),
+        ("Fri 20 June\nI'm away 23-25 June.", []),
+        ("20 June 2025\nI'm away 23-25 June.", []),
+    ],
+)
+def test_only_a_diary_is_dated_a_year_back_by_a_day_that_begins_a_line(note: str, days: list[int]) -> None:
+    assert taken(note) == days
+
+
+def test_an_absence_does_not_hold_since_its_first_day_of_last_year() -> None:
+    assert taken("I will be away from 8 June to 10 June.") == [8, 9, 10]
+    assert told("I've been vegan since 8 June.")[0].valid_from.date() == date(2025, 6, 8)
