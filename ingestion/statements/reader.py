@@ -24,7 +24,7 @@ from ingestion.statements.denials import (
 from ingestion.statements.endings import Endings
 from ingestion.statements.grammar.coreference import as_owner
 from ingestion.statements.grammar.english import plain
-from ingestion.statements.grammar.non_assertions import HIJACK, retracts, without_quotations, without_struck
+from ingestion.statements.grammar.non_assertions import HIJACK, PERSONAL, retracts, without_quotations, without_struck
 from ingestion.statements.grammar.noted import Noted
 from ingestion.statements.grammar.passage import Passage
 from ingestion.statements.grammar.schedules import read_schedule
@@ -103,6 +103,7 @@ class _Reader:
         self.authors = Authors(text, self.flat, person, letters=not said.turn, hearsay=said.hearsay)
         self.head: list[Passage] = []  # of the table at hand
         self.last = said.before  # the same for the next block
+        self.lead, self.led = "", BlockKind.ITEM  # what introduces the list at hand, and what that is made of
         self.endings = Endings(person)
         self.third = is_about_owner(text, person)
         self.named = False  # the text speaks of its owner in the third person: "she" may be the owner
@@ -172,6 +173,7 @@ class _Reader:
             self.authors.quoted(block)
             return None
         line = self.flat[block.start : block.end]
+        self._follow_lead(block, line)
         if block.kind is not BlockKind.ROW:
             self.head = []
         if (post := self.authors.posted(block)) is not None:
@@ -181,7 +183,7 @@ class _Reader:
         if block.kind is BlockKind.ITEM and UNDER + block.level <= self.section.level:
             self.section = self.outer  # the next item after one that had a list of its own
         start, owned = self.authors.owns(block)
-        self.before, self.last = self.last, line[-200:]
+        self.before, self.last = self.lead or self.last, line[-200:]
         if not owned:
             return None
         self._keep(block.line if block.kind is BlockKind.ITEM and start == block.start else start, block.end)
@@ -189,7 +191,7 @@ class _Reader:
 
     def _heads(self, block: Block, line: str) -> bool:
         """Take a date or a heading. True when the block is nothing else."""
-        if self.days.take(block, line, lists_times=self._lists_times()):
+        if self.days.take(block, line, lists_times=self._lists_times() or bool(self.lead)):
             return True
         if not self.section.level and self.last != self.section.title and is_next_question(self.text, block):
             self.section = self.outer = _Section()
@@ -202,6 +204,14 @@ class _Reader:
         if self.authors.heading(block, line):
             self._keep(block.start, block.end)
         return True
+
+    def _follow_lead(self, block: Block, line: str) -> None:
+        """ "I'm allergic to these:" stands before each of the items, or of the short lines, that end it."""
+        if self.last.rstrip("*_").endswith(":") and PERSONAL.search(self.last):
+            self.lead, self.led = self.last, block.kind
+        apart = self.text.endswith(("\n\n", "\n\r\n"), 0, block.line) or len(line) > 40 or PERSONAL.search(line)
+        if block.kind is not self.led or (apart and block.kind is not BlockKind.ITEM):
+            self.lead = ""
 
     def _keep(self, start: int, end: int) -> None:
         self.own.append(Own(start=start, end=end, valid_from=self.dated[0], dated_by=self.dated[1]))

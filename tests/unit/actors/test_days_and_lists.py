@@ -51,3 +51,22 @@ def test_only_a_diary_is_dated_a_year_back_by_a_day_that_begins_a_line(note: str
 def test_an_absence_does_not_hold_since_its_first_day_of_last_year() -> None:
     assert taken("I will be away from 8 June to 10 June.") == [8, 9, 10]
     assert told("I've been vegan since 8 June.")[0].valid_from.date() == date(2025, 6, 8)
+
+
+@pytest.mark.parametrize(
+    ("note", "foods"),
+    [
+        ("I am allergic to the following:\n\n1. peanuts\n2. sesame\n3. kiwi", ["peanuts", "sesame", "kiwi"]),
+        ("My allergies are:\ncelery\nsesame", ["celery", "sesame"]),
+        ("I'm allergic to:\n- celery\n- sesame\nShopping\n- milk", ["celery", "sesame"]),
+        ("I'm not allergic to these:\n- celery\n- sesame", []),
+        ("My son is allergic to:\n- celery\n- sesame", []),
+        ("I need to buy:\n- celery\n- sesame", []),
+    ],
+)
+def test_what_introduces_a_list_holds_for_all_its_items(note: str, foods: list[str]) -> None:
+    assert refused(note) == foods
+
+
+def test_a_listed_day_heads_no_entry() -> None:
+    assert taken("I can't make these dates:\n8 June\n12 June") == [8, 12]
