@@ -142,6 +142,8 @@ def _nth_of_month(parts: Parts, said: DateContext) -> Days | None:
     if (month := _month(parts, said)) is None:
         return None
     nth = value_of(_ordinals(), parts["nth"])
+    if parts.get("half"):
+        return Days(month.first.replace(day=16), month.last) if nth else Days(month.first, month.first.replace(day=15))
     if parts.get("week"):
         length = _WEEK * (count_of(parts.get("many", "1")) or 1)
         first = month.last - length + _DAY if nth < 0 else month.first + nth * length
@@ -280,8 +282,8 @@ def _readers() -> tuple[_Reader, ...]:
         (rf"\b{start}{to}{date_b}", _days_of_one_month),
         (rf"\b{no_day_before}{month} {start}{joined}(?P<end>{NUMBER})(?![:\d]){year}", _days_of_one_month),
         (rf"\b(?:{bound}) {one_date()}", _bound),
-        (rf"\b(?P<nth>{nth}) (?:(?:(?P<many>[2-4]|{numbers}) )?(?P<week>{unit('week')})|{unit('weekend')}|{weekday}) "
-         rf"{around('of')} {month}{year}", _nth_of_month),
+        (rf"\b(?P<nth>{nth}) (?:(?:(?P<many>[2-4]|{numbers}) )?(?P<week>{unit('week')})|{unit('weekend')}|{weekday}"
+         rf"|(?P<half>{around('half')})) {around('of')} {month}{year}", _nth_of_month),
         (one_date(), _single),
         (rf"\b{weekday},? {counted}(?:{to}{suffixed(f'{weekday},? {counted}', '_b')})?(?!\w)", _weekday_and_day),
         (rf"\b(?:{early}|{mid}|{late})[ -]?(?:{around('article')} )?{month}{year}", _part_of_month),

@@ -70,3 +70,7 @@ def test_what_introduces_a_list_holds_for_all_its_items(note: str, foods: list[s
 
 def test_a_listed_day_heads_no_entry() -> None:
     assert taken("I can't make these dates:\n8 June\n12 June") == [8, 12]
+
+
+def test_half_a_month_is_not_all_of_it() -> None:
+    assert taken("I'm away the second half of June.") == list(range(16, 31))
