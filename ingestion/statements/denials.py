@@ -66,10 +66,11 @@ _NEEDS_NOT = re.compile(
     r"\b(?:sometimes|occasionally|former|fine with|manchmal|ab und zu|gerne? mal) (?:eat )?veg[ae]\w*(?: food)?\W*$|"
     r"\b(?:still|old \w+) (?:ha(?:s|ve)|got|lists?|shows?) me (?:down )?as (?:an? )?(?!co?eliac|allerg)[\w-]+(?: free)?(?=,| from\b)(?=.*\b(?:back|ago|but|wrong|delete|remove|out of date)\b)(?!.*\b(?:correct|right|true|i am|i'm)\b)|"
     r"^[\w-]+ ?allerg(?:y|ie):? (?:not present|none known|(?:nicht|keine) bekannt)\W*$|"
+    r"\b(?:check|find out) (?:if|whether) i(?:'m| am) (?:allergic|intolerant) to [\w-]+\W*$|"
     r"^no [\w-]+ (?:allergy|allergies|intolerance)(?: here| for me)?[.!]*$",
     re.IGNORECASE,
 )
-"""A diet that somebody does not keep or not always, an allergy that they lack, or what an allergy spares; as the last words, so that nothing takes it back."""
+"""A diet that somebody does not keep or not always, an allergy that they lack or have yet to test, or what an allergy spares; as the last words, so that nothing takes it back."""
 
 _TODAY = re.compile(
     r"\b(?:now|today|nowadays|these days|since|any ?more|still|heute|jetzt|inzwischen|mittlerweile|seit|mehr)\b",

@@ -74,3 +74,8 @@ def test_a_listed_day_heads_no_entry() -> None:
 
 def test_half_a_month_is_not_all_of_it() -> None:
     assert taken("I'm away the second half of June.") == list(range(16, 31))
+
+
+def test_an_allergy_that_is_yet_to_be_checked_is_none() -> None:
+    assert refused("I'm allergic to nuts and need to check if I'm allergic to celery.") == ["nuts"]
+    assert refused("I'm allergic to celery so I always check if I can eat the soup.") == ["celery"]
