@@ -9,7 +9,7 @@ from datetime import date, datetime, time, timedelta
 from typing import Literal, NamedTuple
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
-from actors.matching.domains import names_an_event, only_of
+from actors.matching.domains import names_an_event, only_of, with_month
 from actors.matching.times import (
     Stretch,
     TimePattern,
@@ -105,7 +105,7 @@ def statements(card: PreferenceCard, today: date = date.min) -> list[TimeRule]:
 
 
 def _statement(known: KnownPreference, zone: ZoneInfo, today: date) -> TimeRule | None:
-    preference = known.preference
+    preference = with_month(known.preference, zone)
     if preference.kind in (PreferenceKind.SKILL, PreferenceKind.RELATION, PreferenceKind.FACT):
         return None
     said = local_date(preference.valid_from, zone)

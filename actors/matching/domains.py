@@ -2,18 +2,19 @@
 
 import re
 from collections.abc import Sequence
-from datetime import date
+from datetime import date, timedelta
 from enum import StrEnum
+from zoneinfo import ZoneInfo
 
 from actors.matching.phrases import phrase, words_of
 from actors.matching.taxonomy import Kinds
-from actors.matching.times import is_outright, patterns
+from actors.matching.times import is_outright, local_date, patterns
 from actors.matching.wordnet import LOCATION, OBJECT
 from actors.matching.words import STOP_WORDS, vocabulary
 from parley.language.amounts import amounts
 from parley.language.numerals import in_digits
 from parley.language.words import PIECE
-from parley.preferences import Preference
+from parley.preferences import Preference, PreferenceKind
 
 _SPENT_ON = ("meals", "travel", "outings", "presents", "living", "a sale")
 _OCCASIONS = {name: vocabulary(f"spent on {name}") for name in _SPENT_ON}
@@ -45,6 +46,11 @@ class Domain(StrEnum):
     PLACE = "place"
     PROFILE = "profile"  # what others may see of somebody
     OTHER = "other"
+
+
+_NTH = r"\b(?:[12]?[1-9]|[123]0|31)(?:st|nd|rd|th)\b"
+_PAST = re.compile(r"\b(?:was|were|had|went|couldn.t|didn.t)\b", re.IGNORECASE)
+_NO_NOUN = r"(?! (?!(?:and|or|but|so|as|because|at|in|for|from|is|\w+n.t|i|sorry)\b)\w)"
 
 
 def domain_of(issue: str, question: str = "", labels: Sequence[str] = ()) -> Domain:
@@ -155,3 +161,20 @@ def purpose_of(limit: Preference) -> str:
     """What a model said that a limit of money is for, where that is no known occasion: "a wetsuit"; else ""."""
     told = re.search(r"\(for (.+)\)$", limit.object)
     return told[1] if told and not meant_for(limit) else ""
+
+
+def with_month(told: Preference, zone: ZoneInfo) -> Preference:
+    """An absence in the month of its sentence's other days, else in the next that has its day. Not "the 3rd floor"."""
+    nth, said = re.findall(_NTH, told.object)[-1:], local_date(told.valid_from, zone)
+    if not nth or told.kind is not PreferenceKind.AVAILABILITY or told.polarity > 0 or _PAST.search(told.quote):
+        return told
+    bare = re.compile(rf"(?<!['\u2019]s )(?<!my )(?<!every )\b{nth[0]}\b{_NO_NOUN}", re.IGNORECASE)
+    if not bare.search(told.quote) or any(each.dated or each.weekdays for each in patterns(told.object, said)):
+        return told
+    if told.object.startswith("from ") and len(re.findall(_NTH, told.quote)) > 1:
+        return told  # "from the 8th, back on the 12th" is not for ever
+    named = [span for each in patterns(told.quote, said) for span in each.dates if span.last >= said]
+    start = max(said, min((each.first for each in named), default=said).replace(day=1))
+    days = [day for ahead in range(62) if (day := start + timedelta(days=ahead)).day == int(nth[0][:-2])]
+    full = f"{nth[0]} {next((x for x in days for each in named if each.first <= x <= each.last), days[0]):%B %Y}"
+    return told.model_copy(update={"object": bare.sub(full, told.object), "quote": bare.sub(full, told.quote)})

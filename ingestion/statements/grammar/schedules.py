@@ -166,7 +166,7 @@ def _restricted(frames: list[TimePhrase], only: TimePhrase, inner: list[TimePhra
 def _within(exception: TimePhrase, rule: TimePhrase) -> TimePhrase:
     """Of "evenings, except on Fridays": Friday evenings."""
     own, rule = _scales(exception), rule.without_only
-    if own & _scales(rule) or "dates" in own:
+    if not own or own & _scales(rule) or "dates" in own:
         return exception
     return _joined(rule, exception) if own == {"hours"} else _joined(exception, rule)
 

@@ -79,3 +79,21 @@ def test_half_a_month_is_not_all_of_it() -> None:
 def test_an_allergy_that_is_yet_to_be_checked_is_none() -> None:
     assert refused("I'm allergic to nuts and need to check if I'm allergic to celery.") == ["nuts"]
     assert refused("I'm allergic to celery so I always check if I can eat the soup.") == ["celery"]
+
+
+@pytest.mark.parametrize(
+    ("note", "month", "days"),
+    [
+        ("I can't do the 8th.", 6, [8]),
+        ("I'm away from the 8th to the 10th.", 6, [8, 9, 10]),
+        ("I'm free 8 to 12 June, except on the 8th.", 6, [8]),
+        ("I can do any day in July except the 8th and 12th.", 7, [8, 12]),
+        ("I'm away July 8th, 10th and 12th.", 6, []),
+        ("I can't do the 3rd floor.", 6, []),
+        ("I can't make Tom's 30th.", 6, []),
+        ("I'm away from the 8th, back on the 12th.", 7, []),
+        ("I couldn't make the 8th.", 6, []),
+    ],
+)
+def test_a_day_without_its_month_is_of_its_sentences_or_the_next(note: str, month: int, days: list[int]) -> None:
+    assert taken(note, month) == days
