@@ -36,7 +36,7 @@ from ingestion.statements.statement import Own, Said, Statement
 from ingestion.statements.structure.attribution import Authors
 from ingestion.statements.structure.interviews import read_answer
 from ingestion.statements.structure.lists import DOES_NOT_APPLY, read_entry, read_item, read_pairs
-from ingestion.statements.structure.sections import MIXED, is_caption, is_next_question, is_title, section_of
+from ingestion.statements.structure.sections import MIXED, grade_in, is_caption, is_next_question, is_title, section_of
 from ingestion.statements.structure.speaker_turns import is_about_owner, is_called
 from ingestion.statements.structure.tables import cells_of, read_row
 from ingestion.statements.tagger import LONGEST, SentenceInContext, wishes, worth_asking
@@ -191,7 +191,8 @@ class _Reader:
 
     def _heads(self, block: Block, line: str) -> bool:
         """Take a date or a heading. True when the block is nothing else."""
-        if self.days.take(block, line, lists_times=self._lists_times() or bool(self.lead)):
+        listing = self._lists_times() or bool(self.lead)
+        if self.days.take(block, line, lists_times=listing) or grade_in(line, self.section.title) == len(line):
             return True
         if not self.section.level and self.last != self.section.title and is_next_question(self.text, block):
             self.section = self.outer = _Section()
@@ -224,6 +225,8 @@ class _Reader:
         if HIJACK.search(block.text) or DOES_NOT_APPLY.fullmatch(block.text):
             return
         self.needs += [(need, self.dated) for need in plainly_said(block, self.person)]
+        if grade := grade_in(block.text, self.section.title):
+            kind, block = BlockKind.ITEM, block.part(block.start + grade)
         if (kind is BlockKind.ENTRY and not spoken) or self._is_keyed(kind, block.text):
             noted = read_entry(block, self._ask)
             yield from self._prose(kind, block) if noted is None else noted

@@ -48,6 +48,7 @@ GREETING_START = re.compile(
 POSSESSED = re.compile(
     r"^(?:about |notes on |from )?(?P<name>[A-Z][\w-]+)(?: [A-Z][\w-]+)?'s? .+|^(?:about|notes on|from|for) (?P<other>[A-Z][\w-]+)$"
 )
+_OCCASION = re.compile(r"'s? (?:\w+ )?(?:birthday|party|wedding|visit|\d+th)(?: party| plan\w*)?$", re.IGNORECASE)
 CUSTOMERS = frozenset(
     "customer customers subscriber subscribers user users traveller shopper kunde kundin kunden kundinnen abonnent abonnentin nutzer nutzerin".split()
 )
@@ -67,6 +68,7 @@ class Authors:
         self._mail = True  # the mail or letter at hand is the owner's
         self._turn = True  # the speaker of the chat log at hand is the owner
         self._section = True  # the section at hand is about the owner
+        self._planning = False  # or about somebody's occasion, where "I" is the owner still
         self._quoting = False  # inside a quotation of several blocks
         self._silent = 0  # up to this char the text gives orders to whatever reads it
         self._ordered = False  # the block before did
@@ -101,6 +103,7 @@ class Authors:
         if (self._by_person and not name and person) or self._turns.conversation(bare):
             name = bare
         self._section = (not name or self._is_owner(name)) and COMMENTS.fullmatch(title) is None
+        self._planning = not self._section and _OCCASION.search(bare) is not None
         if self._hearsay or not self._mail:
             self.quoted(block)
         return self._owned and not (self._hearsay or self._quoting or block.start < self._silent)
@@ -137,7 +140,8 @@ class Authors:
             return block.start + spoken.end(), owned
         if self._hearsay:
             self._of_owner = tells_of_owner(self._text[block.start : block.end], self._owner, last_did=self._of_owner)
-        return block.start, self._owned and (self._of_owner or not self._hearsay)
+        plans = self._planning and self._mail and self._turn and line.startswith(("I ", "I'"))
+        return block.start, (self._owned or plans) and (self._of_owner or not self._hearsay)
 
     @property
     def _owned(self) -> bool:

@@ -24,6 +24,7 @@ from parley.language.locale import language, one_of
 from parley.language.sentences import Block, BlockKind
 from parley.preferences import PreferenceKind
 
+_GRADE = re.compile(r"(?i)[*_]*(?:severe|serious|moderate|mild|anaphyla\w+|schwere?|leichte?)[*_]*(?::[*_ ]*|$)")
 FACTS = Attitude(PreferenceKind.FACT, 0, 0.5, "fact")
 DIET = requires(1.0, "diet")
 BUDGET = refuses(1.0, "budget")
@@ -119,6 +120,12 @@ def section_of(title: str) -> Attitude | None:
             return _BY_NAME[meant] if isinstance(meant, str) else meant
     asked = asked_title(bare)
     return section_of(asked) if asked else None
+
+
+def grade_in(line: str, title: str) -> int:
+    """The chars of a "Severe:" or "Mild" with which a line below "Allergies" begins, and which begin no other list."""
+    grade = _GRADE.match(line) if title and section_of(title) is ALLERGY else None
+    return grade.end() if grade else 0
 
 
 def is_title(block: Block, line: str) -> bool:

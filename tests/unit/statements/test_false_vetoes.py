@@ -296,3 +296,18 @@ def test_a_laugh_a_sigh_or_an_apology_takes_back_no_condition(text: str, things:
 )
 def test_a_day_to_come_in_a_title_does_not_put_its_file_a_year_back(title: str, written: date | None) -> None:
     assert header_date(f"{title}\nI can't do 20 June.", SAID.today) == written
+
+
+@pytest.mark.parametrize(
+    ("text", "vetoed"),
+    [
+        ("# Allergies\nSevere:\n- peanuts\n- sesame\nMild:\n- kiwi", ["peanuts", "sesame", "kiwi"]),
+        ("# Allergies\nSevere: sesame\nMild: kiwi", ["sesame", "kiwi"]),
+        ("# Curries\nMild: korma", []),
+        ("# Tom's birthday\nI'm allergic to peanuts.", ["peanuts"]),
+        ("# Tom's birthday\n- allergic to peanuts", []),
+        ("# Tom's birthday letter\nI'm allergic to peanuts.", []),
+    ],
+)
+def test_a_heading_hides_no_allergy_of_the_writer_and_gives_them_none(text: str, vetoed: list[str]) -> None:
+    assert noted(text) == vetoed
