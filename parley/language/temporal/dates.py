@@ -254,6 +254,7 @@ def _seasons() -> dict[str, tuple[int, int]]:
     return {name: months for locale in locales() for name, months in locale.seasons.items()}
 
 
+type _Form = tuple[str, Callable[[Parts, DateContext], Days | None]]
 type _Reader = tuple[re.Pattern[str], Callable[[Parts, DateContext], Days | None]]
 
 
@@ -268,13 +269,11 @@ def _readers() -> tuple[_Reader, ...]:
     month = rf"(?P<month>{MONTH})\b\.?"
     no_day_before = r"(?<!\b\d )(?<!\b\d\d )(?<!\d\. )(?<!\d[a-z]{2} )"  # "24 Feb 9-10" ends in hours
     early, mid, late = (rf"(?P<{part}>{around(part)})" for part in ("early", "mid", "late"))
-    which = rf"(?:(?P<this>{around('this')})|(?P<next>{around('next')})|(?P<coming>{around('coming')}))"
-    units = "|".join(rf"(?P<{name}>{unit(name)})" for name in ("weekend", "week", "month", "year"))
     weekday = rf"(?P<weekday>{one_of(WEEKDAYS)})"
     counted = rf"(?:{around('article')} |(?=\d+[a-z]))(?P<day>\d\d?){ORDINAL}"  # "Monday 8." may be an hour
     nth, numbers = one_of(_ordinals()), one_of(_numbers())
     bound = "|".join(rf"(?P<{name}>{around(name)})" for name in ("before", "until", "after", "from"))
-    forms: tuple[tuple[str, Callable[[Parts, DateContext], Days | None]], ...] = (
+    forms: tuple[_Form, ...] = (
         (rf"{between}{date_a}{and_}{date_b}", _two_dates),
         (rf"{suffixed(ISO, '_a')}/{suffixed(ISO, '_b')}", _two_dates),
         (rf"{date_a}{to}{date_b}", _two_dates),
@@ -290,6 +289,16 @@ def _readers() -> tuple[_Reader, ...]:
         (rf"\b(?:{around('inside')}) (?:{around('article')} )?{month}{year}", _month),
         (rf"\b(?P<month>{SURE_MONTH})\b{year}", _month),
         (rf"\b{around('inside')} (?:{around('article')} )?(?P<season>{one_of(_seasons())})\b{year}", _season),
+        *_relative_forms(weekday, numbers),
+    )  # fmt: skip
+    return tuple((re.compile(pattern), reading) for pattern, reading in forms)
+
+
+def _relative_forms(weekday: str, numbers: str) -> tuple[_Form, ...]:
+    """Those that count from the day on which they are said."""
+    which = rf"(?:(?P<this>{around('this')})|(?P<next>{around('next')})|(?P<coming>{around('coming')}))"
+    units = "|".join(rf"(?P<{name}>{unit(name)})" for name in ("weekend", "week", "month", "year"))
+    return (
         (rf"\b(?:(?P<overmorrow>{day_word('day after tomorrow')})|(?P<today>{day_word('today')})"
          rf"|(?P<tomorrow>{day_word('tomorrow')}))\b", _near),
         (rf"\b{around('within')} (?:{around('article')} )?(?:{around('next')} )?(?P<number>\d{{1,3}}|{numbers}) "
@@ -299,4 +308,3 @@ def _readers() -> tuple[_Reader, ...]:
         (rf"\b{which} (?:{units})\b", _this_or_next),
         (rf"\b{which} {weekday}\b", _coming_weekday),
     )  # fmt: skip
-    return tuple((re.compile(pattern), reading) for pattern, reading in forms)
