@@ -9,6 +9,7 @@ from parley.language.sentences import Block, BlockKind
 from parley.language.temporal.month_names import foreign_date
 from parley.language.temporal.written_dates import (
     BRANDED,
+    HALF_YEAR,
     Moment,
     at_midnight,
     date_in_heading,
@@ -21,8 +22,7 @@ from parley.preferences import DatedBy
 
 Dated = tuple[datetime, DatedBy]
 
-_HALF_YEAR = 183  # days; a date without a year that would be older may as well be still to come
-_SOON_AGAIN = 245  # days; one that would be older comes within four months
+_SOON_AGAIN = 245  # days; a date without a year that would be older comes within four months
 _FIRST_LINE = re.compile(r"(?:\A|\n[ \t\r]*\n)([^\n]{6,90}+)(?=\n\S)")
 _APART = re.compile(r"[\])]?\s*[:;|]|\s*[)\]]|\.\s")
 _COLUMN = re.compile(r"\s\s|\t")
@@ -80,12 +80,12 @@ class EntryDates:
 
     def _begin(self, char: int, when: Moment) -> None:
         at = at_midnight(when, self._said.timezone)
-        guessed = str(at.year) not in self._years and (self._near - at.date()).days > _HALF_YEAR
+        guessed = str(at.year) not in self._years and (self._near - at.date()).days > HALF_YEAR
         if guessed and self._plans is None:
             lines, near = self._text[char:].splitlines(), self._near
             ages = (near.toordinal() - x[0].toordinal() for line in lines if (x := leading_date(line, near)))
             soon = (near - at.date()).days > _SOON_AGAIN and recurs(at, lines[0], near)
-            self._plans = soon and not any(0 <= age <= _HALF_YEAR for age in ages)
+            self._plans = soon and not any(0 <= age <= HALF_YEAR for age in ages)
         if guessed and self._plans:
             return
         if guessed:

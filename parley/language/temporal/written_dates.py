@@ -32,6 +32,9 @@ SINCE = re.compile(
 BARE_MONTH = re.compile(MONTH.format("m") + r"(?! ?\d)\b", re.IGNORECASE)
 BARE_YEAR = re.compile(r"(?P<y>(?:19|20)\d{2})\b")
 
+HALF_YEAR = 183
+"""Days. A date without a year that would be older may as well be still to come: in May, "Barbecue 13 June"."""
+
 Moment = date | datetime
 
 
@@ -129,7 +132,7 @@ def _is_told(when: Moment, line: str, near: date) -> bool:
 
 def recurs(when: Moment, line: str, near: date) -> bool:
     """Whether a day that is long over may be the next one: no weekday before it tells that it is not."""
-    return near.toordinal() - when.toordinal() > _HALF_A_YEAR and when.weekday() not in weekdays_in(line[:20].lower())
+    return near.toordinal() - when.toordinal() > HALF_YEAR and when.weekday() not in weekdays_in(line[:20].lower())
 
 
 def _in_title(lines: list[str], near: date) -> Moment | None:
@@ -140,7 +143,7 @@ def _in_title(lines: list[str], near: date) -> Moment | None:
         if len(line) < 90 and (titled or written):
             for start, end, when in dates_in(line, near):
                 ends = not (line[end:].strip(" \t#*_).]") or _BEGUN.search(line[:start]))
-                coming = str(when.year) not in line and near.toordinal() - when.toordinal() > _HALF_A_YEAR
+                coming = str(when.year) not in line and near.toordinal() - when.toordinal() > HALF_YEAR
                 if written or (ends and not coming):
                     return when
             if titled and (when := date_in_heading(line, near)) is not None:
@@ -148,7 +151,6 @@ def _in_title(lines: list[str], near: date) -> Moment | None:
     return None
 
 
-_HALF_A_YEAR = 182  # days: in May, "Barbecue 13 June" is of the June to come
 _BEGUN = re.compile(
     rf"\b(?:born|geboren|{in_any(lambda each: each.notes.since)}|{in_any(lambda each: each.notes.until)})\b\W*(?:\w+ )?$",
     re.IGNORECASE,
