@@ -1,7 +1,7 @@
-# The house as an image: the lock file's packages, byte-compiled (a Ray worker that has to compile takes seconds more).
+# The Parley server with its models. Packages are byte-compiled, which saves each Ray worker seconds at start.
 FROM python:3.12-slim-bookworm
 
-# libgomp1: the embedder; rsync: `ray up` sends files into the container with it; wget: KubeRay's probes.
+# libgomp1: the embedded graph; rsync: `ray up` sends files into the container with it; wget: KubeRay's probes.
 RUN apt-get update \
  && apt-get install --yes --no-install-recommends libgomp1 rsync wget \
  && rm -rf /var/lib/apt/lists/*
@@ -26,6 +26,12 @@ RUN pip install --no-cache-dir --no-deps --no-build-isolation -e . \
  && python -m compileall -q parley memory graph actors negotiation ingestion serving scenarios serve_app.py \
  && useradd --create-home parley \
  && install -d -o parley -g parley /var/lib/parley
+
+# Containers start without downloading anything. Only the converted copy of the multilingual model is kept.
+ENV HF_HOME=/opt/huggingface
+RUN parley download \
+ && rm -rf /opt/huggingface/xet /opt/huggingface/hub/models--sentence-transformers--* \
+ && chmod -R a+rX /opt/huggingface
 
 USER parley
 ENV PARLEY_STATE=/var/lib/parley \

@@ -1,86 +1,97 @@
-# Two commands to begin with: `make demo` and `make test`. The rest: `make help`.
+# Start with `make demo` or `make test`. `make help` lists all targets.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
 unexport PYTHONDONTWRITEBYTECODE
 export PYTHONUNBUFFERED := 1
 PY := .venv/bin/python
-# Its load goes by the clock: the less of the machine it gets, the more work it makes.
+PARLEY := .venv/bin/parley
+# This test generates load at a fixed rate, so it must not share the machine with others.
 ALONE := tests/e2e/test_chaos.py
 OIDC := tests/oidc_provider
 
-.PHONY: help demo test serve stop lint check unit-tests neo4j oidc-provider-for-tests rebuild client doctor pictures load clean reset
+.PHONY: help install demo test test-wheel neo4j-for-tests serve stop lint check unit-tests neo4j oidc-provider-for-tests rebuild client lock doctor pictures load clean reset
 
-help: ## what there is
-	@grep -hE '^[a-z0-9]+:.*## ' Makefile | sed -E 's/^([a-z0-9]+):[^#]*## /  make \1\t/' | expand -t 18
+help: ## List the targets
+	@grep -hE '^[a-z0-9-]+:.*## ' Makefile | sed -E 's/^([a-z0-9-]+):[^#]*## /  make \1\t/' | expand -t 20
 
 .venv/.ready: requirements.lock pyproject.toml
 	@tools/preflight.sh
-	@echo "Making .venv (under a minute, once) ..."
+	@echo "Installing into .venv ..."
 	@tools/install.sh
 	@touch $@
+	@echo "To use the parley command: source .venv/bin/activate"
 
-demo: .venv/.ready ## four twins decide a barbecue, end to end, over HTTP
-	@$(PY) -m scenarios demo barbecue
+install: .venv/.ready ## Install everything into .venv
 
-test: .venv/.ready ## the whole test suite
+demo: .venv/.ready ## Let four twins plan a barbecue, end to end
+	@$(PARLEY) demo barbecue
+
+test: .venv/.ready ## Run the full test suite
 	@$(MAKE) --no-print-directory neo4j-for-tests oidc-provider-for-tests
-	@command -v chromium-headless-shell chromium >/dev/null || echo "NOT RUN: the page in a browser. For it: apt-get install chromium-headless-shell" >&2
+	@command -v chromium-headless-shell chromium >/dev/null || echo "NOT RUN: the browser tests. Requires: apt-get install chromium-headless-shell" >&2
 	@$(PY) -m pytest -q $(ALONE)
 	@$(PY) -m pytest --ignore $(ALONE) -n auto --dist loadgroup --no-loadscope-reorder --durations 10
 
+test-wheel: .venv/.ready ## Install the wheels into empty environments and run a room
+	@tools/test_wheel.sh
+
 neo4j-for-tests:
-	@if command -v java >/dev/null && command -v mvn >/dev/null; then $(PY) -m graph.local_neo4j fetch --folder .neo4j; \
+	@if command -v java >/dev/null && command -v mvn >/dev/null; then $(PARLEY) neo4j fetch; \
 	elif [ -n "$$CI" ]; then echo "CI needs Neo4j: apt-get install openjdk-17-jre-headless maven" >&2; exit 1; \
-	else echo "NOT RUN: the Neo4j half of the graph contract suite. For it: apt-get install openjdk-17-jre-headless maven" >&2; fi
+	else echo "NOT RUN: the Neo4j half of the graph contract suite. Requires: apt-get install openjdk-17-jre-headless maven" >&2; fi
 
 oidc-provider-for-tests:
 	@if command -v npm >/dev/null && node -e 'URL.parse("")' 2>/dev/null; then $(MAKE) --no-print-directory -s $(OIDC)/node_modules/.package-lock.json; \
 	elif [ -n "$$CI" ]; then echo "CI needs Node.js 20.18 or later, with npm" >&2; exit 1; \
-	else echo "NOT RUN: sign-in at a real provider. For it: Node.js 20.18 or later, with npm" >&2; fi
+	else echo "NOT RUN: sign-in at a real provider. Requires: Node.js 20.18 or later, with npm" >&2; fi
 
 $(OIDC)/node_modules/.package-lock.json: $(OIDC)/package-lock.json
 	@cd $(OIDC) && npm ci
 
-serve: .venv/.ready ## start everything and stay up; prints the address
-	@$(PY) -m serving up
+serve: .venv/.ready ## Start the server in the background
+	@$(PARLEY) serve
 
-stop: .venv/.ready ## stop what `make serve` started
-	@$(PY) -m serving down
+stop: .venv/.ready ## Stop the server
+	@$(PARLEY) stop
 
-lint: .venv/.ready ## format, lint, dead names, types, floors
+lint: .venv/.ready ## Check formatting, lint, dead code, types and import layers
 	@.venv/bin/ruff format --check . && .venv/bin/ruff check .
 	@$(PY) -m tests.architecture.dead_names
 	@.venv/bin/pyrefly check --summary=none
 	@.venv/bin/lint-imports --no-cache
 
-check: .venv/.ready ## the same, and the quick unit tests beside it
+check: .venv/.ready ## Run the linters and the fast unit tests
 	@$(MAKE) --no-print-directory -j2 --output-sync lint unit-tests
 
 unit-tests:
 	@$(PY) -m pytest -q -n auto --dist loadgroup -m "not slow and not hypothesis" tests/unit tests/architecture
 
-neo4j: .venv/.ready ## fetch and start a real Neo4j 5.26 (Java 17 and Maven)
-	@$(PY) -m graph.local_neo4j fetch --folder .neo4j && $(PY) -m graph.local_neo4j start --folder .neo4j
+neo4j: .venv/.ready ## Download and start Neo4j (needs Java 17 and Maven)
+	@$(PARLEY) neo4j start
 
-rebuild: .venv/.ready ## drop both views and build them again from the journal
-	@$(PY) -m serving rebuild
+rebuild: .venv/.ready ## Rebuild the Mem0 and graph projections from the journal
+	@$(PARLEY) rebuild
 
-client: .venv/.ready ## bring parley.client up to date with the routes
+client: .venv/.ready ## Regenerate parley.client from the OpenAPI document
 	@$(PY) -m tools.generate_client
 
-doctor: .venv/.ready ## what is installed, up, reachable
-	@$(PY) -m serving doctor
+lock: ## Update requirements.lock from pyproject.toml, keeping existing pins. To upgrade one: LOCK="-P NAME"
+	@source tools/package_index.sh && .venv/bin/uv pip compile pyproject.toml --all-extras --quiet --python .venv \
+	  --generate-hashes --no-header --output-file requirements.lock $(LOCK)
 
-pictures: .venv/.ready ## the README's pictures of the page, by its browser test
+doctor: .venv/.ready ## Check the installation, the stores and the LLM
+	@$(PARLEY) doctor
+
+pictures: .venv/.ready ## Update the screenshots in the docs
 	@PARLEY_TEST_PICTURES=out/page $(PY) -m pytest -q tests/e2e/page/test_page.py
-	@for picture in docs/page/*.png; do cp out/page/$${picture##*/} $$picture; done
+	@for picture in docs/images/room*.png docs/images/*-phone.png; do cp out/page/$${picture##*/} $$picture; done
 
-load: .venv/.ready ## Locust on a house of its own: LOAD="--users 50 --run-time 5m"; writes out/load.html
+load: .venv/.ready ## Load-test a temporary server with Locust: LOAD="--users 50 --run-time 5m"
 	@tools/load_test.sh $(LOAD)
 
-clean: ## remove what can be made again; never people's memory
+clean: ## Delete the environment, caches and reports, but no user data
 	@rm -rf .venv build out *.egg-info .pytest_cache .ruff_cache .hypothesis .import_linter_cache .neo4j/lib $(OIDC)/node_modules
 	@find . -name __pycache__ -type d -not -path './.venv/*' -prune -exec rm -rf {} +
 
-reset: .venv/.ready ## remove people's memory too; asks first
-	@$(PY) -m serving reset
+reset: .venv/.ready ## Delete all user data, after confirmation
+	@$(PARLEY) reset

@@ -1,14 +1,14 @@
-# The house beside stores of its own: `docker compose up`, then http://127.0.0.1:8000
+# Parley with Postgres, Neo4j and Redis: `docker compose up`, then http://127.0.0.1:8000
 #
-# Nothing has to be set. The stores' passwords are drawn at the first start and kept in a volume. Any setting of
-# .env.example goes into .env; without OPENAI_API_KEY or OPENAI_BASE_URL twins reason by code.
+# No configuration is needed. The stores' passwords are generated at the first start and kept in a volume. Settings
+# go into .env (see .env.example). Without OPENAI_API_KEY or OPENAI_BASE_URL, twins run in offline mode.
 name: parley
 
 services:
   passwords:
-    image: redis:7.2-alpine  # any with a shell; this one is fetched anyway
+    image: redis:7.2-alpine  # any image with a shell; this one is pulled anyway
     entrypoint: ["sh", "/scripts/passwords.sh", "/shared"]
-    environment:  # for stores that have theirs already; letters and digits
+    environment:  # for existing volumes; letters and digits only
       POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:-}
       NEO4J_PASSWORD: ${NEO4J_PASSWORD:-}
     volumes:
@@ -17,7 +17,7 @@ services:
 
   postgres:
     image: pgvector/pgvector:pg17
-    command: ["postgres", "-c", "wal_recycle=off", "-c", "log_error_verbosity=terse"]  # old segments and errors' details keep words
+    command: ["postgres", "-c", "wal_recycle=off", "-c", "log_error_verbosity=terse"]  # both would keep erased text
     environment:
       POSTGRES_USER: parley
       POSTGRES_DB: parley
@@ -57,8 +57,8 @@ services:
     restart: unless-stopped
 
   redis:
-    image: redis:7.2-alpine  # the last line under a BSD licence
-    command: ["redis-server", "--save", "", "--appendonly", "no"]  # streams, locks, limits: losing it loses nothing
+    image: redis:7.2-alpine  # the last release series under a BSD licence
+    command: ["redis-server", "--save", "", "--appendonly", "no"]  # streams, locks, limits: no durable data
     healthcheck:
       test: ["CMD", "redis-cli", "ping"]
       interval: 5s
@@ -89,9 +89,9 @@ services:
       OPENAI_API_KEY: ${OPENAI_API_KEY:-}
       OPENAI_BASE_URL: ${OPENAI_BASE_URL:-}
       GEMINI_API_KEY: ${GEMINI_API_KEY:-}
-      PARLEY_INGESTION__WATCH: /data  # data/<uid>/ beside this file: what is put there is read
+      PARLEY_INGESTION__WATCH: /data  # files in data/<uid>/ are imported
     env_file:
-      - path: .env  # PARLEY_TWITTER__..., PARLEY_TELEGRAM__..., PARLEY_GOOGLE__...: the clients of remote sources
+      - path: .env  # PARLEY_TWITTER__..., PARLEY_TELEGRAM__..., PARLEY_GOOGLE__...: connector credentials
         required: false
     ports:
       - 127.0.0.1:8000:8000

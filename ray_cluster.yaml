@@ -1,9 +1,9 @@
 # A cluster of your own machines: `ray up ray_cluster.yaml`, then
-#   ray exec ray_cluster.yaml 'cd /opt/parley && python -m serving up'
+#   ray exec ray_cluster.yaml 'cd /opt/parley && parley serve'
 #
 # Before: put the machines' names below, build the image (Dockerfile) where every machine can pull it, make a token
 # (`ray get-auth-token --generate`), and export the PARLEY_* variables named under run_options: they are handed to the
-# containers by name, nothing secret stands in this file. The stores are not part of the cluster: any Postgres with
+# containers by name, so this file holds no secrets. The stores are not part of the cluster: any Postgres with
 # pgvector, Neo4j 5.26+ or FalkorDB, and Redis, by URL. Uploads are kept in a bucket; without one /srv/parley has
 # to be one folder that all machines share. It belongs to the image's user (uid 1000), who alone may read it.
 cluster_name: parley
@@ -29,7 +29,7 @@ docker:
     - --ulimit nofile=65536:65536
     - --env RAY_AUTH_MODE=token   # explicit: Ray's own default differs between its commands
     - --env RAY_USAGE_STATS_ENABLED=0
-    - --env RAY_SERVE_HTTP_PROXY_CALLBACK_IMPORT_PATH=serving.api.gate.around_the_proxy
+    - --env RAY_SERVE_HTTP_PROXY_CALLBACK_IMPORT_PATH=serving.api.gate.build_proxy_middleware
     - --env RAY_health_check_period_ms=1000  # a dead node is given up after five checks
     - --env PARLEY_ROOM__ANSWER_S=60         # time for that, and for a twin to wake elsewhere
     - --volume /srv/parley:/var/lib/parley

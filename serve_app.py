@@ -1,12 +1,15 @@
-"""The front door on Ray Serve. Its routes are in serving/routes, put together in serving/front_door.py.
+"""The API as a Ray Serve application.
 
-`python -m serving up` starts the whole house (this file, in the background); `serve run serve_app:app` serves it on a
-Ray that is already there.
+`parley serve` runs this file in the background, and `python -m serve_app` in the foreground. On an existing Ray
+cluster, `serve run serve_app:app` deploys it.
 """
 
+import gc
 import math
 from typing import TYPE_CHECKING, Any
 
+from actors.interpreter import tune_interpreter
+from parley.compat import bind_serve_replica_to_loopback
 from parley.settings import Settings, load_settings
 
 if TYPE_CHECKING:
@@ -14,35 +17,40 @@ if TYPE_CHECKING:
 
 
 def build(settings: Settings) -> "Application":
-    """The Serve application for these settings."""
+    """Build the Serve application for these settings."""
     from fastapi import FastAPI
-    from ray import serve  # it reads its options from the environment, which the supervisor sets first
+    from ray import serve  # reads its options from the environment, which the supervisor sets first
 
-    def front_door() -> FastAPI:
-        from serving.front_door import front_door  # in the replica: whoever deploys it does not need the routes
+    def create_replica_app() -> FastAPI:
+        gc.disable()  # imports create no garbage
+        from serving.app import create_app  # only replicas need the routes
 
-        return front_door(settings)
+        if settings.ray.address == "local":
+            bind_serve_replica_to_loopback()
+        api = create_app(settings)
+        tune_interpreter()
+        return api
 
     @serve.deployment(
-        name="front-door",
+        name="api",
         ray_actor_options={"num_cpus": 0},
         max_ongoing_requests=settings.serve.requests,
-        max_queued_requests=settings.serve.requests,  # more than that hear at once that the house is busy
+        max_queued_requests=settings.serve.requests,  # further requests get a 503 at once
         graceful_shutdown_timeout_s=5,
         health_check_period_s=1,
         num_replicas=settings.serve.replicas,
-        **_spread(settings.serve.replicas),
-        logging_config={"enable_access_log": False, "log_level": "WARNING"},  # or each request still makes a record
+        **_spread_replicas(settings.serve.replicas),
+        logging_config={"enable_access_log": False, "log_level": "WARNING"},  # INFO builds a record per request
     )
-    @serve.ingress(front_door)
-    class FrontDoor:
+    @serve.ingress(create_replica_app)
+    class Api:
         """A replica. All its state is in the app's lifespan."""
 
-    return FrontDoor.bind()  # pyrefly: ignore[missing-attribute]  added by the decorator
+    return Api.bind()  # pyrefly: ignore[missing-attribute]  added by the decorator
 
 
-def _spread(replicas: int) -> dict[str, Any]:
-    """Ray spreads them only as far as it happens to: a node that had all would take the door along."""
+def _spread_replicas(replicas: int) -> dict[str, Any]:
+    """Return options that keep one node from getting all replicas, which Ray does not guarantee by itself."""
     import ray
 
     nodes = sum(node["Alive"] for node in ray.nodes()) if ray.is_initialized() else 1
@@ -50,11 +58,11 @@ def _spread(replicas: int) -> dict[str, Any]:
 
 
 def app(_: dict[str, str]) -> "Application":
-    """For `serve run serve_app:app`, which hands in its arguments: settings are from the environment."""
+    """Build the application for `serve run`. Its arguments are ignored: settings come from the environment."""
     return build(load_settings())
 
 
 if __name__ == "__main__":
-    from serving.house.supervisor import run
+    from serving.runtime.supervisor import run
 
     run(load_settings(), build)

@@ -1,0 +1,1 @@
+"""Twins, and the actors that host them."""

@@ -1,4 +1,4 @@
-"""What a twin works with: the ports its composition root built for it."""
+"""The stores and services that the composition root provides to a twin."""
 
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass
@@ -12,13 +12,13 @@ from parley.profile.decisions import Decision
 from parley.records import Episode
 
 Publish = Callable[[str, *tuple[str, ...]], Awaitable[object]]
-"""Sends provisional pieces of text on a channel; whether anybody hears them changes nothing."""
+"""Sends partial text to a channel, on a best-effort basis."""
 
 SharedVotes = Callable[[str, str], Awaitable[Mapping[str, Sequence[Decision]]]]
-"""(project, room) -> by person, oldest first: their own votes in that room and in the project's unsealed ones."""
+"""Takes (project, room). Returns each person's own votes in that room and the project's unsealed ones, oldest first."""
 
 
-async def _no_votes(project: str, room: str) -> Mapping[str, Sequence[Decision]]:
+async def _load_no_votes(project: str, room: str) -> Mapping[str, Sequence[Decision]]:
     return {}
 
 
@@ -26,17 +26,21 @@ async def _is_never_importing(person: str) -> bool:
     return False
 
 
-class Conversations(Journal, Protocol):
-    """The journal, and the raw turns of a session."""
+class ChatJournal(Journal, Protocol):
+    """A journal that can also be queried by chat session and by event ID."""
 
-    async def turns(self, person: str, session_id: str, last: int = 6) -> list[Episode]: ...
+    async def read_turns(self, person: str, session_id: str, last: int = 6) -> list[Episode]:
+        """Return the `last` turns of a chat session, oldest first."""
+        ...
 
-    async def by_id(self, id: str) -> Episode | None: ...
+    async def find_by_id(self, id: str) -> Episode | None:
+        """Return the event with this ID, or None if there is none."""
+        ...
 
 
 @dataclass
 class Principal:
-    """Whom a twin stands for. Its parts share one, so that a new name reaches all of them."""
+    """The person whom a twin represents. Its components share one instance, so a rename reaches all."""
 
     uid: str
     name: str
@@ -44,51 +48,67 @@ class Principal:
     timezone: str
 
 
-class Belonging(Protocol):
-    @property
-    def id(self) -> str: ...
+class ProjectReference(Protocol):
+    """The part of a project record that a twin needs."""
 
-
-class Known(Protocol):
     @property
-    def name(self) -> str: ...
-    @property
-    def aliases(self) -> tuple[str, ...]: ...
-    @property
-    def timezone(self) -> str: ...
-
-
-class People(Protocol):
-    async def person(self, uid: str) -> Known:
-        """What they are called by now."""
+    def id(self) -> str:
+        """The project's ID."""
         ...
 
-    async def projects_of(self, person: str) -> Sequence[Belonging]:
-        """The projects this person is a member of."""
+
+class PersonDetails(Protocol):
+    """The part of a person record that a twin needs."""
+
+    @property
+    def name(self) -> str:
+        """The display name."""
         ...
 
-    async def confided_to(self, person: str) -> frozenset[str]:
-        """The projects in whose rooms what the person told in confidence may count."""
+    @property
+    def aliases(self) -> tuple[str, ...]:
+        """Other names under which the person appears in imported files."""
+        ...
+
+    @property
+    def timezone(self) -> str:
+        """The IANA time zone name."""
+        ...
+
+
+class PeopleLookup(Protocol):
+    """Read access to people and their project memberships."""
+
+    async def get_person(self, uid: str) -> PersonDetails:
+        """Return the person's current details."""
+        ...
+
+    async def list_person_projects(self, person: str) -> Sequence[ProjectReference]:
+        """List the projects that the person is a member of."""
+        ...
+
+    async def get_trusted_projects(self, person: str) -> frozenset[str]:
+        """Return the IDs of the projects whose rooms may use the person's confidential entries."""
         ...
 
 
 @dataclass(frozen=True)
 class TwinDependencies:
-    """The twin's tools. `model` is None when it reasons and speaks by code."""
+    """Everything that a twin needs. `model` phrases debate moves; if it is None, templates do."""
 
-    journal: Conversations
+    journal: ChatJournal
     leases: Leases
     snapshots: Snapshots
     recall: Recall
     graph: FactGraph
     embedder: Embedder
-    people: People
+    people: PeopleLookup
     clock: Clock
     publish: Publish
     extractor: PreferenceExtractor
     matcher: OptionMatcher
     answerer: AnswerGenerator
     model: ChatModel | None = None
-    shared_votes: SharedVotes = _no_votes
+    shared_votes: SharedVotes = _load_no_votes
     is_importing: Callable[[str], Awaitable[bool]] = _is_never_importing
     match_timeout_s: float | None = None  # in a room, after which the twin votes without the LLM

@@ -1,4 +1,4 @@
-"""Where twins are found and woken. No Ray exception gets past here."""
+"""Routes calls to the actor that hosts a person's twin."""
 
 import asyncio
 import logging
@@ -8,17 +8,17 @@ from typing import Any
 from actors.prediction.questions import Question
 from actors.profile.disclosure import DisclosureOverview
 from actors.profile.forms import Form
-from actors.profile.golden import Examined, GoldenFact
-from actors.ray_calls import Failed, Gone, Hangs
-from actors.runtime import Actor, actor_named
-from actors.tracing import traceparent
+from actors.profile.golden import GoldenFact, GoldenFactResult
+from actors.ray_calls import ActorFailed, ActorUnavailable, ActorUnresponsive
+from actors.runtime import Actor, get_actor
+from actors.tracing import get_traceparent
 from actors.twin import Answer
 from actors.twin_actor import OpenFactory, TwinActor
 from actors.voting.recommendation import RecommendationRecord, RecommendationRequest
 from parley.ballots import Ballot, BallotRound, Candidate, Move, Option, Position, Proposal
 from parley.disclosure import DisclosureChange, Permissions
 from parley.errors import Fenced, RetrievalError, SyncError, TwinError, VoteError
-from parley.extraction import Recorded
+from parley.extraction import ProfileUpdate
 from parley.profile.entries import Change, Profile, ProfileEntry
 from parley.records import Episode
 from parley.resilience.backoff import Backoff
@@ -27,126 +27,152 @@ from parley.style import StyleTally
 
 log = logging.getLogger(__name__)
 
-Place = Callable[[str, Sequence[str]], Awaitable[str]]
-"""(person, the hosts' names) -> the host of their twin: where it is awake, else the emptiest. Raises SyncError."""
+PlaceTwin = Callable[[str, Sequence[str]], Awaitable[str]]
+"""Takes (person, host names). Returns the host that has the person's twin, or else the least loaded one."""
 
-_BACKOFF = Backoff(retries=6, first_s=0.125)
+_BACKOFF = Backoff(retries=6, initial_s=0.125)
 
 
-def twin_hosts(settings: Settings, open_factory: OpenFactory) -> dict[str, Actor]:
-    """By name, spread over the nodes. One that died is started again where there is room, by whoever next asks it."""
+def get_twin_hosts(settings: Settings, open_factory: OpenFactory) -> dict[str, Actor]:
+    """Return the twin hosts by name, spread over the nodes. A dead one is restarted by its next call."""
     return {
-        name: actor_named(settings, name, TwinActor, settings, name, open_factory, turn=turn)
-        for turn, name in enumerate(host_names(settings))
+        name: get_actor(settings, name, TwinActor, settings, name, open_factory, turn=turn)
+        for turn, name in enumerate(list_host_names(settings))
     }
 
 
-def host_names(settings: Settings) -> list[str]:
+def list_host_names(settings: Settings) -> list[str]:
+    """Return the actor names of all twin hosts."""
     return [f"twins/{number}" for number in range(settings.ray.twin_hosts)]
 
 
 class Directory:
-    """Finds the host of a person's twin; asks again when the host died on the way, or the twin has moved.
+    """Finds the host of a person's twin, and retries a call if the host died or the twin moved.
 
-    Asking again is safe: everything a twin writes is keyed, and an answer that was given is given again.
+    Retrying is safe: a twin's writes have natural keys, and a repeated message gets the stored answer.
     """
 
-    def __init__(self, hosts: Mapping[str, Actor], place: Place) -> None:
+    def __init__(self, hosts: Mapping[str, Actor], place: PlaceTwin) -> None:
         self._hosts, self._place = hosts, place
         self._places: dict[str, str] = {}
 
     def twin(self, person: str) -> "TwinHandle":
+        """Return a handle to a person's twin, without waking it."""
         return TwinHandle(person, self)
 
-    async def awake(self) -> int:
-        """How many twins are, in the hosts that answer."""
-        counts = await asyncio.gather(*(host.call("awake") for host in self._hosts.values()), return_exceptions=True)
+    async def count_awake(self) -> int:
+        """Count the twins that are in memory, skipping hosts that do not respond."""
+        counts = await asyncio.gather(
+            *(host.call("count_awake") for host in self._hosts.values()), return_exceptions=True
+        )
         return sum(count for count in counts if isinstance(count, int))
 
     async def sleep(self, person: str) -> None:
-        """No host holds this person's twin any more. Raises SyncError when one hangs, and may."""
+        """Evict a person's twin from every host.
+
+        Raises:
+            SyncError: A host hangs, and may still hold the twin.
+        """
         self._places.pop(person, None)
         for name, host in self._hosts.items():
             try:
                 await host.call("sleep", person)
-            except Hangs as error:
+            except ActorUnresponsive as error:
                 raise SyncError(f"{name} hangs: {error}", retryable=True) from error
-            except Gone:
-                continue  # and with it all that it held
+            except ActorUnavailable:
+                continue  # a dead host holds nothing
 
-    async def _host(self, person: str) -> Actor:
+    async def _find_host(self, person: str) -> Actor:
         if person not in self._places:
             self._places[person] = await self._place(person, list(self._hosts))
         return self._hosts[self._places[person]]
 
-    async def ask(self, person: str, broken: type[TwinError], method: str, *args: object) -> Any:
-        """Raises `broken`, the caller's promise, when the twin cannot be reached; the twin's own errors pass."""
-        last: Exception | None = None
+    async def ask(self, person: str, error_type: type[TwinError], method: str, *args: object) -> Any:
+        """Call `Twin.<method>(*args)` for a person, waking the twin if necessary.
+
+        Raises:
+            TwinError: Of class `error_type` if the twin is unreachable or crashes. The twin's own errors pass through.
+        """
+        last_error: Exception | None = None
         for attempt in range(_BACKOFF.retries + 1):
             try:
-                return await (await self._host(person)).call("ask", person, method, args, traceparent())
-            except (Gone, Fenced) as error:
+                return await (await self._find_host(person)).call("ask", person, method, args, get_traceparent())
+            except (ActorUnavailable, Fenced) as error:
                 # A lost node is silent until Ray gives it up. A vote can wait for that: its room has a deadline.
-                if isinstance(error, Hangs) and broken is not VoteError:
-                    raise broken(f"{person}'s twin hangs: {error}", retryable=True, person=person) from error
-                last = error
+                if isinstance(error, ActorUnresponsive) and error_type is not VoteError:
+                    raise error_type(f"{person}'s twin hangs: {error}", retryable=True, person=person) from error
+                last_error = error
                 self._places.pop(person, None)
                 if isinstance(error, Fenced) and not attempt:
                     continue  # it has moved
-                log.warning("twin is gone, waking it again", extra={"twin": person, "attempt": attempt})
-                await asyncio.sleep(_BACKOFF.wait_s(attempt))
-            except Failed as error:
-                raise broken(f"{person}'s twin failed: {error}", person=person) from error
-        raise broken(f"{person}'s twin cannot be reached: {last}", retryable=True, person=person) from last
+                log.warning("Twin unavailable; retrying", extra={"twin": person, "attempt": attempt})
+                await asyncio.sleep(_BACKOFF.compute_delay(attempt))
+            except ActorFailed as error:
+                raise error_type(f"{person}'s twin failed: {error}", person=person) from error
+        raise error_type(
+            f"{person}'s twin cannot be reached: {last_error}", retryable=True, person=person
+        ) from last_error
 
 
 class TwinHandle:
-    """A twin from outside: an Observer for ingestion, a Participant for a room, an interlocutor for the front door."""
+    """A proxy for a person's `Twin`, which implements the `Observer` and `Participant` ports.
+
+    If the twin is unreachable, voting methods raise `VoteError`, writes `SyncError` and reads `RetrievalError`.
+    """
 
     def __init__(self, person: str, directory: Directory) -> None:
         self._person, self._directory = person, directory
 
     @property
     def person(self) -> str:
+        """The id of the person whom the twin represents."""
         return self._person
 
-    async def _ask(self, broken: type[TwinError], method: str, *args: object) -> Any:
-        return await self._directory.ask(self._person, broken, method, *args)
+    async def _ask(self, error_type: type[TwinError], method: str, *args: object) -> Any:
+        return await self._directory.ask(self._person, error_type, method, *args)
 
-    async def awake(self) -> None:
-        """Returns when the twin is there to be asked."""
+    async def wake(self) -> None:
+        """Load the twin into its host, and wait until it can take calls."""
         await self._ask(VoteError, "ready")
 
     async def sleep(self) -> None:
-        """Returns when no process holds the twin. Whoever asks it next wakes it from the journal. Raises SyncError."""
+        """Evict the twin from memory. The next call restores it from the journal."""
         await self._directory.sleep(self._person)
 
     async def observe(self, batch: Sequence[Episode]) -> int:
+        """Write all pending journal events to Mem0 and the graph."""
         return await self._ask(SyncError, "observe", list(batch))
 
-    async def mend(self) -> bool:
-        """Whether its views agree with the journal afterwards."""
-        return await self._ask(SyncError, "mend")
+    async def repair_projections(self) -> bool:
+        """Repair Mem0 and the graph from the journal, and return whether they now agree with it."""
+        return await self._ask(SyncError, "repair_projections")
 
     async def take_position(self, proposal: Proposal) -> Position:
+        """Return the person's position on a proposal, after journaling what it discloses."""
         return await self._ask(VoteError, "take_position", proposal)
 
-    async def preview_position(self, proposal: Proposal, stood: Position | None = None) -> Position:
-        return await self._ask(VoteError, "preview_position", proposal, stood)
+    async def preview_position(self, proposal: Proposal, previous: Position | None = None) -> Position:
+        """Return the position that the twin would take now, for the server's own use. Nothing is logged."""
+        return await self._ask(VoteError, "preview_position", proposal, previous)
 
     async def get_disclosure(self, project: str) -> DisclosureOverview:
+        """Return the person's settings for a project, and the level of each entry."""
         return await self._ask(RetrievalError, "get_disclosure", project)
 
     async def change_disclosure(self, change: DisclosureChange, transaction: str) -> DisclosureOverview:
+        """Apply a change once per transaction. Raises RequestError (404, 422)."""
         return await self._ask(SyncError, "change_disclosure", change, transaction)
 
     async def resolve_permissions(self, project: str, evidence: Sequence[frozenset[str]]) -> list[Permissions]:
+        """Return what the person allows now, for each of several ballots with these evidence IDs."""
         return await self._ask(RetrievalError, "resolve_permissions", project, list(evidence))
 
     async def suggest_privately(self, asked: Proposal, filled: Proposal) -> dict[str, tuple[Candidate, ...]]:
+        """Suggest candidates by issue name, for the person's eyes only."""
         return await self._ask(VoteError, "suggest_privately", asked, filled)
 
     async def find_conflicts(self, proposal: Proposal, winner: Option) -> list[ProfileEntry]:
+        """Return the hard constraints that were withheld from a room and that its winner may violate."""
         return await self._ask(VoteError, "find_conflicts", proposal, winner)
 
     async def vote(
@@ -154,40 +180,54 @@ class TwinHandle:
         proposal: Proposal,
         options: Sequence[Option],
         round: BallotRound,
-        heard: Sequence[Move] = (),
-        cast: Ballot | None = None,
+        moves: Sequence[Move] = (),
+        sealed_ballot: Ballot | None = None,
     ) -> Ballot:
-        return await self._ask(VoteError, "vote", proposal, list(options), round, list(heard), cast)
+        """Cast a ballot with one stance per option."""
+        return await self._ask(VoteError, "vote", proposal, list(options), round, list(moves), sealed_ballot)
 
-    async def speak(self, proposal: Proposal, options: Sequence[Option], cast: Ballot, heard: Sequence[Move]) -> Move:
-        return await self._ask(VoteError, "speak", proposal, list(options), cast, list(heard))
+    async def speak(
+        self, proposal: Proposal, options: Sequence[Option], sealed_ballot: Ballot, moves: Sequence[Move]
+    ) -> Move:
+        """Choose and phrase the next debate move, given the twin's ballot and the moves so far."""
+        return await self._ask(VoteError, "speak", proposal, list(options), sealed_ballot, list(moves))
 
     async def reply(self, session_id: str, message_id: str) -> Answer:
+        """Answer a journaled message, after any earlier unanswered ones in its session."""
         return await self._ask(RetrievalError, "reply", session_id, message_id)
 
     async def profile(self) -> Profile:
+        """Return the profile, including everything that the person has told the twin so far."""
         return await self._ask(RetrievalError, "profile")
 
-    async def report_recorded(self, event_id: str) -> Recorded:
+    async def report_recorded(self, event_id: str) -> ProfileUpdate:
+        """Return what a message or a choice added to the profile, extracting it first if it is still pending."""
         return await self._ask(RetrievalError, "report_recorded", event_id)
 
     async def save_form(self, form: Form) -> list[ProfileEntry]:
+        """Save a form in one commit, and return its entries in order. Raises RequestError (404, 409)."""
         return await self._ask(SyncError, "save_form", form)
 
     async def voice(self) -> StyleTally:
+        """Return up-to-date statistics of the person's writing style."""
         return await self._ask(RetrievalError, "voice")
 
     async def recommend(self, request: RecommendationRequest) -> RecommendationRecord:
+        """Rank options for the person. A repeated request ID returns the stored result."""
         return await self._ask(RetrievalError, "recommend", request)
 
     async def score_reply(self, request: RecommendationRequest, reply: str) -> dict[str, float]:
+        """Score the request's options by label, from 0 to 5, from a reply such as "not the tacos"."""
         return await self._ask(RetrievalError, "score_reply", request, reply)
 
     async def questions(self, proposals: Sequence[Proposal]) -> list[Question]:
+        """List questions whose answers would help most with these open proposals, best first."""
         return await self._ask(RetrievalError, "questions", list(proposals))
 
-    async def examine(self, fact: GoldenFact) -> Examined:
+    async def examine(self, fact: GoldenFact) -> GoldenFactResult:
+        """Test whether the twin retrieves a known fact and uses it in its answer. Nothing is journaled."""
         return await self._ask(RetrievalError, "examine", fact)
 
     async def correct(self, entry: str, change: Change, transaction: str) -> Profile:
+        """Apply a correction once per transaction, and return the profile. Raises RequestError (404, 422)."""
         return await self._ask(SyncError, "correct", entry, change, transaction)

@@ -1,17 +1,18 @@
-"""Calling a Ray actor so that no Ray exception gets past: the cause's own error, or one of ours that may be retried."""
+"""Calls to Ray actors, with Ray's exceptions translated into Parley's.
 
-import asyncio
+Ray is imported inside the functions, so that single-process mode never loads it.
+"""
+
 import logging
+import time
 from collections.abc import Generator, Mapping
+from concurrent.futures import Future
 from contextlib import contextmanager
 from typing import Any
 
-import ray
-from ray.exceptions import GetTimeoutError, RayActorError, RayError, RayTaskError, TaskCancelledError
-from ray.util.scheduling_strategies import NodeAffinitySchedulingStrategy
-
+from actors.interpreter import tune_interpreter
 from parley.errors import RequestError, TwinError
-from parley.liveness import Pulse, Shared, Silent
+from parley.liveness import LivenessMonitor, PeerUnresponsive, SingleFlight
 
 _OPTIONS = {
     "namespace": "parley",
@@ -20,98 +21,125 @@ _OPTIONS = {
     "num_cpus": 0,
     "max_concurrency": 1000,
 }
-_ASIDE = "aside"  # a concurrency group: a ping is answered also while the actor is busy
+_PING_GROUP = "ping"  # a concurrency group of its own, so that a busy actor still responds
+_START_TIMEOUT_S = 180.0
 
 log = logging.getLogger(__name__)
 
 
-class Gone(Exception):
-    """The actor is dead or cannot be reached; asking again may start a new one."""
+class ActorUnavailable(Exception):
+    """The actor is dead or unreachable. Another call may start a new one."""
 
 
-class Hangs(Gone):
-    """Its process takes calls and answers none. It may still do what it was asked once it goes on."""
+class ActorUnresponsive(ActorUnavailable):
+    """The actor's process hangs. It may still execute the call if it resumes."""
+
+
+class ActorFailed(Exception):
+    """The actor raised an unexpected exception, which indicates a bug."""
 
 
 class RayActor:
-    """See `actors.runtime.Actor`. Async, so many calls may be under way; detached, so it outlives who started it.
+    """An `actors.runtime.Actor` on Ray. It is detached, so it outlives the process that started it.
 
-    `turn`: its number among actors that are dealt out to the nodes in turn.
+    See `actors.runtime.get_actor` for the arguments.
     """
 
     def __init__(
-        self, name: str, kind: type, arguments: tuple[object, ...], options: Mapping[str, Any], turn: int | None = None
+        self,
+        name: str,
+        actor_class: type,
+        arguments: tuple[object, ...],
+        options: Mapping[str, Any],
+        turn: int | None = None,
     ) -> None:
-        self._kind, self._arguments, self._turn = kind, arguments, turn
+        self._class, self._arguments, self._turn = actor_class, arguments, turn
         self._options = {"name": name, **_OPTIONS, **options}
         self._handle: Any = None
-        self._finding = Shared(self._found)
-        self._pulse = Pulse(self._ping)
+        self._first_ping: Future[None] = Future()
+        self._start_deadline = 0.0
+        self._connect_once = SingleFlight(self._connect)
+        self._monitor = LivenessMonitor(self._ping)
 
     async def call(self, method: str, *args: object) -> Any:
+        """Call a method and await its result. See `Actor.call` for the errors."""
+        from ray.exceptions import GetTimeoutError, RayActorError, RayError, RayTaskError, TaskCancelledError
+
         try:
-            return await self._pulse.answered(_asked(self._handle or await self._finding(), method, args))
-        except Silent as error:
-            raise Hangs(f"{method}: {error}") from error
+            return await self._monitor.run(_invoke(self._handle or await self._connect_once(), method, args))
+        except PeerUnresponsive as error:
+            raise ActorUnresponsive(f"{method}: {error}") from error
         except RayTaskError as error:
             if isinstance(error.cause, TwinError | RequestError):
                 raise error.cause from None
-            # The type only: a message may quote what somebody said, and may travel far. `tracing` told the rest.
-            raise Failed(f"{method} failed: {type(error.cause).__name__}") from error
+            # Only the type: the message may quote personal data. The actor has logged the details.
+            raise ActorFailed(f"{method} failed: {type(error.cause).__name__}") from error
         except (RayActorError, TaskCancelledError, GetTimeoutError) as error:
             self._handle = None
-            raise Gone(f"{method}: {type(error).__name__}") from error
+            raise ActorUnavailable(f"{method}: {type(error).__name__}") from error
         except RayError as error:
-            raise Failed(f"{method}: {type(error).__name__}") from error
+            raise ActorFailed(f"{method}: {type(error).__name__}") from error
 
     def send(self, method: str, *args: object) -> None:
-        getattr(self._handle or self._found(), method).remote(*args)
+        """Call a method without waiting for the result. Blocks while the actor is looked up."""
+        getattr(self._handle or self._connect(), method).remote(*args)
 
-    def _found(self) -> Any:
-        """Started if there is none. Blocks."""
-        options_of_class: Any = {"concurrency_groups": {_ASIDE: 1}}  # Ray takes them here only
-        options = self._options | ({} if self._turn is None else _round_robin(self._turn))
-        self._handle = ray.remote(**options_of_class)(self._kind).options(**options).remote(*self._arguments)
-        return self._handle
+    def _connect(self) -> Any:
+        """Look the actor up, creating it if necessary. Blocks."""
+        import ray
+
+        class_options: Any = {"concurrency_groups": {_PING_GROUP: 1}}  # not accepted by `options()`
+        remote_class = ray.remote(**class_options)(type(self._class.__name__, (_Worker, self._class), {}))
+        options = self._options | ({} if self._turn is None else _place_round_robin(self._turn))
+        handle: Any = remote_class.options(**options).remote(*self._arguments)
+        self._first_ping = handle.ping.options(concurrency_group=_PING_GROUP).remote().future()
+        self._start_deadline = time.monotonic() + _START_TIMEOUT_S
+        self._handle = handle
+        return handle
 
     async def _ping(self) -> None:
-        """One that is still being started is given its time, minutes on a busy machine."""
-        if (handle := self._handle) and await asyncio.to_thread(_state, handle) == "ALIVE":
-            await handle.__ray_ready__.options(concurrency_group=_ASIDE).remote()
+        """Ping the actor, unless it may still be starting, which takes minutes on a busy machine."""
+        if self._handle and (self._first_ping.done() or time.monotonic() > self._start_deadline):
+            await self._handle.ping.options(concurrency_group=_PING_GROUP).remote()
 
 
-def _round_robin(turn: int) -> dict[str, Any]:
-    """Options for the node whose turn it is, or any other once that is gone. A head without CPUs has no turn.
+class _Worker:
+    """Mixed into every actor class that runs in a Ray worker."""
 
-    Ray heeds no strategy for an actor that asks for nothing (findings/ray-places-free-actors-at-random.sh): so a byte.
+    def __init__(self, *arguments: Any) -> None:
+        super().__init__(*arguments)
+        tune_interpreter()
+
+    async def ping(self) -> None:
+        """Return at once, to show that the process responds."""
+
+
+def _place_round_robin(turn: int) -> dict[str, Any]:
+    """Return options that prefer node number `turn`, modulo the number of live nodes that have CPUs.
+
+    Ray ignores the strategy of an actor that needs no resources (findings/ray-places-free-actors-at-random.sh), so
+    one byte of memory is requested.
     """
+    import ray
+    from ray.util.scheduling_strategies import NodeAffinitySchedulingStrategy
+
     alive = sorted((node for node in ray.nodes() if node["Alive"]), key=lambda node: node["NodeID"])
-    working = [node for node in alive if node["Resources"].get("CPU")] or alive
-    node = working[turn % len(working)]["NodeID"]
+    workers = [node for node in alive if node["Resources"].get("CPU")] or alive
+    node = workers[turn % len(workers)]["NodeID"]
     return {"scheduling_strategy": NodeAffinitySchedulingStrategy(node, soft=True), "memory": 1}
 
 
-def _state(handle: Any) -> str:
-    from ray._private.state import actors  # the public way needs the dashboard's server, which the house does not run
-
-    return str(actors(handle._actor_id.hex()).get("State"))
-
-
-async def _asked(handle: Any, method: str, args: tuple[object, ...]) -> Any:
+async def _invoke(handle: Any, method: str, args: tuple[object, ...]) -> Any:
     return await getattr(handle, method).remote(*args)
 
 
-class Failed(Exception):
-    """The actor raised something that is none of our errors: a bug on its side."""
-
-
 @contextmanager
-def tracing(method: str) -> Generator[None]:
-    """Around an actor's work: a bug of ours is logged where it happens, with its trace. A caller hears its type."""
+def log_unexpected_errors(method: str) -> Generator[None]:
+    """Log and re-raise unexpected exceptions in an actor's `method`. Its caller only learns their type."""
     try:
         yield
     except (TwinError, RequestError):
         raise
     except Exception:
-        log.exception("an actor failed inside", extra={"method": method})
+        log.exception("Unexpected error in an actor", extra={"method": method})
         raise

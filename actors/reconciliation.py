@@ -1,4 +1,4 @@
-"""A person's two views held against their journal, and mended from it."""
+"""Compare a person's Mem0 and graph projections with their journal, and repair them."""
 
 import asyncio
 from collections.abc import Sequence
@@ -6,108 +6,152 @@ from dataclasses import dataclass, field
 from itertools import batched
 
 from actors.dependencies import TwinDependencies
-from actors.profile.memories import memories_of, retracted, voice_id
-from graph.projection import personal_facts
+from actors.profile.memories import build_memories, list_retracted_ids, make_style_memory_id
+from graph.projection import build_personal_facts
 from graph.queries import FACT_IDS
-from graph.rows import fact_id
-from memory.recall.mem0_recall import end_of, memory_id
+from graph.rows import derive_fact_id
+from memory.retrieval.mem0_recall import compute_expiry, derive_memory_id
 from parley.identity import person_group, twin_address
 from parley.ports import NO_EVENT, Clock, FactGraph, Journal, NewMemory, Recall
 from parley.records import Episode, EpisodeKind, Fact, Fence
 
-_BATCH = 1000
-_ROUNDS = 3  # strays go; what went with them comes back; nothing is left to do
+_BATCH_SIZE = 1000
+_MAX_PASSES = 3  # delete stray entries, restore those deleted with them, verify
 
 
 @dataclass
-class ViewDifference[Entry: (NewMemory, Fact)]:
-    """`held`: id -> the journal id it rests on. `stray`: those of them for which the journal does not account."""
+class ProjectionDifference[Entry: (NewMemory, Fact)]:
+    """How one projection differs from the journal. It is falsy if they agree.
 
-    held: dict[str, str]
+    Attributes:
+        stored: The source event ID of each entry in the projection, by entry ID.
+        stray: The stored entries that the journal does not account for.
+        missing: The entries that should be stored but are not.
+    """
+
+    stored: dict[str, str]
     stray: dict[str, str] = field(init=False)
     missing: list[Entry] = field(init=False)
 
     def __post_init__(self) -> None:
-        self.stray, self.missing = dict(self.held), []
+        self.stray, self.missing = dict(self.stored), []
 
     def __bool__(self) -> bool:
         return bool(self.stray or self.missing)
 
     def expect(self, id: str, entry: Entry, *, due: bool, intact: bool) -> None:
+        """Account for an entry that was derived from the journal.
+
+        Args:
+            id: The entry's ID in the projection.
+            entry: The entry as it should be stored.
+            due: It should have been projected by now.
+            intact: The projection has it with the right content.
+        """
         if intact:
             self.stray.pop(id, None)
-        elif due and id not in self.held:
+        elif due and id not in self.stored:
             self.missing.append(entry)
 
     def retract(self, at_position: set[str], at_head: set[str]) -> None:
-        """What is taken back at only one of the two is on its way out, or back: it may be there or not."""
-        perhaps, surely = at_position | at_head, at_position & at_head
-        self.missing = [each for each in self.missing if _resting_on(each) not in perhaps]
-        self.stray |= {id: event for id, event in self.held.items() if event in surely}
+        """Account for the event IDs retracted as of the projected position and of the journal head.
+
+        An event in only one of the sets is being removed or restored, so its entries may be present or absent.
+        """
+        in_either, in_both = at_position | at_head, at_position & at_head
+        self.missing = [each for each in self.missing if _get_event_id(each) not in in_either]
+        self.stray |= {id: event for id, event in self.stored.items() if event in in_both}
 
 
-def _resting_on(entry: NewMemory | Fact) -> str:
+def _get_event_id(entry: NewMemory | Fact) -> str:
     return entry.journal_id if isinstance(entry, NewMemory) else entry.evidence_id
 
 
 @dataclass(frozen=True)
-class Comparison:
-    """Only reads, so anybody may make it, while the twin works or sleeps."""
+class ProjectionAuditor:
+    """Compares projections with the journal. It only reads, so it needs no lease."""
 
     journal: Journal
     recall: Recall
     graph: FactGraph
     clock: Clock
 
-    async def of(self, person: str, name: str, position: int) -> tuple[ViewDifference[NewMemory], ViewDifference[Fact]]:
-        """Events up to `position` are due in the views; later ones may be there. Raises RetrievalError, SyncError.
+    async def compare(
+        self, person: str, name: str, position: int
+    ) -> tuple[ProjectionDifference[NewMemory], ProjectionDifference[Fact]]:
+        """Return the differences in Mem0 and in the graph.
 
-        The views are read before the journal: whatever they rightly hold is in it by then, so a stray is surely one.
+        The projections are read before the journal, so a concurrent write is never mistaken for a stray entry.
+
+        Args:
+            person: The person's ID.
+            name: Their display name, used in graph facts.
+            position: Events up to this version must be projected. Later ones may be.
+
+        Raises:
+            RetrievalError: A projection cannot be read.
+            SyncError: The journal cannot be read.
         """
-        remembered = {each.id: each for each in await self.recall.everything(person)}
-        events = {id: str(each.metadata.get("journal_id") or NO_EVENT) for id, each in remembered.items()}
-        mem0 = ViewDifference[NewMemory]({id: event for id, event in events.items() if event != voice_id(person)})
-        found = await self.graph.cypher(person_group(person), FACT_IDS)
-        graph = ViewDifference[Fact]({pair[0]: pair[1] or NO_EVENT for row in found for pair in row["facts"]})
+        stored = {each.id: each for each in await self.recall.list_memories(person)}
+        events = {id: str(each.metadata.get("journal_id") or NO_EVENT) for id, each in stored.items()}
+        mem0 = ProjectionDifference[NewMemory](
+            {id: event for id, event in events.items() if event != make_style_memory_id(person)}
+        )
+        rows = await self.graph.cypher(person_group(person), FACT_IDS)
+        graph = ProjectionDifference[Fact]({pair[0]: pair[1] or NO_EVENT for row in rows for pair in row["facts"]})
 
         def account_for(episodes: Sequence[Episode], due: bool) -> None:
-            for memory in memories_of(person, episodes):
-                id, lives = memory_id(person, memory), end_of(memory.expiration_date) > self.clock.now()
-                mem0.expect(
-                    id, memory, due=due and lives, intact=id in remembered and remembered[id].text == memory.text
+            for memory in build_memories(person, episodes):
+                id, is_unexpired = (
+                    derive_memory_id(person, memory),
+                    compute_expiry(memory.expiration_date) > self.clock.now(),
                 )
-            for fact in personal_facts(person, name, episodes):
-                graph.expect(id := fact_id(fact), fact, due=due, intact=graph.held.get(id) == fact.evidence_id)
+                mem0.expect(
+                    id, memory, due=due and is_unexpired, intact=id in stored and stored[id].text == memory.text
+                )
+            for fact in build_personal_facts(person, name, episodes):
+                graph.expect(id := derive_fact_id(fact), fact, due=due, intact=graph.stored.get(id) == fact.evidence_id)
 
         after, retractions = 0, list[Episode]()
-        while episodes := await self.journal.read(twin_address(person), after=after, limit=_BATCH):
+        while episodes := await self.journal.read(twin_address(person), after=after, limit=_BATCH_SIZE):
             for due in (True, False):
                 await asyncio.to_thread(account_for, [e for e in episodes if (e.version <= position) is due], due)
             retractions += [each for each in episodes if each.kind is EpisodeKind.RETRACTED]
             after = episodes[-1].version
-        gone = set(retracted(each for each in retractions if each.version <= position)), set(retracted(retractions))
-        mem0.retract(*gone)
-        graph.retract(*gone)
+        retracted_ids = (
+            set(list_retracted_ids(each for each in retractions if each.version <= position)),
+            set(list_retracted_ids(retractions)),
+        )
+        mem0.retract(*retracted_ids)
+        graph.retract(*retracted_ids)
         return mem0, graph
 
 
-async def mend(person: str, name: str, ports: TwinDependencies, fence: Fence, position: int) -> bool:
-    """For the twin, the views' one writer. Whether they agree with the journal afterwards. Raises Fenced too.
+async def repair_projections(
+    person: str, name: str, dependencies: TwinDependencies, fence: Fence, position: int
+) -> bool:
+    """Delete stray entries, and write those missing up to journal version `position`.
 
-    Each write is followed by another look, and strays go before the fence is asked: what an erasure took from the
-    journal while it was being written here does not stay.
+    Each write is followed by another comparison, and strays are deleted before the lease is checked. Data that a
+    concurrent erasure removed from the journal therefore does not remain.
+
+    Returns:
+        Whether both projections agree with the journal afterwards.
+
+    Raises:
+        Fenced: The caller no longer holds the twin's lease.
     """
-    comparison = Comparison(ports.journal, ports.recall, ports.graph, ports.clock)
-    for rounds_left in reversed(range(_ROUNDS)):
-        mem0, graph = await comparison.of(person, name, position)
+    auditor = ProjectionAuditor(dependencies.journal, dependencies.recall, dependencies.graph, dependencies.clock)
+    for passes_left in reversed(range(_MAX_PASSES)):
+        mem0, graph = await auditor.compare(person, name, position)
         if not (mem0 or graph):
             return True
-        await ports.recall.forget(person, sorted(set(mem0.stray.values())))
-        await ports.graph.retract(person_group(person), sorted(set(graph.stray.values())))
-        if rounds_left:
-            await ports.leases.advance(fence, position, position)
-            for memories in batched(mem0.missing, _BATCH):
-                await ports.recall.write(person, memories)
-            for facts in batched(graph.missing, _BATCH):
-                await ports.graph.put_facts(facts)
+        await dependencies.recall.forget(person, sorted(set(mem0.stray.values())))
+        await dependencies.graph.retract(person_group(person), sorted(set(graph.stray.values())))
+        if passes_left:
+            await dependencies.leases.advance(fence, position, position)
+            for memories in batched(mem0.missing, _BATCH_SIZE):
+                await dependencies.recall.write(person, memories)
+            for facts in batched(graph.missing, _BATCH_SIZE):
+                await dependencies.graph.put_facts(facts)
     return False

@@ -1,4 +1,4 @@
-"""Where named actors live: on Ray, or in this process (PARLEY_RAY__ADDRESS=none), where a debugger reaches them all."""
+"""Named actors, on Ray or in this process (`PARLEY_RAY__ADDRESS=none`)."""
 
 import asyncio
 import threading
@@ -7,19 +7,21 @@ from contextlib import suppress
 from functools import cache
 from typing import Any, Protocol
 
-from actors.ray_calls import Failed, Gone, RayActor
+from actors.ray_calls import ActorFailed, ActorUnavailable, RayActor
 from parley.errors import RequestError, TwinError
 from parley.settings import Settings
 
 
 class Actor(Protocol):
-    """An object with async methods that is found by its name, and started by whoever first needs it."""
+    """A handle to a named object with async methods, which is started on first use."""
 
     async def call(self, method: str, *args: object) -> Any:
-        """Await one call, however long it takes. It goes on when its caller is cancelled.
+        """Call a method and await its result. The call continues if the caller is cancelled.
 
-        Raises TwinError or RequestError as the actor raised it, `Failed` for any other error of the actor's, `Gone`
-        when there is no actor, `Hangs` when it is stuck.
+        Raises:
+            TwinError: The actor raised it. A `RequestError` also passes through unchanged.
+            ActorFailed: The actor raised any other exception.
+            ActorUnavailable: The actor is dead, unreachable or (`ActorUnresponsive`) hanging.
         """
         ...
 
@@ -28,54 +30,68 @@ class Actor(Protocol):
         ...
 
 
-_known: dict[tuple[Settings, str], Actor] = {}
-_finding = threading.Lock()
+_actors: dict[tuple[Settings, str], Actor] = {}
+_actors_lock = threading.Lock()
 
 
-def actor_named(
-    settings: Settings, name: str, kind: type, *arguments: object, turn: int | None = None, **options: Any
+def get_actor(
+    settings: Settings, name: str, actor_class: type, *arguments: object, turn: int | None = None, **options: Any
 ) -> Actor:
-    """The one `kind(*arguments)` of this name in the house. Does not block. `turn`, `options`: see `RayActor`."""
-    with _finding:
-        if (settings, name) not in _known:
-            made = RayActor(name, kind, arguments, options, turn) if settings.on_ray else LocalActor(kind(*arguments))
-            _known[settings, name] = made
-        return _known[settings, name]
+    """Return a handle to the server's one actor called `name`, without blocking.
+
+    Args:
+        settings: Select Ray or single-process mode.
+        name: Unique name of the actor.
+        actor_class: Instantiated with `arguments` if the actor does not exist yet.
+        turn: Index for round-robin placement on the cluster's nodes. None lets Ray choose.
+        **options: Ray actor options, such as `max_restarts`.
+    """
+    with _actors_lock:
+        if (settings, name) not in _actors:
+            actor = (
+                RayActor(name, actor_class, arguments, options, turn)
+                if settings.on_ray
+                else LocalActor(actor_class(*arguments))
+            )
+            _actors[settings, name] = actor
+        return _actors[settings, name]
 
 
-async def tell(actor: Actor, method: str, *args: object) -> None:
-    """A call that only makes something happen sooner: losing it loses nothing."""
-    with suppress(Gone):
+async def notify(actor: Actor, method: str, *args: object) -> None:
+    """Call an actor's method as a hint, ignoring an unavailable actor."""
+    with suppress(ActorUnavailable):
         await actor.call(method, *args)
 
 
 class LocalActor:
-    """An `Actor` of this process. All share one event loop in a thread of its own, so any thread may call them."""
+    """An in-process `Actor`. All share one event loop thread, so any thread may call them."""
 
     def __init__(self, instance: object) -> None:
-        self._instance, self._loop = instance, _actors_loop()
-        self._under_way: set[Future[Any]] = set()  # asyncio itself keeps no task alive
+        self._instance, self._loop = instance, _get_event_loop()
+        self._pending: set[Future[Any]] = set()  # asyncio itself keeps no task alive
 
     async def call(self, method: str, *args: object) -> Any:
+        """Run a method on the actors' event loop and await its result. See `Actor.call`."""
         try:
-            return await asyncio.shield(asyncio.wrap_future(self._begin(method, args)))
+            return await asyncio.shield(asyncio.wrap_future(self._submit(method, args)))
         except (TwinError, RequestError):
             raise
         except Exception as error:
-            raise Failed(f"{method} failed: {type(error).__name__}") from error
+            raise ActorFailed(f"{method} failed: {type(error).__name__}") from error
 
     def send(self, method: str, *args: object) -> None:
-        self._begin(method, args)
+        """Schedule a method on the actors' event loop without waiting for it."""
+        self._submit(method, args)
 
-    def _begin(self, method: str, args: tuple[object, ...]) -> Future[Any]:
+    def _submit(self, method: str, args: tuple[object, ...]) -> Future[Any]:
         future = asyncio.run_coroutine_threadsafe(getattr(self._instance, method)(*args), self._loop)
-        self._under_way.add(future)
-        future.add_done_callback(self._under_way.discard)
+        self._pending.add(future)
+        future.add_done_callback(self._pending.discard)
         return future
 
 
 @cache
-def _actors_loop() -> asyncio.AbstractEventLoop:
+def _get_event_loop() -> asyncio.AbstractEventLoop:
     loop = asyncio.new_event_loop()
     threading.Thread(target=loop.run_forever, name="actors", daemon=True).start()
     return loop

@@ -1,6 +1,7 @@
-"""OpenTelemetry spans, where an endpoint is set: names, times and the types of errors; no ids, nobody's words.
+"""OpenTelemetry spans with names, durations and error types, but no ids or user text.
 
-Provider and current span are ours, not the process's: FastAPI, AutoGen and MCP would write paths and messages to those.
+The provider and the current span are private to this module: FastAPI, AutoGen and MCP would write paths and messages to
+the global ones.
 """
 
 from collections.abc import AsyncIterator, Generator, Sequence
@@ -21,7 +22,7 @@ _tracer: Tracer | None = None
 
 
 def start_tracing(settings: Settings) -> None:
-    """This process exports its spans from now on (OTLP over HTTP, in a thread). Twice is as good as once."""
+    """Start exporting this process's spans over OTLP/HTTP, if an endpoint is set. Idempotent."""
     global _tracer
     if _tracer is None and (endpoint := settings.otel_exporter_otlp_endpoint):
         from opentelemetry.exporter.otlp.proto.http.trace_exporter import OTLPSpanExporter
@@ -34,58 +35,66 @@ def start_tracing(settings: Settings) -> None:
         _tracer = provider.get_tracer("parley")
 
 
-def traceparent() -> str:
-    """The current span, for another process to go on from; "" outside of any."""
+def get_traceparent() -> str:
+    """Return the current span's W3C `traceparent` value, or "" outside of a span."""
     return _parent.get()
 
 
 @contextmanager
 def span(name: str, parent: str, *, root: bool = False) -> Generator[Span]:
-    """Around work that others' spans are part of. Without a `parent` only a `root` is traced."""
-    with _recorded(name, parent, SpanKind.SERVER, root) as begun:
+    """Record a server span, and make it the parent of the spans inside the block.
+
+    Args:
+        name: The span's name.
+        parent: The caller's W3C `traceparent` value, or "".
+        root: Whether to start a new trace if there is no parent. Otherwise nothing is recorded then.
+    """
+    with _record_span(name, parent, SpanKind.SERVER, root) as current:
         carrier: dict[str, str] = {}
-        _W3C.inject(carrier, set_span_in_context(begun, Context()))
+        _W3C.inject(carrier, set_span_in_context(current, Context()))
         token = _parent.set(carrier.get("traceparent", ""))
         try:
-            yield begun
+            yield current
         finally:
             _parent.reset(token)
 
 
 @contextmanager
 def call_span(name: str) -> Generator[Span]:
-    """Around a call to a store or the model. It sets no context, so it may stand around a `yield`."""
-    with _recorded(name, traceparent(), SpanKind.CLIENT, False) as begun:
-        yield begun
+    """Record a client span for a call to a store or the LLM. It sets no context, so it may enclose a `yield`."""
+    with _record_span(name, get_traceparent(), SpanKind.CLIENT, False) as current:
+        yield current
 
 
 @contextmanager
-def _recorded(name: str, parent: str, kind: SpanKind, root: bool) -> Generator[Span]:
+def _record_span(name: str, parent: str, kind: SpanKind, root: bool) -> Generator[Span]:
     if _tracer is None or not (parent or root):
         yield INVALID_SPAN
         return
-    begun = _tracer.start_span(name, _W3C.extract({"traceparent": parent}, Context()), kind)
+    current = _tracer.start_span(name, _W3C.extract({"traceparent": parent}, Context()), kind)
     try:
-        yield begun
+        yield current
     except Exception as error:
-        begun.set_status(StatusCode.ERROR)
-        begun.set_attribute("error.type", type(error).__name__)
+        current.set_status(StatusCode.ERROR)
+        current.set_attribute("error.type", type(error).__name__)
         raise
     finally:
-        begun.end()
+        current.end()
 
 
 class TracedModel:
-    """A `parley.ports.ChatModel` whose requests are spans, named as OpenTelemetry's GenAI conventions do."""
+    """A `ChatModel` that records a span per request, named by OpenTelemetry's GenAI conventions."""
 
     def __init__(self, model: ChatModel, name: str) -> None:
         self._model, self._name = model, f"chat {name}"
 
-    async def complete(self, messages: Sequence[ChatMessage], *, shape: type[Value] | None = None) -> str:
+    async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
+        """Return the wrapped model's completion, recording a span."""
         with call_span(self._name):
-            return await self._model.complete(messages, shape=shape)
+            return await self._model.complete(messages, schema=schema)
 
     async def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
+        """Yield the wrapped model's text chunks, recording one span for the whole stream."""
         with call_span(self._name):
             async for piece in self._model.stream(messages):
                 yield piece

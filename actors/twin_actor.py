@@ -1,6 +1,6 @@
-"""The actor that twins live in: one while there are hosts enough, many when there are not (virtual actors).
+"""The actor that hosts many twins, each loaded on demand (the virtual actor pattern).
 
-A `Twin` knows nothing of this. Its lease names its host, and the epoch fences an incarnation that was left behind.
+A twin's lease names its host, and the lease's epoch fences off any stale instance.
 """
 
 import asyncio
@@ -8,116 +8,134 @@ from collections import OrderedDict
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from dataclasses import dataclass
+from datetime import date
 from functools import partial
 from typing import Any, Protocol
+from zoneinfo import ZoneInfo
 
-from actors.ray_calls import tracing
+from actors.ray_calls import log_unexpected_errors
 from actors.tracing import span, start_tracing
 from actors.twin import Twin
-from actors.warm_up import warm_up
 from parley.errors import Fenced, TwinError
-from parley.liveness import Once
-from parley.log import bound
+from parley.liveness import AsyncLazy
+from parley.log import bind_scope
 from parley.settings import Settings
 from parley.text.caches import clear_caches
+from parley.text.foods import find_foods
+from parley.text.times import parse_times
 
 
 class TwinFactory(Protocol):
-    """What all twins of a process share: its connections, its way to the stores and the model."""
+    """Creates twins that share one process's connections, stores and LLM client."""
 
     async def wake(self, person: str) -> Twin:
-        """Raises RequestError (404) for an unknown person, Fenced when their twin lives in another host."""
+        """Restore a person's twin from the journal and take its lease.
+
+        Raises:
+            RequestError: The person is unknown (404).
+            Fenced: The twin belongs to another host.
+        """
         ...
 
     async def release(self, twin: Twin) -> None:
-        """It may wake in any host from now on. Raises SyncError."""
+        """Give up a twin's lease, so that any host may wake it. Raises `SyncError` if that fails."""
         ...
 
 
 OpenFactory = Callable[[Settings, str], Awaitable[TwinFactory]]
-"""(settings, the host's name). Made by the composition root; runs inside the actor's process."""
+"""Takes (settings, host name) and opens the factory. It runs in the actor's process."""
 
 
 @dataclass
-class _Resident:
-    """A twin that is awake or waking, how many calls it works on, and when it falls asleep once those are done."""
+class _Slot:
+    """A twin that is loaded or loading, its number of calls in progress, and its eviction timer."""
 
-    twin: Once[Twin]
-    busy: int = 0
-    bedtime: asyncio.TimerHandle | None = None
+    twin: AsyncLazy[Twin]
+    active_calls: int = 0
+    idle_timer: asyncio.TimerHandle | None = None
 
 
 class TwinActor:
-    """Wakes a twin at its first call. It sleeps when it was idle for long, or longest of all in a host that is full."""
+    """Wakes a twin on its first call, and evicts it when it is idle for too long or the host is full."""
 
     def __init__(self, settings: Settings, name: str, open_factory: OpenFactory) -> None:
         start_tracing(settings)
         self._idle_s, self._capacity = settings.ray.twin_idle_s, settings.ray.twins_per_host
-        self._factory = Once(partial(open_factory, settings, name))
-        self._residents: OrderedDict[str, _Resident] = OrderedDict()  # least recently asked first
+        self._factory = AsyncLazy(partial(open_factory, settings, name))
+        self._slots: OrderedDict[str, _Slot] = OrderedDict()  # least recently used first
         self._releasing: set[asyncio.Task[None]] = set()
 
     async def prepare(self) -> None:
-        """Connect and load before the first twin needs it."""
+        """Open connections and load lookup tables before the first twin needs them."""
         await self._factory()
-        await asyncio.to_thread(warm_up)
+        await asyncio.to_thread(_warm_up)
 
     async def ask(self, person: str, method: str, args: tuple[object, ...], traceparent: str = "") -> Any:
-        """A method of this person's `Twin`. Raises Fenced when it lives elsewhere by now: whoever asked looks again."""
-        resident = self._enter(person)
+        """Call `Twin.<method>(*args)` for a person, as a child of the W3C trace context `traceparent`.
+
+        Raises:
+            Fenced: The twin has moved to another host, so the caller must look it up again.
+        """
+        slot = self._enter(person)
         try:
-            with bound(twin=person), tracing("twin"), span(f"twin.{method}", traceparent):
-                return await getattr(await resident.twin(), method)(*args)
+            with bind_scope(twin=person), log_unexpected_errors("twin"), span(f"twin.{method}", traceparent):
+                return await getattr(await slot.twin(), method)(*args)
         except Fenced:
-            self._evict(person, resident)
+            self._evict(person, slot)
             raise
         finally:
-            self._leave(person, resident)
+            self._leave(person, slot)
 
     async def sleep(self, person: str) -> None:
-        """Hold nothing of this person any more; calls that are under way end by themselves."""
-        if resident := self._residents.get(person):
-            self._evict(person, resident)
+        """Drop a person's twin and all cached text from memory. Calls in progress run to their end."""
+        if slot := self._slots.get(person):
+            self._evict(person, slot)
         clear_caches()
 
-    async def awake(self) -> int:
-        """How many twins are."""
-        return len(self._residents)
+    async def count_awake(self) -> int:
+        """Count the twins in this host."""
+        return len(self._slots)
 
-    def _enter(self, person: str) -> _Resident:
-        if person not in self._residents:
-            self._residents[person] = _Resident(Once(partial(self._wake, person)))
-        self._residents.move_to_end(person)
-        resident = self._residents[person]
-        resident.busy += 1
-        if resident.bedtime:
-            resident.bedtime.cancel()
-        return resident
+    def _enter(self, person: str) -> _Slot:
+        if person not in self._slots:
+            self._slots[person] = _Slot(AsyncLazy(partial(self._wake, person)))
+        self._slots.move_to_end(person)
+        slot = self._slots[person]
+        slot.active_calls += 1
+        if slot.idle_timer:
+            slot.idle_timer.cancel()
+        return slot
 
     async def _wake(self, person: str) -> Twin:
         return await (await self._factory()).wake(person)
 
-    def _leave(self, person: str, resident: _Resident) -> None:
-        resident.busy -= 1
-        if resident.busy or self._residents.get(person) is not resident:
+    def _leave(self, person: str, slot: _Slot) -> None:
+        slot.active_calls -= 1
+        if slot.active_calls or self._slots.get(person) is not slot:
             return
-        if resident.twin.value is None:
-            self._evict(person, resident)
+        if slot.twin.value is None:
+            self._evict(person, slot)
             return
-        resident.bedtime = asyncio.get_running_loop().call_later(self._idle_s, self._evict, person, resident)
-        if len(self._residents) > self._capacity:
-            self._evict(*next((uid, each) for uid, each in self._residents.items() if not each.busy))
+        slot.idle_timer = asyncio.get_running_loop().call_later(self._idle_s, self._evict, person, slot)
+        if len(self._slots) > self._capacity:
+            self._evict(*next((uid, each) for uid, each in self._slots.items() if not each.active_calls))
 
-    def _evict(self, person: str, resident: _Resident) -> None:
-        if self._residents.get(person) is not resident:
+    def _evict(self, person: str, slot: _Slot) -> None:
+        if self._slots.get(person) is not slot:
             return
-        del self._residents[person]
-        if resident.bedtime:
-            resident.bedtime.cancel()
-        if resident.twin.value is not None:
-            self._releasing.add(task := asyncio.create_task(self._release(resident.twin.value)))
+        del self._slots[person]
+        if slot.idle_timer:
+            slot.idle_timer.cancel()
+        if slot.twin.value is not None:
+            self._releasing.add(task := asyncio.create_task(self._release(slot.twin.value)))
             task.add_done_callback(self._releasing.discard)
 
     async def _release(self, twin: Twin) -> None:
-        with suppress(TwinError):  # then it wakes here again
+        with suppress(TwinError):  # the twin then stays assigned to this host
             await (await self._factory()).release(twin)
+
+
+def _warm_up() -> None:
+    """Build the tables and patterns that are otherwise built on first use."""
+    parse_times("Saturday 3 May at 7pm", date(2000, 1, 1), ZoneInfo("UTC"))
+    find_foods("peanut soup")

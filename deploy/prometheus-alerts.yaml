@@ -1,4 +1,4 @@
-# For Prometheus's rule_files. docs/watching.md says how to scrape the house.
+# Alert rules for Prometheus's rule_files. The metrics are at GET /metrics.
 groups:
   - name: parley
     rules:
@@ -11,16 +11,16 @@ groups:
         expr: parley_room_silence_seconds > 600
         for: 1m
         annotations:
-          summary: A room waits for nobody and has been silent for ten minutes. See /healthz and the log.
+          summary: A room has been inactive for ten minutes without waiting for a person. See /healthz and the log.
       - alert: ParleyDeadLettersGrow
         expr: parley_dead_letters - min_over_time(parley_dead_letters[1h]) >= 3
         annotations:
-          summary: Jobs are being given up. GET /dead-letters says why.
+          summary: Jobs are being dead-lettered. GET /dead-letters says why.
       - alert: ParleyViewsLag
         expr: parley_view_lag_seconds > 300
         for: 10m
         annotations:
-          summary: Mem0 or the graph is behind the journal. /healthz names a store that is away, or an event's error code.
+          summary: Mem0 or the graph is behind the journal. /healthz names an unavailable store, or an event's error code.
       - alert: ParleyNotReconciled
         expr: time() - parley_last_success_timestamp_seconds{task="reconcile"} > 3 * 3600
         for: 10m
@@ -30,7 +30,7 @@ groups:
         expr: absent(parley_last_success_timestamp_seconds{task="reconcile"})
         for: 3h
         annotations:
-          summary: No reconciliation has ever succeeded, or the house is not scraped. See GET /dead-letters.
+          summary: No reconciliation has ever succeeded, or the server is not scraped. See GET /dead-letters.
       - alert: ParleyNightMissed
         expr: time() - parley_last_success_timestamp_seconds{task=~"trim|summarise|find_names"} > 26 * 3600
         for: 10m
@@ -43,9 +43,9 @@ groups:
           or absent(parley_last_success_timestamp_seconds{task="find_names"})
         for: 26h
         annotations:
-          summary: "The nightly {{ $labels.task }} has never succeeded, or the house is not scraped. See GET /dead-letters."
+          summary: "The nightly {{ $labels.task }} has never succeeded, or the server is not scraped. See GET /dead-letters."
       - alert: ParleyRoutineGivenUp
-        expr: parley_routine_dead_letters{task!="poll"} > 0  # a source that fails is its person's to mend
+        expr: parley_routine_dead_letters{task!="poll"} > 0  # a failing source is for its owner to repair
         for: 10m
         annotations:
-          summary: "A job of {{ $labels.task }} was given up and has not succeeded since. GET /dead-letters says why."
+          summary: "A job of {{ $labels.task }} was dead-lettered and has not succeeded since. GET /dead-letters says why."

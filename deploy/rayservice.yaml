@@ -1,16 +1,16 @@
-# The house on Kubernetes, by a KubeRay that knows `authOptions`. The stores and the bucket are your own.
+# Parley on Kubernetes. Needs a KubeRay that supports `authOptions`, and your own stores and bucket.
 #
 #   kubectl create secret generic parley --from-env-file=parley.env    # any settings; at least the six named below
 #   kubectl apply -f deploy/rayservice.yaml                            # then: http://parley-serve-svc:8000
 #
-# Before: build the image (Dockerfile) where the nodes can pull it. Upgrades: docs/operating.md.
+# First build the image (Dockerfile) and push it to where the nodes can pull it.
 apiVersion: ray.io/v1
 kind: RayService
 metadata:
   name: parley
 spec:
   upgradeStrategy:
-    type: None  # two clusters on one journal would take the twins from each other
+    type: None  # two clusters on one journal would compete for the twins' leases
   serveConfigV2: |
     proxy_location: EveryNode
     http_options: {host: 0.0.0.0, port: 8000}
@@ -20,7 +20,7 @@ spec:
         import_path: serve_app:app
         route_prefix: /
         deployments:
-          - {name: front-door, num_replicas: 2, max_replicas_per_node: 1}
+          - {name: api, num_replicas: 2, max_replicas_per_node: 1}
   rayClusterConfig:
     rayVersion: "2.60.0"
     authOptions:
@@ -31,7 +31,7 @@ spec:
       template: &pod
         spec:
           securityContext: {runAsNonRoot: true, runAsUser: 1000}
-          enableServiceLinks: false  # their variables would begin as our settings do
+          enableServiceLinks: false  # their variables would start with PARLEY_
           containers:
             - name: ray
               image: parley:0.1.0
@@ -46,14 +46,14 @@ spec:
                 - secretRef: {name: parley}
               env:
                 - {name: RAY_USAGE_STATS_ENABLED, value: "0"}
-                - {name: RAY_SERVE_HTTP_PROXY_CALLBACK_IMPORT_PATH, value: serving.api.gate.around_the_proxy}
-                - {name: RAY_health_check_period_ms, value: "1000"}  # a dead node is given up after five checks
-                - {name: PARLEY_ROOM__ANSWER_S, value: "60"}  # time for that, and for a twin to wake elsewhere
+                - {name: RAY_SERVE_HTTP_PROXY_CALLBACK_IMPORT_PATH, value: serving.api.gate.build_proxy_middleware}
+                - {name: RAY_health_check_period_ms, value: "1000"}  # a node is dead after five failed checks
+                - {name: PARLEY_ROOM__ANSWER_S, value: "60"}  # allows for that, and for a twin to restart
                 - {name: PARLEY_RAY__ADDRESS, value: auto}
                 - {name: PARLEY_RAY__TWIN_HOSTS, value: "3"}
                 - {name: PARLEY_RAY__ROOM_HOSTS, value: "2"}
                 - {name: PARLEY_SERVE__HOST, value: 0.0.0.0}
-                # No pod starts without these: each would keep a store of its own, and lose it.
+                # Required: without them, each pod would start its own temporary stores.
                 - name: PARLEY_STORES__POSTGRES_URL
                   valueFrom: {secretKeyRef: {name: parley, key: PARLEY_STORES__POSTGRES_URL}}
                 - name: PARLEY_STORES__GRAPH_URL
@@ -62,7 +62,7 @@ spec:
                   valueFrom: {secretKeyRef: {name: parley, key: PARLEY_STORES__REDIS_URL}}
                 - name: PARLEY_S3__BUCKET
                   valueFrom: {secretKeyRef: {name: parley, key: PARLEY_S3__BUCKET}}
-                - name: PARLEY_AUTH__ISSUER  # an address: the key of `local` would be another in each pod
+                - name: PARLEY_AUTH__ISSUER  # a URL: with `local`, each pod would have its own key
                   valueFrom: {secretKeyRef: {name: parley, key: PARLEY_AUTH__ISSUER}}
                 - name: PARLEY_SERVE__HOSTS  # parley-serve-svc,parley.example
                   valueFrom: {secretKeyRef: {name: parley, key: PARLEY_SERVE__HOSTS}}

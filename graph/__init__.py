@@ -1,0 +1,1 @@
+"""The temporal fact graph: Graphiti on FalkorDB or Neo4j."""

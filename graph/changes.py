@@ -1,47 +1,55 @@
-"""What of the facts that were told is new to the graph, and what it changes there (pure)."""
+"""Compare incoming facts with stored ones to find what must be written."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from graph import rows
-from graph.timeline import Moment, ends, holding
+from graph.timeline import FactInterval, compute_end_times, resolve_duplicates
 from parley.records import Fact
 
 
-class Stored(NamedTuple):
-    """A fact as the graph holds it: its times, and its row of queries.MOMENTS."""
+class StoredFact(NamedTuple):
+    """A stored fact's interval and its row from `queries.SLOT_FACTS`."""
 
-    moment: Moment
+    interval: FactInterval
     row: rows.Row
 
 
-def fresh(facts: Sequence[Fact], stored: Mapping[str, Stored]) -> dict[str, Fact]:
-    """Facts to write, by id: new ones, and those that say more than what stands under their id."""
-    held = holding(rows.moment_of(fact) for fact in facts)
-    told = {moment.id: fact for fact in facts if (moment := rows.moment_of(fact)).weight == held[moment.id].weight}
-    return {name: fact for name, fact in told.items() if name not in stored or _says_more(fact, stored[name])}
+def select_changed(facts: Sequence[Fact], stored: Mapping[str, StoredFact]) -> dict[str, Fact]:
+    """Return, by ID, the facts that are new or differ from a stored one of no higher priority."""
+    current = resolve_duplicates(rows.build_interval(fact) for fact in facts)
+    winners = {
+        interval.id: fact
+        for fact in facts
+        if (interval := rows.build_interval(fact)).priority == current[interval.id].priority
+    }
+    return {id: fact for id, fact in winners.items() if id not in stored or _should_replace(fact, stored[id])}
 
 
-def _says_more(fact: Fact, stored: Stored) -> bool:
-    moment, (held, row) = rows.moment_of(fact), stored
-    if moment.weight < held.weight:
+def _should_replace(fact: Fact, stored: StoredFact) -> bool:
+    interval, (current, row) = rows.build_interval(fact), stored
+    if interval.priority < current.priority:
         return False
-    same = (row["text"], row["attributes"], row["target"], held.stated_end, held.evidence_id)
-    target = rows.entity_id(fact.group, fact.target)
-    return same != (fact.text, rows.dumped(fact.attributes), target, moment.stated_end, moment.evidence_id)
+    same = (row["text"], row["attributes"], row["target"], current.stated_end, current.evidence_id)
+    target = rows.derive_entity_id(fact.group, fact.target)
+    return same != (fact.text, rows.dump_attributes(fact.attributes), target, interval.stated_end, interval.evidence_id)
 
 
-def moved(fresh: Mapping[str, Fact], stored: Mapping[str, Stored]) -> list[Moment]:
-    """Stored facts that lead elsewhere now. An edge cannot be given another end, so these have to go."""
+def find_retargeted(changed: Mapping[str, Fact], stored: Mapping[str, StoredFact]) -> list[FactInterval]:
+    """Return the stored facts whose target changes. Their edges must be deleted and created again."""
     return [
-        stored[name].moment
-        for name, fact in fresh.items()
-        if name in stored and stored[name].row["target"] != rows.entity_id(fact.group, fact.target)
+        stored[id].interval
+        for id, fact in changed.items()
+        if id in stored and stored[id].row["target"] != rows.derive_entity_id(fact.group, fact.target)
     ]
 
 
-def resettled(stored: Iterable[Stored]) -> list[Moment]:
-    """The stored facts that end otherwise than they say, each with the `invalid_at` it should have."""
-    moments = [moment for moment, _ in stored]
-    over = ends(moments)
-    return [moment._replace(invalid_at=over[moment.id]) for moment in moments if moment.invalid_at != over[moment.id]]
+def correct_end_times(stored: Iterable[StoredFact]) -> list[FactInterval]:
+    """Return the intervals whose stored `invalid_at` is out of date, with the correct value."""
+    intervals = [interval for interval, _ in stored]
+    end_times = compute_end_times(intervals)
+    return [
+        interval._replace(invalid_at=end_times[interval.id])
+        for interval in intervals
+        if interval.invalid_at != end_times[interval.id]
+    ]

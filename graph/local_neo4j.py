@@ -1,9 +1,5 @@
-"""A real Neo4j 5.26 on this machine, without Docker: fetched from Maven Central, run on Java 17.
+"""Run a local Neo4j 5.26 without Docker, from Maven Central's jars on Java 17 (`parley neo4j`)."""
 
-`python -m graph.local_neo4j fetch|start|stop|status|empty --folder .neo4j`
-"""
-
-import argparse
 import json
 import secrets
 import shlex
@@ -19,19 +15,25 @@ from typing import NamedTuple
 import neo4j
 import neo4j.exceptions
 
-from parley.processes import Launch, Server, ServerFailed, alive, socket_folder, start_or_join, stop
-from parley.settings import REPOSITORY
+from parley.processes import LaunchSpec, ServerFailed, SharedServer, create_socket_folder, is_alive, start_or_join, stop
 
 _POM = Path(__file__).parent / "neo4j" / "pom.xml"
-_MARK = "neo4j-5.26.30.jar"
-_APT = "apt-get install openjdk-17-jre-headless maven"
-_BOLT = b"\x60\x60\xb0\x17" + b"\x00\x00\x04\x05" + b"\x00" * 12  # magic, and the one version we ask for: 5.4
-_OPENED = ("java.base/java.nio", "java.base/java.io", "java.base/sun.nio.ch", "java.base/java.util.concurrent")
+_MAIN_JAR = "neo4j-5.26.30.jar"
+_INSTALL_COMMAND = "apt-get install openjdk-17-jre-headless maven"
+_BOLT_HANDSHAKE = b"\x60\x60\xb0\x17" + b"\x00\x00\x04\x05" + b"\x00" * 12  # magic, and the one version we ask for: 5.4
+_OPENED_MODULES = ("java.base/java.nio", "java.base/java.io", "java.base/sun.nio.ch", "java.base/java.util.concurrent")
 _ERRORS = (neo4j.exceptions.DriverError, neo4j.exceptions.Neo4jError)
-_JVM = ("-Xms512m", "-Xmx512m", "-Xmn256m", "-XX:MetaspaceSize=256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")
-"""It lives too briefly to be optimised."""
+_JVM_OPTIONS = (
+    "-Xms512m",
+    "-Xmx512m",
+    "-Xmn256m",
+    "-XX:MetaspaceSize=256m",
+    "-XX:TieredStopAtLevel=1",
+    "-XX:+UseSerialGC",
+)
+"""Tuned for start-up time rather than throughput."""
 
-# It is so small that each write would be a reason to plan its queries anew: hence `min_replan_interval`.
+# In a database this small every write would trigger replanning, hence `min_replan_interval`.
 _CONFIGURATION = """\
 server.bolt.listen_address=127.0.0.1:{port}
 server.http.enabled=false
@@ -44,135 +46,144 @@ dbms.cypher.min_replan_interval=10m
 """
 
 
-class Login(NamedTuple):
-    """How to reach it. `password` is made at the first start and kept in the home folder, readable by us only."""
+class Neo4jLogin(NamedTuple):
+    """Connection details. The password is generated on first start and stored with mode 0600."""
 
     url: str
     user: str
     password: str
 
 
-def missing_tools() -> str:
-    """What has to be installed first, with its apt line; empty when nothing is."""
+def describe_missing_tools() -> str:
+    """Return an installation hint if Java or Maven is missing, else an empty string."""
     missing = [name for name in ("java", "mvn") if shutil.which(name) is None]
-    return f"Neo4j needs {' and '.join(missing)}, not found on PATH: {_APT}" if missing else ""
+    return f"Neo4j needs {' and '.join(missing)}, not found on PATH: {_INSTALL_COMMAND}" if missing else ""
 
 
 def fetch(folder: Path) -> Path:
-    """The folder of the server's jars (about 210, 120 MB), copied from Maven Central if it is not complete.
+    """Download the server's jars (120 MB) into `folder / "lib"` if necessary, and return that path.
 
-    Raises ServerFailed, which names what is missing.
+    Raises:
+        ServerFailed: Java or Maven is missing, or the download failed.
     """
     library = folder.resolve() / "lib"
-    if (library / ".complete").exists() and (library / _MARK).exists():
+    if (library / ".complete").exists() and (library / _MAIN_JAR).exists():
         return library
-    if missing := missing_tools():
+    if missing := describe_missing_tools():
         raise ServerFailed(missing)
     goal = "dependency:copy-dependencies"
     command = ["mvn", "-q", "-B", "-f", str(_POM), goal, f"-DoutputDirectory={library}", "-DincludeScope=runtime"]
     run = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
-    if run.returncode or not (library / _MARK).exists():
-        said = "\n".join((run.stdout + run.stderr).strip().splitlines()[-5:])
-        raise ServerFailed(f"Maven could not fetch Neo4j:\n{said}")
+    if run.returncode or not (library / _MAIN_JAR).exists():
+        output = "\n".join((run.stdout + run.stderr).strip().splitlines()[-5:])
+        raise ServerFailed(f"Maven could not fetch Neo4j:\n{output}")
     (library / ".complete").touch()
     return library
 
 
-def start(home: Path, library: Path, *, within_s: float = 180.0) -> Login:
-    """Start, or join, the server whose data is in `home`; returns when it answers queries. Raises ServerFailed."""
+def start(home: Path, library: Path, *, within_s: float = 180.0) -> Neo4jLogin:
+    """Start the server unless it is running, and wait until it accepts queries.
+
+    Args:
+        home: The folder for its data and configuration.
+        library: The folder of its jars, from `fetch`.
+
+    Raises:
+        ServerFailed: It did not become ready in time.
+    """
     home = home.resolve()
     home.mkdir(parents=True, exist_ok=True)
-    if missing := missing_tools():
+    if missing := describe_missing_tools():
         raise ServerFailed(missing)
-    start_or_join(_server(home), lambda: _prepare(home, library.resolve()), within_s=within_s)
-    login = _login(home)
-    _first_login(login, within_s)
+    start_or_join(_describe_server(home), lambda: _prepare_launch(home, library.resolve()), within_s=within_s)
+    login = _read_login(home)
+    _wait_until_ready(login, within_s)
     return login
 
 
-def running(home: Path) -> Login | None:
-    """How to reach the server of `home`; None when none runs."""
-    return _login(home.resolve()) if alive(_server(home.resolve())) else None
+def find_running(home: Path) -> Neo4jLogin | None:
+    """Return the login of the server in `home`, or None if it is not running."""
+    return _read_login(home.resolve()) if is_alive(_describe_server(home.resolve())) else None
 
 
-def end(home: Path) -> bool:
-    """End it cleanly. False: none was running. Raises ServerFailed."""
-    return stop(_server(home.resolve()), within_s=60.0)
+def shut_down(home: Path) -> bool:
+    """Stop the server in `home` cleanly and return whether it was running. Raises `ServerFailed`."""
+    return stop(_describe_server(home.resolve()), within_s=60.0)
 
 
-def empty(home: Path, library: Path) -> Login:
-    """Start it again without its data. Deleted text stays in Neo4j's store, log and indices until they are removed."""
-    end(home)
-    for kept in (home / "data" / part / "neo4j" for part in ("databases", "transactions")):
-        if kept.exists():
-            shutil.rmtree(kept)
+def reset(home: Path, library: Path) -> Neo4jLogin:
+    """Restart the server without its data. Only this removes deleted text from Neo4j's files."""
+    shut_down(home)
+    for saved in (home / "data" / part / "neo4j" for part in ("databases", "transactions")):
+        if saved.exists():
+            shutil.rmtree(saved)
     return start(home, library)
 
 
-def emptying(folder: Path) -> str:
-    """The command for PARLEY_ERASURE__EMPTY_GRAPH."""
-    return shlex.join([sys.executable, "-m", "graph.local_neo4j", "empty", "--folder", str(folder.resolve())])
+def build_reset_command(folder: Path) -> str:
+    """Return the shell command to set as PARLEY_ERASURE__EMPTY_GRAPH for the server in `folder`."""
+    return shlex.join([sys.executable, "-m", "serving", "neo4j", "empty", "--folder", str(folder.resolve())])
 
 
-def _server(home: Path) -> Server:
-    return Server("neo4j", home, lambda _: _answers(home))
+def _describe_server(home: Path) -> SharedServer:
+    return SharedServer("neo4j", home, lambda _: _is_listening(home))
 
 
-def _answers(home: Path) -> bool:
-    """Whether the recorded port shakes hands in the bolt protocol."""
+def _is_listening(home: Path) -> bool:
+    """Whether the recorded port completes a Bolt handshake."""
     try:
         port = json.loads((home / "login.json").read_text())["port"]
         with socket.create_connection(("127.0.0.1", port), timeout=5) as connection:
-            connection.sendall(_BOLT)
+            connection.sendall(_BOLT_HANDSHAKE)
             return len(connection.recv(4)) == 4
     except (OSError, ValueError, KeyError):
         return False
 
 
-def _login(home: Path) -> Login:
-    kept = json.loads((home / "login.json").read_text())
-    return Login(f"bolt://127.0.0.1:{kept['port']}", "neo4j", kept["password"])
+def _read_login(home: Path) -> Neo4jLogin:
+    saved = json.loads((home / "login.json").read_text())
+    return Neo4jLogin(f"bolt://127.0.0.1:{saved['port']}", "neo4j", saved["password"])
 
 
-def _prepare(home: Path, library: Path) -> Launch:
+def _prepare_launch(home: Path, library: Path) -> LaunchSpec:
     for name in ("conf", "data", "logs", "run", "plugins", "import"):
         (home / name).mkdir(exist_ok=True)
-    socket_folder(_server(home))
-    port = _keep_login(home)
+    create_socket_folder(_describe_server(home))
+    port = _save_login(home)
     (home / "conf" / "neo4j.conf").write_text(_CONFIGURATION.format(port=port))
-    opened = [f"--add-opens={module}=ALL-UNNAMED" for module in _OPENED]
-    java = [shutil.which("java") or "java", *_JVM, "-cp", f"{library}/*", *opened]
+    opened = [f"--add-opens={module}=ALL-UNNAMED" for module in _OPENED_MODULES]
+    java = [shutil.which("java") or "java", *_JVM_OPTIONS, "-cp", f"{library}/*", *opened]
     entry = ["org.neo4j.server.CommunityEntryPoint", f"--home-dir={home}", f"--config-dir={home / 'conf'}"]
-    return Launch((*java, *entry))
+    return LaunchSpec((*java, *entry))
 
 
-def _keep_login(home: Path) -> int:
-    """Port and password of the last start, while the port is still free; else another port."""
+def _save_login(home: Path) -> int:
+    """Keep the previous password, and the previous port if it is free. Return the port."""
     path = home / "login.json"
-    kept = json.loads(path.read_text()) if path.exists() else {"port": 0, "password": secrets.token_urlsafe(18)}
+    saved = json.loads(path.read_text()) if path.exists() else {"port": 0, "password": secrets.token_urlsafe(18)}
     with socket.socket() as probe:
         probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         try:
-            probe.bind(("127.0.0.1", kept["port"]))
+            probe.bind(("127.0.0.1", saved["port"]))
         except OSError:
             probe.bind(("127.0.0.1", 0))
-        kept["port"] = probe.getsockname()[1]
+        saved["port"] = probe.getsockname()[1]
     path.touch(mode=0o600)
-    path.write_text(json.dumps(kept))
-    return int(kept["port"])
+    path.write_text(json.dumps(saved))
+    return int(saved["port"])
 
 
-def _first_login(login: Login, within_s: float) -> None:
-    """Wait until it answers a query (recovery after a kill takes some 20 s), changing the first password if need be."""
+def _wait_until_ready(login: Neo4jLogin, within_s: float) -> None:
+    """Recovery after a crash takes about 20 seconds."""
     deadline = time.monotonic() + within_s
     while not _log_in(*login):
         if time.monotonic() > deadline:
-            raise ServerFailed(f"Neo4j at {login.url} answers no query after {within_s:.0f} s")
+            raise ServerFailed(f"Neo4j at {login.url} is not ready after {within_s:.0f} s")
         time.sleep(0.2)
 
 
 def _log_in(url: str, user: str, password: str) -> bool:
-    """Whether a Neo4j answers a query; changes the password it was born with to `password` first, if that stands."""
+    """Return whether a query succeeds. If the default password is still set, replace it."""
     try:
         with neo4j.GraphDatabase.driver(url, auth=(user, password), max_transaction_retry_time=2.0) as driver:
             driver.execute_query("RETURN 1", database_="neo4j")
@@ -187,49 +198,4 @@ def _change_first_password(url: str, user: str, password: str) -> bool:
     with suppress(*_ERRORS), neo4j.GraphDatabase.driver(url, auth=(user, "neo4j")) as driver:
         change = "ALTER CURRENT USER SET PASSWORD FROM 'neo4j' TO $password"
         driver.execute_query(change, password=password, database_="system")
-    return False  # asked again, the new password shows whether it holds
-
-
-def main(arguments: list[str] | None = None) -> int:
-    parser = argparse.ArgumentParser(prog="python -m graph.local_neo4j", description=__doc__)
-    parser.add_argument("command", choices=["fetch", "start", "stop", "status", "empty"])
-    parser.add_argument("--folder", type=Path, default=REPOSITORY / ".neo4j")
-    chosen = parser.parse_args(arguments)
-    try:
-        return _run(chosen.command, chosen.folder)
-    except ServerFailed as cause:
-        print(cause, file=sys.stderr)
-        return 1
-
-
-def _run(command: str, folder: Path) -> int:
-    home = folder / "home"
-    match command:
-        case "fetch":
-            print(f"Neo4j's jars are in {fetch(folder)}")
-        case "start":
-            print(_shown(start(home, fetch(folder)), folder))
-        case "empty":
-            empty(home, fetch(folder))
-            print("Neo4j is empty: `make rebuild` fills it again")
-        case "stop":
-            print("Neo4j is stopped" if end(home) else "Neo4j was not running")
-        case _:
-            login = running(home)
-            print(_shown(login, folder) if login else "Neo4j is not running")
-            return 0 if login else 3
-    return 0
-
-
-def _shown(login: Login, folder: Path) -> str:
-    """As lines for .env."""
-    return (
-        f"PARLEY_STORES__GRAPH_URL={login.url}\n"
-        f"PARLEY_STORES__GRAPH_USER={login.user}\n"
-        f"PARLEY_STORES__GRAPH_PASSWORD={login.password}\n"
-        f'PARLEY_ERASURE__EMPTY_GRAPH="{emptying(folder)}"'
-    )
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+    return False  # the next attempt verifies the new password

@@ -1,4 +1,4 @@
-"""What documents name, as facts of the graph (pure)."""
+"""Project the named entities of documents to graph facts."""
 
 from collections.abc import Mapping
 
@@ -6,12 +6,12 @@ from graph.ontology import Relation, document, named_entity
 from parley.records import Episode, Fact
 
 
-def mentioned(group: str, episode: Episode) -> list[Fact]:
-    """That a document names somebody or something: once a document, however often it does."""
+def build_mention_facts(group: str, episode: Episode) -> list[Fact]:
+    """Build one `MENTIONS` fact for each distinct name in a `mentions` event."""
     payload = episode.payload
     source = document(payload["sha256"], payload["name"])
-    told = [named_entity(each["text"], each["type"]) for each in payload["mentions"] if _tells(each)]
-    named = {entity.key: entity for entity in reversed(told)}  # as it is written first
+    entities = [named_entity(each["text"], each["type"]) for each in payload["mentions"] if _is_name(each)]
+    by_key = {entity.key: entity for entity in reversed(entities)}  # the first spelling wins
     return [
         Fact(
             group=group,
@@ -24,13 +24,13 @@ def mentioned(group: str, episode: Episode) -> list[Fact]:
             evidence_id=str(episode.id),
             attributes={"kind": "mention", "type": str(entity.attributes["type"])},
         )
-        for entity in reversed(named.values())
+        for entity in reversed(by_key.values())
     ]
 
 
-_NUMBERS = frozenset({"DATE", "TIME", "PERCENT", "MONEY", "QUANTITY", "ORDINAL", "CARDINAL"})
+_NUMERIC_TYPES = frozenset({"DATE", "TIME", "PERCENT", "MONEY", "QUANTITY", "ORDINAL", "CARDINAL"})
 
 
-def _tells(mention: Mapping[str, str]) -> bool:
-    """A number or a date names nothing that two documents could share."""
-    return mention["type"] not in _NUMBERS
+def _is_name(mention: Mapping[str, str]) -> bool:
+    """Numbers and dates identify nothing that two documents could share."""
+    return mention["type"] not in _NUMERIC_TYPES

@@ -1,4 +1,4 @@
-"""What there is in the fact graph and how it may be joined: labels, relations, and constructors for entities."""
+"""The graph's schema: node labels, relations, and constructors for entities."""
 
 import re
 from collections.abc import Mapping, Sequence
@@ -9,6 +9,8 @@ from parley.records import Attribute, Entity
 
 
 class Label(StrEnum):
+    """The node labels."""
+
     USER = "User"
     DIGITAL_TWIN = "DigitalTwin"
     PROPOSAL = "Proposal"
@@ -19,6 +21,8 @@ class Label(StrEnum):
 
 
 class Relation(StrEnum):
+    """The edge types."""
+
     HAS_TWIN = "HAS_TWIN"
     VOTED = "VOTED"
     ON = "ON"
@@ -37,61 +41,85 @@ class Relation(StrEnum):
 LABELS = frozenset(Label)
 RELATIONS = frozenset(Relation)
 
-_ANYTHING = frozenset({Label.POLICY_TOPIC, Label.USER, Label.PROPOSAL, Label.DOCUMENT, Label.NAMED_ENTITY})
+_ANY_TOPIC = frozenset({Label.POLICY_TOPIC, Label.USER, Label.PROPOSAL, Label.DOCUMENT, Label.NAMED_ENTITY})
 _TWIN = frozenset({Label.DIGITAL_TWIN})
 
-JOINS: Mapping[Relation, tuple[frozenset[Label], frozenset[Label]]] = {
+ALLOWED_ENDPOINTS: Mapping[Relation, tuple[frozenset[Label], frozenset[Label]]] = {
     Relation.HAS_TWIN: (frozenset({Label.USER}), _TWIN),
     Relation.VOTED: (_TWIN, frozenset({Label.VOTE})),
     Relation.ON: (frozenset({Label.VOTE}), frozenset({Label.PROPOSAL})),
     Relation.AUTHORED: (frozenset({Label.USER, Label.DIGITAL_TWIN}), frozenset({Label.DOCUMENT, Label.PROPOSAL})),
-    Relation.MENTIONS: (frozenset({Label.DOCUMENT, Label.PROPOSAL}), _ANYTHING),
+    Relation.MENTIONS: (frozenset({Label.DOCUMENT, Label.PROPOSAL}), _ANY_TOPIC),
     Relation.CHATTED: (frozenset({Label.USER, Label.DIGITAL_TWIN}), _TWIN),
-    Relation.LIKES: (_TWIN, _ANYTHING),
-    Relation.DISLIKES: (_TWIN, _ANYTHING),
-    Relation.DEALBREAKER: (_TWIN, _ANYTHING),
-    Relation.INTERESTED_IN: (_TWIN, _ANYTHING),
+    Relation.LIKES: (_TWIN, _ANY_TOPIC),
+    Relation.DISLIKES: (_TWIN, _ANY_TOPIC),
+    Relation.DEALBREAKER: (_TWIN, _ANY_TOPIC),
+    Relation.INTERESTED_IN: (_TWIN, _ANY_TOPIC),
     Relation.SKILLED_IN: (_TWIN, frozenset({Label.POLICY_TOPIC})),
     Relation.AVAILABLE: (_TWIN, frozenset({Label.POLICY_TOPIC})),
     Relation.KNOWS: (_TWIN, frozenset({Label.USER, Label.POLICY_TOPIC})),
 }
-"""Relation -> (labels it may start from, labels it may lead to)."""
+"""The source labels and target labels that each relation allows."""
 
-TASTE = (Relation.LIKES, Relation.DISLIKES, Relation.DEALBREAKER, Relation.INTERESTED_IN)
-"""These answer the same question about a thing, so the latest of them supersedes the others of its slot."""
-
-
-def family(relation: str) -> tuple[str, ...]:
-    """The relations whose facts supersede each other within a slot: a relation alone, or the whole of TASTE."""
-    return TASTE if relation in TASTE else (relation,)
+PREFERENCE_RELATIONS = (Relation.LIKES, Relation.DISLIKES, Relation.DEALBREAKER, Relation.INTERESTED_IN)
+"""Alternative attitudes to one thing. The latest supersedes the others in its slot."""
 
 
-def check(source: Entity, relation: str, target: Entity) -> None:
-    """Raises ValueError, naming what is allowed, unless `relation` may join these two."""
+ENTITY_DESCRIPTIONS = {
+    "PERSON": "person",
+    "NORP": "nationality, religion or political group",
+    "FAC": "building, street or other place",
+    "ORG": "company, team or organisation",
+    "GPE": "city, state or country",
+    "LOC": "place or region",
+    "PRODUCT": "product",
+    "EVENT": "event",
+    "WORK_OF_ART": "book, film, song or game",
+    "LAW": "law",
+    "LANGUAGE": "language",
+}
+"""What each OntoNotes type means. It is embedded with a name, so that "Which cities?" finds Porto."""
+
+
+def describe_entity(entity: Entity) -> str:
+    """Return the text that is embedded for a node: its name, and for a named entity its type."""
+    description = ENTITY_DESCRIPTIONS.get(str(entity.attributes.get("type")))
+    return f"{entity.name} ({description})" if description else entity.name
+
+
+def get_relation_family(relation: str) -> tuple[str, ...]:
+    """Return the relations that supersede this one within a slot, including itself."""
+    return PREFERENCE_RELATIONS if relation in PREFERENCE_RELATIONS else (relation,)
+
+
+def validate_relation(source: Entity, relation: str, target: Entity) -> None:
+    """Raise `ValueError` unless the relation exists and allows this source and target."""
     if relation not in RELATIONS:
         raise ValueError(f"unknown relation {relation!r}: use one of {', '.join(sorted(RELATIONS))}")
-    starts, ends = JOINS[Relation(relation)]
+    starts, ends = ALLOWED_ENDPOINTS[Relation(relation)]
     for end, label, allowed in (("start from", source.label, starts), ("lead to", target.label, ends)):
         if label not in allowed:
             raise ValueError(f"{relation} cannot {end} {label!r}: use {' or '.join(sorted(allowed))}")
 
 
-def check_label(entity: Entity) -> None:
-    """Raises ValueError unless the entity's label is one of LABELS."""
+def validate_label(entity: Entity) -> None:
+    """Raise `ValueError` unless the entity's label is a `Label`."""
     if entity.label not in LABELS:
         raise ValueError(f"unknown label {entity.label!r}: use one of {', '.join(sorted(LABELS))}")
 
 
 def user(uid: str, name: str) -> Entity:
+    """Build the node of a person."""
     return Entity(label=Label.USER, key=uid, name=name)
 
 
 def twin(uid: str, name: str) -> Entity:
+    """Build the node of a person's twin."""
     return Entity(label=Label.DIGITAL_TWIN, key=uid, name=name)
 
 
 def proposal(proposal_id: str, question: str = "", **attributes: Attribute) -> Entity:
-    """The question put to a room. Without its question it is a reference that never overwrites a fuller one."""
+    """Build the node of a room's question. Without `question`, storing it keeps the stored name."""
     return Entity(label=Label.PROPOSAL, key=proposal_id, name=question or proposal_id, attributes=attributes)
 
 
@@ -104,7 +132,16 @@ def vote(
     confidence: float = 0.0,
     scores: Sequence[tuple[str, float]] = (),
 ) -> Entity:
-    """One twin's ballot in one round. `scores` are (option id, 0..5); they are kept as two lists of equal length."""
+    """Build the node of one twin's ballot in one round.
+
+    Args:
+        person: The voter's ID.
+        proposal_id: The proposal voted on.
+        round: The ballot round.
+        choice: The ID of the preferred option, or empty for none.
+        confidence: From 0 to 1.
+        scores: Pairs of option ID and score from 0 to 5, stored as two parallel lists.
+    """
     attributes: dict[str, Attribute] = {"person": person, "proposal": proposal_id, "round": round, "choice": choice}
     attributes["confidence"] = float(confidence)
     attributes["options"] = tuple(option for option, _ in scores)
@@ -114,22 +151,26 @@ def vote(
 
 
 def topic(name: str) -> Entity:
-    """What is talked about. Case and spacing do not make another topic."""
+    """Build the node of a topic. Names that differ only in case or spacing share a node."""
     key = " ".join(name.casefold().split())
     return Entity(label=Label.POLICY_TOPIC, key=key, name=key)
 
 
 def named_entity(name: str, type: str) -> Entity:
-    """What a text names: a person, a place, an address. The same name of two types is two entities."""
-    called = " ".join(name.split())
-    return Entity(label=Label.NAMED_ENTITY, key=f"{type}:{called.casefold()}", name=called, attributes={"type": type})
+    """Build the node of a named entity, identified by its OntoNotes type and case-folded name."""
+    normalised = " ".join(name.split())
+    return Entity(
+        label=Label.NAMED_ENTITY, key=f"{type}:{normalised.casefold()}", name=normalised, attributes={"type": type}
+    )
 
 
 def document(sha256: str, name: str) -> Entity:
+    """Build the node of an uploaded file."""
     return Entity(label=Label.DOCUMENT, key=sha256, name=name)
 
 
-def checked_group(group: str) -> str:
+def validate_group(group: str) -> str:
+    """Return the group name, or raise `ValueError` unless it is `person-<id>` or `project-<id>`."""
     if not re.fullmatch("(person|project)-[a-z0-9_-]{1,64}", group):
-        raise ValueError(f"{group!r} is no graph group: use person-<id> or project-<id>")
+        raise ValueError(f"{group!r} is not a graph group: use person-<id> or project-<id>")
     return group

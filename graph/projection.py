@@ -1,14 +1,14 @@
-"""Journal events as facts of the graph (pure): the same events, the same facts, whatever batch they come in.
+"""Project journal events to graph facts. The result does not depend on how events are batched.
 
-A person's group holds what they said, wrote and have time for; a project's group holds the proposals put to it, the
-votes, their outcome and the documents shared with it, where evidence is journal ids, never quotes.
+A person's group holds their statements, documents and availability. A project's group holds its proposals, votes,
+outcomes and shared documents, with journal IDs as evidence and never quotes.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import UTC, datetime
 from typing import Any
 
-from graph.mentions import mentioned
+from graph.mentions import build_mention_facts
 from graph.ontology import Relation, document, proposal, topic, twin, user, vote
 from graph.rows import AS_OF, PRECEDENCE
 from parley.ballots import Ballot, BallotRound, Option, Proposal, Verdict
@@ -19,10 +19,10 @@ from parley.profile.calendars import Busy
 from parley.profile.entries import Statement
 from parley.profile.values import Preference, TextConstraint
 from parley.records import Attribute, Entity, Episode, EpisodeKind, Fact, Value
-from parley.text.quotation import named
+from parley.text.quotation import escape_label
 
-ALWAYS = datetime(1970, 1, 1, tzinfo=UTC)
-"""Since when a person has their twin: for as long as anything is known of them."""
+EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
+"""The start of `HAS_TWIN` facts, which are always valid."""
 
 _RELATIONS: dict[EntryKind, Relation] = {
     "like": Relation.LIKES,
@@ -40,9 +40,9 @@ _RELATION_BY_KEY_PREFIX = {
     "relationship": Relation.KNOWS,
     "fact": Relation.KNOWS,
 }
-"""Values with any other key belong to the family `graph.ontology.TASTE`."""
+"""Values with any other key belong to the family `graph.ontology.PREFERENCE_RELATIONS`."""
 
-_SENTENCES = {
+_VERBS = {
     Relation.LIKES: ("likes", "likes"),
     Relation.DISLIKES: ("dislikes", "dislikes"),
     Relation.DEALBREAKER: ("insists on", "rules out"),
@@ -50,33 +50,33 @@ _SENTENCES = {
     Relation.AVAILABLE: ("is available", "is not available"),
     Relation.KNOWS: ("knows", "does not know"),
 }
-"""How a relation reads when its polarity is not negative, and when it is."""
+"""Each relation's verb for non-negative and for negative polarity."""
 
-_HARDEST = 1 << 40  # above any offset into a document
+_HARD_CONSTRAINT_PRECEDENCE = 1 << 40  # above any offset into a document
 
 
-def personal_facts(person: str, name: str, episodes: Iterable[Episode]) -> list[Fact]:
-    """Facts for the group `person-<person>` from events of the stream `twin/<person>`, in their order."""
+def build_personal_facts(person: str, name: str, episodes: Iterable[Episode]) -> list[Fact]:
+    """Convert events of `twin/<person>` to facts of the group `person-<person>`, in order."""
     episodes = list(episodes)
-    facts = [] if all(map(_is_answer, episodes)) else [has_twin(person, name)]
-    me = twin(person, name)
+    facts = [] if all(map(_is_answer, episodes)) else [build_twin_fact(person, name)]
+    owner = twin(person, name)
     for episode in episodes:
         match episode.kind:
             case EpisodeKind.PREFERENCE:
-                facts += _preference_facts(me, episode)
+                facts += _build_preference_facts(owner, episode)
             case EpisodeKind.CORRECTION:
                 corrected = read_correction(episode.payload).preferences
-                facts += [_build_statement_fact(me, id, statement) for id, statement in corrected.items()]
+                facts += [_build_statement_fact(owner, id, statement) for id, statement in corrected.items()]
             case EpisodeKind.BUSY:
-                facts.append(_busy_fact(me, episode))
+                facts.append(_build_busy_fact(owner, episode))
             case EpisodeKind.CALENDAR:
-                facts.append(_free_fact(me, episode))
+                facts.append(_build_free_fact(owner, episode))
             case EpisodeKind.DOCUMENT:
-                facts.append(_authored(person_group(person), me, episode))
+                facts.append(_build_authored_fact(person_group(person), owner, episode))
             case EpisodeKind.MENTIONS:
-                facts += mentioned(person_group(person), episode)
+                facts += build_mention_facts(person_group(person), episode)
             case EpisodeKind.CHAT_TURN if not _is_answer(episode):
-                facts.append(_chatted(me, episode))
+                facts.append(_build_chat_fact(owner, episode))
             case _:
                 pass
     return facts
@@ -86,7 +86,8 @@ def _is_answer(episode: Episode) -> bool:
     return episode.kind is EpisodeKind.CHAT_TURN and episode.payload["role"] == "twin"
 
 
-def has_twin(person: str, name: str) -> Fact:
+def build_twin_fact(person: str, name: str) -> Fact:
+    """Build the `HAS_TWIN` fact that links a person to their twin."""
     return Fact(
         group=person_group(person),
         source=user(person, name),
@@ -94,12 +95,12 @@ def has_twin(person: str, name: str) -> Fact:
         target=twin(person, name),
         text=f"{name} has a digital twin",
         slot="",
-        valid_at=ALWAYS,
+        valid_at=EPOCH,
         evidence_id=twin_address(person),
     )
 
 
-def _build_statement_fact(me: Entity, evidence_id: str, statement: Statement) -> Fact:
+def _build_statement_fact(owner: Entity, evidence_id: str, statement: Statement) -> Fact:
     """The fact's slot is the value's key. Of two at one instant, a hard constraint wins, then the later quote."""
     value, summary = statement.value, summarise_value(statement.value)
     is_binding = value.is_hard and not statement.is_ending
@@ -107,18 +108,19 @@ def _build_statement_fact(me: Entity, evidence_id: str, statement: Statement) ->
         "quote": statement.quote,
         "dated_by": statement.dated_by,
         "private": statement.private,
-        PRECEDENCE: (statement.span.start if statement.span else 0) + (_HARDEST if is_binding else 0),
+        PRECEDENCE: (statement.span.start if statement.span else 0)
+        + (_HARD_CONSTRAINT_PRECEDENCE if is_binding else 0),
     }
     if statement.source_file:
         attributes["source_file"] = statement.source_file
     if isinstance(value, Preference) and value.over:
         attributes["over"] = value.over
     return Fact(
-        group=person_group(me.key),
-        source=me,
+        group=person_group(owner.key),
+        source=owner,
         relation=_RELATIONS[summary.kind],
         target=user(value.key, summary.object) if summary.kind == "relation" else topic(summary.object),
-        text=_describe_statement(me.name, statement, summary),
+        text=_describe_statement(owner.name, statement, summary),
         slot=value.key,
         valid_at=statement.valid_from,
         invalid_at=statement.valid_until,
@@ -131,7 +133,7 @@ def _describe_statement(name: str, statement: Statement, summary: ValueSummary) 
     value = statement.value
     if summary.kind == "fact" or isinstance(value, TextConstraint):
         return f'{name}: "{statement.quote}"'
-    verb = _SENTENCES[_RELATIONS[summary.kind]][summary.polarity < 0]
+    verb = _VERBS[_RELATIONS[summary.kind]][summary.polarity < 0]
     over = f" rather than {value.over}" if isinstance(value, Preference) and value.over else ""
     return f'{name} {verb} {summary.object}{over} ("{statement.quote}")'
 
@@ -148,9 +150,9 @@ def _build_end_marker(fact: Fact, key: str) -> Fact:
     return fact.model_copy(update=marker)
 
 
-def _preference_facts(me: Entity, episode: Episode) -> list[Fact]:
+def _build_preference_facts(owner: Entity, episode: Episode) -> list[Fact]:
     statement = read_statement(episode.payload)
-    fact = _build_statement_fact(me, str(episode.id), statement)
+    fact = _build_statement_fact(owner, str(episode.id), statement)
     facts = [fact, *(_build_end_marker(fact, key) for key in statement.supersedes if key != fact.slot)]
     if statement.span is None:
         return facts
@@ -168,16 +170,16 @@ def _preference_facts(me: Entity, episode: Episode) -> list[Fact]:
     return [*facts, mention]
 
 
-def _busy_fact(me: Entity, episode: Episode) -> Fact:
-    busy = _read(Busy, episode.payload)
+def _build_busy_fact(owner: Entity, episode: Episode) -> Fact:
+    busy = _parse_payload(Busy, episode.payload)
     start, end = busy.start.astimezone(UTC), busy.end.astimezone(UTC)
-    how = "may be away" if busy.unsure else "is busy"
+    status = "may be away" if busy.unsure else "is busy"
     return Fact(
-        group=person_group(me.key),
-        source=me,
+        group=person_group(owner.key),
+        source=owner,
         relation=Relation.AVAILABLE,
         target=topic("availability"),
-        text=f"{me.name} {how} from {start:%Y-%m-%d %H:%M} to {end:%Y-%m-%d %H:%M} UTC: {busy.title}",
+        text=f"{owner.name} {status} from {start:%Y-%m-%d %H:%M} to {end:%Y-%m-%d %H:%M} UTC: {busy.title}",
         slot=f"busy {start.isoformat()}/{end.isoformat()}",
         valid_at=start,
         invalid_at=end,
@@ -186,15 +188,15 @@ def _busy_fact(me: Entity, episode: Episode) -> Fact:
     )
 
 
-def _free_fact(me: Entity, episode: Episode) -> Fact:
-    """What a calendar speaks for; it ends with the calendar: an empty far future is unknown, not free."""
+def _build_free_fact(owner: Entity, episode: Episode) -> Fact:
+    """Mark the period that a calendar covers as free. Time after it is unknown."""
     start, end = (datetime.fromisoformat(episode.payload[name]).astimezone(UTC) for name in ("start", "end"))
     return Fact(
-        group=person_group(me.key),
-        source=me,
+        group=person_group(owner.key),
+        source=owner,
         relation=Relation.AVAILABLE,
         target=topic("availability"),
-        text=f"{me.name} is free from {start:%Y-%m-%d} to {end:%Y-%m-%d} except when busy",
+        text=f"{owner.name} is free from {start:%Y-%m-%d} to {end:%Y-%m-%d} except when busy",
         slot=f"calendar {start.isoformat()}/{end.isoformat()}",
         valid_at=start,
         invalid_at=end,
@@ -203,7 +205,7 @@ def _free_fact(me: Entity, episode: Episode) -> Fact:
     )
 
 
-def _authored(group: str, author: Entity, episode: Episode) -> Fact:
+def _build_authored_fact(group: str, author: Entity, episode: Episode) -> Fact:
     payload = episode.payload
     return Fact(
         group=group,
@@ -217,17 +219,17 @@ def _authored(group: str, author: Entity, episode: Episode) -> Fact:
     )
 
 
-def _chatted(me: Entity, episode: Episode) -> Fact:
-    """That somebody talked with the twin; what they said is in the journal. A session's last turn is what holds."""
+def _build_chat_fact(owner: Entity, episode: Episode) -> Fact:
+    """Record that someone chatted with the twin, without the text. Each turn supersedes the last in its session."""
     sender = str(episode.payload["sender"])
-    speaker = user(sender, me.name if sender == me.key else sender)
+    speaker = user(sender, owner.name if sender == owner.key else sender)
     session = str(episode.payload["session_id"])
     return Fact(
-        group=person_group(me.key),
+        group=person_group(owner.key),
         source=speaker,
         relation=Relation.CHATTED,
-        target=me,
-        text=f"{speaker.name} talked with the twin of {me.name}",
+        target=owner,
+        text=f"{speaker.name} talked with the twin of {owner.name}",
         slot=session,
         valid_at=episode.occurred_at,
         evidence_id=str(episode.id),
@@ -235,55 +237,64 @@ def _chatted(me: Entity, episode: Episode) -> Fact:
     )
 
 
-def shared_facts(
+def build_project_facts(
     project: str, episodes: Iterable[Episode], names: Mapping[str, str] | None = None, since: int = 0
 ) -> list[Fact]:
-    """Facts for the group `project-<project>` from events of its own stream and of its rooms' streams.
+    """Convert shared documents and ballots to facts of the group `project-<project>`.
 
-    Of a room give the whole stream so far: sealed ballots stay out until their `unsealed` is among the events, and
-    options are called by the labels of the room's `pool`. `names`: person -> what they are called. Ballots that were
-    open before the version `since` are left out.
+    Args:
+        project: The project's ID.
+        episodes: Events of the project and its rooms. Pass a room's whole stream: sealed ballots are omitted until its
+            `unsealed` event, and option labels come from its `pool` event.
+        names: Display names by person ID.
+        since: Omit ballots that were already unsealed before this stream version.
     """
     episodes = list(episodes)
-    shared = {each.id for each in _open_ballots([each for each in episodes if each.version < since])}
-    ballots = [each for each in _open_ballots(episodes) if each.id not in shared]
-    labels = {room: _labels(room, episodes) for room in {each.stream for each in ballots}}
+    shared = {each.id for each in _select_unsealed_ballots([each for each in episodes if each.version < since])}
+    ballots = [each for each in _select_unsealed_ballots(episodes) if each.id not in shared]
+    labels = {room: _read_option_labels(room, episodes) for room in {each.stream for each in ballots}}
     return [
         *(
-            _authored(project_group(project), _named(str(episode.payload["person"]), names), episode)
+            _build_authored_fact(
+                project_group(project), _build_twin_node(str(episode.payload["person"]), names), episode
+            )
             for episode in episodes
             if episode.kind is EpisodeKind.DOCUMENT and "person" in episode.payload
         ),
-        *(fact for ballot in ballots for fact in _vote_facts(project, ballot, labels[ballot.stream], names)),
+        *(fact for ballot in ballots for fact in _build_vote_facts(project, ballot, labels[ballot.stream], names)),
     ]
 
 
-def shared_entities(project: str, episodes: Iterable[Episode]) -> list[Entity]:
-    """The Proposals of a project: what was asked (from charters), and what became of it (from verdicts)."""
-    found: list[Entity] = []
+def build_project_entities(project: str, episodes: Iterable[Episode]) -> list[Entity]:
+    """Build a `Proposal` node for each event that opens a room or records its verdict."""
+    entities: list[Entity] = []
     for episode in episodes:
         if episode.kind is EpisodeKind.CHARTER:
-            asked = Proposal.model_validate(episode.payload["proposal"])
-            people = tuple(asked.participants)
-            found.append(_proposal(asked.id, asked.question, episode, room=asked.room, status="open", people=people))
+            submitted = Proposal.model_validate(episode.payload["proposal"])
+            people = tuple(submitted.participants)
+            entities.append(
+                _build_proposal_node(
+                    submitted.id, submitted.question, episode, room=submitted.room, status="open", people=people
+                )
+            )
         elif episode.kind is EpisodeKind.VERDICT:
-            verdict = _read(Verdict, episode.payload)
+            verdict = _parse_payload(Verdict, episode.payload)
             winner = verdict.winner.label if verdict.winner else ""
-            told = {"status": verdict.outcome, "winner": winner}
+            outcome = {"status": verdict.outcome, "winner": winner}
             question = str(episode.payload.get("question", ""))
-            found.append(_proposal(str(episode.payload["proposal"]), question, episode, **told))
-    return found
+            entities.append(_build_proposal_node(str(episode.payload["proposal"]), question, episode, **outcome))
+    return entities
 
 
-def _proposal(name: str, question: str, episode: Episode, **attributes: Attribute) -> Entity:
+def _build_proposal_node(name: str, question: str, episode: Episode, **attributes: Attribute) -> Entity:
     return proposal(name, question, **{AS_OF: episode.occurred_at.astimezone(UTC).isoformat()}, **attributes)
 
 
-def _named(person: str, names: Mapping[str, str] | None) -> Entity:
+def _build_twin_node(person: str, names: Mapping[str, str] | None) -> Entity:
     return twin(person, (names or {}).get(person, person))
 
 
-def _open_ballots(episodes: Sequence[Episode]) -> list[Episode]:
+def _select_unsealed_ballots(episodes: Sequence[Episode]) -> list[Episode]:
     unsealed = {episode.stream: episode.version for episode in episodes if episode.kind is EpisodeKind.UNSEALED}
     return [
         episode
@@ -293,25 +304,25 @@ def _open_ballots(episodes: Sequence[Episode]) -> list[Episode]:
     ]
 
 
-def _vote_facts(
+def _build_vote_facts(
     project: str, episode: Episode, labels: Mapping[str, str], names: Mapping[str, str] | None
 ) -> list[Fact]:
-    ballot = _read(Ballot, episode.payload)
-    asked = str(episode.payload["proposal"])
-    node = _vote_node(ballot, asked)
-    if count := episode.key.rpartition("/")[0]:  # a later count's vote is another node: the earlier stays as it was
+    ballot = _parse_payload(Ballot, episode.payload)
+    proposal_id = str(episode.payload["proposal"])
+    node = _build_vote_node(ballot, proposal_id)
+    if count := episode.key.rpartition("/")[0]:  # each later round gets its own node
         node = node.model_copy(update={"key": f"{node.key}:{count}"})
     choice = labels.get(ballot.choice, ballot.choice) or "none of the options"
     when: dict[BallotRound, str] = {"sealed": "in the sealed ballot", "revision": "after the talk"}
-    voter = _named(ballot.person, names)
+    voter = _build_twin_node(ballot.person, names)
     group, evidence = project_group(project), str(episode.id)
     voted = Fact(
         group=group,
         source=voter,
         relation=Relation.VOTED,
         target=node,
-        text=f"{voter.name} voted for {named(choice)} {when[ballot.round]}",
-        slot=asked,
+        text=f"{voter.name} voted for {escape_label(choice)} {when[ballot.round]}",
+        slot=proposal_id,
         valid_at=episode.occurred_at,
         evidence_id=evidence,
         attributes={"round": ballot.round, "choice": ballot.choice, "predicted": ballot.predicted},
@@ -320,7 +331,7 @@ def _vote_facts(
         group=group,
         source=node,
         relation=Relation.ON,
-        target=proposal(asked),
+        target=proposal(proposal_id),
         text=f"a vote of {voter.name}",
         slot="",
         valid_at=episode.occurred_at,
@@ -329,25 +340,25 @@ def _vote_facts(
     return [voted, on]
 
 
-def _vote_node(ballot: Ballot, asked: str) -> Entity:
-    """Confidence is that in the chosen option; where none was chosen, the mean over all."""
-    chosen = ballot.stance(ballot.choice)
+def _build_vote_node(ballot: Ballot, proposal_id: str) -> Entity:
+    """Use the confidence in the chosen option, or the mean over all options if none was chosen."""
+    chosen = ballot.find_stance(ballot.choice)
     considered = [chosen] if chosen else list(ballot.stances)
     confidence = sum(stance.confidence for stance in considered) / max(1, len(considered))
     scores = [(stance.option, stance.score) for stance in ballot.stances]
-    return vote(ballot.person, asked, ballot.round, choice=ballot.choice, confidence=confidence, scores=scores)
+    return vote(ballot.person, proposal_id, ballot.round, choice=ballot.choice, confidence=confidence, scores=scores)
 
 
-def _labels(room: str, episodes: Sequence[Episode]) -> dict[str, str]:
-    """Option id -> label, as the room's pool names them."""
+def _read_option_labels(room: str, episodes: Sequence[Episode]) -> dict[str, str]:
+    """Return the labels of a room's options by ID."""
     return {
         option.id: option.label
         for episode in episodes
         if episode.stream == room and episode.kind is EpisodeKind.POOL
-        for option in (_read(Option, payload) for payload in episode.payload["options"])
+        for option in (_parse_payload(Option, payload) for payload in episode.payload["options"])
     }
 
 
-def _read[Read: Value](kind: type[Read], payload: Mapping[str, Any]) -> Read:
-    """The value that a payload carries beside what the journal adds to it."""
+def _parse_payload[Read: Value](kind: type[Read], payload: Mapping[str, Any]) -> Read:
+    """Validate a payload as a model, ignoring the keys that the journal adds."""
     return kind.model_validate({name: payload[name] for name in kind.model_fields if name in payload})

@@ -1,32 +1,46 @@
-"""The Cypher of the fact graph: one text for FalkorDB and Neo4j. Times are parameters, never literals.
+"""Cypher for writes and exact listings, shared by FalkorDB and Neo4j.
 
-Every query names its group: on Neo4j all groups share one database.
+Every query filters by `$group`, because on Neo4j all groups share one database. Times are always parameters.
 """
 
 from graph.ontology import Relation
 
-FIND_RECORD = "MATCH (r:GraphRecord {group_id: $group}) RETURN r.embedder AS embedder, r.dimension AS dimension"
+READ_EMBEDDER = "MATCH (r:GraphRecord {group_id: $group}) RETURN r.embedder AS embedder, r.dimension AS dimension"
 
-WRITE_RECORD = """
+WRITE_EMBEDDER = """
 MERGE (r:GraphRecord {group_id: $group})
 SET r.embedder = $embedder, r.dimension = $dimension
 """
 
-ONE_NODE_AN_ID = (
+NEO4J_SCHEMA = (
     "DROP INDEX entity_uuid IF EXISTS",
     "CREATE CONSTRAINT one_node_an_id IF NOT EXISTS FOR (n:Entity) REQUIRE n.uuid IS UNIQUE",
+    "CREATE INDEX entity_group_id IF NOT EXISTS FOR (n:Entity) ON (n.group_id)",
+    "CREATE INDEX relation_uuid IF NOT EXISTS FOR ()-[e:RELATES_TO]-() ON (e.uuid)",
+    "CREATE INDEX relation_group_id IF NOT EXISTS FOR ()-[e:RELATES_TO]-() ON (e.group_id)",
+    "CREATE FULLTEXT INDEX node_name_and_summary IF NOT EXISTS FOR (n:Entity) ON EACH [n.name, n.summary, n.group_id]",
+    "CREATE FULLTEXT INDEX edge_name_and_fact IF NOT EXISTS FOR ()-[e:RELATES_TO]-() "
+    "ON EACH [e.name, e.fact, e.group_id]",
 )
-"""Neo4j only: FalkorDB writes one query at a time, so its MERGE cannot race once it knows the type."""
+"""The indices for Graphiti's node and edge search. Node IDs are unique, or concurrent MERGEs would duplicate nodes."""
 
-DECLARE_TYPES = f"CREATE (a:GraphRecord){''.join(f'-[:{relation}]->(a)' for relation in Relation)} DETACH DELETE a"
-"""FalkorDB only: MERGEs at once of a type that is new each make an edge (findings/falkordb-merge-doubles-new-type)."""
+FALKORDB_SCHEMA = (
+    "CREATE INDEX FOR (n:Entity) ON (n.uuid, n.group_id, n.name)",
+    "CREATE INDEX FOR ()-[e:RELATES_TO]-() ON (e.uuid, e.group_id, e.name)",
+    "CREATE INDEX FOR ()-[e:MENTIONS]-() ON (e.uuid, e.group_id)",
+    "CREATE FULLTEXT INDEX FOR (n:Entity) ON (n.name, n.summary, n.group_id)",
+    "CREATE FULLTEXT INDEX FOR ()-[e:RELATES_TO]-() ON (e.name, e.fact, e.group_id)",
+    # Concurrent MERGEs of an unknown type each create an edge, so every type is used once first.
+    f"CREATE (a:GraphRecord){''.join(f'-[:{relation}]->(a)' for relation in Relation)} DETACH DELETE a",
+)
+"""The same for FalkorDB. Dates are not indexed: `<=` would then match every row (FalkorDB #2239, Graphiti #1625)."""
 
 ENTITIES = """
 MATCH (n:Entity {group_id: $group}) WHERE n.uuid IN $ids
 RETURN n.uuid AS id, labels(n) AS labels, n.key AS key, n.name AS name, n.attributes AS attributes
 """
 
-MOMENTS = """
+SLOT_FACTS = """
 MATCH (s:Entity {group_id: $group})-[e:RELATES_TO]->(t:Entity)
 WHERE s.uuid IN $sources AND e.name IN $relations AND e.slot IN $slots
   AND (e.name <> 'CHATTED' OR e.invalid_at IS NULL OR e.invalid_at >= $since)
@@ -34,22 +48,22 @@ RETURN e.uuid AS id, s.uuid AS source, e.name AS relation, e.slot AS slot, e.val
        e.precedence AS precedence, e.episodes AS episodes, e.stated_end AS stated_end, e.invalid_at AS invalid_at,
        e.fact AS text, e.attributes AS attributes, t.uuid AS target
 """
-"""A session's slot grows with every turn. Turns that were over before `since` are not moved by what begins then."""
+"""A chat session's slot grows with every turn. Turns that ended before `$since` cannot change and are skipped."""
 
-RESTING_ON = """
+FACTS_BY_EVIDENCE = """
 MATCH (s:Entity {group_id: $group})-[e:RELATES_TO]->(:Entity)
 WHERE any(episode IN e.episodes WHERE episode IN $evidence)
 RETURN e.uuid AS id, s.uuid AS source, e.name AS relation, e.slot AS slot, e.valid_at AS valid_at,
        e.precedence AS precedence, e.episodes AS episodes, e.stated_end AS stated_end, e.invalid_at AS invalid_at
 """
 
-_FOREIGN = "e.episodes[0] IS NULL OR e.uuid IS NULL OR e.valid_at IS NULL"  # no fact is written so here
+_FOREIGN = "e.episodes[0] IS NULL OR e.uuid IS NULL OR e.valid_at IS NULL"  # not written by Parley
 
 FACT_IDS = f"""
 MATCH (:Entity {{group_id: $group}})-[e:RELATES_TO]->(:Entity)
 RETURN collect([e.uuid, CASE WHEN {_FOREIGN} THEN NULL ELSE e.episodes[0] END]) AS facts
 """
-"""One row, whatever limit the server sets to rows: each fact's id with that of its evidence, null for a foreign one."""
+"""Pairs of fact ID and evidence ID (null for a foreign fact), in one row to avoid the server's row limit."""
 
 DELETE_FOREIGN = f"""
 MATCH (s:Entity {{group_id: $group}})-[e:RELATES_TO]->(t:Entity) WHERE {_FOREIGN}
@@ -63,13 +77,13 @@ DELETE e
 """
 
 DELETE_ORPHANS = "MATCH (n:Entity {group_id: $group}) WHERE NOT n:Proposal AND NOT (n)--() DELETE n"
-"""A topic or a name that no fact leads to would still tell what was said."""
+"""A topic or name without facts would still reveal what was deleted."""
 
 COUNT_FACTS = "MATCH (:Entity {group_id: $group})-[e:RELATES_TO]->() RETURN count(e) AS facts"
 
 
-def project(relation: Relation) -> str:
-    """Write `(:Source)-[:RELATION {ts, until}]->(:Target)` beside RELATES_TO, so that plain Cypher reads naturally."""
+def build_typed_edge_query(relation: Relation) -> str:
+    """Build the query that mirrors `$facts` as `-[:RELATION {ts, until}]->` edges for plain Cypher."""
     return f"""
 UNWIND $facts AS fact
 MATCH (s:Entity {{uuid: fact.source, group_id: $group}}), (t:Entity {{uuid: fact.target, group_id: $group}})
@@ -78,8 +92,8 @@ SET r.ts = fact.ts, r.until = fact.until, r.group_id = $group, r.evidence_id = f
 """
 
 
-def end(relation: Relation) -> str:
-    """End facts and their projections in one write: another writer never sees, or leaves, one without the other."""
+def build_invalidation_query(relation: Relation) -> str:
+    """Build the query that atomically sets the `$ends` of facts and of their typed edges."""
     return f"""
 UNWIND $ends AS over
 MATCH (s:Entity {{uuid: over.source, group_id: $group}})-[e:RELATES_TO {{uuid: over.id}}]->(t:Entity)
@@ -88,46 +102,24 @@ SET e.invalid_at = over.invalid_at, e.expired_at = over.expired_at, r.until = ov
 """
 
 
-FACT = """
+FACT_COLUMNS = """
 RETURN e.uuid AS id, e.name AS relation, e.fact AS text, e.slot AS slot, e.valid_at AS valid_at,
        e.invalid_at AS invalid_at, e.episodes AS episodes, e.attributes AS attributes,
        labels(s) AS source_labels, s.key AS source_key, s.name AS source_name, s.attributes AS source_attributes,
        labels(t) AS target_labels, t.key AS target_key, t.name AS target_name, t.attributes AS target_attributes
 """
 
-_HELD_AT = "e.valid_at <= $at AND (e.invalid_at IS NULL OR e.invalid_at > $at)"
-_HELD_SINCE = "e.valid_at <= $at AND (e.invalid_at IS NULL OR (e.invalid_at > $since AND e.invalid_at > e.valid_at))"
+_VALID_AT = "e.valid_at <= $at AND (e.invalid_at IS NULL OR e.invalid_at > $at)"
 
 
-def facts_as_of(*, from_source: bool, of_relation: bool) -> str:
-    source = "{uuid: $source, group_id: $group}" if from_source else "{group_id: $group}"
-    relation = " AND e.name = $relation" if of_relation else ""
-    return f"MATCH (s:Entity {source})-[e:RELATES_TO]->(t:Entity) WHERE {_HELD_AT}{relation}{FACT}"
+def build_listing_query(*, by_source: bool, by_relation: bool) -> str:
+    """Build the query for facts valid at `$at`, optionally filtered by `$source` and `$relation`."""
+    source = "{uuid: $source, group_id: $group}" if by_source else "{group_id: $group}"
+    relation = " AND e.name = $relation" if by_relation else ""
+    return f"MATCH (s:Entity {source})-[e:RELATES_TO]->(t:Entity) WHERE {_VALID_AT}{relation}{FACT_COLUMNS}"
 
 
-def search(*, anchored: bool, cosine: str) -> str:
-    """Facts ranked by meaning and by shared words. `cosine` is the database's own function, in [0, 1].
-
-    An anchored search walks from the anchor: ranking the whole graph first and filtering afterwards loses the facts
-    of one twin among twenty thousand others.
-    """
-    start = (
-        "MATCH (a:Entity {uuid: $anchor, group_id: $group})-[e:RELATES_TO]-(:Entity) "
-        "WITH DISTINCT e, startNode(e) AS s, endNode(e) AS t"
-        if anchored
-        else "MATCH (s:Entity {group_id: $group})-[e:RELATES_TO]->(t:Entity) WITH e, s, t"
-    )
-    return f"""
-{start} WHERE e.name IN $relations AND {_HELD_SINCE}
-WITH e, s, t, 2 * {cosine} - 1 AS meaning,
-     size([word IN $words WHERE toLower(e.fact) CONTAINS word]) * 1.0 / $word_count AS shared
-WITH e, s, t, (1 - $keyword_weight) * meaning + $keyword_weight * shared AS score
-ORDER BY score DESC, e.uuid LIMIT $limit
-{FACT.rstrip()}, score
-"""
-
-
-CLEAR_SOME = """
+DELETE_BATCH = """
 MATCH (n:Entity|Episodic|GraphRecord {group_id: $group}) WITH n LIMIT 5000
 DETACH DELETE n
 RETURN count(*) AS deleted

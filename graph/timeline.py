@@ -1,20 +1,22 @@
-"""When a fact stops being true: at its own end, or when the next one of its slot begins, whichever is first (pure)."""
+"""Validity intervals: a fact ends at its stated end or when the next in its slot begins."""
 
 from collections.abc import Iterable
 from datetime import datetime
 from typing import NamedTuple
 
-from graph.ontology import family
+from graph.ontology import get_relation_family
 
 Slot = tuple[str, tuple[str, ...], str]
 """Source id, relations that supersede each other, slot name."""
 
 
-class Moment(NamedTuple):
-    """A stored fact as far as time is concerned.
+class FactInterval(NamedTuple):
+    """The part of a fact that determines when it is valid.
 
-    `stated_end` is the end it came with; `invalid_at` the end it has now. Facts of the same instant are ordered by
-    `precedence`, then by evidence id: the last of them holds, the others were never true.
+    Attributes:
+        source: The ID of its source node.
+        stated_end: The end that the fact itself states, if any.
+        invalid_at: Its stored end, which is earlier if it was superseded.
     """
 
     id: str
@@ -28,34 +30,35 @@ class Moment(NamedTuple):
     invalid_at: datetime | None
 
     @property
-    def place(self) -> Slot:
-        return (self.source, family(self.relation), self.slot)
+    def slot_key(self) -> Slot:
+        """The key shared by all facts that supersede each other."""
+        return (self.source, get_relation_family(self.relation), self.slot)
 
     @property
-    def weight(self) -> tuple[int, str]:
-        """Which of two statements of the same instant holds: the greater."""
+    def priority(self) -> tuple[int, str]:
+        """The order of facts that begin together. The highest holds; the others are never valid."""
         return (self.precedence, self.evidence_id)
 
 
-def ends(moments: Iterable[Moment]) -> dict[str, datetime | None]:
-    """Fact id -> when it stops being true. Depends on what the facts say only, not on the order they arrived in."""
-    slots: dict[Slot, list[Moment]] = {}
-    for moment in moments:
-        slots.setdefault(moment.place, []).append(moment)
-    found: dict[str, datetime | None] = {}
+def compute_end_times(intervals: Iterable[FactInterval]) -> dict[str, datetime | None]:
+    """Return when each fact ends, by ID, or None if it is still valid. Input order does not matter."""
+    slots: dict[Slot, list[FactInterval]] = {}
+    for interval in intervals:
+        slots.setdefault(interval.slot_key, []).append(interval)
+    end_times: dict[str, datetime | None] = {}
     for chain in slots.values():
-        chain.sort(key=lambda moment: (moment.valid_at, moment.weight))
-        for moment, following in zip(chain, [*chain[1:], None], strict=True):
-            limits = [moment.stated_end, following.valid_at if following else None]
-            found[moment.id] = min((limit for limit in limits if limit is not None), default=None)
-    return found
+        chain.sort(key=lambda interval: (interval.valid_at, interval.priority))
+        for interval, following in zip(chain, [*chain[1:], None], strict=True):
+            limits = [interval.stated_end, following.valid_at if following else None]
+            end_times[interval.id] = min((limit for limit in limits if limit is not None), default=None)
+    return end_times
 
 
-def holding(moments: Iterable[Moment]) -> dict[str, Moment]:
-    """Fact id -> the statement that holds where several share an id (same slot, same instant)."""
-    held: dict[str, Moment] = {}
-    for moment in moments:
-        other = held.get(moment.id)
-        if other is None or moment.weight >= other.weight:
-            held[moment.id] = moment
-    return held
+def resolve_duplicates(intervals: Iterable[FactInterval]) -> dict[str, FactInterval]:
+    """Return the highest-priority interval for each fact ID (same relation, slot and start)."""
+    winners: dict[str, FactInterval] = {}
+    for interval in intervals:
+        other = winners.get(interval.id)
+        if other is None or interval.priority >= other.priority:
+            winners[interval.id] = interval
+    return winners

@@ -1,0 +1,1 @@
+"""Import files and remote sources: parse them, extract statements and append journal events."""

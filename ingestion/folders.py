@@ -1,4 +1,4 @@
-"""Walking a folder for ingestion: which of its files are taken, and under which names."""
+"""List the files to import from a folder."""
 
 import os
 from collections.abc import Callable
@@ -6,25 +6,28 @@ from pathlib import Path, PurePath
 from stat import S_ISREG
 
 
-def files_in(folder: Path, failed: Callable[[Path, OSError], None]) -> list[tuple[Path, os.stat_result]]:
-    """Its files at any depth, in order. Left out: links, what is hidden, and all that lies in a hidden folder.
+def list_files(folder: Path, on_error: Callable[[Path, OSError], None]) -> list[tuple[Path, os.stat_result]]:
+    """Return the (path, stat) of each regular file under a folder, sorted by path.
 
-    `failed` hears of whatever cannot be looked at, a folder or a file; the others are found all the same.
+    Symbolic links, hidden files and hidden folders are skipped.
+
+    Args:
+        on_error: Called for each unreadable file or folder. The walk continues.
     """
-    found: list[tuple[Path, os.stat_result]] = []
-    for place, folders, names in folder.walk(on_error=lambda error: failed(Path(error.filename), error)):
+    files: list[tuple[Path, os.stat_result]] = []
+    for directory, folders, names in folder.walk(on_error=lambda error: on_error(Path(error.filename), error)):
         folders[:] = [name for name in folders if not name.startswith(".")]
-        for path in (place / name for name in names if not name.startswith(".")):
+        for path in (directory / name for name in names if not name.startswith(".")):
             try:
-                told = path.lstat()
+                stat = path.lstat()
             except OSError as error:
-                failed(path, error)
+                on_error(path, error)
                 continue
-            if S_ISREG(told.st_mode):
-                found.append((path, told))
-    return sorted(found, key=lambda each: each[0])
+            if S_ISREG(stat.st_mode):
+                files.append((path, stat))
+    return sorted(files, key=lambda entry: entry[0])
 
 
-def called(path: PurePath) -> str:
-    """A path as utf-8 can carry it: each byte that is no text is U+FFFD."""
+def format_path(path: PurePath) -> str:
+    """Return a path in POSIX form, replacing bytes that are not valid UTF-8 with U+FFFD."""
     return os.fsencode(path.as_posix()).decode("utf-8", "replace")

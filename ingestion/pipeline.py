@@ -1,7 +1,6 @@
-"""One uploaded file from its original to the journal. A bad file is set aside with its reason; the others go on.
+"""Import one uploaded file into the journal, dead-lettering it if it cannot be parsed.
 
-Everything is keyed by what the file says, so a worker may be lost at any line: the file is read again, and what is
-already in the journal stays as it is.
+Event keys derive from content, so an import is idempotent and can be retried after a crash at any point.
 """
 
 import asyncio
@@ -14,55 +13,61 @@ from contextlib import AbstractAsyncContextManager
 from dataclasses import dataclass, field
 from itertools import batched
 
-from ingestion.events.chunking import Borders, Wordpieces
-from ingestion.events.contents import contents_of
-from ingestion.events.drafts import Upload
-from ingestion.events.items import Items, event_versions, names_of, stated_versions
-from ingestion.events.normalise import document_drafts, mark_private
-from ingestion.events.removals import removed, series_of
-from ingestion.events.shared_context import shared_drafts
+from ingestion.events.chunking import ChunkBoundaries, Wordpieces
+from ingestion.events.contents import summarize_contents
+from ingestion.events.drafts import UploadContext
+from ingestion.events.items import DocumentItems, build_event_versions, build_fact_versions, list_item_ids
+from ingestion.events.normalise import build_document_drafts, mark_private
+from ingestion.events.removals import build_calendar_retractions, list_cancelled_series
+from ingestion.events.shared_context import build_shared_drafts
 from ingestion.events.statements import build_statement_drafts, collect_sources
-from ingestion.events.versions import Version, decided, find_settled, kept_quiet
-from ingestion.sources import Intake, Item, Reading, Refused, read
-from memory.encoders.bpe import token_count
-from memory.files.originals import Originals
-from memory.journal.contents import Contents
-from memory.journal.documents import Documents
-from memory.journal.events import About, PostgresJournal
+from ingestion.events.versions import ItemVersion, find_private_items, find_settled, reconcile_versions
+from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.registry import parse_file
+from memory.encoders.bpe import count_tokens
+from memory.files.originals import OriginalStore
+from memory.journal.documents import DocumentStore
+from memory.journal.events import ItemSelection, PostgresJournal
 from memory.journal.registry import Person, Registry
-from memory.journal.uploads import FileJob, FilePlace
+from memory.journal.uploads import FileContents, FileJob, FileKey
 from parley.clock import Clock
 from parley.errors import IngestionError, RequestError, SyncError
 from parley.extraction import Author, ExtractedStatement, PreferenceExtractor, SourceText
 from parley.identity import twin_address
-from parley.log import bound
+from parley.log import bind_scope
 from parley.profile.entries import ProfileEntry
 from parley.records import Draft, Episode, EpisodeKind, Value
 from parley.resilience.backoff import Backoff
 
 log = logging.getLogger(__name__)
 
-_BATCH = 1000  # drafts in one commit
-_ITEMS = 250  # items in one commit: each with what its person says in it
-_CHUNKS = 20
+_DRAFTS_PER_COMMIT = 1000
+_ITEMS_PER_COMMIT = 250  # Each with its extracted statements.
+_CHUNKS_PER_COMMIT = 20
 _PRIVATE_QUOTES = "private_quotes"
-TRIES = 5
+MAX_ATTEMPTS = 5
 
 
-class Outcome(Value):
-    """How a job ended: done (also when something was set aside), or to be tried again after `after_s` seconds."""
+class JobOutcome(Value):
+    """The result of a background job. A dead-lettered file counts as done.
+
+    Attributes:
+        again: Whether to retry the job.
+        reason: Why it failed.
+        after_s: Seconds to wait before retrying.
+    """
 
     again: bool = False
     reason: str = ""
     after_s: float = 0.0
 
 
-DONE = Outcome()
+DONE = JobOutcome()
 
 
 @dataclass(frozen=True)
 class IngestionStores:
-    """Where a file comes from and where what it says goes.
+    """The stores, models and limits that the pipeline depends on.
 
     Attributes:
         load_entries: Returns a person's current profile entries, which new statements may supersede.
@@ -70,8 +75,8 @@ class IngestionStores:
             journaled, so that files which are imported at the same time see each other's statements.
     """
 
-    documents: Documents
-    originals: Originals
+    documents: DocumentStore
+    originals: OriginalStore
     registry: Registry
     journal: PostgresJournal
     clock: Clock
@@ -80,66 +85,86 @@ class IngestionStores:
     extractor: PreferenceExtractor
     load_entries: Callable[[Author], Awaitable[Sequence[ProfileEntry]]]
     lock_profile: Callable[[str], AbstractAsyncContextManager[object]]
-    tokens: Callable[[str], int] = token_count
-    tries: int = TRIES
+    tokens: Callable[[str], int] = count_tokens
+    tries: int = MAX_ATTEMPTS
     retry_s: float = 1.0
 
 
-class Pipeline:
-    """Reads one file a call."""
+class IngestionPipeline:
+    """Runs file import jobs."""
 
     def __init__(self, stores: IngestionStores) -> None:
         self._stores = stores
 
-    async def read_file(self, place: FilePlace) -> Outcome:
-        job = await self._stores.documents.start(place)
+    async def import_file(self, place: FileKey) -> JobOutcome:
+        """Parse one queued file, extract its statements and append its events to the journal.
+
+        A rejected file is dead-lettered at once. Other failures are retried with backoff, up to `stores.tries`
+        attempts.
+
+        Args:
+            place: The upload and the file's position in it.
+        """
+        job = await self._stores.documents.start_file(place)
         if job is None:
             return DONE
-        with bound(transaction=job.transaction_id, twin=job.person):
-            return await self._deal_with(job)
+        with bind_scope(transaction=job.transaction_id, twin=job.person):
+            return await self._run_job(job)
 
-    async def _deal_with(self, job: FileJob) -> Outcome:
+    async def _run_job(self, job: FileJob) -> JobOutcome:
         documents = self._stores.documents
-        if job.attempts > self._stores.tries:  # whoever read it was killed each time
-            await documents.set_aside(job, "worker_lost", "Reading it ended the reader, time and again.")
+        if job.attempts > self._stores.tries:  # Every attempt killed its worker.
+            await documents.dead_letter_file(
+                job, "worker_lost", "The worker crashed on every attempt to import this file."
+            )
             return DONE
         try:
-            await documents.mark_read(job, await _Reading(self._stores, job).append())
-        except Refused as refusal:
-            advice = f" {refusal.what_to_do}" if refusal.what_to_do else ""
-            await documents.set_aside(job, refusal.code, f"{refusal}{advice}")
-        except RequestError as refusal:  # it was erased meanwhile, or holds what cannot be stored
-            await documents.holdings.discard([job.sha256])
-            return await self._again(job, "unreadable", f"It could not be read: {type(refusal).__name__}.")
+            await documents.mark_read(job, await _FileImport(self._stores, job).run())
+        except RejectedInputError as rejection:
+            advice = f" {rejection.what_to_do}" if rejection.what_to_do else ""
+            await documents.dead_letter_file(job, rejection.code, f"{rejection}{advice}")
+        except RequestError as rejection:  # it was erased meanwhile, or holds what cannot be stored
+            await documents.references.delete_unreferenced([job.sha256])
+            return await self._retry_or_dead_letter(
+                job, "unreadable", f"It could not be read: {type(rejection).__name__}."
+            )
         except SyncError as error:
-            return await self._again(job, "store_unavailable", str(error))
+            return await self._retry_or_dead_letter(job, "store_unavailable", str(error))
         except Exception as error:
-            log.exception("a file could not be read", extra={"upload": job.upload, "place": job.place})
-            return await self._again(job, "unreadable", f"It could not be read: {type(error).__name__}.")
+            log.exception("File import failed", extra={"upload": job.upload, "place": job.place})
+            return await self._retry_or_dead_letter(job, "unreadable", f"It could not be read: {type(error).__name__}.")
         return DONE
 
-    async def _again(self, job: FileJob, code: str, reason: str) -> Outcome:
+    async def _retry_or_dead_letter(self, job: FileJob, code: str, reason: str) -> JobOutcome:
         if job.attempts >= self._stores.tries:
-            await self._stores.documents.set_aside(job, code, reason)
+            await self._stores.documents.dead_letter_file(job, code, reason)
             return DONE
-        await self._stores.documents.put_back(job, code, reason)
-        backoff = Backoff(first_s=self._stores.retry_s, longest_s=math.inf)
-        return Outcome(again=True, reason=reason, after_s=backoff.wait_s(job.attempts - 1))
+        await self._stores.documents.requeue_file(job, code, reason)
+        backoff = Backoff(initial_s=self._stores.retry_s, max_s=math.inf)
+        return JobOutcome(again=True, reason=reason, after_s=backoff.compute_delay(job.attempts - 1))
 
 
-def looked_at(name: str, data: bytes, person: Person, stores: IngestionStores) -> tuple[str, Contents]:
-    """What would be read of a file: its kind of source and its contents. Nothing is kept. Raises Refused."""
+def preview_file(name: str, data: bytes, person: Person, stores: IngestionStores) -> tuple[str, FileContents]:
+    """Parse a file without storing anything, and return its format label and a content summary.
+
+    Raises:
+        RejectedInputError: If it cannot be parsed or the person is not among its authors.
+    """
     now, names = stores.clock.now(), (person.name, *person.aliases)
-    reading = read(name, data, Intake(now=now, timezone=person.timezone, names=names, limit_bytes=stores.limit_bytes))
-    about = Upload(
+    document = parse_file(
+        name, data, ParseOptions(now=now, timezone=person.timezone, names=names, limit_bytes=stores.limit_bytes)
+    )
+    upload = UploadContext(
         person=Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone),
         sha256=hashlib.sha256(data).hexdigest(),
         name=name,
         size=len(data),
         uploaded_at=now,
     )
-    drafts = document_drafts(reading, about, stores.wordpieces, Borders(stores.tokens))
-    return reading.source, contents_of(reading, about, Items(reading, about, stores.wordpieces), drafts)
+    drafts = build_document_drafts(document, upload, stores.wordpieces, ChunkBoundaries(stores.tokens))
+    return document.source, summarize_contents(
+        document, upload, DocumentItems(document, upload, stores.wordpieces), drafts
+    )
 
 
 def _is_legacy(document: Episode) -> bool:
@@ -148,60 +173,64 @@ def _is_legacy(document: Episode) -> bool:
 
 
 @dataclass
-class _Reading:
-    """One file under way: what was found in it, batch by batch, into the journal."""
+class _FileImport:
+    """One import in progress."""
 
     stores: IngestionStores
     job: FileJob
-    last: int = 0
+    last_version: int = 0
     done: int = 0
     total: int = 0
     source: str = field(default="document")
 
-    async def append(self) -> int:
-        """Append what the file says; returns the version of its last event in the person's stream."""
-        about, reading = await self._open()
-        items = Items(reading, about, self.stores.wordpieces)  # refused before anything of it is in the journal
-        borders = Borders(self.stores.tokens, await self._chunk_ends())
-        drafts = await asyncio.to_thread(document_drafts, reading, about, self.stores.wordpieces, borders)
-        await self.stores.documents.tell(self.job, contents_of(reading, about, items, drafts))
+    async def run(self) -> int:
+        """Journal the file in batches and return the stream version of its last event."""
+        upload, document = await self._load_and_parse()
+        items = DocumentItems(document, upload, self.stores.wordpieces)  # May reject, so it precedes all writes.
+        borders = ChunkBoundaries(self.stores.tokens, await self._load_chunk_ends())
+        drafts = await asyncio.to_thread(build_document_drafts, document, upload, self.stores.wordpieces, borders)
+        await self.stores.documents.report_contents(self.job, summarize_contents(document, upload, items, drafts))
         chunks = [draft for draft in drafts if draft.kind is EpisodeKind.CHUNK]
-        self.source = reading.source
-        self.total = len(chunks) + len(reading.items) + len(reading.stated) + len(reading.events)
+        self.source = document.source
+        self.total = len(chunks) + len(document.items) + len(document.stated) + len(document.events)
         head = [draft for draft in drafts if draft.kind is not EpisodeKind.CHUNK]
-        document = await self._append_document(head, reading, about)
-        for some in batched(chunks, _CHUNKS):
-            await self._drafts([mark_private(chunk, document.payload.get(_PRIVATE_QUOTES, ())) for chunk in some])
-            await self._told(len(some))
-        for some in batched(reading.items, _ITEMS):
-            await self._append_items(some, items, about)
-        is_repeated_legacy = _is_legacy(document) and document.transaction_id != self.job.transaction_id
-        await self._versions([] if is_repeated_legacy else list(stated_versions(reading, about)), len(reading.stated))
-        await self._calendar(reading, about)
-        return self.last
+        event = await self._append_document(head, document, upload)
+        for batch in batched(chunks, _CHUNKS_PER_COMMIT):
+            await self._append_drafts([mark_private(chunk, event.payload.get(_PRIVATE_QUOTES, ())) for chunk in batch])
+            await self._report_progress(len(batch))
+        for batch in batched(document.items, _ITEMS_PER_COMMIT):
+            await self._append_items(batch, items, upload)
+        is_repeated_legacy = _is_legacy(event) and event.transaction_id != self.job.transaction_id
+        await self._append_versions(
+            [] if is_repeated_legacy else list(build_fact_versions(document, upload)), len(document.stated)
+        )
+        await self._append_calendar(document, upload)
+        return self.last_version
 
-    async def _chunk_ends(self) -> list[int]:
-        """Of what an earlier reading of this file has left in the journal."""
+    async def _load_chunk_ends(self) -> list[int]:
+        """Return the end offsets of the chunks journaled by an earlier import of this file."""
         stream, ends = twin_address(self.job.person), list[int]()
         while chunk := await self.stores.journal.find(stream, f"chunk:{self.job.sha256}:{len(ends)}"):
             ends.append(chunk.payload["end"])
         return ends
 
-    async def _append_document(self, drafts: Sequence[Draft], reading: Reading, about: Upload) -> Episode:
+    async def _append_document(
+        self, drafts: Sequence[Draft], document: ParsedDocument, upload: UploadContext
+    ) -> Episode:
         """Journal the document event, `drafts[0]`, in one commit with its statements, and return it as stored.
 
         The event thus proves that the text was extracted. That must not happen twice: an LLM would word its results
         differently, and entries that the person has removed would come back.
         """
-        document, *others = drafts
+        event, *others = drafts
         async with self.stores.lock_profile(self.job.person):
-            sources = [] if await self._is_extracted(document) else collect_sources(reading, about)
-            statements = build_statement_drafts(reading, about, await self._extract(sources, about.person))
-            spans = (each.payload["span"] for each in statements if each.payload["private"])
-            payload = document.payload | {_PRIVATE_QUOTES: [[span["start"], span["end"]] for span in spans]}
-            events = [document.model_copy(update={"payload": payload}), *others, *statements]
+            sources = [] if await self._is_extracted(event) else collect_sources(document, upload)
+            statements = build_statement_drafts(document, upload, await self._extract(sources, upload.person))
+            spans = (draft.payload["span"] for draft in statements if draft.payload["private"])
+            payload = event.payload | {_PRIVATE_QUOTES: [[span["start"], span["end"]] for span in spans]}
+            events = [event.model_copy(update={"payload": payload}), *others, *statements]
             stored = await self.stores.journal.append(events, self.job.transaction_id)
-        self._reached(stored)
+        self._track_version(stored)
         await self._share(drafts)
         return stored[0]
 
@@ -209,7 +238,7 @@ class _Reading:
         stored = await self.stores.journal.find(document.stream, document.key)
         if stored is not None and _is_legacy(stored) and stored.transaction_id == self.job.transaction_id:
             # An upgrade interrupted this import, and earlier versions journaled the statements last.
-            return await self.stores.journal.has(document.stream, f"preference:{self.job.sha256}:")
+            return await self.stores.journal.has_key_prefix(document.stream, f"preference:{self.job.sha256}:")
         return stored is not None
 
     async def _extract(self, sources: Sequence[SourceText], author: Author) -> Sequence[ExtractedStatement]:
@@ -220,20 +249,22 @@ class _Reading:
             await self.stores.documents.report_extraction(self.job, extraction.rejected, extraction.fallback)
         return extraction.statements
 
-    async def _open(self) -> tuple[Upload, Reading]:
+    async def _load_and_parse(self) -> tuple[UploadContext, ParsedDocument]:
         job, stores = self.job, self.stores
-        person = await stores.registry.person(job.person)
+        person = await stores.registry.get_person(job.person)
         data = await stores.originals.read(job.sha256)
         if hashlib.sha256(data).hexdigest() != job.sha256:
             raise IngestionError(f"the stored original of {job.name!r} is damaged")
         names = (person.name, *person.aliases)
-        intake = Intake(now=job.uploaded_at, timezone=person.timezone, names=names, limit_bytes=stores.limit_bytes)
-        reading = await asyncio.to_thread(read, job.name, data, intake)
-        if reading.text_is_upload:
-            await stores.originals.drop_text(job.sha256)
+        options = ParseOptions(
+            now=job.uploaded_at, timezone=person.timezone, names=names, limit_bytes=stores.limit_bytes
+        )
+        document = await asyncio.to_thread(parse_file, job.name, data, options)
+        if document.text_is_upload:
+            await stores.originals.delete_text(job.sha256)
         else:
-            await stores.originals.put_text(job.sha256, reading.text)
-        about = Upload(
+            await stores.originals.put_text(job.sha256, document.text)
+        upload = UploadContext(
             person=Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone),
             sha256=job.sha256,
             name=job.name,
@@ -242,9 +273,9 @@ class _Reading:
             uploaded_at=job.uploaded_at,
             own=job.own,
         )
-        return about, reading
+        return upload, document
 
-    async def _append_items(self, batch: Sequence[Item], items: Items, about: Upload) -> None:
+    async def _append_items(self, batch: Sequence[Item], items: DocumentItems, upload: UploadContext) -> None:
         """Journal messages or posts with their statements. Those already in the journal are not extracted again."""
         sources = {item: source for item in batch if (source := items.build_source(item))}
         identities = {item: items.identify(item) for item in sources}
@@ -253,53 +284,56 @@ class _Reading:
             settled = find_settled(await self.stores.journal.read_items(twin_address(self.job.person), names))
             new = [item for item in sources if identities[item] not in settled]
             new.sort(key=lambda item: sources[item].written_at)
-            found = defaultdict[Item, list[ExtractedStatement]](list)
-            for each in await self._extract([sources[item] for item in new], about.person):
-                found[new[each.source]].append(each)
-            await self._versions([items.version(item, found[item]) for item in batch], len(batch))
+            statements = defaultdict[Item, list[ExtractedStatement]](list)
+            for each in await self._extract([sources[item] for item in new], upload.person):
+                statements[new[each.source]].append(each)
+            await self._append_versions([items.build_version(item, statements[item]) for item in batch], len(batch))
 
-    async def _calendar(self, reading: Reading, about: Upload) -> None:
-        versions = list(event_versions(reading, about))
-        for some in batched(versions, _BATCH):
-            await self._versions(some, len(some))
-        if reading.calendar is not None:
-            whole = reading.calendar.id if reading.calendar.whole else None
-            asked = About(items=(), calendar=whole, series=series_of(reading))
+    async def _append_calendar(self, document: ParsedDocument, upload: UploadContext) -> None:
+        versions = list(build_event_versions(document, upload))
+        for batch in batched(versions, _DRAFTS_PER_COMMIT):
+            await self._append_versions(batch, len(batch))
+        if document.calendar is not None:
+            snapshot_id = document.calendar.id if document.calendar.whole else None
+            scope = ItemSelection(items=(), calendar=snapshot_id, series=list_cancelled_series(document))
             stream = twin_address(self.job.person)
-            self._reached(
+            self._track_version(
                 await self.stores.journal.reconcile(
-                    stream, asked, lambda stored: removed(reading, about, stored), self.job.transaction_id
+                    stream,
+                    scope,
+                    lambda stored: build_calendar_retractions(document, upload, stored),
+                    self.job.transaction_id,
                 )
             )
 
-    async def _versions(self, versions: Sequence[Version], count: int) -> None:
+    async def _append_versions(self, versions: Sequence[ItemVersion], count: int) -> None:
         if not count:
             return
-        asked = About(items=names_of(versions))
-        quiet: set[tuple[str, str]] = set()
+        scope = ItemSelection(items=list_item_ids(versions))
+        private_items: set[tuple[str, str]] = set()
 
         def decide(stored: Sequence[Episode]) -> list[Draft]:
-            quiet.update(kept_quiet(stored))
-            return decided(versions, stored)
+            private_items.update(find_private_items(stored))
+            return reconcile_versions(versions, stored)
 
         stream = twin_address(self.job.person)
-        self._reached(await self.stores.journal.reconcile(stream, asked, decide, self.job.transaction_id))
-        told = [each for each in versions if (each.item, each.drafts[0].payload.get("text")) not in quiet]
-        await self._share([draft for version in told for draft in version.drafts])
-        await self._told(count)
+        self._track_version(await self.stores.journal.reconcile(stream, scope, decide, self.job.transaction_id))
+        shareable = [each for each in versions if (each.item, each.drafts[0].payload.get("text")) not in private_items]
+        await self._share([draft for version in shareable for draft in version.drafts])
+        await self._report_progress(count)
 
-    async def _drafts(self, drafts: Sequence[Draft]) -> None:
-        for some in batched(drafts, _BATCH):
-            self._reached(await self.stores.journal.append(some, self.job.transaction_id))
+    async def _append_drafts(self, drafts: Sequence[Draft]) -> None:
+        for batch in batched(drafts, _DRAFTS_PER_COMMIT):
+            self._track_version(await self.stores.journal.append(batch, self.job.transaction_id))
         await self._share(drafts)
 
     async def _share(self, drafts: Sequence[Draft]) -> None:
-        if self.job.project and (shared := shared_drafts(self.job.project, self.job.person, drafts)):
+        if self.job.project and (shared := build_shared_drafts(self.job.project, self.job.person, drafts)):
             await self.stores.journal.append(shared, self.job.transaction_id)
 
-    async def _told(self, more: int) -> None:
-        self.done += more
-        await self.stores.documents.progress(self.job, self.source, self.total, self.done)
+    async def _report_progress(self, count: int) -> None:
+        self.done += count
+        await self.stores.documents.report_progress(self.job, self.source, self.total, self.done)
 
-    def _reached(self, appended: Iterable[Episode]) -> None:
-        self.last = max(self.last, *(each.version for each in appended), 0)
+    def _track_version(self, appended: Iterable[Episode]) -> None:
+        self.last_version = max(self.last_version, *(each.version for each in appended), 0)

@@ -1,72 +1,80 @@
-"""A remote source read once: what it gave is kept like an upload, in the commit that says how far it was read."""
+"""Poll a connector, storing its files as an upload in the same transaction as its cursor."""
 
 import logging
 from collections.abc import Mapping
 
-from ingestion.pipeline import DONE, Outcome
-from ingestion.remotes.fetching import Fetched, Remote
-from ingestion.sources import Refused
-from memory.journal.connections import ConnectionName, Connections, SourceConnection
-from memory.journal.documents import Documents
+from ingestion.connectors.base import Connector, FetchResult
+from ingestion.parsers.base import RejectedInputError
+from ingestion.pipeline import DONE, JobOutcome
+from memory.journal.connections import ConnectionKey, ConnectionStore, SourceConnection
+from memory.journal.documents import DocumentStore
 from memory.journal.uploads import NewFile, NewUpload
 from memory.postgres import Connection
 from parley.errors import IngestionError
 from parley.identity import new_transaction
-from parley.log import bound
+from parley.log import bind_scope
 
 log = logging.getLogger(__name__)
 
-_MOST_ROUNDS = 200
-"""How often one poll asks for more."""
+_MAX_BATCHES = 200
+"""Per poll."""
 
 
-class Polling:
-    """`remotes`: by kind, whoever can fetch it."""
+class ConnectorPoller:
+    """Runs polling jobs, given the connectors by kind."""
 
-    def __init__(self, connections: Connections, documents: Documents, remotes: Mapping[str, Remote]) -> None:
-        self._connections, self._documents, self._remotes = connections, documents, remotes
+    def __init__(
+        self, connections: ConnectionStore, documents: DocumentStore, connectors: Mapping[str, Connector]
+    ) -> None:
+        self._connections, self._documents, self._connectors = connections, documents, connectors
 
-    async def poll(self, name: ConnectionName) -> Outcome:
+    async def poll(self, name: ConnectionKey) -> JobOutcome:
+        """Fetch and store everything new for a connection.
+
+        Failures are recorded on the connection. The outcome asks for a retry unless the failure is permanent.
+        """
         connection = await self._connections.find(name)
-        if connection is None:  # it was dropped while its job waited
+        if connection is None:  # Deleted while the job was queued.
             return DONE
-        with bound(twin=name.person):
+        with bind_scope(twin=name.person):
             try:
-                return await self._read(connection)
-            except Refused as refusal:
-                await self._connections.failed(name, refusal.code, f"{refusal} {refusal.what_to_do}".strip())
-                return Outcome(again=False, reason=refusal.code)
+                return await self._fetch_batches(connection)
+            except RejectedInputError as rejection:
+                await self._connections.record_failure(
+                    name, rejection.code, f"{rejection} {rejection.what_to_do}".strip()
+                )
+                return JobOutcome(again=False, reason=rejection.code)
             except IngestionError as error:
-                await self._connections.failed(name, error.code.value, str(error))
+                await self._connections.record_failure(name, error.code.value, str(error))
                 wait = error.context.get("retry_after_s")
                 after_s = float(wait) if isinstance(wait, int | float) else 0.0
-                return Outcome(again=True, reason=str(error), after_s=after_s)
+                return JobOutcome(again=True, reason=str(error), after_s=after_s)
 
-    async def _read(self, connection: SourceConnection) -> Outcome:
-        remote, cursor = self._remotes[connection.kind], connection.cursor
-        wanted = {**connection.wanted, **connection.secret}
-        for _ in range(_MOST_ROUNDS):
-            fetched = await remote.fetch(wanted, cursor)
-            goes_on = await self._keep(connection, fetched)
+    async def _fetch_batches(self, connection: SourceConnection) -> JobOutcome:
+        connector, cursor = self._connectors[connection.kind], connection.cursor
+        config = {**connection.wanted, **connection.secret}
+        for _ in range(_MAX_BATCHES):
+            fetched = await connector.fetch(config, cursor)
+            is_current = await self._store_batch(connection, fetched)
             cursor = fetched.cursor
-            if not (fetched.more and goes_on):
+            if not (fetched.more and is_current):
                 break
         return DONE
 
-    async def _keep(self, read: SourceConnection, fetched: Fetched) -> bool:
-        """False: it was dropped meanwhile, or something else is wanted of it. What it gave is kept all the same."""
+    async def _store_batch(self, polled: SourceConnection, fetched: FetchResult) -> bool:
+        """Store files and cursor. Return False if the connection was changed or deleted meanwhile."""
         files = [
             NewFile(name=file.name[:255], media_type=file.media_type, data=file.data, own=file.own)
             for file in fetched.files
         ]
         if not files:
-            return await self._connections.advance(read, fetched.cursor)
-        same = True
+            return await self._connections.advance(polled, fetched.cursor)
+        is_current = True
 
         async def advance(connection: Connection) -> None:
-            nonlocal same
-            same = await self._connections.polled(connection, read, fetched.cursor)
+            nonlocal is_current
+            is_current = await self._connections.record_poll(connection, polled, fetched.cursor)
 
-        upload = NewUpload(read.person, None, files, new_transaction(), connection=f"{read.kind}/{read.name}")
-        await self._documents.receive(upload, advance)
-        return same
+        upload = NewUpload(polled.person, None, files, new_transaction(), connection=f"{polled.kind}/{polled.name}")
+        await self._documents.create_upload(upload, advance)
+        return is_current

@@ -1,7 +1,7 @@
-"""Unpacking an upload: the file itself, or those members of a zip that can be read.
+"""Split an upload into the files to parse.
 
-A zip's directory tells without reading the rest, so that pictures beside a chat cost nothing. What belongs together (an
-archive of X, an export of LinkedIn) stays one zip; any other member is a file of its own, for whatever source knows it.
+Media in a zip is skipped by name, without being read. Multi-file exports (X, LinkedIn) stay together as one zip, and
+every other member becomes a separate file.
 """
 
 import mimetypes
@@ -12,289 +12,296 @@ from itertools import chain
 from pathlib import PurePosixPath
 from typing import BinaryIO, NamedTuple
 
-from ingestion.sources import SOURCES, Intake, Reading, Refused, Source, check, read, source_of
-from ingestion.sources.archives import MOST_BYTES, Archive, is_zip, packed
-from ingestion.sources.calendars.ics import CalendarFile
-from ingestion.sources.chats.exports.telegram_page import TelegramPage
-from ingestion.sources.chats.telegram import TelegramExport
-from ingestion.sources.chats.transcript import Transcript
-from ingestion.sources.chats.whatsapp import WhatsAppChat
-from ingestion.sources.documents.text import TextFile
-from ingestion.sources.documents.webpage import WebPage
-from ingestion.sources.mail.folders import smaller_folders
-from ingestion.sources.mail.messages import MailFile
-from ingestion.sources.pdf.file import PdfFile
-from ingestion.sources.reading import ArchiveSource
+from ingestion.parsers.archives import MAX_BYTES, Archive, is_zip, repack_members
+from ingestion.parsers.base import ArchiveParser, Parser, RejectedInputError
+from ingestion.parsers.calendars.ics import IcsParser
+from ingestion.parsers.chats.telegram import TelegramHtmlParser, TelegramJsonParser
+from ingestion.parsers.chats.transcript import TranscriptParser
+from ingestion.parsers.chats.whatsapp import WhatsAppParser
+from ingestion.parsers.documents.text import TextParser
+from ingestion.parsers.documents.webpage import WebPageParser
+from ingestion.parsers.mail.mbox import split_mailbox
+from ingestion.parsers.mail.messages import EmailParser
+from ingestion.parsers.pdf.parser import PdfParser
+from ingestion.parsers.registry import PARSERS, find_parser, validate_file
 
-MOST_PARTS = 2_000
-MOST_UNPACKED = 10 * MOST_BYTES  # of all that is looked at in one zip, which is more than what is read of it
-_DEEP = 2  # zips within zips
-_HEAD = 1 << 20
-_PICTURES = ("image", "audio", "video", "font")
+MAX_PARTS = 2_000
+MAX_UNPACKED_BYTES = 10 * MAX_BYTES  # Includes the bytes read only to detect formats.
+_MAX_DEPTH = 2  # zips within zips
+_SNIFF_BYTES = 1 << 20
+_MEDIA_TYPES = ("image", "audio", "video", "font")
 _JUNK = ("__macosx", "thumbs.db", "desktop.ini")
-_CONTENTS = ("archive_browser.html", "your archive.html", "start_here.html", "export_results.html")
-"""Pages by which a program lets its archive be looked at: all pages beside them are that program's too."""
+_INDEX_PAGES = ("archive_browser.html", "your archive.html", "start_here.html", "export_results.html")
+"""Viewer pages of an export. If one is present, all HTML pages count as generated."""
 
-_KEPT_IN = ("data", "messages")  # what X and Discord keep there is read; beside it stands their README
-_DATA = (".json", ".js", ".csv", ".xml")
-_UNKNOWN = "no kind that is read here"
+_DATA_FOLDERS = ("data", "messages")  # X and Discord put a README next to these folders.
+_DATA_SUFFIXES = (".json", ".js", ".csv", ".xml")
+_UNKNOWN = "unsupported file type"
 
-_PROSE = (TextFile, WebPage, PdfFile)
-_BY_ITSELF = (WhatsAppChat, PdfFile, CalendarFile)
-"""These would take a whole zip for their own by one member of it."""
+_PROSE_PARSERS = (TextParser, WebPageParser, PdfParser)
+_SINGLE_FILE_PARSERS = (WhatsAppParser, PdfParser, IcsParser)
+"""Parsers that would claim a whole zip because of one member."""
 
 
-class Part(NamedTuple):
-    """One file to read. With `refusal` it cannot be, and there is nothing in `data`."""
+class UnpackedFile(NamedTuple):
+    """One file to parse. If it was rejected, `error` says why and `data` is empty."""
 
     name: str
     data: bytes
-    refusal: Refused | None = None
+    error: RejectedInputError | None = None
 
 
 class _Member(NamedTuple):
     name: str
-    source: Source
+    parser: Parser
 
 
-class Unpacked:
-    """One upload. `left_out`: what of a zip is not read and why, known once all `parts` were taken."""
+class Unpacker:
+    """Streams the files contained in one upload."""
 
-    def __init__(self, name: str, file: BinaryIO, limit: int, deep: int = 0) -> None:
-        """`limit`: bytes of one file that is read, whatever lies beside it."""
-        self.name, self._file, self._limit, self._deep = name, file, limit, deep
-        self._aside: dict[str, list[str]] = defaultdict(list)
-        self._inner: list[str] = []
+    def __init__(self, name: str, file: BinaryIO, limit: int, depth: int = 0) -> None:
+        """Wrap a seekable file. `limit` is the maximum size in bytes of each contained file."""
+        self.name, self._file, self._limit, self._depth = name, file, limit, depth
+        self._skipped: dict[str, list[str]] = defaultdict(list)
+        self._nested_warnings: list[str] = []
 
     @property
     def left_out(self) -> tuple[str, ...]:
-        told = (f"Left out of {self.name!r}: {_kinds(each)} ({why})." for why, each in self._aside.items() if each)
-        return (*told, *self._inner)
+        """Warnings about skipped members, complete once `iter_files` is exhausted."""
+        message = (
+            f"Left out of {self.name!r}: {_summarize_names(names)} ({reason})."
+            for reason, names in self._skipped.items()
+            if names
+        )
+        return (*message, *self._nested_warnings)
 
-    def parts(self) -> Iterator[Part]:
-        """One after the other, so that only one is held. Raises Refused when there is nothing at all to read."""
+    def iter_files(self) -> Iterator[UnpackedFile]:
+        """Yield the upload itself, the supported members of a zip, or the pieces of a large mailbox.
+
+        Raises:
+            RejectedInputError: If a zip cannot be opened, or has no supported files or too many.
+        """
         self._file.seek(0)
         if not is_zip(self._file.read(4)):
-            yield from self._plain(self._whole())
+            yield from self._unpack_plain_file(self._read_up_to_limit())
             return
         size = self._file.seek(0, 2)
-        archive = Archive(self.name, self._file, MOST_UNPACKED)
-        names = [name for name in archive.names() if not self._is_aside(name)]
-        found = 0
-        for part in self._opened(archive, names, self._whole() if size <= self._limit else None):
-            found += 1
-            if found > MOST_PARTS:
-                raise Refused("too_large", f"{self.name!r} holds more than {MOST_PARTS:,} files to read.", "Split it.")
+        archive = Archive(self.name, self._file, MAX_UNPACKED_BYTES)
+        names = [name for name in archive.names() if not self._skip_by_name(name)]
+        count = 0
+        for part in self._unpack_archive(archive, names, self._read_up_to_limit() if size <= self._limit else None):
+            count += 1
+            if count > MAX_PARTS:
+                raise RejectedInputError(
+                    "too_large", f"{self.name!r} holds more than {MAX_PARTS:,} files to read.", "Split it."
+                )
             yield part
-        if not found:
-            raise self._nothing()
+        if not count:
+            raise self._no_files_error()
 
-    def _plain(self, data: bytes) -> Iterator[Part]:
-        if len(data) > self._limit and MailFile().recognises(self.name, data):
+    def _unpack_plain_file(self, data: bytes) -> Iterator[UnpackedFile]:
+        if len(data) > self._limit and EmailParser().can_parse(self.name, data):
             self._file.seek(0)
-            yield from self._folders(self.name, self._file)
+            yield from self._split_mailbox(self.name, self._file)
         else:
-            yield self._checked(self.name, data)
+            yield self._validate(self.name, data)
 
-    def _folders(self, name: str, mails: BinaryIO) -> Iterator[Part]:
-        """A folder of mails that is too large, in parts."""
+    def _split_mailbox(self, name: str, mailbox: BinaryIO) -> Iterator[UnpackedFile]:
         path = PurePosixPath(name)
-        for number, data in enumerate(smaller_folders(mails, self._limit), 1):
-            yield self._checked(str(path.with_name(f"{path.stem} (part {number}){path.suffix}")), data)
+        for number, data in enumerate(split_mailbox(mailbox, self._limit), 1):
+            yield self._validate(str(path.with_name(f"{path.stem} (part {number}){path.suffix}")), data)
 
-    def _whole(self) -> bytes:
+    def _read_up_to_limit(self) -> bytes:
         self._file.seek(0)
         return self._file.read(self._limit + 1)
 
-    def _checked(self, name: str, data: bytes) -> Part:
+    def _validate(self, name: str, data: bytes) -> UnpackedFile:
         try:
-            check(name, data, self._limit)
-        except Refused as refusal:
-            return Part(name, b"", refusal)
-        return Part(name, data)
+            validate_file(name, data, self._limit)
+        except RejectedInputError as error:
+            return UnpackedFile(name, b"", error)
+        return UnpackedFile(name, data)
 
-    def _is_aside(self, name: str) -> bool:
-        """Whether its name alone says that nobody wrote it: pictures, and what a system leaves in folders."""
+    def _skip_by_name(self, name: str) -> bool:
+        """Return whether a member is media or a system file."""
         if any(part.startswith(".") or part.lower() in _JUNK for part in PurePosixPath(name).parts):
             return True
-        if (mimetypes.guess_type(name)[0] or "").partition("/")[0] in _PICTURES:
-            self._aside["pictures, sounds, films"].append(name)
+        if (mimetypes.guess_type(name)[0] or "").partition("/")[0] in _MEDIA_TYPES:
+            self._skipped["media files"].append(name)
             return True
         return False
 
-    def _opened(self, archive: Archive, names: list[str], small: bytes | None) -> Iterator[Part]:
-        """`small`: the zip itself, where it is no larger than any file may be: then it is kept as it came."""
-        export = _export(archive, names, small)
+    def _unpack_archive(self, archive: Archive, names: list[str], zip_data: bytes | None) -> Iterator[UnpackedFile]:
+        """Yield an archive's files. `zip_data` is the zip itself, if small enough to store unchanged."""
+        export = _find_export(archive, names, zip_data)
         if export is not None:
             data, folder, members = export
-            yield self._checked(self.name, data)
+            yield self._validate(self.name, data)
             beside = {name for name in names if name.startswith(folder)} - set(members)
-            self._aside["parts of the export that are not read"] += sorted(beside)
+            self._skipped["unused parts of the export"] += sorted(beside)
             names = [name for name in names if not name.startswith(folder)]
-        elif small is not None and not self.name.lower().endswith(".zip"):  # a document that is a zip inside
-            yield self._checked(self.name, small)
+        elif zip_data is not None and not self.name.lower().endswith(".zip"):  # A zip-based format such as .docx.
+            yield self._validate(self.name, zip_data)
             return
-        yield from self._members(archive, names, small)
+        yield from self._unpack_members(archive, names, zip_data)
 
-    def _members(self, archive: Archive, names: Sequence[str], small: bytes | None) -> Iterator[Part]:
-        known: list[_Member] = []
+    def _unpack_members(self, archive: Archive, names: Sequence[str], zip_data: bytes | None) -> Iterator[UnpackedFile]:
+        members: list[_Member] = []
         for name in names:
             if name.lower().endswith(".zip"):
-                yield from self._nested(archive, name)
+                yield from self._unpack_nested(archive, name)
                 continue
             try:
-                source = self._source(archive, name)
-            except Refused as refusal:  # locked, damaged, or packed like a bomb
-                yield Part(name, b"", refusal)
+                parser = self._find_parser(archive, name)
+            except RejectedInputError as error:  # Encrypted, damaged or a zip bomb.
+                yield UnpackedFile(name, b"", error)
                 continue
-            if source is not None:
-                known.append(_Member(name, source))
-        chats = [each for each in known if _is_chat(each.source) and not self._is_told_twice(each, known)]
-        others = [each for each in known if not _is_chat(each.source)]
-        sent = set[str]()
+            if parser is not None:
+                members.append(_Member(name, parser))
+        chats = [
+            member for member in members if _is_chat(member.parser) and not self._skip_duplicate_chat(member, members)
+        ]
+        others = [member for member in members if not _is_chat(member.parser)]
+        attachments = set[str]()
         for chat in chats:
-            part = self._part(archive, chat.name)
-            sent |= {each.name for each in others if _is_named(each.name, part.data)}
-            alone = len(chats) == 1 and len(sent) == len(others)
-            yield self._in_its_zip(archive, chat, small) if alone and part.refusal is None else part
-        self._aside["sent in a chat: whose words they are is not known"] += sorted(sent)
-        for each in self._own([each for each in others if each.name not in sent]):
-            if isinstance(each.source, MailFile) and archive.size(each.name) > self._limit:
-                yield from self._large_folder(archive, each.name)
+            part = self._read_member(archive, chat.name)
+            attachments |= {member.name for member in others if _is_attachment(member.name, part.data)}
+            alone = len(chats) == 1 and len(attachments) == len(others)
+            yield self._keep_zipped(archive, chat, zip_data) if alone and part.error is None else part
+        self._skipped["sent in a chat, author unknown"] += sorted(attachments)
+        for member in self._skip_generated([member for member in others if member.name not in attachments]):
+            if isinstance(member.parser, EmailParser) and archive.size(member.name) > self._limit:
+                yield from self._split_zipped_mailbox(archive, member.name)
             else:
-                yield self._part(archive, each.name)
+                yield self._read_member(archive, member.name)
 
-    def _is_told_twice(self, page: _Member, known: Sequence[_Member]) -> bool:
-        """Telegram writes a chat as pages, as JSON, or both. JSON knows more."""
-        folders = [each.name.rpartition("/")[0] for each in known if isinstance(each.source, TelegramExport)]
-        is_twice = isinstance(page.source, TelegramPage) and any(map(page.name.startswith, folders))
-        self._aside["the same chat stands beside it as JSON"] += [page.name] if is_twice else []
-        return is_twice
+    def _skip_duplicate_chat(self, page: _Member, members: Sequence[_Member]) -> bool:
+        """Return whether a Telegram HTML page has a JSON counterpart, which holds more detail."""
+        folders = [
+            member.name.rpartition("/")[0] for member in members if isinstance(member.parser, TelegramJsonParser)
+        ]
+        is_duplicate = isinstance(page.parser, TelegramHtmlParser) and any(map(page.name.startswith, folders))
+        self._skipped["the same chat is included as JSON"] += [page.name] if is_duplicate else []
+        return is_duplicate
 
-    def _large_folder(self, archive: Archive, name: str) -> Iterator[Part]:
+    def _split_zipped_mailbox(self, archive: Archive, name: str) -> Iterator[UnpackedFile]:
         try:
             if archive.is_bomb(name):
-                raise Refused("too_large", f"{name!r} in {self.name!r} unpacks to too much.", "Send it unpacked.")
-            with archive.opened(name) as mails:
-                yield from self._folders(name, mails)
-        except Refused as refusal:
-            yield Part(name, b"", refusal)
+                raise RejectedInputError(
+                    "too_large", f"{name!r} in {self.name!r} is too large when unpacked.", "Send it unpacked."
+                )
+            with archive.open(name) as mailbox:
+                yield from self._split_mailbox(name, mailbox)
+        except RejectedInputError as error:
+            yield UnpackedFile(name, b"", error)
 
-    def _source(self, archive: Archive, name: str) -> Source | None:
-        """Who reads this member, if anybody does."""
+    def _find_parser(self, archive: Archive, name: str) -> Parser | None:
         large = archive.size(name) > self._limit
-        data = archive.head(name, _HEAD) if large else archive.read(name, self._limit)
+        data = archive.read_head(name, _SNIFF_BYTES) if large else archive.read(name, self._limit)
         if not data.strip():
-            self._aside["empty"].append(name)
+            self._skipped["empty"].append(name)
             return None
         try:
-            return source_of(name, data)
-        except Refused:
-            self._aside[_UNKNOWN].append(name)
+            return find_parser(name, data)
+        except RejectedInputError:
+            self._skipped[_UNKNOWN].append(name)
             return None
 
-    def _part(self, archive: Archive, name: str) -> Part:
+    def _read_member(self, archive: Archive, name: str) -> UnpackedFile:
         if archive.size(name) > self._limit:
-            told = f"{name!r} in {self.name!r} has {archive.size(name):,} bytes; the limit is {self._limit:,}."
-            return Part(name, b"", Refused("too_large", told, "Export less of it at once."))
+            message = f"{name!r} in {self.name!r} has {archive.size(name):,} bytes; the limit is {self._limit:,}."
+            return UnpackedFile(name, b"", RejectedInputError("too_large", message, "Export less of it at once."))
         try:
-            return self._checked(name, archive.read(name, self._limit))
-        except Refused as refusal:
-            return Part(name, b"", refusal)
+            return self._validate(name, archive.read(name, self._limit))
+        except RejectedInputError as error:
+            return UnpackedFile(name, b"", error)
 
-    def _in_its_zip(self, archive: Archive, chat: _Member, small: bytes | None) -> Part:
-        """A zip's only file: with the zip's name where its reader knows such zips, which tells whose chat it is."""
-        data = packed(archive, [chat.name], self._limit) if small is None else small
-        if chat.source.recognises(self.name, data):
-            return self._checked(self.name, data)
-        return self._part(archive, chat.name)
+    def _keep_zipped(self, archive: Archive, chat: _Member, zip_data: bytes | None) -> UnpackedFile:
+        """Keep a lone chat zipped if its parser supports that, because the zip's name identifies the chat."""
+        data = repack_members(archive, [chat.name], self._limit) if zip_data is None else zip_data
+        if chat.parser.can_parse(self.name, data):
+            return self._validate(self.name, data)
+        return self._read_member(archive, chat.name)
 
-    def _nested(self, archive: Archive, name: str) -> Iterator[Part]:
-        if self._deep >= _DEEP or archive.size(name) > self._limit:
-            told = f"{name!r} in {self.name!r} is a zip too large, or too deep inside, to be opened."
-            yield Part(name, b"", Refused("too_large", told, "Upload it by itself."))
+    def _unpack_nested(self, archive: Archive, name: str) -> Iterator[UnpackedFile]:
+        if self._depth >= _MAX_DEPTH or archive.size(name) > self._limit:
+            message = f"{name!r} in {self.name!r} is a zip too large, or too deep inside, to be opened."
+            yield UnpackedFile(name, b"", RejectedInputError("too_large", message, "Upload it by itself."))
             return
         try:
-            inner = Unpacked(name, BytesIO(archive.read(name, self._limit)), self._limit, self._deep + 1)
-            yield from inner.parts()
-            self._inner += inner.left_out
-        except Refused as refusal:
-            yield Part(name, b"", refusal)
+            inner = Unpacker(name, BytesIO(archive.read(name, self._limit)), self._limit, self._depth + 1)
+            yield from inner.iter_files()
+            self._nested_warnings += inner.left_out
+        except RejectedInputError as error:
+            yield UnpackedFile(name, b"", error)
 
-    def _own(self, members: Sequence[_Member]) -> Iterator[_Member]:
-        """Without the texts that a program put beside its data: a README is nobody's own words."""
-        unknown = self._aside.get(_UNKNOWN, ())
-        made = {str(PurePosixPath(name).parent) for name in unknown if name.lower().endswith(_DATA)}
-        around = {str(folder) for name in made for folder in (PurePosixPath(name), *PurePosixPath(name).parents)}
-        paged = any(each.name.lower().endswith(_CONTENTS) for each in members)
-        for each in members:
-            beside = str(PurePosixPath(each.name).parent) in around and isinstance(each.source, _PROSE)
-            if beside or (paged and isinstance(each.source, WebPage)):
-                self._aside["written by the program whose data they stand beside"].append(each.name)
+    def _skip_generated(self, members: Sequence[_Member]) -> Iterator[_Member]:
+        """Drop prose next to an export's data files, such as a README, which the user did not write."""
+        unknown = self._skipped.get(_UNKNOWN, ())
+        data_folders = {str(PurePosixPath(name).parent) for name in unknown if name.lower().endswith(_DATA_SUFFIXES)}
+        export_folders = {
+            str(folder) for name in data_folders for folder in (PurePosixPath(name), *PurePosixPath(name).parents)
+        }
+        has_index = any(member.name.lower().endswith(_INDEX_PAGES) for member in members)
+        for member in members:
+            is_generated = str(PurePosixPath(member.name).parent) in export_folders and isinstance(
+                member.parser, _PROSE_PARSERS
+            )
+            if is_generated or (has_index and isinstance(member.parser, WebPageParser)):
+                self._skipped["generated by the exporting program"].append(member.name)
             else:
-                yield each
+                yield member
 
-    def _nothing(self) -> Refused:
-        told = " ".join(self.left_out) or "It is empty."
-        advice = "docs/sources.md says how each export is made; a text can be uploaded by itself."
-        return Refused("unsupported_type", f"{self.name!r} holds nothing that can be read here. {told}", advice)
-
-
-def read_all(name: str, data: bytes, intake: Intake) -> tuple[list[Reading], list[Refused]]:
-    """Every reading that one file gives, and what of it was refused."""
-    readings, refusals = list[Reading](), list[Refused]()
-    for part in Unpacked(name, BytesIO(data), intake.limit_bytes).parts():
-        try:
-            if part.refusal is not None:
-                raise part.refusal
-            readings.append(read(part.name, part.data, intake))
-        except Refused as refusal:
-            refusals.append(refusal)
-    return readings, refusals
+    def _no_files_error(self) -> RejectedInputError:
+        message = " ".join(self.left_out) or "It is empty."
+        advice = "Upload a supported export, or upload text files individually."
+        return RejectedInputError("unsupported_type", f"{self.name!r} contains no supported files. {message}", advice)
 
 
-def _export(archive: Archive, names: Sequence[str], small: bytes | None) -> tuple[bytes, str, Sequence[str]] | None:
-    """Of an export whose files belong together: a zip of them, the folder that is all its own, and which they are."""
-    everything: bytes | None = small
-    for source in SOURCES:
-        if isinstance(source, _BY_ITSELF):
+def _find_export(
+    archive: Archive, names: Sequence[str], zip_data: bytes | None
+) -> tuple[bytes, str, Sequence[str]] | None:
+    """Return a multi-file export's zip, root folder and members, or None."""
+    everything: bytes | None = zip_data
+    for parser in PARSERS:
+        if isinstance(parser, _SINGLE_FILE_PARSERS):
             continue
-        if isinstance(source, ArchiveSource):
-            members = source.belonging(names)
-            data = (small or packed(archive, members, MOST_BYTES)) if members else b""
+        if isinstance(parser, ArchiveParser):
+            members = parser.select_members(names)
+            data = (zip_data or repack_members(archive, members, MAX_BYTES)) if members else b""
         else:
             members = names
-            if everything is None and sum(map(archive.size, names)) <= MOST_BYTES:
-                everything = packed(archive, names, MOST_BYTES)
+            if everything is None and sum(map(archive.size, names)) <= MAX_BYTES:
+                everything = repack_members(archive, names, MAX_BYTES)
             data = everything or b""
-        if data and source.recognises(archive.name, data):
-            return data, _folder(members) if members is not names else "", members
+        if data and parser.can_parse(archive.name, data):
+            return data, _find_export_root(members) if members is not names else "", members
     return None
 
 
-def _folder(members: Iterable[str]) -> str:
-    """Where an export lies, "" or with a slash behind it, with what its program put beside the folder that is read."""
+def _find_export_root(members: Iterable[str]) -> str:
+    """Return the members' common folder above any data folder, with a trailing slash, or ""."""
     shared = list[str]()
     for level in zip(*(PurePosixPath(name).parts[:-1] for name in members), strict=False):
-        if len(set(level)) > 1 or level[0].lower() in _KEPT_IN:
+        if len(set(level)) > 1 or level[0].lower() in _DATA_FOLDERS:
             break
         shared.append(level[0])
     return "".join(f"{part}/" for part in shared)
 
 
-def _is_chat(source: Source) -> bool:
-    return type(source).__module__.startswith("ingestion.sources.chats.") and not isinstance(source, Transcript)
+def _is_chat(parser: Parser) -> bool:
+    return type(parser).__module__.startswith("ingestion.parsers.chats.") and not isinstance(parser, TranscriptParser)
 
 
-def _is_named(member: str, chat: bytes) -> bool:
-    """Whether a chat tells of this file, as it tells of what was sent in it."""
+def _is_attachment(member: str, chat: bytes) -> bool:
+    """Return whether a chat mentions the member's file name."""
     name = PurePosixPath(member).name
     return any(form in chat for form in (name.encode("utf-8", "replace"), name.encode("ascii", "backslashreplace")))
 
 
-def _kinds(names: Sequence[str]) -> str:
-    """ "12 .jpg, 3 .mp4", the most first; of a few files their names."""
+def _summarize_names(names: Sequence[str]) -> str:
+    """List up to three names, or else counts by extension: "12 .jpg, 3 .mp4"."""
     if len(names) <= 3:
         return ", ".join(PurePosixPath(name).name for name in names)
-    counted = Counter(PurePosixPath(name).suffix.lower() or "without an ending" for name in names)
-    return ", ".join(chain((f"{count} {kind}" for kind, count in counted.most_common(5)), ["..."] * (len(counted) > 5)))
+    counts = Counter(PurePosixPath(name).suffix.lower() or "without an extension" for name in names)
+    return ", ".join(chain((f"{count} {kind}" for kind, count in counts.most_common(5)), ["..."] * (len(counts) > 5)))

@@ -1,49 +1,68 @@
-"""The journal read across streams: what twins recommended and voted, and what their people decided."""
+"""Journal queries across streams: twins' recommendations and votes, and people's own decisions."""
 
 from psycopg.rows import class_row
 
 from memory.postgres import SQL, Connection, Postgres
-from parley.identity import owner_of, twin_address
+from parley.identity import parse_owner, twin_address
 from parley.profile.decisions import Decision
 from parley.records import Episode, EpisodeKind
 
-_VOTES, _ROOMS = 5_000, 200  # the latest that are read
+_MAX_VOTES = 5_000
+_MAX_ROOMS = 200
 
 
-class Feedback:
-    """All methods raise SyncError."""
+class FeedbackStore:
+    """Reads feedback without activating a twin. All methods raise `SyncError` if Postgres fails."""
 
     def __init__(self, postgres: Postgres) -> None:
         self._postgres = postgres
 
-    async def events(self, kind: EpisodeKind, person: str | None = None) -> list[Episode]:
-        """Recommendations, choices, corrections or ratings, of one person or of all; each person's in order."""
-        return await self._episodes("feedback_events", kind=kind.value, stream=person and twin_address(person))
+    async def list_events(self, kind: EpisodeKind, person: str | None = None) -> list[Episode]:
+        """List events of one kind, ordered by person, then oldest first.
+
+        Args:
+            kind: Recommendation, choice, correction or rating.
+            person: Whose events to list; None for everyone's.
+        """
+        return await self._fetch_events("feedback_events", kind=kind.value, stream=person and twin_address(person))
 
     async def list_disclosures(self, person: str) -> list[Episode]:
         """Return what a person's twin sent to rooms, the newest first."""
-        return await self._episodes("disclosures", stream=twin_address(person), most=_VOTES)
+        return await self._fetch_events("disclosures", stream=twin_address(person), most=_MAX_VOTES)
 
-    async def recommendation(self, id: str) -> Episode | None:
-        return next(iter(await self._episodes("recommendation", key=f"recommendation:{id}")), None)
+    async def find_recommendation(self, id: str) -> Episode | None:
+        """Return the event that recorded a recommendation, or None if the ID is unknown."""
+        return next(iter(await self._fetch_events("recommendation", key=f"recommendation:{id}")), None)
 
-    async def shared_votes(self, project: str, room: str = "") -> dict[str, list[Decision]]:
-        """See `actors.dependencies.SharedVotes`."""
+    async def list_shared_votes(self, project: str, room: str = "") -> dict[str, list[Decision]]:
+        """Return the votes that people cast themselves in a project's unsealed rooms.
+
+        Args:
+            project: The project's ID.
+            room: A room whose votes are included even while it is sealed.
+
+        Returns:
+            By person, their last vote on each subject, oldest first, without reasons or withdrawn votes.
+        """
         votes: dict[str, list[Decision]] = {}
         for stream, payload in reversed(
-            await self._postgres.rows("shared_votes", project=project, room=room, most=_VOTES)
+            await self._postgres.fetch_all("shared_votes", project=project, room=room, most=_MAX_VOTES)
         ):
-            votes.setdefault(owner_of(stream), []).append(Decision.model_validate(payload))
+            votes.setdefault(parse_owner(stream), []).append(Decision.model_validate(payload))
         return votes
 
-    async def twin_scores(self, person: str | None = None) -> list[dict[str, dict[str, float]]]:
-        """Of the latest rooms (of this person), the twins' first ballots: person -> option -> score."""
+    async def list_twin_scores(self, person: str | None = None) -> list[dict[str, dict[str, float]]]:
+        """Return the twins' first ballots in the latest unsealed rooms, optionally of one participant.
+
+        Returns:
+            For each room, the scores by person and option.
+        """
         rooms: dict[str, dict[str, dict[str, float]]] = {}
-        for room, voter, scores in await self._postgres.rows("twin_scores", person=person, most=_ROOMS):
+        for room, voter, scores in await self._postgres.fetch_all("twin_scores", person=person, most=_MAX_ROOMS):
             rooms.setdefault(room, {})[voter] = scores or {}
         return list(rooms.values())
 
-    async def _episodes(self, name: str, **parameters: object) -> list[Episode]:
+    async def _fetch_events(self, name: str, **parameters: object) -> list[Episode]:
         async def work(connection: Connection) -> list[Episode]:
             cursor = connection.cursor(row_factory=class_row(Episode))
             return await (await cursor.execute(SQL[name], parameters)).fetchall()

@@ -1,8 +1,7 @@
-"""The durable queue of work: procrastinate's tables in our database. The only file that knows procrastinate.
+"""The durable job queue, on procrastinate.
 
-A job is enqueued on its caller's own transaction: what it is about and the job commit together or not at all. One
-runner in the house fetches jobs (its host holds the lock); a job that a killed runner left behind is taken up by the
-next one. A job may therefore run twice: whatever it does is keyed.
+A job is enqueued in its caller's transaction, so it commits together with its data. One runner per deployment fetches
+jobs and recovers those of a killed predecessor. Jobs can therefore run twice and must be idempotent.
 """
 
 import importlib.util
@@ -21,25 +20,31 @@ log = logging.getLogger(__name__)
 
 QUEUE = "parley"
 POLL_S = 1.0  # how long a job may wait when its NOTIFY was lost
-_MISSED_S = 31 * 86_400.0  # what was due longer ago than this, with nobody there, is left out
+_MAX_CATCH_UP_S = 31 * 86_400.0  # periodic runs that were missed longer ago are skipped
 
 
 class NewJob(Value):
-    """`task` names a handler, `args` are its arguments (JSON). Jobs of one `lock` run one after the other.
+    """A job to enqueue.
 
-    Of jobs with the same `only` at most one waits. `at`: not before. Higher `priority` goes first.
+    Attributes:
+        task: The name of its handler.
+        args: JSON arguments for the handler.
+        lock: Jobs with the same lock run one after another.
+        dedupe_key: At most one job with this key waits at a time.
+        at: The earliest start; None for now.
+        priority: Higher priorities run first.
     """
 
     task: str
     args: dict[str, Any] = Field(default_factory=dict)
     lock: str | None = None
-    only: str | None = None
+    dedupe_key: str | None = None
     at: datetime | None = None
     priority: int = 0
 
 
 class Job(Value):
-    """A job under way. `attempts` counts the earlier ones."""
+    """A running job. `attempts` counts the earlier attempts."""
 
     id: int
     task: str
@@ -48,70 +53,74 @@ class Job(Value):
 
 
 class RetryJob(Exception):
-    """Raised by a handler: this try failed, make another one `after_s` seconds from now."""
+    """Raised by a handler to run its job again in `after_s` seconds."""
 
     def __init__(self, reason: str, after_s: float) -> None:
         super().__init__(reason)
         self.after_s = after_s
 
 
-Handler = Callable[[Job], Awaitable[None]]
+JobHandler = Callable[[Job], Awaitable[None]]
 
 
 async def enqueue(connection: AsyncConnection[Any], jobs: Sequence[NewJob]) -> None:
-    """Queue jobs in the caller's transaction. One whose `only` waits already is left out. Raises psycopg's errors."""
+    """Enqueue jobs in the caller's transaction, skipping those whose `dedupe_key` is already waiting.
+
+    Raises:
+        psycopg.Error: The database failed.
+    """
     from procrastinate import PsycopgConnector
     from procrastinate.exceptions import ProcrastinateException
     from procrastinate.jobs import Job as Row
     from procrastinate.manager import JobManager
 
-    waiting = await _waiting(connection, sorted({job.only for job in jobs if job.only}))
+    waiting = await _lock_waiting_keys(connection, sorted({job.dedupe_key for job in jobs if job.dedupe_key}))
     rows = [
         Row(
             id=None,
             queue=QUEUE,
             lock=job.lock,
-            queueing_lock=job.only,
+            queueing_lock=job.dedupe_key,
             task_name=job.task,
             task_kwargs=job.args,
             scheduled_at=job.at,
             priority=job.priority,
         )
         for job in jobs
-        if job.only not in waiting
+        if job.dedupe_key not in waiting
     ]
     if not rows:
         return
     try:
         await JobManager(PsycopgConnector()).batch_defer_jobs_async(jobs=rows, connection=connection)
-    except ProcrastinateException as error:  # the caller knows what to do when the database is lost, not with this
+    except ProcrastinateException as error:  # callers handle psycopg's errors, not procrastinate's
         raise error.__cause__ or error from error
 
 
-async def _waiting(connection: AsyncConnection[Any], only: list[str]) -> set[str]:
-    """Which of these wait. Until the transaction ends, nobody else queues one of them."""
-    if not only:
+async def _lock_waiting_keys(connection: AsyncConnection[Any], keys: list[str]) -> set[str]:
+    """Lock deduplication keys until the transaction ends, and return those that have a waiting job."""
+    if not keys:
         return set()
     await connection.execute(
-        "SELECT pg_advisory_xact_lock(hashtextextended(name, 0)) FROM unnest(%s::text[]) AS name", [only]
+        "SELECT pg_advisory_xact_lock(hashtextextended(name, 0)) FROM unnest(%s::text[]) AS name", [keys]
     )
-    found = await connection.execute(
-        "SELECT queueing_lock FROM procrastinate_jobs WHERE status = 'todo' AND queueing_lock = ANY(%s)", [only]
+    cursor = await connection.execute(
+        "SELECT queueing_lock FROM procrastinate_jobs WHERE status = 'todo' AND queueing_lock = ANY(%s)", [keys]
     )
-    return {row[0] for row in await found.fetchall()}
+    return {row[0] for row in await cursor.fetchall()}
 
 
-async def hurry(connection: AsyncConnection[Any], only: str) -> None:
-    """The job of this `only` that waits for a later time, if one does, is due now. In the caller's transaction."""
+async def expedite_job(connection: AsyncConnection[Any], dedupe_key: str) -> None:
+    """Make the scheduled job with this key, if any, due now. Runs in the caller's transaction."""
     await connection.execute(
         "UPDATE procrastinate_jobs SET scheduled_at = now() "
         "WHERE status = 'todo' AND queueing_lock = %s AND scheduled_at > now()",
-        [only],
+        [dedupe_key],
     )
 
 
 class JobCounts(Value):
-    """How many jobs wait, wait for a later try, and are under way."""
+    """The numbers of jobs that are due (`waiting`), scheduled for `later`, and `running`."""
 
     waiting: int
     later: int
@@ -127,59 +136,64 @@ FROM procrastinate_jobs
 
 
 async def count_jobs(connection: AsyncConnection[Any]) -> JobCounts:
+    """Count unfinished jobs by state."""
     row = await (await connection.execute(COUNT_JOBS)).fetchone()
     assert row is not None, "an aggregate always has a row"
     return JobCounts(waiting=row[0], later=row[1], running=row[2])
 
 
-_NO_LONGER_WAITS = "UPDATE procrastinate_jobs SET queueing_lock = NULL WHERE status = 'doing'"
-"""One that waits may be queued beside one that is under way. When that one is to wait again, both do: each comes up."""
+_CLEAR_DEDUPE_KEYS = "UPDATE procrastinate_jobs SET queueing_lock = NULL WHERE status = 'doing'"
+"""A running job gives up its key, so that its retry cannot collide with a job enqueued in the meantime."""
 
 
 class JobRunner:
-    """Fetches jobs and hands them to their handlers, at most `concurrency` at a time: the rest waits in Postgres.
+    """Fetches jobs and runs their handlers.
 
-    `periodic` maps a task to the cron line it is started by (UTC); it is queued once a tick however many runners
-    there ever were, the last tick also when nobody ran at that time. A handler that raises `RetryJob` has its job
-    queued for later; any other error ends the job, so handlers keep their own record of what is given up.
+    A handler raises `RetryJob` to be retried. Any other error ends the job, so handlers record their own dead letters.
+
+    Args:
+        conninfo: The database of the queue.
+        handlers: The handler for each task name.
+        concurrency: The maximum number of running jobs.
+        periodic: Cron expressions (UTC) by task name. Each tick runs once, and the latest missed tick is caught up.
     """
 
     def __init__(
         self,
         conninfo: str,
-        handlers: Mapping[str, Handler],
+        handlers: Mapping[str, JobHandler],
         concurrency: int,
         periodic: Mapping[str, str] | None = None,
     ) -> None:
         import procrastinate
 
-        # After a crash of Postgres the runner ends only when this timeout has, and the next one waits for that.
+        # After a Postgres crash, this timeout delays the runner's exit and so its successor's start.
         self._connector = procrastinate.PsycopgConnector(conninfo=conninfo, min_size=1, max_size=4, timeout=5)
-        self._app = procrastinate.App(connector=self._connector, periodic_defaults={"max_delay": _MISSED_S})
+        self._app = procrastinate.App(connector=self._connector, periodic_defaults={"max_delay": _MAX_CATCH_UP_S})
         self._concurrency = concurrency
         self._worker: Any = None
         self._stopped = False
         for name, handler in handlers.items():
             self._register(name, handler, (periodic or {}).get(name))
 
-    def _register(self, name: str, handler: Handler, cron: str | None) -> None:
+    def _register(self, name: str, handler: JobHandler, cron: str | None) -> None:
         async def run(context: Any, **args: Any) -> None:
             job = context.job
             if job.queueing_lock is not None:
-                await self._connector.execute_query_async(_NO_LONGER_WAITS + " AND id = %(id)s", id=job.id)
-            args.pop("timestamp", None)  # of a periodic one: when it was due
+                await self._connector.execute_query_async(_CLEAR_DEDUPE_KEYS + " AND id = %(id)s", id=job.id)
+            args.pop("timestamp", None)  # a periodic job's scheduled time
             await handler(Job(id=job.id, task=name, args=args, attempts=job.attempts))
 
-        task = self._app.task(name=name, queue=QUEUE, pass_context=True, retry=_retry_strategy())(run)
+        task = self._app.task(name=name, queue=QUEUE, pass_context=True, retry=_create_retry_strategy())(run)
         if cron is not None:
             self._app.periodic(cron=cron, periodic_id=name, queue=QUEUE)(task)  # pyrefly: ignore[bad-argument-type]
 
     async def run(self) -> None:
-        """Until `stop`, or until the database is lost. Takes up first what an earlier runner left behind."""
+        """Recover interrupted jobs, then process the queue until `stop` or the loss of the database."""
         from procrastinate.worker import Worker
 
         async with self._app.open_async():
-            await self._take_up()
+            await self._recover_jobs()
             if self._stopped:
                 return
             self._worker = Worker(
@@ -193,27 +207,27 @@ class JobRunner:
             await self._worker.run()
 
     def stop(self) -> None:
-        """Fetch no more; `run` ends when what is under way has ended."""
+        """Stop fetching jobs. `run` returns when the running ones have finished."""
         self._stopped = True
         if self._worker is not None:
             self._worker.stop()
 
-    async def _take_up(self) -> None:
-        """The lock says that no other runner lives: whatever is under way was left by one that is gone."""
+    async def _recover_jobs(self) -> None:
+        """Requeue all running jobs. The caller holds the runner's lock, so their runner is dead."""
         manager = self._app.job_manager
-        await self._connector.execute_query_async(_NO_LONGER_WAITS)
+        await self._connector.execute_query_async(_CLEAR_DEDUPE_KEYS)
         rows = await self._connector.execute_query_all_async(
             "SELECT id FROM procrastinate_jobs WHERE status = 'doing' ORDER BY id"
         )
         for row in rows:
-            log.info("taking up a job that was left behind", extra={"job": row["id"]})
+            log.info("Recovering an interrupted job", extra={"job": row["id"]})
             await manager.retry_job_by_id_async(row["id"], retry_at=datetime.now(UTC))  # noqa: TID251  the queue's own time
 
 
-def _retry_strategy() -> Any:
+def _create_retry_strategy() -> Any:
     from procrastinate import BaseRetryStrategy, RetryDecision
 
-    class WhenAsked(BaseRetryStrategy):
+    class RetryOnRequest(BaseRetryStrategy):
         @override
         def get_retry_decision(self, *, exception: BaseException, job: Any) -> Any:
             if not isinstance(exception, RetryJob):
@@ -221,26 +235,26 @@ def _retry_strategy() -> Any:
             at = datetime.now(UTC) + timedelta(seconds=exception.after_s)  # noqa: TID251  the queue's own time
             return RetryDecision(retry_at=at)
 
-    return WhenAsked()
+    return RetryOnRequest()
 
 
 async def migrate_queue(connection: AsyncConnection[Any]) -> None:
-    """Bring procrastinate's own tables up to date, by the files it ships, in the caller's transaction."""
-    shipped = _shipped()
+    """Apply procrastinate's own migrations in the caller's transaction."""
+    sql_folder = _find_sql_folder()
     await connection.execute("CREATE TABLE IF NOT EXISTS queue_migration (name text PRIMARY KEY)")
     rows = await (await connection.execute("SELECT name FROM queue_migration")).fetchall()
     applied = {name for (name,) in rows}
     if not applied:
-        await connection.execute((shipped / "schema.sql").read_bytes())
-    for file in sorted((shipped / "migrations").glob("*.sql")):
+        await connection.execute((sql_folder / "schema.sql").read_bytes())
+    for file in sorted((sql_folder / "migrations").glob("*.sql")):
         if file.name not in applied:
             if applied:
                 await connection.execute(file.read_bytes())
             await connection.execute("INSERT INTO queue_migration VALUES (%s)", [file.name])
 
 
-def _shipped() -> Path:
-    """Where procrastinate keeps its SQL. Looked up, not imported: every process migrates, few run jobs."""
+def _find_sql_folder() -> Path:
+    """Locate procrastinate's SQL without importing it: every process migrates, but few run jobs."""
     spec = importlib.util.find_spec("procrastinate")
     assert spec is not None and spec.submodule_search_locations, "procrastinate is one of our dependencies"
     return Path(spec.submodule_search_locations[0]) / "sql"

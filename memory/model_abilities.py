@@ -17,7 +17,7 @@ class ModelAbilities:
 
     async def load(self) -> AbilityResults:
         """Return whether the model passed each job that was tested."""
-        return {row[0]: row[1] for row in await self._postgres.rows("model_abilities", model=self._model)}
+        return {row[0]: row[1] for row in await self._postgres.fetch_all("model_abilities", model=self._model)}
 
     async def save(self, job: LanguageJob, *, passed: bool) -> None:
         """Replace a job's result. A running server uses it from its next request."""

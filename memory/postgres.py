@@ -1,10 +1,10 @@
-"""Postgres as the stores see it: a pool that finds its server again, numbered migrations, statements by name."""
+"""Postgres access: a reconnecting pool, numbered migrations and named SQL statements."""
 
 import asyncio
 import logging
 import re
 import time
-from collections.abc import AsyncGenerator, Awaitable, Callable, Coroutine
+from collections.abc import AsyncGenerator, Awaitable, Callable, Coroutine, Sequence
 from contextlib import aclosing, asynccontextmanager
 from pathlib import Path
 from typing import Any
@@ -13,88 +13,105 @@ import psycopg
 from psycopg import AsyncConnection, sql
 from psycopg.conninfo import conninfo_to_dict, make_conninfo
 from psycopg_pool import AsyncConnectionPool, PoolTimeout
+from pydantic import BaseModel
 
 from memory.jobs import migrate_queue
 from parley.errors import RequestError, SyncError
 from parley.identity import new_transaction
-from parley.liveness import Pulse, Shared, Silent
+from parley.liveness import LivenessMonitor, PeerUnresponsive, SingleFlight
 from parley.processes import ServerFailed
 
-HERE = Path(__file__).parent
-MIGRATIONS = HERE / "migrations"
+_PACKAGE = Path(__file__).parent
+MIGRATIONS = _PACKAGE / "migrations"
 _MIGRATION_LOCK = 7_021_977  # any number, the same in every process
-_SERVER_GOES = {"57P01", "57P02", "57P03"}  # it is shutting down, crashed, or starting
-# A server that is up and says no: libpq has no code for it, and waiting does not change its mind.
-_REFUSALS = ("authentication failed", "does not exist", "no pg_hba.conf entry")
-_CONFLICT = {"40001", "40P01"}  # another transaction won: serialisation, deadlock
-_LISTENED_S = 15.0  # without a notification, after which it is asked whether any can still come
+_SHUTDOWN_STATES = {"57P01", "57P02", "57P03"}  # shutting down, crashed or starting
+# Permanent connection errors. libpq gives them no SQLSTATE.
+_PERMANENT_ERRORS = ("authentication failed", "does not exist", "no pg_hba.conf entry")
+_CONFLICT_STATES = {"40001", "40P01"}  # another transaction won: serialisation, deadlock
+_LISTEN_CHECK_S = 15.0  # an idle LISTEN connection is checked this often
 _KEEPALIVE = {"keepalives_idle": 15, "keepalives_interval": 5, "keepalives_count": 3, "tcp_user_timeout": 30_000}
 
 log = logging.getLogger(__name__)
 
 type Connection = AsyncConnection[tuple[Any, ...]]
-type Source = str | Callable[[], str]
+type PostgresSource = str | Callable[[], str]
 """A conninfo or URL; or a callable that starts or joins the embedded server and returns one."""
 
 
-def named_statements(text: str) -> dict[str, bytes]:
-    """Statements of a commented SQL file, by the `-- name: x` that precedes each."""
+def parse_statements(text: str) -> dict[str, bytes]:
+    """Split an SQL file into statements, keyed by the `-- name: x` line before each.
+
+    Raises:
+        ValueError: Two statements have the same name.
+    """
     parts = re.split(r"^-- name: (\w+)$", text, flags=re.MULTILINE)[1:]
     names, bodies = parts[::2], parts[1::2]
     if len(names) != len(set(names)):
-        raise ValueError(f"a statement is named twice: {sorted(names)}")
+        raise ValueError(f"Duplicate SQL statement name among: {sorted(names)}")
     lines = ("\n".join(line for line in body.splitlines() if not line.startswith("--")) for body in bodies)
     return {name: body.strip().rstrip(";").encode() for name, body in zip(names, lines, strict=True)}
 
 
-SQL = named_statements("\n".join(file.read_text() for file in sorted(HERE.rglob("queries.sql"))))
+SQL = parse_statements("\n".join(file.read_text() for file in sorted(_PACKAGE.rglob("queries.sql"))))
 
 
-def kept_alive(conninfo: str) -> str:
-    """With keepalives, unless it sets them itself: a connection that the network has dropped ends within a minute."""
-    told = conninfo_to_dict(conninfo)
-    return make_conninfo(conninfo, **{name: value for name, value in _KEEPALIVE.items() if name not in told})
+def parse_row[M: BaseModel](model: type[M], row: Sequence[object]) -> M:
+    """Validate a row whose columns are the model's fields, in order."""
+    return model.model_validate(dict(zip(model.model_fields, row, strict=True)))
+
+
+def add_keepalives(conninfo: str) -> str:
+    """Add TCP keepalive options, unless set, so that a dropped connection fails within a minute."""
+    options = conninfo_to_dict(conninfo)
+    return make_conninfo(conninfo, **{name: value for name, value in _KEEPALIVE.items() if name not in options})
 
 
 async def ping(conninfo: str | None) -> None:
-    """For a `Pulse`: a connection of its own, since all others may be busy. None: there was no server yet."""
+    """Check the server on a new connection, since the pool may be busy. Do nothing for None."""
     if conninfo is not None:
         await (await psycopg.AsyncConnection.connect(conninfo)).close()
 
 
-class Holding:
-    """A lock that is held as long as its connection lives."""
+class AdvisoryLock:
+    """A Postgres advisory lock, held for as long as its connection lives."""
 
-    def __init__(self, connection: Connection, pulse: Pulse) -> None:
-        self._connection, self._pulse = connection, pulse
+    def __init__(self, connection: Connection, monitor: LivenessMonitor) -> None:
+        self._connection, self._monitor = connection, monitor
 
-    async def held(self) -> bool:
+    async def is_held(self) -> bool:
+        """Return whether the lock's connection still responds."""
         try:
-            await self._pulse.answered(self._connection.execute("SELECT 1"))
-        except (psycopg.Error, Silent):
+            await self._monitor.run(self._connection.execute("SELECT 1"))
+        except (psycopg.Error, PeerUnresponsive):
             return False
         return True
 
 
 class Postgres:
-    """One process' way to the database. Bound to the event loop it was opened in."""
+    """A connection pool that reconnects and retries. It is bound to the event loop that opened it.
 
-    def __init__(self, source: Source, *, connections: int = 6, deadline_s: float = 30.0) -> None:
-        """`deadline_s`: how long one operation looks for a server that is gone before it gives up."""
-        self._source = source if isinstance(source, str) else Shared(source)
+    Args:
+        source: A conninfo, or a function that starts the embedded server and returns one.
+        connections: The maximum size of the pool.
+        deadline_s: How long an operation keeps retrying while the server is unavailable.
+    """
+
+    def __init__(self, source: PostgresSource, *, connections: int = 6, deadline_s: float = 30.0) -> None:
+        self._source = source if isinstance(source, str) else SingleFlight(source)
         self._conninfo: str | None = None  # where the server was last found
-        self._pulse = Pulse(lambda: ping(self._conninfo))
+        self._monitor = LivenessMonitor(lambda: ping(self._conninfo))
         self._connections = connections
         self._deadline_s = deadline_s
         self._pool: AsyncConnectionPool[Connection] | None = None
-        self._repair = asyncio.Lock()
+        self._connect_lock = asyncio.Lock()
 
     async def open(self) -> "Postgres":
-        """Connect (starting the embedded server where that is the source) and bring the tables up to date."""
+        """Connect, starting the embedded server if necessary, apply migrations and return self."""
         await self.run(migrate)
         return self
 
     async def close(self) -> None:
+        """Close all pooled connections."""
         pool, self._pool = self._pool, None
         if pool is not None:
             await pool.close()
@@ -106,105 +123,115 @@ class Postgres:
         await self.close()
 
     async def run[T](self, work: Callable[[Connection], Awaitable[T]]) -> T:
-        """Run `work` in one transaction; commit what it did, or nothing.
+        """Run `work` in one transaction and return its result.
 
-        When the server is gone it is started or joined again and the whole of `work` is run once more, also when
-        the loss came in the middle of a commit. So `work` must be such that twice is as good as once: keyed writes.
-        It may take as long as it needs while the server lives; one that hangs is as good as away.
-        Raises SyncError (retryable where a later try may succeed) and RequestError for text that cannot be stored.
+        There is no timeout while the server responds. An unresponsive server counts as unavailable.
+
+        Args:
+            work: Must be idempotent. It runs again after a deadlock or a lost connection, even one lost during the
+                commit.
+
+        Raises:
+            SyncError: The database failed or is unavailable.
+            RequestError: 422 for text that cannot be stored, 404 for a reference to a missing row.
         """
 
         async def transaction(connection: Connection) -> T:
             await connection.execute("BEGIN", prepare=False)  # the pool commits, or rolls back
             return await work(connection)
 
-        return await self.statement(transaction)
+        return await self.run_autocommit(transaction)
 
-    async def statement[T](self, work: Callable[[Connection], Awaitable[T]]) -> T:
-        """Like `run`, for work of one statement, which is a transaction by itself: one round trip instead of three."""
-        return await self._answered(self._run(work))
+    async def run_autocommit[T](self, work: Callable[[Connection], Awaitable[T]]) -> T:
+        """Run single-statement `work` like `run`, but without the round trips for BEGIN and COMMIT."""
+        return await self._run_monitored(self._run_with_retries(work))
 
-    async def _answered[T](self, work: Coroutine[Any, Any, T]) -> T:
+    async def _run_monitored[T](self, work: Coroutine[Any, Any, T]) -> T:
         pool = self._pool
         try:
-            return await self._pulse.answered(work)
-        except Silent as cause:
-            if pool is not None:  # its connections wait for answers that nobody waits for any more
-                await self._forget(pool)
-            raise SyncError(f"Postgres hangs: {cause}", retryable=True) from cause
+            return await self._monitor.run(work)
+        except PeerUnresponsive as cause:
+            if pool is not None:  # its connections are stuck in abandoned queries
+                await self._discard_pool(pool)
+            raise SyncError(f"Postgres is unresponsive: {cause}", retryable=True) from cause
 
-    async def _run[T](self, work: Callable[[Connection], Awaitable[T]]) -> T:
+    async def _run_with_retries[T](self, work: Callable[[Connection], Awaitable[T]]) -> T:
         deadline = time.monotonic() + self._deadline_s
         while True:
-            pool = await self._connected(deadline)
+            pool = await self._ensure_pool(deadline)
             try:
                 async with pool.connection() as connection:
                     return await work(connection)
             except psycopg.Error as cause:
-                if not _passes(cause) or time.monotonic() > deadline:
-                    raise _translated(cause) from cause
-                log.warning("postgres: %s; trying again", _in_a_line(cause))
-                if _lost(cause):
-                    await self._forget(pool)
+                if not _is_transient(cause) or time.monotonic() > deadline:
+                    raise _translate_error(cause) from cause
+                log.warning("postgres: %s; trying again", _format_error(cause))
+                if _is_disconnect(cause):
+                    await self._discard_pool(pool)
                 await asyncio.sleep(0.05)
 
     async def execute(self, name: str, /, **parameters: object) -> int:
-        """One statement in a transaction of its own; returns how many rows it touched."""
+        """Run the statement called `name` in a `queries.sql` and return the number of affected rows."""
 
         async def work(connection: Connection) -> int:
             return (await connection.execute(SQL[name], parameters)).rowcount
 
-        return await self.statement(work)
+        return await self.run_autocommit(work)
 
-    async def rows(self, name: str, /, **parameters: object) -> list[tuple[Any, ...]]:
+    async def fetch_all(self, name: str, /, **parameters: object) -> list[tuple[Any, ...]]:
+        """Run the statement called `name` in a `queries.sql` and return its rows."""
+
         async def work(connection: Connection) -> list[tuple[Any, ...]]:
             return await (await connection.execute(SQL[name], parameters)).fetchall()
 
-        return await self.statement(work)
+        return await self.run_autocommit(work)
 
-    async def row(self, name: str, /, **parameters: object) -> tuple[Any, ...] | None:
-        rows = await self.rows(name, **parameters)
+    async def fetch_one(self, name: str, /, **parameters: object) -> tuple[Any, ...] | None:
+        """Run the statement called `name` in a `queries.sql` and return its first row, if any."""
+        rows = await self.fetch_all(name, **parameters)
         return rows[0] if rows else None
 
     @asynccontextmanager
-    async def holding(self, name: str) -> AsyncGenerator[Holding]:
-        """Wait until no other process holds `name`, then hold it: an advisory lock on a connection of its own.
+    async def hold_lock(self, name: str) -> AsyncGenerator[AdvisoryLock]:
+        """Wait for the advisory lock `name`, and hold it on a dedicated connection during the block.
 
-        The lock ends with its connection, so whoever works under it asks `held()` before each piece of work.
-        Raises SyncError.
+        The lock is lost with its connection, so check `is_held()` before each unit of work.
+
+        Raises:
+            SyncError: The database is unavailable.
         """
-        taking = self._apart(b"SELECT pg_advisory_lock(hashtextextended(%s, 0))", name)
+        acquisition = self._connect_and_execute(b"SELECT pg_advisory_lock(hashtextextended(%s, 0))", name)
         try:
-            connection = await self._answered(taking)
+            connection = await self._run_monitored(acquisition)
         except (psycopg.Error, ServerFailed) as cause:
-            raise SyncError(f"the lock {name!r} cannot be had: {cause}", retryable=True) from cause
+            raise SyncError(f"Cannot acquire the lock {name!r}: {cause}", retryable=True) from cause
         try:
-            yield Holding(connection, self._pulse)
+            yield AdvisoryLock(connection, self._monitor)
         finally:
             await connection.close()
 
     async def listen(self, channel: str) -> AsyncGenerator[str]:
-        """Payloads of NOTIFY on `channel`, for ever. The first one is "": listening has begun, look once yourself.
+        """Listen for NOTIFY on a dedicated connection. Use one listener per process, not per request.
 
-        "" comes again whenever the server was lost: what was notified in between is gone, so look again.
-        It takes a connection of its own for as long as it runs: one a process, not one a request.
+        Yields:
+            Each payload, and "" after every connect or reconnect, when notifications may have been missed.
         """
         listen = sql.SQL("LISTEN {}").format(sql.Identifier(channel))
         while True:
             try:
-                async with await self._answered(self._apart(listen)) as connection:
+                async with await self._run_monitored(self._connect_and_execute(listen)) as connection:
                     yield ""
                     while True:
-                        async with aclosing(connection.notifies(timeout=_LISTENED_S)) as notes:
-                            async for note in notes:
-                                yield note.payload
-                        await self._answered(connection.execute("SELECT 1"))
+                        async with aclosing(connection.notifies(timeout=_LISTEN_CHECK_S)) as notifications:
+                            async for notification in notifications:
+                                yield notification.payload
+                        await self._run_monitored(connection.execute("SELECT 1"))
             except (psycopg.OperationalError, ServerFailed, SyncError) as cause:
                 log.warning("postgres: stopped listening: %s", str(cause).strip())
                 await asyncio.sleep(0.5)
 
-    async def _apart(self, statement: bytes | sql.Composed, *parameters: object) -> Connection:
-        """A connection outside the pool on which this was executed."""
+    async def _connect_and_execute(self, statement: bytes | sql.Composed, *parameters: object) -> Connection:
+        """Execute a statement on a new connection outside the pool, and return that connection."""
         connection = await psycopg.AsyncConnection.connect(await self._find_server(), autocommit=True)
         try:
             await connection.execute(statement, parameters)
@@ -213,18 +240,20 @@ class Postgres:
             raise
         return connection
 
-    async def _connected(self, deadline: float) -> "AsyncConnectionPool[Connection]":
-        """The open pool; a new one when there is none, or when the last one's server was lost."""
-        async with self._repair:
+    async def _ensure_pool(self, deadline: float) -> "AsyncConnectionPool[Connection]":
+        """Return the pool, opening one if necessary."""
+        async with self._connect_lock:
             while self._pool is None:
                 try:
-                    self._pool = await self._opened(await self._find_server())
+                    self._pool = await self._open_pool(await self._find_server())
                 except ServerFailed as cause:
                     raise SyncError(str(cause), retryable=True) from cause
                 except psycopg.OperationalError as cause:
-                    refused = any(words in str(cause) for words in _REFUSALS)
+                    refused = any(fragment in str(cause) for fragment in _PERMANENT_ERRORS)
                     if refused or time.monotonic() > deadline:
-                        message = f"Postgres is not reachable: {_in_a_line(cause)}. Check PARLEY_STORES__POSTGRES_URL."
+                        message = (
+                            f"Postgres is not reachable: {_format_error(cause)}. Check PARLEY_STORES__POSTGRES_URL."
+                        )
                         raise SyncError(message, retryable=not refused) from cause
                     await asyncio.sleep(0.2)
             return self._pool
@@ -233,11 +262,16 @@ class Postgres:
         self._conninfo = self._source if isinstance(self._source, str) else await self._source()
         return self._conninfo
 
-    async def _opened(self, conninfo: str) -> "AsyncConnectionPool[Connection]":
-        # One plain connection first: it says at once, and in words, what a pool would only time out on.
+    async def _open_pool(self, conninfo: str) -> "AsyncConnectionPool[Connection]":
+        # A plain connection fails at once and with a reason, where a pool would only time out.
         await (await psycopg.AsyncConnection.connect(conninfo, connect_timeout=5)).close()
         pool: AsyncConnectionPool[Connection] = AsyncConnectionPool(
-            conninfo, min_size=1, max_size=self._connections, open=False, configure=_configure, timeout=self._deadline_s
+            conninfo,
+            min_size=1,
+            max_size=self._connections,
+            open=False,
+            configure=_configure_connection,
+            timeout=self._deadline_s,
         )
         try:
             await pool.open(wait=True, timeout=10)
@@ -246,21 +280,22 @@ class Postgres:
             raise
         return pool
 
-    async def _forget(self, pool: "AsyncConnectionPool[Connection]") -> None:
+    async def _discard_pool(self, pool: "AsyncConnectionPool[Connection]") -> None:
         if self._pool is pool:
             self._pool = None
         await pool.close(timeout=0)
 
 
-async def _configure(connection: Connection) -> None:
+async def _configure_connection(connection: Connection) -> None:
     await connection.set_autocommit(True)
     await connection.execute("SET TIME ZONE 'UTC'")
 
 
 async def migrate(connection: Connection) -> None:
-    """Apply the numbered files that are not yet recorded, all in one transaction, one process at a time.
+    """Apply pending migrations in the caller's transaction, one process at a time.
 
-    Raises ServerFailed for one that fails, and for tables that a newer Parley made.
+    Raises:
+        ServerFailed: A migration failed, or a newer Parley created the tables.
     """
     await connection.execute("SELECT pg_advisory_xact_lock(%s)", [_MIGRATION_LOCK])
     await connection.execute(
@@ -275,48 +310,48 @@ async def migrate(connection: Connection) -> None:
         )
     for file in files:
         if file.name not in applied:
-            await _apply(connection, file)
+            await _apply_migration(connection, file)
     await migrate_queue(connection)
 
 
-async def _apply(connection: Connection, file: Path) -> None:
+async def _apply_migration(connection: Connection, file: Path) -> None:
     try:
         await connection.execute(file.read_bytes())
     except psycopg.Error as cause:
-        if _passes(cause):
+        if _is_transient(cause):
             raise
         raise ServerFailed(
-            f"Migration {file.name} failed, and nothing was changed: {_without_values(cause)}"
+            f"Migration {file.name} failed, and nothing was changed: {_format_without_values(cause)}"
         ) from cause
     await connection.execute("INSERT INTO migration VALUES (%s, %s)", [file.name, new_transaction()])
 
 
-def _without_values(cause: psycopg.Error) -> str:
-    """What the server complains about, without what people wrote: errors about data quote it."""
+def _format_without_values(cause: psycopg.Error) -> str:
+    """Describe an error without the personal data that data errors quote."""
     about_data = (cause.sqlstate or "").startswith(("22", "23"))
-    said = cause.diag.constraint_name if about_data else cause.diag.message_primary
-    return f"{type(cause).__name__}: {said}" if said else type(cause).__name__
+    detail = cause.diag.constraint_name if about_data else cause.diag.message_primary
+    return f"{type(cause).__name__}: {detail}" if detail else type(cause).__name__
 
 
-def _in_a_line(cause: psycopg.Error) -> str:
+def _format_error(cause: psycopg.Error) -> str:
     return " ".join(str(cause).split()) or type(cause).__name__
 
 
-def _lost(cause: psycopg.Error) -> bool:
-    """Whether the connection, and perhaps the server, is gone. A full pool is neither."""
-    gone = isinstance(cause, psycopg.OperationalError | psycopg.InterfaceError) and cause.sqlstate is None
-    by_state = cause.sqlstate in _SERVER_GOES or (cause.sqlstate or "").startswith("08")
-    return (gone or by_state) and not isinstance(cause, PoolTimeout)
+def _is_disconnect(cause: psycopg.Error) -> bool:
+    """Return whether the connection was lost. An exhausted pool does not count."""
+    disconnected = isinstance(cause, psycopg.OperationalError | psycopg.InterfaceError) and cause.sqlstate is None
+    by_state = cause.sqlstate in _SHUTDOWN_STATES or (cause.sqlstate or "").startswith("08")
+    return (disconnected or by_state) and not isinstance(cause, PoolTimeout)
 
 
-def _passes(cause: psycopg.Error) -> bool:
-    return _lost(cause) or cause.sqlstate in _CONFLICT
+def _is_transient(cause: psycopg.Error) -> bool:
+    return _is_disconnect(cause) or cause.sqlstate in _CONFLICT_STATES
 
 
-def _translated(cause: psycopg.Error) -> SyncError | RequestError:
+def _translate_error(cause: psycopg.Error) -> SyncError | RequestError:
     if isinstance(cause, psycopg.DataError):
         return RequestError(
-            f"This text cannot be stored: {_in_a_line(cause)}",
+            f"This text cannot be stored: {_format_error(cause)}",
             422,
             "Remove NUL characters and broken Unicode from it and send it again.",
         )
@@ -325,6 +360,6 @@ def _translated(cause: psycopg.Error) -> SyncError | RequestError:
             f"Unknown: {cause.diag.message_detail}", 404, "Create it first: PUT /people/{uid} or PUT /projects/{id}."
         )
     return SyncError(
-        f"Postgres refused: {str(cause).strip()}",
-        retryable=_passes(cause) or isinstance(cause, PoolTimeout | psycopg.errors.DiskFull),
+        f"Postgres rejected the operation: {str(cause).strip()}",
+        retryable=_is_transient(cause) or isinstance(cause, PoolTimeout | psycopg.errors.DiskFull),
     )

@@ -1,6 +1,6 @@
 -- Every statement the stores run, by name. Parameters are named: %(like_this)s.
 
--- ──────────────────────────────────────────────────────── the model's ledger ──
+-- ──────────────────────────────────────────────────────────────── LLM ledger ──
 
 -- name: record_usage
 INSERT INTO model_usage (person, room, day, calls, tokens_read, tokens_written, cached, over_budget, transaction_id)
@@ -35,19 +35,19 @@ SELECT uid, %(request)s, %(answer)s, %(transaction_id)s FROM person WHERE uid = 
 
 -- ───────────────────────────────────────────────────────────────── journal ──
 
--- A claim changes the row, so whoever holds it for reading knows that the epoch stays as it is until it commits.
+-- A claim updates the row, so a share lock keeps the epoch unchanged until the commit.
 -- name: hold_lease
 SELECT epoch FROM lease WHERE address = %(address)s FOR SHARE;
 
--- Always in the order of their addresses: two appends to the same streams wait for each other and never cross.
+-- Locks are taken in address order, which prevents deadlocks between appends.
 -- name: lock_streams
 INSERT INTO stream (address, transaction_id)
 SELECT address, %(transaction_id)s FROM unnest(%(addresses)s::text[]) AS address ORDER BY address
 ON CONFLICT (address) DO UPDATE SET head = stream.head;
 
--- Events, their chat messages, outbox rows and streams' heads; gives each head as it was. `place` counts from 1 in
--- each stream. Nothing is written, and no row given, when a key is taken or the lease has another epoch.
--- Listeners hear of it when, and only when, it is committed.
+-- Writes events with their chat messages and outbox rows, and returns each stream's previous head. `place` counts from
+-- 1 in each stream. Writes and returns nothing if a key exists or the lease has another epoch. Listeners are notified
+-- on commit.
 -- name: write_events
 WITH given AS (
     SELECT * FROM jsonb_to_recordset(%(events)s) AS given (
@@ -63,16 +63,16 @@ WITH given AS (
     ON CONFLICT (address) DO UPDATE SET head = stream.head + excluded.head, transaction_id = excluded.transaction_id
     RETURNING address, head - (SELECT count(*) FROM given WHERE given.stream = address) AS before
 ), placed AS (
-    SELECT given.*, before + place AS version, payload::jsonb AS said FROM given JOIN moved ON address = given.stream
+    SELECT given.*, before + place AS version, payload::jsonb AS body FROM given JOIN moved ON address = given.stream
 ), written AS (
     INSERT INTO event (stream, version, id, kind, key, occurred_at, recorded_at, transaction_id, payload)
-    SELECT stream, version, id, kind, key, occurred_at, %(at)s, %(transaction_id)s, said FROM placed
-), spoken AS (
+    SELECT stream, version, id, kind, key, occurred_at, %(at)s, %(transaction_id)s, body FROM placed
+), messages AS (
     INSERT INTO chat_message (
         id, person, session_id, message_id, sender, role, turn, ts, content, project, version, transaction_id
     )
-    SELECT id, split_part(stream, '/', 2), said ->> 'session_id', said ->> 'message_id', said ->> 'sender', said ->> 'role',
-           (said ->> 'turn')::int, occurred_at, content, said ->> 'project', version, %(transaction_id)s
+    SELECT id, split_part(stream, '/', 2), body ->> 'session_id', body ->> 'message_id', body ->> 'sender', body ->> 'role',
+           (body ->> 'turn')::int, occurred_at, content, body ->> 'project', version, %(transaction_id)s
     FROM placed WHERE kind = 'chat_turn'
 ), queued AS (
     INSERT INTO outbox (stream, version, transaction_id)
@@ -123,7 +123,7 @@ WHERE c.person = %(person)s AND c.session_id = %(session_id)s
 ORDER BY c.version DESC
 LIMIT %(last)s;
 
--- name: last_said
+-- name: last_turn
 SELECT (SELECT turn FROM chat_message WHERE person = %(person)s AND session_id = %(session_id)s ORDER BY version DESC LIMIT 1),
        (SELECT max(ts) FROM chat_message WHERE person = %(person)s);
 
@@ -137,7 +137,7 @@ SELECT head FROM stream WHERE address = %(address)s;
 SELECT kind, count(*) FROM event WHERE stream = %(stream)s GROUP BY kind;
 
 -- The first events of rooms, the oldest room first; with `undecided`, only of rooms without a verdict.
--- name: room_openings
+-- name: room_configs
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM event e
 WHERE e.key = 'charter' AND starts_with(e.stream, 'room/')
@@ -232,7 +232,7 @@ ORDER BY version DESC LIMIT %(limit)s OFFSET %(offset)s;
 
 -- ────────────────────────────────────────────────────────────────── outbox ──
 
--- Rows that may be projected now. A stream waits behind its first row that is to be tried again later.
+-- Rows that are due. A stream is held back from its first row that awaits a retry.
 -- name: pending
 WITH waiting AS (
     SELECT stream, min(version) AS version FROM outbox WHERE available_at > statement_timestamp() GROUP BY stream
@@ -292,11 +292,11 @@ RETURNING epoch, position;
 -- name: hosted_by
 SELECT owner FROM lease WHERE address = %(address)s AND NOT released AND owner = ANY(%(hosts)s);
 
--- One at a time, so that those who wake together do not all find the same host emptiest.
+-- Serialises placement, so that twins activated together do not all pick the same host.
 -- name: lock_placement
 SELECT pg_advisory_xact_lock(hashtextextended('placement', 0));
 
--- The epoch stays: only who claims the lease fences anybody. No row for somebody who is not known.
+-- Keeps the epoch, since only a claim fences. Returns no row for an unknown person.
 -- name: place_twin
 INSERT INTO lease (address, owner, epoch, beat_at, transaction_id)
 SELECT %(address)s, host, 0, clock_timestamp(), %(transaction_id)s
@@ -328,7 +328,7 @@ UPDATE lease SET released = true WHERE address = %(address)s AND epoch = %(epoch
 -- name: load_snapshot
 SELECT version, state FROM snapshot WHERE address = %(address)s AND shape = %(shape)s;
 
--- Only the present owner's, and never an older one over a newer.
+-- Only the current owner may save, and an older snapshot never replaces a newer one.
 -- name: save_snapshot
 INSERT INTO snapshot (address, version, shape, state, transaction_id)
 SELECT l.address, %(version)s, %(shape)s, %(state)s::jsonb, %(transaction_id)s
@@ -399,7 +399,7 @@ INSERT INTO project_member (project, person, place, transaction_id)
 SELECT %(id)s, person, place, %(transaction_id)s
 FROM unnest(%(members)s::text[]) WITH ORDINALITY AS given (person, place);
 
--- Also of one that is not there yet.
+-- An advisory lock, because the project may not exist yet.
 -- name: lock_project
 SELECT pg_advisory_xact_lock(hashtextextended('project/' || %(id)s, 0));
 
@@ -476,7 +476,7 @@ VALUES (%(id)s, %(place)s, %(name)s, %(sha256)s, %(media_type)s, %(size)s, %(sta
 ON CONFLICT DO NOTHING
 RETURNING place;
 
--- A file that was read, or given up, is not read again: its job came twice.
+-- A duplicate job does not restart a file that was read or dead-lettered.
 -- name: start_file
 UPDATE upload_file f SET state = 'reading', attempts = f.attempts + 1
 FROM upload u
@@ -485,7 +485,7 @@ WHERE f.upload = %(upload)s AND f.place = %(place)s AND u.id = f.upload
 RETURNING f.upload, f.place, u.person, u.project, f.name, f.sha256, f.media_type, f.size, f.own, f.attempts,
           u.uploaded_at, f.transaction_id;
 
--- Files that wait for a job nobody has: of a house from before there was a queue.
+-- Unread files without a job, as left by versions that had no queue.
 -- name: files_without_job
 SELECT f.upload, f.place FROM upload_file f
 WHERE f.state IN ('queued', 'reading') AND f.version IS NULL AND NOT EXISTS (
@@ -522,7 +522,7 @@ UPDATE upload_file f SET state = 'ingested' FROM upload u
 WHERE f.upload = %(upload)s AND f.place = %(place)s AND f.state = 'reading' AND u.id = f.upload
 RETURNING u.person;
 
--- Whether files of a person wait or are read just now.
+-- Returns a row if any of the person's files is queued or being read.
 -- name: person_has_unread
 SELECT FROM upload_file f JOIN upload u ON u.id = f.upload
 WHERE u.person = %(person)s AND f.state IN ('queued', 'reading') LIMIT 1;
@@ -542,7 +542,7 @@ FROM upload_file f JOIN upload u ON u.id = f.upload
 WHERE f.state = 'reading' AND f.version IS NOT NULL
 ORDER BY f.number;
 
--- Where a person's files stand, by the kind of source; what was not yet read has none.
+-- Unread files have an empty source.
 -- name: files_by_source
 SELECT f.source, f.state, count(*), sum(f.items), sum(f.done)
 FROM upload_file f JOIN upload u ON u.id = f.upload
@@ -567,7 +567,7 @@ SELECT person, sha256, name, media_type, size, project FROM document
 WHERE person = %(person)s AND (%(sha256)s::text IS NULL OR sha256 = %(sha256)s)
 ORDER BY stored_at, sha256;
 
--- ─────────────────────────────────────────────────────────────────── names ──
+-- ──────────────────────────────────────────────────────────────── entities ──
 
 -- name: names_position
 SELECT version FROM names_found WHERE person = %(person)s;
@@ -614,7 +614,7 @@ SELECT count(*) FROM dead_letter WHERE %(person)s::text IS NULL OR person = %(pe
 
 -- ────────────────────────────────────────────────────────── remote sources ──
 
--- The same connection again keeps how far it was read, unless something else is wanted of it now.
+-- An update keeps the cursor unless the configuration changed.
 -- name: put_connection
 INSERT INTO source_connection (person, kind, name, wanted, secret, every_s, next_at, transaction_id)
 VALUES (%(person)s, %(kind)s, %(name)s, %(wanted)s::jsonb, %(secret)s::jsonb, %(every_s)s, clock_timestamp(),
@@ -634,7 +634,7 @@ ORDER BY person, kind, name;
 -- name: drop_connection
 DELETE FROM source_connection WHERE person = %(person)s AND kind = %(kind)s AND name = %(name)s;
 
--- Those whose time has come; each gets its next time at once, so that nobody takes it twice.
+-- Schedules the next poll in the same statement, so that no connection is taken twice.
 -- name: take_due_connections
 UPDATE source_connection SET next_at = clock_timestamp() + make_interval(secs => every_s)
 WHERE next_at <= clock_timestamp()
@@ -644,7 +644,7 @@ RETURNING person, kind, name;
 UPDATE source_connection SET next_at = clock_timestamp()
 WHERE person = %(person)s AND kind = %(kind)s AND name = %(name)s;
 
--- Not when something else is wanted of it by now: that is read from its own beginning.
+-- Does nothing if the configuration changed during the poll, since that reset the cursor.
 -- name: connection_polled
 UPDATE source_connection SET cursor = %(cursor)s::jsonb, polled_at = %(at)s, code = NULL, reason = NULL
 WHERE person = %(person)s AND kind = %(kind)s AND name = %(name)s AND wanted = %(wanted)s::jsonb;
@@ -655,7 +655,7 @@ WHERE person = %(person)s AND kind = %(kind)s AND name = %(name)s;
 
 -- ─────────────────────────────────────────────────────────────────── items ──
 
--- What items with these names left in a stream, superseded or not; and what of it was retracted.
+-- All events of these items, including superseded versions and retractions.
 -- name: events_of_items
 SELECT e.stream, e.version, e.kind, e.key, e.occurred_at, e.recorded_at, e.transaction_id, e.payload
 FROM event e

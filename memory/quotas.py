@@ -1,17 +1,17 @@
-"""Counts that all replicas share, in Redis: token buckets and places. They name nobody and wait for no disk."""
+"""Rate and concurrency limits shared by all replicas in Redis. Keys are hashed, and writes wait for no disk."""
 
-from memory.streams import Streams
-from parley.identity import derived_id
+from memory.streams import RedisStreams
+from parley.identity import derive_id
 
-PLACE_S = 15.0
-"""How long a place is held unless it is taken again: those of a replica that died come free."""
+SLOT_TTL_S = 15.0
+"""A slot expires unless it is renewed, which frees those of a dead replica."""
 
 _PRELUDE = """
 redis.set_repl(redis.REPL_NONE)
 local key, time = KEYS[1], redis.call('time')
 local now = time[1] * 1000 + math.floor(time[2] / 1000)
 """
-# GCRA, in milliseconds. A bucket that is emptier than empty was counted before the clock was set back.
+# GCRA, in milliseconds. A debt above one period means that the clock was set back.
 _SPEND = """
 local cost, period = tonumber(ARGV[1]), tonumber(ARGV[2])
 local owed = (redis.call('get', key) or now) - now
@@ -21,7 +21,7 @@ if owed > period + 1 then return math.ceil(owed - period) end
 redis.call('set', key, now + owed, 'px', math.ceil(owed))
 return 0
 """
-_TAKE = """
+_ACQUIRE = """
 local holder, most, held = ARGV[1], tonumber(ARGV[2]), tonumber(ARGV[3])
 redis.call('zremrangebyscore', key, '-inf', now - held)
 redis.call('zremrangebyscore', key, now + held, '+inf')
@@ -29,27 +29,37 @@ if not redis.call('zscore', key, holder) and redis.call('zcard', key) >= most th
 redis.call('zadd', key, now, holder)
 return redis.call('pexpire', key, held)
 """
-_LEAVE = "return redis.call('zrem', key, ARGV[1])"
+_RELEASE = "return redis.call('zrem', key, ARGV[1])"
 
 
 class Quotas:
-    """Nothing here raises: None is the answer while Redis is away."""
+    """Token buckets and concurrency slots. Methods return None instead of raising if Redis is unavailable."""
 
-    def __init__(self, redis: Streams) -> None:
+    def __init__(self, redis: RedisStreams) -> None:
         self._redis = redis
 
     async def spend(self, name: str, cost_s: float, period_s: float) -> float | None:
-        """From a bucket that fills in `period_s`. Returns the seconds until there is enough; 0: it is spent."""
-        wait_ms = await self._run(_SPEND, name, cost_s * 1000, period_s * 1000)
+        """Take from a token bucket, using the generic cell rate algorithm.
+
+        Args:
+            name: The bucket.
+            cost_s: The amount to take, as seconds of refill time.
+            period_s: The time in which an empty bucket fills.
+
+        Returns:
+            0 on success, otherwise the seconds to wait; None if Redis is unavailable.
+        """
+        wait_ms = await self._run_script(_SPEND, name, cost_s * 1000, period_s * 1000)
         return None if wait_ms is None else wait_ms / 1000
 
-    async def take(self, name: str, holder: str, most: int) -> bool | None:
-        """Whether the holder has one of `most` places now."""
-        taken = await self._run(_TAKE, name, holder, most, int(PLACE_S * 1000))
-        return None if taken is None else bool(taken)
+    async def acquire_slot(self, name: str, holder: str, limit: int) -> bool | None:
+        """Acquire or renew one of `limit` slots. Return False if all are taken, None without Redis."""
+        acquired = await self._run_script(_ACQUIRE, name, holder, limit, int(SLOT_TTL_S * 1000))
+        return None if acquired is None else bool(acquired)
 
-    async def leave(self, name: str, holder: str) -> None:
-        await self._run(_LEAVE, name, holder)
+    async def release_slot(self, name: str, holder: str) -> None:
+        """Release the holder's slot, if it has one."""
+        await self._run_script(_RELEASE, name, holder)
 
-    async def _run(self, script: str, name: str, *arguments: str | float) -> int | None:
-        return await self._redis.evaluate(_PRELUDE + script, f"quota:{derived_id('quota', name).hex}", *arguments)
+    async def _run_script(self, script: str, name: str, *arguments: str | float) -> int | None:
+        return await self._redis.evaluate(_PRELUDE + script, f"quota:{derive_id('quota', name).hex}", *arguments)

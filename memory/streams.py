@@ -1,6 +1,6 @@
-"""Redis: wake-ups, pieces of an answer as it is made, short locks, counts. Losing it loses nothing.
+"""Redis for notifications, streamed answers, short locks and counters.
 
-So nothing here raises: what could not be delivered is "not delivered", and the journal is looked at instead.
+Redis holds no durable data, so its failures are never raised: callers get an empty result and read the journal instead.
 """
 
 import asyncio
@@ -17,174 +17,185 @@ from redis.backoff import NoBackoff
 from redis.exceptions import RedisError
 
 from parley.identity import new_transaction
-from parley.liveness import Pulse, Shared, Silent
+from parley.liveness import LivenessMonitor, PeerUnresponsive, SingleFlight
 from parley.processes import ServerFailed
 
 _RELEASE = "if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call('del', KEYS[1]) else return 0 end"
 _PUBLISH = "for i = 2, #ARGV do redis.call('publish', ARGV[1], ARGV[i]) end return 1"
-_REST_S = 2.0  # between two looks for a server that is gone, or hangs
-_ANSWERED_S = 5.0  # also a server that answers others may have lost our connection
-_SOON_S = 1.0  # a server that is silent for so long is asked whether it hangs: what is said here is worth little later
-_GONE = (RedisError, OSError, TimeoutError, ServerFailed)
+_COOLDOWN_S = 2.0  # before reconnecting to an unavailable server
+_COMMAND_TIMEOUT_S = 5.0  # even a healthy server may have lost our connection
+_LIVENESS_TIMEOUT_S = 1.0  # short, because late notifications are of little use
+_CONNECTION_ERRORS = (RedisError, OSError, TimeoutError, ServerFailed)
 
 log = logging.getLogger(__name__)
 
-type Source = str | Callable[[], str]
+type RedisSource = str | Callable[[], str]
 """redis://..., a unix socket's path, or a callable that starts or joins the embedded server and returns one."""
 
 
-class Streams:
-    """One process' way to Redis. Bound to the event loop it is used in."""
+class RedisStreams:
+    """A best-effort Redis client, bound to the event loop that first uses it."""
 
-    def __init__(self, source: Source) -> None:
-        self._source = source if isinstance(source, str) else Shared(source)
-        self._place: str | None = None  # where the server was last found
-        self._pulse = Pulse(lambda: _ping(self._place), quiet_s=_SOON_S, answer_s=_SOON_S)
+    def __init__(self, source: RedisSource) -> None:
+        self._source = source if isinstance(source, str) else SingleFlight(source)
+        self._address: str | None = None  # where the server was last found
+        self._monitor = LivenessMonitor(
+            lambda: _ping(self._address), quiet_s=_LIVENESS_TIMEOUT_S, answer_s=_LIVENESS_TIMEOUT_S
+        )
         self._client: Redis | None = None
-        self._rests_until = 0.0
-        self._looking = asyncio.Lock()
+        self._retry_at = 0.0
+        self._connect_lock = asyncio.Lock()
 
     async def close(self) -> None:
+        """Close the connections."""
         client, self._client = self._client, None
         if client is not None:
             await client.aclose()
 
     async def publish(self, channel: str, *messages: str) -> bool:
-        """Whether they were handed to Redis, in one round trip; who listens at that moment hears each."""
-        return await self._do("EVAL", _PUBLISH, 0, channel, *messages) is not None
+        """Send messages to a channel's current subscribers in one round trip. Return False without Redis."""
+        return await self._execute("EVAL", _PUBLISH, 0, channel, *messages) is not None
 
     @asynccontextmanager
-    async def subscription(self, channel: str) -> AsyncGenerator[AsyncGenerator[str]]:
-        """Messages published from here on. The iterator ends when Redis is lost, and is empty when there is none."""
-        listening = await self._answered(self._subscribed(channel))
-        if listening is None:
-            yield _nothing()
+    async def subscribe(self, channel: str) -> AsyncGenerator[AsyncGenerator[str]]:
+        """Subscribe to a channel during the block.
+
+        Yields:
+            An iterator over new messages, which ends when Redis is unavailable.
+        """
+        pubsub = await self._run_monitored(self._open_subscription(channel))
+        if pubsub is None:
+            yield _yield_nothing()
             return
         try:
-            yield _messages(listening)
+            yield _read_messages(pubsub)
         finally:
-            await listening.aclose()
+            await pubsub.aclose()
 
     async def acquire(self, name: str, ttl_s: float) -> str | None:
-        """A lock that ends by itself after `ttl_s`. Returns the token that releases it; None: it is taken, or no Redis.
+        """Acquire a lock that expires after `ttl_s` seconds.
 
-        It saves double work; it never protects data: that is what fences are for.
+        Use it only to avoid duplicate work. Data is protected by lease fencing.
+
+        Returns:
+            The token for `release`, or None if the lock is taken or Redis is unavailable.
         """
         token = str(new_transaction())
-        done = await self._do("SET", f"lock:{name}", token, "NX", "PX", int(ttl_s * 1000))
-        return token if done else None
+        acquired = await self._execute("SET", f"lock:{name}", token, "NX", "PX", int(ttl_s * 1000))
+        return token if acquired else None
 
     async def release(self, name: str, token: str) -> bool:
-        """False: it had ended already, or belongs to somebody else now."""
+        """Release a lock. Return False if it has expired or belongs to another token."""
         return bool(await self.evaluate(_RELEASE, f"lock:{name}", token))
 
     async def evaluate(self, script: str, key: str, *arguments: str | float) -> int | None:
-        """What a Lua script over one key returns; None when there is no Redis."""
-        return await self._do("EVAL", script, 1, key, *arguments)
+        """Run a Lua script on one key and return its result, or None if Redis is unavailable."""
+        return await self._execute("EVAL", script, 1, key, *arguments)
 
-    async def alive(self) -> bool:
-        return bool(await self._do("PING"))
+    async def is_alive(self) -> bool:
+        """Return whether Redis answers a ping."""
+        return bool(await self._execute("PING"))
 
-    async def _do(self, *command: Any) -> Any | None:
-        """The answer; None when Redis is not there, after one try to find it again."""
-        return await self._answered(self._done(*command))
+    async def _execute(self, *command: Any) -> Any | None:
+        """Return a command's reply, or None if Redis is still unavailable after one reconnect."""
+        return await self._run_monitored(self._execute_with_retry(*command))
 
-    async def _answered[T](self, work: Coroutine[Any, Any, T | None]) -> T | None:
-        """None also when Redis hangs. For a moment after that nobody asks it anything."""
-        if time.monotonic() < self._rests_until:
+    async def _run_monitored[T](self, work: Coroutine[Any, Any, T | None]) -> T | None:
+        """Await `work`, or return None and start a cooldown if Redis is unresponsive."""
+        if time.monotonic() < self._retry_at:
             work.close()
             return None
         try:
-            return await self._pulse.answered(work)
-        except Silent as cause:
-            self._rests_until = time.monotonic() + _REST_S
-            log.warning("redis: hangs, wake-ups and token streams are off: %s", cause)
+            return await self._monitor.run(work)
+        except PeerUnresponsive as cause:
+            self._retry_at = time.monotonic() + _COOLDOWN_S
+            log.warning("redis: unresponsive, notifications and token streams are off: %s", cause)
             return None
 
-    async def _done(self, *command: Any) -> Any | None:
+    async def _execute_with_retry(self, *command: Any) -> Any | None:
         for _ in range(2):
-            client = await self._connected()
+            client = await self._ensure_client()
             if client is None:
                 return None
             try:
-                async with asyncio.timeout(_ANSWERED_S):
+                async with asyncio.timeout(_COMMAND_TIMEOUT_S):
                     return await client.execute_command(*command)
-            except _GONE as cause:
+            except _CONNECTION_ERRORS as cause:
                 log.info("redis: %s: %s", command[0], cause)
-                await self._forget(client)
+                await self._discard_client(client)
         return None
 
-    async def _subscribed(self, channel: str) -> PubSub | None:
-        """A subscription that Redis has confirmed; None when Redis is not there."""
+    async def _open_subscription(self, channel: str) -> PubSub | None:
+        """Return a confirmed subscription, or None if Redis is unavailable."""
         for _ in range(2):
-            client = await self._connected()
+            client = await self._ensure_client()
             if client is None:
                 return None
-            listening = client.pubsub()
+            pubsub = client.pubsub()
             try:
-                await listening.subscribe(channel)
-                # A dead connection takes the request without a word: only the confirmation says that it arrived.
-                if await listening.get_message(timeout=_ANSWERED_S):
-                    return listening
-            except _GONE as cause:
+                await pubsub.subscribe(channel)
+                # A dead connection accepts the request silently, so wait for the confirmation.
+                if await pubsub.get_message(timeout=_COMMAND_TIMEOUT_S):
+                    return pubsub
+            except _CONNECTION_ERRORS as cause:
                 log.info("redis: no subscription to %s: %s", channel, cause)
-            await listening.aclose()
-            await self._forget(client)
+            await pubsub.aclose()
+            await self._discard_client(client)
         return None
 
-    async def _connected(self) -> Redis | None:
-        async with self._looking:
-            if self._client is None and time.monotonic() >= self._rests_until:
-                began = time.monotonic()
+    async def _ensure_client(self) -> Redis | None:
+        async with self._connect_lock:
+            if self._client is None and time.monotonic() >= self._retry_at:
+                started = time.monotonic()
                 try:
-                    self._client = _client(await self._find_server())
-                    async with asyncio.timeout(_ANSWERED_S):
+                    self._client = _create_client(await self._find_server())
+                    async with asyncio.timeout(_COMMAND_TIMEOUT_S):
                         await self._client.execute_command("PING")
-                except _GONE as cause:
+                except _CONNECTION_ERRORS as cause:
                     self._client = None
-                    ended = time.monotonic()  # a look that took long, since the server hangs, is not soon taken again
-                    self._rests_until = ended + max(_REST_S, ended - began)
-                    log.warning("redis: not reachable, wake-ups and token streams are off: %s", cause)
+                    ended = time.monotonic()  # a slow attempt gets a longer pause
+                    self._retry_at = ended + max(_COOLDOWN_S, ended - started)
+                    log.warning("redis: not reachable, notifications and token streams are off: %s", cause)
             return self._client
 
     async def _find_server(self) -> str:
-        self._place = self._source if isinstance(self._source, str) else await self._source()
-        return self._place
+        self._address = self._source if isinstance(self._source, str) else await self._source()
+        return self._address
 
-    async def _forget(self, client: Redis) -> None:
-        async with self._looking:
+    async def _discard_client(self, client: Redis) -> None:
+        async with self._connect_lock:
             if self._client is client:
                 self._client = None
         await client.aclose()
 
 
-async def _ping(place: str | None) -> None:
-    """On a connection of its own."""
-    if place is not None:
-        async with _client(place) as client:
+async def _ping(address: str | None) -> None:
+    """Ping on a new connection."""
+    if address is not None:
+        async with _create_client(address) as client:
             await client.execute_command("PING")
 
 
-def _client(place: str) -> Redis:
-    # redis-py would retry a refused connection for seconds; here a loss is answered at once.
+def _create_client(address: str) -> Redis:
+    # redis-py would retry a refused connection for seconds; fail at once instead.
     options: dict[str, Any] = {
         "retry": Retry(NoBackoff(), 0),
         "socket_connect_timeout": 1,
         "socket_timeout": None,
         "decode_responses": True,
     }
-    return Redis(unix_socket_path=place, **options) if place.startswith("/") else Redis.from_url(place, **options)
+    return Redis(unix_socket_path=address, **options) if address.startswith("/") else Redis.from_url(address, **options)
 
 
-async def _messages(listening: PubSub) -> AsyncGenerator[str]:
+async def _read_messages(pubsub: PubSub) -> AsyncGenerator[str]:
     try:
-        async for message in listening.listen():
+        async for message in pubsub.listen():
             if message["type"] == "message":
                 yield message["data"]
-    except _GONE as cause:
+    except _CONNECTION_ERRORS as cause:
         log.info("redis: lost while listening: %s", cause)
 
 
-async def _nothing() -> AsyncGenerator[str]:
+async def _yield_nothing() -> AsyncGenerator[str]:
     for address in ():
         yield address

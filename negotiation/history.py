@@ -1,7 +1,7 @@
-"""A room's stream, read: its counts, what was handed in, its verdicts. The room and those who watch it read alike.
+"""A room's event stream, folded into rounds and submissions.
 
-A room is counted once, and again whenever something is handed in. Each later count begins with a `count` event and
-repeats the keys of the first behind its number: `2/pool`.
+A submission starts a new round. Each later round begins with a `count` event and prefixes its event keys with its
+number, as in `2/pool`.
 """
 
 import re
@@ -11,136 +11,153 @@ from typing import Any, Literal
 
 from pydantic import AwareDatetime, BaseModel
 
-from negotiation.charter import Charter, read_charter
-from negotiation.options.candidates import fill
+from negotiation.config import RoomConfig, read_config
+from negotiation.options.candidates import fill_open_issues
 from negotiation.parsing.offline.completion import complete_proposal
 from negotiation.people.submissions import Submission
 from parley.ballots import Option, Position, Proposal, Verdict
 from parley.outcomes import Question
 from parley.records import Episode, EpisodeKind, Value
 
-Awaited = Literal["understanding", "votes", "answers"]
+WaitKind = Literal["understanding", "votes", "answers"]
 
 
 class Waiting(Value):
-    """The room waits for the planner's word on its understanding, or for the votes or answers of `people`."""
+    """What a room is waiting for: the planner's confirmation, or the votes or answers of `people`."""
 
-    what: Awaited
+    what: WaitKind
     people: tuple[str, ...]
     until: AwareDatetime
 
 
-def carried[Read: BaseModel](kind: type[Read], payload: Mapping[str, Any]) -> Read:
-    """The value in a payload, without what its event says about it."""
+def parse_payload[Read: BaseModel](kind: type[Read], payload: Mapping[str, Any]) -> Read:
+    """Validate an event payload as the model `kind`, ignoring keys that are not its fields."""
     return kind.model_validate({name: payload[name] for name in kind.model_fields if name in payload})
 
 
 @dataclass
-class Sheet:
-    """The events of one count, by their keys without its number. It has heard the stream up to version `heard`."""
+class RoundRecord:
+    """The events of one round.
+
+    Attributes:
+        number: The round number, from 1.
+        input_version: The round includes the submissions up to this stream version.
+        events: Events by key, without the round prefix.
+    """
 
     number: int = 1
-    heard: int = 0
+    input_version: int = 0
     events: dict[str, Episode] = field(default_factory=dict[str, Episode])
 
     def read[Read: BaseModel](self, kind: type[Read], prefix: str) -> dict[str, Read]:
-        """What stands under keys that begin so, by the rest of the key, in the order it happened."""
+        """Parse the events whose key starts with `prefix` as `kind`: by the rest of the key, oldest first."""
         return {
-            key.removeprefix(prefix): carried(kind, event.payload)
+            key.removeprefix(prefix): parse_payload(kind, event.payload)
             for key, event in self.events.items()
             if key.startswith(prefix)
         }
 
     @property
     def options(self) -> list[Option]:
+        """The options put to the vote; empty until the pool is built."""
         pool = self.events.get("pool")
         return [Option.model_validate(option) for option in pool.payload["options"]] if pool else []
 
     @property
     def verdict(self) -> Verdict | None:
-        return carried(Verdict, self.events["verdict"].payload) if "verdict" in self.events else None
+        """The round's verdict, or None if it has not reached one."""
+        return parse_payload(Verdict, self.events["verdict"].payload) if "verdict" in self.events else None
 
     @property
     def waiting(self) -> Episode | None:
-        """The wait that has begun and not run out."""
-        begun = (event for key, event in self.events.items() if key.startswith("waiting:"))
-        return next((event for event in begun if f"waited:{event.payload['what']}" not in self.events), None)
+        """The event that started a wait which has not timed out, if any."""
+        started = (event for key, event in self.events.items() if key.startswith("waiting:"))
+        return next((event for event in started if f"waited:{event.payload['what']}" not in self.events), None)
 
 
-class History:
-    """A fold over a room's events, in their order."""
+class RoomHistory:
+    """The rounds and submissions of a room, built from its events in stream order."""
 
     def __init__(self, episodes: Iterable[Episode] = ()) -> None:
-        self.sheets = [Sheet()]
+        self.rounds = [RoundRecord()]
         self.submissions: list[Episode] = []
         self.last: Episode | None = None
         for episode in episodes:
             self.add(episode)
 
     def add(self, episode: Episode) -> None:
+        """Apply the next event of the stream."""
         self.last = episode
         if episode.kind is EpisodeKind.SUBMISSION:
             self.submissions.append(episode)
         elif episode.kind is EpisodeKind.COUNT:
-            self.sheets.append(Sheet(episode.payload["number"], episode.payload["heard"]))
+            self.rounds.append(RoundRecord(episode.payload["number"], episode.payload["heard"]))
         else:
             self.current.events[re.sub(r"^\d+/", "", episode.key)] = episode
 
     @property
     def version(self) -> int:
+        """The stream version of the last event, or 0."""
         return self.last.version if self.last else 0
 
     @property
-    def current(self) -> Sheet:
-        return self.sheets[-1]
+    def current(self) -> RoundRecord:
+        """The latest round."""
+        return self.rounds[-1]
 
     @property
-    def ratified(self) -> list[Sheet]:
-        """The counts that came to a verdict. One that was overtaken by a submission did not."""
-        return [sheet for sheet in self.sheets if "verdict" in sheet.events]
+    def completed_rounds(self) -> list[RoundRecord]:
+        """The rounds that reached a verdict, oldest first."""
+        return [record for record in self.rounds if "verdict" in record.events]
 
     @property
-    def has_news(self) -> bool:
-        """Whether something was handed in that no count has heard."""
-        return bool(self.submissions) and self.submissions[-1].version > self.current.heard
+    def has_new_submissions(self) -> bool:
+        """Whether a submission arrived after the current round began."""
+        return bool(self.submissions) and self.submissions[-1].version > self.current.input_version
 
     @property
     def is_cancelled(self) -> bool:
+        """Whether a cancellation has been submitted."""
         return any(each.payload["kind"] == "cancel" for each in self.submissions)
 
     @property
     def is_settled(self) -> bool:
-        return "verdict" in self.current.events and not self.has_news
+        """Whether the current round has a verdict and no submission is pending."""
+        return "verdict" in self.current.events and not self.has_new_submissions
 
-    def heard(self, sheet: Sheet | None = None) -> dict[str, Submission]:
-        """What a count has heard, by journal id; without one, all that was handed in."""
-        heard = (each for each in self.submissions if sheet is None or each.version <= sheet.heard)
-        return {str(each.id): carried(Submission, each.payload) for each in heard}
+    def get_submissions(self, record: RoundRecord | None = None) -> dict[str, Submission]:
+        """Return the submissions that a round includes (all if None) by journal ID, oldest first."""
+        included = (each for each in self.submissions if record is None or each.version <= record.input_version)
+        return {str(each.id): parse_payload(Submission, each.payload) for each in included}
 
-    def charter(self, sheet: Sheet | None = None) -> Charter:
-        """The charter with its issues as the planner corrected them: for a count, or by now."""
-        charter = read_charter(self.sheets[0].events["charter"].payload)
-        for submission in self.heard(sheet).values():
+    def get_config(self, record: RoundRecord | None = None) -> RoomConfig:
+        """Return the configuration with the planner's corrections up to a round, or all of them if None."""
+        config = read_config(self.rounds[0].events["charter"].payload)
+        for submission in self.get_submissions(record).values():
             if submission.kind == "understanding":
-                charter = charter.apply_review(submission.issues)
-        return charter
+                config = config.apply_review(submission.issues)
+        return config
 
-    def proposal(self, sheet: Sheet) -> Proposal:
-        """What a count puts to the vote: open issues filled with what twins and people have proposed."""
-        twins = [position.candidates for position in sheet.read(Position, "candidates:").values()]
-        people = [each.proposed for each in self.heard(sheet).values()]
-        charter = self.charter(sheet)
-        typed = charter.proposal.issues if charter.typed_options else ()
-        return complete_proposal(fill(charter.proposal, [*twins, *people]), typed)
+    def build_proposal(self, record: RoundRecord) -> Proposal:
+        """Build a round's proposal, with open issues filled by the candidates of twins and people."""
+        twins = [position.candidates for position in record.read(Position, "candidates:").values()]
+        people = [each.proposed for each in self.get_submissions(record).values()]
+        config = self.get_config(record)
+        typed = config.proposal.issues if config.typed_options else ()
+        return complete_proposal(fill_open_issues(config.proposal, [*twins, *people]), typed)
 
-    def questions(self, *sheets: Sheet) -> dict[str, Question]:
-        """What these counts asked people, by id."""
-        events = [event for sheet in sheets for event in sheet.events.values()]
-        asking = [event for event in events if event.kind in (EpisodeKind.WAITING, EpisodeKind.VERDICT)]
-        return {one["id"]: Question.model_validate(one) for each in asking for one in each.payload.get("questions", ())}
+    def get_questions(self, *records: RoundRecord) -> dict[str, Question]:
+        """Return the questions that these rounds asked people, by question ID."""
+        events = [event for record in records for event in record.events.values()]
+        sources = [event for event in events if event.kind in (EpisodeKind.WAITING, EpisodeKind.VERDICT)]
+        return {
+            one["id"]: Question.model_validate(one) for each in sources for one in each.payload.get("questions", ())
+        }
 
-    def open_questions(self, person: str) -> list[Question]:
-        """What the last count that came so far asked a person, and they have not answered."""
-        sheets = [sheet for sheet in self.sheets if sheet.waiting or "verdict" in sheet.events]
-        answered = {each.question for each in self.heard().values()}
-        return [one for one in self.questions(*sheets[-1:]).values() if one.person == person and one.id not in answered]
+    def list_open_questions(self, person: str) -> list[Question]:
+        """Return the person's unanswered questions from the latest round that is waiting or complete."""
+        records = [record for record in self.rounds if record.waiting or "verdict" in record.events]
+        answered = {each.question for each in self.get_submissions().values()}
+        return [
+            one for one in self.get_questions(*records[-1:]).values() if one.person == person and one.id not in answered
+        ]

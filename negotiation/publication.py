@@ -1,8 +1,7 @@
-"""What one reader may see of a room. Pure.
+"""Filter a room's ballots, debate and verdict down to what one reader may see.
 
-A ballot is visible to its owner, and to the room's other participants and its opener if it was open when it was cast
-and still may be. Of the other ballots a reader learns which options they rule out, and coarse totals in larger rooms.
-`docs/privacy.md` lists what that reveals.
+A ballot is visible to its owner. Other participants and the opener see it if it was open when cast and still is. Of the
+other ballots, a reader learns which options they rule out, and coarse totals in larger rooms.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -10,19 +9,30 @@ from dataclasses import dataclass
 from functools import cached_property
 from statistics import fmean
 
-from negotiation.history import History, Sheet, Waiting, carried
-from negotiation.outcomes.changes import what_changed
-from negotiation.talk.disclosure import disclosed_move
-from negotiation.tally.explanation import summarise
-from negotiation.tally.proceedings import Proceedings
-from parley.ballots import NO_OPINION, Ballot, Certificate, IssueStance, Move, Position, Stance, Verdict, Veto, Winners
+from negotiation.history import RoomHistory, RoundRecord, Waiting, parse_payload
+from negotiation.outcomes.changes import describe_recount
+from negotiation.tally.explanation import explain_published
+from negotiation.tally.inputs import TallyInput
+from negotiation.validation import redact_move
+from parley.ballots import (
+    NO_OPINION,
+    Ballot,
+    Certificate,
+    IssueStance,
+    Move,
+    Position,
+    Stance,
+    Verdict,
+    Veto,
+    Winners,
+    format_option,
+)
 from parley.disclosure import Permissions, collect_evidence, collect_named, disclose, list_stances
-from parley.labels import spoken_label
 from parley.outcomes import PendingCheck, Question
 from parley.records import Episode, Value
 
 type RoomPermissions = Mapping[int, Mapping[str, Permissions]]
-"""What each participant allows now, by count number and person. Who is missing allows nothing."""
+"""What each participant allows now, by round number and person. A missing person allows nothing."""
 
 UNDISCLOSED = "undisclosed"
 """Stands in for an evidence ID that may not be named."""
@@ -55,33 +65,33 @@ class Reader:
     insider: bool = False
 
 
-def list_cited_evidence(sheet: Sheet, person: str) -> frozenset[str] | None:
-    """Return the evidence behind a person's part in a count, or None if nothing of it can be shown to others."""
-    parts = [carried(Position, each.payload) for each in _find_events(sheet, person, "candidates", "position")]
-    parts += [carried(Ballot, each.payload) for each in _find_events(sheet, person, "ballot:sealed")]
+def list_cited_evidence(record: RoundRecord, person: str) -> frozenset[str] | None:
+    """Return the evidence IDs that a person cited in a round, or None if all of it is secret."""
+    parts = [parse_payload(Position, each.payload) for each in _find_events(record, person, "candidates", "position")]
+    parts += [parse_payload(Ballot, each.payload) for each in _find_events(record, person, "ballot:sealed")]
     sources = [id for each in parts if isinstance(each, Position) for one in each.sources for id in one.evidence]
     if not sources and all(each.secret for each in parts):
         return None
     return collect_evidence(stance for each in parts for stance in list_stances(each)).union(sources)
 
 
-class PublishedCount:
-    """One count of a room as one reader may see it.
+class PublishedRound:
+    """One round of a room as one reader may see it.
 
     Args:
         history: The room.
-        sheet: The count.
+        record: The round.
         permissions: What its participants allow now.
         reader: Who reads.
     """
 
-    def __init__(self, history: History, sheet: Sheet, permissions: RoomPermissions, reader: Reader) -> None:
-        self._history, self._sheet, self._reader, self._all_permissions = history, sheet, reader, permissions
-        self._permissions = permissions.get(sheet.number, {})
-        self._charter = history.charter(sheet)
-        self._positions = sheet.read(Position, "position:")
-        self._sealed = sheet.read(Ballot, "ballot:sealed:")
-        self._final = self._sealed | sheet.read(Ballot, "ballot:revision:")
+    def __init__(self, history: RoomHistory, record: RoundRecord, permissions: RoomPermissions, reader: Reader) -> None:
+        self._history, self._record, self._reader, self._all_permissions = history, record, reader, permissions
+        self._permissions = permissions.get(record.number, {})
+        self._config = history.get_config(record)
+        self._positions = record.read(Position, "position:")
+        self._sealed = record.read(Ballot, "ballot:sealed:")
+        self._final = self._sealed | record.read(Ballot, "ballot:revision:")
 
     def is_visible(self, person: str | None) -> bool:
         """Return whether the reader may see this participant's scores."""
@@ -93,7 +103,7 @@ class PublishedCount:
 
     def list_ballots(self, prefix: str = "ballot:") -> list[Ballot]:
         """Return the visible ballots in the order in which they were cast, once all sealed ones are in."""
-        stored = self._sheet.read(Ballot, prefix).values() if "unsealed" in self._sheet.events else ()
+        stored = self._record.read(Ballot, prefix).values() if "unsealed" in self._record.events else ()
         return [self.publish_ballot(each) for each in stored if self.is_visible(each.person)]
 
     def publish_ballot(self, ballot: Ballot) -> Ballot:
@@ -109,26 +119,31 @@ class PublishedCount:
 
     def list_moves(self) -> list[Move]:
         """Return the visible part of the debate."""
-        return list(filter(None, map(self.publish_move, self._sheet.read(Move, "move:").values())))
+        return list(filter(None, map(self.publish_move, self._record.read(Move, "move:").values())))
 
     def publish_move(self, move: Move) -> Move | None:
-        """Return a move, without its words if they may name what has been withdrawn since. None if it is hidden."""
-        is_bargain = self._charter.proposal.bargaining  # each offer answers the other's
+        """Return a move, without its words if they may name what has been withdrawn since.
+
+        None if it is hidden.
+        """
+        is_bargain = self._config.proposal.bargaining  # each offer answers the other's
         if not self._is_open(move.speaker) or (is_bargain and not all(map(self._is_open, self._speakers))):
             return None
         if move.speaker in self._retracting or not all(map(self._is_open, self._speakers)):
-            move = disclosed_move(move, "scores")
+            move = redact_move(move, "scores")
         against = {option: self._mask(id) for option, id in move.against.items()}
         return move.model_copy(update={"evidence": self._keep_named(move.evidence), "against": against})
 
     def list_totals(self) -> list[OptionTotal]:
         """Return one total per option, once all sealed ballots are in."""
-        if "unsealed" not in self._sheet.events:
+        if "unsealed" not in self._record.events:
             return []
         totals, step = list[OptionTotal](), self._total_step
-        for option in self._sheet.options:
-            stances = {person: each for person, ballot in self._final.items() if (each := ballot.stance(option.id))}
-            scores = [each.score for person, each in stances.items() if self._charter.elects(person)]
+        for option in self._record.options:
+            stances = {
+                person: each for person, ballot in self._final.items() if (each := ballot.find_stance(option.id))
+            }
+            scores = [each.score for person, each in stances.items() if self._config.is_elector(person)]
             total = OptionTotal(option=option.id, ruled_out=any(each.veto for each in stances.values()))
             if step is not None and scores and not total.ruled_out:
                 total = total.model_copy(update={"mean_score": _round_score(fmean(scores), step), "step": step})
@@ -136,12 +151,12 @@ class PublishedCount:
         return totals
 
     def publish_waiting(self, waiting: Waiting) -> Waiting:
-        """Who is asked to answer shows whose constraint or opinion is at stake."""
+        """Remove secret voters from a wait for answers: being asked reveals whose constraint is at stake."""
         people = tuple(each for each in waiting.people if waiting.what != "answers" or self.is_visible(each))
         return waiting.model_copy(update={"people": people})
 
     def publish_verdict(self, verdict: Verdict) -> Verdict:
-        """Return the verdict of this count with nothing that the visible ballots and the totals do not show."""
+        """Return the verdict of this round with nothing that the visible ballots and the totals do not show."""
         hidden = self._hidden
         vetoed = (each.label for each in verdict.certificate.vetoes if each.person in hidden)
         pending = (
@@ -173,35 +188,37 @@ class PublishedCount:
         )
         if verdict.outcome in ("set_aside", "cancelled") or not (hidden or self._retracting):
             return published
-        return published.model_copy(update={"explanation": summarise(self._build_proceedings(published), published)})
+        return published.model_copy(
+            update={"explanation": explain_published(self._build_tally_input(published), published)}
+        )
 
     def describe_change(self, verdict: Verdict) -> str:
-        """Say why this count was made and what it changed, from the ballots that are visible in both counts."""
+        """Say why this round was held and what it changed, from the ballots that are visible in both rounds."""
         if not verdict.changed:
             return ""
-        last = [each for each in self._history.ratified if each.number < self._sheet.number][-1]
-        before = PublishedCount(self._history, last, self._all_permissions, self._reader)
-        visible = filter(before.is_visible, filter(self.is_visible, self._charter.proposal.participants))
-        return what_changed(self._history, last, self._sheet, verdict, set(visible))
+        last = [each for each in self._history.completed_rounds if each.number < self._record.number][-1]
+        before = PublishedRound(self._history, last, self._all_permissions, self._reader)
+        visible = filter(before.is_visible, filter(self.is_visible, self._config.proposal.participants))
+        return describe_recount(self._history, last, self._record, verdict, set(visible))
 
     def _is_open(self, person: str) -> bool:
-        parts = _find_events(self._sheet, person, "candidates", "position", "ballot:sealed")
+        parts = _find_events(self._record, person, "candidates", "position", "ballot:sealed")
         was_secret = any(each.payload.get("secret") for each in parts)
         return self._reader.insider and not was_secret and self._permissions.get(person, Permissions()).open_ballot
 
     @cached_property
     def _hidden(self) -> frozenset[str]:
         """The participants whose part the reader may not see. One whose twin never answered has none."""
-        involved = {*self._positions, *self._sealed, *self._sheet.read(Position, "candidates:")}
+        involved = {*self._positions, *self._sealed, *self._record.read(Position, "candidates:")}
         return frozenset(person for person in involved if not self.is_visible(person))
 
     @cached_property
     def _speakers(self) -> frozenset[str]:
-        return frozenset(move.speaker for move in self._sheet.read(Move, "move:").values())
+        return frozenset(move.speaker for move in self._record.read(Move, "move:").values())
 
     @cached_property
     def _retracting(self) -> frozenset[str]:
-        """The visible participants who said something in this count that they no longer allow."""
+        """The visible participants who said something in this round that they no longer allow."""
         parts = (each for each in (*self._positions.values(), *self._sealed.values()) if self.is_visible(each.person))
         return frozenset(each.person for each in parts if [*list_stances(self.disclose(each))] != [*list_stances(each)])
 
@@ -221,10 +238,10 @@ class PublishedCount:
         """The opener chooses who votes on what, so the issue with the fewest secret voters decides."""
         if not self._hidden:
             return 0.0
-        charter = self._charter
-        voters = [each for each in self._hidden & self._sealed.keys() if charter.elects(each)]
-        voters = [each for each in voters if charter.autonomy_of(each) != "advise"]
-        fewest = min((sum(map(issue.concerns, voters)) for issue in charter.proposal.issues), default=0)
+        config = self._config
+        voters = [each for each in self._hidden & self._sealed.keys() if config.is_elector(each)]
+        voters = [each for each in voters if config.get_autonomy(each) != "advise"]
+        fewest = min((sum(map(issue.concerns, voters)) for issue in config.proposal.issues), default=0)
         return next((step for least, step in _TOTAL_STEPS if fewest >= least and self._reader.insider), None)
 
     def _mask(self, evidence_id: str) -> str:
@@ -288,26 +305,26 @@ class PublishedCount:
         stance = Stance(option="", score=0, confidence=0, veto=veto)
         return self._mask_veto(disclose(stance, self._permissions.get(person, Permissions())).veto)
 
-    def _build_proceedings(self, published: Verdict) -> Proceedings:
+    def _build_tally_input(self, published: Verdict) -> TallyInput:
         """The visible part of what was counted."""
-        return Proceedings(
-            self._charter,
-            self._history.proposal(self._sheet),
+        return TallyInput(
+            self._config,
+            self._history.build_proposal(self._record),
             {person: self.disclose(each) for person, each in self._positions.items() if self.is_visible(person)},
-            self._sheet.options,
+            self._record.options,
             [self.publish_ballot(each) for each in self._final.values() if self.is_visible(each.person)],
             [each for each in published.certificate.absences if each.person not in self._sealed],
         )
 
 
-def label_options(history: History, sheet: Sheet) -> dict[str, str]:
-    """Return each option of a count in words, by ID."""
-    issues = history.charter(sheet).proposal.issues
-    return {option.id: spoken_label(option, issues) for option in sheet.options}
+def label_options(history: RoomHistory, record: RoundRecord) -> dict[str, str]:
+    """Return each option of a round in words, by ID."""
+    issues = history.get_config(record).proposal.issues
+    return {option.id: format_option(option, issues) for option in record.options}
 
 
-def _find_events(sheet: Sheet, person: str, *phases: str) -> Iterator[Episode]:
-    return (sheet.events[key] for phase in phases if (key := f"{phase}:{person}") in sheet.events)
+def _find_events(record: RoundRecord, person: str, *phases: str) -> Iterator[Episode]:
+    return (record.events[key] for phase in phases if (key := f"{phase}:{person}") in record.events)
 
 
 def _round_score(score: float, step: float) -> float:

@@ -1,150 +1,188 @@
-"""A room: the state machine that owns a decision from its charter to its verdict, and ends it.
+"""The state machine of a room.
 
-    charter -> [understanding] -> a count (count.py) -> [answers] -> verdict
-                    ^------------ whenever a vote, an answer or a correction is handed in
+    config -> [confirmation] -> round -> [answers] -> verdict
+                    ^------- again after each vote, answer or correction
 
-In brackets: waits for people, where the charter asks for them.
-Every phase is in the journal before the next begins. A room constructed again on the same journal resumes where it
-stood: nobody is asked again for what is written, no lot is drawn differently, no ballot is lost or counted twice.
+Steps in brackets wait for people if the configuration asks for it. Every phase is journalled before the next begins, so
+a restarted room resumes without repeating a recorded request, changing a tie-break or losing a ballot.
 """
 
 import asyncio
 import logging
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from typing import override
+from typing import Self, override
 
-from negotiation.charter import Charter, read_charter
-from negotiation.count import Count, Talk
-from negotiation.failures import MOST_FAILURES, Failure, may_pass
-from negotiation.history import carried
-from negotiation.minutes import Minutes
-from negotiation.outcomes.changes import what_changed
-from negotiation.talk.autogen_chat import converse
-from negotiation.tally.certificate import build_cancellation, set_aside
+from negotiation.config import RoomConfig, read_config
+from negotiation.debate import run_group_chat
+from negotiation.history import parse_payload
+from negotiation.journal import RoomJournal, RoomSuspended, RoundSuperseded
+from negotiation.outcomes.changes import describe_recount
+from negotiation.round import DebateRunner, VotingRound
+from negotiation.tally.certificate import build_blank_certificate
 from negotiation.tally.explanation import state_outcome
-from negotiation.waiting import Adjourned, Overtaken, Waits
 from parley.ballots import Absence, Verdict
-from parley.errors import RequestError
+from parley.errors import Fenced, RequestError, TwinError
 from parley.identity import twin_address
 from parley.ports import Participant
-from parley.records import Draft, EpisodeKind
-from parley.text.quotation import quoted
+from parley.processes import ServerFailed
+from parley.records import Draft, EpisodeKind, Value
+from parley.text.quotation import quote_text
 
 log = logging.getLogger(__name__)
 
+MAX_FAILURES = 3
+
+
+class RoomFailure(Value):
+    """A failure as it is journalled: the error code and exception type, but no message or user text."""
+
+    code: str
+    error: str
+
+    @classmethod
+    def from_exception(cls, error: Exception) -> Self:
+        """Classify an exception with the error code that the API would report."""
+        other = "REQUEST_ERROR" if isinstance(error, RequestError) else "INTERNAL"
+        return cls(code=error.code if isinstance(error, TwinError) else other, error=type(error).__name__)
+
+
+def is_transient(error: Exception) -> bool:
+    """Return whether an error is an outage or a lost lease, which does not count against the room."""
+    return isinstance(error, (Fenced, ServerFailed)) or (isinstance(error, TwinError) and error.retryable)
+
 
 class Room:
-    """One decision. `participants` by person; `minutes` on the journal, the leases and the clock of the house."""
+    """One group decision.
+
+    Args:
+        config: The frozen configuration.
+        participants: The twins by person ID. People who have left the project are missing.
+        journal: The room's event stream.
+        debate: Passes moves between the twins.
+    """
 
     def __init__(
-        self, charter: Charter, participants: Mapping[str, Participant], minutes: Minutes, talk: Talk = converse
+        self,
+        config: RoomConfig,
+        participants: Mapping[str, Participant],
+        journal: RoomJournal,
+        debate: DebateRunner = run_group_chat,
     ) -> None:
-        self._charter = charter
+        self._config = config
         self._participants = participants
-        self._minutes = minutes
-        self._talk = talk
-        self._waits = Waits(minutes, charter.wait_s)
+        self._journal = journal
+        self._debate = debate
 
     async def run(self) -> Verdict:
-        """Take the room up where it stands and carry it to its verdict.
+        """Resume the room from its journal and run it to a verdict.
 
-        Raises Fenced when another process has taken the room, SyncError when the journal stays away, and
-        RequestError (409) when the room was opened under another charter. A fault of ours is raised twice; the third
-        time the verdict says so. Raises Adjourned where it has to wait for people.
+        An unexpected exception is journalled and raised. Its third occurrence ends the round as `set_aside`.
+
+        Raises:
+            RoomSuspended: The room has to wait for people.
+            SyncError: Another process took over (`Fenced`), or the journal stayed unavailable.
+            RequestError: The stream holds a different configuration (409).
         """
-        await self._minutes.open()
-        beating = asyncio.create_task(self._minutes.beat_forever())
+        await self._journal.open()
+        heartbeat = asyncio.create_task(self._journal.send_heartbeats())
         try:
             await self._open()
-            while not self._minutes.history.is_settled:
-                if self._minutes.history.has_news:
-                    await self._minutes.begin_count()
-                with suppress(Overtaken):
-                    await self._decide_or_set_aside()
-            await self._minutes.close()
-            return carried(Verdict, self._minutes["verdict"])
+            while not self._journal.history.is_settled:
+                if self._journal.history.has_new_submissions:
+                    await self._journal.begin_round()
+                with suppress(RoundSuperseded):
+                    await self._decide_or_abort()
+            await self._journal.close()
+            return parse_payload(Verdict, self._journal["verdict"])
         finally:
-            beating.cancel()
+            heartbeat.cancel()
 
-    async def _decide_or_set_aside(self) -> None:
-        """What may pass is left to who wakes rooms; what fails the same way for the third time ends the room."""
+    async def _decide_or_abort(self) -> None:
+        """Run a round, and abort it once the same non-transient failure has occurred `MAX_FAILURES` times."""
         try:
             await self._decide()
-        except (Overtaken, Adjourned):
+        except (RoundSuperseded, RoomSuspended):
             raise
-        except Exception as fault:
-            if may_pass(fault):
+        except Exception as error:
+            if is_transient(error):
                 raise
-            failure = Failure.of(fault)
-            number = len(self._minutes.keys("failure:")) + 1
-            await self._minutes.write(EpisodeKind.FAILURE, f"failure:{number}", failure.model_dump(mode="json"))
-            failures = [Failure.model_validate(self._minutes[key]) for key in self._minutes.keys("failure:")]
-            if failures.count(failure) < MOST_FAILURES:
+            failure = RoomFailure.from_exception(error)
+            number = len(self._journal.keys("failure:")) + 1
+            await self._journal.write(EpisodeKind.FAILURE, f"failure:{number}", failure.model_dump(mode="json"))
+            failures = [RoomFailure.model_validate(self._journal[key]) for key in self._journal.keys("failure:")]
+            if failures.count(failure) < MAX_FAILURES:
                 raise
-            log.exception("the room is set aside")
-            await self._set_aside(failure)
+            log.exception("room aborted after repeated failures")
+            await self._abort(failure)
 
-    async def _set_aside(self, failure: Failure) -> None:
-        """Where ratifying is what fails, the bare verdict is written, and twins remember nothing of it."""
-        voted = len(self._minutes.keys("ballot:sealed:"))
+    async def _abort(self, failure: RoomFailure) -> None:
+        """Record a `set_aside` verdict, without the twins' memories if building those is what fails."""
+        voted = len(self._journal.keys("ballot:sealed:"))
         try:
-            absences = list(self._minutes.history.current.read(Absence, "absence:").values())
-            await self._ratify(set_aside(self._charter, failure, absences, voted))
-        except Exception as fault:
-            if may_pass(fault):
+            absences = list(self._journal.history.current.read(Absence, "absence:").values())
+            await self._commit_verdict(_build_aborted_verdict(self._config, failure, absences, voted))
+        except Exception as error:
+            if is_transient(error):
                 raise
-            log.exception("the room is set aside with a bare verdict")
-            await self._write(set_aside(self._charter, failure, (), voted))
+            log.exception("room aborted without writing memories")
+            await self._write(_build_aborted_verdict(self._config, failure, (), voted))
 
     async def _decide(self) -> None:
-        """Raises Overtaken: no verdict is given past something that was handed in."""
-        history = self._minutes.history
+        """Run a round and commit its verdict. Raises RoundSuperseded if a submission arrives first."""
+        history = self._journal.history
         if history.is_cancelled:
-            await self._ratify(build_cancellation(self._charter))
+            await self._commit_verdict(_build_cancellation(self._config))
             return
-        if self._charter.confirm and not any(each.kind == "understanding" for each in history.heard().values()):
-            await self._waits.wait("understanding")
-        verdict = await Count(self._participants, self._minutes, self._waits, self._talk).run()
-        if verdict.questions and self._charter.on_unknown == "wait":
-            await self._waits.wait("answers", verdict.questions)
-        if history.has_news:
-            raise Overtaken
-        await self._ratify(verdict)
+        if self._config.confirm and not any(
+            each.kind == "understanding" for each in history.get_submissions().values()
+        ):
+            await self._journal.wait("understanding", self._config.wait_s)
+        verdict = await VotingRound(self._participants, self._journal, self._debate).run()
+        if verdict.questions and self._config.on_unknown == "wait":
+            await self._journal.wait("answers", self._config.wait_s, verdict.questions)
+        if history.has_new_submissions:
+            raise RoundSuperseded
+        await self._commit_verdict(verdict)
 
     async def _open(self) -> None:
-        await self._minutes.write_opening(self._charter.opening())
-        if read_charter(self._minutes.history.sheets[0].events["charter"].payload) != self._charter:
+        await self._journal.write_config(self._config.to_event())
+        if read_config(self._journal.history.rounds[0].events["charter"].payload) != self._config:
             raise RequestError(
-                f"room {self._charter.proposal.room} was opened under another charter",
+                f"room {self._config.proposal.room} was opened with a different configuration",
                 409,
-                what_to_do="open a room with another id; a charter cannot be changed once people were asked",
+                what_to_do="use another room ID; a room's configuration cannot be changed",
             )
 
-    async def _ratify(self, verdict: Verdict) -> None:
-        """The verdict and what it leaves with each twin: all of it, or none."""
-        proposal, history = self._charter.proposal, self._minutes.history
-        if history.ratified:
-            changed = what_changed(history, history.ratified[-1], history.current, verdict, proposal.participants)
+    async def _commit_verdict(self, verdict: Verdict) -> None:
+        """Write the verdict and each twin's memory of it in one transaction."""
+        proposal, history = self._config.proposal, self._journal.history
+        if history.completed_rounds:
+            changed = describe_recount(
+                history, history.completed_rounds[-1], history.current, verdict, proposal.participants
+            )
             verdict = verdict.model_copy(update={"changed": changed})
-        people = [person for person in proposal.participants if person in self._participants]  # not who has left
-        await self._write(verdict, *(draft for person in people for draft in self._memory(person, verdict)))
+        people = [person for person in proposal.participants if person in self._participants]  # current members
+        await self._write(
+            verdict, *(draft for person in people for draft in self._build_memory_events(person, verdict))
+        )
 
     async def _write(self, verdict: Verdict, *memories: Draft) -> None:
-        proposal = self._charter.proposal
-        verdict = verdict.model_copy(update={"count": self._minutes.history.current.number})
-        about = {"proposal": proposal.id, "project": proposal.project, "question": proposal.question}
-        await self._minutes.write(EpisodeKind.VERDICT, "verdict", verdict.model_dump(mode="json") | about, *memories)
+        proposal = self._config.proposal
+        verdict = verdict.model_copy(update={"count": self._journal.history.current.number})
+        metadata = {"proposal": proposal.id, "project": proposal.project, "question": proposal.question}
+        await self._journal.write(EpisodeKind.VERDICT, "verdict", verdict.model_dump(mode="json") | metadata, *memories)
 
-    def _memory(self, person: str, verdict: Verdict) -> list[Draft]:
-        """A twin remembers the last verdict only: the one before it is taken back.
+    def _build_memory_events(self, person: str, verdict: Verdict) -> list[Draft]:
+        """Build a twin's memory of the verdict, and retract its memory of the previous one.
 
-        It remembers no reasons, because their owners could not withdraw them from there.
+        Reasons are left out, because their owners could not withdraw them from another twin's memory.
         """
-        proposal, earlier = self._charter.proposal, len(self._minutes.history.ratified)
+        proposal, earlier = self._config.proposal, len(self._journal.history.completed_rounds)
         first = f"verdict:{proposal.room}"
         keys = [first, *(f"{first}:{number + 2}" for number in range(earlier))]
-        text = f"We were asked: {quoted(proposal.question)} {state_outcome(self._minutes.history.charter(), verdict)}"
+        outcome = state_outcome(self._journal.history.get_config(), verdict)
+        text = f"We were asked: {quote_text(proposal.question)} {outcome}"
         memory = Draft(
             stream=twin_address(person),
             kind=EpisodeKind.MEMORY,
@@ -154,18 +192,35 @@ class Room:
         )
         if not earlier:
             return [memory]
-        gone = {"item": first, "ids": [str(memory.model_copy(update={"key": keys[-2]}).id)]}
-        taken_back = {"kind": EpisodeKind.RETRACTED, "key": f"retracted:{keys[-2]}", "payload": gone}
-        return [memory, memory.model_copy(update=taken_back)]
+        payload = {"item": first, "ids": [str(memory.model_copy(update={"key": keys[-2]}).id)]}
+        retraction = {"kind": EpisodeKind.RETRACTED, "key": f"retracted:{keys[-2]}", "payload": payload}
+        return [memory, memory.model_copy(update=retraction)]
 
 
 class FailingRoom(Room):
-    """Stands in for a room that could not be put together: `fault` is counted like any other, and so ends it."""
+    """A room whose set-up failed. It raises `error` when run, so that repeated failures abort it."""
 
-    def __init__(self, charter: Charter, minutes: Minutes, fault: Exception) -> None:
-        super().__init__(charter, {}, minutes)
-        self._fault = fault
+    def __init__(self, config: RoomConfig, journal: RoomJournal, error: Exception) -> None:
+        super().__init__(config, {}, journal)
+        self._error = error
 
     @override
     async def _decide(self) -> None:
-        raise self._fault
+        raise self._error
+
+
+def _build_aborted_verdict(
+    config: RoomConfig, failure: RoomFailure, absences: Sequence[Absence], present: int
+) -> Verdict:
+    explanation = (
+        f"Nothing was decided: the room failed {MAX_FAILURES} times in the same way ({failure.code}, {failure.error}) "
+        "and was stopped. See the server log, or ask again with fewer issues or options."
+    )
+    certificate = build_blank_certificate(config, absences, present)
+    return Verdict(outcome="set_aside", winner=None, explanation=explanation, certificate=certificate)
+
+
+def _build_cancellation(config: RoomConfig) -> Verdict:
+    """Build the verdict of a cancelled room. It replaces any earlier decision."""
+    certificate = build_blank_certificate(config, (), 0)
+    return Verdict(outcome="cancelled", winner=None, explanation="The room was cancelled.", certificate=certificate)

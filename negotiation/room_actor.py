@@ -1,4 +1,4 @@
-"""The actor that rooms are held in. Thin: what a room is made of is composed by whoever starts the host."""
+"""The actor that hosts running rooms."""
 
 import asyncio
 import logging
@@ -6,33 +6,32 @@ from collections.abc import Awaitable, Callable
 from contextlib import AbstractAsyncContextManager
 from itertools import count
 
-from negotiation.failures import may_pass
-from negotiation.room import Room
-from negotiation.waiting import Adjourned
+from negotiation.journal import RoomSuspended
+from negotiation.room import Room, is_transient
 from parley.errors import Fenced
 from parley.resilience.backoff import Backoff
 
 log = logging.getLogger(__name__)
 
-Compose = Callable[[str], AbstractAsyncContextManager[Room]]
-"""Builds the room with this id from its charter in the journal."""
+RoomFactory = Callable[[str], AbstractAsyncContextManager[Room]]
+"""Builds the room with the given ID from its stored configuration."""
 
-_BACKOFF = Backoff(first_s=2.0, longest_s=60.0)
+_BACKOFF = Backoff(initial_s=2.0, max_s=60.0)
 
 
 class RoomHost:
-    """Many rooms in one process, each run by one task at a time. It holds nothing that the journal does not."""
+    """Runs many rooms in one process, one task per room. All durable state is in the journal."""
 
-    def __init__(self, compose: Compose, sleep: Callable[[float], Awaitable[object]] = asyncio.sleep) -> None:
-        self._compose, self._sleep = compose, sleep
-        self._woken: dict[str, bool] = {}  # of each room that runs: whether it was woken again meanwhile
+    def __init__(self, build_room: RoomFactory, sleep: Callable[[float], Awaitable[object]] = asyncio.sleep) -> None:
+        self._build_room, self._sleep = build_room, sleep
+        self._woken: dict[str, bool] = {}  # by running room: it was woken again
 
-    async def held(self) -> int:
-        """How many rooms run."""
+    async def count_rooms(self) -> int:
+        """Return the number of running rooms."""
         return len(self._woken)
 
-    async def hold(self, room: str) -> None:
-        """Carry the room as far as it goes. Woken while it runs, it runs once more afterwards: no news is missed."""
+    async def run_room(self, room: str) -> None:
+        """Run the room with this ID until it ends or waits. If it is running, schedule one more run."""
         running = room in self._woken
         self._woken[room] = True
         if running:
@@ -40,26 +39,26 @@ class RoomHost:
         try:
             while self._woken[room]:
                 self._woken[room] = False
-                await self._insist(room)
+                await self._run_with_retries(room)
         finally:
             del self._woken[room]
 
-    async def _insist(self, room: str) -> None:
-        """Run until a verdict, a wait, another owner or a fault of ours; a store that is away is waited for."""
-        for pause in map(_BACKOFF.wait_s, count()):
+    async def _run_with_retries(self, room: str) -> None:
+        """Run the room, retrying with backoff while a store is unavailable."""
+        for pause in map(_BACKOFF.compute_delay, count()):
             try:
-                async with self._compose(room) as composed:
-                    await composed.run()
+                async with self._build_room(room) as instance:
+                    await instance.run()
                 return
-            except Adjourned:
+            except RoomSuspended:
                 return
             except Fenced as cause:
                 log.info("another process has taken the room: %s", cause, extra={"room": room})
                 return
             except Exception as cause:
-                if not may_pass(cause):
-                    # A fault of ours: the room has counted it, and the address is free for the next owner.
-                    log.exception("the room could not be carried on", extra={"room": room})
+                if not is_transient(cause):
+                    # The room has journalled the failure. It is retried when its lease expires.
+                    log.exception("room failed", extra={"room": room})
                     return
-                log.warning("the room waits %.0f s for its stores: %s", pause, cause, extra={"room": room})
+                log.warning("store unavailable, retrying the room in %.0f s: %s", pause, cause, extra={"room": room})
             await self._sleep(pause)

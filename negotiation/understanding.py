@@ -6,46 +6,48 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
-from negotiation.charter import Charter, ReadBy
-from negotiation.options.candidates import too_dear
+from negotiation.config import ReadBy, RoomConfig
+from negotiation.options.candidates import list_over_budget
 from parley.attributes import RoomRules
 from parley.ballots import Candidate, Issue, IssueKind, Proposal
 from parley.fallback import Fallback
 from parley.records import Value
 from parley.text.locale import WEEKDAYS
-from parley.text.words import words
+from parley.text.words import split_words
 
 
 class Understanding(Value):
     """How a room understood its question."""
 
     read_by: ReadBy
-    text: str = Field(description="one line for each issue, then what applies to all of them")
+    text: str = Field(description="One line per issue, then the rules that apply to all of them.")
     issues: tuple[Issue, ...]
     rules: RoomRules = RoomRules()
     unused: tuple[str, ...] = Field(
         default=(),
-        description="parts of the question that the room does not apply; the verdict is provisional until the planner "
-        "confirms or corrects the understanding",
+        description="Parts of the question that the room does not apply; the verdict is provisional until the planner "
+        "confirms or corrects the understanding.",
     )
     fallbacks: tuple[Fallback, ...] = ()
     rejected: dict[str, int] = Field(default_factory=dict, description="LLM results that code refused, by reason")
 
 
-def describe_understanding(charter: Charter) -> Understanding:
+def describe_understanding(config: RoomConfig) -> Understanding:
     """Describe the issues, rules and unused parts of a room's question."""
-    proposal = charter.proposal
+    proposal = config.proposal
     lines = [f"{issue.name}: {_describe_issue(issue, ZoneInfo(proposal.timezone))}" for issue in proposal.issues]
-    lines += [f"{proposal.called(person)} has at most {hours:g} h" for person, hours in sorted(proposal.hours.items())]
+    lines += [
+        f"{proposal.get_name(person)} has at most {hours:g} h" for person, hours in sorted(proposal.hours.items())
+    ]
     for issue in (each for each in proposal.issues if each.budget is not None):
-        out = ", ".join(each.label for each in too_dear(issue))
+        out = ", ".join(each.label for each in list_over_budget(issue))
         lines.append(f"{issue.name} may cost {issue.budget:.10g}" + (f", which rules out {out}" if out else ""))
     lines += _describe_rules(proposal.rules)
-    lines += [f"not used: {part}" for part in charter.unused]
+    lines += [f"not used: {part}" for part in config.unused]
     lines += [f"check: {each}" for issue in proposal.issues for each in _find_warnings(issue, proposal)]
     if any(each.start for issue in proposal.issues for each in issue.candidates):
         lines.append(f"times are those of {proposal.timezone}")
-    report = charter.model_dump(include={"read_by", "unused", "fallbacks", "rejected"})
+    report = config.model_dump(include={"read_by", "unused", "fallbacks", "rejected"})
     return Understanding(text="\n".join(lines), issues=proposal.issues, rules=proposal.rules, **report)
 
 
@@ -69,7 +71,7 @@ def _find_warnings(issue: Issue, proposal: Proposal) -> Iterator[str]:
 
 def _find_wrong_weekday(candidate: Candidate, start: datetime, zone: ZoneInfo) -> str | None:
     """Return the weekday of the start if the text names another one, in both its own zone and the room's."""
-    leading = (word for text in (candidate.label, *candidate.facts) for word in words(text)[:2])
+    leading = (word for text in (candidate.label, *candidate.facts) for word in split_words(text)[:2])
     named = next((WEEKDAYS[word] for word in leading if word in WEEKDAYS), None)
     local = start.astimezone(zone)
     return None if named in (None, start.weekday(), local.weekday()) else f"{local:%A}"
@@ -90,8 +92,8 @@ def _describe_issue(issue: Issue, zone: ZoneInfo) -> str:
 
 def _describe_candidate(candidate: Candidate, zone: ZoneInfo) -> str:
     when = [_describe_interval(candidate.start, candidate.end, zone)] if candidate.start and candidate.end else []
-    about = ", ".join([*candidate.facts, *when])
-    return f"{candidate.label} ({about})" if about else candidate.label
+    details = ", ".join([*candidate.facts, *when])
+    return f"{candidate.label} ({details})" if details else candidate.label
 
 
 def _describe_interval(start: datetime, end: datetime, zone: ZoneInfo) -> str:

@@ -1,80 +1,109 @@
-"""What the room accepts of what a twin sends: an answer that is malformed or lies is refused, with the reason.
+"""Validate and redact what twins send to a room.
 
-Nothing is repaired in anybody's favour: a refused ballot is an Absence, an unproven change leaves the score as it was.
+Nothing is repaired in anybody's favour: an invalid ballot is an absence, and an unsupported revision is ignored.
+Redaction applies the room's disclosure tier on top of the person's own settings, and removes quotations.
 """
 
+import re
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 
 from parley.ballots import (
     Ballot,
     BallotRound,
     Candidate,
+    DisclosureTier,
     Issue,
     IssueStance,
     Move,
+    MoveKind,
     Option,
     Position,
     Proposal,
     Stance,
+    Veto,
 )
+from parley.disclosure import UNNAMED_REASON
 from parley.errors import VoteError
 
+MAX_LINE_LENGTH = 120
+MAX_MOVE_LENGTH = 600
+_QUOTED = re.compile(r"[\"“”„«»]([^\"“”„«»]*)[\"“”„«»]")
+_GENERIC_VETO = {"dealbreaker": UNNAMED_REASON, "calendar": "not free then"}
+_GENERIC_UNKNOWN = ("whether it is possible",)  # enough for the room to ask the person
+_GENERIC_MOVE: dict[MoveKind, str] = {
+    "open": "I have said where I stand in my ballot.",
+    "support": "I can support this.",
+    "object": "I object to this.",
+    "concede": "I can live with this.",
+    "ask": "I would like to hear more about this.",
+    "offer": "I offer this.",
+    "accept": "I accept this.",
+    "pass": "I have nothing to add.",
+}
 
-def examined_position(position: Position, person: str, proposal: Proposal) -> Position:
-    """The position as far as it speaks of this proposal's issues and candidates. Raises VoteError on another's name.
 
-    Stances on what was not asked, and vetoes or stances whose evidence is no id, do not count.
+def validate_position(position: Position, person: str, proposal: Proposal) -> Position:
+    """Drop stances on unknown candidates, and stances and vetoes with malformed evidence IDs.
+
+    Raises:
+        VoteError: The position is not `person`'s.
     """
     if position.person != person:
         raise VoteError(f"{person} answered in the name of {position.person}")
     issues = {issue.name: issue for issue in proposal.issues if issue.concerns(person)}
     stances = tuple(
-        IssueStance(issue=each.issue, stances=_known_stances(each.stances, issues[each.issue]))
+        IssueStance(issue=each.issue, stances=_keep_known_stances(each.stances, issues[each.issue]))
         for each in {of_issue.issue: of_issue for of_issue in position.stances}.values()
         if each.issue in issues
     )
     return position.model_copy(update={"stances": stances})
 
 
-def _known_stances(stances: Iterable[Stance], issue: Issue) -> tuple[Stance, ...]:
+def _keep_known_stances(stances: Iterable[Stance], issue: Issue) -> tuple[Stance, ...]:
     known = {candidate.id for candidate in issue.candidates}
-    once = {
+    unique = {
         stance.option: stance
         for stance in stances
         if stance.option in known and all(map(is_evidence_id, _list_cited(stance)))
     }
-    return tuple(_evidenced(stance) for stance in once.values())
+    return tuple(_drop_unfounded_veto(stance) for stance in unique.values())
 
 
 def _list_cited(stance: Stance) -> tuple[str, ...]:
     return (*stance.evidence, *stance.unknown_constraints, *stance.joint_constraints)
 
 
-def _evidenced(stance: Stance) -> Stance:
+def _drop_unfounded_veto(stance: Stance) -> Stance:
     if stance.veto is not None and not is_evidence_id(stance.veto.evidence_id):
         return stance.model_copy(update={"veto": None})
     return stance
 
 
 def is_evidence_id(text: str) -> bool:
-    """An id is one word: whatever has a space in it is somebody's words."""
+    """Return whether the text is 1 to 128 characters without whitespace, so it cannot hold a quote."""
     return 0 < len(text) <= 128 and text.split() == [text]
 
 
-def examined_candidates(position: Position, person: str, proposal: Proposal) -> dict[str, tuple[Candidate, ...]]:
-    """What the person adds to the open issues that concern them. Raises VoteError on another's name."""
+def validate_candidates(position: Position, person: str, proposal: Proposal) -> dict[str, tuple[Candidate, ...]]:
+    """Return the candidates proposed for open issues that concern the person, by issue name.
+
+    Raises:
+        VoteError: The position is not `person`'s.
+    """
     if position.person != person:
         raise VoteError(f"{person} answered in the name of {position.person}")
     asked = {issue.name for issue in proposal.open_issues if issue.concerns(person)}
     return {name: added for name, added in sorted(position.candidates.items()) if name in asked and added}
 
 
-def examined_ballot(ballot: Ballot, person: str, round: BallotRound, options: Sequence[Option]) -> Ballot:
-    """The ballot, if it is this person's, of this round, and has exactly one stance on every option.
+def validate_ballot(ballot: Ballot, person: str, round: BallotRound, options: Sequence[Option]) -> Ballot:
+    """Check a ballot and return it with its stances sorted by option ID.
 
-    Raises VoteError that says what is wrong. A veto must cite an evidence id; a cost cannot be negative.
+    Raises:
+        VoteError: It has the wrong person or round, lacks exactly one stance per option, or has a malformed evidence ID
+            or cost.
     """
     shown = {option.id for option in options}
     given = [stance.option for stance in ballot.stances]
@@ -83,7 +112,7 @@ def examined_ballot(ballot: Ballot, person: str, round: BallotRound, options: Se
     if ballot.round != round:
         raise VoteError(f"a {ballot.round} ballot where a {round} one was asked for")
     if unknown := sorted(set(given) - shown):
-        raise VoteError(f"a stance on {unknown[0]}, which is no option of this room")
+        raise VoteError(f"a stance on {unknown[0]}, which is not an option of this room")
     if missing := sorted(shown - set(given)):
         raise VoteError(f"no stance on {len(missing)} of {len(shown)} options")
     if len(given) != len(shown):
@@ -94,35 +123,36 @@ def examined_ballot(ballot: Ballot, person: str, round: BallotRound, options: Se
         if not all(map(is_evidence_id, _list_cited(stance))):
             raise VoteError("evidence that is not an id")
         if stance.cost is not None and not 0 <= stance.cost < float("inf"):
-            raise VoteError("a cost that is no amount")
+            raise VoteError("a cost that is negative or not finite")
     ordered = tuple(sorted(ballot.stances, key=lambda stance: stance.option))
     return ballot.model_copy(update={"stances": ordered})
 
 
 @dataclass(frozen=True)
 class Revision:
-    """A revised ballot as it counts, and why parts of what was sent do not."""
+    """The accepted part of a revised ballot, with one message per ignored change."""
 
     ballot: Ballot
     ignored: tuple[str, ...]
 
 
-def examined_revision(revised: Ballot, sealed: Ballot, options: Sequence[Option], heard: Sequence[Move]) -> Revision:
-    """The sealed ballot with those changes that name new evidence: something another twin cited on that option.
+def validate_revision(revised: Ballot, sealed: Ballot, options: Sequence[Option], moves: Sequence[Move]) -> Revision:
+    """Apply to `sealed` only the score changes that cite new evidence from another twin's `moves`.
 
-    Raises VoteError as `examined_ballot` does. Everything else that differs from the sealed ballot is as it was.
+    Raises:
+        VoteError: `revised` fails `validate_ballot`.
     """
-    sent = examined_ballot(revised, sealed.person, "revision", options)
-    disclosed = _bearing_on(sealed, heard)
+    sent = validate_ballot(revised, sealed.person, "revision", options)
+    disclosed = _index_cited_evidence(sealed, moves)
     changes = {change.option: change for change in sent.changes}
     shown = {option.id: option for option in options}
-    sent_on = {stance.option: stance for stance in sent.stances}
+    sent_by_option = {stance.option: stance for stance in sent.stances}
     stances: list[Stance] = []
     kept: list[str] = []
     ignored: list[str] = []
     for before in sealed.stances:
-        after = sent_on[before.option]
-        if _same(before, after):
+        after = sent_by_option[before.option]
+        if _is_unchanged(before, after):
             stances.append(before)
             continue
         change = changes.get(before.option)
@@ -136,18 +166,18 @@ def examined_revision(revised: Ballot, sealed: Ballot, options: Sequence[Option]
             kept.append(before.option)
         else:
             stances.append(before)
-            ignored.append(f"{shown[before.option].label}: the change names no evidence that is new in this talk")
+            ignored.append(f"{shown[before.option].label}: the change names no evidence that is new in this debate")
     ballot = sent.model_copy(
         update={"stances": tuple(stances), "changes": tuple(each for each in sent.changes if each.option in kept)}
     )
     return Revision(ballot, tuple(ignored))
 
 
-def _bearing_on(sealed: Ballot, heard: Sequence[Move]) -> defaultdict[str | None, set[str]]:
-    """Option -> the evidence that others cited on it. What rules out the favourite bears on the next choice too."""
+def _index_cited_evidence(sealed: Ballot, moves: Sequence[Move]) -> defaultdict[str | None, set[str]]:
+    """Map option IDs to the evidence that others cited. Evidence on the favourite also covers the next choice."""
     cited = defaultdict[str | None, set[str]](set)
     ruled_out: set[str | None] = set()
-    for move in (each for each in heard if each.speaker != sealed.person):
+    for move in (each for each in moves if each.speaker != sealed.person):
         for option in (move.option, *move.against):
             cited[option].update(move.evidence)
             if move.kind == "object":
@@ -157,22 +187,24 @@ def _bearing_on(sealed: Ballot, heard: Sequence[Move]) -> defaultdict[str | None
     return cited
 
 
-def _same(before: Stance, after: Stance) -> bool:
-    """Whether nothing that counts has changed: the score, the cost, and whether there is a veto."""
+def _is_unchanged(before: Stance, after: Stance) -> bool:
     return (before.score, before.cost, before.veto is None) == (after.score, after.cost, after.veto is None)
 
 
-def examined_move(move: Move, person: str, cast: Ballot, options: Sequence[Option]) -> Move:
-    """The move as far as the speaker's ballot bears it out; a pass where it says the opposite.
+def validate_move(move: Move, person: str, sealed_ballot: Ballot, options: Sequence[Option]) -> Move:
+    """Drop references that the speaker's ballot does not support.
 
-    It may cite only what that ballot rests on. Raises VoteError on another's name.
+    A move that contradicts it becomes a pass.
+
+    Raises:
+        VoteError: The speaker is not `person`.
     """
     if move.speaker != person:
         raise VoteError(f"{person} spoke in the name of {move.speaker}")
-    vetoes = {stance.option: stance.veto.evidence_id for stance in cast.stances if stance.veto is not None}
+    vetoes = {stance.option: stance.veto.evidence_id for stance in sealed_ballot.stances if stance.veto is not None}
     if move.kind != "pass" and (move.kind == "object") != (move.option in vetoes):
         return Move(speaker=person, kind="pass", text="")
-    own = {each for stance in cast.stances for each in stance.evidence} | set(vetoes.values())
+    own = {each for stance in sealed_ballot.stances for each in stance.evidence} | set(vetoes.values())
     parts = {each.id for option in options for choice in option.choices for each in choice.candidates}
     return move.model_copy(
         update={
@@ -182,3 +214,74 @@ def examined_move(move: Move, person: str, cast: Ballot, options: Sequence[Optio
             "against": {option: each for option, each in move.against.items() if vetoes.get(option) == each},
         }
     )
+
+
+def sanitize_line(text: str, names: Collection[str] = ()) -> str | None:
+    """Normalise whitespace. Return None for empty, long or multi-line text, or a quote not in `names`."""
+    line = " ".join(text.split())
+    if not line or "\n" in text.strip() or len(line) > MAX_LINE_LENGTH or _has_quotation(line, names):
+        return None
+    return line
+
+
+def redact_veto(veto: Veto, names: Collection[str] = ()) -> Veto:
+    """Replace a veto's reason with a generic one if it is too long or quotes text not in `names`."""
+    return veto.model_copy(update={"reason": sanitize_line(veto.reason, names) or _GENERIC_VETO[veto.kind]})
+
+
+def redact_stance(stance: Stance, tier: DisclosureTier, names: Collection[str] = ()) -> Stance:
+    """Remove the text of a stance that the room may not store. Scores and evidence IDs are kept.
+
+    Args:
+        stance: The stance as the twin sent it.
+        tier: `reasons` keeps short lines without quotations; other tiers keep only generic text.
+        names: Labels that may appear in quotation marks.
+    """
+    if not (stance.reasons or stance.grounds or stance.unknowns or stance.veto or stance.struck):
+        return stance
+
+    def lines(texts: tuple[str, ...]) -> tuple[str, ...]:
+        return tuple(line for text in texts if (line := sanitize_line(text, names)) is not None)
+
+    def veto(original: Veto | None) -> Veto | None:
+        return original and redact_veto(
+            original if tier == "reasons" else original.model_copy(update={"reason": ""}), names
+        )
+
+    reasons = lines(stance.reasons) if tier == "reasons" else ()
+    return stance.model_copy(
+        update={
+            "reasons": reasons,
+            "grounds": tuple(each for each in stance.grounds if each.text in reasons),
+            "unknowns": lines(stance.unknowns) if tier == "reasons" else _GENERIC_UNKNOWN[: len(stance.unknowns)],
+            "veto": veto(stance.veto),
+            "struck": veto(stance.struck),
+        }
+    )
+
+
+def redact_ballot(ballot: Ballot, tier: DisclosureTier, names: Collection[str] = ()) -> Ballot:
+    """Remove reasons that `tier` forbids or that quote text not in `names` from a ballot's stances."""
+    return ballot.model_copy(update={"stances": tuple(redact_stance(stance, tier, names) for stance in ballot.stances)})
+
+
+def redact_position(position: Position, tier: DisclosureTier, names: Collection[str] = ()) -> Position:
+    """Remove reasons that `tier` forbids or that quote text not in `names` from a position's stances."""
+    stances = tuple(
+        IssueStance(issue=each.issue, stances=tuple(redact_stance(stance, tier, names) for stance in each.stances))
+        for each in position.stances
+    )
+    return position.model_copy(update={"stances": stances})
+
+
+def redact_move(move: Move, tier: DisclosureTier, names: Collection[str] = ()) -> Move:
+    """Replace a move's text with a generic sentence if `tier` forbids it or it quotes text not in `names`."""
+    text = " ".join(move.text.split())
+    redacted = text if text and tier == "reasons" and not _has_quotation(text, names) else _GENERIC_MOVE[move.kind]
+    return move.model_copy(update={"text": redacted[:MAX_MOVE_LENGTH]})
+
+
+def _has_quotation(text: str, names: Collection[str]) -> bool:
+    """Return whether the text quotes two or more words that are not one of `names`."""
+    known = {name.casefold() for name in names}
+    return any(len(quote.split()) > 1 and quote.strip().casefold() not in known for quote in _QUOTED.findall(text))

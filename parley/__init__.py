@@ -1,1 +1,1 @@
-"""The types that all packages share: identities, records, preferences, ballots, ports, errors, settings."""
+"""Types shared by all packages: identifiers, records, profiles, ballots, ports, errors and settings."""

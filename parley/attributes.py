@@ -70,7 +70,9 @@ ConstraintStatus = Literal["met", "violated", "unknown"]
 
 
 class ConstraintCheck(Value):
-    """Whether one option keeps one hard constraint. A constraint that does not concern the option is `met`.
+    """Whether one option keeps one hard constraint.
+
+    A constraint that does not concern the option is `met`.
 
     Attributes:
         evidence_id: The journal ID of the profile entry, appointment or memory.

@@ -1,5 +1,9 @@
-"""The types of a decision: a Proposal is the question put to a room, Options are its candidates."""
+"""The types that rooms and twins exchange: proposals, options, stances, ballots and verdicts.
 
+A proposal has issues, and each issue has candidates. An option chooses candidates for every issue.
+"""
+
+import re
 from collections.abc import Iterable, Sequence
 from enum import StrEnum
 from typing import Any, Literal
@@ -9,13 +13,17 @@ from pydantic import AwareDatetime, Field, model_validator
 from parley.attributes import ConstraintStatus, OptionAttributes, RoomRules
 from parley.errors import ErrorCode
 from parley.fallback import Fallback
-from parley.identity import PersonId, ProjectId, ProposalId, RoomId, derived_id
+from parley.identity import PersonId, ProjectId, ProposalId, RoomId, derive_id
 from parley.outcomes import Member, Outcome, PendingCheck, Question, Remedy, Subgroup
 from parley.records import Value
 from parley.schedule import Interval, Recurrence
 
+_VERB_PHRASE = re.compile(r"[a-z]+s (?:up |out )?(?:the|an?|our) ")
+
 
 class IssueKind(StrEnum):
+    """The kind of answer that an issue needs."""
+
     CHOICE = "choice"  # one of several
     SUBSET = "subset"  # some of several: a menu, the fields of a profile
     DAY = "day"  # a time: values carry start and end
@@ -23,10 +31,14 @@ class IssueKind(StrEnum):
 
 
 class Candidate(Value):
-    """One thing an issue can be decided to be. Times are half open, [start, end).
+    """One possible answer to an issue.
 
-    `facts`: what was said about it beside its name, "outdoors", "from €55". Under a budget: its `price`; the `ceiling`
-    on all prices, where it is itself a budget to choose. A `fallback` is second choice, all else being equal.
+    Attributes:
+        start: The start of its time range [start, end), if it has one.
+        facts: Details beyond the label, such as "outdoors" or "from €55".
+        price: The amount that counts towards a budget.
+        ceiling: The limit on the total price, if this candidate is itself a budget to choose.
+        fallback: It is a second choice, all else being equal.
     """
 
     id: str = Field(min_length=1, max_length=128)
@@ -40,23 +52,31 @@ class Candidate(Value):
     attributes: OptionAttributes = Field(default=OptionAttributes(), exclude_if=lambda each: each == OptionAttributes())
 
     @property
-    def described(self) -> str:
-        """What wishes and limits are held against."""
+    def description(self) -> str:
+        """The label and facts as one text, which preferences and constraints are matched against."""
         return ", ".join((self.label, *self.facts))
 
     @property
     def fingerprint(self) -> str:
-        """Identifies the same words in another room, whatever their case and punctuation."""
-        return derived_id("candidate", "".join(filter(str.isalnum, self.described.casefold())) or self.described).hex
+        """A hash of the description that ignores case and punctuation and is stable across rooms."""
+        return derive_id("candidate", "".join(filter(str.isalnum, self.description.casefold())) or self.description).hex
 
 
 class Issue(Value):
-    """One thing to be settled. No candidates: open, the twins propose them. `attendees` empty: everybody's.
+    """One question within a proposal, such as the day or the place.
 
-    A DAY issue that is open has a window, [not_before, not_after): twins propose whole local days inside it,
-    with ids like `2026-06-13` and start and end at the local midnights of the proposal's time zone.
-    `subject` is what is judged when the candidates are not: the task of an assignment, or the plan of a yes/no issue.
-    `occasion` is the fixed time at which any candidate takes place; those proposed in the room inherit it.
+    Attributes:
+        candidates: The possible answers. If empty, the issue is open and twins propose them.
+        attendees: The people concerned. Empty means all participants.
+        not_before: The start of the window of an open `day` issue. Twins propose whole days inside it, in the
+            proposal's time zone, with IDs such as `2026-06-13`.
+        not_after: The end of that window, exclusive.
+        seats: How many candidates a `subset` issue selects.
+        personal: Each person may skip items of the selected subset.
+        hours: The effort of a task.
+        budget: The limit on the total price of a subset.
+        subject: What is scored in place of the candidates: the task of an assignment, or the plan of a yes/no issue.
+        occasion: The fixed time at which any candidate takes place. Candidates proposed in the room inherit it.
     """
 
     name: str = Field(min_length=1, max_length=200)
@@ -65,14 +85,15 @@ class Issue(Value):
     attendees: tuple[PersonId, ...] = ()
     not_before: AwareDatetime | None = None
     not_after: AwareDatetime | None = None
-    seats: int | None = Field(default=None, ge=1, exclude_if=lambda seats: seats is None)  # of a SUBSET: how many
-    personal: bool = Field(default=False, exclude_if=lambda personal: not personal)  # each may leave a member out
-    hours: float | None = Field(default=None, gt=0, exclude_if=lambda hours: hours is None)  # a task's effort
-    budget: float | None = Field(default=None, exclude_if=lambda budget: budget is None)  # of a set: for all of it
+    seats: int | None = Field(default=None, ge=1, exclude_if=lambda seats: seats is None)
+    personal: bool = Field(default=False, exclude_if=lambda personal: not personal)
+    hours: float | None = Field(default=None, gt=0, exclude_if=lambda hours: hours is None)
+    budget: float | None = Field(default=None, exclude_if=lambda budget: budget is None)
     subject: Candidate | None = Field(default=None, exclude_if=lambda subject: subject is None)
     occasion: Interval | Recurrence | None = Field(default=None, exclude_if=lambda occasion: occasion is None)
 
     def concerns(self, person: str) -> bool:
+        """Return whether the person votes on this issue. Everybody does if it lists no attendees."""
         return not self.attendees or person in self.attendees
 
     @property
@@ -92,9 +113,16 @@ DisclosureTier = Literal["reasons", "scores", "totals"]
 
 
 class Proposal(Value):
-    """The question put to a room, as every twin is told it. `asked_at` is the room's clock at its opening.
+    """A room's question, as it is sent to every twin.
 
-    `disclosure` and `opened_by` are copied from the charter when a twin is asked.
+    Attributes:
+        asked_at: When the room opened.
+        context: Project notes that all members may see.
+        names: Display names by person ID.
+        hours: The most hours of tasks that each person may be assigned.
+        bargaining: The debate consists of alternating offers.
+        disclosure: The room's disclosure tier, copied from its configuration when a twin is called.
+        opened_by: Who opened the room, copied likewise.
     """
 
     id: ProposalId
@@ -105,15 +133,16 @@ class Proposal(Value):
     participants: tuple[PersonId, ...]
     asked_at: AwareDatetime
     timezone: str = "UTC"
-    context: tuple[str, ...] = ()  # what the project's members may all see
+    context: tuple[str, ...] = ()
     names: dict[PersonId, str] = Field(default_factory=dict, exclude_if=lambda names: not names)
-    hours: dict[PersonId, float] = Field(default_factory=dict, exclude_if=lambda hours: not hours)  # at most, for tasks
-    bargaining: bool = Field(default=False, exclude_if=lambda bargaining: not bargaining)  # the talk is of offers
+    hours: dict[PersonId, float] = Field(default_factory=dict, exclude_if=lambda hours: not hours)
+    bargaining: bool = Field(default=False, exclude_if=lambda bargaining: not bargaining)
     rules: RoomRules = Field(default=RoomRules(), exclude_if=lambda rules: rules == RoomRules())
     disclosure: DisclosureTier = Field(default="reasons", exclude_if=lambda tier: tier == "reasons")
     opened_by: PersonId | None = Field(default=None, exclude_if=lambda person: person is None)
 
-    def called(self, person: str) -> str:
+    def get_name(self, person: str) -> str:
+        """Return the display name for a person ID, or the capitalised ID if there is none."""
         return self.names.get(person) or person.capitalize()
 
     @property
@@ -135,13 +164,13 @@ class Proposal(Value):
         """Return whether a candidate asks anything of the person. A "no" and another person's task do not."""
         if issue.kind is IssueKind.ASSIGNMENT:
             by_name = (
-                candidate.id not in self.participants and candidate.label.casefold() == self.called(person).casefold()
+                candidate.id not in self.participants and candidate.label.casefold() == self.get_name(person).casefold()
             )
             return candidate.id == person or by_name
         return not issue.declines(candidate)
 
     def find_subject(self, issue: Issue, candidate: Candidate) -> Candidate:
-        """Return what a vote on a candidate is about: the task, the plan of a yes/no issue, or the candidate itself."""
+        """Return what is scored for a candidate: the task, the yes/no plan, or the candidate itself."""
         if issue.kind is IssueKind.ASSIGNMENT:
             return issue.subject or Candidate(id="task", label=issue.name, start=candidate.start, end=candidate.end)
         if issue.is_yes_or_no:
@@ -150,46 +179,48 @@ class Proposal(Value):
 
 
 class Choice(Value):
-    """One issue settled one way. More than one candidate only for a SUBSET."""
+    """The candidates chosen for one issue. Only a `subset` issue can have more than one."""
 
     issue: str
     candidates: tuple[Candidate, ...]
 
     @property
     def label(self) -> str:
+        """The candidates' labels, separated by commas."""
         return ", ".join([candidate.label for candidate in self.candidates])
 
 
 class Option(Value):
-    """A way to settle the whole proposal. Its id is derived from its choices: the same choices, the same option."""
+    """A complete answer to a proposal: one choice per issue. Equal choices give an equal `id`."""
 
     id: str
     choices: tuple[Choice, ...]
 
     @property
     def label(self) -> str:
+        """The choices' labels, such as "Friday · pizza, salad"."""
         return " · ".join([choice.label for choice in self.choices])
 
 
-def option_id(choices: Iterable[Choice]) -> str:
-    """The one id of these choices, whatever order they or their candidates are listed in."""
+def derive_option_id(choices: Iterable[Choice]) -> str:
+    """Hash choices into an option ID that is independent of the order of choices and candidates."""
     settled = (f"{choice.issue}={','.join(sorted(each.id for each in choice.candidates))}" for choice in choices)
-    return derived_id("option", *sorted(settled)).hex
+    return derive_id("option", *sorted(settled)).hex
 
 
 def make_option(choices: Iterable[Choice]) -> Option:
-    """The option these choices make, under the id they derive."""
+    """Build an option from one choice per issue, deriving its ID from them."""
     settled = tuple(choices)
-    return Option(id=option_id(settled), choices=settled)
+    return Option(id=derive_option_id(settled), choices=settled)
 
 
 class Veto(Value):
-    """Why an option cannot be accepted. The room learns kind, id and one line; never the quote."""
+    """Why a person cannot accept an option. It never contains the quote behind the constraint."""
 
     kind: Literal["dealbreaker", "calendar"]
     evidence_id: str
     reason: str = Field(max_length=200)
-    late: bool = Field(default=False, exclude_if=lambda late: not late)  # its evidence is younger than the room
+    late: bool = Field(default=False, exclude_if=lambda late: not late)  # recorded after the room opened
 
     @model_validator(mode="before")
     @classmethod
@@ -198,22 +229,27 @@ class Veto(Value):
 
 
 class Ground(Value):
-    """The evidence that a reason puts into words."""
+    """A link from the text of a reason to the evidence behind it."""
 
     text: str
     evidence_id: str
 
 
 class Stance(Value):
-    """What one person thinks of one option (or of one candidate of one issue).
+    """One person's assessment of an option or a candidate.
 
-    `score` is 0..5, 2.5 is "no opinion"; `confidence` 0..1; `cost` is what accepting costs the person, in the
-    units of their own calendar, and counts only in rooms with the least-cost rule.
-    `reasons` are one-liners. One leaves its twin only if `grounds` ties it to evidence that may be named.
-    `unknowns` name what the twin would have to ask its person.
-    `unknown_constraints` are the evidence IDs of hard constraints that the option may violate. A veto whose evidence
-    is among them is disputed: it stands until the person answers. `struck` is a veto that failed the audit.
-    `joint_constraints` are those that the parts of the option may break together, such as a day with an hour.
+    Attributes:
+        option: The ID of the option or candidate.
+        score: From 0 to 5, where 2.5 means no opinion.
+        confidence: From 0 to 1.
+        reasons: One line each. A reason leaves its twin only if `grounds` links it to evidence that may be named.
+        evidence: The journal IDs behind the score.
+        unknowns: What the twin would have to ask its person.
+        cost: The cost of accepting, in the units of the person's calendar. Only the least-cost rule uses it.
+        predicted: The score is a prediction. It is tallied, but does not count as an opinion.
+        unknown_constraints: Evidence IDs of hard constraints that the option may violate.
+        joint_constraints: Evidence IDs of constraints that its parts may violate together, such as a day with an hour.
+        struck: A veto that failed the audit.
     """
 
     option: str
@@ -225,7 +261,7 @@ class Stance(Value):
     unknowns: tuple[str, ...] = ()
     veto: Veto | None = None
     cost: float | None = None
-    predicted: bool = False  # a guess at the person, as sure as `confidence`: counted, but no opinion
+    predicted: bool = False
     unknown_constraints: tuple[str, ...] = Field(default=(), exclude_if=lambda ids: not ids)
     joint_constraints: tuple[str, ...] = Field(default=(), exclude_if=lambda ids: not ids)
     struck: Veto | None = Field(default=None, exclude_if=lambda veto: veto is None)
@@ -247,6 +283,7 @@ class Stance(Value):
 
     @property
     def is_disputed(self) -> bool:
+        """Whether the veto rests on an unknown constraint. It then stands until the person answers."""
         return self.veto is not None and self.veto.evidence_id in self.unknown_constraints
 
     def add_unknown_constraints(self, ids: Iterable[str]) -> "Stance":
@@ -255,29 +292,29 @@ class Stance(Value):
 
     @property
     def is_opinion(self) -> bool:
+        """Whether the stance is neither predicted nor neutral."""
         return not self.predicted and (self.score != NO_OPINION or self.veto is not None or bool(self.cost))
 
 
 NO_OPINION = 2.5
-MOST_REASONS = 4
+MAX_REASONS = 4
 
 
-def score_of_set(scores: Sequence[float]) -> float:
-    """What several things taken together are worth to one person, 0..5 from the members' scores.
+def score_set(scores: Sequence[float]) -> float:
+    """Combine one person's item scores (0-5) into a score for the whole set (0-5).
 
-    One thing is worth its score. Of several a person needs only some: liked ones add up with diminishing returns,
-    so a set with something for everybody beats one dish that suits most. What leaves them indifferent takes nothing
-    away; what they dislike counts half, as they can pass by it. (A mean instead would punish every addition, and
-    the best alone would let a set be filled with what somebody else dislikes.)
+    Liked items add up with diminishing returns, so a set with something for everybody beats one dish that suits most.
+    Neutral items change nothing, and disliked ones count half because they can be skipped. A mean would penalise every
+    addition; a maximum would ignore dislikes. One item keeps its score, and no items give `NO_OPINION`.
     """
     if len(scores) < 2:
         return scores[0] if scores else NO_OPINION
-    content = discontent = 1.0
+    unmet = unspoiled = 1.0
     for score in sorted(scores):
-        moved = (score - NO_OPINION) / NO_OPINION
-        content *= 1.0 - max(0.0, moved)
-        discontent *= 1.0 - max(0.0, -moved) / 2
-    return NO_OPINION + NO_OPINION * (discontent - content)
+        deviation = (score - NO_OPINION) / NO_OPINION
+        unmet *= 1.0 - max(0.0, deviation)
+        unspoiled *= 1.0 - max(0.0, -deviation) / 2
+    return NO_OPINION + NO_OPINION * (unspoiled - unmet)
 
 
 def merge_stances(option: str, parts: Sequence[Stance], score: float) -> Stance:
@@ -289,7 +326,7 @@ def merge_stances(option: str, parts: Sequence[Stance], score: float) -> Stance:
     veto = ranked[0].veto if ranked else None
     score = 0.0 if veto else round(score, 3)
     agreeing = [each for each in ranked if (each.score - NO_OPINION) * (score - NO_OPINION) > 0]
-    reasons = tuple(dict.fromkeys(reason for each in agreeing for reason in each.reasons))[:MOST_REASONS]
+    reasons = tuple(dict.fromkeys(reason for each in agreeing for reason in each.reasons))[:MAX_REASONS]
     unknown = {id for each in parts for id in each.unknown_constraints}
     costs = [each.cost for each in parts if each.cost is not None]
     return Stance(
@@ -317,7 +354,7 @@ class IssueStance(Value):
 
 
 class Reservation(Value):
-    """The score of a whole option below which a person walks away, and where they said so."""
+    """The lowest option score that a person accepts when bargaining, with its evidence."""
 
     score: float = Field(ge=0, le=5)
     evidence_id: str
@@ -331,19 +368,27 @@ class CandidateSource(Value):
 
 
 class Position(Value):
-    """What a twin brings into one room: candidates it adds to open issues, what it thinks of all, up to 3 options.
+    """A twin's input to a room before options are composed.
 
-    A room asks twice: with open issues, for `candidates`; with everybody's filled in, for `stances` and `proposals`.
-    `importing` means that the person's files are still being read. `rejected` counts discarded LLM judgements.
-    A `secret` position is counted, but shown to nobody else.
+    A room requests it twice: first for `candidates`, then, with everybody's candidates merged, for the rest.
+
+    Attributes:
+        candidates: Proposed candidates, by name of the open issue.
+        stances: Stances on the candidates of each issue.
+        proposals: Up to three complete options.
+        importance: Weights by issue name that sum to 1.
+        hours: The most hours of tasks that the person can take on.
+        importing: The person's files are still being imported.
+        rejected: The number of discarded LLM judgements, by reason.
+        secret: The position is counted, but shown to nobody else.
     """
 
     person: PersonId
     candidates: dict[str, tuple[Candidate, ...]] = Field(default_factory=dict)
     stances: tuple[IssueStance, ...] = ()
     proposals: tuple[Option, ...] = Field(default=(), max_length=3)
-    importance: dict[str, float] = Field(default_factory=dict)  # issue -> weight, sums to 1
-    hours: float | None = Field(default=None, ge=0)  # the most the person has for tasks, by their own word
+    importance: dict[str, float] = Field(default_factory=dict)
+    hours: float | None = Field(default=None, ge=0)
     reservation: Reservation | None = None
     max_tasks: int | None = Field(default=None, ge=0, exclude_if=lambda count: count is None)
     importing: bool = Field(default=False, exclude_if=lambda importing: not importing)
@@ -357,36 +402,48 @@ BallotRound = Literal["sealed", "revision"]
 
 
 class ScoreChange(Value):
-    """A revised score names the evidence that is new: something heard in this room."""
+    """A score that was revised because of evidence from the debate."""
 
     option: str
     before: float
     after: float
-    because: str  # an evidence id that was disclosed in the talk
+    because: str  # an evidence id that was disclosed in the debate
 
 
 class Ballot(Value):
+    """One person's stances on all options of a room.
+
+    Attributes:
+        round: `sealed` before the debate, `revision` after it.
+        changes: How a revision differs from the sealed ballot.
+        predicted: It depends on something that the twin could not ask its person.
+        own: It includes the person's own vote or answer.
+        members: Stances on the individual items of `subset` issues.
+        secret: The ballot is counted, but shown to nobody else.
+    """
+
     person: PersonId
     round: BallotRound
     stances: tuple[Stance, ...]
     changes: tuple[ScoreChange, ...] = ()
-    predicted: bool = False  # cast on an unknown the twin could not ask its person about
-    own: bool = False  # the person's own vote or answer is in it
-    members: tuple[IssueStance, ...] = ()  # on each member of the sets that are asked for
-    secret: bool = Field(default=False, exclude_if=lambda secret: not secret)  # counted, but shown to nobody else
+    predicted: bool = False
+    own: bool = False
+    members: tuple[IssueStance, ...] = ()
+    secret: bool = Field(default=False, exclude_if=lambda secret: not secret)
 
-    def stance(self, option: str) -> Stance | None:
+    def find_stance(self, option: str) -> Stance | None:
+        """Return the stance on the option with this ID, or None if there is none."""
         return next((stance for stance in self.stances if stance.option == option), None)
 
     @property
     def choice(self) -> str:
-        """The option this ballot puts first: highest score, then lowest id; "" when it accepts none."""
+        """The ID of the best option without a veto (lowest ID on a tie), or "" if all are vetoed."""
         allowed = [stance for stance in self.stances if stance.veto is None]
         return min(allowed, key=lambda stance: (-stance.score, stance.option)).option if allowed else ""
 
 
 class Absence(Value):
-    """A missing answer: it costs quorum, it is never a vote."""
+    """A twin's failure to answer in one phase. It counts neither as a vote nor towards the quorum."""
 
     person: PersonId
     phase: str
@@ -398,22 +455,29 @@ MoveKind = Literal["open", "support", "object", "concede", "ask", "offer", "acce
 
 
 class Move(Value):
-    """One thing said in the talk: typed, and readable. `evidence` are ids only."""
+    """One turn in a debate.
+
+    Attributes:
+        option: The ID of the option that it is about.
+        evidence: The IDs of supporting evidence.
+        candidates: The IDs of the candidates objected to, if an objection concerns parts of options.
+        against: For an objection, an evidence ID for each option ID that it rules out.
+    """
 
     speaker: str
     kind: MoveKind
     option: str | None = None
     text: str = Field(max_length=600)
     evidence: tuple[str, ...] = ()
-    candidates: tuple[str, ...] = ()  # ids of what is objected to, where it is parts of options and not a whole one
-    against: dict[str, str] = Field(default_factory=dict)  # of an objection: each option it rules out -> the evidence
+    candidates: tuple[str, ...] = ()
+    against: dict[str, str] = Field(default_factory=dict)
 
 
 Rule = Literal["star", "schulze", "approval", "least_cost"]
 
 
 class Winners(Value):
-    """Who would have won under each rule; None where the rule names none."""
+    """The ID of the winning option under each voting rule, or None if the rule has no winner."""
 
     star: str | None
     schulze: str | None
@@ -423,7 +487,7 @@ class Winners(Value):
 
 
 class Flip(Value):
-    """`option` would have won had `people` swapped their marks for it and the winner, stayed away, or not vetoed."""
+    """A change that makes `option` win: `people` swap its score with the winner's, abstain or lift a veto."""
 
     by: Literal["swap", "absence", "veto"]
     people: tuple[PersonId, ...]
@@ -432,7 +496,7 @@ class Flip(Value):
 
 
 class Regret(Value):
-    """Points (or cost units) between a person's own best possible option and the winner."""
+    """The gap, in points or cost units, between a person's best feasible option and the winner."""
 
     person: PersonId
     points: float
@@ -440,16 +504,16 @@ class Regret(Value):
 
 
 class VetoRecord(Value):
-    """A veto as the certificate keeps it. `option` is an option's id, or a candidate's if no option has it."""
+    """A veto in a certificate. `option` is an option ID, or the ID of a candidate that is in no option."""
 
     person: PersonId
     option: str
     veto: Veto
-    label: str = ""  # what the option is called
+    label: str = ""
 
 
 class Prediction(Value):
-    """A score that was counted although it is a guess at its person, and how sure their twin was, 0..1."""
+    """A predicted score (0-5) that was tallied, with the twin's confidence (0-1)."""
 
     person: PersonId
     option: str
@@ -458,41 +522,65 @@ class Prediction(Value):
 
 
 class Certificate(Value):
-    """What every result says about itself, so that a stranger can check it."""
+    """The figures with which anybody can verify a verdict.
+
+    Attributes:
+        contested: The voting rules select different winners.
+        margin: The lead over the runner-up, in votes, approvals or cost. None with secret ballots.
+        quorum: The number of ballots required.
+        present: The number of ballots cast.
+        pareto: The winner is Pareto optimal. None without a winner, or with secret ballots.
+        dominated_by: An option that nobody scores lower than the winner and somebody scores higher.
+        seed: The room's random seed.
+        lot: The options in a random tie-break. Empty if there was none.
+        charter_hash: The hash of the room's configuration.
+        predicted_share: The share of ballots that are predicted, from 0 to 1.
+        flips: Small changes that would give another winner.
+        struck: Vetoes that were ignored because the person's memory does not support them.
+        gave_way: Doubtful vetoes that were ignored. Only in verdicts of earlier versions.
+    """
 
     rule: Rule
     winners: Winners
-    contested: bool  # the rules do not agree
-    margin: float | None  # runoff votes, pairwise, approvals, or cost to the next best; None with secret ballots
+    contested: bool
+    margin: float | None
     vetoes: tuple[VetoRecord, ...]
     absences: tuple[Absence, ...]
     quorum: int
     present: int
-    pareto: bool | None  # None: there is no winner, or ballots are secret
-    dominated_by: str | None  # the witness: an option of the pool nobody likes less and somebody likes more
+    pareto: bool | None
+    dominated_by: str | None
     regrets: tuple[Regret, ...]
     seed: int
-    lot: tuple[str, ...]  # options that were tied and drawn among; empty: no lot was drawn
+    lot: tuple[str, ...]
     charter_hash: str
     predicted_share: float
     predictions: tuple[Prediction, ...] = ()
     flips: tuple[Flip, ...] = ()
-    struck: tuple[VetoRecord, ...] = ()  # vetoes that did not count: their person's memory does not bear them out
-    gave_way: tuple[VetoRecord, ...] = ()  # only in verdicts of earlier versions: doubtful vetoes that did not count
+    struck: tuple[VetoRecord, ...] = ()
+    gave_way: tuple[VetoRecord, ...] = ()
 
 
 class Verdict(Value):
-    """How one count of a room ended. From the second `count` on, `changed` tells what is different, and why.
+    """The result of one round of a room.
 
-    What a reader gets of it leaves out the `secret_ballots`, and names what they rule out in `ruled_out`.
+    Attributes:
+        provisional: The winner may be impossible for somebody who has not confirmed it.
+        pending: Why the verdict is provisional.
+        members: The result for each item of a `subset` issue.
+        count: The round number, from 1.
+        changed: What differs from the previous round, and why.
+        rejected: The number of discarded LLM results, by reason.
+        secret_ballots: The number of ballots hidden from the reader.
+        ruled_out: What those ballots veto.
     """
 
     outcome: Outcome
     winner: Option | None
     explanation: str
     certificate: Certificate
-    provisional: bool = False  # the winner may be impossible for somebody, who has not said otherwise
-    pending: tuple[PendingCheck, ...] = ()  # why it is provisional
+    provisional: bool = False
+    pending: tuple[PendingCheck, ...] = ()
     without_opinion: tuple[PersonId, ...] = ()
     questions: tuple[Question, ...] = ()
     members: tuple[Member, ...] = ()
@@ -501,6 +589,23 @@ class Verdict(Value):
     count: int = 1
     changed: str = ""
     fallbacks: tuple[Fallback, ...] = ()
-    rejected: dict[str, int] = Field(default_factory=dict)  # discarded LLM results, by reason
+    rejected: dict[str, int] = Field(default_factory=dict)
     secret_ballots: int = 0
     ruled_out: tuple[str, ...] = ()
+
+
+def format_option(option: Option, issues: Iterable[Issue]) -> str:
+    """Return an option's label with the names of its tasks: "website: Zoe · Adam keeps the books"."""
+    tasks = {issue.name: issue for issue in issues if issue.kind is IssueKind.ASSIGNMENT}
+    return " · ".join(
+        _format_assignment(each, tasks[each.issue]) if each.issue in tasks else each.label for each in option.choices
+    )
+
+
+def _format_assignment(choice: Choice, task: Issue) -> str:
+    """Write "Adam keeps the books" for a verb phrase, else "task: name". Use the first name if unique."""
+    name_parts = choice.label.split()
+    if not (_VERB_PHRASE.match(task.name) and name_parts and name_parts[-1][0].isupper()):
+        return f"{task.name}: {choice.label}"
+    namesakes = sum(each.label.split()[:1] == name_parts[:1] for each in task.candidates)
+    return f"{name_parts[0] if namesakes == 1 else choice.label} {task.name}"

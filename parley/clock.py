@@ -1,4 +1,4 @@
-"""The injected clock: the system's, or one that `PARLEY_NOW` sets and that stands still."""
+"""Implementations of `Clock`: the system time, or the fixed time set by `PARLEY_NOW`."""
 
 from datetime import UTC, datetime, timedelta
 
@@ -6,12 +6,15 @@ from parley.ports import Clock
 
 
 class SystemClock:
+    """The operating system's clock."""
+
     def now(self) -> datetime:
+        """Return the current time in UTC."""
         return datetime.now(UTC)
 
 
-class SetClock:
-    """Always the same instant: stories and replays get the same times, whatever machine they run on."""
+class FixedClock:
+    """A stopped clock, which makes scenarios and replays reproducible."""
 
     def __init__(self, at: datetime) -> None:
         if at.tzinfo is None:
@@ -19,10 +22,11 @@ class SetClock:
         self._at = at.astimezone(UTC)
 
     def now(self) -> datetime:
+        """Return the fixed time in UTC."""
         return self._at
 
 
-def later_than(clock: Clock, last: datetime | None) -> datetime:
-    """The clock's now, but at least a millisecond after `last`: an order of events shows in their times."""
+def next_timestamp(clock: Clock, last: datetime | None) -> datetime:
+    """Return the current time, but at least 1 ms after `last`, so that timestamps keep event order."""
     now = clock.now()
     return now if last is None else max(now, last + timedelta(milliseconds=1))

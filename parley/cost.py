@@ -1,4 +1,4 @@
-"""What asking a model costs, and how an endpoint tells it to whoever asked."""
+"""LLM usage counters, and their collection per task."""
 
 from collections.abc import Generator
 from contextlib import contextmanager
@@ -10,35 +10,37 @@ from parley.records import Value
 
 
 class Cost(Value):
-    """What was asked of the language model. All 0 without one."""
+    """LLM usage. All counters are 0 in offline mode."""
 
-    calls: int = Field(default=0, description="requests that the model took, interrupted ones too")
-    tokens_read: int = Field(default=0, description="as the endpoint counts them; estimated where it does not")
+    calls: int = Field(default=0, description="Requests accepted by the LLM, including interrupted ones")
+    tokens_read: int = Field(default=0, description="Input tokens; estimated if the endpoint reports none")
     tokens_written: int = 0
-    cached: int = Field(default=0, description="requests that were not sent: the same had been answered before")
-    over_budget: int = Field(default=0, description="requests that were not sent: the day's budget was spent")
+    cached: int = Field(default=0, description="Requests answered from the cache")
+    over_budget: int = Field(default=0, description="Requests not sent because the daily budget was spent")
 
     @property
     def tokens(self) -> int:
+        """The sum of input and output tokens."""
         return self.tokens_read + self.tokens_written
 
     def __add__(self, other: "Cost") -> "Cost":
         return Cost(**{name: count + getattr(other, name) for name, count in self})
 
 
-_BILL = ContextVar[list[Cost] | None]("bill", default=None)
+_COSTS = ContextVar[list[Cost] | None]("costs", default=None)
 
 
 @contextmanager
-def billed_to(bill: list[Cost]) -> Generator[None]:
-    """What this task is charged inside is appended to `bill`: retries, repairs and the smaller model too."""
-    token = _BILL.set(bill)
+def collect_costs(costs: list[Cost]) -> Generator[None]:
+    """Append all LLM usage reported inside the block to `costs`, including retries and repairs."""
+    token = _COSTS.set(costs)
     try:
         yield
     finally:
-        _BILL.reset(token)
+        _COSTS.reset(token)
 
 
-def charge(cost: Cost) -> None:
-    if (bill := _BILL.get()) is not None:
-        bill.append(cost)
+def report_cost(cost: Cost) -> None:
+    """Pass LLM usage to the innermost `collect_costs` block. Do nothing outside one."""
+    if (costs := _COSTS.get()) is not None:
+        costs.append(cost)

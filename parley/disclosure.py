@@ -1,7 +1,7 @@
 """What a person lets their twin reveal in rooms, and `disclose`, the one function that enforces it.
 
 A twin applies `disclose` to everything that it sends to a room. The server applies it again, with the permissions of
-that moment, to everything that somebody reads of a room. `docs/privacy.md` has the threat model.
+that moment, to everything that somebody reads of a room.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -23,12 +23,15 @@ DisclosureCategory = Literal["food", "access", "time", "money", "work", "tastes"
 UNNAMED_REASON = "a dealbreaker"
 """The reason of a veto whose constraint may not be named."""
 
-SAID_IN_PERSON = "said so in person"
+OWN_VOTE_REASON = "said so in person"
 """The reason of a score that the person gave themselves. It reveals nothing beyond the score."""
 
 
 class DisclosureSettings(Value):
-    """One person's settings for one project. `entries` are by journal ID, and take precedence over `categories`."""
+    """One person's settings for one project.
+
+    `entries` are by journal ID, and take precedence over `categories`.
+    """
 
     open_ballot: bool = False
     categories: dict[DisclosureCategory, DisclosureLevel] = Field(default_factory=dict)
@@ -36,7 +39,10 @@ class DisclosureSettings(Value):
 
 
 class DisclosureChange(Value):
-    """A change to `DisclosureSettings`: the payload of a `consent` event. An entry set to None follows its category."""
+    """A change to `DisclosureSettings`: the payload of a `consent` event.
+
+    An entry set to None follows its category.
+    """
 
     project: str
     open_ballot: bool | None = None
@@ -104,7 +110,7 @@ class Permissions(Value):
 
 
 def disclose[T: Position | Ballot | Stance](item: T, permissions: Permissions) -> T:
-    """Remove every word that the permissions do not cover, and mark the item as secret unless the ballot is open.
+    """Remove text that the permissions do not cover; mark the item secret unless the ballot is open.
 
     Scores, vetoes and evidence IDs stay, so the result of a room does not depend on permissions.
     A reason without evidence is removed too. Applying the same permissions again changes nothing.
@@ -157,7 +163,7 @@ def _disclose_issues(issues: Sequence[IssueStance], permissions: Permissions) ->
 def _disclose_stance(stance: Stance, permissions: Permissions) -> Stance:
     named = permissions.named if permissions.open_ballot else frozenset[str]()
     grounds = tuple(each for each in stance.grounds if each.evidence_id in named and each.text in stance.reasons)
-    allowed = {SAID_IN_PERSON, *(each.text for each in grounds)}
+    allowed = {OWN_VOTE_REASON, *(each.text for each in grounds)}
     return stance.model_copy(
         update={
             "reasons": tuple(reason for reason in stance.reasons if reason in allowed),
@@ -169,6 +175,6 @@ def _disclose_stance(stance: Stance, permissions: Permissions) -> Stance:
 
 
 def _disclose_veto(veto: Veto | None, named: frozenset[str]) -> Veto | None:
-    if veto is None or veto.evidence_id in named or veto.reason == SAID_IN_PERSON:
+    if veto is None or veto.evidence_id in named or veto.reason == OWN_VOTE_REASON:
         return veto
     return veto.model_copy(update={"kind": "dealbreaker", "reason": UNNAMED_REASON})

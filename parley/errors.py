@@ -7,6 +7,8 @@ from typing import ClassVar
 
 
 class ErrorCode(StrEnum):
+    """The kind of operation that failed, as reported in the API and the log."""
+
     INGESTION_ERROR = "INGESTION_ERROR"
     NER_ERROR = "NER_ERROR"
     RETRIEVAL_ERROR = "RETRIEVAL_ERROR"
@@ -16,9 +18,11 @@ class ErrorCode(StrEnum):
 
 
 class TwinError(Exception):
-    """A broken promise. `retryable` says whether the same call may succeed later; `context` is for the log.
+    """Base class of failures on the server's side. It can be pickled between Ray processes.
 
-    The message is positional so that the exception survives pickling between Ray processes.
+    Attributes:
+        retryable: The same call may succeed later.
+        context: Extra fields for the log.
     """
 
     code: ClassVar[ErrorCode]
@@ -29,26 +33,38 @@ class TwinError(Exception):
         self.context = context
 
     def __reduce__(self) -> tuple[object, ...]:
-        return (_revive, (type(self), str(self), self.retryable, self.context))
+        return (_unpickle, (type(self), str(self), self.retryable, self.context))
 
 
-def _revive(kind: type[TwinError], message: str, retryable: bool, context: dict[str, object]) -> TwinError:
+def _unpickle(kind: type[TwinError], message: str, retryable: bool, context: dict[str, object]) -> TwinError:
     return kind(message, retryable=retryable, **context)
 
 
 class IngestionError(TwinError):
+    """A file or a remote source could not be ingested."""
+
     code = ErrorCode.INGESTION_ERROR
 
 
 class NerError(TwinError):
+    """Named-entity recognition failed."""
+
     code = ErrorCode.NER_ERROR
 
 
 class RetrievalError(TwinError):
+    """The memory store, the graph or the embedder failed."""
+
     code = ErrorCode.RETRIEVAL_ERROR
 
 
+class DownloadError(RetrievalError):
+    """A model or program is not on this machine and cannot be downloaded."""
+
+
 class LlmError(TwinError):
+    """An LLM request failed or returned unusable output."""
+
     code = ErrorCode.LLM_ERROR
 
 
@@ -61,21 +77,27 @@ class LlmTruncated(LlmError):
 
 
 class VoteError(TwinError):
+    """A twin gave no valid answer to a room, or a room could not continue."""
+
     code = ErrorCode.VOTE_ERROR
 
 
 class SyncError(TwinError):
+    """State could not be read from or written to the journal or a projection."""
+
     code = ErrorCode.SYNC_ERROR
 
 
 class Fenced(SyncError):
-    """This incarnation's epoch is over: another one owns the address. Drop all state and exit."""
+    """Another process has taken over the lease. The caller must drop its state and stop."""
 
 
 class RequestError(Exception):
-    """The caller asked for something that cannot be. `what_to_do` tells them how to ask again.
+    """An invalid request: the caller's error, not the server's.
 
-    Not one of the six: no promise of ours was broken. The front door answers with `status`.
+    Attributes:
+        status: The HTTP status of the response.
+        what_to_do: How to correct the request.
     """
 
     def __init__(self, message: str, status: int = 400, what_to_do: str = "") -> None:
@@ -88,10 +110,18 @@ class RequestError(Exception):
 
 
 @contextmanager
-def translate(
+def translate_errors(
     kind: type[TwinError], message: str, *vendor: type[Exception], retryable: bool = False, **context: object
 ) -> Generator[None]:
-    """Turn the listed vendor exceptions into ours; the cause is kept. Our own pass through unchanged."""
+    """Re-raise library exceptions as a `TwinError`. Parley's own errors pass through unchanged.
+
+    Args:
+        kind: The error class to raise.
+        message: The start of its message. The original message follows after a colon.
+        *vendor: The exception classes to catch.
+        retryable: Whether the same call may succeed later.
+        **context: Extra fields for the log.
+    """
     try:
         yield
     except (TwinError, RequestError):

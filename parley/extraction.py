@@ -65,7 +65,7 @@ class Extraction(Value):
     fallback: Fallback | None = None
 
 
-class Recorded(Value):
+class ProfileUpdate(Value):
     """What one message changed in its author's profile.
 
     Attributes:
@@ -86,6 +86,8 @@ class Recorded(Value):
 
 
 class PreferenceExtractor(Protocol):
+    """Extracts typed statements from a person's texts, with an LLM or offline."""
+
     async def extract(
         self, texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry] = ()
     ) -> Extraction:

@@ -1,7 +1,6 @@
-"""What things are called: addresses of streams and actors, graph groups, and ids derived from keys.
+"""Identifiers: stream addresses, graph groups and IDs derived from natural keys.
 
-An id is a function of what it names (uuid5), never of when or in which order it was made: a second
-arrival of the same thing gets the same id, and a rebuilt view gets the ids it had.
+A derived ID depends only on its key, so repeated input and rebuilt projections get the same IDs.
 """
 
 import re
@@ -20,35 +19,41 @@ ProjectId = Annotated[str, StringConstraints(pattern=UID_PATTERN)]
 RoomId = Annotated[str, StringConstraints(pattern=UID_PATTERN)]
 ProposalId = Annotated[str, StringConstraints(pattern=UID_PATTERN)]
 SessionId = Annotated[str, StringConstraints(pattern=r"^[^\x00-\x1f\x7f]{1,128}$")]
-"""Of sessions and messages: whatever a client calls them, as long as it can be printed."""
+"""A session or message ID chosen by the client: any printable text."""
 TransactionId = NewType("TransactionId", str)
 
-_UNSEEN = ("Cc", "Cf", "Cs", "Zl", "Zp")  # control, direction and the like, halves of characters, breaks of lines
-_JOINERS = "\u200c\u200d"  # unseen too, and a part of Persian and Indic names and of emoji
+_INVISIBLE_CATEGORIES = (
+    "Cc",
+    "Cf",
+    "Cs",
+    "Zl",
+    "Zp",
+)  # control, format, surrogate and line break characters
+_JOINERS = "\u200c\u200d"  # invisible, but needed in Persian and Indic names and in emoji
 
 
-def _seen(letter: str) -> bool:
-    return category(letter) not in _UNSEEN or letter in _JOINERS
+def _is_printable(char: str) -> bool:
+    return category(char) not in _INVISIBLE_CATEGORIES or char in _JOINERS
 
 
-def _title(text: str) -> str:
-    if not all(map(_seen, text)):
+def _validate_title(text: str) -> str:
+    if not all(map(_is_printable, text)):
         raise ValueError("write it on one line, without control or direction characters")
-    if not any(category(letter)[0] in "LNPS" for letter in text):
+    if not any(category(char)[0] in "LNPS" for char in text):
         raise ValueError("write at least one letter")
     return " ".join(text.split())
 
 
-Title = Annotated[str, StringConstraints(strip_whitespace=True, min_length=1), AfterValidator(_title)]
-"""What people call somebody or something: told in the middle of others' sentences, it has to stay one line."""
+Title = Annotated[str, StringConstraints(strip_whitespace=True, min_length=1), AfterValidator(_validate_title)]
+"""A display name. It is inserted into sentences, so it must be one printable line."""
 
 
-def readable(title: str, otherwise: str) -> str:
-    """A title that was kept before odd ones were refused, as a `Title`; `otherwise` when nothing of it can be read."""
+def sanitize_title(title: str, default: str) -> str:
+    """Convert a stored, unvalidated title to a valid `Title`, or `default` if nothing visible remains."""
     try:
-        return _title("".join(letter if _seen(letter) else " " for letter in title))
+        return _validate_title("".join(char if _is_printable(char) else " " for char in title))
     except ValueError:
-        return otherwise
+        return default
 
 
 Address = Annotated[str, StringConstraints(pattern=r"^(twin|project|room)/[a-z0-9_-]{1,64}$")]
@@ -58,19 +63,22 @@ _NAMESPACE = uuid5(NAMESPACE_URL, "urn:parley")
 
 
 def twin_address(person: str) -> str:
+    """Return the address of a person's journal stream and twin, such as `twin/ana`."""
     return f"twin/{person}"
 
 
 def project_address(project: str) -> str:
+    """Return the address of a project's journal stream, such as `project/bbq`."""
     return f"project/{project}"
 
 
 def room_address(room: str) -> str:
+    """Return the address of a room's journal stream and actor, such as `room/4f2a`."""
     return f"room/{room}"
 
 
-def owner_of(address: str) -> str:
-    """The bare id behind an address: `twin/ana` -> `ana`."""
+def parse_owner(address: str) -> str:
+    """Return the ID part of an address: `ana` for `twin/ana`."""
     return address.split("/", 1)[1]
 
 
@@ -78,51 +86,57 @@ SELF_SUFFIX = ":self"
 """Under /v1, the model `ana:self` speaks to Ana's twin as Ana, and the model `ana` as a guest."""
 
 
-def planner_of(projects: Iterable[str]) -> str:
-    """What a planner is called where it asks a twin: `planner:bbq,trip`. No person can be called so."""
+def make_planner_id(projects: Iterable[str]) -> str:
+    """Build the sender ID of a planner of these projects: `planner:bbq,trip`, never a valid person ID."""
     return "planner:" + ",".join(sorted(projects))
 
 
-def planned_by(sender: str) -> frozenset[str]:
-    """The projects for which a planner asks; none of a person."""
+def is_planner_id(sender: str) -> bool:
+    """Return whether a sender ID comes from `make_planner_id`, even with no projects."""
+    return sender.startswith("planner:")
+
+
+def parse_planner_projects(sender: str) -> frozenset[str]:
+    """Return the project IDs in a sender ID from `make_planner_id`; empty if the sender is a person."""
     return frozenset(sender.partition("planner:")[2].split(",")) - {""}
 
 
 def new_pseudonym() -> str:
-    """What a room calls somebody who was erased. Nothing leads back from it, or on to another room."""
+    """Generate a random ID to replace an erased person in one room. It cannot be linked to other rooms."""
     return f"former-{uuid4().hex[:12]}"
 
 
 def is_pseudonym(person: str) -> bool:
+    """Return whether the ID stands for an erased person."""
     return re.fullmatch("former-[0-9a-f]{12}", person) is not None
 
 
 def person_group(person: str) -> str:
-    """The graph group only this person's twin reads."""
+    """Return the ID of the graph partition that only this person's twin reads."""
     return f"person-{person}"
 
 
 def project_group(project: str) -> str:
-    """The graph group every member's twin reads."""
+    """Return the ID of the graph partition that the twins of all project members read."""
     return f"project-{project}"
 
 
-def place_key(session_id: str, message_id: str) -> str:
-    """One key for a message's place: names that hold a colon themselves stay apart."""
+def make_message_key(session_id: str, message_id: str) -> str:
+    """Join a session and a message ID with a colon, percent-encoding both so that the key is unambiguous."""
     return ":".join(quote(name, safe=" ") for name in (session_id, message_id))
 
 
-def chat_key(session_id: str, message_id: str, role: str) -> str:
-    """The journal key of a chat turn: a long one is told by its hash, since keys have at most 512 characters."""
-    place = place_key(session_id, message_id)
-    return f"chat:{place if len(place) <= 480 else derived_id('chat', session_id, message_id).hex}:{role}"
+def make_chat_key(session_id: str, message_id: str, role: str) -> str:
+    """Build the journal key of a chat turn. Long IDs are hashed to fit the limit of 512 characters."""
+    key = make_message_key(session_id, message_id)
+    return f"chat:{key if len(key) <= 480 else derive_id('chat', session_id, message_id).hex}:{role}"
 
 
-def derived_id(kind: str, *key: object) -> UUID:
-    """The one id of the thing of this kind with this key."""
+def derive_id(kind: str, *key: object) -> UUID:
+    """Derive a deterministic UUID (version 5) from a namespace such as "episode" and the parts of a key."""
     return uuid5(_NAMESPACE, "\x1f".join([kind, *(str(part) for part in key)]))
 
 
 def new_transaction() -> TransactionId:
-    """A fresh id for everything one request, task or phase writes."""
+    """Generate the ID that links all events and log lines of one request, task or phase."""
     return TransactionId(uuid4().hex)

@@ -1,7 +1,7 @@
-"""Liveness checks: a call that has waited for a while pings the other side, to tell a hang from long work.
+"""Asyncio helpers for calls that may hang or that many callers share.
 
-Work therefore needs no deadline of its own and is never cut for being long. What answers nobody is given up within
-seconds, and as long as it hangs nobody waits for it more than a moment.
+A call that has waited for a while pings its peer, to tell a hang from slow work. Work therefore needs no timeout of its
+own, while a peer that hangs is given up within seconds.
 """
 
 import asyncio
@@ -12,104 +12,120 @@ from math import ceil
 from typing import Any
 
 _STEP_S = 0.1
-_MOMENT_S = 0.5
+_RECHECK_S = 0.5
 
 
-class Silent(Exception):
-    """The other side takes requests and answers none. Whether it did, or will do, the work is not known."""
+class PeerUnresponsive(Exception):
+    """The peer accepts requests but answers none. It may or may not still do the work."""
 
 
-class Pulse:
-    """What one door knows about whether the other side lives. Bound to the event loop it is used in.
+class LivenessMonitor:
+    """Detects that a peer hangs. Bound to the event loop it is used in.
 
-    `ping` ends when the other side answers anything at all; a refusal, also one that raises, is an answer: work that
-    meets it fails by itself. It must not queue behind work. One that gets no answer stays out until there is one.
+    Args:
+        ping: Completes when the peer responds in any way; an exception counts as a response. It must not queue behind
+            regular work.
+        quiet_s: Seconds that work may run before a ping is sent.
+        answer_s: Seconds that the ping may take.
     """
 
     def __init__(self, ping: Callable[[], Awaitable[object]], *, quiet_s: float = 2.0, answer_s: float = 4.0) -> None:
-        """`quiet_s`: how long work may be silent before a ping goes out; `answer_s`: how long that may take."""
         self._ping, self._quiet_s, self._answer_s = ping, quiet_s, answer_s
-        self._pinging: asyncio.Task[None] | None = None
+        self._ping_task: asyncio.Task[None] | None = None
         self._hangs = False
 
-    async def answered[T](self, work: Coroutine[Any, Any, T]) -> T:
-        """The result of `work`, however long it takes. Raises Silent; `work` is then cancelled, or never begun."""
-        if self._hangs and not await _one_ends(_MOMENT_S, self._pinged()):
+    async def run[T](self, work: Coroutine[Any, Any, T]) -> T:
+        """Await `work` for as long as the peer responds to pings.
+
+        Raises:
+            PeerUnresponsive: A ping timed out. `work` is cancelled, or was never started.
+        """
+        if self._hangs and not await _wait_for_any(_RECHECK_S, self._ensure_ping()):
             work.close()
-            raise Silent("it still answers nobody")
-        working = asyncio.create_task(work)
+            raise PeerUnresponsive("still not responding")
+        task = asyncio.create_task(work)
         try:
-            while not await _one_ends(self._quiet_s, working):
-                if not await _one_ends(self._answer_s, working, self._pinged()):
+            while not await _wait_for_any(self._quiet_s, task):
+                if not await _wait_for_any(self._answer_s, task, self._ensure_ping()):
                     self._hangs = True
-                    raise Silent("it answers nobody")
-            return working.result()
+                    raise PeerUnresponsive("not responding")
+            return task.result()
         finally:
-            _let_go(working)
+            _abandon(task)
 
-    def _pinged(self) -> "asyncio.Task[None]":
-        """The ping that is out, or a new one: all who wait share it."""
-        if self._pinging is None or self._pinging.done():
-            self._pinging = asyncio.create_task(self._ask())
-        return self._pinging
+    def _ensure_ping(self) -> "asyncio.Task[None]":
+        """Return the ping in flight, or start one. All waiting calls share it."""
+        if self._ping_task is None or self._ping_task.done():
+            self._ping_task = asyncio.create_task(self._send_ping())
+        return self._ping_task
 
-    async def _ask(self) -> None:
+    async def _send_ping(self) -> None:
         with suppress(Exception):
             await self._ping()
         self._hangs = False
 
 
-class Shared[T]:
-    """A call that blocks, in a thread, once at a time: who needs its result meanwhile waits for the same call.
+class SingleFlight[T]:
+    """Runs a blocking function in a thread; concurrent callers share one execution.
 
-    Who gives up waiting leaves no thread behind for the next one to add to.
+    Callers that time out and retry therefore do not pile up threads.
     """
 
     def __init__(self, call: Callable[[], T]) -> None:
         self._call = call
-        self._calling: asyncio.Task[T] | None = None
+        self._task: asyncio.Task[T] | None = None
 
     async def __call__(self) -> T:
-        if self._calling is None or self._calling.done():
-            self._calling = asyncio.create_task(asyncio.to_thread(self._call))
-            self._calling.add_done_callback(_seen)
-        return await asyncio.shield(self._calling)
+        """Return the result of the execution in flight, starting one if there is none."""
+        if self._task is None or self._task.done():
+            self._task = asyncio.create_task(asyncio.to_thread(self._call))
+            self._task.add_done_callback(_consume_exception)
+        return await asyncio.shield(self._task)
 
 
-class Kept[T]:
-    """A question that is paid for, put once in `keep_s`: who asks meanwhile shares its answer, or its failure."""
+class CachedCall[T]:
+    """Caches the result or exception of an expensive async call for `keep_s` seconds."""
 
     def __init__(
         self, ask: Callable[[], Coroutine[Any, Any, T]], keep_s: float, clock: Callable[[], float] = time.monotonic
     ) -> None:
         self._ask, self._keep_s, self._clock = ask, keep_s, clock
-        self._asking: asyncio.Task[T] | None = None
-        self._until = 0.0
+        self._task: asyncio.Task[T] | None = None
+        self._expires_at = 0.0
 
     async def __call__(self) -> T:
-        if self._asking is None or self._clock() >= self._until:
-            self._asking, self._until = asyncio.create_task(self._ask()), self._clock() + self._keep_s
-            self._asking.add_done_callback(_seen)
-        return await asyncio.shield(self._asking)
+        """Return the cached result, repeating the call first if it has expired."""
+        if self._task is None or self._clock() >= self._expires_at:
+            self._task, self._expires_at = asyncio.create_task(self._ask()), self._clock() + self._keep_s
+            self._task.add_done_callback(_consume_exception)
+        return await asyncio.shield(self._task)
 
 
-class Once[T]:
-    """A value that is made when it is first needed, by one caller while the others wait. A failure is not kept."""
+class AsyncLazy[T]:
+    """A value that is created on first use, by one caller while the others wait.
+
+    Attributes:
+        value: The value, or None if it has not been created yet.
+    """
 
     def __init__(self, make: Callable[[], Awaitable[T]]) -> None:
         self._make = make
-        self._making = asyncio.Lock()
+        self._lock = asyncio.Lock()
         self.value: T | None = None
 
     async def __call__(self) -> T:
-        async with self._making:
+        """Return the value, creating it if necessary. A failure is not cached."""
+        async with self._lock:
             if self.value is None:
                 self.value = await self._make()
             return self.value
 
 
-async def _one_ends(within_s: float, *tasks: "asyncio.Task[Any]") -> bool:
-    """Whether one of them ends in time. Counted in small steps: a loop that was itself held up blames nobody else."""
+async def _wait_for_any(within_s: float, *tasks: "asyncio.Task[Any]") -> bool:
+    """Return whether any task finishes in time.
+
+    Time is counted in small steps, so that a stall of our own event loop is not blamed on the peer.
+    """
     for _ in range(ceil(within_s / _STEP_S)):
         done, _ = await asyncio.wait(tasks, timeout=_STEP_S, return_when=asyncio.FIRST_COMPLETED)
         if done:
@@ -117,14 +133,14 @@ async def _one_ends(within_s: float, *tasks: "asyncio.Task[Any]") -> bool:
     return False
 
 
-def _let_go(task: "asyncio.Task[Any]") -> None:
-    """Cancel what nobody waits for any more. How it ends is nobody's business."""
+def _abandon(task: "asyncio.Task[Any]") -> None:
+    """Cancel a task and ignore its outcome."""
     if not task.done():
         task.cancel()
-        task.add_done_callback(_seen)
+        task.add_done_callback(_consume_exception)
 
 
-def _seen(task: "asyncio.Task[Any]") -> None:
-    """Or asyncio would complain of an exception that nobody waited for."""
+def _consume_exception(task: "asyncio.Task[Any]") -> None:
+    """Keep asyncio from logging an exception that was never retrieved."""
     if not task.cancelled():
         task.exception()

@@ -1,9 +1,8 @@
-"""One structured log: a JSON object a line, to stderr and to `<state>/parley.log`.
+"""Structured logging: JSON lines on stderr and in `<state>/parley.log`.
 
-Every line carries the transaction id, the twin and the room it was written for. What people wrote stays out of it:
-messages are fixed texts, values go into `extra`, and an exception, logged or in `extra`, is told by its type and its
-places: of its own message only what is known to quote nobody. Libraries quote prompts, pages and frames at any
-level: they are heard from warnings up, and only by the line that spoke.
+Every line carries its transaction, twin and room. User text never reaches the log: messages are constants, values go
+into `extra`, and exceptions are reduced to their type, their stack and the safe part of their message. Libraries log
+prompts and pages at any level, so only the source location of their warnings and errors is kept.
 """
 
 import json
@@ -23,22 +22,22 @@ from typing import NamedTuple, override
 from pydantic import ValidationError
 
 from parley.errors import TwinError
-from parley.processes import ServerFailed, keep_private
+from parley.processes import ServerFailed, make_private
 from parley.settings import Settings
 
-FILE = "parley.log"
+LOG_FILE = "parley.log"
 
-_OURS = ("__main__", "actors", "graph", "ingestion", "memory", "negotiation", "parley", "scenarios", "serving")
+_OWN_PACKAGES = ("__main__", "actors", "graph", "ingestion", "memory", "negotiation", "parley", "scenarios", "serving")
 
 _SCOPES = {name: ContextVar[str | None](name, default=None) for name in ("transaction", "twin", "room")}
-_KNOWN = frozenset(
+_RESERVED_KEYS = frozenset(
     [*vars(logging.makeLogRecord({})), "message", "asctime", "taskName", "at", "level", "logger", *_SCOPES]
 )
-_LONGEST = 300  # characters of an exception's message
+_MAX_ERROR_LENGTH = 300
 
 
 class Scope(NamedTuple):
-    """Whom the work at hand is for."""
+    """The transaction, twin and room that the current task works for."""
 
     transaction: str | None
     twin: str | None
@@ -46,14 +45,18 @@ class Scope(NamedTuple):
 
 
 def current_scope() -> Scope:
+    """Return the values set by the enclosing `bind_scope` blocks."""
     return Scope(**{name: each.get() for name, each in _SCOPES.items()})
 
 
 @contextmanager
-def bound(transaction: str | None = None, twin: str | None = None, room: str | None = None) -> Generator[None]:
-    """Every line written inside carries these; what is not given stays as it was. Follows tasks, not threads."""
-    given = {"transaction": transaction, "twin": twin, "room": room}
-    tokens = {name: _SCOPES[name].set(value) for name, value in given.items() if value is not None}
+def bind_scope(transaction: str | None = None, twin: str | None = None, room: str | None = None) -> Generator[None]:
+    """Attach IDs to the log lines and LLM usage inside the block, including those of tasks it starts.
+
+    An argument that is None keeps the value of the enclosing block.
+    """
+    values = {"transaction": transaction, "twin": twin, "room": room}
+    tokens = {name: _SCOPES[name].set(value) for name, value in values.items() if value is not None}
     try:
         yield
     finally:
@@ -63,47 +66,47 @@ def bound(transaction: str | None = None, twin: str | None = None, room: str | N
 
 def configure(settings: Settings) -> None:
     """Send this process's log to stderr and to the state folder. A second call replaces the first."""
-    keep_private(settings.folder)
+    make_private(settings.folder)
     root = logging.getLogger()
-    for handler in [each for each in root.handlers if isinstance(each.formatter, JsonLines)]:
+    for handler in [each for each in root.handlers if isinstance(each.formatter, JsonLinesFormatter)]:
         root.removeHandler(handler)
         handler.close()
-    file = WatchedFileHandler(settings.folder / FILE, encoding="utf-8")
+    file = WatchedFileHandler(settings.folder / LOG_FILE, encoding="utf-8")
     for handler in (logging.StreamHandler(sys.stderr), file):
-        handler.setFormatter(JsonLines())
-        handler.addFilter(_in_scope)
+        handler.setFormatter(JsonLinesFormatter())
+        handler.addFilter(_attach_scope)
         root.addHandler(handler)
     root.setLevel("ERROR" if settings.log_level == "ERROR" else "WARNING")
-    for name in _OURS:
+    for name in _OWN_PACKAGES:
         logging.getLogger(name).setLevel(settings.log_level)
-    logging.raiseExceptions = False  # else a full disk has each record printed as it is, with the exception at hand
+    logging.raiseExceptions = False  # On a full disk, logging would otherwise print records unredacted.
 
 
-def _in_scope(record: logging.LogRecord) -> bool:
-    """Note whom the record is for while still in its context: a formatter may run elsewhere."""
+def _attach_scope(record: logging.LogRecord) -> bool:
+    """Copy the scope to the record, because the formatter may run in another context."""
     for name, scope in _SCOPES.items():
         if not hasattr(record, name):
             setattr(record, name, scope.get())
     return True
 
 
-def _said(record: logging.LogRecord) -> dict[str, object]:
-    """The message and the extras. Of asyncio's the first line, up to where it prints values."""
+def _extract_fields(record: logging.LogRecord) -> dict[str, object]:
+    """Return the message and extras. asyncio's messages are cut off before any values."""
     if record.name == "asyncio":
         return {"message": re.split(r"[\n(<]", str(record.msg))[0]}
-    if record.name.partition(".")[0] not in _OURS:
+    if record.name.partition(".")[0] not in _OWN_PACKAGES:
         return {"message": f"{record.filename}:{record.lineno} {record.funcName}"}
-    values = tuple(map(_in_a_message, record.args)) if isinstance(record.args, tuple) else record.args
-    extras = {key: value for key, value in vars(record).items() if key not in _KNOWN}
+    values = tuple(map(_redact_argument, record.args)) if isinstance(record.args, tuple) else record.args
+    extras = {key: value for key, value in vars(record).items() if key not in _RESERVED_KEYS}
     return {"message": str(record.msg) % values if values else str(record.msg), **extras}
 
 
-def _in_a_message(value: object) -> object:
-    return _message(value) or type(value).__name__ if isinstance(value, BaseException) else value
+def _redact_argument(value: object) -> object:
+    return _redact_message(value) or type(value).__name__ if isinstance(value, BaseException) else value
 
 
-class JsonLines(logging.Formatter):
-    """A record as one line: at, level, logger, message, transaction, twin, room, its extras, its error."""
+class JsonLinesFormatter(logging.Formatter):
+    """Formats a record as one line of JSON with its scope, extras and redacted exception."""
 
     @override
     def format(self, record: logging.LogRecord) -> str:
@@ -111,39 +114,39 @@ class JsonLines(logging.Formatter):
             "at": datetime.fromtimestamp(record.created, UTC).isoformat(timespec="milliseconds"),
             "level": record.levelname,
             "logger": record.name,
-            **_said(record),
+            **_extract_fields(record),
             **{name: getattr(record, name, scope.get()) for name, scope in _SCOPES.items()},
         }
         if record.exc_info and record.exc_info[1] is not None:
-            line["error"] = _told(record.exc_info[1], record.exc_info[2])
-        return json.dumps(line, ensure_ascii=False, default=_plain)
+            line["error"] = _serialize_error(record.exc_info[1], record.exc_info[2])
+        return json.dumps(line, ensure_ascii=False, default=_to_json)
 
 
-def _plain(value: object) -> object:
-    return _told(value, value.__traceback__) if isinstance(value, BaseException) else str(value)
+def _to_json(value: object) -> object:
+    return _serialize_error(value, value.__traceback__) if isinstance(value, BaseException) else str(value)
 
 
-def _told(error: BaseException, trace: TracebackType | None) -> dict[str, object]:
-    """An exception: what it is, its code, where it came from, and its cause told the same way."""
-    told: dict[str, object] = {"type": type(error).__name__, "message": _message(error)}
+def _serialize_error(error: BaseException, trace: TracebackType | None) -> dict[str, object]:
+    """Return an exception's type, code, last stack frames and, recursively, its cause."""
+    fields: dict[str, object] = {"type": type(error).__name__, "message": _redact_message(error)}
     if isinstance(error, TwinError):
-        told |= {"code": error.code, "retryable": error.retryable, "context": error.context}
-    told["at"] = [f"{frame.filename}:{frame.lineno} {frame.name}" for frame in traceback.extract_tb(trace)[-8:]]
+        fields |= {"code": error.code, "retryable": error.retryable, "context": error.context}
+    fields["at"] = [f"{frame.filename}:{frame.lineno} {frame.name}" for frame in traceback.extract_tb(trace)[-8:]]
     if error.__cause__ is not None:
-        told["cause"] = _told(error.__cause__, error.__cause__.__traceback__)
-    return told
+        fields["cause"] = _serialize_error(error.__cause__, error.__cause__.__traceback__)
+    return fields
 
 
-def _message(error: BaseException) -> str | None:
-    """Of what an exception says, the part that holds nobody's words. Most quote the very input they complain about."""
+def _redact_message(error: BaseException) -> str | None:
+    """Return the part of an error message that cannot contain user text. Most errors quote their input."""
     match error:
         case ServerFailed():  # about processes and files
-            return str(error)[:_LONGEST]
-        case TwinError():  # a text of ours; after its first colon its cause speaks
-            return str(error).partition(": ")[0][:_LONGEST]
+            return str(error)[:_MAX_ERROR_LENGTH]
+        case TwinError():  # The text after the first colon comes from the cause.
+            return str(error).partition(": ")[0][:_MAX_ERROR_LENGTH]
         case ValidationError():
             kinds = [each["type"] for each in error.errors(include_input=False, include_context=False)]
-            return ", ".join(kinds)[:_LONGEST]
+            return ", ".join(kinds)[:_MAX_ERROR_LENGTH]
         case OSError(errno=int(number)):
             return os.strerror(number)
         case _:

@@ -1,4 +1,4 @@
-"""How a room can end, and what a verdict tells beside its winner."""
+"""The outcomes of a room, and the parts of a verdict other than the winner."""
 
 from collections.abc import Mapping
 from typing import Literal
@@ -10,10 +10,10 @@ Outcome = Literal[
     "decided", "decided_by_few", "tied", "split", "no_opinion", "no_candidates", "all_vetoed", "no_quorum", "set_aside",
     "cancelled",
 ]  # fmt: skip
-"""The first three have a winner.
+"""How a round ended. The first three outcomes have a winner.
 
-`decided_by_few`: fewer than half had an opinion. `tied`: the winner is only the lot's. `split`: subgroups go their own
-ways. `all_vetoed`: infeasible, see the remedy. `set_aside`: the room could not be carried on, by a fault of the house.
+`decided_by_few`: fewer than half had an opinion. `tied`: a random tie-break chose the winner. `split`: subgroups take
+different options. `all_vetoed`: no option is feasible. `set_aside`: the room stopped after server errors.
 """
 
 
@@ -33,7 +33,10 @@ class PendingCheck(Value):
 
 
 class QuestionPart(Value):
-    """A candidate that a person is asked to confirm. `evidence` holds constraint IDs, or a `PendingReason`."""
+    """A candidate that a person is asked to confirm.
+
+    `evidence` holds constraint IDs, or a `PendingReason`.
+    """
 
     issue: str
     candidate: str
@@ -61,9 +64,12 @@ class Question(Value):
 
 
 class Member(Value):
-    """One thing that may be part of a set, as everybody judged it. `scores`: 0..5, of those who have an opinion.
+    """The result for one item of a `subset` issue.
 
-    `optional`: there for who wants it, and asked of nobody. `contested`: somebody is for it and somebody against.
+    Attributes:
+        status: `optional` means that it is offered to those who want it and required of nobody.
+        contested: Somebody is for it and somebody is against it.
+        scores: From 0 to 5, for the people who have an opinion.
     """
 
     issue: str
@@ -76,7 +82,7 @@ class Member(Value):
 
 
 class Remedy(Value):
-    """The smallest change that makes an infeasible room feasible: `label` could be, if `people` gave way."""
+    """The smallest change that makes an option feasible: `label` works if `people` relax a constraint."""
 
     label: str
     people: tuple[PersonId, ...]

@@ -7,88 +7,105 @@ from typing import Any, Protocol, runtime_checkable
 from pydantic import Field
 
 from parley.ballots import Ballot, BallotRound, Move, Option, Position, Proposal
-from parley.records import Draft, Entity, Episode, Fact, Fence, Memory, Value, Whose
+from parley.records import Authorship, Draft, Entity, Episode, Fact, Fence, Memory, Value
 
 NO_EVENT = ""
-"""As an id for `forget` and `retract`: what somebody else wrote into a view, and names no event."""
+"""The journal ID that selects entries without one in `Recall.forget` and `FactGraph.retract`."""
 
 
 class Clock(Protocol):
+    """A source of the current time."""
+
     def now(self) -> datetime:
-        """The world's time, timezone-aware, UTC."""
+        """Return the current time as an aware datetime in UTC."""
         ...
 
 
 class Journal(Protocol):
-    """The one place where what happened is written. All methods raise SyncError (retryable when the server is away)."""
+    """The append-only event log, the source of truth. All methods raise `SyncError` if it fails."""
 
     async def append(
         self, drafts: Sequence[Draft], transaction_id: str, *, fence: Fence | None = None
     ) -> list[Episode]:
         """Write events, to one or several streams, and their outbox rows in one transaction.
 
-        An event whose (stream, key) is already there is not written again; the stored one is returned in its place.
-        Raises Fenced if `fence` names an epoch that is over.
+        Returns:
+            The stored event for each draft. A stream and key that already exist are not written again.
+
+        Raises:
+            Fenced: The lease named by `fence` has a newer owner.
         """
         ...
 
     async def read(self, stream: str, *, after: int = 0, limit: int = 1000) -> list[Episode]:
-        """Events of a stream with version > `after`, in order."""
+        """Return up to `limit` events with a version above `after`, oldest first."""
         ...
 
     async def head(self, stream: str) -> int:
-        """The version of the stream's last event, 0 when it has none."""
+        """Return the version of the stream's last event, or 0 if it has none."""
         ...
 
-    async def find(self, stream: str, key: str) -> Episode | None: ...
+    async def find(self, stream: str, key: str) -> Episode | None:
+        """Return the stream's event with this natural key, or None."""
+        ...
 
 
 class Leases(Protocol):
-    """Who owns an address. Fences what is written to Postgres."""
+    """Ownership of stream addresses. Methods that take a fence raise `Fenced` if it is stale."""
 
     async def claim(self, address: str, owner: str) -> tuple[int, int]:
-        """Become the owner: epoch + 1. Returns (epoch, position). The previous owner is fenced from here on."""
+        """Take over an address, fencing its previous owner. Return the new epoch and the position."""
         ...
 
     async def advance(self, fence: Fence, before: int, after: int) -> None:
-        """Move the position by compare-and-swap on (epoch, position). Raises Fenced."""
+        """Move the position from `before` to `after` by compare-and-swap."""
         ...
 
     async def beat(self, fence: Fence) -> None:
-        """Say that the owner lives. Raises Fenced."""
+        """Record a heartbeat of the owner."""
         ...
 
     async def alarm(self, fence: Fence, name: str, in_s: float) -> float:
-        """Be woken then, although released. Returns the seconds left since `name` was first set. Raises Fenced."""
+        """Schedule a wake-up that survives `release`, once per `name`, and return the seconds left."""
         ...
 
     async def release(self, fence: Fence) -> None:
-        """The address is finished with: nobody has to be woken for it. Its epoch stays. Raises Fenced."""
+        """Mark the address as needing no owner. Its epoch is kept."""
         ...
 
 
 class Snapshots(Protocol):
-    """What an owner folded of its stream. A shortcut only: without one, the stream is read from its beginning."""
+    """Saved state of a stream's owner. Without a snapshot, the stream is replayed from its start."""
 
-    async def load(self, address: str, shape: str) -> tuple[int, dict[str, Any]] | None:
-        """(version, state) as last saved in this shape; None when there is none."""
+    async def load(self, address: str, schema: str) -> tuple[int, dict[str, Any]] | None:
+        """Return the stream version and state last saved with this schema ID, or None."""
         ...
 
-    async def save(self, fence: Fence, version: int, shape: str, state: dict[str, Any]) -> bool:
-        """False when the epoch is over, or a newer one is there."""
+    async def save(self, fence: Fence, version: int, schema: str, state: dict[str, Any]) -> bool:
+        """Save the state at `version`. Return False if the fence is stale or the stored state is as new."""
         ...
 
 
 @runtime_checkable
 class Embedder(Protocol):
-    @property
-    def model(self) -> str: ...
+    """A sentence embedding model."""
 
     @property
-    def dimension(self) -> int: ...
+    def model(self) -> str:
+        """The model's name."""
+        ...
+
+    @property
+    def dimension(self) -> int:
+        """The length of its vectors."""
+        ...
 
     async def embed(self, texts: Sequence[str]) -> list[list[float]]:
-        """Unit vectors, one a text, each of `dimension` floats. Raises RetrievalError."""
+        """Return one unit vector per text, in order.
+
+        Raises:
+            RetrievalError: The model is unavailable.
+        """
         ...
 
 
@@ -97,7 +114,7 @@ class NewMemory(Value):
 
     journal_id: str
     text: str
-    whose: Whose
+    whose: Authorship
     domain: str
     source: str
     importance: float
@@ -112,107 +129,130 @@ class NewMemory(Value):
 
 
 class Recall(Protocol):
-    """One Mem0 namespace a person. Raises RetrievalError."""
+    """A vector store with one namespace of memories per person. All methods raise `RetrievalError`."""
 
     async def write(self, person: str, memories: Sequence[NewMemory]) -> list[str]:
-        """Idempotent; returns the memories' ids, in order."""
+        """Store memories and return their IDs in order. Idempotent by journal ID and part."""
         ...
 
     async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
-        """Dense candidates, best first; what has expired by the clock is left out."""
+        """Return the most similar unexpired memories, best first, with the cosine as `score`."""
         ...
 
-    async def everything(self, person: str) -> list[Memory]:
-        """The whole namespace, in no order: what the twin's keyword index is built from."""
+    async def list_memories(self, person: str) -> list[Memory]:
+        """Return all of a person's memories, including expired ones, in no particular order."""
         ...
 
     async def forget(self, person: str, journal_ids: Sequence[str]) -> int:
-        """Delete what these events left, every part of it: they were superseded. Returns how many memories."""
+        """Delete the memories of these journal events and return their number."""
         ...
 
-    async def trim(self, at: datetime) -> int:
-        """Delete, in every namespace, what had expired by `at`. Returns how many memories."""
+    async def delete_expired(self, at: datetime) -> int:
+        """Delete everyone's memories that have expired by `at` and return their number."""
         ...
 
     async def clear(self, person: str) -> int:
-        """Returns how many memories went."""
+        """Delete all of a person's memories and return their number."""
         ...
 
 
 class FactGraph(Protocol):
-    """Facts with two times. Raises RetrievalError."""
+    """A temporal graph with one group per person or project. All methods raise `RetrievalError`."""
 
     async def put_facts(self, facts: Sequence[Fact]) -> None:
-        """Idempotent; a late or replayed fact takes its right place among those of its slot."""
+        """Store facts. Each ends the one before it in its slot, in any order of arrival. Idempotent."""
         ...
 
-    async def put_entities(self, group: str, entities: Sequence[Entity]) -> None: ...
+    async def put_entities(self, group: str, entities: Sequence[Entity]) -> None:
+        """Store entities, merging their attributes with stored ones. Idempotent."""
+        ...
 
     async def retract(self, group: str, evidence_ids: Sequence[str]) -> int:
-        """Delete the facts that rest on these events; what they had superseded holds again. Returns how many facts."""
+        """Delete the facts of these events and return their number. Facts they superseded hold again."""
         ...
 
     async def cypher(self, group: str, query: str) -> list[dict[str, Any]]:
-        """Rows of a read-only query that names its group as `$group`."""
+        """Run a read-only Cypher query, which must filter by `$group`, and return its rows."""
         ...
 
-    async def facts_as_of(
+    async def list_facts(
         self, group: str, at: datetime, *, source: Entity | None = None, relation: str | None = None
     ) -> list[Fact]:
-        """What was true at `at`: valid_at <= at < invalid_at. Ordered by valid_at, then id."""
+        """List the facts with `valid_at <= at < invalid_at`, ordered by `valid_at`, then ID."""
         ...
 
     async def search(
         self, group: str, query: str, *, anchor: Entity | None, at: datetime, grace_days: int = 90, limit: int = 5
     ) -> list[Fact]:
-        """Facts valid at `at` or ended within `grace_days` before it, nearest in meaning first."""
+        """Search statements, votes and authored documents by meaning and keywords, best first.
+
+        Args:
+            group: The group to search.
+            query: The search text.
+            anchor: The source that facts must have, or None for any.
+            at: The time at which facts must be valid.
+            grace_days: Also return facts that ended within this many days before `at`.
+            limit: The maximum number of facts.
+        """
+        ...
+
+    async def search_entities(self, group: str, text: str, *, by_name: bool = False, limit: int = 10) -> list[Entity]:
+        """Search named entities, best first: by similarity to `text`, or `by_name` for a shared word."""
         ...
 
     async def clear(self, group: str) -> int:
-        """Returns how many facts went."""
+        """Delete a group and return the number of its facts."""
         ...
 
     async def compact(self) -> bool:
-        """Have the database write its files anew, without what was deleted. False: it cannot."""
+        """Rewrite the database's files without deleted data. Return False if that is not possible."""
         ...
 
 
 class ChatMessage(Value):
+    """One message of an LLM prompt."""
+
     role: str  # system, user, assistant
     content: str
 
 
 class ChatModel(Protocol):
-    """A language model behind an OpenAI-compatible endpoint. Raises LlmError after its retries."""
+    """An LLM. Its methods raise `LlmError` once retries are exhausted."""
 
-    async def complete(self, messages: Sequence[ChatMessage], *, shape: type[Value] | None = None) -> str:
-        """The whole answer. With `shape`, JSON that validates as it."""
+    async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
+        """Return the complete response. With `schema`, it is JSON that validates as that model."""
         ...
 
     def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
-        """The answer as it is made, piece by piece."""
+        """Yield the response in pieces as it is generated."""
         ...
 
 
 class Observer(Protocol):
-    """A twin as ingestion knows it."""
+    """The interface through which the projector delivers events to a twin."""
 
     async def observe(self, batch: Sequence[Episode]) -> int:
-        """Project events of one person's stream into that person's views, in order, at least once.
+        """Apply events of one person's stream to their projections, in order and at least once.
 
-        Returns the position reached. Raises SyncError: what was not acknowledged comes again.
+        Returns:
+            The version of the last event applied.
+
+        Raises:
+            SyncError: The batch was not acknowledged and must be delivered again.
         """
         ...
 
 
 class Participant(Protocol):
-    """A twin as a room knows it. Every method raises VoteError; the room records that as an Absence."""
+    """The interface through which a room calls a twin. A `VoteError` is recorded as an `Absence`."""
 
     @property
-    def person(self) -> str: ...
+    def person(self) -> str:
+        """The ID of the person represented."""
+        ...
 
     async def take_position(self, proposal: Proposal) -> Position:
-        """Candidates for open issues, stances on the given ones, up to three whole options."""
+        """Propose candidates for open issues, score the listed ones and suggest up to three options."""
         ...
 
     async def vote(
@@ -220,12 +260,22 @@ class Participant(Protocol):
         proposal: Proposal,
         options: Sequence[Option],
         round: BallotRound,
-        heard: Sequence[Move] = (),
-        cast: Ballot | None = None,
+        moves: Sequence[Move] = (),
+        sealed_ballot: Ballot | None = None,
     ) -> Ballot:
-        """A stance on every option. In the revision, `cast` is the sealed ballot and `heard` the talk since."""
+        """Return a ballot with one stance per option.
+
+        Args:
+            proposal: The question and its issues.
+            options: The options to score.
+            round: `sealed` before the debate, `revision` after it.
+            moves: The debate, oldest first. Only for a revision.
+            sealed_ballot: The ballot to revise. Only for a revision.
+        """
         ...
 
-    async def speak(self, proposal: Proposal, options: Sequence[Option], cast: Ballot, heard: Sequence[Move]) -> Move:
-        """The next thing to say; kind "pass" when there is nothing to add."""
+    async def speak(
+        self, proposal: Proposal, options: Sequence[Option], sealed_ballot: Ballot, moves: Sequence[Move]
+    ) -> Move:
+        """Return the next debate move given the earlier `moves`: a `pass` if there is nothing to add."""
         ...

@@ -1,8 +1,8 @@
-"""A local server that several processes share: started once, joined by the rest, stopped only when told to.
+"""Process identity, private folders, and local servers that several processes share.
 
-One lock file decides everything. Who gets the lock starts the server, and the server *inherits* it: the kernel
-gives the lock back when the last process of that server is gone, however it ended. So a held lock means "a server
-is up or coming", a free one means "nobody touches these files", and no pid, recycled or not, has to be believed.
+A shared server is guarded by one lock file. The process that takes the lock starts the server, which inherits it, so
+the kernel releases the lock when the server's last process exits, however that happens. A held lock therefore means
+that a server is up or starting, without trusting a pid that may have been reused.
 """
 
 import fcntl
@@ -13,170 +13,206 @@ import signal
 import socket
 import stat
 import subprocess
+import sys
 import tempfile
 import time
-from collections.abc import Callable, Generator
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
-from typing import IO
+from typing import IO, Self
 
-_LONGEST_SOCKET = 100  # a unix socket's path must stay below 108 bytes, the file's own name included
+import psutil
+
+_MAX_SOCKET_PATH = 100  # bytes; the limit is 108 on Linux and 104 on macOS
 _POLL_S = 0.02
-_SILENCES = 2  # one after the other: then it hangs, and is not only slow
-
-# The inner shell writes its own line of /proc before it becomes the server: pid and start time, from the process
-# itself. The outer one ends at once, so the server belongs to init and not to the Ray worker that asked for it
-# (Ray kills a worker's children).
-_DETACH = r"""setsid /bin/sh -c '
-    read -r self </proc/$$/stat; printf "%s\n" "$self" "$2" >"$1"; shift 2; exec "$@"
-' sh "$@" &"""
+_MAX_PROBE_TIMEOUTS = 2  # in a row; after that the server hangs and is not merely slow
 
 
 class ServerFailed(RuntimeError):
-    """A local server could not be started, joined or stopped. The message says what to do and names the log file."""
+    """A local server could not be started, joined or stopped. The message says what to do."""
 
 
 @dataclass(frozen=True)
-class Identity:
-    """One process and no other: its pid, and when it started (clock ticks since boot), which a recycled pid lacks."""
+class ProcessId:
+    """Identifies a process even after its pid has been reused.
+
+    Attributes:
+        pid: The operating system's process id.
+        started: Start time in hundredths of a second. On Linux it counts from boot, so that setting the clock does
+            not change it.
+    """
 
     pid: int
     started: int
 
     @classmethod
-    def parse(cls, line: str) -> "tuple[Identity, str] | None":
-        """Identity and state letter from a line of /proc/<pid>/stat; None if it is not one."""
-        head, _, tail = line.rpartition(")")  # the name in between may hold spaces and parentheses
-        fields = tail.split()
-        if len(fields) < 20 or not head.split(" ")[0].isdigit():
-            return None
-        return cls(int(head.split(" ")[0]), int(fields[19])), fields[0]
+    def find(cls, pid: int) -> Self | None:
+        """Return the live process with this pid, or None. A zombie does not count as live."""
+        with suppress(psutil.Error):
+            process = psutil.Process(pid)
+            if process.status() not in (psutil.STATUS_ZOMBIE, psutil.STATUS_DEAD):
+                origin = psutil.boot_time() if psutil.LINUX else 0
+                return cls(pid, round((process.create_time() - origin) * 100))
+        return None
 
     @classmethod
-    def of(cls, pid: int) -> "Identity | None":
-        """The live process with this pid. A zombie is not alive: in a container it may stay for ever."""
+    def read(cls, pid_file: Path) -> Self | None:
+        """Return the process that a pid file names, running or not; None if the file is missing or invalid."""
         try:
-            parsed = cls.parse(Path(f"/proc/{pid}/stat").read_text())
-        except (FileNotFoundError, ProcessLookupError):
+            pid, rest = pid_file.read_text().partition("\n")[0].split(maxsplit=1)
+            if ")" in rest:  # earlier versions stored the kernel's whole status line
+                rest = rest.rpartition(")")[2].split()[19]
+            return cls(int(pid), int(rest))
+        except (FileNotFoundError, ValueError, IndexError):
             return None
-        return None if parsed is None or parsed[1] in "ZX" else parsed[0]
+
+    def write(self, pid_file: Path, note: str = "") -> None:
+        """Write a pid file for `read`, with `note` as its second line."""
+        pid_file.write_text(f"{self.pid} {self.started}\n{note}\n")
 
     @property
     def running(self) -> bool:
-        return Identity.of(self.pid) == self
+        """Whether this very process is still alive."""
+        return self.find(self.pid) == self
+
+    def stop(self, how: signal.Signals, within_s: float = 30.0) -> bool:
+        """Send the signal `how` and return whether the process is gone within `within_s` seconds."""
+        if self.running:
+            with suppress(psutil.NoSuchProcess):
+                psutil.Process(self.pid).send_signal(how)
+        deadline = time.monotonic() + within_s
+        while self.running and time.monotonic() < deadline:
+            time.sleep(_POLL_S)
+        return not self.running
 
 
-def tree(root: int) -> list[int]:
-    """A process and all that descend from it."""
-    children: dict[int, list[int]] = {}
-    for pid, parent in _parents():
-        children.setdefault(parent, []).append(pid)
-    found, open_ = [root], [root]
-    while open_:
-        below = children.get(open_.pop(), [])
-        found += below
-        open_ += below
-    return found
-
-
-def _parents() -> Generator[tuple[int, int]]:
-    for folder in Path("/proc").iterdir():
-        if folder.name.isdigit():
-            try:
-                yield int(folder.name), int((folder / "stat").read_text().rpartition(")")[2].split()[1])
-            except OSError:
-                continue
-
-
-def command_line(pid: int) -> str:
-    """Empty for a process that has ended."""
+def list_process_tree(root: int) -> list[int]:
+    """Return the pid `root`, followed by the pids of all its descendants."""
     try:
-        return Path(f"/proc/{pid}/cmdline").read_bytes().replace(b"\0", b" ").decode(errors="replace")
-    except OSError:
+        return [root, *(child.pid for child in psutil.Process(root).children(recursive=True))]
+    except psutil.Error:
+        return [root]
+
+
+def read_command_line(pid: int) -> str:
+    """Return a process's arguments joined by spaces, or "" if it has exited."""
+    try:
+        return " ".join(psutil.Process(pid).cmdline())
+    except psutil.Error:
         return ""
 
 
+def kill_session(session: int) -> None:
+    """Kill every process of a POSIX session, except the caller, and wait until they are gone.
+
+    Unlike a process tree, a session still includes the processes whose parent has died.
+    """
+    while members := _list_session(session):
+        for process in members:
+            process.stop(signal.SIGKILL, within_s=0)
+        time.sleep(_POLL_S)
+
+
+def _list_session(session: int) -> list[ProcessId]:
+    members: list[ProcessId] = []
+    for pid in psutil.pids():
+        with suppress(OSError):
+            if pid not in (0, os.getpid()) and os.getsid(pid) == session and (process := ProcessId.find(pid)):
+                members.append(process)
+    return members
+
+
 @dataclass(frozen=True)
-class Launch:
-    """What to run. `uid`: the user to run as, where it is not ours."""
+class LaunchSpec:
+    """A server's command line, and the user id to run it as (None: the current user)."""
 
     command: tuple[str, ...]
     uid: int | None = None
 
 
 @dataclass(frozen=True)
-class Server:
-    """A server and the folder it owns (absolute). `answers(sockets)` says whether it serves on that socket folder.
+class SharedServer:
+    """A local server that the first process starts and all others join.
 
-    It raises TimeoutError when its connection was taken and nothing was said: so does a server that hangs.
+    Attributes:
+        name: Used in file names and error messages.
+        folder: Absolute path of the folder that the server owns.
+        probe: Takes the socket folder and returns whether the server responds there. Raises `TimeoutError` if the
+            server accepts the connection but stays silent.
     """
 
     name: str
     folder: Path
-    answers: Callable[[Path], bool]
+    probe: Callable[[Path], bool]
 
     @property
     def log(self) -> Path:
+        """The file that receives the server's output."""
         return self.folder / f"{self.name}.log"
 
     @property
     def lock(self) -> Path:
+        """The file that is locked while the server runs."""
         return self.folder / f"{self.name}.lock"
 
     @property
     def pid_file(self) -> Path:
+        """The file that names the server's process."""
         return self.folder / f"{self.name}.pid"
 
     @property
     def sockets(self) -> Path | None:
-        """Where the server's sockets are; None before its first start. The temp folder may differ between processes."""
-        link = self.folder / "sockets"
+        """The server's socket folder, or None before its first start."""
+        link = self.folder / "sockets"  # recorded, because processes may have different temp folders
         return link.readlink() if link.is_symlink() else None
 
-    def ready(self) -> bool:
+    @property
+    def folder_id(self) -> str:
+        """A value that differs in a copy of the folder, whose pid file must be ignored."""
+        status = self.lock.stat()
+        return f"{status.st_dev}:{status.st_ino}"
+
+    def is_ready(self) -> bool:
+        """Return whether the server responds to its probe."""
         sockets = self.sockets
         try:
-            return sockets is not None and self.answers(sockets)
+            return sockets is not None and self.probe(sockets)
         except TimeoutError:
             return False
 
-    @property
-    def mark(self) -> str:
-        """What a copy of the folder does not share: a record that came with a copy is about another server."""
-        found = self.lock.stat()
-        return f"{found.st_dev}:{found.st_ino}"
+    def read_process(self) -> ProcessId | None:
+        """Return the process that was last started in this folder, running or not."""
+        with suppress(FileNotFoundError):
+            if self.folder_id in self.pid_file.read_text().splitlines():
+                return ProcessId.read(self.pid_file)
+        return None
 
-    def recorded(self) -> Identity | None:
-        """The process that was started last, running or not."""
-        try:
-            line, _, mark = self.pid_file.read_text().strip().partition("\n")
-            parsed = Identity.parse(line) if mark == self.mark else None
-        except FileNotFoundError:
-            return None
-        return parsed[0] if parsed else None
-
-    def log_tail(self, lines: int = 5) -> str:
+    def read_log_tail(self, lines: int = 5) -> str:
+        """Return the last lines of the server's log, for an error message."""
         try:
             return "\n".join(self.log.read_text(errors="replace").splitlines()[-lines:])
         except FileNotFoundError:
             return "(the log is empty)"
 
 
-def keep_private(folder: Path) -> None:
-    """Make the state folder its owner's alone, with all that this process and its children write from now on.
+def make_private(folder: Path) -> None:
+    """Create a folder if necessary, and restrict it and its contents to the current user.
 
-    What was left open by an earlier version is closed. Raises ServerFailed for a folder that is somebody else's.
+    This also sets the umask, so that everything this process and its children write later is private too.
+
+    Raises:
+        ServerFailed: The folder belongs to another user.
     """
     os.umask(0o077)
     folder.mkdir(parents=True, exist_ok=True)
-    _refuse_foreign(folder)
-    if folder.stat().st_mode & 0o066:  # only passing through may be allowed: embedded_postgres.needs_passage
-        _close(folder)
+    _check_owner(folder)
+    if folder.stat().st_mode & 0o066:  # traversal may stay allowed, for a Postgres that runs as another user
+        _restrict_contents(folder)
         folder.chmod(0o700)
 
 
-def _refuse_foreign(path: Path) -> None:
+def _check_owner(path: Path) -> None:
     if (owner := path.stat().st_uid) != os.geteuid():
         raise ServerFailed(
             f"{path} belongs to user {owner}, and Parley runs as user {os.geteuid()}. Run it as that user, "
@@ -184,121 +220,128 @@ def _refuse_foreign(path: Path) -> None:
         )
 
 
-def _close(folder: Path) -> None:
-    for place, folders, files in os.walk(folder):
-        for path in (Path(place, name) for name in (*folders, *files)):
-            with suppress(FileNotFoundError):  # a server that still runs removes files of its own
-                if path.is_symlink():
-                    continue
-                if os.geteuid() != 0:  # root may close what Postgres' own user has
-                    _refuse_foreign(path)
-                path.chmod(stat.S_IMODE(path.stat().st_mode) & 0o700)
+def _restrict_contents(folder: Path) -> None:
+    for path in folder.rglob("*"):
+        with suppress(FileNotFoundError):  # a running server may remove its files meanwhile
+            if path.is_symlink():
+                continue
+            if os.geteuid() != 0:  # root may restrict the files of Postgres's own user
+                _check_owner(path)
+            path.chmod(stat.S_IMODE(path.stat().st_mode) & 0o700)
 
 
-def start_or_join(server: Server, prepare: Callable[[], Launch], *, within_s: float = 60.0) -> Path:
-    """Make sure that exactly one server owns the folder and answers; returns its socket folder.
+def start_or_join(server: SharedServer, prepare: Callable[[], LaunchSpec], *, within_s: float = 60.0) -> Path:
+    """Ensure that exactly one instance of a server runs and responds.
 
-    `prepare` runs only in the process that starts it, when nobody else touches the folder.
-    Raises ServerFailed. What is still coming up when the deadline passes is left to come up; what hangs is not waited
-    for so long.
+    Args:
+        server: The server to start or join.
+        prepare: Sets up the folder and returns what to launch. Only the starting process calls it, under the lock.
+        within_s: Seconds to wait. A server that is still starting by then is left running.
+
+    Returns:
+        The server's socket folder.
+
+    Raises:
+        ServerFailed: The server exited, hangs, or did not respond in time.
     """
     deadline = time.monotonic() + within_s
-    silences = 0
-    while silences < _SILENCES:
+    timeouts = 0
+    while timeouts < _MAX_PROBE_TIMEOUTS:
         with server.lock.open("a") as lock:
-            if _taken(lock):
+            if _try_lock(lock):
                 _start(server, prepare(), lock, deadline)
         sockets = server.sockets
         try:
-            if sockets is not None and server.answers(sockets):
+            if sockets is not None and server.probe(sockets):
                 return sockets
-            silences = 0
+            timeouts = 0
         except TimeoutError:
-            silences += 1
+            timeouts += 1
         if time.monotonic() > deadline:
             raise ServerFailed(
                 f"{server.name} holds {server.lock} but has not answered for {within_s:.0f} s. "
-                f"See {server.log}; stop it with `make stop` and start again."
+                f"See {server.log}; stop it with `parley stop` and start again."
             )
         time.sleep(_POLL_S)
-    raise ServerFailed(f"{server.name} hangs: it takes connections and says nothing. See {server.log}.")
+    raise ServerFailed(f"{server.name} hangs: it accepts connections but does not respond. See {server.log}.")
 
 
-def stop(server: Server, how: signal.Signals = signal.SIGTERM, *, within_s: float = 30.0) -> bool:
-    """End the recorded process and wait until it is gone. False: there was none. Raises ServerFailed."""
-    process = server.recorded()
-    running = process is not None and process.running
-    if process is not None and running:
-        os.kill(process.pid, how)
-        deadline = time.monotonic() + within_s
-        while process.running:
-            if time.monotonic() > deadline:
-                raise ServerFailed(f"{server.name} (pid {process.pid}) has not stopped. See {server.log}.")
-            time.sleep(_POLL_S)
+def stop(server: SharedServer, how: signal.Signals = signal.SIGTERM, *, within_s: float = 30.0) -> bool:
+    """Stop a server with the signal `how`, and return whether it was running.
+
+    Raises:
+        ServerFailed: It has not exited after `within_s` seconds.
+    """
+    process = server.read_process()
+    was_running = process is not None and process.running
+    if process and not process.stop(how, within_s):
+        raise ServerFailed(f"{server.name} (pid {process.pid}) has not stopped. See {server.log}.")
     _remove_sockets(server)
-    return running
+    return was_running
 
 
-def alive(server: Server) -> bool:
-    """Whether the recorded process runs and answers."""
-    process = server.recorded()
-    return process is not None and process.running and server.ready()
+def is_alive(server: SharedServer) -> bool:
+    """Return whether the server's recorded process runs and responds."""
+    process = server.read_process()
+    return process is not None and process.running and server.is_ready()
 
 
-def socket_folder(server: Server, owner: int | None = None) -> Path:
-    """A short folder only `owner` (default: us) may enter, derived from the server's folder; linked from there."""
-    sockets = short_folder(server.folder, owner)
+def create_socket_folder(server: SharedServer, owner: int | None = None) -> Path:
+    """Create the server's socket folder with `create_short_folder`, and record it as `server.sockets`."""
+    sockets = create_short_folder(server.folder, owner)
     link = server.folder / "sockets"
     link.unlink(missing_ok=True)
     link.symlink_to(sockets)
     return sockets
 
 
-def short_folder(folder: Path, owner: int | None = None, *, below: int = 20) -> Path:
-    """A folder in the temp folder that only `owner` (default: us) may enter, the same for the same `folder`.
+def create_short_folder(folder: Path, owner: int | None = None, *, reserve: int = 20) -> Path:
+    """Create a private temporary folder whose path is short enough for Unix sockets.
 
-    `below`: how long the path of a socket in it may be, from there on.
+    Args:
+        folder: Determines the name: the same `folder` always gives the same result.
+        owner: Id of the only user who may enter it. None means the current user.
+        reserve: Bytes to leave for the path of a socket inside it.
+
+    Raises:
+        ServerFailed: The path exists, but is not a private folder of that user.
     """
     uid = os.geteuid() if owner is None else owner
-    name = f"parley-{uid}-{_digest(folder)}"
-    sockets = Path(tempfile.gettempdir()) / name
-    if len(os.fsencode(sockets)) + below > _LONGEST_SOCKET:
-        sockets = Path("/tmp") / name
-    if not sockets.is_symlink() and not sockets.exists():
-        sockets.mkdir(mode=0o700)
+    name = f"parley-{uid}-{_hash_path(folder)}"
+    path = Path(tempfile.gettempdir()) / name
+    if len(os.fsencode(path)) + reserve > _MAX_SOCKET_PATH:
+        path = Path("/tmp") / name
+    with suppress(FileExistsError):
+        path.mkdir(mode=0o700)
         if uid != os.geteuid():
-            os.chown(sockets, uid, uid)
-    found = sockets.lstat()
-    if not stat.S_ISDIR(found.st_mode) or found.st_uid != uid or found.st_mode & 0o077:
-        raise ServerFailed(f"{sockets} is not a folder that only user {uid} may enter. Remove it and start again.")
-    return sockets
+            os.chown(path, uid, uid)
+    status = path.lstat()
+    if not stat.S_ISDIR(status.st_mode) or status.st_uid != uid or status.st_mode & 0o077:
+        raise ServerFailed(f"{path} is not a folder that only user {uid} may enter. Remove it and start again.")
+    return path
 
 
-def free_port() -> int:
+def find_free_port() -> int:
+    """Return a TCP port that is currently free on 127.0.0.1."""
     with socket.socket() as probe:
         probe.bind(("127.0.0.1", 0))
         return probe.getsockname()[1]
 
 
-def bound_to_us(*command: str) -> list[str]:
-    """The command such that the kernel ends it with the thread that starts it, also when that one is killed."""
-    return ["setpriv", "--pdeathsig", "KILL", *command]
-
-
-def _digest(folder: Path) -> str:
+def _hash_path(folder: Path) -> str:
     return hashlib.sha256(os.fsencode(folder)).hexdigest()[:12]
 
 
-def _remove_sockets(server: Server) -> None:
+def _remove_sockets(server: SharedServer) -> None:
     sockets = server.sockets
-    if sockets is None or not sockets.name.endswith(_digest(server.folder)):  # a copied folder links to another's
+    if sockets is None or not sockets.name.endswith(_hash_path(server.folder)):  # a copy links to the original's
         return
     with server.lock.open("a") as lock:
-        if _taken(lock):  # else somebody has started it again
+        if _try_lock(lock):  # otherwise the server has been restarted
             shutil.rmtree(sockets, ignore_errors=True)
 
 
-def _taken(lock: IO[str]) -> bool:
+def _try_lock(lock: IO[str]) -> bool:
     try:
         fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
     except BlockingIOError:
@@ -306,29 +349,42 @@ def _taken(lock: IO[str]) -> bool:
     return True
 
 
-def _start(server: Server, launch: Launch, lock: IO[str], deadline: float) -> None:
+def _start(server: SharedServer, launch: LaunchSpec, lock: IO[str], deadline: float) -> None:
     server.pid_file.unlink(missing_ok=True)
-    _detach(server, launch, lock)
-    while not server.ready():
-        process = server.recorded()
-        if process is not None and not process.running:
-            raise ServerFailed(f"{server.name} ended while starting. See {server.log}:\n{server.log_tail()}")
-        if time.monotonic() > deadline:
-            raise ServerFailed(f"{server.name} did not answer in time. See {server.log}:\n{server.log_tail()}")
-        time.sleep(_POLL_S)
-
-
-def _detach(server: Server, launch: Launch, lock: IO[str]) -> None:
+    uid = "" if launch.uid is None else str(launch.uid)
     with server.log.open("ab") as log:
         subprocess.run(
-            ["/bin/sh", "-c", _DETACH, "sh", str(server.pid_file), server.mark, *launch.command],
+            [sys.executable, "-P", __file__, server.pid_file, server.folder_id, uid, *launch.command],
             stdin=subprocess.DEVNULL,
             stdout=log,
             stderr=log,
             cwd="/",
             pass_fds=[lock.fileno()],
             check=True,
-            user=launch.uid,
-            group=launch.uid,
-            extra_groups=None if launch.uid is None else [],
         )
+    while not server.is_ready():
+        process = server.read_process()
+        if process is not None and not process.running:
+            raise ServerFailed(f"{server.name} ended while starting. See {server.log}:\n{server.read_log_tail()}")
+        if time.monotonic() > deadline:
+            raise ServerFailed(f"{server.name} did not answer in time. See {server.log}:\n{server.read_log_tail()}")
+        time.sleep(_POLL_S)
+
+
+def _daemonize(pid_file: str, folder_id: str, uid: str, *command: str) -> None:
+    """Run `command` as a daemon. It must not be the caller's child, because Ray kills a worker's children."""
+    if os.fork():
+        return
+    os.setsid()
+    if process := ProcessId.find(os.getpid()):
+        process.write(Path(pid_file), folder_id)
+    program = shutil.which(command[0]) or command[0]
+    if uid:
+        os.setgroups([])
+        os.setgid(int(uid))
+        os.setuid(int(uid))
+    os.execv(program, command)
+
+
+if __name__ == "__main__":
+    _daemonize(*sys.argv[1:])

@@ -1,4 +1,4 @@
-"""What happened (Episode), is recalled (Memory), is true from-to (Fact), and what points at them (Evidence)."""
+"""Core records: journal events, memories, graph facts and the evidence that refers to them."""
 
 from datetime import datetime
 from enum import StrEnum
@@ -7,17 +7,17 @@ from uuid import UUID
 
 from pydantic import AwareDatetime, BaseModel, ConfigDict, Field
 
-from parley.identity import Address, derived_id
+from parley.identity import Address, derive_id
 
 
 class Value(BaseModel):
-    """Base of everything that travels between processes: frozen, no unknown fields."""
+    """Base class of immutable models that reject unknown fields."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
 
 class EpisodeKind(StrEnum):
-    """What a journal event says. The payload each kind carries is documented in `docs/journal.md`."""
+    """The type of a journal event, which determines the schema of its payload."""
 
     CHAT_TURN = "chat_turn"
     DOCUMENT = "document"
@@ -59,10 +59,11 @@ class EpisodeKind(StrEnum):
 
 
 class Draft(Value):
-    """An event before the journal has given it a place.
+    """An event that has not been appended to the journal yet.
 
-    `key` is natural and unique within the stream: appending the same key again changes nothing.
-    `occurred_at` is when it was said or became true, in the world's time, never when we wrote it.
+    Attributes:
+        key: A natural key, unique within the stream. Appending the same key again changes nothing.
+        occurred_at: When the event happened, as opposed to when it was stored.
     """
 
     stream: Address
@@ -73,11 +74,12 @@ class Draft(Value):
 
     @property
     def id(self) -> UUID:
-        return derived_id("episode", self.stream, self.key)
+        """The journal ID, derived from the stream and the key."""
+        return derive_id("episode", self.stream, self.key)
 
 
 class Episode(Draft):
-    """An event in the journal. `version` is its gapless place in its stream, from 1."""
+    """A stored journal event. `version` numbers the events of a stream from 1, without gaps."""
 
     version: int
     recorded_at: AwareDatetime
@@ -85,7 +87,7 @@ class Episode(Draft):
 
 
 class Span(Value):
-    """Where a quote stands: byte offsets [start, end) into the stored document (for PDF, into its extracted text)."""
+    """The byte range [start, end) of a quote in a stored document, or in the extracted text of a PDF."""
 
     document: str  # sha256 of the file as uploaded, hex
     start: int
@@ -96,25 +98,29 @@ class Span(Value):
 EvidenceSource = Literal["chat", "document", "preference", "calendar", "context", "graph", "verdict", "profile"]
 
 
-Whose = Literal["own", "other", "unknown", "record"]
-"""Whose words a text is, for the twin that tells it.
+Authorship = Literal["own", "other", "unknown", "record"]
+"""Who wrote a text, from the twin's point of view.
 
-own: its person's, the only ones it says as "I". other: somebody else's. unknown: they stand in a text that somebody
-gave, and nobody has found out whose they are. record: no person's, a sentence of Parley about what it holds.
+`own`: its person; only these texts are repeated in the first person. `other`: somebody else. `unknown`: the author
+could not be determined. `record`: Parley generated it from stored data.
 """
 
 
 class Evidence(Value):
-    """Points at what an answer or a score rests on. `quote` is verbatim; `id` is a journal id.
+    """A source of an answer or a score.
 
-    `speaker`: who wrote it when it is an `other`'s, who gave it when `unknown`; None where that is not known, or where
-    the twin's own person gave it.
+    Attributes:
+        id: Its journal ID.
+        quote: The text, verbatim.
+        whose: Who wrote the quote.
+        speaker: The author if `whose` is `other`, or who supplied the text if it is `unknown`. None if that is not
+            known, or if the twin's own person supplied it.
     """
 
     id: str
     source: EvidenceSource
     quote: str
-    whose: Whose
+    whose: Authorship
     source_file: str | None = None
     valid_from: datetime | None = None
     span: Span | None = None
@@ -123,17 +129,17 @@ class Evidence(Value):
 
 
 class Memory(Value):
-    """One entry of a Mem0 namespace. `metadata` holds the contract of memory/recall/mem0_recall.py."""
+    """One entry of a Mem0 namespace. `metadata` holds the contract of memory/retrieval/mem0_recall.py."""
 
     id: str  # uuid5 of the journal id
     person: str
     text: str
     metadata: dict[str, Any]
-    score: float = 0.0  # cosine in [-1, 1] from the dense leg
+    score: float = 0.0  # similarity to the query
 
 
 Attribute = str | int | float | bool | tuple[str, ...] | tuple[float, ...]
-"""What a graph database can keep on a node or an edge: a primitive, or a list of primitives of one kind."""
+"""A property of a graph node or edge: a primitive, or a list of primitives of one type."""
 
 
 class Entity(Value):
@@ -165,7 +171,7 @@ class Fact(Value):
 
 
 class Fence(Value):
-    """Proof of who may write: the lease's address and epoch."""
+    """A fencing token: the address and epoch of the lease that authorises a write."""
 
     address: Address
     epoch: int

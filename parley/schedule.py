@@ -2,13 +2,13 @@
 
 from calendar import monthrange
 from collections.abc import Iterable
+from contextlib import suppress
 from datetime import UTC, date, datetime, time, timedelta
 from functools import lru_cache
 from itertools import takewhile
 from typing import Self
 from zoneinfo import ZoneInfo
 
-from dateutil.rrule import rrulestr
 from pydantic import AwareDatetime, Field, field_validator, model_validator
 
 from parley.records import Value
@@ -70,12 +70,16 @@ class Recurrence(Value):
             raise ValueError("`first_day` must be between 1900 and 2199")
         if self.first_day and self.last_day and self.last_day < self.first_day:
             raise ValueError("`last_day` must not be before `first_day`")
-        _check_rule(self.rrule, self.first_day)
+        with suppress(ModuleNotFoundError):  # The standalone client has no dateutil and leaves this to the server.
+            _check_rule(self.rrule, self.first_day)
         return self
 
 
 def make_weekly_rule(weekdays: Iterable[int], interval: int = 1) -> str:
-    """Write the rule for `weekdays` (0 is Monday) of every `interval`-th week. No weekdays means every day."""
+    """Write the rule for `weekdays` (0 is Monday) of every `interval`-th week.
+
+    No weekdays means every day.
+    """
     codes = ",".join(WEEKDAY_CODES[day] for day in sorted(weekdays))
     step = f";INTERVAL={interval}" if interval > 1 else ""
     return f"FREQ=WEEKLY{step};BYDAY={codes}" if codes else f"FREQ=DAILY{step}"
@@ -87,7 +91,10 @@ def span_days(first: date, last: date, zone: ZoneInfo) -> Interval:
 
 
 def span_hours(day: date, start: time | None, end: time | None, zone: ZoneInfo) -> Interval:
-    """Return local hours of one day. None is midnight, and an `end` that is not after `start` is on the next day."""
+    """Return local hours of one day.
+
+    None is midnight, and an `end` that is not after `start` is on the next day.
+    """
     start, end = start or time(), end or time()
     begins = datetime.combine(day, start, zone)
     ends = datetime.combine(day if end > start else day + _DAY, end, zone)
@@ -142,6 +149,8 @@ def _list_year(rule: tuple[tuple[str, str], ...], first_day: date | None, year: 
 
 
 def _iterate_rule(parts: dict[str, str], start: date) -> Iterable[date]:
+    from dateutil.rrule import rrulestr  # The standalone client imports this module without dateutil.
+
     rule = ";".join(f"{name}={value}" for name, value in parts.items())
     return (each.date() for each in rrulestr(rule, dtstart=datetime.combine(start, time()), ignoretz=True))
 

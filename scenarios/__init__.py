@@ -1,0 +1,1 @@
+"""Demos, simulations, benchmarks and chaos tests."""

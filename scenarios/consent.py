@@ -24,7 +24,7 @@ def opt_in(client: Client, person: str, project: str) -> None:
     overview = client.change_disclosure(
         person, project, open_ballot=True, categories=dict.fromkeys(_NAMEABLE_IN_BULK, "named")
     )
-    public = {entry.id for entry in client.profile(person).entries if not entry.private}
+    public = {entry.id for entry in client.get_profile(person).entries if not entry.private}
     unnamed = (
         each.id for each in overview.entries if each.id in public and not (each.chosen and each.level == "named")
     )

@@ -1,6 +1,7 @@
-"""A journal and leases that keep everything in this process: for simulations, where nothing has to outlive the run.
+"""An in-memory journal and leases, for simulations and tests.
 
-The same promises as the journal on Postgres: gapless versions, one event a key, a stale epoch refused, all or nothing.
+They give the same guarantees as Postgres, except durability: gapless versions, one event per key, atomic appends and
+rejection of stale epochs.
 """
 
 import time
@@ -12,40 +13,49 @@ from parley.records import Draft, Episode, Fence
 
 
 class VolatileLeases:
+    """An in-memory implementation of `parley.ports.Leases`. Every call with a stale fence raises `Fenced`."""
+
     def __init__(self) -> None:
         self._held: dict[str, tuple[int, str, int]] = {}  # address -> epoch, owner, position
         self._alarms: dict[tuple[str, str], float] = {}
 
     async def claim(self, address: str, owner: str) -> tuple[int, int]:
+        """Take over an address. Return the new epoch and the stored journal position."""
         epoch, _, position = self._held.get(address, (0, "", 0))
         self._held[address] = (epoch + 1, owner, position)
         return epoch + 1, position
 
     async def advance(self, fence: Fence, before: int, after: int) -> None:
+        """Move the journal position to `after`, or raise `Fenced` if it is not at `before`."""
         self.check(fence)
         epoch, owner, position = self._held[fence.address]
         if position != before:
-            raise Fenced(f"{fence.address} stands at {position}, not at {before}")
+            raise Fenced(f"{fence.address} is at position {position}, not {before}")
         self._held[fence.address] = (epoch, owner, after)
 
     async def beat(self, fence: Fence) -> None:
+        """Check that the lease is still held. In-memory leases do not expire."""
         self.check(fence)
 
     async def alarm(self, fence: Fence, name: str, in_s: float) -> float:
+        """Start a named timer of `in_s` seconds unless it exists. Return the seconds left."""
         self.check(fence)
         return self._alarms.setdefault((fence.address, name), time.monotonic() + in_s) - time.monotonic()
 
     async def release(self, fence: Fence) -> None:
+        """Check that the lease is still held. There is nothing to free."""
         self.check(fence)
 
     def check(self, fence: Fence) -> None:
-        """Raises Fenced when the epoch is not the address's latest."""
+        """Raise `Fenced` unless the fence has the address's latest epoch."""
         epoch, owner, _ = self._held.get(fence.address, (0, "nobody", 0))
         if fence.epoch != epoch:
-            raise Fenced(f"epoch {fence.epoch} of {fence.address} is over: {owner} holds {epoch}")
+            raise Fenced(f"epoch {fence.epoch} of {fence.address} is stale: {owner} holds {epoch}")
 
 
 class VolatileJournal:
+    """An in-memory implementation of `parley.ports.Journal`."""
+
     def __init__(self, clock: Clock, leases: VolatileLeases) -> None:
         self._clock = clock
         self._leases = leases
@@ -55,6 +65,7 @@ class VolatileJournal:
     async def append(
         self, drafts: Sequence[Draft], transaction_id: str, *, fence: Fence | None = None
     ) -> list[Episode]:
+        """Store drafts and return their events in order. A known key returns the existing event."""
         if fence is not None:
             self._leases.check(fence)
         return [self._write(draft, transaction_id) for draft in drafts]
@@ -72,13 +83,17 @@ class VolatileJournal:
         return episode
 
     async def read(self, stream: str, *, after: int = 0, limit: int = 1000) -> list[Episode]:
+        """Return up to `limit` events with a version above `after`, oldest first."""
         return self._streams.get(stream, [])[after : after + limit]
 
     async def head(self, stream: str) -> int:
+        """Return a stream's latest version, or 0 if it is empty."""
         return len(self._streams.get(stream, []))
 
-    async def by_id(self, id: str) -> Episode | None:
+    async def find_by_id(self, id: str) -> Episode | None:
+        """Return the event with this ID from any stream, or None."""
         return next((each for each in self._by_key.values() if str(each.id) == id), None)
 
     async def find(self, stream: str, key: str) -> Episode | None:
+        """Return the stream's event with this natural key, or None."""
         return self._by_key.get((stream, key))

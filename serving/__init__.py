@@ -1,1 +1,1 @@
-"""The front door's parts: its shapes, its routes, and where adapters are built. `serve_app.py` mounts them."""
+"""The HTTP API, the web page, the background workers and the composition root."""

@@ -1,40 +1,39 @@
-"""The composition root of every process of the house: adapters are built here, those of readers beside it.
+"""The composition root: builds the adapters that the server's processes use.
 
-It imports no reader: the hosts of twins and rooms start without the formats of files.
+Ingestion is wired in `ingestion_composition`, so that twin and room hosts start without importing the file parsers.
 """
 
 import asyncio
-from contextlib import nullcontext
 from dataclasses import dataclass
 from functools import cached_property, partial
 from typing import TYPE_CHECKING
 
 from actors.chat.fallback import build_answerer
 from actors.dependencies import Principal, TwinDependencies
-from actors.directory import Directory, host_names, twin_hosts
+from actors.directory import Directory, get_twin_hosts, list_host_names
 from actors.matching.fallback import build_matcher
 from actors.stores_host import Stores
 from actors.tracing import TracedModel, start_tracing
 from actors.twin import Twin
 from graph import embedded_falkordb
 from ingestion.extraction.fallback import build_extractor
-from memory.encoders.recent import RecentVectors
-from memory.feedback import Feedback
-from memory.files.bucket import Bucket
-from memory.files.folder import Folder
-from memory.files.originals import ObjectStore, Originals, originals_in
-from memory.journal.connections import Connections
-from memory.journal.documents import Documents
+from memory.encoders.caching import CachingEmbedder
+from memory.feedback import FeedbackStore
+from memory.files.bucket import S3Store
+from memory.files.folder import FolderStore
+from memory.files.originals import ObjectStore, OriginalStore, iter_originals
+from memory.journal.connections import ConnectionStore
+from memory.journal.documents import DocumentStore
+from memory.journal.entity_progress import EntityProgress
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
-from memory.journal.name_search import Names
 from memory.journal.outbox import Outbox
 from memory.journal.registry import Registry
 from memory.journal.snapshots import PostgresSnapshots
 from memory.model_abilities import ModelAbilities
 from memory.model_ledger import ModelLedger
 from memory.postgres import Postgres
-from memory.streams import Streams
+from memory.streams import RedisStreams
 from parley.errors import Fenced
 from parley.fallback import LanguageJob
 from parley.llm.jobs import JobModel
@@ -43,19 +42,18 @@ from parley.llm.openai_model import OpenAIModel
 from parley.log import configure
 from parley.ports import ChatModel, Clock, Embedder
 from parley.settings import Settings
-from parley.settings.vendors import imported_without
-from parley.text.caches import sweep_caches
-from serving.house.embedded_servers import graph_folder, postgres_source
+from parley.text.caches import start_cache_sweeper
+from serving.runtime.embedded_servers import graph_folder, postgres_source
 
-if TYPE_CHECKING:  # 5 s of vendors, which only the stores' host, or its fork server, pays for
+if TYPE_CHECKING:  # These imports take about 5 s, and only the store host needs them.
     from graph.graphiti_graph import GraphitiGraph
-    from memory.recall.mem0_cloud import Mem0Cloud
-    from memory.recall.mem0_recall import Mem0Recall
+    from memory.retrieval.mem0_cloud import Mem0Cloud
+    from memory.retrieval.mem0_recall import Mem0Recall
 
 
 @dataclass(frozen=True)
 class Adapters:
-    """One process's way to what is written: Postgres and what is kept in it, and the live streams."""
+    """One process's connections to Postgres, Redis and the file store, and the repositories on them."""
 
     settings: Settings
     clock: Clock
@@ -63,19 +61,19 @@ class Adapters:
     journal: PostgresJournal
     leases: PostgresLeases
     registry: Registry
-    originals: Originals
-    documents: Documents
-    connections: Connections
-    names: Names
+    originals: OriginalStore
+    documents: DocumentStore
+    connections: ConnectionStore
+    names: EntityProgress
     outbox: Outbox
-    streams: Streams
+    streams: RedisStreams
     ledger: ModelLedger
 
     @cached_property
     def model(self) -> ChatModel | None:
-        """The settings' language model, on the ledger and within its budget; None where they name none.
+        """The configured LLM with usage metering and the daily budget, or None offline.
 
-        One for all jobs of a process: its breaker remembers from file to file.
+        It is shared by all jobs of a process, so that they share one circuit breaker.
         """
         if not self.settings.has_model:
             return None
@@ -87,6 +85,7 @@ class Adapters:
 
     @property
     def abilities(self) -> ModelAbilities:
+        """The stored results of the LLM's ability tests."""
         return ModelAbilities(self.postgres, self.settings)
 
     def model_for(self, job: LanguageJob, *, cached: bool = True) -> ChatModel | None:
@@ -97,38 +96,54 @@ class Adapters:
         return JobModel(model, job, self.abilities.load)
 
     async def close(self) -> None:
+        """Close the connections to Redis and Postgres."""
         await self.streams.close()
         await self.postgres.close()
 
 
-async def conninfo(settings: Settings) -> str:
-    """Where Postgres is; the embedded one is started or joined. Raises ServerFailed."""
+async def resolve_conninfo(settings: Settings) -> str:
+    """Return the Postgres connection string, starting the embedded server if it is needed.
+
+    Raises:
+        ServerFailed: The embedded server did not start.
+    """
     source = postgres_source(settings)
     return source if isinstance(source, str) else await asyncio.to_thread(source)
 
 
-def object_store(settings: Settings) -> ObjectStore:
-    """Where the originals are."""
-    return Bucket(settings.s3) if settings.s3.bucket else Folder(settings.folder / "originals")
+def build_object_store(settings: Settings) -> ObjectStore:
+    """Return the store for uploaded files: the configured S3 bucket, or else a local folder."""
+    return S3Store(settings.s3) if settings.s3.bucket else FolderStore(settings.folder / "originals")
 
 
 def move_originals(settings: Settings) -> None:
-    """Into the bucket, if there is one: no erasure would look in the folder. Safe to repeat. Raises SyncError."""
+    """Move locally stored uploads into the S3 bucket, if one is configured. Safe to repeat.
+
+    Erasure looks only in the configured store, so no file may stay behind.
+
+    Raises:
+        SyncError: The bucket is unavailable.
+    """
     if settings.s3.bucket:
-        folder, bucket = Folder(settings.folder / "originals"), Bucket(settings.s3)
-        for key, data in originals_in(folder):
+        folder, bucket = FolderStore(settings.folder / "originals"), S3Store(settings.s3)
+        for key, data in iter_originals(folder):
             bucket.put(key, data)
             folder.delete(key)
 
 
 async def open_adapters(settings: Settings, connections: int | None = None) -> Adapters:
-    """Connect this process. Starts, or joins, embedded servers where no URL is set. Raises SyncError, ServerFailed.
+    """Connect this process to the stores, using embedded servers where no URL is configured.
 
-    `connections`: the most this process opens to Postgres, where it needs fewer than the settings allow.
+    Args:
+        connections: Maximum size of the Postgres pool. None uses the configured size.
+
+    Raises:
+        SyncError: Postgres is unavailable.
+        ServerFailed: An embedded server did not start.
     """
     configure(settings)
     start_tracing(settings)
-    sweep_caches()
+    start_cache_sweeper()
     stores, clock = settings.stores, settings.clock
     postgres = await Postgres(postgres_source(settings), connections=connections or stores.connections).open()
     redis = stores.redis_url or partial(embedded_falkordb.start_or_join, graph_folder(settings))
@@ -139,19 +154,19 @@ async def open_adapters(settings: Settings, connections: int | None = None) -> A
         journal=PostgresJournal(postgres, clock),
         leases=PostgresLeases(postgres),
         registry=Registry(postgres),
-        originals=(originals := Originals(object_store(settings))),
-        documents=Documents(postgres, originals, clock),
-        connections=Connections(postgres, clock),
-        names=Names(postgres),
+        originals=(originals := OriginalStore(build_object_store(settings))),
+        documents=DocumentStore(postgres, originals, clock),
+        connections=ConnectionStore(postgres, clock),
+        names=EntityProgress(postgres),
         outbox=Outbox(postgres),
-        streams=Streams(redis),
+        streams=RedisStreams(redis),
         ledger=ModelLedger(postgres, clock),
     )
 
 
-def _recall(settings: Settings, embedder: Embedder) -> "Mem0Recall | Mem0Cloud":
-    from memory.recall.mem0_cloud import Mem0Cloud
-    from memory.recall.mem0_recall import Mem0Recall
+def _build_memory_store(settings: Settings, embedder: Embedder) -> "Mem0Recall | Mem0Cloud":
+    from memory.retrieval.mem0_cloud import Mem0Cloud
+    from memory.retrieval.mem0_recall import Mem0Recall
 
     if settings.mem0_api_key is not None:
         return Mem0Cloud(settings.mem0_api_key.get_secret_value(), settings.mem0, settings.clock)
@@ -159,42 +174,53 @@ def _recall(settings: Settings, embedder: Embedder) -> "Mem0Recall | Mem0Cloud":
 
 
 async def build_stores(settings: Settings) -> "tuple[Mem0Recall | Mem0Cloud, GraphitiGraph, Embedder]":
-    """The vendors: Mem0, Graphiti and the embedder. Runs in the stores' host, which alone uses them."""
-    with nullcontext() if settings.has_model else imported_without("openai", "types", "types.chat"):
-        from graph.graphiti_graph import open_graph  # with a model, another thread may be importing its client
+    """Build the memory store, the graph and the embedder. Only the store host calls this."""
+    from graph.graphiti_graph import open_graph
     from memory.encoders.embedding import make_embedder
 
     configure(settings)
-    embedder, stores = RecentVectors(make_embedder(settings, threads=settings.ray.cpus)), settings.stores
-    recall = _recall(settings, embedder)
+    embedder, stores = CachingEmbedder(make_embedder(settings, threads=settings.ray.cpus)), settings.stores
+    recall = _build_memory_store(settings, embedder)
     login = (stores.graph_user, stores.graph_password.get_secret_value())
     start_graph = partial(embedded_falkordb.start_or_join, graph_folder(settings))
     place = stores.graph_url or await asyncio.to_thread(start_graph)
     revive = None if stores.graph_url else start_graph
-    graph = open_graph(place, embedder, settings.clock, login=login, revive=revive)
+    graph = open_graph(place, embedder, settings.clock, login=login, restart=revive)
     return recall, graph, embedder
 
 
 @dataclass(frozen=True)
-class Twins:
-    """See `actors.twin_actor.TwinFactory`. `host`: the name of the actor that they live in."""
+class HostedTwinFactory:
+    """Loads and releases the twins of the host actor named `host`. Implements `TwinFactory`."""
 
     host: str
     adapters: Adapters
     shared: TwinDependencies
 
     async def wake(self, person: str) -> Twin:
-        known = await self.adapters.registry.person(person)
-        if await self.adapters.leases.place(person, host_names(self.adapters.settings)) != self.host:
+        """Load a person's twin and acquire its lease.
+
+        Raises:
+            RequestError: The person does not exist (404).
+            Fenced: The twin is assigned to another host.
+        """
+        known = await self.adapters.registry.get_person(person)
+        if await self.adapters.leases.assign_host(person, list_host_names(self.adapters.settings)) != self.host:
             raise Fenced(f"{person}'s twin lives in another host")
         return await Twin(Principal(known.uid, known.name, known.aliases, known.timezone), self.shared).wake(self.host)
 
     async def release(self, twin: Twin) -> None:
+        """Release the twin's lease, so that another host can load it."""
         await self.adapters.leases.release(twin.fence)
 
 
-async def open_twins(settings: Settings, host: str) -> Twins:
-    """Runs in the process of a twins' host. Raises SyncError, ServerFailed."""
+async def open_twin_factory(settings: Settings, host: str) -> HostedTwinFactory:
+    """Connect to the stores and build the twin factory, inside the host actor named `host`.
+
+    Raises:
+        SyncError: Postgres is unavailable.
+        ServerFailed: An embedded server did not start.
+    """
     adapters = await open_adapters(settings)
     stores = Stores(settings, build_stores)
     dependencies = TwinDependencies(
@@ -210,13 +236,14 @@ async def open_twins(settings: Settings, host: str) -> Twins:
         extractor=build_extractor(adapters.model_for("extract")),
         matcher=build_matcher(adapters.model_for("match"), stores.embedder),
         is_importing=adapters.documents.has_unfinished_import,
-        shared_votes=Feedback(adapters.postgres).shared_votes,
+        shared_votes=FeedbackStore(adapters.postgres).list_shared_votes,
         model=adapters.model_for("answer", cached=False),  # rewords speeches, which name other people
         answerer=build_answerer(adapters.model_for("answer"), stores.embedder, settings.model.evidence_tokens),
         match_timeout_s=settings.room.answer_s * 2 / 3,
     )
-    return Twins(host, adapters, dependencies)
+    return HostedTwinFactory(host, adapters, dependencies)
 
 
-def directory(adapters: Adapters) -> Directory:
-    return Directory(twin_hosts(adapters.settings, open_twins), adapters.leases.place)
+def build_directory(adapters: Adapters) -> Directory:
+    """Build the directory that routes calls to each person's twin."""
+    return Directory(get_twin_hosts(adapters.settings, open_twin_factory), adapters.leases.assign_host)

@@ -1,18 +1,20 @@
-"""What the readers of files and of remote sources work with: built here, in the processes that read."""
+"""Builds the dependencies of file parsers and connectors, in the processes that run them."""
 
 from collections.abc import Mapping, Sequence
 from contextlib import nullcontext
 from functools import cache, lru_cache, partial
 
 from actors.profile.fold import ProfileFold
-from ingestion.events.mentions import Extract
+from ingestion.connectors.base import Connector
+from ingestion.connectors.missing import MissingConnector
+from ingestion.events.mentions import ExtractEntities
 from ingestion.extraction.fallback import build_extractor
 from ingestion.pipeline import IngestionStores
-from ingestion.remotes.fetching import Remote
-from memory.encoders.bpe import token_count
-from memory.encoders.tokenizer import Wordpieces
+from memory.encoders.bpe import count_tokens
+from memory.encoders.tokenizer import WordPieceTokenizer
 from memory.journal.events import PostgresJournal
 from parley.extraction import Author
+from parley.extras import has_extra
 from parley.identity import twin_address
 from parley.ports import ChatModel
 from parley.profile.entries import ProfileEntry
@@ -20,11 +22,11 @@ from parley.records import EpisodeKind
 from parley.settings import Settings
 from serving.composition import Adapters
 
-_wordpieces = cache(Wordpieces)
+_wordpieces = cache(WordPieceTokenizer)
 
 
-def ingestion_stores(adapters: Adapters, model: ChatModel | None = None) -> IngestionStores:
-    """What the readers of files work with. They embed nothing: a tokenizer only."""
+def build_ingestion_stores(adapters: Adapters, model: ChatModel | None = None) -> IngestionStores:
+    """Build the ingestion pipeline's dependencies. Without `model`, extraction runs offline."""
     limit = adapters.settings.serve.max_upload_mb * 1024 * 1024
     return IngestionStores(
         documents=adapters.documents,
@@ -36,8 +38,8 @@ def ingestion_stores(adapters: Adapters, model: ChatModel | None = None) -> Inge
         limit_bytes=limit,
         extractor=build_extractor(model),
         load_entries=partial(_load_entries, adapters.journal),
-        lock_profile=nullcontext if model is None else lambda person: adapters.postgres.holding(f"extract/{person}"),
-        tokens=partial(token_count, cache=adapters.settings.tiktoken_cache_dir),
+        lock_profile=nullcontext if model is None else lambda person: adapters.postgres.hold_lock(f"extract/{person}"),
+        tokens=partial(count_tokens, cache=adapters.settings.tiktoken_cache_dir),
         tries=adapters.settings.ingestion.tries,
         retry_s=adapters.settings.ingestion.retry_s,
     )
@@ -52,30 +54,41 @@ async def _load_entries(journal: PostgresJournal, author: Author) -> Sequence[Pr
 
 
 @lru_cache(maxsize=1)
-def extractor(settings: Settings) -> Extract | None:
-    """Who finds names in texts: one a process, since its models take a second to load. None: nobody is to."""
+def extractor(settings: Settings, model: ChatModel | None = None) -> ExtractEntities | None:
+    """Return the process's entity extractor, or None if entity extraction is turned off."""
     if not settings.ingestion.entities:
         return None
     from ingestion.entities import make_extractor
 
-    return make_extractor(settings).extract
+    return make_extractor(settings, model).extract
 
 
 @lru_cache(maxsize=1)
-def remotes(settings: Settings) -> Mapping[str, Remote]:
-    """Who fetches remote sources, by kind. Their vendors are imported by whoever polls, and by nobody else."""
-    from ingestion.remotes.google_calendar import GoogleCalendar
-    from ingestion.remotes.linkedin import LinkedInProfile
-    from ingestion.remotes.telegram import TelegramChat
-    from ingestion.remotes.twitter import TwitterTimeline
-    from ingestion.remotes.website import PersonalWebsite
+def load_connectors(settings: Settings) -> Mapping[str, Connector]:
+    """Return the connectors by source kind. Their SDKs are imported on the first call."""
+    from ingestion.connectors.linkedin import LinkedInConnector
+    from ingestion.connectors.website import WebsiteConnector
 
-    clock = settings.clock
-    made: tuple[Remote, ...] = (
-        TwitterTimeline(settings.twitter, clock),
-        TelegramChat(settings.telegram, clock),
-        GoogleCalendar(settings.google, clock),
-        PersonalWebsite(settings.website),
-        LinkedInProfile(settings.linkedin, settings.website),
-    )
-    return {each.kind: each for each in made}
+    connectors: list[Connector] = [
+        WebsiteConnector(settings.website),
+        LinkedInConnector(settings.linkedin, settings.website),
+    ]
+    if has_extra("twitter"):
+        from ingestion.connectors.twitter import TwitterConnector
+
+        connectors.append(TwitterConnector(settings.twitter, settings.clock))
+    else:
+        connectors.append(MissingConnector("twitter", "twitter"))
+    if has_extra("telegram"):
+        from ingestion.connectors.telegram import TelegramConnector
+
+        connectors.append(TelegramConnector(settings.telegram, settings.clock))
+    else:
+        connectors.append(MissingConnector("telegram", "telegram"))
+    if has_extra("google-calendar"):
+        from ingestion.connectors.google_calendar import GoogleCalendarConnector
+
+        connectors.append(GoogleCalendarConnector(settings.google, settings.clock))
+    else:
+        connectors.append(MissingConnector("google_calendar", "google-calendar"))
+    return {each.kind: each for each in connectors}

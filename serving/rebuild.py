@@ -1,32 +1,36 @@
-"""Both views dropped and made again from the journal, by the projector of a running house."""
+"""Rebuild the Mem0 and graph projections from the journal."""
 
 import asyncio
 from dataclasses import replace
 
+from rich.console import Console
 from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeElapsedColumn
 
 from parley.identity import person_group, project_group
 from parley.settings import Settings
-from serving.background.hosts import projector_sources
-from serving.background.projector import Projector
 from serving.composition import Adapters, build_stores, open_adapters
-from serving.house import lifecycle
-from serving.house.record import running
+from serving.runtime import lifecycle
+from serving.runtime.record import find_server
+from serving.workers.hosts import build_projector_dependencies
+from serving.workers.projector import Projector
 
 
-async def drop_views(adapters: Adapters) -> int:
-    """Empty Mem0 and the graph, fence the twins, and put every projected event back into the outbox: how many.
+async def drop_projections(adapters: Adapters) -> int:
+    """Empty Mem0 and the graph, fence the twins and queue all projected events again.
 
-    Positions go back first, so that a twin that is at work is refused before its view is emptied; and once more
-    afterwards, for a twin that woke up in between and wrote into a view that was then emptied.
+    Positions are rewound first, so that a running twin is fenced before its data is deleted. They are rewound again
+    afterwards, in case a twin started in between and wrote data that was then deleted.
+
+    Returns:
+        The number of queued events.
     """
     recall, graph, *_ = await build_stores(adapters.settings)
     try:
         await adapters.leases.rewind("twin/")
-        for person in await adapters.registry.people():
+        for person in await adapters.registry.list_people():
             await recall.clear(person.uid)
             await graph.clear(person_group(person.uid))
-        for project in await adapters.registry.projects():
+        for project in await adapters.registry.list_projects():
             await graph.clear(project_group(project.id))
     finally:
         await recall.close()
@@ -35,44 +39,46 @@ async def drop_views(adapters: Adapters) -> int:
     return await adapters.outbox.refill()
 
 
-async def rebuild_views(settings: Settings) -> int:
-    """`make rebuild`: starts the house if it is down, drops the views, waits until they are made again."""
-    started = running(settings) is None
-    await asyncio.to_thread(lifecycle.up, settings)
+async def rebuild_projections(settings: Settings) -> int:
+    """Drop the projections and wait until the server has rebuilt them. Return the number of events.
+
+    A server that is not running is started, and stopped again afterwards.
+    """
+    started = find_server(settings) is None
+    await asyncio.to_thread(lifecycle.start_server, settings)
     adapters = await open_adapters(settings)
     try:
-        rows = await drop_views(adapters)
-        await _wait(adapters, rows)
+        rows = await drop_projections(adapters)
+        await _wait_for_outbox(adapters, rows)
     finally:
         await adapters.close()
         if started:
-            await asyncio.to_thread(lifecycle.down, settings)
-    print(f"Rebuilt from {rows} events of the journal.")
-    return 0
+            await asyncio.to_thread(lifecycle.stop_server, settings)
+    return rows
 
 
-async def fill_views(settings: Settings) -> int:
-    """Write what the views lack, in this process and with no door open: after a restore. Returns how many events."""
-    alone = settings.model_copy(update={"ray": settings.ray.model_copy(update={"address": "none"})})
-    adapters = await open_adapters(alone)
+async def fill_projections(settings: Settings) -> int:
+    """Project the journal in this process, without a server, after a restore. Return the number of events."""
+    single_process = settings.model_copy(update={"ray": settings.ray.model_copy(update={"address": "none"})})
+    adapters = await open_adapters(single_process)
     try:
         await adapters.leases.rewind("twin/")
         rows = await adapters.outbox.refill()
-        projector = Projector(replace(projector_sources(adapters), recounts=None))
-        showing = asyncio.create_task(_wait(adapters, rows))
-        while await projector.step():  # what fails stays in the outbox, for the house
+        projector = Projector(replace(build_projector_dependencies(adapters), recounts=None))
+        progress_task = asyncio.create_task(_wait_for_outbox(adapters, rows))
+        while await projector.step():  # Failed events stay in the outbox for the server to retry.
             pass
-        showing.cancel()
+        progress_task.cancel()
     finally:
         await adapters.close()
     return rows
 
 
-async def _wait(adapters: Adapters, rows: int) -> None:
+async def _wait_for_outbox(adapters: Adapters, rows: int) -> None:
     columns = (TextColumn("rebuilding"), BarColumn(), MofNCompleteColumn(), TimeElapsedColumn())
-    with Progress(*columns) as progress:
+    with Progress(*columns, console=Console(stderr=True)) as progress:
         bar = progress.add_task("rebuilding", total=rows)
-        while (left := (await adapters.outbox.lag()).rows) > 0:
-            progress.update(bar, completed=max(0, rows - left))
+        while (remaining := (await adapters.outbox.measure_lag()).rows) > 0:
+            progress.update(bar, completed=max(0, rows - remaining))
             await asyncio.sleep(0.3)
         progress.update(bar, completed=rows)

@@ -1,4 +1,4 @@
-"""Certificates nobody vouches for."""
+"""Self-signed TLS certificates for tests."""
 
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -9,8 +9,8 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import NameOID
 
 
-def self_signed(folder: Path, host: str) -> Path:
-    """A PEM file with a new key and its certificate for `host`."""
+def write_self_signed(folder: Path, host: str) -> Path:
+    """Write a PEM file with a new key and its certificate for `host`."""
     key = ec.generate_private_key(ec.SECP256R1())
     name = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, host)])
     now = datetime.now(UTC)

@@ -1,4 +1,4 @@
-"""What every test gets: the embedded servers on demand, and unit tests that cannot connect."""
+"""Shared fixtures, the order of tests, and the ban on network access in unit tests."""
 
 import gc
 import socket
@@ -13,29 +13,33 @@ import parley.settings  # noqa: F401  telemetry off before any vendor is importe
 pytest_plugins = ["tests.prerequisites", "tests.stores_fixtures", "tests.graph_fixtures"]
 
 
-HOUSES = ("house", "july_start", "library")
-"""Fixtures of tests/e2e/conftest.py: a whole house on Ray each, which many files share."""
+SHARED_SERVERS = ("server", "ray_startup", "ingestion_env")
+"""Fixtures of tests/e2e/conftest.py: servers that many files share."""
 
-GROUPS = ("shared houses", "graphs", "")
+GROUPS = ("shared servers", "graphs", "")
 """In the order in which workers take them (`--no-loadscope-reorder`); "": each file is a group.
 
-The houses take turns on one worker, beside light work: also idle, each one costs a quarter of a core.
+The servers run one after the other on one worker, because even an idle one uses a quarter of a core.
 """
 
 
-def turn_of(item: pytest.Item) -> int:
-    if houses_of(item):
+def get_group_index(item: pytest.Item) -> int:
+    if list_shared_servers(item):
         return 0
     return 1 if {"graph", "neo4j_login"} & {*getattr(item, "fixturenames", ())} else 2
 
 
-def houses_of(item: pytest.Item | None) -> list[str]:
-    return [name for name in HOUSES if item and "e2e" in item.path.parts and name in getattr(item, "fixturenames", ())]
+def list_shared_servers(item: pytest.Item | None) -> list[str]:
+    return [
+        name
+        for name in SHARED_SERVERS
+        if item and "e2e" in item.path.parts and name in getattr(item, "fixturenames", ())
+    ]
 
 
 @pytest.hookimpl(wrapper=True)
 def pytest_collection() -> Iterator[None]:
-    """Imports make no garbage: the collector need not walk them, now or ever."""
+    """Pause garbage collection while modules are imported, and exclude them from it afterwards."""
     gc.disable()
     try:
         return (yield)
@@ -47,26 +51,26 @@ def pytest_collection() -> Iterator[None]:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """A file's tests run on one worker; so do those that share a house or Neo4j, so that each is started once.
+    """Group tests by file, or by the server or Neo4j that they share, so that each is started once.
 
     The unit tests come last and fill the gaps.
     """
     for item in items:
-        item.add_marker(pytest.mark.xdist_group(GROUPS[turn_of(item)] or str(item.path)))
-    items.sort(key=lambda item: (turn_of(item), houses_of(item)))
+        item.add_marker(pytest.mark.xdist_group(GROUPS[get_group_index(item)] or str(item.path)))
+    items.sort(key=lambda item: (get_group_index(item), list_shared_servers(item)))
 
 
 @pytest.hookimpl(trylast=True)
 def pytest_runtest_teardown(item: pytest.Item, nextitem: pytest.Item | None) -> None:
-    """A house that the next test does not need is ended."""
+    """Stop a shared server that the next test does not need."""
     request = getattr(item, "_request", None)
-    for name in set(houses_of(item)) - set(houses_of(nextitem)) if request is not None else ():
+    for name in set(list_shared_servers(item)) - set(list_shared_servers(nextitem)) if request is not None else ():
         request._get_active_fixturedef(name).finish(request)
 
 
 @pytest.fixture(autouse=True)
-def unit_tests_do_not_connect(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
-    """In tests/unit a connection is refused. asyncio's own socket pair stays: without it no loop runs."""
+def forbid_connections_in_unit_tests(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
+    """Fail a unit test that opens a connection. The event loop's socket pair is not affected."""
     if "unit" in Path(request.node.path).parts:
 
         def refuse(_: socket.socket, address: Any) -> None:

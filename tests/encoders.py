@@ -3,13 +3,13 @@
 from collections.abc import Sequence
 from functools import cache
 
-from memory.encoders.embedding import ShippedEmbedder
+from memory.encoders.embedding import LocalEmbedder
 
-shipped_embedder = cache(ShippedEmbedder)
+shipped_embedder = cache(LocalEmbedder)
 _VECTORS: dict[str, list[float]] = {}
 
 
-class RememberingEmbedder(ShippedEmbedder):
+class RememberingEmbedder(LocalEmbedder):
     """Computes a text once for all tests of a worker, from any thread. For tests that are not about the embedder."""
 
     async def embed(self, texts: Sequence[str]) -> list[list[float]]:

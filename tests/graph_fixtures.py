@@ -1,7 +1,4 @@
-"""Fact graphs to test on: FalkorDB and Neo4j, each a real server that the session starts and ends.
-
-A conftest takes them in with `pytest_plugins = ["tests.stores_fixtures", "tests.graph_fixtures"]`.
-"""
+"""Pytest plugin with graph fixtures on real FalkorDB and Neo4j servers."""
 
 import hashlib
 import math
@@ -14,8 +11,8 @@ from typing import TYPE_CHECKING
 import pytest
 
 from graph import local_neo4j
-from graph.local_neo4j import Login
-from parley.clock import SetClock
+from graph.local_neo4j import Neo4jLogin
+from parley.clock import FixedClock
 from parley.settings import REPOSITORY
 
 if TYPE_CHECKING:
@@ -23,12 +20,12 @@ if TYPE_CHECKING:
 
 NOW = datetime(2026, 6, 1, 9, tzinfo=UTC)
 GROUPS = ("person-ana", "person-ben", "project-trip")
-NEEDS_NEO4J = pytest.mark.lacking("" if os.environ.get("CI") else local_neo4j.missing_tools())
-"""Without Java or Maven such a test is left out, loudly; in CI it stays in and fails."""
+NEEDS_NEO4J = pytest.mark.lacking("" if os.environ.get("CI") else local_neo4j.describe_missing_tools())
+"""Without Java or Maven, these tests are deselected with a warning. In CI they run and fail."""
 
 
 class WordsEmbedder:
-    """Words hashed into 64 numbers: texts that share words are near. Quick, and the same on every machine."""
+    """A fast, deterministic embedder that hashes words, so texts with shared words are similar."""
 
     def __init__(self, model: str = "words", dimension: int = 64) -> None:
         self.model, self.dimension = model, dimension
@@ -36,9 +33,9 @@ class WordsEmbedder:
 
     async def embed(self, texts: Sequence[str]) -> list[list[float]]:
         self.calls.append(list(texts))
-        return [self._vector(text) for text in texts]
+        return [self._hash_text(text) for text in texts]
 
-    def _vector(self, text: str) -> list[float]:
+    def _hash_text(self, text: str) -> list[float]:
         numbers = [0.001] * self.dimension
         for word in text.lower().split():
             digest = int.from_bytes(hashlib.blake2b(word.strip(".,!?'\"").encode(), digest_size=8).digest(), "big")
@@ -49,19 +46,19 @@ class WordsEmbedder:
 
 @pytest.fixture(scope="session")
 def neo4j_folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """For a Neo4j of the session's own; its jars are those of `make neo4j`, fetched if they are not there yet."""
+    """A folder for the session's Neo4j. It shares the jars of `make neo4j`, downloading them if needed."""
     folder = tmp_path_factory.mktemp("neo4j")
     (folder / "lib").symlink_to(local_neo4j.fetch(REPOSITORY / ".neo4j"))
     return folder
 
 
 @pytest.fixture(scope="session")
-def neo4j_login(neo4j_folder: Path) -> Iterator[Login]:
+def neo4j_login(neo4j_folder: Path) -> Iterator[Neo4jLogin]:
     home, library = neo4j_folder / "home", neo4j_folder / "lib"
     try:
         yield local_neo4j.start(home, library)
     finally:
-        local_neo4j.end(home)
+        local_neo4j.shut_down(home)
 
 
 @pytest.fixture(params=["falkordb", pytest.param("neo4j", marks=NEEDS_NEO4J)])
@@ -69,7 +66,7 @@ async def graph(request: pytest.FixtureRequest) -> "AsyncIterator[GraphitiGraph]
     """A fact graph whose GROUPS are empty."""
     from graph.graphiti_graph import GraphitiGraph
 
-    embedder, clock = WordsEmbedder(), SetClock(NOW)
+    embedder, clock = WordsEmbedder(), FixedClock(NOW)
     if request.param == "neo4j":
         opened = GraphitiGraph.neo4j(*request.getfixturevalue("neo4j_login"), embedder, clock)
     else:

@@ -1,9 +1,6 @@
-"""Files that were damaged or built to hurt: valid samples of every source, changed by a seeded die.
+"""A seeded fuzzer for the parsers: hand-built attacks, and mutations of a valid sample of each format.
 
-    for file in hostile_files(seed=7, count=1000):
-        read(file.name, file.data, intake())   # a reading, or Refused
-
-`file.how` says what was done, so that a failure can be made again.
+`HostileFile.how` describes how a file was made, so that a failure can be reproduced.
 """
 
 import io
@@ -15,20 +12,20 @@ import zlib
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 
-from tests.unit.sources import test_chat_exports as exports
-from tests.unit.sources import test_chat_pages as pages
-from tests.unit.sources import test_discord as discord
-from tests.unit.sources import test_google_calendar as google
-from tests.unit.sources import test_linkedin as linkedin
-from tests.unit.sources import test_linkedin_page as profile
-from tests.unit.sources import test_mail as mail
-from tests.unit.sources import test_sms as sms
-from tests.unit.sources import test_telegram as telegram
-from tests.unit.sources import test_transcript as transcript
-from tests.unit.sources import test_twitter as twitter
-from tests.unit.sources import test_webpage as website
-from tests.unit.sources import test_whatsapp as whatsapp
-from tests.unit.sources.readings import calendar, pdf
+from tests.unit.parsers import test_chat_exports as exports
+from tests.unit.parsers import test_chat_pages as pages
+from tests.unit.parsers import test_discord as discord
+from tests.unit.parsers import test_google_calendar as google
+from tests.unit.parsers import test_linkedin as linkedin
+from tests.unit.parsers import test_linkedin_page as profile
+from tests.unit.parsers import test_mail as mail
+from tests.unit.parsers import test_sms as sms
+from tests.unit.parsers import test_telegram as telegram
+from tests.unit.parsers import test_transcript as transcript
+from tests.unit.parsers import test_twitter as twitter
+from tests.unit.parsers import test_webpage as website
+from tests.unit.parsers import test_whatsapp as whatsapp
+from tests.unit.parsers.builders import calendar, pdf
 
 NOTES = "# Notes\nDate: 3 May 2026\n\nI love ramen and I hate fog. Olá, até já!\n\n- tea\n- long walks\n"
 
@@ -46,10 +43,10 @@ SAMPLES: tuple[tuple[str, bytes], ...] = (
     ("costs.csv", b"what,price,where\ntent,120,Porto\nstove,35,Graz\n"),
     ("post.html", website.POST.encode()),
     ("WhatsApp Chat with Ben.txt", whatsapp.ANDROID_US.encode()),
-    ("chat.zip", whatsapp.zipped(**{"_chat.txt": whatsapp.IPHONE})),
-    ("result.json", telegram.dumped(telegram.GROUP)),
-    ("account.json", telegram.dumped(telegram.ACCOUNT)),
-    ("general.json", discord.dumped(discord.CHANNEL)),
+    ("chat.zip", whatsapp.make_zip(**{"_chat.txt": whatsapp.IPHONE})),
+    ("result.json", telegram.to_json(telegram.GROUP)),
+    ("account.json", telegram.to_json(telegram.ACCOUNT)),
+    ("general.json", discord.to_json(discord.CHANNEL)),
     ("messages.html", pages.TELEGRAM.encode()),
     ("general.html", pages.DISCORD.encode()),
     ("general.txt", exports.DISCORD.encode()),
@@ -66,7 +63,7 @@ SAMPLES: tuple[tuple[str, bytes], ...] = (
     ("talk.txt", transcript.PLAIN.encode()),
     ("notes.md", NOTES.encode()),
 )
-_NASTY = (
+_PAYLOADS = (
     b"\x00" * 300, b"\xff\xfe", b"\xfe\xff\x00", b"\xed\xa0\x80", b"\\ud83d", b"\x1a", b"\x0c" * 50, b"9" * 6000, b"-1",
     b"1e999999", b"NaN", b"null", b"{" * 3000, b"[" * 120_000, b"(" * 50_000, b'{"a":' * 20_000, b"<div>" * 20_000,
     b"<b" * 5_000, b"&#0;" * 100, b"&#x110000;", b"]]>", b"<!--", b"'\"`", b"%s%n{0}", b"../../../etc/passwd",
@@ -95,114 +92,114 @@ class HostileFile:
     how: str
 
 
-Change = Callable[[random.Random, bytes], bytes]
+Mutation = Callable[[random.Random, bytes], bytes]
 
 
-def hostile_files(seed: int, count: int) -> Iterator[HostileFile]:
-    """`count` files: the built ones first, then samples that were changed one to four times each."""
-    built = [HostileFile(name, data, f"built: {name}") for name, data in _built()]
+def generate_hostile_files(seed: int, count: int) -> Iterator[HostileFile]:
+    """Yield `count` files: the hand-built ones, then samples with one to four mutations each."""
+    built = [HostileFile(name, data, f"built: {name}") for name, data in _build_attacks()]
     yield from built[:count]
-    die = random.Random(seed)
+    rng = random.Random(seed)
     for number in range(count - len(built)):
-        name, data = die.choice(SAMPLES)
-        changes = die.choices(_CHANGES, k=die.choice((1, 1, 2, 4)))
-        if data.startswith(b"PK") and die.random() < 0.6:
-            changes = [_inside(changes)]
+        name, data = rng.choice(SAMPLES)
+        changes = rng.choices(_MUTATIONS, k=rng.choice((1, 1, 2, 4)))
+        if data.startswith(b"PK") and rng.random() < 0.6:
+            changes = [_mutate_zip_member(changes)]
         for change in changes:
-            data = change(die, data)[:3_000_000]
+            data = change(rng, data)[:3_000_000]
         how = f"{number} of seed {seed}: {name}, {', '.join(change.__name__ for change in changes)}"
-        if die.random() < 0.15:
-            name = die.choice([*_NAMES, *(other for other, _ in SAMPLES)])
+        if rng.random() < 0.15:
+            name = rng.choice([*_NAMES, *(other for other, _ in SAMPLES)])
         yield HostileFile(name, data, how)
 
 
-def _place(die: random.Random, data: bytes) -> slice:
-    start = die.randrange(len(data) + 1)
-    return slice(start, start + int(die.expovariate(1 / 40)))
+def _pick_slice(rng: random.Random, data: bytes) -> slice:
+    start = rng.randrange(len(data) + 1)
+    return slice(start, start + int(rng.expovariate(1 / 40)))
 
 
-def flipped(die: random.Random, data: bytes) -> bytes:
+def flip_bits(rng: random.Random, data: bytes) -> bytes:
     changed = bytearray(data)
-    for _ in range(die.choice((1, 3, 30, 300)) if changed else 0):
-        changed[die.randrange(len(changed))] ^= 1 << die.randrange(8)
+    for _ in range(rng.choice((1, 3, 30, 300)) if changed else 0):
+        changed[rng.randrange(len(changed))] ^= 1 << rng.randrange(8)
     return bytes(changed)
 
 
-def cut_short(die: random.Random, data: bytes) -> bytes:
-    return data[: die.randrange(len(data) + 1)]
+def truncate(rng: random.Random, data: bytes) -> bytes:
+    return data[: rng.randrange(len(data) + 1)]
 
 
-def with_a_hole(die: random.Random, data: bytes) -> bytes:
-    place = _place(die, data)
-    return data[: place.start] + data[place.stop :]
+def delete_slice(rng: random.Random, data: bytes) -> bytes:
+    part = _pick_slice(rng, data)
+    return data[: part.start] + data[part.stop :]
 
 
-def with_repeats(die: random.Random, data: bytes) -> bytes:
-    place = _place(die, data)
-    return data[: place.stop] + data[place] * die.choice((1, 3, 200)) + data[place.stop :]
+def repeat_slice(rng: random.Random, data: bytes) -> bytes:
+    part = _pick_slice(rng, data)
+    return data[: part.stop] + data[part] * rng.choice((1, 3, 200)) + data[part.stop :]
 
 
-def spliced(die: random.Random, data: bytes) -> bytes:
-    other = die.choice(SAMPLES)[1]
-    at, there = die.randrange(len(data) + 1), die.randrange(len(other) + 1)
+def splice(rng: random.Random, data: bytes) -> bytes:
+    other = rng.choice(SAMPLES)[1]
+    at, there = rng.randrange(len(data) + 1), rng.randrange(len(other) + 1)
     return data[:at] + other[there:]
 
 
-def with_something_nasty(die: random.Random, data: bytes) -> bytes:
-    place = _place(die, data)
-    return data[: place.start] + die.choice(_NASTY) + data[place.stop if die.random() < 0.5 else place.start :]
+def insert_payload(rng: random.Random, data: bytes) -> bytes:
+    part = _pick_slice(rng, data)
+    return data[: part.start] + rng.choice(_PAYLOADS) + data[part.stop if rng.random() < 0.5 else part.start :]
 
 
-def with_huge_numbers(die: random.Random, data: bytes) -> bytes:
+def replace_numbers(rng: random.Random, data: bytes) -> bytes:
     huge = (b"9" * 400, b"-1", b"0", b"4294967296", b"1e400", b"253402300800000000", b"1.5", b"0x41")
-    return re.sub(rb"\d+", lambda found: die.choice(huge) if die.random() < 0.1 else found[0], data)
+    return re.sub(rb"\d+", lambda found: rng.choice(huge) if rng.random() < 0.1 else found[0], data)
 
 
-def with_shuffled_lines(die: random.Random, data: bytes) -> bytes:
+def shuffle_lines(rng: random.Random, data: bytes) -> bytes:
     lines = data.split(b"\n")
-    die.shuffle(lines)
+    rng.shuffle(lines)
     return b"\n".join(lines)
 
 
-def with_other_references(die: random.Random, data: bytes) -> bytes:
-    """PDF objects that point at each other in rings; other files hardly notice."""
-    return re.sub(rb"\b\d 0 R", lambda found: b"%d 0 R" % die.randrange(9) if die.random() < 0.3 else found[0], data)
+def replace_references(rng: random.Random, data: bytes) -> bytes:
+    """Make PDF objects refer to each other in cycles. Other formats are rarely affected."""
+    return re.sub(rb"\b\d 0 R", lambda found: b"%d 0 R" % rng.randrange(9) if rng.random() < 0.3 else found[0], data)
 
 
-def in_another_encoding(die: random.Random, data: bytes) -> bytes:
-    encoding = die.choice(("utf-16", "utf-16-be", "utf-32", "cp1252", "utf-7", "cp500"))
+def change_encoding(rng: random.Random, data: bytes) -> bytes:
+    encoding = rng.choice(("utf-16", "utf-16-be", "utf-32", "cp1252", "utf-7", "cp500"))
     return data.decode("utf-8", "replace").encode(encoding, "replace")
 
 
-def of_another_type(die: random.Random, data: bytes) -> bytes:
-    """JSON and XML whose values are of other kinds than they should be."""
+def replace_types(rng: random.Random, data: bytes) -> bytes:
+    """Replace JSON values with values of other types."""
     other = (b"null", b"[]", b"{}", b"7", b'"x"', b"true", b"[[[]]]")
     values = rb'(?<=": )(?:"[^"\\]{0,200}"|\d+|null|true|false|\{\}|\[\])'
-    return re.sub(values, lambda found: die.choice(other) if die.random() < 0.15 else found[0], data)
+    return re.sub(values, lambda found: rng.choice(other) if rng.random() < 0.15 else found[0], data)
 
 
-_CHANGES: tuple[Change, ...] = (
-    flipped, cut_short, with_a_hole, with_repeats, spliced, with_something_nasty, with_something_nasty,
-    with_huge_numbers, with_shuffled_lines, with_other_references, in_another_encoding, of_another_type,
+_MUTATIONS: tuple[Mutation, ...] = (
+    flip_bits, truncate, delete_slice, repeat_slice, splice, insert_payload, insert_payload,
+    replace_numbers, shuffle_lines, replace_references, change_encoding, replace_types,
 )  # fmt: skip
 
 
-def _inside(changes: list[Change]) -> Change:
-    """The changes done to one file inside a zip, which is then packed again: so they reach what reads that file."""
+def _mutate_zip_member(changes: list[Mutation]) -> Mutation:
+    """Apply the mutations to one member of a zip and repack it, so that they reach its parser."""
 
-    def change(die: random.Random, data: bytes) -> bytes:
+    def change(rng: random.Random, data: bytes) -> bytes:
         with zipfile.ZipFile(io.BytesIO(data)) as archive:
             members = {member: archive.read(member) for member in archive.namelist()}
-        chosen = die.choice(sorted(members))
+        chosen = rng.choice(sorted(members))
         for each in changes:
-            members[chosen] = each(die, members[chosen])[:3_000_000]
-        return packed(members)
+            members[chosen] = each(rng, members[chosen])[:3_000_000]
+        return pack_zip(members)
 
     change.__name__ = f"inside ({', '.join(each.__name__ for each in changes)})"
     return change
 
 
-def packed(members: dict[str, bytes]) -> bytes:
+def pack_zip(members: dict[str, bytes]) -> bytes:
     out = io.BytesIO()
     with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as archive:
         for name, data in members.items():
@@ -210,16 +207,16 @@ def packed(members: dict[str, bytes]) -> bytes:
     return out.getvalue()
 
 
-def _built() -> Iterator[tuple[str, bytes]]:
-    """Files that a die would not find."""
-    yield "bomb.zip", packed({"data/tweets.js": b"window.YTD.tweets.part0 = [" + b" " * 60_000_000 + b"]"})
-    yield "bomb2.zip", packed({"Positions.csv": b"Company Name,Title," * 3_000_000})
-    yield "many.zip", packed({f"{number}/_chat.txt": b"" for number in range(21_000)})
-    yield "climbing.zip", packed({"../../../data/tweets.js": twitter.script("tweets", twitter.TWEETS).encode()})
-    yield "zip-in-zip.zip", packed({"_chat.txt": packed({"_chat.txt": b"x" * 1_000_000})})
+def _build_attacks() -> Iterator[tuple[str, bytes]]:
+    """Yield files that random mutation would not produce."""
+    yield "bomb.zip", pack_zip({"data/tweets.js": b"window.YTD.tweets.part0 = [" + b" " * 60_000_000 + b"]"})
+    yield "bomb2.zip", pack_zip({"Positions.csv": b"Company Name,Title," * 3_000_000})
+    yield "many.zip", pack_zip({f"{number}/_chat.txt": b"" for number in range(21_000)})
+    yield "climbing.zip", pack_zip({"../../../data/tweets.js": twitter.script("tweets", twitter.TWEETS).encode()})
+    yield "zip-in-zip.zip", pack_zip({"_chat.txt": pack_zip({"_chat.txt": b"x" * 1_000_000})})
     yield (
         "bomb.pdf",
-        _with_stream(zlib.compress(zlib.compress(b"(a) Tj " * 8_000_000, 9), 9), b"[/FlateDecode /FlateDecode]"),
+        _build_pdf(zlib.compress(zlib.compress(b"(a) Tj " * 8_000_000, 9), 9), b"[/FlateDecode /FlateDecode]"),
     )
     yield "nested.pdf", pdf(["x"]).replace(b"(x) Tj", b"[" * 30_000 + b"(x) Tj")
     yield "ring.pdf", pdf(["x"]).replace(b"/Kids [4 0 R]", b"/Kids [2 0 R 2 0 R 2 0 R]")
@@ -241,7 +238,7 @@ def _built() -> Iterator[tuple[str, bytes]]:
     yield "times.txt", b"12/03/24, 10:00 - " * 100_000
 
 
-def _with_stream(content: bytes, filters: bytes) -> bytes:
+def _build_pdf(content: bytes, filters: bytes) -> bytes:
     head, _, rest = pdf(["x"]).partition(b"<< /Length")
     stream = b"<< /Filter %s /Length %d >>\nstream\n" % (filters, len(content))
     return head + stream + content + b"\n" + rest[rest.index(b"endstream") :]

@@ -1,25 +1,33 @@
-"""A test that needs a program which this machine lacks is left out, and the run ends by saying so in red."""
+"""Deselect tests that need a missing program, and list them in red at the end of the run."""
 
 from collections import Counter
 
 import pytest
 
-_LEFT_OUT = pytest.StashKey[Counter[str]]()
+from parley.settings import Settings
+from serving.downloads import download_dependencies
+
+_DESELECTED = pytest.StashKey[Counter[str]]()
 
 
-def _lacking(item: pytest.Item) -> str:
+def _find_missing(item: pytest.Item) -> str:
     return " ".join(filter(None, (mark.args[0] for mark in item.iter_markers("lacking"))))
 
 
+def pytest_sessionstart() -> None:
+    """Download the models and Postgres first, because unit tests cannot connect."""
+    download_dependencies(Settings.model_construct())
+
+
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    if left_out := list(filter(_lacking, items)):
-        config.hook.pytest_deselected(items=left_out)
-        items[:] = [item for item in items if not _lacking(item)]
-        config.stash[_LEFT_OUT] = Counter(map(_lacking, left_out))
-        for what, item in {_lacking(each): each for each in left_out}.items():  # of a worker, only warnings are heard
-            item.warn(pytest.PytestWarning(f"NOT RUN: {what}"))
+    if deselected := list(filter(_find_missing, items)):
+        config.hook.pytest_deselected(items=deselected)
+        items[:] = [item for item in items if not _find_missing(item)]
+        config.stash[_DESELECTED] = Counter(map(_find_missing, deselected))
+        for reason, item in {_find_missing(each): each for each in deselected}.items():  # xdist relays only warnings
+            item.warn(pytest.PytestWarning(f"NOT RUN: {reason}"))
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, config: pytest.Config) -> None:
-    for what, count in config.stash.get(_LEFT_OUT, Counter()).items():
-        terminalreporter.write_line(f"NOT RUN: {count} tests. {what}", red=True, bold=True)
+    for reason, count in config.stash.get(_DESELECTED, Counter()).items():
+        terminalreporter.write_line(f"NOT RUN: {count} tests. {reason}", red=True, bold=True)

@@ -2,7 +2,7 @@
 
 from datetime import UTC, datetime
 
-from parley.identity import derived_id
+from parley.identity import derive_id
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.values import ProfileValue
 
@@ -11,7 +11,7 @@ NOW = datetime(2026, 11, 20, 9, tzinfo=UTC)
 
 def make_entry(value: ProfileValue, **fields: object) -> ProfileEntry:
     defaults = {"quote": value.key, "origin": "offline", "stated_at": NOW, "valid_from": NOW}
-    entry_id = str(derived_id("entry", value.model_dump_json()))
+    entry_id = str(derive_id("entry", value.model_dump_json()))
     return ProfileEntry.model_validate({"id": entry_id, "value": value} | defaults | fields)
 
 

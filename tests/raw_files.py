@@ -1,11 +1,11 @@
-"""What somebody finds who reads the stores' files themselves."""
+"""Search the stores' files on disk for text that should have been erased."""
 
 from contextlib import suppress
 from pathlib import Path
 
 
-def found_in(folder: Path, *words: str) -> dict[str, set[str]]:
-    """Word -> the files below `folder` that hold it, in any case; words that none holds are left out."""
+def search_files(folder: Path, *words: str) -> dict[str, set[str]]:
+    """Map each word that occurs under `folder` to the files that contain it, ignoring case."""
     found: dict[str, set[str]] = {}
     for path in filter(Path.is_file, folder.rglob("*")):
         with suppress(FileNotFoundError):

@@ -1,7 +1,4 @@
-"""One real Postgres and one real FalkorDB for a whole test session, and fresh databases in that one server.
-
-A conftest takes them in with `pytest_plugins = ["tests.stores_fixtures"]`.
-"""
+"""Pytest plugin with one Postgres and one FalkorDB per session, and a fresh database per module."""
 
 import subprocess
 from collections.abc import AsyncIterator, Iterator
@@ -20,7 +17,7 @@ from graph import embedded_falkordb
 from memory import embedded_postgres
 from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
-from parley.clock import SetClock
+from parley.clock import FixedClock
 
 
 @dataclass(frozen=True)
@@ -31,7 +28,7 @@ class Database:
     host: str
     user: str
 
-    def within(self, server: str) -> str:
+    def build_conninfo(self, server: str) -> str:
         """The conninfo of this database, given the server's."""
         return make_conninfo(server, dbname=self.name)
 
@@ -52,7 +49,7 @@ def new_database(server: str) -> Iterator[Database]:
 
 @pytest.fixture(scope="session")
 def new_cluster(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The data of a Postgres that was made and stopped. A copy takes a tenth of what initdb takes."""
+    """An initialised, stopped Postgres data folder. Copying it is ten times faster than initdb."""
     folder = tmp_path_factory.mktemp("cluster")
     embedded_postgres.start_or_join(folder)
     embedded_postgres.stop(folder)
@@ -60,23 +57,23 @@ def new_cluster(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @contextmanager
-def holding_a_copy(cluster: Path, folder: Path) -> Iterator[Path]:
+def copy_cluster(cluster: Path, folder: Path) -> Iterator[Path]:
     subprocess.run(["cp", "--archive", cluster, folder], check=True)
     yield folder
     embedded_postgres.stop(folder)
 
 
 @pytest.fixture
-def postgres_of_its_own(new_cluster: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
-    """A folder whose Postgres is made and not started, for a test that harms it; stopped at the end."""
-    with holding_a_copy(new_cluster, tmp_path_factory.mktemp("own")) as folder:
+def isolated_postgres(new_cluster: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
+    """The folder of a separate, unstarted Postgres that a test may damage."""
+    with copy_cluster(new_cluster, tmp_path_factory.mktemp("own")) as folder:
         yield folder
 
 
 @pytest.fixture(scope="session")
 def postgres_folder(new_cluster: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
     """A folder whose Postgres runs; stopped at the end of the session."""
-    with holding_a_copy(new_cluster, tmp_path_factory.mktemp("postgres")) as folder:
+    with copy_cluster(new_cluster, tmp_path_factory.mktemp("postgres")) as folder:
         embedded_postgres.start_or_join(folder)
         yield folder
 
@@ -101,7 +98,7 @@ def fresh_database(postgres_folder: Path) -> Iterator[str]:
     """Conninfo of an empty database of this module's own, in the session's server."""
     server = embedded_postgres.start_or_join(postgres_folder)
     with new_database(server) as database:
-        yield database.within(server)
+        yield database.build_conninfo(server)
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
@@ -112,10 +109,10 @@ async def postgres(fresh_database: str) -> AsyncIterator[Postgres]:
 
 
 @pytest.fixture(scope="module")
-def clock() -> SetClock:
-    return SetClock(datetime(2026, 6, 1, 9, 0, tzinfo=UTC))
+def clock() -> FixedClock:
+    return FixedClock(datetime(2026, 6, 1, 9, 0, tzinfo=UTC))
 
 
 @pytest.fixture(scope="module")
-def journal(postgres: Postgres, clock: SetClock) -> PostgresJournal:
+def journal(postgres: Postgres, clock: FixedClock) -> PostgresJournal:
     return PostgresJournal(postgres, clock)

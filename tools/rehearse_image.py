@@ -1,28 +1,30 @@
-"""The Dockerfile's steps in an empty folder, for want of an engine: `python -m tools.rehearse_image FOLDER`.
+"""Runs the Dockerfile's steps without Docker: `python -m tools.rehearse_image FOLDER`.
 
-A new virtual environment stands for the base image. Steps that would change this machine are named and left out.
+A new virtual environment replaces the base image. Steps that would change the system are listed and skipped.
 """
 
-import argparse
 import shlex
 import shutil
 import subprocess
 import venv
 from pathlib import Path
 
+import typer
+
 from parley.settings import REPOSITORY
 
-_OF_THE_PYTHON = ("pip ", "python ")
+_PYTHON_COMMANDS = ("pip ", "python ", "parley ")
 
 
-def steps() -> list[tuple[str, str]]:
-    """(instruction, its argument), in order; each command of a RUN by itself."""
+def parse_dockerfile() -> list[tuple[str, str]]:
+    """Return the instructions with their arguments, in order, with each command of a RUN separately."""
     lines = (REPOSITORY / "Dockerfile").read_text().replace("\\\n", " ").splitlines()
     parts = (line.partition(" ") for line in lines if line[:1].isupper())
     return [(instruction, each.strip()) for instruction, _, rest in parts for each in rest.split("&&")]
 
 
-def copy(argument: str, workdir: Path) -> None:
+def run_copy(argument: str, workdir: Path) -> None:
+    """Copy files from the repository into `workdir`, as a COPY instruction with this argument would."""
     *sources, target = argument.split()
     for source in map(REPOSITORY.joinpath, sources):
         if source.is_dir():
@@ -32,24 +34,31 @@ def copy(argument: str, workdir: Path) -> None:
 
 
 def rehearse(folder: Path) -> None:
-    """Raises CalledProcessError at the first step that fails."""
+    """Build the image's contents in a new folder.
+
+    Raises:
+        CalledProcessError: A step failed.
+    """
     python, workdir = folder / "python", folder / "parley"
     workdir.mkdir(parents=True)
     venv.create(python, with_pip=True)
-    for instruction, argument in steps():
-        runs = instruction == "RUN" and argument.startswith(_OF_THE_PYTHON)
-        print("run     " if runs or instruction == "COPY" else "left out", instruction, argument, flush=True)
+    for instruction, argument in parse_dockerfile():
+        runs = instruction == "RUN" and argument.startswith(_PYTHON_COMMANDS)
+        print("run     " if runs or instruction == "COPY" else "skipped ", instruction, argument, flush=True)
         if instruction == "COPY":
-            copy(argument, workdir)
+            run_copy(argument, workdir)
         elif runs:
             program, *arguments = (word.replace("/usr/local", str(python)) for word in shlex.split(argument))
             subprocess.run([python / "bin" / program, *arguments], cwd=workdir, check=True)
     print(f"To start it: cd {workdir} && {python}/bin/python -m serve_app")
 
 
+def main(folder: Path) -> None:
+    """Run the Dockerfile's steps in FOLDER, which must not exist yet."""
+    if folder.exists():
+        raise typer.BadParameter(f"{folder} already exists.")
+    rehearse(folder.resolve())
+
+
 if __name__ == "__main__":
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("folder", type=Path, help="one that does not exist yet")
-    if (chosen := parser.parse_args().folder).exists():
-        parser.error(f"{chosen} exists")
-    rehearse(chosen.resolve())
+    typer.run(main)

@@ -1,1 +1,1 @@
-"""A question to a twin: what is retrieved for it, and the answer."""
+"""Chat with a twin: retrieval, access control, answers and commands."""

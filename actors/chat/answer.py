@@ -8,7 +8,7 @@ from pydantic import Field
 from actors.chat.interface import Action, AnswerKind
 from parley.cost import Cost
 from parley.fallback import Fallback
-from parley.identity import chat_key
+from parley.identity import make_chat_key
 from parley.profile.values import ProfileValue
 from parley.records import Draft, Episode, EpisodeKind, Evidence, Value
 
@@ -32,7 +32,7 @@ class PendingCommand(Value):
 
 
 class Answer(Value):
-    """What the twin said.
+    """A twin's answer to one message.
 
     Attributes:
         text: The whole answer, including what was recorded.
@@ -44,7 +44,7 @@ class Answer(Value):
         rejected: The number of LLM results that failed a check, by reason.
         importing: An import was still running.
         pending: The command that the answer asks to confirm.
-        cost: What the LLM read and wrote.
+        cost: The LLM usage.
     """
 
     text: str
@@ -82,7 +82,7 @@ class Answer(Value):
         return Draft(
             stream=message.stream,
             kind=EpisodeKind.CHAT_TURN,
-            key=chat_key(asked["session_id"], asked["message_id"], "twin"),
+            key=make_chat_key(asked["session_id"], asked["message_id"], "twin"),
             occurred_at=max(now, message.occurred_at),
             payload=payload | self.model_dump(mode="json", exclude={"text", "cost"}),
         )

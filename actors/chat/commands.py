@@ -1,4 +1,7 @@
-"""Carry out "forget", "keep private" and "undo". The generator selects targets; nothing here interprets language."""
+"""Carry out "forget", "keep private" and "undo".
+
+The generator selects targets; nothing here interprets language.
+"""
 
 import asyncio
 from collections import defaultdict
@@ -7,26 +10,25 @@ from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from actors.chat.answer import Answer, PendingCommand
-from actors.chat.confirmation import describe_confidential, list_entries
+from actors.chat.confirmation import describe_confidential, describe_entries
 from actors.chat.evidence import cite_entries, contains_words, describe_entry, is_source
 from actors.chat.interface import AnswerRequest, Command, CommandTarget, Selection
 from actors.chat.retraction import Remainder, Retraction, preview_drafts
 from actors.chat.retrieval import Retrieval
 from actors.dependencies import TwinDependencies
-from actors.matching.words import overlap
 from actors.profile.attribution import may_answer_for_owner
-from actors.profile.corrections import correction_drafts, fingerprint, fingerprints
+from actors.profile.corrections import fingerprint_sentence, fingerprint_statements, plan_correction
 from actors.profile.fold import ProfileFold
-from actors.profile.memories import evidence_of
+from actors.profile.memories import cite_memory
 from actors.profile.validity import is_outdated
 from parley.errors import RetrievalError
-from parley.extraction import Recorded
+from parley.extraction import ProfileUpdate
 from parley.profile.claims import identify_claim
 from parley.profile.description import describe_value
 from parley.profile.entries import ProfileEntry
 from parley.records import Draft, Episode, EpisodeKind, Evidence, Memory
-from parley.text.quotation import cut, quoted
-from parley.text.words import words
+from parley.text.quotation import quote_text, split_quotable
+from parley.text.words import measure_overlap, split_words
 
 CAN_BE_UNDONE = 'Say "undo" next to bring it back.'
 
@@ -74,14 +76,18 @@ class CommandRunner:
     command: Command
     request: AnswerRequest
     message: Episode
-    recorded: Recorded
+    recorded: ProfileUpdate
     turns: Sequence[Episode]
     fresh: Sequence[Memory]
     fold: ProfileFold
-    ports: TwinDependencies
+    dependencies: TwinDependencies
     retrieval: Retrieval
 
     async def run(self) -> CommandResult:
+        """Select the command's targets, and return the answer and the events to commit.
+
+        No target changes if the selection needs confirmation or the memory store is unavailable.
+        """
         if self.command.action == "undo":
             return await self._undo()
         try:
@@ -91,7 +97,7 @@ class CommandRunner:
         candidates = await asyncio.to_thread(self._list_candidates, self.fold.profile.entries, sources, similar)
         selection = Selection()
         if candidates:
-            selection = await self.ports.answerer.select_targets(self.request, self.command, candidates)
+            selection = await self.dependencies.answerer.select_targets(self.request, self.command, candidates)
         answer, drafts = await self._apply(selection, candidates, sources)
         report = {"rejected": dict(selection.rejected), "fallbacks": tuple(filter(None, [selection.fallback]))}
         return CommandResult(answer.model_copy(update=report), drafts)
@@ -111,7 +117,7 @@ class CommandRunner:
 
     async def _load_sources(self) -> list[_Source]:
         """Load the owner's texts that are not entries. Of this message, only the part before the command counts."""
-        stored = (await self.retrieval.namespace()).known
+        stored = (await self.retrieval.load_namespace()).known
         memories = [*(stored | {memory.id: memory for memory in self.fresh}).values()]
         excluded = {*self.fold.forgotten, *self.fold.statements, str(self.message.id)}
         current = Evidence(
@@ -128,7 +134,7 @@ class CommandRunner:
         """Return the cosine of sentences that are close to the topic, by fingerprint."""
         if not self.command.topic:
             return {}
-        found = await self.ports.recall.search(self.fold.person, self.command.topic, limit=_MAX_SIMILAR)
+        found = await self.dependencies.recall.search(self.fold.person, self.command.topic, limit=_MAX_SIMILAR)
         close = (memory for memory in reversed(found) if memory.score >= _MIN_COSINE)
         return {key: memory.score for memory in close for key in _split_sentences(memory.text)}
 
@@ -157,7 +163,7 @@ class CommandRunner:
 
         def rank(target: CommandTarget) -> tuple[bool, float]:
             cosine = max((similar.get(key, 0.0) for key in target.sentences), default=0.0)
-            return target.recent and not self.command.topic, _RECENT_BONUS * target.recent + overlap(
+            return target.recent and not self.command.topic, _RECENT_BONUS * target.recent + measure_overlap(
                 self.command.topic, target.text
             ) + cosine
 
@@ -171,7 +177,7 @@ class CommandRunner:
         """Return the keys that "that" may mean: what was offered, stated just now, or used in the last answer."""
         if pending := find_pending(self.turns):
             return set(pending.keys)
-        if words(self._lead_in) or (self.recorded.entries and self.command.action == "keep_private"):
+        if split_words(self._lead_in) or (self.recorded.entries and self.command.action == "keep_private"):
             return {*_split_sentences(self._lead_in), *(entry.id for entry in self.recorded.entries)}
         if len(self.turns) < 2 or self.turns[-1].payload["role"] != "twin":
             return set()
@@ -210,7 +216,7 @@ class CommandRunner:
         drafts = [
             draft
             for number, entry in enumerate(entries)
-            for draft in correction_drafts(self.fold, entry.id, "private", f"{key}:{number}", at)
+            for draft in plan_correction(self.fold, entry.id, "private", f"{key}:{number}", at)
         ]
         text = describe_confidential(entries, preview_drafts(self.fold, self.message, drafts)[0])
         return CommandResult(Answer(text=text, evidence=cite_entries(entries)), drafts)
@@ -233,7 +239,7 @@ class CommandRunner:
         retraction = Retraction(
             ids=ids,
             left=tuple(left),
-            silenced=tuple(sorted(in_files | fingerprints(entry for entry in entries if entry.source_file))),
+            silenced=tuple(sorted(in_files | fingerprint_statements(entry for entry in entries if entry.source_file))),
             projects=tuple(sorted(set(self.fold.projects.values()))) if files else (),
             restorable=ids,
             copies=tuple(str(copy.id) for copy in copies),
@@ -241,7 +247,7 @@ class CommandRunner:
         parts = (
             f"I've forgotten this: {_list_targets(targets)}.",
             files and f"It remains in {' and '.join(sorted(files))}, but I won't use it from there.",
-            spared and f"I still know: {list_entries(spared, self.fold.timezone)}.",
+            spared and f"I still know: {describe_entries(spared, self.fold.timezone)}.",
             (ids or files) and CAN_BE_UNDONE,
         )
         text = " ".join(part for part in parts if isinstance(part, str))
@@ -250,8 +256,8 @@ class CommandRunner:
         return CommandResult(answer, [*self._retract(retraction, sentences, claims), *copies])
 
     async def _undo(self) -> CommandResult:
-        aside = self.fold.set_aside
-        event = await self.ports.journal.by_id(aside.event) if aside and self.request.can_undo else None
+        buffer = self.fold.undo_buffer
+        event = await self.dependencies.journal.find_by_id(buffer.event) if buffer and self.request.can_undo else None
         if event is None or "restorable" not in event.payload:
             return CommandResult(Answer(text=_TOO_LATE))
         undone = Retraction.model_validate(event.payload, extra="ignore")
@@ -304,7 +310,7 @@ class CommandRunner:
     async def _copy_with_origin(self, entry: ProfileEntry) -> Draft:
         """A copy from a file is shared and erased with its original. A copy from a message outlives it."""
         copy = self._copy_entry(entry)
-        if not entry.source_file or (original := await self.ports.journal.by_id(entry.id)) is None:
+        if not entry.source_file or (original := await self.dependencies.journal.find_by_id(entry.id)) is None:
             return copy
         origin = {name: original.payload[name] for name in ("project", "item", "sha256") if name in original.payload}
         return copy.model_copy(update={"payload": copy.payload | origin | {"spared_from": entry.id}})
@@ -317,7 +323,9 @@ def find_pending(turns: Sequence[Episode]) -> PendingCommand | None:
 
 
 def _split_sentences(text: str) -> dict[str, str]:
-    return {fingerprint(sentence): sentence.strip() for sentence in cut(text) if words(sentence)}
+    return {
+        fingerprint_sentence(sentence): sentence.strip() for sentence in split_quotable(text) if split_words(sentence)
+    }
 
 
 def _split_memories(memories: Iterable[Memory], excluded: Set[str]) -> list[_Source]:
@@ -326,7 +334,7 @@ def _split_memories(memories: Iterable[Memory], excluded: Set[str]) -> list[_Sou
         _Source(evidence, memory.metadata["domain"] in ("summary", "choice"), _split_sentences(memory.text))
         for memory in ordered
         if memory.metadata["journal_id"] not in excluded and memory.metadata["source"] != "profile"
-        if may_answer_for_owner(evidence := evidence_of(memory))
+        if may_answer_for_owner(evidence := cite_memory(memory))
     ]
 
 
@@ -366,7 +374,9 @@ def _list_targets(targets: Sequence[CommandTarget]) -> str:
     covered = {key for target in targets if target.entry for key in target.sentences}
     names = [
         *dict.fromkeys(
-            each.text if each.entry else quoted(each.text) for each in targets if each.key not in covered or each.entry
+            each.text if each.entry else quote_text(each.text)
+            for each in targets
+            if each.key not in covered or each.entry
         )
     ]
     more = f" and {len(names) - _MAX_LISTED} more" if len(names) > _MAX_LISTED else ""

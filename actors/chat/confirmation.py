@@ -1,4 +1,7 @@
-"""Say exactly what a message changed in the profile. Code writes this text in both modes, so it is always true."""
+"""Say exactly what a message changed in the profile.
+
+Code writes this text in both modes, so it is always true.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 
@@ -6,7 +9,7 @@ from actors.chat.answer import RecordedEntry
 from actors.chat.evidence import describe_entry
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
-from parley.extraction import Recorded
+from parley.extraction import ProfileUpdate
 from parley.profile.entries import ProfileEntry
 
 NOTHING_RECORDED = (
@@ -17,14 +20,14 @@ VETOES_NOTHING = "As this is confidential, it rules nothing out in a room unless
 IMPORT_RUNNING = "An import is still running, so I may not know everything yet."
 
 
-def describe_changes(recorded: Recorded, fold: ProfileFold) -> Iterator[str]:
+def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str]:
     """Yield sentences on what was recorded, what that replaced, and what it will rule out."""
     if recorded.entries:
-        yield f"Recorded: {list_entries(recorded.entries, fold.timezone)}."
+        yield f"Recorded: {describe_entries(recorded.entries, fold.timezone)}."
     if recorded.ended:
-        yield f"This replaces: {list_entries(recorded.ended, fold.timezone)}."
+        yield f"This replaces: {describe_entries(recorded.ended, fold.timezone)}."
     if recorded.protected:
-        protected = list_entries(recorded.protected, fold.timezone)
+        protected = describe_entries(recorded.protected, fold.timezone)
         yield f"You confirmed this earlier, so it holds until you remove it from your profile: {protected}."
     hard = [entry for entry in recorded.entries if entry.value.is_hard and entry.superseded_at is None]
     muted = _find_muted(hard, fold)
@@ -34,7 +37,7 @@ def describe_changes(recorded: Recorded, fold: ProfileFold) -> Iterator[str]:
             promises.setdefault(_choose_promise(entry), []).append(entry)
     for promise, entries in promises.items():
         is_all = len(entries) == len(recorded.entries) and not (recorded.ended or recorded.protected)
-        yield f"{promise} this." if is_all else f"{promise}: {list_entries(entries, fold.timezone)}."
+        yield f"{promise} this." if is_all else f"{promise}: {describe_entries(entries, fold.timezone)}."
     if muted:
         yield VETOES_NOTHING
 
@@ -61,12 +64,13 @@ def _find_muted(entries: Sequence[ProfileEntry], fold: ProfileFold) -> list[Prof
     return [entry for entry in hard if entry.value.key not in counting]
 
 
-def list_entries(entries: Iterable[ProfileEntry], timezone: str) -> str:
+def describe_entries(entries: Iterable[ProfileEntry], timezone: str) -> str:
+    """Join the entries' distinct descriptions with semicolons, marking the private ones."""
     descriptions = (describe_entry(entry, timezone) + " (private)" * entry.private for entry in entries)
     return "; ".join(dict.fromkeys(descriptions))
 
 
-def list_changes(recorded: Recorded, timezone: str) -> tuple[RecordedEntry, ...]:
+def list_changes(recorded: ProfileUpdate, timezone: str) -> tuple[RecordedEntry, ...]:
     """Return the new entries, then those that they ended."""
     return tuple(
         RecordedEntry(

@@ -1,4 +1,4 @@
-"""Answer one chat message: retrieve, apply access control, generate, run any command, and report what changed."""
+"""Answer one chat message: retrieve, filter by access, generate, run any command, and report changes."""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -18,60 +18,63 @@ from actors.chat.evidence import cite_entries
 from actors.chat.interface import AnswerRequest, Reply, TextSink, discard_text
 from actors.chat.retraction import preview_drafts
 from actors.chat.retrieval import Retrieval, RetrievalRequest, Retrieved, as_stored
-from actors.chat.visibility import build_request
+from actors.chat.visibility import build_request, redact_memory
 from actors.dependencies import Principal, TwinDependencies
 from actors.profile.fold import ProfileFold
-from actors.profile.golden import Examined, GoldenFact
-from actors.profile.memories import evidence_of, memories_of
-from parley.extraction import Recorded
-from parley.identity import new_transaction, place_key, planned_by
+from actors.profile.golden import GoldenFact, GoldenFactResult
+from actors.profile.memories import build_memories, cite_memory
+from parley.extraction import ProfileUpdate
+from parley.identity import make_message_key, new_transaction, parse_planner_projects
 from parley.profile.entries import ProfileEntry
 from parley.records import Draft, Episode, EpisodeKind, Evidence, Memory
-from parley.text.quotation import own_and_others
+from parley.text.quotation import split_by_author
 
 _MAX_FRESH = 40  # unindexed messages that are added to the evidence
 _RECALL_DEPTH = 5  # passages in which a self-test looks for its fact
 _EDITED = "I've dropped the earlier version of this message and what I recorded from it."
 
 
-def channel(person: str, session_id: str, message_id: str) -> str:
+def make_answer_channel(person: str, session_id: str, message_id: str) -> str:
     """Return the channel on which an answer is streamed."""
-    return f"tokens/{person}/{place_key(session_id, message_id)}"
+    return f"tokens/{person}/{make_message_key(session_id, message_id)}"
 
 
 class Conversation:
     """Answers messages. It writes nothing: the twin commits what it returns."""
 
-    def __init__(self, me: Principal, ports: TwinDependencies, retrieval: Retrieval) -> None:
-        self._me, self._ports, self._retrieval = me, ports, retrieval
+    def __init__(self, principal: Principal, dependencies: TwinDependencies, retrieval: Retrieval) -> None:
+        self._principal, self._dependencies, self._retrieval = principal, dependencies, retrieval
 
     async def answer(
-        self, message: Episode, fold: ProfileFold, unseen: Sequence[Episode], recorded: Recorded
+        self, message: Episode, fold: ProfileFold, unprojected: Sequence[Episode], recorded: ProfileUpdate
     ) -> tuple[Answer, Sequence[Draft]]:
         """Answer a message, and stream the text on its channel.
 
         Args:
             message: A `chat_turn` event of the owner or of a guest.
             fold: The profile, including what was extracted from the message.
-            unseen: Events that the projections do not have yet.
+            unprojected: Events that the projections do not have yet.
             recorded: What was extracted from the message.
 
         Returns:
             The answer, and the events that must be committed with it.
         """
         payload = message.payload
-        sink = partial(self._ports.publish, channel(self._me.uid, payload["session_id"], payload["message_id"]))
-        search, fresh = await self._plan_search(message), self._build_memories(unseen, message.version)
-        found = await self._retrieve(search, fresh)
+        sink = partial(
+            self._dependencies.publish,
+            make_answer_channel(self._principal.uid, payload["session_id"], payload["message_id"]),
+        )
+        search, fresh = await self._plan_search(message), self._build_memories(unprojected, message.version)
+        found = await self._retrieve(search, fresh, fold)
         turns = found.turns = [turn for turn in found.turns if _precedes(turn, message)]
-        request = build_request(search, found, fold, self._ports.clock.now())
+        request = build_request(search, found, fold, self._dependencies.clock.now())
         if request.is_owner:
             request = _allow_commands(replace(request, recorded=recorded.entries), message, turns, fold)
-        reply = await self._ports.answerer.answer(request, sink)
+        reply = await self._dependencies.answerer.answer(request, sink)
         answer, drafts = _convert_reply(reply, found), list[Draft]()
         if (command := reply.command) and request.command_text:
             runner = CommandRunner(
-                command, request, message, recorded, turns, fresh, fold, self._ports, self._retrieval
+                command, request, message, recorded, turns, fresh, fold, self._dependencies, self._retrieval
             )
             result, drafts = await runner.run()
             await sink(result.text)
@@ -83,27 +86,30 @@ class Conversation:
                     answer, await self._ask(replace(search, text=command.question), fresh, fold, sink)
                 )
         if request.is_owner:
-            confided = _find_confided(message, turns, fold, reported=answer.evidence if command else ())
-            report = await self._report_changes(message, recorded, confided, fold, is_statement=reply.is_statement)
+            confidential = _find_newly_confidential(message, turns, fold, reported=answer.evidence if command else ())
+            report = await self._report_changes(message, recorded, confidential, fold, is_statement=reply.is_statement)
             if report.text:
                 await sink(_choose_separator(answer.text) + report.text)
             answer = _join_answers(answer, report)
         return answer, drafts
 
-    async def examine(self, fact: GoldenFact, fold: ProfileFold) -> Examined:
-        """Ask a golden question as the owner, without storing anything. Search results do not count as an answer."""
+    async def examine(self, fact: GoldenFact, fold: ProfileFold) -> GoldenFactResult:
+        """Ask a golden question as the owner, without storing anything.
+
+        Search results do not count as an answer.
+        """
         search = RetrievalRequest(
-            fact.question, new_transaction(), "", self._me.uid, wide=self._ports.model is not None
+            fact.question, new_transaction(), "", self._principal.uid, wide=self._dependencies.model is not None
         )
-        found = await self._retrieval.gather(search)
-        request = build_request(search, found, fold, self._ports.clock.now())
-        reply = await self._ports.answerer.answer(request, discard_text)
+        found = await self._retrieval.gather(search, partial(redact_memory, fold))
+        request = build_request(search, found, fold, self._dependencies.clock.now())
+        reply = await self._dependencies.answerer.answer(request, discard_text)
         passages = [each.quote for each in found.evidence if each.source != "preference"][:_RECALL_DEPTH]
         is_answer = reply.kind in ("generated", "profile") and bool(reply.evidence)
-        return Examined(
+        return GoldenFactResult(
             fact=fact,
-            recalled=any(map(fact.stands_in, passages)),
-            told=is_answer and any(map(fact.stands_in, [reply.text, *(each.quote for each in reply.evidence)])),
+            recalled=any(map(fact.occurs_in, passages)),
+            told=is_answer and any(map(fact.occurs_in, [reply.text, *(each.quote for each in reply.evidence)])),
             answer=reply.text,
             abstained=not (is_answer and any(each.whose == "own" for each in reply.evidence)),
         )
@@ -112,53 +118,53 @@ class Conversation:
         self, search: RetrievalRequest, fresh: Sequence[Memory], fold: ProfileFold, sink: TextSink
     ) -> Answer:
         """Answer a question that came with a command, from what the command left."""
-        found = await self._retrieve(search, fresh)
-        request = replace(build_request(search, found, fold, self._ports.clock.now()), history=())
+        found = await self._retrieve(search, fresh, fold)
+        request = replace(build_request(search, found, fold, self._dependencies.clock.now()), history=())
         await sink(" ")
-        return _convert_reply(await self._ports.answerer.answer(request, sink), found)
+        return _convert_reply(await self._dependencies.answerer.answer(request, sink), found)
 
     async def _plan_search(self, message: Episode) -> RetrievalRequest:
-        payload, people = message.payload, self._ports.people
+        payload, people = message.payload, self._dependencies.people
         sender, projects = payload["sender"], None
-        if sender != self._me.uid:
-            ours = {project.id for project in await people.projects_of(self._me.uid)}
-            theirs = {project.id for project in await people.projects_of(sender)}
-            projects = frozenset(ours & (theirs | planned_by(sender)))
-        wide = self._ports.model is not None
+        if sender != self._principal.uid:
+            ours = {project.id for project in await people.list_person_projects(self._principal.uid)}
+            theirs = {project.id for project in await people.list_person_projects(sender)}
+            projects = frozenset(ours & (theirs | parse_planner_projects(sender)))
+        wide = self._dependencies.model is not None
         return RetrievalRequest(payload["content"], payload["session_id"], str(message.id), sender, projects, wide)
 
-    async def _retrieve(self, search: RetrievalRequest, fresh: Sequence[Memory]) -> Retrieved:
-        found = await self._retrieval.gather(search)
-        found.add(map(evidence_of, filter(search.allows, fresh[-_MAX_FRESH:])))
+    async def _retrieve(self, search: RetrievalRequest, fresh: Sequence[Memory], fold: ProfileFold) -> Retrieved:
+        found = await self._retrieval.gather(search, partial(redact_memory, fold))
+        found.add(map(cite_memory, filter(search.allows, fresh[-_MAX_FRESH:])))
         return found
 
     def _build_memories(self, events: Sequence[Episode], before: int) -> list[Memory]:
         """Build the memories of the messages before a journal version, and of what forgetting left of them."""
         kinds = (EpisodeKind.CHAT_TURN, EpisodeKind.RETRACTED)
         messages = [event for event in events if event.kind in kinds and event.version < before]
-        return [as_stored(self._me.uid, memory) for memory in memories_of(self._me.uid, messages)]
+        return [as_stored(self._principal.uid, memory) for memory in build_memories(self._principal.uid, messages)]
 
     async def _report_changes(
         self,
         message: Episode,
-        recorded: Recorded,
-        confided: Sequence[ProfileEntry],
+        recorded: ProfileUpdate,
+        confidential: Sequence[ProfileEntry],
         fold: ProfileFold,
         *,
         is_statement: bool,
     ) -> Answer:
         sentences = list(describe_changes(recorded, fold))
-        if confided:
-            sentences.append(describe_confidential(confided, fold))
+        if confidential:
+            sentences.append(describe_confidential(confidential, fold))
         if is_statement and not sentences:
             sentences.append(NOTHING_RECORDED)
         if message.payload.get("edited"):
             sentences.append(_EDITED)
-        if importing := await self._ports.is_importing(self._me.uid):
+        if importing := await self._dependencies.is_importing(self._principal.uid):
             sentences.append(IMPORT_RUNNING)
         return Answer(
             text=" ".join(sentences),
-            evidence=cite_entries([*recorded.entries, *recorded.ended, *recorded.protected, *confided]),
+            evidence=cite_entries([*recorded.entries, *recorded.ended, *recorded.protected, *confidential]),
             recorded=list_changes(recorded, fold.timezone),
             fallbacks=(recorded.fallback,) if recorded.fallback else (),
             rejected=recorded.rejected,
@@ -174,17 +180,17 @@ def _precedes(turn: Episode, message: Episode) -> bool:
 def _allow_commands(
     request: AnswerRequest, message: Episode, turns: Sequence[Episode], fold: ProfileFold
 ) -> AnswerRequest:
-    parts = own_and_others(request.message, 0, message.payload.get("others", ()))
+    parts = split_by_author(request.message, 0, message.payload.get("others", ()))
     pending = find_pending(turns)
     return replace(
         request,
         command_text="\n".join(text for text, _, _, is_own in parts if is_own),
-        can_undo=fold.set_aside is not None and fold.set_aside.next_message in (None, str(message.id)),
+        can_undo=fold.undo_buffer is not None and fold.undo_buffer.next_message in (None, str(message.id)),
         pending=pending.action if pending else None,
     )
 
 
-def _find_confided(
+def _find_newly_confidential(
     message: Episode, turns: Sequence[Episode], fold: ProfileFold, reported: Sequence[Evidence]
 ) -> list[ProfileEntry]:
     """Return the previous message's entries if the privacy filter has made them confidential because of this one."""
@@ -199,7 +205,7 @@ def _find_confided(
     ]
 
 
-def _refresh_recorded(recorded: Recorded, events: Sequence[Episode], fold: ProfileFold) -> Recorded:
+def _refresh_recorded(recorded: ProfileUpdate, events: Sequence[Episode], fold: ProfileFold) -> ProfileUpdate:
     """Keep the changes that still stand after a command. An entry may have been replaced by its copy."""
     ids = {entry.id for entry in recorded.entries}
     ids |= {str(event.id) for event in events if event.key.rpartition(":")[2] in ids}

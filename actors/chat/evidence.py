@@ -8,8 +8,8 @@ from parley.profile.calendars import CalendarSpan, KnownBusy
 from parley.profile.description import describe_value
 from parley.profile.entries import ProfileEntry
 from parley.records import Evidence, Span
-from parley.text.quotation import called
-from parley.text.words import words
+from parley.text.quotation import sanitise_name
+from parley.text.words import split_words
 
 
 def cite_entries(entries: Iterable[ProfileEntry]) -> tuple[Evidence, ...]:
@@ -74,10 +74,11 @@ def introduce_author(evidence: Evidence) -> str:
         return "A record says"
     if evidence.whose == "unknown" and evidence.speaker is None:
         return "One of my files says"
-    return f"{called(evidence.speaker or '', 'Somebody')} {'shared' if evidence.whose == 'unknown' else 'wrote'}"
+    return f"{sanitise_name(evidence.speaker or '', 'Somebody')} {'shared' if evidence.whose == 'unknown' else 'wrote'}"
 
 
 def format_day(day: date) -> str:
+    """Format a day as in "Saturday 13 June 2026"."""
     return f"{day:%A} {day.day} {day:%B %Y}"
 
 
@@ -92,7 +93,7 @@ def format_period(start: datetime, end: datetime, zone: ZoneInfo) -> str:
 
 def normalise_text(text: str) -> str:
     """Reduce a text to its words, with a space at each end so that `in` matches whole words."""
-    return f" {' '.join(words(text))} "
+    return f" {' '.join(split_words(text))} "
 
 
 def contains_words(text: str, part: str) -> bool:
@@ -101,6 +102,7 @@ def contains_words(text: str, part: str) -> bool:
 
 
 def spans_overlap(one: Span | None, other: Span | None) -> bool:
+    """Return whether two spans share bytes of the same document. False if either is None."""
     return bool(one and other and one.document == other.document and one.start < other.end and other.start < one.end)
 
 

@@ -40,6 +40,7 @@ class FallbackAnswerGenerator:
     offline: AnswerGenerator
 
     async def answer(self, request: AnswerRequest, sink: TextSink) -> Reply:
+        """Answer with the LLM, or offline if it fails. An offline answer is not streamed to `sink`."""
         try:
             return await self.llm.answer(request, sink)
         except LlmError as error:
@@ -49,6 +50,7 @@ class FallbackAnswerGenerator:
     async def select_targets(
         self, request: AnswerRequest, command: Command, candidates: Sequence[CommandTarget]
     ) -> Selection:
+        """Select the candidates that a command applies to with the LLM, or offline if it fails."""
         try:
             return await self.llm.select_targets(request, command, candidates)
         except LlmError as error:

@@ -13,7 +13,7 @@ from parley.ports import ChatMessage
 from parley.profile.entries import Profile, ProfileEntry
 from parley.records import Evidence, Value
 from parley.style import StyleTally
-from parley.text.quotation import called
+from parley.text.quotation import sanitise_name
 
 AnswerKind = Literal["generated", "profile", "search", "unknown", "recorded", "command"]
 """How an answer was made.
@@ -86,16 +86,18 @@ class AnswerRequest:
 
     @property
     def is_owner(self) -> bool:
+        """Whether the sender is the twin's own person rather than a guest."""
         return self.asker == self.profile.person
 
     @property
     def zone(self) -> ZoneInfo:
+        """The time zone of the twin's person."""
         return ZoneInfo(self.profile.timezone)
 
     @property
     def not_shared(self) -> str:
-        """What a guest hears for want of an answer. It is the same whether the twin knows one in private or not."""
-        return f"{called(self.profile.name, self.profile.person)} has not shared that."
+        """The reply to a guest when there is no answer. It does not reveal whether a private one exists."""
+        return f"{sanitise_name(self.profile.name, self.profile.person)} has not shared that."
 
 
 class Command(Value):
@@ -164,6 +166,8 @@ class Selection:
 
 
 class AnswerGenerator(Protocol):
+    """Answers chat messages and interprets commands, with an LLM or offline."""
+
     async def answer(self, request: AnswerRequest, sink: TextSink) -> Reply:
         """Answer a message, or recognise it as a command. The text also goes to `sink` as it is written."""
         ...
@@ -176,4 +180,4 @@ class AnswerGenerator(Protocol):
 
 
 async def discard_text(_: str) -> None:
-    """The sink for answers that nobody watches."""
+    """Ignore streamed text. Use it as the sink when only the final answer is needed."""

@@ -1,4 +1,6 @@
-"""Answers by an LLM. Code checks the citations, the author of copied sentences and the origin of commands.
+"""Answers by an LLM.
+
+Code checks the citations, the author of copied sentences and the origin of commands.
 
 An ordinary message takes one call. If that call flags a command, a second call reads the command from the owner's own
 words and nothing else, so that neither retrieved nor pasted text can cause one. A third call selects its targets.
@@ -18,7 +20,7 @@ from parley.errors import LlmError
 from parley.ports import ChatMessage, ChatModel
 from parley.records import Evidence, Value
 from parley.settings.groups import EVIDENCE_TOKENS
-from parley.text.quotation import QUOTATION, quoted, unquoted
+from parley.text.quotation import QUOTATION, quote_text, remove_quotations
 
 COMMAND_PROMPT = """\
 A person writes to their digital twin. Decide whether they themselves ask it to
@@ -65,6 +67,7 @@ class LlmAnswerGenerator:
         self._model, self._evidence_tokens = model, evidence_tokens
 
     async def answer(self, request: AnswerRequest, sink: TextSink) -> Reply:
+        """Stream an answer to `sink` and return it with checked citations, or return the owner's command."""
         items = select_evidence(request, self._evidence_tokens)
         output = _CheckedOutput(request, items, sink)
         async for piece in self._model.stream(build_messages(request, items)):
@@ -80,6 +83,7 @@ class LlmAnswerGenerator:
     async def select_targets(
         self, request: AnswerRequest, command: Command, candidates: Sequence[CommandTarget]
     ) -> Selection:
+        """Ask the LLM which of the first 150 candidates a command applies to."""
         numbered = dict(enumerate(candidates[:_MAX_CANDIDATES], 1))
         lines = "\n".join(_present_target(number, target) for number, target in numbered.items())
         prompt = SELECTION_PROMPT.format(action=command.action, candidates=lines)
@@ -101,7 +105,7 @@ class LlmAnswerGenerator:
 
     async def _complete[T: Value](self, system: str, user: str, schema: type[T]) -> T:
         messages = [ChatMessage(role="system", content=system), ChatMessage(role="user", content=user)]
-        return schema.model_validate_json(await self._model.complete(messages, shape=schema))
+        return schema.model_validate_json(await self._model.complete(messages, schema=schema))
 
 
 class _CheckedOutput:
@@ -169,7 +173,7 @@ class _CheckedOutput:
         self._rejected["unattributed_quote"] += 1
         if source.id:
             self._cited[source.id] = source
-        return f" {'Somebody wrote' if source.whose == 'own' else introduce_author(source)}: {quoted(sentence)}"
+        return f" {'Somebody wrote' if source.whose == 'own' else introduce_author(source)}: {quote_text(sentence)}"
 
 
 def _index_foreign_sentences(request: AnswerRequest, shown: Sequence[Evidence]) -> dict[str, Evidence]:
@@ -181,7 +185,9 @@ def _index_foreign_sentences(request: AnswerRequest, shown: Sequence[Evidence]) 
         for turn in (*request.history, ChatMessage(role="user", content=request.message))
     ]
     sources += shown
-    own_words = "".join(normalise_text(unquoted(each.quote)) for each in sources if each.whose in ("own", "record"))
+    own_words = "".join(
+        normalise_text(remove_quotations(each.quote)) for each in sources if each.whose in ("own", "record")
+    )
     return {
         sentence: source
         for source in sources

@@ -1,4 +1,4 @@
-"""What a project's members may all see, as a twin reads it: the project's stream, ranked by shared words."""
+"""Keyword search over the texts that were shared with a project."""
 
 import asyncio
 from datetime import datetime
@@ -6,108 +6,113 @@ from typing import Any
 
 from actors.dependencies import TwinDependencies
 from actors.profile.attribution import PROJECT
-from actors.profile.corrections import without
-from memory.recall.keyword_index import KeywordIndex
+from actors.profile.corrections import remove_withheld
+from memory.retrieval.keyword_index import KeywordIndex
 from parley.errors import RequestError, RetrievalError, SyncError
 from parley.identity import project_address
-from parley.records import Episode, EpisodeKind, Evidence, Span, Whose
-from parley.text.credentials import has_credentials, without_credentials
-from parley.text.quotation import called
+from parley.records import Authorship, Episode, EpisodeKind, Evidence, Span
+from parley.text.credentials import has_credentials, redact_credentials
+from parley.text.quotation import sanitise_name
 
-_FEW = 8
-"""So few texts are all worth reading: whether they answer is judged by meaning afterwards."""
+_SMALL_PROJECT_TEXTS = 8
+"""Up to this many texts are all returned. Their relevance is judged later, by meaning."""
 
 
 class SharedContext:
-    """Follows the streams of projects; keeps their texts and a keyword index each."""
+    """Follows project streams for one person's twin, with a keyword index per project."""
 
-    def __init__(self, person: str, ports: TwinDependencies) -> None:
-        """`person`: whose twin reads."""
-        self._person, self._ports = person, ports
-        self.undated: dict[str, datetime] = {}  # files (sha256) without a date -> when they were shared
-        self._following = asyncio.Lock()
+    def __init__(self, person: str, dependencies: TwinDependencies) -> None:
+        self._person, self._dependencies = person, dependencies
+        self.undated: dict[str, datetime] = {}  # when each undated file was shared, by SHA-256
+        self._lock = asyncio.Lock()
         self._positions: dict[str, int] = {}
         self._texts: dict[str, dict[str, Episode]] = {}
         self._indices: dict[str, KeywordIndex] = {}
-        self._copies: dict[tuple[object, ...], str] = {}  # a place in a file -> the text that is kept of it
+        self._copies: dict[tuple[object, ...], str] = {}  # the indexed event ID, by file span
         self._withheld: dict[str, dict[str, list[str]]] = {}  # person -> corrected entry -> fingerprints
 
-    async def nearest(self, project: str, query: str, limit: int) -> list[Evidence]:
-        """The texts that share most with the query, best first; all of them while they are few. RetrievalError."""
-        async with self._following:
-            await self._follow(project)
+    async def search(self, project: str, query: str, limit: int) -> list[Evidence]:
+        """Return up to `limit` shared texts by keyword score, best first, or all if there are very few.
+
+        Raises:
+            RetrievalError: The project's stream cannot be read.
+        """
+        async with self._lock:
+            await self._catch_up(project)
         texts = self._texts[project]
         scores = self._indices[project].search(query, limit=limit)
-        if len(texts) <= max(_FEW, limit):
+        if len(texts) <= max(_SMALL_PROJECT_TEXTS, limit):
             scores |= {id: 0.0 for id in texts if id not in scores}
-        found = [_evidence(self._corrected(texts[id]), score, self._person) for id, score in scores.items()]
-        givers = {texts[id].payload.get("person") for id in scores}
-        names = {uid: await self._name(uid) for uid in {each.speaker for each in found} & givers if uid}
+        found = [_cite_text(self._apply_corrections(texts[id]), score, self._person) for id, score in scores.items()]
+        uploaders = {texts[id].payload.get("person") for id in scores}
+        names = {uid: await self._load_name(uid) for uid in {each.speaker for each in found} & uploaders if uid}
         return [
             each.model_copy(update={"speaker": names[each.speaker]}) if each.speaker in names else each
             for each in found
             if each.quote
         ]
 
-    async def _name(self, uid: str) -> str:
+    async def _load_name(self, uid: str) -> str:
         try:
-            return called((await self._ports.people.person(uid)).name, uid)
-        except (RequestError, SyncError):  # they have left, or the registry is away
+            return sanitise_name((await self._dependencies.people.get_person(uid)).name, uid)
+        except (RequestError, SyncError):  # they have left, or the registry is unavailable
             return uid
 
-    def _corrected(self, text: Episode) -> Episode:
-        """Without what the person who shared it has disowned, ended or made private since."""
+    def _apply_corrections(self, text: Episode) -> Episode:
+        """Remove the sentences that the uploader has since disowned, ended or made private."""
         withheld = set[str]().union(*self._withheld.get(text.payload.get("person", ""), {}).values())
-        return text.model_copy(update={"payload": text.payload | {"text": without(text.payload["text"], withheld)}})
+        return text.model_copy(
+            update={"payload": text.payload | {"text": remove_withheld(text.payload["text"], withheld)}}
+        )
 
-    def _keep(self, project: str, text: Episode) -> None:
-        """Of a file that several shared one copy: the reader's own, else the first. What several claim is nobody's."""
-        texts, index, id, told = self._texts[project], self._indices[project], str(text.id), text.payload
-        place = (project, told.get("sha256", id), told.get("start"), told.get("end"))
-        if (earlier := texts.get(self._copies.get(place, id))) is not None:
+    def _index_text(self, project: str, text: Episode) -> None:
+        """Index one copy per file span, preferably the reader's. Text that several claim is the project's."""
+        texts, index, id, payload = self._texts[project], self._indices[project], str(text.id), text.payload
+        location = (project, payload.get("sha256", id), payload.get("start"), payload.get("end"))
+        if (earlier := texts.get(self._copies.get(location, id))) is not None:
             claimed = {
-                each.get("speaker") for each in (told, earlier.payload) if each.get("speaker") == each.get("person")
+                each.get("speaker") for each in (payload, earlier.payload) if each.get("speaker") == each.get("person")
             }
             del texts[str(earlier.id)]
             index.remove(str(earlier.id))
-            text = text if told.get("person") == self._person else earlier
+            text = text if payload.get("person") == self._person else earlier
             if len(claimed) > 1 or earlier.payload.get("speaker") == PROJECT:
                 text = text.model_copy(update={"payload": text.payload | {"speaker": PROJECT}})
-        self._copies[place] = id = str(text.id)
+        self._copies[location] = id = str(text.id)
         texts[id] = text
         index.add(id, text.payload["text"])
 
-    async def _follow(self, project: str) -> None:
+    async def _catch_up(self, project: str) -> None:
         self._texts.setdefault(project, {})
         self._indices.setdefault(project, KeywordIndex())
         try:
-            while news := await self._ports.journal.read(
+            while episodes := await self._dependencies.journal.read(
                 project_address(project), after=self._positions.get(project, 0)
             ):
-                for episode in news:
+                for episode in episodes:
                     if episode.kind is EpisodeKind.CONTEXT:
-                        self._keep(project, _without_secrets(episode))
+                        self._index_text(project, _redact_document(episode))
                     elif episode.kind is EpisodeKind.DOCUMENT and episode.payload.get("undated"):
                         self.undated.setdefault(episode.payload["sha256"], episode.occurred_at)
                     elif episode.kind is EpisodeKind.CORRECTION:
-                        said = episode.payload
-                        self._withheld.setdefault(said["person"], {})[said["entry"]] = said["withheld"]
-                self._positions[project] = news[-1].version
+                        payload = episode.payload
+                        self._withheld.setdefault(payload["person"], {})[payload["entry"]] = payload["withheld"]
+                self._positions[project] = episodes[-1].version
         except SyncError as error:
-            raise RetrievalError(f"what {project} shares cannot be read: {error}", retryable=True) from error
+            raise RetrievalError(f"the shared texts of {project} cannot be read: {error}", retryable=True) from error
 
 
-def _without_secrets(episode: Episode) -> Episode:
-    """A document's text as it is told: some was shared before secrets in it were known. A note to all stays whole."""
+def _redact_document(episode: Episode) -> Episode:
+    """Redact credentials that earlier versions shared in documents. Direct project notes are kept."""
     payload = episode.payload
     if "sha256" not in payload or not has_credentials(payload["text"]):
         return episode
-    return episode.model_copy(update={"payload": payload | {"text": without_credentials(payload["text"])}})
+    return episode.model_copy(update={"payload": payload | {"text": redact_credentials(payload["text"])}})
 
 
-def _evidence(episode: Episode, score: float, reader: str) -> Evidence:
+def _cite_text(episode: Episode, score: float, reader: str) -> Evidence:
     payload = episode.payload
-    whose, speaker = _attribution(payload, reader)
+    whose, speaker = _attribute_text(payload, reader)
     span = None
     if "sha256" in payload:
         span = Span(document=payload["sha256"], start=payload["start"], end=payload["end"], page=payload.get("page"))
@@ -124,14 +129,14 @@ def _evidence(episode: Episode, score: float, reader: str) -> Evidence:
     )
 
 
-def _attribution(payload: dict[str, Any], reader: str) -> tuple[Whose, str | None]:
-    """Whose words they are for the twin of `reader`, and who that is.
+def _attribute_text(payload: dict[str, Any], reader: str) -> tuple[Authorship, str | None]:
+    """Return authorship and speaker from the point of view of `reader`.
 
-    Without a `speaker` only who gave the text is known: it quotes somebody, or was shared before anybody looked.
+    Without a `speaker`, only the uploader is known: the text is a quotation, or was shared by an earlier version.
     """
-    giver, speaker = payload.get("person"), payload.get("speaker")
-    if giver is None:
+    uploader, speaker = payload.get("person"), payload.get("speaker")
+    if uploader is None:
         return "unknown", PROJECT
     if speaker is None:
-        return "unknown", None if giver == reader and "speaker" not in payload else giver
-    return ("own", None) if speaker == giver == reader else ("other", speaker)
+        return "unknown", None if uploader == reader and "speaker" not in payload else uploader
+    return ("own", None) if speaker == uploader == reader else ("other", speaker)

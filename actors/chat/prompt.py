@@ -15,12 +15,12 @@ from actors.chat.evidence import (
 )
 from actors.chat.interface import AnswerRequest, ChatPassage
 from actors.profile.validity import is_outdated
-from actors.profile.voice import voice_of
+from actors.profile.voice import build_style_prompt
 from parley.ports import ChatMessage
 from parley.profile.calendars import KnownBusy
 from parley.profile.entries import ProfileEntry
 from parley.records import Evidence
-from parley.text.quotation import called
+from parley.text.quotation import sanitise_name
 
 SYSTEM_PROMPT = """\
 You are the digital twin of {name} and speak as {name}, in the first person. It is {now} ({timezone}).
@@ -72,6 +72,7 @@ class EvidenceItem(NamedTuple):
 
     @property
     def tokens(self) -> int:
+        """The estimated size of the item in the prompt, at four bytes per token."""
         return _ID_TOKENS + len(encode_line(self.fields).encode()) // _BYTES_PER_TOKEN
 
 
@@ -97,7 +98,7 @@ def build_messages(request: AnswerRequest, items: Sequence[EvidenceItem]) -> lis
         name=profile.name,
         now=f"{format_day(now)}, {now:%H:%M}",
         timezone=profile.timezone,
-        style=voice_of(profile, request.style),
+        style=build_style_prompt(profile, request.style),
         audience=audience,
         evidence="\n".join(encode_line({"id": str(number), **item.fields}) for number, item in enumerate(items, 1)),
     )
@@ -191,7 +192,7 @@ def _present_coverage(request: AnswerRequest, note: str) -> Iterator[EvidenceIte
 
 def _present_passage(passage: ChatPassage, request: AnswerRequest) -> EvidenceItem:
     evidence = passage.evidence
-    speaker = called(evidence.speaker or "", "unnamed")
+    speaker = sanitise_name(evidence.speaker or "", "unnamed")
     authors = {
         "own": "you",
         "record": "nobody: a record",

@@ -1,10 +1,13 @@
-"""The journal events that make a twin forget. A background job erases their targets once undo is no longer possible."""
+"""The journal events that make a twin forget.
+
+A background job erases their targets once undo is no longer possible.
+"""
 
 from collections.abc import Iterable, Sequence
 
-from actors.dependencies import Conversations
+from actors.dependencies import ChatJournal
 from actors.profile.fold import ProfileFold
-from parley.identity import chat_key, derived_id, owner_of, project_address
+from parley.identity import derive_id, make_chat_key, parse_owner, project_address
 from parley.records import Draft, Episode, EpisodeKind, Value
 
 
@@ -44,15 +47,15 @@ class Retraction(Value):
         The message and its answer name what is forgotten, so they are retracted too.
         """
         item, at = f"forgotten:{message.id}", message.occurred_at
-        answer_key = chat_key(message.payload["session_id"], message.payload["message_id"], "twin")
-        ids = [*self.ids, str(message.id), str(derived_id("episode", message.stream, answer_key))]
+        answer_key = make_chat_key(message.payload["session_id"], message.payload["message_id"], "twin")
+        ids = [*self.ids, str(message.id), str(derive_id("episode", message.stream, answer_key))]
         payload = self.model_dump(mode="json") | {"item": item, "asked": True, "ids": list(dict.fromkeys(ids))}
         if self.undoes is None:
             payload["undoable"] = bool(self.restorable or self.silenced)
         own = Draft(
             stream=message.stream, kind=EpisodeKind.RETRACTED, key=f"retracted:{item}", occurred_at=at, payload=payload
         )
-        notice = {"person": owner_of(own.stream), "entry": self.undoes or str(own.id), "withheld": self.silenced}
+        notice = {"person": parse_owner(own.stream), "entry": self.undoes or str(own.id), "withheld": self.silenced}
         notices = (
             Draft(stream=stream, kind=EpisodeKind.CORRECTION, key=item, occurred_at=at, payload=notice)
             for stream in map(project_address, self.projects)
@@ -83,7 +86,7 @@ def preview_drafts(fold: ProfileFold, message: Episode, drafts: Iterable[Draft])
     return after, events
 
 
-async def load_restored(episodes: Sequence[Episode], journal: Conversations) -> list[Episode]:
+async def load_restored(episodes: Sequence[Episode], journal: ChatJournal) -> list[Episode]:
     """Load the earlier events of the same stream that these events bring back."""
-    found = [await journal.by_id(event_id) for each in episodes for event_id in each.payload.get("restores", ())]
+    found = [await journal.find_by_id(event_id) for each in episodes for event_id in each.payload.get("restores", ())]
     return [each for each in found if each is not None and each.stream == episodes[0].stream]

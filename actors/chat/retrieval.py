@@ -9,19 +9,20 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from itertools import accumulate, islice
 
+from actors.chat.entities import EntitySearch, Redactor
 from actors.chat.project_context import SharedContext
 from actors.dependencies import Principal, TwinDependencies
-from actors.profile.memories import evidence_of
+from actors.profile.memories import cite_memory
 from graph.ontology import twin
-from memory.recall.namespace import Namespace, Search
-from memory.recall.query import Query, read_question
-from memory.recall.surroundings import surroundings
+from memory.retrieval.namespace import MemoryQuery, Namespace
+from memory.retrieval.query import RewrittenQuery, rewrite_query
+from memory.retrieval.surroundings import find_surrounding
 from parley.errors import RetrievalError
-from parley.identity import derived_id, person_group, project_group
+from parley.identity import derive_id, person_group, project_group
 from parley.ports import NewMemory
 from parley.records import Episode, Evidence, Fact, Memory
 from parley.text.credentials import has_credentials
-from parley.text.quotation import cut
+from parley.text.quotation import split_quotable
 
 log = logging.getLogger(__name__)
 
@@ -88,7 +89,7 @@ class Retrieved:
 
     def register(self, memory: Memory) -> Evidence:
         """Convert a memory to evidence, and keep the metadata that evidence has no field for."""
-        evidence = evidence_of(memory)
+        evidence = cite_memory(memory)
         if memory.metadata.get("private"):
             self.private.add(evidence.id)
         if title := memory.metadata.get("thread"):
@@ -104,41 +105,43 @@ class Retrieved:
 class Retrieval:
     """Holds the keyword index of one person's memories, and queries the stores for the rest."""
 
-    def __init__(self, me: Principal, ports: TwinDependencies) -> None:
-        self._me, self._ports = me, ports
-        self._shared = SharedContext(me.uid, ports)
+    def __init__(self, principal: Principal, dependencies: TwinDependencies) -> None:
+        self._principal, self._dependencies = principal, dependencies
+        self._shared = SharedContext(principal.uid, dependencies)
         self._namespace: Namespace | None = None
         self._indexing = asyncio.Lock()
 
-    async def namespace(self) -> Namespace:
+    async def load_namespace(self) -> Namespace:
         """Return the index, which is built on first use. Raises `RetrievalError`."""
         async with self._indexing:
             if self._namespace is None:
-                everything = await self._ports.recall.everything(self._me.uid)
-                self._namespace = await asyncio.to_thread(Namespace, self._me.uid, self._ports.recall, everything)
+                everything = await self._dependencies.recall.list_memories(self._principal.uid)
+                self._namespace = await asyncio.to_thread(
+                    Namespace, self._principal.uid, self._dependencies.recall, everything
+                )
             return self._namespace
 
-    async def written(self, memories: Sequence[NewMemory], gone: Sequence[str]) -> None:
-        """Update the index after the store has gained `memories` and then lost the journal IDs in `gone`."""
+    async def update_index(self, memories: Sequence[NewMemory], removed: Sequence[str]) -> None:
+        """Update the index after the store has gained `memories` and then lost the journal IDs in `removed`."""
         async with self._indexing:
             if self._namespace is not None:
                 for new in memories:
-                    self._namespace.keep(as_stored(self._me.uid, new))
-                self._namespace.forget(gone)
+                    self._namespace.add(as_stored(self._principal.uid, new))
+                self._namespace.forget(removed)
 
-    def holds(self, new: NewMemory) -> bool:
+    def is_indexed(self, new: NewMemory) -> bool:
         """Whether the index has this memory with the same text. No store is queried."""
-        stored = self._namespace.known.get(as_stored(self._me.uid, new).id) if self._namespace else None
+        stored = self._namespace.known.get(as_stored(self._principal.uid, new).id) if self._namespace else None
         return stored is not None and stored.text == new.text
 
-    async def gather(self, request: RetrievalRequest) -> Retrieved:
+    async def gather(self, request: RetrievalRequest, redact: Redactor) -> Retrieved:
         """Query all sources at once. One that is unavailable is named in `missing`."""
-        query = read_question(request.text, [self._me.name, *self._me.aliases])
+        query = rewrite_query(request.text, [self._principal.name, *self._principal.aliases])
         found, started = Retrieved(undated=self._shared.undated), time.perf_counter()
         own, shared = Retrieved(), Retrieved()  # separate results keep the order independent of timing
-        searches = [self._load_turns(request, found), self._search_memories(request, found)]
+        searches = [self._load_turns(request, found), self._search_memories(request, redact, found)]
         if request.projects is None:
-            searches.append(self._search_facts(person_group(self._me.uid), query, own))
+            searches.append(self._search_facts(person_group(self._principal.uid), query, own))
         await asyncio.gather(*searches, self._search_projects(request, query, shared))
         found.add(shared.evidence)
         found.surrounding += shared.surrounding
@@ -148,59 +151,77 @@ class Retrieval:
         return found
 
     async def _load_turns(self, request: RetrievalRequest, found: Retrieved) -> None:
-        turns = await self._ports.journal.turns(self._me.uid, request.session_id, _MAX_TURNS)
+        turns = await self._dependencies.journal.read_turns(self._principal.uid, request.session_id, _MAX_TURNS)
         sent = {turn.payload["message_id"] for turn in turns if turn.payload["sender"] == request.asker}
         found.turns = [
             turn for turn in turns if str(turn.id) != request.event_id and turn.payload["message_id"] in sent
         ]
 
-    async def _search_memories(self, request: RetrievalRequest, found: Retrieved) -> None:
+    async def _search_memories(self, request: RetrievalRequest, redact: Redactor, found: Retrieved) -> None:
         def is_ranked(memory: Memory) -> bool:
             return request.allows(memory) and not _is_question(memory)
 
-        search = Search(request.text, [self._me.name, *self._me.aliases], self._ports.clock.now(), is_ranked)
+        search = MemoryQuery(
+            request.text, [self._principal.name, *self._principal.aliases], self._dependencies.clock.now(), is_ranked
+        )
         try:
-            namespace = await self.namespace()
-            best = (await namespace.search(search))[:MAX_MEMORIES]
+            namespace = await self.load_namespace()
+            if request.projects is None:
+                best = await EntitySearch(
+                    self._dependencies.graph, person_group(self._principal.uid), namespace, redact
+                ).run(search)
+            else:  # the personal graph also holds names from private files, so it is never read for a guest
+                best = await namespace.search(search)
         except RetrievalError:
             found.missing.append("memories")
             return
-        fitting = bisect_right(list(accumulate(len(memory.text) for memory in best)), _MAX_CHARS)
+        fitting = bisect_right(list(accumulate(len(memory.text) for memory in best[:MAX_MEMORIES])), _MAX_CHARS)
         best = best[: max(1, fitting)]
         found.add(map(found.register, best))
         if request.wide:
-            nearby = islice(filter(request.allows, surroundings(best, namespace.known.values())), _MAX_SURROUNDING)
-            questions = namespace.mentioning(request.text, lambda each: _is_question(each) and request.allows(each))
+            nearby = islice(filter(request.allows, find_surrounding(best, namespace.known.values())), _MAX_SURROUNDING)
+            questions = namespace.search_keywords(
+                request.text, lambda each: _is_question(each) and request.allows(each)
+            )
             found.surrounding += [
                 found.register(each) for each in (*nearby, *questions) if not has_credentials(each.text)
             ]
 
-    async def _search_facts(self, group: str, query: Query, found: Retrieved, *, anchored: bool = True) -> None:
-        anchor = twin(self._me.uid, self._me.name) if anchored else None
+    async def _search_facts(
+        self, group: str, query: RewrittenQuery, found: Retrieved, *, anchored: bool = True
+    ) -> None:
+        anchor = twin(self._principal.uid, self._principal.name) if anchored else None
         try:
-            found.facts += await self._ports.graph.search(
-                group, query.dense, anchor=anchor, at=self._ports.clock.now(), grace_days=_GRACE_DAYS, limit=_MAX_FACTS
+            found.facts += await self._dependencies.graph.search(
+                group,
+                query.dense,
+                anchor=anchor,
+                at=self._dependencies.clock.now(),
+                grace_days=_GRACE_DAYS,
+                limit=_MAX_FACTS,
             )
         except RetrievalError:
             found.missing.append("facts" if group.startswith("person-") else f"facts of {group}")
 
-    async def _search_projects(self, request: RetrievalRequest, query: Query, found: Retrieved) -> None:
+    async def _search_projects(self, request: RetrievalRequest, query: RewrittenQuery, found: Retrieved) -> None:
         projects = request.projects
         if projects is None:
-            projects = {project.id for project in await self._ports.people.projects_of(self._me.uid)}
+            projects = {
+                project.id for project in await self._dependencies.people.list_person_projects(self._principal.uid)
+            }
         for project in sorted(projects):
             await self._search_facts(project_group(project), query, found, anchored=request.projects is None)
             try:
-                found.add(await self._shared.nearest(project, query.keywords, _MAX_SHARED))
+                found.add(await self._shared.search(project, query.keywords, _MAX_SHARED))
                 if request.wide:
-                    found.surrounding += await self._shared.nearest(project, query.keywords, _MAX_SURROUNDING)
+                    found.surrounding += await self._shared.search(project, query.keywords, _MAX_SURROUNDING)
             except RetrievalError:
                 found.missing.append(f"project {project}")
 
 
 def _is_question(memory: Memory) -> bool:
     """Earlier questions resemble a new one more than its answer does, so they come last, and only in a wide search."""
-    return memory.metadata["domain"] == "talk" and all(part.endswith("?") for part in cut(memory.text))
+    return memory.metadata["domain"] == "talk" and all(part.endswith("?") for part in split_quotable(memory.text))
 
 
 def as_stored(person: str, new: NewMemory) -> Memory:
@@ -208,7 +229,7 @@ def as_stored(person: str, new: NewMemory) -> Memory:
     part = new.extra.get("part", 0)
     fields = new.model_dump(mode="json", exclude={"text", "extra", "embedded_text"})
     return Memory(
-        id=str(derived_id("memory", person, new.journal_id, part)),
+        id=str(derive_id("memory", person, new.journal_id, part)),
         person=person,
         text=new.text,
         metadata=fields | dict(new.extra),

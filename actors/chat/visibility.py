@@ -10,17 +10,17 @@ from actors.chat.evidence import contains_words, is_source, normalise_text, span
 from actors.chat.interface import AnswerRequest, ChatPassage
 from actors.chat.retrieval import RetrievalRequest, Retrieved
 from actors.profile.attribution import PROJECT
-from actors.profile.corrections import fingerprints, without
+from actors.profile.corrections import drop_forgotten_turns, fingerprint_statements, remove_withheld
 from actors.profile.fold import ProfileFold
-from actors.profile.history import drop_forgotten_turns
+from actors.profile.memories import cite_memory
 from graph.ontology import Relation
 from parley.ports import ChatMessage
 from parley.profile.claims import identify_claim
 from parley.profile.description import describe_value
 from parley.profile.entries import Profile, ProfileEntry
-from parley.records import Episode, Evidence
-from parley.text.quotation import cut
-from parley.text.words import words
+from parley.records import Episode, Evidence, Memory
+from parley.text.quotation import split_quotable
+from parley.text.words import split_words
 
 _BOOKKEEPING = frozenset({Relation.HAS_TWIN, Relation.AUTHORED, Relation.MENTIONS, Relation.CHATTED, Relation.ON})
 
@@ -41,6 +41,13 @@ def build_request(search: RetrievalRequest, found: Retrieved, fold: ProfileFold,
     )
 
 
+def redact_memory(fold: ProfileFold, memory: Memory) -> str:
+    """Return a memory's text without what its owner has forgotten or corrected."""
+    if memory.metadata["journal_id"] in fold.forgotten:
+        return ""
+    return _View(fold, None).redact(cite_memory(memory)).quote
+
+
 class _View:
     """What one sender may see. `projects` is None for the owner."""
 
@@ -51,15 +58,15 @@ class _View:
             for entry in fold.profile.entries
             if fold.profile.corrected.get(entry.id) == "not_any_more" or (entry.private and not self._is_owner)
         ]
-        self._withheld = fold.silenced | fingerprints(self._hidden)
-        self.profile = self._redact_profile(fold.profile if projects is None else fold.shared_profile(projects))
+        self._withheld = fold.silenced | fingerprint_statements(self._hidden)
+        self.profile = self._redact_profile(fold.profile if projects is None else fold.build_shared_profile(projects))
 
     def build_passages(self, found: Retrieved) -> list[ChatPassage]:
         """Return the retrieved texts that are not part of the profile, each once, best first."""
         fold = self._fold
         excluded = {*fold.forgotten, *fold.statements, *(each.evidence_id for each in fold.profile.busy)}
         texts = [*found.evidence, *self._convert_facts(found), *found.surrounding]
-        allowed = [self._redact(each) for each in texts if each.id.partition(":")[0] not in excluded]
+        allowed = [self.redact(each) for each in texts if each.id.partition(":")[0] not in excluded]
         claims = set(map(identify_claim, self.profile.current))
         ended = (entry for entry in self.profile.entries if entry.superseded_at and not entry.is_ending)
         outdated = [entry for entry in ended if identify_claim(entry) not in claims]
@@ -83,7 +90,7 @@ class _View:
         return [
             ChatMessage(role="assistant" if turn.payload["role"] == "twin" else "user", content=text)
             for turn in drop_forgotten_turns(turns, self._fold.forgotten, self._withheld)
-            if (text := without(turn.payload["content"], self._withheld))
+            if (text := remove_withheld(turn.payload["content"], self._withheld))
         ]
 
     def _convert_facts(self, found: Retrieved) -> Iterator[Evidence]:
@@ -107,16 +114,16 @@ class _View:
         entries = tuple(redact(entry) for entry in profile.entries if entry.id not in hidden)
         return profile.model_copy(update={"entries": entries})
 
-    def _redact(self, evidence: Evidence) -> Evidence:
-        text = without(evidence.quote, self._withheld)
+    def redact(self, evidence: Evidence) -> Evidence:
+        text = remove_withheld(evidence.quote, self._withheld)
         for entry in (entry for entry in self._hidden if is_source(evidence, entry)):
-            for sentence in cut(text):  # a quote may be only part of a sentence
+            for sentence in split_quotable(text):  # a quote may be only part of a sentence
                 if contains_words(sentence, entry.quote):
                     text = text.replace(sentence, "").strip()
         return evidence.model_copy(update={"quote": text})
 
     def _is_withheld(self, text: str) -> bool:
-        return without(text, self._withheld) != text
+        return remove_withheld(text, self._withheld) != text
 
 
 def _credit_project(texts: Sequence[Evidence]) -> Iterator[Evidence]:
@@ -131,11 +138,13 @@ def _drop_copies(texts: Iterable[Evidence]) -> list[Evidence]:
     """Drop empty texts, repeated ones, and a project's copy of a place in a file that is included already."""
     kept: dict[object, Evidence] = {}
     for each in texts:
-        if words(each.quote) and not _is_covered(each, kept.values()):
+        if split_words(each.quote) and not _is_covered(each, kept.values()):
             kept.setdefault((each.whose, each.speaker, each.valid_from, normalise_text(each.quote)), each)
     return list(kept.values())
 
 
 def _is_covered(text: Evidence, others: Iterable[Evidence]) -> bool:
     same_place = [other.quote for other in others if spans_overlap(text.span, other.span)]
-    return bool(same_place) and all(any(sentence in quote for quote in same_place) for sentence in cut(text.quote))
+    return bool(same_place) and all(
+        any(sentence in quote for quote in same_place) for sentence in split_quotable(text.quote)
+    )

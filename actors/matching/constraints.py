@@ -1,4 +1,7 @@
-"""Interval and price arithmetic, shared by both matchers. Nothing here reads text or looks at a second option."""
+"""Interval and price arithmetic, shared by both matchers.
+
+Nothing here reads text or looks at a second option.
+"""
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
@@ -18,13 +21,13 @@ from parley.schedule import Interval, Recurrence, expand
 WAKING_HOURS = (time(9), time(22))
 """The part of a day in which a whole-day option could take place."""
 
-LONG_STRETCH = timedelta(hours=4)
+MIN_FREE_STRETCH = timedelta(hours=4)
 """A whole day is possible while one free stretch of this length is left."""
 
-TRIP = timedelta(days=3, hours=1)
+MAX_ROUTINE_CONFLICT = timedelta(days=3, hours=1)
 """Weekly routines do not rule out anything longer than this. The extra hour allows for a clock change."""
 
-PERIOD = timedelta(days=27)
+MAX_FIXED_PERIOD = timedelta(days=27)
 """Anything longer, such as "July", is a period in which the exact days are still to be chosen."""
 
 WHOLE_DAY = timedelta(hours=20)
@@ -78,7 +81,10 @@ def assess_typed(request: MatchRequest, option: MatchOption) -> Assessment:
 
 
 def list_open_constraints(profile: Profile, option: MatchOption, assessment: Assessment) -> list[ProfileEntry]:
-    """List the hard constraints that have no check yet. In an assignment, capacity is checked over all tasks later."""
+    """List the hard constraints that have no check yet.
+
+    In an assignment, capacity is checked over all tasks later.
+    """
     checked = {check.evidence_id for check in assessment.checks}
     if option.kind is IssueKind.ASSIGNMENT:
         checked |= {entry.id for entry in profile.constraints if isinstance(entry.value, Capacity)}
@@ -99,7 +105,10 @@ def has_time(option: MatchOption) -> bool:
 
 
 def is_in_force(entry: ProfileEntry, candidate: Candidate, asked_at: datetime) -> bool:
-    """Return whether an entry holds at an option's time. An undated option may be at any time after `asked_at`."""
+    """Return whether an entry holds at an option's time.
+
+    An undated option may be at any time after `asked_at`.
+    """
     if entry.valid_until is not None and entry.valid_until <= (candidate.start or asked_at):
         return False
     return candidate.end is None or entry.valid_from <= entry.stated_at or entry.valid_from < candidate.end
@@ -204,7 +213,11 @@ def _count_units(unit: PriceUnit | None, candidate: Candidate, nights: int | Non
         return Decimal(1)
     if unit == "night" and nights:
         return Decimal(nights)
-    if candidate.start is None or candidate.end is None or (length := candidate.end - candidate.start) > PERIOD:
+    if (
+        candidate.start is None
+        or candidate.end is None
+        or (length := candidate.end - candidate.start) > MAX_FIXED_PERIOD
+    ):
         return None
     if unit == "hour":
         return Decimal(str(length / timedelta(hours=1))) if timedelta() < length < WHOLE_DAY else None
@@ -235,7 +248,9 @@ class _Agenda:
         self._windows = self._list_windows()
         self._entries = [(entry, entry.value) for entry in profile.current if isinstance(entry.value, Availability)]
         appointments = list(self._find_appointments())
-        self.displaced_hours = sum(_measure(each.spans) / timedelta(hours=1) for each in appointments if each.certain)
+        self.displaced_hours = sum(
+            _sum_durations(each.spans) / timedelta(hours=1) for each in appointments if each.certain
+        )
         self._tentative = [span for each in appointments if not each.certain for span in each.spans]
         conflicts = [*(each for each in appointments if each.certain), *self._find_stated_conflicts()]
         self.conflicts = [each for each in conflicts if _intersect(each.spans, self._windows)]
@@ -261,7 +276,7 @@ class _Agenda:
     def find_covering_entries(self) -> Iterator[tuple[ProfileEntry, Availability]]:
         """Yield the entries that describe the interval. Avoiding some hours says nothing about a whole day."""
         for entry, value in self._entries:
-            if value.state == "unavailable" or (self._length > TRIP and _is_weekly(value)):
+            if value.state == "unavailable" or (self._length > MAX_ROUTINE_CONFLICT and _is_weekly(value)):
                 continue
             covered = _intersect(self._expand(value), self._find_scope(entry, value))
             needed = 0.5 if self._length < WHOLE_DAY or value.state == "avoided" else 0.2
@@ -270,7 +285,7 @@ class _Agenda:
 
     def measure_share(self, spans: Iterable[Span]) -> float:
         """Return how much of the relevant hours the spans cover, from 0 to 1."""
-        return _measure(_intersect(self._windows, spans)) / _measure(self._windows)
+        return _sum_durations(_intersect(self._windows, spans)) / _sum_durations(self._windows)
 
     def _list_windows(self) -> list[Span]:
         if self._length < WHOLE_DAY:
@@ -284,13 +299,13 @@ class _Agenda:
         taken = [span for conflict in conflicts for span in conflict.spans]
         if self._length < WHOLE_DAY:
             return bool(taken)
-        away = [span for conflict in conflicts if conflict.kind == "absence" for span in conflict.spans]
-        if self._length > PERIOD:
-            return self.measure_share(away) > 0.5 or self.measure_share(taken) > 0.9
+        absences = [span for conflict in conflicts if conflict.kind == "absence" for span in conflict.spans]
+        if self._length > MAX_FIXED_PERIOD:
+            return self.measure_share(absences) > 0.5 or self.measure_share(taken) > 0.9
         only_routines = all(conflict.kind == "routine" for conflict in conflicts)
-        needed = DEFAULT_DURATION if only_routines else LONG_STRETCH
-        return _measure(_intersect(self._windows, away)) >= LONG_STRETCH or not all(
-            any(end - start >= min(needed, _measure([window])) for start, end in _subtract([window], taken))
+        needed = DEFAULT_DURATION if only_routines else MIN_FREE_STRETCH
+        return _sum_durations(_intersect(self._windows, absences)) >= MIN_FREE_STRETCH or not all(
+            any(end - start >= min(needed, _sum_durations([window])) for start, end in _subtract([window], taken))
             for window in self._windows
         )
 
@@ -298,7 +313,10 @@ class _Agenda:
         """Whether the result depends on something unknown, such as the hour of a whole-day option."""
         if self._length < WHOLE_DAY:
             return True
-        return conflict.kind != "appointment" and _measure(_intersect(self._windows, conflict.spans)) >= LONG_STRETCH
+        return (
+            conflict.kind != "appointment"
+            and _sum_durations(_intersect(self._windows, conflict.spans)) >= MIN_FREE_STRETCH
+        )
 
     def _find_appointments(self) -> Iterator[_Conflict]:
         titles = Counter(known.busy.title for known in self._profile.busy if known.busy.all_day)
@@ -307,30 +325,32 @@ class _Agenda:
             span = _localise_days(busy.start, busy.end, self._zone) if busy.all_day else (busy.start, busy.end)
             if span[0] < self._span[1] and span[1] > self._span[0]:
                 # A single day whose title repeats is a reminder, such as bin day.
-                away = busy.all_day and (titles[busy.title] == 1 or busy.end - busy.start > timedelta(hours=25))
+                is_absence = busy.all_day and (titles[busy.title] == 1 or busy.end - busy.start > timedelta(hours=25))
                 spans = _intersect([self._span], [span])
-                yield _Conflict(known.evidence_id, spans, "absence" if away else "appointment", not busy.unsure)
+                yield _Conflict(known.evidence_id, spans, "absence" if is_absence else "appointment", not busy.unsure)
 
     def _find_stated_conflicts(self) -> Iterator[_Conflict]:
         for entry, value in self._entries:
-            may_pause = self._length > TRIP and value.state == "unavailable" and _is_weekly(value)
-            if not value.is_hard or (may_pause and (entry.status == "suggested" or self._length > PERIOD)):
+            may_pause = self._length > MAX_ROUTINE_CONFLICT and value.state == "unavailable" and _is_weekly(value)
+            if not value.is_hard or (may_pause and (entry.status == "suggested" or self._length > MAX_FIXED_PERIOD)):
                 continue
-            away = value.state == "unavailable" and any(each.end - each.start >= WHOLE_DAY for each in value.intervals)
+            is_absence = value.state == "unavailable" and any(
+                each.end - each.start >= WHOLE_DAY for each in value.intervals
+            )
             for certain in (False,) if may_pause else (True, False):
                 taken = self._find_taken_time(entry, value, certain=certain)
-                yield _Conflict(entry.id, taken, "absence" if away else "routine", certain)
+                yield _Conflict(entry.id, taken, "absence" if is_absence else "routine", certain)
 
     def _find_taken_time(self, entry: ProfileEntry, value: Availability, *, certain: bool) -> list[Span]:
         """Return the time that an entry rules out for `certain`, or else all the time that it may rule out."""
         taken = self._find_scope(entry, value)
         if value.state == "unavailable":
-            taken = _intersect(taken, self._expand(value, generously=not certain))
+            taken = _intersect(taken, self._expand(value, widen=not certain))
         for other, times in self._entries:
             same_sentence = value.state == times.state == "only" and other.quote == entry.quote
             trusted = certain or other.status == "confirmed" or entry.status == "suggested"
             if same_sentence or (trusted and _is_exception(other, times, entry, value)):
-                free = _intersect(self._expand(times, generously=certain), self._find_scope(other, times))
+                free = _intersect(self._expand(times, widen=certain), self._find_scope(other, times))
                 taken = _subtract(taken, free)
         return taken
 
@@ -339,14 +359,14 @@ class _Agenda:
         valid = _intersect([self._span], [(start, entry.valid_until or self._span[1])])
         return _subtract(valid, [(each.start, each.end) for each in value.exceptions])
 
-    def _expand(self, value: Availability, *, generously: bool = False) -> list[Span]:
-        """Expand the times. `generously` includes every time at which a rule without a first day might apply."""
+    def _expand(self, value: Availability, *, widen: bool = False) -> list[Span]:
+        """Expand the times. `widen` includes every time at which a rule without a first day might apply."""
         zone = load_zone(value.timezone) if value.timezone else self._zone
         window = Interval(start=self._span[0], end=self._span[1])
         intervals = list(value.intervals)
         for recurrence in value.recurrences:
             found = expand(recurrence, window, zone)
-            if found is None and generously:
+            if found is None and widen:
                 widened = expand(_drop_counting(recurrence), window, zone)
                 found = [window] if widened is None else widened
             intervals += found or []
@@ -368,7 +388,7 @@ def _assess_time(request: MatchRequest, option: MatchOption) -> Assessment:
         statuses |= agenda.check_conflicts()
         contributions = _score_time(agenda)
         hours = agenda.displaced_hours if agenda.displaced_hours or agenda.find_covering_calendars() else None
-    elif (recurrence := candidate.attributes.recurrence) and (agendas := _sample(recurrence, profile, request)):
+    elif (recurrence := candidate.attributes.recurrence) and (agendas := _sample_agendas(recurrence, profile, request)):
         statuses |= _check_occurrences(agendas, any_day=recurrence.rrule == "FREQ=DAILY")
         scores = Counter(score for agenda in agendas for score in _score_time(agenda))
         contributions = [score for score in _score_time(agendas[0]) if scores[score] > 2 or "BY" in recurrence.rrule]
@@ -386,7 +406,7 @@ def _assess_time(request: MatchRequest, option: MatchOption) -> Assessment:
     return Assessment(checks=tuple(checks), contributions=tuple(contributions), displaced_hours=hours)
 
 
-def _sample(recurrence: Recurrence, profile: Profile, request: MatchRequest) -> list[_Agenda]:
+def _sample_agendas(recurrence: Recurrence, profile: Profile, request: MatchRequest) -> list[_Agenda]:
     """Build agendas for the next occurrences of an undated option. The calendar does not apply to those."""
     zone = load_zone(request.timezone)
     tomorrow = datetime.combine(request.asked_at.astimezone(zone).date() + timedelta(days=1), time(), zone)
@@ -423,7 +443,8 @@ def _score_time(agenda: _Agenda) -> list[ScoreContribution]:
     elif calendars := agenda.find_covering_calendars():
         scores.append((calendars[0], 0.4, "is free then"))
     return [
-        ScoreContribution(evidence_id=key, weight=weight, confidence=0.9, reason=why) for key, weight, why in scores
+        ScoreContribution(evidence_id=key, weight=weight, confidence=0.9, reason=reason)
+        for key, weight, reason in scores
     ]
 
 
@@ -492,5 +513,5 @@ def _intersect(spans: Iterable[Span], others: Iterable[Span]) -> list[Span]:
     return _subtract(spans, _subtract(spans, others))
 
 
-def _measure(spans: Iterable[Span]) -> timedelta:
+def _sum_durations(spans: Iterable[Span]) -> timedelta:
     return sum((end - start for start, end in spans), timedelta())

@@ -51,7 +51,10 @@ class MatchRequest(Value):
 
 
 class ScoreContribution(Value):
-    """Evidence against (`weight` down to -1) or for (up to 1) an option. `reason` follows the person's name."""
+    """Evidence against (`weight` down to -1) or for (up to 1) an option.
+
+    `reason` follows the person's name.
+    """
 
     evidence_id: str
     weight: float = Field(ge=-1, le=1)
@@ -60,7 +63,10 @@ class ScoreContribution(Value):
 
 
 class Assessment(Value):
-    """How one option suits the person. `displaced_hours` is the time of appointments that it overlaps, if known."""
+    """How one option suits the person.
+
+    `displaced_hours` is the time of appointments that it overlaps, if known.
+    """
 
     checks: tuple[ConstraintCheck, ...] = ()
     contributions: tuple[ScoreContribution, ...] = ()
@@ -68,7 +74,7 @@ class Assessment(Value):
 
 
 class MatchResult(Value):
-    """One assessment per option, in order, and the number of LLM judgements that were `rejected`, by reason."""
+    """One assessment per option, in order. `rejected` counts discarded LLM judgements by reason."""
 
     assessments: tuple[Assessment, ...]
     rejected: dict[str, int] = Field(default_factory=dict)
@@ -102,6 +108,8 @@ type Screen = Callable[[MatchRequest, MatchOption, Sequence[ProfileEntry]], Scre
 
 
 class OptionMatcher(Protocol):
+    """Judges options against one person's profile, with an LLM or offline."""
+
     async def match(self, request: MatchRequest) -> MatchResult:
         """Assess each option. Its constraint checks never depend on the other options."""
         ...

@@ -4,11 +4,10 @@ from collections.abc import Iterable
 
 from actors.matching.constraints import assess_typed, list_open_constraints
 from actors.matching.interface import MatchOption, MatchRequest, Screen, Suggestions
-from actors.matching.words import content_words
 from parley.attributes import OptionAttributes
 from parley.ballots import Candidate
 from parley.text.foods import translate_food
-from parley.text.stemming import stem
+from parley.text.words import list_content_words, stem
 
 
 def build_candidate(label: str, attributes: OptionAttributes | None = None) -> Candidate:
@@ -22,7 +21,7 @@ def build_candidate(label: str, attributes: OptionAttributes | None = None) -> C
 def select_candidates(
     request: MatchRequest, issue: str, candidates: Iterable[Candidate], limit: int, screen: Screen
 ) -> Suggestions:
-    """Keep the first `limit` candidates that are new and that the person's own constraints do not rule out."""
+    """Keep the first `limit` candidates that are new and violate none of the person's constraints."""
     seen = {_derive_id(option.candidate.label) for option in request.options}
     selected: list[Candidate] = []
     for candidate in candidates:
@@ -39,4 +38,4 @@ def select_candidates(
 
 
 def _derive_id(label: str) -> str:
-    return ("-".join(map(stem, content_words(translate_food(label)))) or label.casefold())[:128]
+    return ("-".join(map(stem, list_content_words(translate_food(label)))) or label.casefold())[:128]

@@ -21,7 +21,7 @@ _SCORING_THREAD = ThreadPoolExecutor(1, "scoring")
 
 
 async def run_scoring[*A, T](work: Callable[[*A], T], *args: *A) -> T:
-    """Run CPU-bound scoring in the one thread that all rooms share, so that many rooms cannot starve a chat."""
+    """Run CPU-bound scoring in one shared thread, so that many rooms cannot starve a chat."""
     context = copy_context()
     return await asyncio.get_running_loop().run_in_executor(_SCORING_THREAD, lambda: context.run(work, *args))
 
@@ -32,7 +32,7 @@ class SimilarityService:
     def __init__(self, embedder: Embedder) -> None:
         self._embedder = embedder
 
-    async def vectors(self, texts: Iterable[str]) -> dict[str, Vector]:
+    async def embed_texts(self, texts: Iterable[str]) -> dict[str, Vector]:
         """Return the unit vector of each distinct text, in order."""
         cache = _get_cache(self._embedder)  # taken once, so that nothing enters the new cache after an erasure
         wanted = list(dict.fromkeys(texts))
@@ -51,7 +51,7 @@ class SimilarityService:
         """Return cosine similarities from -1 to 1, shape (rows, columns)."""
         if not rows or not columns:
             return np.zeros((len(rows), len(columns)), dtype=np.float32)
-        vectors = await self.vectors([*rows, *columns])
+        vectors = await self.embed_texts([*rows, *columns])
         return np.stack([vectors[text] for text in rows]) @ np.stack([vectors[text] for text in columns]).T
 
 

@@ -1,4 +1,4 @@
-"""Reasons and questions. They are templates over typed values, so they never hold text that an LLM judge wrote."""
+"""Templates for reasons and questions. They use only typed values, never text that an LLM wrote."""
 
 from parley.attributes import ConstraintCheck, ConstraintStatus
 from parley.ballots import Candidate
@@ -16,7 +16,7 @@ from parley.profile.values import (
     Skill,
     TextConstraint,
 )
-from parley.text.quotation import quoted
+from parley.text.quotation import quote_text
 
 NOT_FREE = "is not free then"
 MAX_QUOTED_CHARS = 120
@@ -53,7 +53,10 @@ def build_calendar_check(evidence_id: str, candidate: Candidate, status: Constra
 def build_passage_check(
     evidence_id: str, quote: str, candidate: Candidate, status: ConstraintStatus
 ) -> ConstraintCheck:
-    """Build the check for a constraint that only a passage states. The person has never seen it, so they are asked."""
+    """Build the check for a constraint that only a passage states.
+
+    The person has never seen it, so they are asked.
+    """
     if status == "met":
         return ConstraintCheck(evidence_id=evidence_id, status=status)
     reason, question = _describe_constraint(None, certain=status == "violated"), _ask_about_quote(quote, candidate)
@@ -130,4 +133,4 @@ def _name_diet(diet: Diet) -> str:
 
 
 def _quote_briefly(text: str) -> str:
-    return quoted(text if len(text) <= MAX_QUOTED_CHARS else f"{text[:MAX_QUOTED_CHARS]}…")
+    return quote_text(text if len(text) <= MAX_QUOTED_CHARS else f"{text[:MAX_QUOTED_CHARS]}…")

@@ -1,1 +1,1 @@
-"""What a person would say to what nobody asked them, learned from decisions: their own and their project's."""
+"""Predict a person's votes from their own earlier decisions and those of their project."""

@@ -1,11 +1,12 @@
-"""Bayesian ordinal matrix factorisation of votes: disagree < pass < agree (pure).
+"""Bayesian ordinal matrix factorisation of votes: disagree < pass < agree.
 
-A person has a position u = (1, x), a statement a position v, both with normal priors; their affinity is z = u·v.
-The three votes have the logits (-z/2, c, z/2), an adjacent-category model (Agresti, Analysis of Ordinal Categorical
-Data, ch. 4): c is how readily this person passes plus how readily this statement is passed, and whoever takes a side
-agrees with chance sigmoid(z). Posteriors are Gaussian and variational (Opper and Archambeau 2009), each update one
-Newton step in closed form. The statements' prior is learned, and its mean is a kernel regression on their texts.
-Why this likelihood, and what each part is worth: docs/decisions/predicting-votes.md.
+A person has a position u = (1, x) and a statement a position v, both with normal priors. Their affinity is z = u·v. The
+three votes have the logits (-z/2, c, z/2), an adjacent-category model (Agresti, Analysis of Ordinal Categorical Data,
+ch. 4). The pass bias c is the sum of the person's and the statement's. A person who does not pass agrees with
+probability sigmoid(z).
+
+Posteriors are variational Gaussians (Opper and Archambeau 2009), updated by closed-form Newton steps. The statements'
+prior is learned; its mean is a kernel regression on their texts.
 """
 
 from dataclasses import dataclass
@@ -21,35 +22,42 @@ type Integers = NDArray[np.intp]
 RANK = 14
 ROUNDS = 24
 PASS_WEIGHT = 0.75
-"""How much a pass tells of a position, beside a side that was taken: many pass what they did not understand."""
+"""The weight of a pass relative to other votes. People often pass on what they did not understand."""
 TEXT_RIDGE = 1.0
 PRIOR_STATEMENTS = 5
-"""The statements' prior starts out as if so many had been seen: a small group has too few to learn it from."""
-_STEP = 0.8  # of a Newton step: whole ones oscillate where votes are unanimous
-_USUAL_PASS = -0.7
+"""The prior's pseudo-count. A small group has too few statements to learn the prior from."""
+_DAMPING = 0.8  # Full Newton steps oscillate on unanimous votes.
+_BASE_PASS_LOGIT = -0.7
 _UPPER = np.triu_indices(RANK + 1)  # symmetric matrices are multiplied as their upper halves
-_TWICE = (2 - np.eye(RANK + 1, dtype=np.float32))[_UPPER]
+_OFF_DIAGONAL_WEIGHTS = (2 - np.eye(RANK + 1, dtype=np.float32))[_UPPER]
 _NODES = ((-(3**0.5), 1 / 6), (0.0, 2 / 3), (3**0.5, 1 / 6))  # Gauss-Hermite
 
 
 class Votes(NamedTuple):
-    """Three arrays of one length: who, on what, and -1 (disagree), 0 (pass) or 1 (agree). A pair occurs once."""
+    """Parallel arrays of person index, statement index and vote (-1, 0 or 1), with each pair at most once."""
 
     person: Integers
     statement: Integers
     value: Integers
 
-    def where(self, kept: NDArray[np.bool_] | Integers) -> "Votes":
-        return Votes(self.person[kept], self.statement[kept], self.value[kept])
+    def select(self, selection: NDArray[np.bool_] | Integers) -> "Votes":
+        """Return the votes selected by a boolean mask or an index array."""
+        return Votes(self.person[selection], self.statement[selection], self.value[selection])
 
 
 @dataclass(frozen=True)
 class Positions:
-    """Posteriors of n people or statements: `mean` (n, d), `covariance` (n, d, d), `passing` (n,), their part of c."""
+    """Gaussian posteriors of n people or statements in d = RANK + 1 dimensions.
+
+    Attributes:
+        mean: Shape (n, d).
+        covariance: Shape (n, d, d).
+        pass_bias: Their contribution to the logit of a pass, shape (n,).
+    """
 
     mean: Floats
     covariance: Floats
-    passing: Floats
+    pass_bias: Floats
 
     def __len__(self) -> int:
         return len(self.mean)
@@ -60,133 +68,153 @@ class Positions:
         return self.covariance[:, *_UPPER] + self.mean[:, _UPPER[0]] * self.mean[:, _UPPER[1]]
 
 
-def fit(votes: Votes, likeness: Floats, seed: int = 0) -> Positions:
-    """The statements' positions. `likeness` (statements, statements): a kernel of their texts."""
-    people = strangers(int(votes.person.max(initial=0)) + 1)
-    prior = _StatementPrior(likeness, np.bincount(votes.statement, minlength=len(likeness)))
-    start = np.random.default_rng(seed).normal(0, 0.3, (len(likeness), RANK + 1)).astype(np.float32)
+def fit_statements(votes: Votes, kernel: Floats, seed: int = 0) -> Positions:
+    """Fit the statements' positions by alternating updates of people and statements.
+
+    Args:
+        votes: The training votes.
+        kernel: The similarity of the statements' texts, shape (statements, statements).
+        seed: Seeds the random initial positions.
+    """
+    people = initialise_people(int(votes.person.max(initial=0)) + 1)
+    prior = _StatementPrior(kernel, np.bincount(votes.statement, minlength=len(kernel)))
+    start = np.random.default_rng(seed).normal(0, 0.3, (len(kernel), RANK + 1)).astype(np.float32)
     statements = Positions(start, np.zeros((*start.shape, RANK + 1), np.float32), np.zeros(len(start)))
     transposed = Votes(votes.statement, votes.person, votes.value)
     for round in range(ROUNDS):
-        people = update(people, statements, votes)
-        site = _site(statements, people, transposed)
+        people = update_people(people, statements, votes)
+        site = _compute_site(statements, people, transposed)
         covariance = np.linalg.inv(prior.precision + site.precision).astype(np.float32)
         mean = np.einsum("nij,nj->ni", covariance, prior.mean @ prior.precision + site.shift)
-        statements = Positions(_towards(statements.mean, mean), covariance, site.passing)
+        statements = Positions(_damp_step(statements.mean, mean), covariance, site.pass_bias)
         if round >= ROUNDS // 6:  # before that the positions are mostly their random start
             prior.learn(statements)
     return statements
 
 
-def strangers(count: int) -> Positions:
-    """People of whom nothing is known."""
+def initialise_people(count: int) -> Positions:
+    """Return the prior positions of `count` people who have not voted."""
     constant = np.eye(RANK + 1, dtype=np.float32)[0]
     return Positions(np.tile(constant, (count, 1)), np.tile(np.diag(1 - constant), (count, 1, 1)), np.zeros(count))
 
 
-def update(people: Positions, statements: Positions, votes: Votes, steps: int = 1) -> Positions:
-    """People after Newton steps on all their votes so far; the statements stay where they are."""
+def update_people(people: Positions, statements: Positions, votes: Votes, steps: int = 1) -> Positions:
+    """Update the people's positions by `steps` Newton steps on all their votes, with statements fixed."""
     for _ in range(steps):
-        site = _site(people, statements, votes)
+        site = _compute_site(people, statements, votes)
         mean, covariance = people.mean.copy(), np.zeros_like(people.covariance)
         covariance[:, 1:, 1:] = np.linalg.inv(np.eye(RANK) + site.precision[:, 1:, 1:])
         mean[:, 1:] = np.einsum("nij,nj->ni", covariance[:, 1:, 1:], site.shift[:, 1:] - site.precision[:, 1:, 0])
-        people = Positions(_towards(people.mean, mean), covariance, site.passing)
+        people = Positions(_damp_step(people.mean, mean), covariance, site.pass_bias)
     return people
 
 
-def place(count: int, statements: Positions, votes: Votes) -> Positions:
-    """Where people 0 to `count` - 1 stand by these votes."""
-    return update(strangers(count), statements, votes, steps=8)
+def fit_people(count: int, statements: Positions, votes: Votes) -> Positions:
+    """Infer the positions of people 0 to `count` - 1 from their votes, with statements fixed."""
+    return update_people(initialise_people(count), statements, votes, steps=8)
 
 
-def log_odds(people: Positions, statements: Positions) -> Floats:
-    """(people, statements): of agreeing rather than disagreeing, by MacKay's approximation (1992)."""
-    mean, variance = _affinity(people, statements)
+def compute_log_odds(people: Positions, statements: Positions) -> Floats:
+    """Return the log odds of agreeing over disagreeing, shape (people, statements), after MacKay (1992)."""
+    mean, variance = _compute_affinity(people, statements)
     return mean / np.sqrt(1 + np.pi / 8 * variance)
 
 
-def residuals(people: Positions, statements: Positions, votes: Votes) -> Floats:
-    """(2, people, statements): by how much each vote is above what was expected, and the variance of that; else 0."""
-    odds, table = log_odds(people, statements), np.zeros((2, len(people), len(statements)), np.float32)
+def compute_residuals(people: Positions, statements: Positions, votes: Votes) -> Floats:
+    """Return each vote's excess over its expectation and its variance, shape (2, people, statements).
+
+    Cells without a vote are 0.
+    """
+    odds, table = compute_log_odds(people, statements), np.zeros((2, len(people), len(statements)), np.float32)
     expected = odds[votes.person, votes.statement]
-    table[:, votes.person, votes.statement] = _expected_derivatives(
-        votes.value.astype(np.float32), expected, np.zeros_like(expected), _pass_odds(people, statements, votes)
+    table[:, votes.person, votes.statement] = _average_derivatives(
+        votes.value.astype(np.float32), expected, np.zeros_like(expected), _compute_pass_odds(people, statements, votes)
     )[:2]
     return table
 
 
-def information(people: Positions, statements: Positions, stakes: Floats) -> Floats:
-    """(people, statements): by how much the answer to each is expected to lessen the doubt about all that is open.
+def compute_information_gain(people: Positions, statements: Positions, stakes: Floats) -> Floats:
+    """Estimate how much each answer would reduce the uncertainty about a person's other votes.
 
-    `stakes` (statements,) is how much each matters. Doubt is the variance of the chance to agree that comes from
-    not knowing the person; an answer lowers their covariance by rank one (A-optimal design, Cohn 1996). A yes or no
-    tells less of a wide posterior than its curvature promises: hence the 2, set on held-out votes.
+    Uncertainty is the variance of the probability of agreement. An answer is a rank-one update of the person's
+    covariance (A-optimal design, Cohn 1996). The curvature overstates what a binary answer reveals about a wide
+    posterior; the factor 2 corrects that and was set on held-out votes.
+
+    Args:
+        people: The people's positions.
+        statements: The statements' positions.
+        stakes: How much each statement matters, shape (statements,).
+
+    Returns:
+        The expected gain, shape (people, statements).
     """
-    chance = sigmoid(log_odds(people, statements))
-    doubt = chance * (1 - chance)
+    probability = sigmoid(compute_log_odds(people, statements))
+    uncertainty = probability * (1 - probability)
     outer = np.einsum("ni,nj->nij", statements.mean, statements.mean).reshape(len(statements), -1)
-    at_stake = ((stakes * doubt**2) @ outer).reshape(people.covariance.shape)
+    at_stake = ((stakes * uncertainty**2) @ outer).reshape(people.covariance.shape)
     gain = (people.covariance @ at_stake @ people.covariance).reshape(len(people), -1) @ outer.T
-    telling = doubt * sigmoid(1 - _USUAL_PASS - statements.passing)
-    return gain * telling / (1 + 2 * telling * _affinity(people, statements)[1])
+    curvature = uncertainty * sigmoid(1 - _BASE_PASS_LOGIT - statements.pass_bias)
+    return gain * curvature / (1 + 2 * curvature * _compute_affinity(people, statements)[1])
 
 
 def sigmoid(logits: Floats) -> Floats:
+    """Apply the logistic function element-wise, without overflow."""
     return 0.5 + 0.5 * np.tanh(logits / 2)
 
 
-def _towards(before: Floats, after: Floats) -> Floats:
-    return (before + _STEP * (after - before)).astype(np.float32)
+def _damp_step(before: Floats, after: Floats) -> Floats:
+    return (before + _DAMPING * (after - before)).astype(np.float32)
 
 
-def _symmetric(upper: Floats) -> Floats:
+def _unpack_symmetric(upper: Floats) -> Floats:
     whole = np.empty((*upper.shape[:-1], RANK + 1, RANK + 1), upper.dtype)
     whole[..., *_UPPER] = whole[..., *_UPPER[::-1]] = upper
     return whole
 
 
-def _pass_odds(rows: Positions, columns: Positions, votes: Votes) -> Floats:
-    return np.exp(_USUAL_PASS + rows.passing[votes.person] + columns.passing[votes.statement], dtype=np.float32)
+def _compute_pass_odds(rows: Positions, columns: Positions, votes: Votes) -> Floats:
+    return np.exp(
+        _BASE_PASS_LOGIT + rows.pass_bias[votes.person] + columns.pass_bias[votes.statement], dtype=np.float32
+    )
 
 
-def _affinity(rows: Positions, columns: Positions) -> tuple[Floats, Floats]:
-    """Mean and variance of z, each (rows, columns)."""
+def _compute_affinity(rows: Positions, columns: Positions) -> tuple[Floats, Floats]:
+    """Return the mean and the variance of z, each of shape (rows, columns)."""
     mean = rows.mean @ columns.mean.T
-    return mean, np.maximum((rows.moment * _TWICE) @ columns.moment.T - mean**2, 0)
+    return mean, np.maximum((rows.moment * _OFF_DIAGONAL_WEIGHTS) @ columns.moment.T - mean**2, 0)
 
 
 class _Site(NamedTuple):
-    """What votes say of each row, as a Gaussian's natural parameters, and its readiness to pass after them."""
+    """Each row's likelihood as the natural parameters of a Gaussian, and its updated pass bias."""
 
     precision: Floats
     shift: Floats
-    passing: Floats
+    pass_bias: Floats
 
 
-def _site(rows: Positions, columns: Positions, votes: Votes) -> _Site:
+def _compute_site(rows: Positions, columns: Positions, votes: Votes) -> _Site:
     """The model is symmetric: rows are people and columns statements, or the other way round."""
     row, column, value = votes
-    mean, variance = (each[row, column] for each in _affinity(rows, columns))
-    pass_odds = _pass_odds(rows, columns, votes)
-    slope, curvature, passes = _expected_derivatives(value.astype(np.float32), mean, variance, pass_odds)
+    mean, variance = (each[row, column] for each in _compute_affinity(rows, columns))
+    pass_odds = _compute_pass_odds(rows, columns, votes)
+    slope, curvature, passes = _average_derivatives(value.astype(np.float32), mean, variance, pass_odds)
     table = np.zeros((2, len(rows), len(columns)), np.float32)
     table[:, row, column] = curvature, slope + curvature * mean
-    surprise = np.bincount(row, np.where(value, 0.0, 1.0) - passes, len(rows)) - rows.passing
-    passing = rows.passing + np.clip(surprise / (1 + np.bincount(row, passes * (1 - passes), len(rows))), -1, 1)
-    return _Site(_symmetric(table[0] @ columns.moment), table[1] @ columns.mean, passing)
+    gradient = np.bincount(row, np.where(value, 0.0, 1.0) - passes, len(rows)) - rows.pass_bias
+    pass_bias = rows.pass_bias + np.clip(gradient / (1 + np.bincount(row, passes * (1 - passes), len(rows))), -1, 1)
+    return _Site(_unpack_symmetric(table[0] @ columns.moment), table[1] @ columns.mean, pass_bias)
 
 
-def _expected_derivatives(value: Floats, mean: Floats, variance: Floats, pass_odds: Floats) -> list[Floats]:
-    """Of each vote: slope and negative curvature of the log likelihood in z, and the chance of a pass."""
+def _average_derivatives(value: Floats, mean: Floats, variance: Floats, pass_odds: Floats) -> list[Floats]:
+    """Return each vote's expected slope and negative curvature in z, and its probability of a pass."""
     expected = np.zeros((3, len(value)), np.float32)
     for node, weight in _NODES:
-        expected += weight * _derivatives(value, mean + node * np.sqrt(variance), pass_odds)
+        expected += weight * _compute_derivatives(value, mean + node * np.sqrt(variance), pass_odds)
     return list(expected)
 
 
-def _derivatives(value: Floats, affinity: Floats, pass_odds: Floats) -> Floats:
-    """(3, votes) at one z."""
+def _compute_derivatives(value: Floats, affinity: Floats, pass_odds: Floats) -> Floats:
+    """Return slope, negative curvature and pass probability at one z, shape (3, votes)."""
     sided = (1 - PASS_WEIGHT) * np.abs(value)
     odds = np.exp(np.clip(affinity, -30, 30) / 2)
     either = odds + 1 / odds
@@ -198,18 +226,18 @@ def _derivatives(value: Floats, affinity: Floats, pass_odds: Floats) -> Floats:
 
 
 class _StatementPrior:
-    """Empirical Bayes: `mean` (statements, d) from the texts of the others, `precision` (d, d) from what is left."""
+    """An empirical Bayes prior: `mean` (statements, d) from similar texts, `precision` (d, d) from residuals."""
 
-    def __init__(self, likeness: Floats, votes: Integers) -> None:
+    def __init__(self, kernel: Floats, votes: Integers) -> None:
         self._weights = (votes + 0.001) / (votes + 5.0)
-        inverse = np.linalg.inv(1 + likeness + np.diag(TEXT_RIDGE / self._weights))
+        inverse = np.linalg.inv(1 + kernel + np.diag(TEXT_RIDGE / self._weights))
         self._from_others = np.eye(len(votes)) - inverse / np.diag(inverse)[:, None]  # leave one out
-        self._usual = np.diag([2.0, *(3.0 / np.arange(1, RANK + 1))])
+        self._base_covariance = np.diag([2.0, *(3.0 / np.arange(1, RANK + 1))])
         self.mean = np.zeros((len(votes), RANK + 1))
-        self.precision = np.linalg.inv(self._usual)
+        self.precision = np.linalg.inv(self._base_covariance)
 
     def learn(self, statements: Positions) -> None:
         self.mean = self._from_others @ statements.mean
-        left = Positions(statements.mean - self.mean, statements.covariance, statements.passing)
-        scatter = _symmetric(self._weights @ left.moment) + PRIOR_STATEMENTS * self._usual
+        residual = Positions(statements.mean - self.mean, statements.covariance, statements.pass_bias)
+        scatter = _unpack_symmetric(self._weights @ residual.moment) + PRIOR_STATEMENTS * self._base_covariance
         self.precision = np.linalg.inv(scatter / (self._weights.sum() + PRIOR_STATEMENTS))

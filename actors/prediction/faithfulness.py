@@ -1,4 +1,4 @@
-"""Accuracy and calibration of a twin: what it predicted against what its person then decided (pure)."""
+"""Measure a twin's accuracy and calibration against the decisions that its person then made."""
 
 import math
 from collections import Counter
@@ -10,32 +10,34 @@ from statistics import fmean
 import numpy as np
 from pydantic import Field
 
-from actors.matching.words import content_words
 from actors.prediction.factorisation import Floats
 from parley.ballots import NO_OPINION
-from parley.profile.decisions import Decision, vote_of
+from parley.profile.decisions import Decision, score_to_polarity
 from parley.profile.ratings import Rating
 from parley.records import Value
 from parley.text.prices import parse_prices
+from parley.text.words import list_content_words
 
-WINDOW = 10  # decisions that are "lately"
-TOO_ALIKE = 0.65
-SIGNIFICANT = 0.02
-"""Of the test for drift; below the usual .05, since it is repeated after every decision."""
-_LOGITS_A_POINT = 2.0  # set on PrefEval
-_FEW = 3  # decisions or rooms, below which no habit is told
+RECENT_WINDOW = 10  # decisions
+MAX_LIKENESS = 0.65
+DRIFT_SIGNIFICANCE = 0.02
+"""Below the usual .05, because the test is repeated after every decision."""
+_LOGITS_PER_POINT = 2.0  # set on PrefEval
+_MIN_OBSERVATIONS = 3  # decisions or rooms needed to report a trend
 
 type Scores = Mapping[str, Mapping[str, float]]
 """One room's ballots as twins cast them: person -> option -> score."""
 
 
 class Agreement(Value):
+    """A twin's rolling agreement with its person at one time."""
+
     at: datetime
-    top1: float = Field(description="over the ten decisions up to then")
+    top1: float = Field(description="Top-1 agreement over the ten decisions up to this time.")
 
 
 class Ratings(Value):
-    """Means from 1 to 5."""
+    """The number of rated answers, and their mean ratings from 1 to 5."""
 
     count: int
     content: float | None
@@ -43,49 +45,64 @@ class Ratings(Value):
 
 
 class Faithfulness(Value):
-    """The twin's ballots and recommendations beside its person's own decisions. Null: nothing to measure it on yet."""
+    """How well a twin's ballots and recommendations match its person's decisions. Null means no data."""
 
     decisions: int
-    top1: float | None = Field(description="how often its first option was theirs; a tie counts by its share")
-    kendall_tau: float | None = Field(description="tau-b of its scores and theirs, -1 to 1, the mean over decisions")
+    top1: float | None = Field(description="How often the twin's top option was the person's. Ties count in part.")
+    kendall_tau: float | None = Field(description="Mean tau-b between the twin's and the person's scores, -1 to 1.")
     calibration_error: float | None = Field(
-        description="gap between the chance that its scores gave its first option, and top1"
+        description="Expected calibration error of the probability that the top option is chosen."
     )
-    likeness: float | None = Field(description="correlation of its scores with other twins' in the same rooms")
-    drift: float | None = Field(description="top1 earlier less top1 lately")
+    likeness: float | None = Field(description="Correlation with other twins' scores in the same rooms.")
+    drift: float | None = Field(description="Earlier minus recent top-1 agreement.")
     alerts: tuple[str, ...]
     history: tuple[Agreement, ...]
     ratings: Ratings
 
-    def warns_of(self, what: str) -> bool:
-        return any(alert.startswith(what) for alert in self.alerts)
+    def has_alert(self, kind: str) -> bool:
+        """Return whether there is an alert of this kind: "drift" or "likeness"."""
+        return any(alert.startswith(kind) for alert in self.alerts)
 
 
-def faithfulness(
+def measure_faithfulness(
     person: str, decisions: Iterable[Decision], ratings: Sequence[Rating], rooms: Sequence[Scores]
 ) -> Faithfulness:
-    """`decisions` oldest first."""
+    """Compute a twin's accuracy metrics and alerts.
+
+    Args:
+        person: The person's ID.
+        decisions: Oldest first. Only those in which the twin scored at least two options count.
+        ratings: The person's ratings of chat answers.
+        rooms: All twins' scores in the person's rooms.
+    """
     judged = [each for each in decisions if sum(one.expected is not None for one in each.options) > 1]
-    hits = [top1(each) for each in judged]
-    sure = [chance_of_first([one.expected for one in each.options if one.expected is not None]) for each in judged]
-    split = len(hits) - min(WINDOW, len(hits) // 2)
-    earlier, lately = hits[:split], hits[split:]
-    alike = [each for room in rooms if (each := likeness(person, room)) is not None]
+    hits = [measure_top1(each) for each in judged]
+    confidences = [
+        estimate_top_probability([one.expected for one in each.options if one.expected is not None]) for each in judged
+    ]
+    split = len(hits) - min(RECENT_WINDOW, len(hits) // 2)
+    earlier, recent = hits[:split], hits[split:]
+    correlations = [each for room in rooms if (each := measure_likeness(person, room)) is not None]
     alerts = {
         "drift: the twin is right less often than it was; look through the profile for what has changed": _has_fallen(
-            earlier, lately
+            earlier, recent
         ),
-        "likeness: the twin votes much as the others do; your own votes tell it apart": len(alike) >= _FEW
-        and fmean(alike) > TOO_ALIKE,
+        "likeness: the twin votes much as the others do; your own votes tell it apart": len(correlations)
+        >= _MIN_OBSERVATIONS
+        and fmean(correlations) > MAX_LIKENESS,
     }
-    history = [Agreement(at=each.at, top1=fmean(hits[max(0, n - WINDOW) : n])) for n, each in enumerate(judged, 1)]
+    history = [
+        Agreement(at=each.at, top1=fmean(hits[max(0, n - RECENT_WINDOW) : n])) for n, each in enumerate(judged, 1)
+    ]
     return Faithfulness(
         decisions=len(judged),
         top1=_mean(hits),
-        kendall_tau=_mean(map(kendall_tau, judged)),
-        calibration_error=round(calibration_error(np.array(sure), np.array(hits), 5), 3) if hits else None,
-        likeness=_mean(alike),
-        drift=round(fmean(earlier) - fmean(lately), 3) if len(lately) >= _FEW else None,
+        kendall_tau=_mean(map(measure_kendall_tau, judged)),
+        calibration_error=round(measure_calibration_error(np.array(confidences), np.array(hits), 5), 3)
+        if hits
+        else None,
+        likeness=_mean(correlations),
+        drift=round(fmean(earlier) - fmean(recent), 3) if len(recent) >= _MIN_OBSERVATIONS else None,
         alerts=tuple(text for text, raised in alerts.items() if raised),
         history=tuple(history[-100:]),
         ratings=Ratings(
@@ -96,46 +113,52 @@ def faithfulness(
     )
 
 
-def top1(decision: Decision) -> float:
-    """The share of the twin's first options that the person put first too."""
+def measure_top1(decision: Decision) -> float:
+    """Return the share of the twin's top-scored options that the person also ranked first."""
     first = max((each.expected for each in decision.options if each.expected is not None), default=-1)
     return _mean(each.score == decision.best.score for each in decision.options if each.expected == first) or 0.0
 
 
-def chance_of_first(scores: Sequence[float]) -> float:
-    """That the option with the best score is chosen, by Luce's rule: of four that tie, a quarter."""
-    return 1 / sum(math.exp(_LOGITS_A_POINT * (each - max(scores))) for each in scores)
+def estimate_top_probability(scores: Sequence[float]) -> float:
+    """Return the probability that the best of these 0-to-5 scores is chosen, by Luce's choice rule."""
+    return 1 / sum(math.exp(_LOGITS_PER_POINT * (each - max(scores))) for each in scores)
 
 
-def kendall_tau(decision: Decision) -> float | None:
-    """Tau-b; None when either side ranks nothing."""
+def measure_kendall_tau(decision: Decision) -> float | None:
+    """Return tau-b between the twin's and the person's scores, or None if either is all ties."""
     both = np.array([(each.score, each.expected) for each in decision.options if each.expected is not None])
     own, expected = np.sign([a - b for a, b in combinations(both, 2)]).T
     return _cosine(own, expected)
 
 
-def calibration_error(chances: Floats, outcomes: Floats, bins: int = 10) -> float:
-    """Expected calibration error over bins of equal width (Naeini et al. 2015)."""
-    bin = np.minimum((chances * bins).astype(np.intp), bins - 1)
-    return float(np.abs(np.bincount(bin, chances - outcomes)).sum() / len(chances))
+def measure_calibration_error(probabilities: Floats, outcomes: Floats, bins: int = 10) -> float:
+    """Return the expected calibration error over equal-width bins (Naeini et al. 2015).
+
+    Both arrays have shape (n,) and values from 0 to 1.
+    """
+    bin = np.minimum((probabilities * bins).astype(np.intp), bins - 1)
+    return float(np.abs(np.bincount(bin, probabilities - outcomes)).sum() / len(probabilities))
 
 
-def correlation(a: Floats, b: Floats) -> float | None:
-    """Pearson's, which is phi for yes and no; None when either never varies."""
+def measure_correlation(a: Floats, b: Floats) -> float | None:
+    """Return Pearson's correlation of two vectors, or None if either is empty or constant."""
     return _cosine(a - a.mean(), b - b.mean()) if len(a) else None
 
 
-def likeness(person: str, room: Scores) -> float | None:
+def measure_likeness(person: str, room: Scores) -> float | None:
+    """Return the mean correlation of a twin's scores with the others' in a room, or None if undefined."""
     own = room.get(person, {})
     others = ([scores.get(option, NO_OPINION) for option in own] for who, scores in room.items() if who != person)
-    return _mean(correlation(np.array(list(own.values())), np.array(other)) for other in others) if own else None
+    return (
+        _mean(measure_correlation(np.array(list(own.values())), np.array(other)) for other in others) if own else None
+    )
 
 
-def _has_fallen(earlier: Sequence[float], lately: Sequence[float]) -> bool:
-    """Fisher's exact test, one-sided."""
-    late, hits = round(sum(lately)), round(sum(earlier)) + round(sum(lately))
-    as_few = sum(math.comb(len(lately), k) * math.comb(len(earlier), hits - k) for k in range(late + 1))
-    return as_few / math.comb(len(earlier) + len(lately), hits) < SIGNIFICANT
+def _has_fallen(earlier: Sequence[float], recent: Sequence[float]) -> bool:
+    """Test for a drop in accuracy with Fisher's one-sided exact test."""
+    recent_hits, hits = round(sum(recent)), round(sum(earlier)) + round(sum(recent))
+    tail = sum(math.comb(len(recent), k) * math.comb(len(earlier), hits - k) for k in range(recent_hits + 1))
+    return tail / math.comb(len(earlier) + len(recent), hits) < DRIFT_SIGNIFICANCE
 
 
 def _cosine(a: Floats, b: Floats) -> float | None:
@@ -148,29 +171,31 @@ def _mean(values: Iterable[float | None]) -> float | None:
     return round(fmean(known), 3) if known else None
 
 
-def tendencies(decisions: Sequence[Decision]) -> Iterator[str]:
-    """How somebody tends to decide, each sentence with the count that it rests on. `decisions` oldest first."""
+def describe_tendencies(decisions: Sequence[Decision]) -> Iterator[str]:
+    """Yield sentences such as "Took the cheapest in 3 of 4 decisions." from decisions, oldest first."""
     choices = [each for each in decisions if len(each.options) > 1]
     habits = {
         "Took what the twin put first": [
-            top1(each) == 1 for each in choices if any(one.expected for one in each.options)
+            measure_top1(each) == 1 for each in choices if any(one.expected for one in each.options)
         ],
         "Took the cheapest": [cheapest for each in choices if (cheapest := _took_cheapest(each)) is not None],
-        "Stayed with an earlier choice": list(_stayed(choices)),
+        "Stayed with an earlier choice": list(_check_repeat_choices(choices)),
     }
     yield from (f"{habit} in {sum(times)} of {len(times)} decisions." for habit, times in habits.items() if times)
-    chosen, rejected = (Counter(word for each in choices for word in _marks(each, vote)) for vote in (1, -1))
+    chosen, rejected = (Counter(word for each in choices for word in _list_label_words(each, vote)) for vote in (1, -1))
     for verb, one, other in (("choose", chosen, rejected), ("pass over", rejected, chosen)):
-        if often := [f'"{word}" ({n} times)' for word, n in one.most_common() if n >= max(2, _FEW * other[word])]:
-            yield f"Tends to {verb} options with {', '.join(often[:_FEW])}."
+        if often := [
+            f'"{word}" ({n} times)' for word, n in one.most_common() if n >= max(2, _MIN_OBSERVATIONS * other[word])
+        ]:
+            yield f"Tends to {verb} options with {', '.join(often[:_MIN_OBSERVATIONS])}."
 
 
-def _marks(decision: Decision, vote: int) -> list[str]:
-    labels = (each.label for each in decision.options if vote_of(each.score) == vote)
-    return sorted({word for label in labels for word in content_words(label) if word.isalpha()})
+def _list_label_words(decision: Decision, vote: int) -> list[str]:
+    labels = (each.label for each in decision.options if score_to_polarity(each.score) == vote)
+    return sorted({word for label in labels for word in list_content_words(label) if word.isalpha()})
 
 
-def _stayed(choices: Iterable[Decision]) -> Iterator[bool]:
+def _check_repeat_choices(choices: Iterable[Decision]) -> Iterator[bool]:
     chosen: set[str] = set()
     for each in choices:
         if any(one.label in chosen for one in each.options):

@@ -1,7 +1,7 @@
-"""A neighbourhood model on the factorisation's residuals: similar statements deviate alike (pure).
+"""A neighbourhood model on the factorisation's residuals (Koren 2008).
 
-A neighbourhood model on the factorisation's residuals (Koren 2008). Texts tell which statements are neighbours, but not
-whether they say the same or the opposite: the sign comes from their positions, and from the others' residuals.
+Text similarity finds neighbouring statements, but not whether they say the same or the opposite. The sign comes from
+their positions and from other people's residuals.
 """
 
 from collections import Counter
@@ -13,14 +13,14 @@ from actors.prediction.factorisation import (
     Floats,
     Positions,
     Votes,
-    fit,
-    information,
-    log_odds,
-    place,
-    residuals,
+    compute_information_gain,
+    compute_log_odds,
+    compute_residuals,
+    fit_people,
+    fit_statements,
     sigmoid,
 )
-from parley.text.words import words
+from parley.text.words import split_words
 
 WEIGHTS = {
     "factors": 1.133,
@@ -32,64 +32,87 @@ WEIGHTS = {
     "meaning, positions": 1.02,
     "positions": -0.49,
 }
-"""Of the terms of the log odds, by logistic regression on hidden votes; `bench polis` fits and prints them again."""
-_GRAM = 4  # letters
+"""The weights of the log-odds terms, from logistic regression on hidden votes. `bench polis` refits them."""
+_NGRAM_LENGTH = 4  # letters
 
 
 class VoteModel:
-    """Fitted to a crowd's votes on statements with these `texts` and unit `vectors` (statements, any)."""
+    """Matrix factorisation plus neighbourhood corrections, fitted on construction.
+
+    Args:
+        votes: The training votes.
+        texts: The text of each statement.
+        vectors: Their unit embeddings, shape (statements, dimensions).
+        seed: Seeds the factorisation.
+    """
 
     def __init__(self, votes: Votes, texts: Sequence[str], vectors: Floats, seed: int = 0) -> None:
         centred = (vectors - vectors.mean(axis=0)).astype(np.float32)
-        meaning, wording = _cosines(centred).clip(0), _shared_wording(texts)
-        self.statements = fit(votes, centred @ centred.T + meaning**3 + wording, seed)
-        people = place(int(votes.person.max(initial=0)) + 1, self.statements, votes)
-        surprise, variance = residuals(people, self.statements, votes)
-        together = surprise.T @ surprise
-        slope, sides = together / (0.3 + variance.T @ variance), _cosines(self.statements.mean[:, 1:])
+        semantic, lexical = _compute_cosines(centred).clip(0), _compute_lexical_similarity(texts)
+        self.statements = fit_statements(votes, centred @ centred.T + semantic**3 + lexical, seed)
+        people = fit_people(int(votes.person.max(initial=0)) + 1, self.statements, votes)
+        residual, variance = compute_residuals(people, self.statements, votes)
+        covariance = residual.T @ residual
+        slope, sides = covariance / (0.3 + variance.T @ variance), _compute_cosines(self.statements.mean[:, 1:])
         by_text = {
-            "wording, residuals": wording * slope,
-            "wording, positions": wording * sides,
-            "meaning, residuals": meaning * slope**2 * together,
-            "meaning, positions": meaning * _cosines(self.statements.mean),
+            "wording, residuals": lexical * slope,
+            "wording, positions": lexical * sides,
+            "meaning, residuals": semantic * slope**2 * covariance,
+            "meaning, positions": semantic * _compute_cosines(self.statements.mean),
         }
         self._kernels = (*by_text.values(), sides)
         for kernel in self._kernels:
             np.fill_diagonal(kernel, 0)
         self._reach = np.square(sum(WEIGHTS[name] * each for name, each in by_text.items()))
 
-    def agreement(self, people: Positions, votes: Votes) -> Floats:
-        """(people, statements): the chance of agreeing rather than disagreeing, of people placed by these votes."""
-        return sigmoid(np.tensordot(np.array([*WEIGHTS.values()], dtype=np.float32), self.terms(people, votes), 1))
+    def predict_agreement(self, people: Positions, votes: Votes) -> Floats:
+        """Return the probability of agreeing over disagreeing, shape (people, statements).
 
-    def information(self, people: Positions, stakes: Floats) -> Floats:
-        """(people, statements): what each answer tells of those at stake, by the factors and as their neighbour."""
-        chance = sigmoid(log_odds(people, self.statements))
-        doubt = chance * (1 - chance)
-        return information(people, self.statements, stakes) + doubt * ((stakes * doubt**2) @ self._reach)
+        `votes` are the votes from which `people` was fitted.
+        """
+        return sigmoid(
+            np.tensordot(np.array([*WEIGHTS.values()], dtype=np.float32), self.compute_terms(people, votes), 1)
+        )
 
-    def terms(self, people: Positions, votes: Votes) -> Floats:
-        """(WEIGHTS, people, statements). Who passes when in doubt is surer when they take a side."""
-        odds, voted = log_odds(people, self.statements), np.unique(votes.statement)
-        surprise, variance = (each[:, voted] for each in residuals(people, self.statements, votes))
-        habits = (
+    def estimate_information(self, people: Positions, stakes: Floats) -> Floats:
+        """Return the expected information gain of each answer, shape (people, statements).
+
+        `stakes`, of shape (statements,), says how much it matters to predict each statement.
+        """
+        probability = sigmoid(compute_log_odds(people, self.statements))
+        uncertainty = probability * (1 - probability)
+        return compute_information_gain(people, self.statements, stakes) + uncertainty * (
+            (stakes * uncertainty**2) @ self._reach
+        )
+
+    def compute_terms(self, people: Positions, votes: Votes) -> Floats:
+        """Return the features that `WEIGHTS` combines into log odds, shape (terms, people, statements).
+
+        They include the number of passes: people who pass when in doubt are more predictable when they do vote.
+        """
+        odds, voted = compute_log_odds(people, self.statements), np.unique(votes.statement)
+        residual, variance = (each[:, voted] for each in compute_residuals(people, self.statements, votes))
+        vote_counts = (
             np.log1p(np.bincount(votes.person[np.equal(votes.value, vote)], None, len(people)) / 5) for vote in (0, -1)
         )
-        pulls = (surprise @ each[voted] / (1 + variance @ np.abs(each[voted])) for each in self._kernels)
-        return np.array([odds, *(odds * habit[:, None] for habit in habits), *pulls], dtype=np.float32)
+        neighbour_terms = (residual @ each[voted] / (1 + variance @ np.abs(each[voted])) for each in self._kernels)
+        return np.array([odds, *(odds * count[:, None] for count in vote_counts), *neighbour_terms], dtype=np.float32)
 
 
-def _cosines(rows: Floats) -> Floats:
+def _compute_cosines(rows: Floats) -> Floats:
     unit = rows / (np.linalg.norm(rows, axis=1, keepdims=True) + 1e-6)
     return unit @ unit.T
 
 
-def _shared_wording(texts: Sequence[str]) -> Floats:
-    """Cosines of the texts' letter n-grams, weighted by inverse document frequency: for any language, and compounds."""
-    grams = [{f" {word} "[at : at + _GRAM] for word in words(text) for at in range(len(word) - 1)} for text in texts]
+def _compute_lexical_similarity(texts: Sequence[str]) -> Floats:
+    """Return cosines of IDF-weighted character n-grams, which work in any language and for compounds."""
+    grams = [
+        {f" {word} "[at : at + _NGRAM_LENGTH] for word in split_words(text) for at in range(len(word) - 1)}
+        for text in texts
+    ]
     counts = Counter(gram for each in grams for gram in sorted(each))
     columns = {gram: column for column, gram in enumerate(counts)}
     table = np.zeros((len(texts), len(columns)), dtype=np.float32)
     for row, each in zip(table, grams, strict=True):
         row[[columns[gram] for gram in each]] = np.log([len(texts) / counts[gram] for gram in each])
-    return _cosines(table)
+    return _compute_cosines(table)

@@ -4,12 +4,11 @@ import math
 from collections.abc import Callable, Sequence
 from statistics import fmean
 
-from actors.matching.words import content_words, stems
 from parley.ballots import NO_OPINION, Ground, Position, Stance
 from parley.legacy.summary import summarise_value
-from parley.profile.decisions import PASSED_OVER, Decision
+from parley.profile.decisions import NOT_CHOSEN_SCORE, Decision
 from parley.profile.entries import Profile
-from parley.text.words import words
+from parley.text.words import collect_stems, list_content_words, split_words
 
 type Similarity = Callable[[str, str], float]
 """The cosine similarity of two texts."""
@@ -65,7 +64,7 @@ def list_examples(profile: Profile) -> dict[str, Decision]:
 
 def is_descriptive(label: str) -> bool:
     """Whether a label means something without its question, unlike "yes" or "3"."""
-    return any(len(word) > 1 and not word.isdigit() and word not in _BARE_ANSWERS for word in content_words(label))
+    return any(len(word) > 1 and not word.isdigit() and word not in _BARE_ANSWERS for word in list_content_words(label))
 
 
 def apply_similar_decisions(
@@ -77,9 +76,15 @@ def apply_similar_decisions(
     *,
     guess: bool,
 ) -> list[Stance]:
-    """Move each stance towards what was chosen on similar questions, and away from what was not (Rocchio 1971).
+    """Move stances towards what was chosen on similar questions, and away from the rest (Rocchio 1971).
 
-    Unless `guess` is set, only a close similarity counts, and only where the person has no opinion.
+    Args:
+        stances: One per label.
+        examples: Earlier decisions by journal ID.
+        question: What the options answer.
+        labels: The options' labels.
+        similarity: Returns the cosine of two texts.
+        guess: If False, only a close similarity counts, and only where the person has no opinion.
     """
     relevance = {
         id: max(similarity(text, asked) for text in list_texts(decision) for asked in (question, *labels))
@@ -110,7 +115,7 @@ def apply_same_decisions(stance: Stance, profile: Profile, question: str, label:
         for id, decision in list_precedents(profile).items()
         for option in decision.options
         if option.label.casefold() == label.casefold()
-        and (is_descriptive(label) or words(question) == words(decision.question))
+        and (is_descriptive(label) or split_words(question) == split_words(decision.question))
     ]
     if not matches or stance.veto is not None:
         return stance
@@ -120,10 +125,10 @@ def apply_same_decisions(stance: Stance, profile: Profile, question: str, label:
         newer = (summarise_value(entry.value) for entry in cited if entry.stated_at > decision.at)
         if any(summary.polarity * (own_score - NO_OPINION) < 0 for summary in newer):
             weight = _OUTDATED_WEIGHT
-        elif words(question) == words(decision.question):
+        elif split_words(question) == split_words(decision.question):
             weight = 1.0
         else:
-            weight = 0.3 if own_score == PASSED_OVER else 0.8  # what lost to one thing may well beat another
+            weight = 0.3 if own_score == NOT_CHOSEN_SCORE else 0.8  # what lost to one thing may well beat another
         score += weight * decision.strength * (own_score - score)
     latest_id, _, latest_score = matches[-1]
     reason = "chose it before" if latest_score > NO_OPINION else "passed it over before"
@@ -157,8 +162,8 @@ def _contrast(decision: Decision, labels: Sequence[str], similarity: Similarity)
     def resemble(label: str, examples: list[str], others: list[str]) -> float:
         if not examples:
             return 0.0
-        distinctive = stems(label).difference(*map(stems, others))
-        shared = sum(len(distinctive & stems(example)) for example in examples)
+        distinctive = collect_stems(label).difference(*map(collect_stems, others))
+        shared = sum(len(distinctive & collect_stems(example)) for example in examples)
         return _POINTS_PER_COSINE * fmean(similarity(example, label) for example in examples) + math.sqrt(shared) / 2
 
     points = [resemble(label, chosen, rejected) - resemble(label, rejected, chosen) for label in labels]

@@ -7,7 +7,14 @@ from collections.abc import Mapping, Sequence
 from actors.dependencies import TwinDependencies
 from actors.matching.similarity import SimilarityService, run_scoring
 from actors.prediction import precedents
-from actors.prediction.crowd import SEVERAL, Crowd, Opinions, Proposition, apply_chance, collect_opinions
+from actors.prediction.crowd import (
+    MIN_OTHER_VOTERS,
+    CrowdModel,
+    Opinions,
+    Proposition,
+    apply_prediction,
+    collect_opinions,
+)
 from actors.prediction.questions import (
     OpenDecision,
     Question,
@@ -21,7 +28,7 @@ from parley.profile.entries import Profile
 
 log = logging.getLogger(__name__)
 
-type Chances = Mapping[Proposition, float]
+type VotePredictions = Mapping[Proposition, float]
 """The probability that the person agrees with each proposition."""
 
 _MAX_PROPOSITIONS = 2_000
@@ -31,16 +38,16 @@ _MAX_EARLIER_CHOICES = 3
 class Predictor:
     """Predicts one person's votes, and chooses what to ask them."""
 
-    def __init__(self, person: str, ports: TwinDependencies, similarity: SimilarityService) -> None:
-        self._person, self._ports, self._similarity = person, ports, similarity
+    def __init__(self, person: str, dependencies: TwinDependencies, similarity: SimilarityService) -> None:
+        self._person, self._dependencies, self._similarity = person, dependencies, similarity
 
-    async def predict_votes(self, profile: Profile, project: str, room: str = "") -> Chances:
+    async def predict_votes(self, profile: Profile, project: str, room: str = "") -> VotePredictions:
         """Predict the person's votes from the project's votes outside `room`. Empty if a store is unavailable."""
         own = collect_opinions(precedents.exclude_room_votes(profile, room).decisions.values())
         try:
-            if own and len(people := await self._fetch_opinions(project, room)) >= SEVERAL:
+            if own and len(people := await self._fetch_opinions(project, room)) >= MIN_OTHER_VOTERS:
                 crowd = await self._fit_crowd(people)
-                return await run_scoring(crowd.chances, self._person, own)
+                return await run_scoring(crowd.predict_agreement, self._person, own)
         except (RetrievalError, SyncError) as error:
             log.warning("a store is unavailable; no votes are predicted", extra={"code": error.code})
         return {}
@@ -51,7 +58,7 @@ class Predictor:
         profile: Profile,
         question: str,
         labels: Sequence[str],
-        chances: Chances,
+        predictions: VotePredictions,
         *,
         guess: bool = False,
     ) -> list[Stance]:
@@ -62,7 +69,7 @@ class Predictor:
             profile: Holds the decisions that may count.
             question: What the options answer.
             labels: The options' labels.
-            chances: From `predict_votes`. They count only where the person has no opinion.
+            predictions: From `predict_votes`. They count only where the person has no opinion.
             guess: Whether a weak similarity to earlier choices counts too.
 
         Raises:
@@ -71,14 +78,14 @@ class Predictor:
         examples = precedents.list_examples(profile)
         if examples and labels and all(map(precedents.is_descriptive, labels)):
             texts = (text for decision in examples.values() for text in precedents.list_texts(decision))
-            vectors = await self._similarity.vectors([question, *labels, *texts])
+            vectors = await self._similarity.embed_texts([question, *labels, *texts])
             stances = precedents.apply_similar_decisions(
                 stances, examples, question, labels, lambda a, b: float(vectors[a] @ vectors[b]), guess=guess
             )
         return [
-            apply_chance(
+            apply_prediction(
                 precedents.apply_same_decisions(stance, profile, question, label),
-                chances.get(Proposition(question, label)),
+                predictions.get(Proposition(question, label)),
             )
             for stance, label in zip(stances, labels, strict=True)
         ]
@@ -90,24 +97,24 @@ class Predictor:
         similar = (choice for choice, cosine in zip(choices, cosines, strict=True) if cosine >= precedents.SAME_TOPIC)
         return [choice.best.label for choice in similar][-_MAX_EARLIER_CHOICES:]
 
-    async def questions(self, pending: Sequence[OpenDecision], profile: Profile) -> list[Question]:
+    async def list_questions(self, pending: Sequence[OpenDecision], profile: Profile) -> list[Question]:
         """Return everything that is worth asking the person, best first. Raises RetrievalError, SyncError."""
         own = collect_opinions(profile.decisions.values())
         stakes = {each: stake for each, stake in estimate_stakes(pending).items() if each not in own}
-        worth: dict[Proposition, float] = {}
-        for project in await self._ports.people.projects_of(self._person):
-            if len(people := await self._fetch_opinions(project.id)) >= SEVERAL:
+        information: dict[Proposition, float] = {}
+        for project in await self._dependencies.people.list_person_projects(self._person):
+            if len(people := await self._fetch_opinions(project.id)) >= MIN_OTHER_VOTERS:
                 unanswered = {each: 0.1 for opinions in people.values() for each in opinions if each not in own}
-                gains = (await self._fit_crowd(people)).worth(own, unanswered | stakes)
-                worth |= {each: gain for each, gain in gains.items() if each in unanswered}
-        return add_onboarding_questions(rank_questions(pending, stakes, worth), profile)
+                gains = (await self._fit_crowd(people)).estimate_information(own, unanswered | stakes)
+                information |= {each: gain for each, gain in gains.items() if each in unanswered}
+        return add_onboarding_questions(rank_questions(pending, stakes, information), profile)
 
     async def _fetch_opinions(self, project: str, room: str = "") -> dict[str, Opinions]:
-        votes = await self._ports.shared_votes(project, room)
+        votes = await self._dependencies.shared_votes(project, room)
         return {person: collect_opinions(decisions) for person, decisions in votes.items()}
 
-    async def _fit_crowd(self, people: Mapping[str, Opinions]) -> Crowd:
+    async def _fit_crowd(self, people: Mapping[str, Opinions]) -> CrowdModel:
         counts = Counter(proposition for opinions in people.values() for proposition in opinions)
         propositions = [proposition for proposition, _ in counts.most_common(_MAX_PROPOSITIONS)]
-        vectors = await self._similarity.vectors(each.text for each in propositions)
-        return await run_scoring(Crowd, people, {each: vectors[each.text] for each in propositions})
+        vectors = await self._similarity.embed_texts(each.text for each in propositions)
+        return await run_scoring(CrowdModel, people, {each: vectors[each.text] for each in propositions})

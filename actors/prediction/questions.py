@@ -1,21 +1,26 @@
-"""Active learning: the questions to a person whose answers would change most of what is open (pure)."""
+"""Active learning: choose the questions whose answers would most affect open decisions."""
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
-from actors.prediction.crowd import Proposition, is_open
+from actors.prediction.crowd import Proposition, lacks_evidence
 from parley.ballots import Stance
-from parley.identity import derived_id
+from parley.identity import derive_id
 from parley.legacy.summary import summarise_value
 from parley.profile.entries import Profile
 from parley.records import Value
 
-AT_A_TIME = 3
+MAX_QUESTIONS = 3
 
 
 class Question(Value):
-    """`about` None: it is answered in words. `decisions`: how many open ones have that very option."""
+    """A question from a twin to its person.
+
+    Attributes:
+        about: The proposition to agree or disagree with, or None if the answer is free text.
+        decisions: The number of open decisions that offer this option.
+    """
 
     id: str
     text: str
@@ -39,42 +44,54 @@ class OpenDecision(NamedTuple):
 
 
 def estimate_stakes(pending: Sequence[OpenDecision]) -> dict[Proposition, float]:
-    """Roughly how likely an answer changes what the twin puts first: unsure, and near the top."""
+    """Estimate from 0 to 1 how likely an answer on each uncertain option changes the twin's favourite."""
     stakes: dict[Proposition, float] = {}
     for question, stances in pending:
         top = max((each.score for each in stances.values()), default=0.0)
         for label, stance in stances.items():
-            if is_open(stance) or (stance.unknowns and stance.veto is None):
+            if lacks_evidence(stance) or (stance.unknowns and stance.veto is None):
                 stakes[Proposition(question, label)] = (1 - stance.confidence) * (1 - (top - stance.score) / 5)
     return stakes
 
 
 def rank_questions(
-    pending: Sequence[OpenDecision], stakes: Mapping[Proposition, float], worth: Mapping[Proposition, float]
+    pending: Sequence[OpenDecision], stakes: Mapping[Proposition, float], information: Mapping[Proposition, float]
 ) -> list[Question]:
-    """Best first: by what an answer settles itself, and by its `worth` for the rest. Decisions take turns."""
-    offered = Counter(_matter(Proposition(each.question, label)) for each in pending for label in each.stances)
-    value = {each: stakes.get(each, 0.0) * offered[_matter(each)] + worth.get(each, 0.0) for each in {*stakes, *worth}}
+    """Build one question per distinct option, best first, alternating between decisions.
+
+    Args:
+        pending: The open decisions.
+        stakes: The direct value of each answer, from `estimate_stakes`.
+        information: Its value for predicting other votes, from 0 to 1.
+    """
+    offered = Counter(_make_option_key(Proposition(each.question, label)) for each in pending for label in each.stances)
+    value = {
+        each: stakes.get(each, 0.0) * offered[_make_option_key(each)] + information.get(each, 0.0)
+        for each in {*stakes, *information}
+    }
     turns, found = Counter[str](), dict[str, tuple[int, Question]]()
     for each in sorted(value, key=lambda each: (-round(value[each], 6), each)):
-        if (matter := _matter(each)) not in found and each.label.casefold() != "no":
+        if (key := _make_option_key(each)) not in found and each.label.casefold() != "no":
             text = (
                 each.question if each.label.casefold() == "yes" else f'"{each.question}": are you for "{each.label}"?'
             )
-            question = Question(id=derived_id("question", *each).hex, text=text, about=each, decisions=offered[matter])
-            found[matter] = (turns[each.question], question)
+            question = Question(id=derive_id("question", *each).hex, text=text, about=each, decisions=offered[key])
+            found[key] = (turns[each.question], question)
             turns[each.question] += 1
     return [question for _, question in sorted(found.values(), key=lambda each: each[0])]
 
 
 def add_onboarding_questions(questions: Sequence[Question], profile: Profile) -> list[Question]:
-    """Add the onboarding questions that the profile does not answer. Limits come first: they decide most rooms."""
+    """Add the onboarding questions that the profile does not answer.
+
+    Limits come first: they decide most rooms.
+    """
     answered: set[str] = {summarise_value(entry.value).kind for entry in profile.current}
     if profile.calendars:
         answered.add("availability")
     return [each for each in (*_LIMIT_QUESTIONS, *questions, _TASTE_QUESTION) if each.id not in answered]
 
 
-def _matter(statement: Proposition) -> str:
-    """An option is the same in every decision that has it; a yes is not."""
+def _make_option_key(statement: Proposition) -> str:
+    """Identify an option across decisions. A "yes" is identified by its question."""
     return (statement.text if statement.label.casefold() == "yes" else statement.label).casefold()

@@ -1,1 +1,1 @@
-"""What a twin knows of its person: their profile, memories and voice."""
+"""What a twin knows about its person: their profile, memories and writing style."""

@@ -1,4 +1,4 @@
-"""Build the events with which a person corrects an entry, wherever its words were stored."""
+"""Build the events that correct a profile entry, and keep withheld sentences out of other text."""
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
@@ -15,15 +15,22 @@ from parley.profile.decisions import Decision
 from parley.profile.description import describe_value
 from parley.profile.entries import Change, Correction, Profile, ProfileEntry, Statement
 from parley.profile.values import Opinion, Preference, ProfileValue, Skill, SkillLevel
-from parley.records import Draft, EpisodeKind
-from parley.text.quotation import cut
-from parley.text.words import words
+from parley.records import Draft, Episode, EpisodeKind
+from parley.text.quotation import split_quotable
+from parley.text.words import split_words
 
-_STEP = 0.2
+_STRENGTH_STEP = 0.2
 
 
-def correction_drafts(fold: ProfileFold, entry: str, change: Change, key: str, at: datetime) -> list[Draft]:
-    """Correct a decision, or an entry together with its repetitions, which would otherwise take its place.
+def plan_correction(fold: ProfileFold, entry: str, change: Change, key: str, at: datetime) -> list[Draft]:
+    """Build the events that correct a decision, or an entry together with its repetitions.
+
+    Args:
+        fold: The person's folded journal.
+        entry: The journal ID of the entry or decision.
+        change: The correction to apply.
+        key: The idempotency key of the events.
+        at: The time of the correction.
 
     Raises:
         RequestError: 404 if there is no such entry, 422 if it cannot be made stronger or weaker.
@@ -66,10 +73,10 @@ def build_correction(fold: ProfileFold, ids: Sequence[str], change: Change, key:
     own = Draft(stream=stream, kind=EpisodeKind.CORRECTION, key=f"correction:{key}", occurred_at=at, payload=payload)
     drafts = [own, *_notify_projects(own, fold, statements, change)]
     if change == "not_me":
-        silenced = fingerprints(each for each in statements.values() if each.origin != "form")
-        gone = {"item": own.key, "asked": True, "ids": list(ids), "silenced": sorted(silenced)}
+        silenced = fingerprint_statements(each for each in statements.values() if each.origin != "form")
+        retraction = {"item": own.key, "asked": True, "ids": list(ids), "silenced": sorted(silenced)}
         drafts.append(
-            own.model_copy(update={"kind": EpisodeKind.RETRACTED, "key": f"retracted:{key}", "payload": gone})
+            own.model_copy(update={"kind": EpisodeKind.RETRACTED, "key": f"retracted:{key}", "payload": retraction})
         )
     return drafts
 
@@ -120,7 +127,10 @@ def _regrade_value(value: ProfileValue, change: Change) -> ProfileValue:
 def _regrade(score: float, change: Change) -> float:
     """Move a score away from zero or towards it, keeping its sign."""
     size = abs(score)
-    return copysign(round(min(1.0, size + _STEP) if change == "stronger" else max(size / 2, size - _STEP), 3), score)
+    return copysign(
+        round(min(1.0, size + _STRENGTH_STEP) if change == "stronger" else max(size / 2, size - _STRENGTH_STEP), 3),
+        score,
+    )
 
 
 def _notify_projects(
@@ -131,26 +141,53 @@ def _notify_projects(
         if entry_id in fold.projects:
             has_ended = statement.valid_until is not None and statement.valid_until <= own.occurred_at
             hidden = [statement] if change == "not_me" or statement.private or has_ended else []
-            payload = {"person": fold.person, "entry": entry_id, "withheld": sorted(fingerprints(hidden))}
+            payload = {"person": fold.person, "entry": entry_id, "withheld": sorted(fingerprint_statements(hidden))}
             stream = project_address(fold.projects[entry_id])
             yield own.model_copy(update={"stream": stream, "key": f"{own.key}:{entry_id}", "payload": payload})
 
 
-def fingerprint(sentence: str) -> str:
+def fingerprint_sentence(sentence: str) -> str:
     """Hash a sentence, so that it can be recognised without being stored."""
-    return sha256(" ".join(words(sentence)).encode()).hexdigest()[:32]
+    return sha256(" ".join(split_words(sentence)).encode()).hexdigest()[:32]
 
 
-def fingerprints(statements: Iterable[Statement]) -> frozenset[str]:
-    return frozenset(fingerprint(part) for each in statements for part in cut(each.quote) if words(part))
+def fingerprint_statements(statements: Iterable[Statement]) -> frozenset[str]:
+    """Return the hash of every sentence in the statements' quotes."""
+    return frozenset(
+        fingerprint_sentence(part) for each in statements for part in split_quotable(each.quote) if split_words(part)
+    )
 
 
-def without(text: str, withheld: Set[str]) -> str:
-    """The text without the sentences that have these fingerprints, or a clause that has."""
-    for sentence in cut(text) if withheld else ():
+def remove_withheld(text: str, withheld: Set[str]) -> str:
+    """Remove each sentence whose fingerprint, or that of one of its clauses, is in `withheld`."""
+    for sentence in split_quotable(text) if withheld else ():
         if any(
-            fingerprint(part) in withheld
+            fingerprint_sentence(part) in withheld
             for part in (sentence, *re.split(r"[,;:|]", sentence), sentence.partition(": ")[2])
         ):
             text = text.replace(sentence, "", 1).strip()
     return text
+
+
+def drop_forgotten_turns(turns: Sequence[Episode], forgotten: Set[str], withheld: Set[str]) -> list[Episode]:
+    """Drop forgotten messages, their answers, and the answers that may repeat forgotten text.
+
+    An answer without citations may come from anywhere, so it goes once a later turn is forgotten.
+
+    Args:
+        turns: Chat turns of one session.
+        forgotten: The IDs of forgotten events.
+        withheld: Fingerprints of sentences that must not be repeated.
+    """
+    forgotten_versions = {turn.payload["message_id"]: turn.version for turn in turns if str(turn.id) in forgotten}
+
+    def may_repeat(answer: Episode) -> bool:
+        if not (cited := answer.payload["evidence"]):
+            return answer.version < max(forgotten_versions.values(), default=0)
+        return any(
+            each["id"].partition(":")[0] in forgotten or remove_withheld(each["quote"], withheld) != each["quote"]
+            for each in cited
+        )
+
+    kept = (turn for turn in turns if turn.payload["message_id"] not in forgotten_versions)
+    return [turn for turn in kept if not (turn.payload["role"] == "twin" and may_repeat(turn))]

@@ -6,7 +6,7 @@ from functools import cached_property
 
 from actors.matching.offline.labels import read_label
 from actors.profile.corrections import find_entry, find_repetitions
-from actors.profile.fold import ProfileFold, without_credentials
+from actors.profile.fold import ProfileFold, drop_credential_entries
 from actors.profile.validity import is_repetition
 from parley.disclosure import DisclosureCategory, DisclosureChange, DisclosureLevel, DisclosureSettings, Permissions
 from parley.errors import RequestError
@@ -14,7 +14,7 @@ from parley.identity import twin_address
 from parley.profile.entries import Profile, ProfileEntry, Statement
 from parley.profile.values import Availability, Diet, Opinion, Preference, TextConstraint
 from parley.records import Draft, EpisodeKind, Value
-from parley.text.words import words
+from parley.text.words import split_words
 
 NEVER_NAMED_IN_BULK: tuple[DisclosureCategory, ...] = ("access", "notes")
 
@@ -71,7 +71,7 @@ class DisclosurePolicy:
     ) -> None:
         self._fold, self._project, self._confided = fold, project, confided
         self.settings = settings or fold.state.disclosure.get(project, DisclosureSettings())
-        self._whole = without_credentials(fold.profile)
+        self._whole = drop_credential_entries(fold.profile)
         self._entries = {entry.id: entry for entry in self._whole.entries}
         self._chosen_by_key = {self._entries[id].value.key: id for id in self.settings.entries if id in self._entries}
         self._calendar = {each.evidence_id for each in (*self._whole.busy, *self._whole.calendars)}
@@ -90,7 +90,9 @@ class DisclosurePolicy:
         """
         unused = {entry.id for entry in self.unused}
         confidential = {entry.id for entry in self.unused if entry.private and entry.confided}
-        profile = without_credentials(self._fold.build_profile_without(confidential)) if confidential else self._whole
+        profile = (
+            drop_credential_entries(self._fold.build_profile_without(confidential)) if confidential else self._whole
+        )
         uses_calendar = self._get_category_level("time") != "unused"
         return profile.model_copy(
             update={
@@ -199,7 +201,7 @@ def categorise_entry(entry: Statement) -> DisclosureCategory:
 def is_sensitive(entry: Statement) -> bool:
     """Return whether an entry is, or may be, about a person or a sensitive topic.
 
-    Only an LLM can tell that a taste or an opinion is harmless. Without its word, a taste counts as harmless only if
+    Only an LLM can tell that a taste or an opinion is harmless. Without one, a taste counts as harmless only if
     the tables know all of it, and an opinion never does.
     """
     if entry.private or _is_about_person(entry) or categorise_entry(entry) in NEVER_NAMED_IN_BULK:
@@ -216,7 +218,7 @@ def is_sensitive(entry: Statement) -> bool:
 
 
 def build_consent_drafts(fold: ProfileFold, change: DisclosureChange, key: str, at: datetime) -> list[Draft]:
-    """Build the events of a change: one per entry and its repetitions, so that erasing an entry removes only its own.
+    """Build the events of a disclosure change. Each entry gets its own, so that it can be erased alone.
 
     Raises:
         RequestError: 404 for an unknown entry, 422 for a category that cannot be named in bulk.
@@ -253,8 +255,8 @@ def _shows_in_scores(entry: ProfileEntry) -> bool:
 
 
 def _is_about_person(entry: Statement) -> bool:
-    """Without the LLM's word, any proper name that the tables do not know may be a person's."""
+    """Without an LLM's judgement, any proper name that the tables do not know may be a person's."""
     if entry.about_person is not None or not isinstance(entry.value, Preference):
         return bool(entry.about_person)
     text = f"{entry.value.subject} {entry.value.over or ''}"
-    return any(read_label(word).unrecognised for word in text.split() if word[0].isupper() and words(word))
+    return any(read_label(word).unrecognised for word in text.split() if word[0].isupper() and split_words(word))

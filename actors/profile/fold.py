@@ -6,7 +6,7 @@ from datetime import datetime
 from pydantic import BaseModel, Field
 
 from actors.profile.validity import resolve_entries
-from actors.profile.voice import own_writing, tuned
+from actors.profile.voice import derive_tuning, extract_own_writing
 from parley.disclosure import DisclosureChange, DisclosureRecord, DisclosureSettings, LimitUse
 from parley.legacy.migration import link_legacy_endings, read_correction, read_statement
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
@@ -21,7 +21,7 @@ _MAX_RATINGS = 50
 _MAX_LIMIT_USES = 2_000
 
 
-class SetAside(Value):
+class UndoBuffer(Value):
     """What a twin has just forgotten, by journal ID, kept for as long as the person can undo that.
 
     Attributes:
@@ -70,7 +70,7 @@ class FoldState(BaseModel):
     undated: dict[str, datetime] = Field(default_factory=dict)
     forgotten: frozenset[str] = frozenset()
     silenced: frozenset[str] = frozenset()
-    set_aside: SetAside | None = None
+    set_aside: UndoBuffer | None = None
     disclosure: dict[str, DisclosureSettings] = Field(default_factory=dict)  # by project
     limit_uses: dict[str, tuple[LimitUse, ...]] = Field(default_factory=dict)  # by project
 
@@ -84,6 +84,7 @@ class ProfileFold:
         self._profile: Profile | None = None
 
     def rename(self, name: str, timezone: str) -> None:
+        """Set the person's display name and IANA time zone."""
         self.name, self.timezone, self._profile = name, timezone, None
 
     def restore(self, state: FoldState) -> None:
@@ -140,7 +141,8 @@ class ProfileFold:
         return self.state.unextracted
 
     @property
-    def set_aside(self) -> SetAside | None:
+    def undo_buffer(self) -> UndoBuffer | None:
+        """What the latest undoable "forget" command removed, or None."""
         return self.state.set_aside
 
     @property
@@ -154,8 +156,8 @@ class ProfileFold:
         """Return the profile as if these entries had never been stated."""
         return self._build_profile(lambda entry_id: entry_id not in entry_ids)
 
-    def shared_profile(self, projects: frozenset[str]) -> Profile:
-        """Return what a guest may hear: entries that were shared with these projects and are not private."""
+    def build_shared_profile(self, projects: frozenset[str]) -> Profile:
+        """Return a guest's view: the entries that were shared with these projects and are not private."""
         private = {entry_id for entry_id, statement in self.statements.items() if statement.private}
         return self._build_profile(lambda entry_id: entry_id not in private and self.projects.get(entry_id) in projects)
 
@@ -175,7 +177,7 @@ class ProfileFold:
             calendars=tuple(sorted(select(state.calendars).values(), key=lambda each: (each.start, each.evidence_id))),
             decisions=dict(sorted(select(state.decisions).items(), key=lambda item: (item[1].at, item[0]))),
             corrected=select(state.corrected),
-            tuning=tuned(state.ratings),
+            tuning=derive_tuning(state.ratings),
         )
 
     def _apply(self, episode: Episode) -> None:
@@ -272,19 +274,19 @@ class ProfileFold:
 
     def _undo_retraction(self, episode: Episode) -> None:
         state = self.state
-        if (aside := state.set_aside) and episode.payload.get("undoes") == aside.event:
+        if (buffer := state.set_aside) and episode.payload.get("undoes") == buffer.event:
             restored = frozenset(episode.payload["restores"])
-            state.statements |= {key: each for key, each in aside.preferences.items() if key in restored}
-            state.decisions |= aside.decisions
-            state.projects |= aside.projects
+            state.statements |= {key: each for key, each in buffer.preferences.items() if key in restored}
+            state.decisions |= buffer.decisions
+            state.projects |= buffer.projects
             state.forgotten -= restored
-            state.silenced -= aside.silenced
+            state.silenced -= buffer.silenced
             state.set_aside = None
 
     def _retract(self, episode: Episode) -> None:
         state, payload, ids = self.state, episode.payload, frozenset(episode.payload["ids"])
         if payload.get("undoable"):
-            state.set_aside = SetAside(
+            state.set_aside = UndoBuffer(
                 event=str(episode.id),
                 preferences={key: each for key, each in state.statements.items() if key in ids},
                 decisions={key: each for key, each in state.decisions.items() if key in ids},
@@ -300,14 +302,14 @@ class ProfileFold:
                 items.pop(event_id, None)
 
     def _count_style(self, episode: Episode) -> None:
-        if not (text := own_writing(episode)):
+        if not (text := extract_own_writing(episode)):
             return
         if episode.kind is EpisodeKind.PREFERENCE:
             place = (episode.payload["span"]["document"], episode.payload["span"]["start"])
             if place == self.state.last_quote:  # One sentence may state several things.
                 return
             self.state.last_quote = place
-        self.state.style += StyleTally.of(text)
+        self.state.style += StyleTally.from_text(text)
 
     def _advance_time(self, now: datetime) -> None:
         self.state.read_at = max(self.state.read_at or now, now)
@@ -330,7 +332,10 @@ class ProfileFold:
                 )
 
 
-def without_credentials(profile: Profile) -> Profile:
-    """Remove entries that quote a password or a similar secret. No room may use them, whatever the person allows."""
+def drop_credential_entries(profile: Profile) -> Profile:
+    """Remove entries that quote a password or a similar secret.
+
+    No room may use them, whatever the person allows.
+    """
     entries = tuple(entry for entry in profile.entries if not (entry.private and has_credentials(entry.quote)))
     return profile.model_copy(update={"entries": entries})

@@ -35,7 +35,9 @@ class FormPlan(NamedTuple):
 
 
 def plan_form(fold: ProfileFold, form: Form) -> FormPlan:
-    """Plan the events that save a form. Entries that the profile already has are reused, so a retry writes nothing.
+    """Plan the events that save a form.
+
+    Entries that the profile already has are reused, so a retry writes nothing.
 
     Raises:
         RequestError: 404 if the entry to replace does not exist, 409 if something else has replaced it.

@@ -1,36 +1,42 @@
-"""The golden set: what a twin has to know, since its person confirmed or corrected it (pure)."""
+"""The golden set: facts that a twin must know because its person confirmed or corrected them."""
 
 from pydantic import Field
 
 from parley.legacy.summary import summarise_value
 from parley.profile.entries import Profile, ProfileEntry
 from parley.records import Value
-from parley.text.words import words
+from parley.text.words import split_words
 
 
 class GoldenFact(Value):
-    """Asked `question`, the twin has to find where its person `said` these words. They are not given to it."""
+    """A test case: given only `question`, the twin must find the person's words in `said`."""
 
     question: str = Field(min_length=1, max_length=1_000)
     said: str = Field(pattern=r"\w", max_length=8_000)
-    ended: bool = Field(default=False, description="it is so no more: the twin is right when it does not tell it")
+    ended: bool = Field(default=False, description="The fact no longer holds, so the twin must not state it.")
 
-    def stands_in(self, text: str) -> bool:
-        return f" {' '.join(words(self.said))} " in f" {' '.join(words(text))} "
+    def occurs_in(self, text: str) -> bool:
+        """Return whether the text contains the fact's words, ignoring case and punctuation."""
+        return f" {' '.join(split_words(self.said))} " in f" {' '.join(split_words(text))} "
 
 
-class Examined(Value):
-    """`recalled`: from files and messages alone, without the profile. `told`: the ordinary `answer` rests on it."""
+class GoldenFactResult(Value):
+    """The result of testing one fact.
+
+    Attributes:
+        recalled: Retrieval found it in files or messages, without the profile.
+        told: The answer states or cites it.
+    """
 
     fact: GoldenFact
     recalled: bool
     told: bool
     answer: str
-    abstained: bool = Field(description="it gave none of its person's words as the answer")
+    abstained: bool = Field(description="The answer cites none of the person's own words.")
 
     @property
-    def marked(self) -> "Examined":
-        """With both marks meaning "right", also for a fact that has ended."""
+    def graded(self) -> "GoldenFactResult":
+        """The result with both flags meaning "correct". An ended fact is correct if it was not stated."""
         return self.model_copy(update={"recalled": not self.told, "told": not self.told}) if self.fact.ended else self
 
 
@@ -42,13 +48,16 @@ _QUESTIONS = {
 }
 
 
-def golden_set(profile: Profile) -> list[GoldenFact]:
-    """Build a fact for each corrected entry that was extracted from text. Form entries have no text to retrieve."""
+def build_golden_set(profile: Profile) -> list[GoldenFact]:
+    """Build a fact for each corrected entry that was extracted from text.
+
+    Form entries have no text to retrieve.
+    """
     corrected = [entry for entry in profile.entries if entry.id in profile.corrected and entry.origin != "form"]
     current_quotes = {entry.quote for entry in profile.current}  # One sentence may state several things.
-    held = [entry for entry in corrected if entry.superseded_at is None]
+    current = [entry for entry in corrected if entry.superseded_at is None]
     ended = [e for e in corrected if profile.corrected[e.id] == "not_any_more" and e.quote not in current_quotes]
-    return [_build_fact(entry, profile.timezone) for entry in (*held, *ended)]
+    return [_build_fact(entry, profile.timezone) for entry in (*current, *ended)]
 
 
 def _build_fact(entry: ProfileEntry, timezone: str) -> GoldenFact:

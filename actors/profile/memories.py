@@ -1,4 +1,4 @@
-"""What a twin writes into its Mem0 namespace: a view of its journal, event by event (pure)."""
+"""Project journal events to Mem0 memories, and convert retrieved memories to evidence."""
 
 import re
 from collections.abc import Iterable, Iterator
@@ -6,19 +6,19 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from actors.profile.attribution import ROOM
-from memory.recall.query import without_address
-from parley.identity import derived_id
+from memory.retrieval.query import strip_vocatives
+from parley.identity import derive_id
 from parley.legacy.migration import read_statement
 from parley.legacy.summary import summarise_value
 from parley.ports import NewMemory
 from parley.profile.decisions import Decision
-from parley.records import Episode, EpisodeKind, Evidence, EvidenceSource, Memory, Span, Whose
-from parley.text.quotation import own_and_others
+from parley.records import Authorship, Episode, EpisodeKind, Evidence, EvidenceSource, Memory, Span
+from parley.text.quotation import split_by_author
 
-CHAT_KEPT = timedelta(days=90)
-"""Small talk with the twin is forgotten 90 days after it entered Parley, whatever date it bears."""
+CHAT_RETENTION = timedelta(days=90)
+"""Chat memories expire this long after they were journaled, whatever date they carry."""
 
-# Importance is 0..1; only what is below LOW expires.
+# Importance runs from 0 to 1.
 _IMPORTANCE: dict[EvidenceSource, float] = {
     "chat": 0.3,
     "context": 0.4,
@@ -27,93 +27,103 @@ _IMPORTANCE: dict[EvidenceSource, float] = {
     "verdict": 0.8,
     "profile": 1.0,
 }
-LOW = 0.4
-SUMMARY = 0.6
-"""A night's summary of a session outlives its turns."""
+SUMMARY_IMPORTANCE = 0.6
 
 _OUTCOME = re.compile(
     r'We were asked: "[^"]*" (?:Decided: (?:"[^"]*"|[^"])*?, (?:by|voted on|accepted by|as the) )?.*?\.(?= |$)'
 )
 
 
-def memories_of(person: str, episodes: Iterable[Episode]) -> list[NewMemory]:
-    """Every memory these events leave with this person."""
-    return [memory for episode in episodes for memory in _of(person, episode) if memory.text.strip()]
+def build_memories(person: str, episodes: Iterable[Episode]) -> list[NewMemory]:
+    """Return the non-empty memories that these events add to a person's namespace, in order."""
+    return [memory for episode in episodes for memory in _project_event(person, episode) if memory.text.strip()]
 
 
-def voice_memory(person: str, text: str, at: datetime) -> NewMemory:
-    """How the person writes. There is one such memory; it never expires and is replaced when it says otherwise.
+def build_style_memory(person: str, text: str, at: datetime) -> NewMemory:
+    """Build the one memory that describes a person's writing style. It never expires.
 
-    It rests on all that was read, so no transaction of the journal is its own: one is derived from what it says.
+    It has no single source event, so its transaction ID is derived from its text.
     """
     return NewMemory(
-        journal_id=voice_id(person),
+        journal_id=make_style_memory_id(person),
         text=text,
         whose="record",
         domain="voice",
         source="profile",
         importance=_IMPORTANCE["profile"],
         created_at=at,
-        transaction_id=derived_id("voice", person, text).hex,
+        transaction_id=derive_id("voice", person, text).hex,
     )
 
 
-def voice_id(person: str) -> str:
+def make_style_memory_id(person: str) -> str:
+    """Return the placeholder journal ID of a person's style memory."""
     return f"voice/{person}"
 
 
-def retracted(episodes: Iterable[Episode]) -> list[str]:
-    """Journal ids of what these events take back, and do not restore afterwards."""
-    gone: dict[str, bool] = {}
+def list_retracted_ids(episodes: Iterable[Episode]) -> list[str]:
+    """List the journal IDs that these events retract and do not restore afterwards."""
+    states: dict[str, bool] = {}
     for payload in (each.payload for each in episodes if each.kind is EpisodeKind.RETRACTED):
-        gone |= dict.fromkeys(payload["ids"], True) | dict.fromkeys(payload.get("restores", ()), False)
-    return [id for id, is_gone in gone.items() if is_gone]
+        states |= dict.fromkeys(payload["ids"], True) | dict.fromkeys(payload.get("restores", ()), False)
+    return [id for id, is_retracted in states.items() if is_retracted]
 
 
-def _of(person: str, episode: Episode) -> Iterator[NewMemory]:
+def _project_event(person: str, episode: Episode) -> Iterator[NewMemory]:
     match episode.kind:
         case EpisodeKind.CHAT_TURN if episode.payload["role"] == "person":
-            yield from _chat(episode)
+            yield from _project_chat_turn(episode)
         case EpisodeKind.CHUNK:
             for part, passage in enumerate(episode.payload["passages"]):
-                place = _place(episode.payload, passage["start"], passage["end"])
-                place |= {"part": part, **_privacy(episode.payload, passage)}
-                yield _memory(
-                    _entry(episode, passage), passage["text"], _whose(passage), "document", "passage", **place
+                location = _locate_passage(episode.payload, passage["start"], passage["end"])
+                location |= {"part": part, **_locate_private_text(episode.payload, passage)}
+                yield _build_memory(
+                    _date_by_passage(episode, passage),
+                    passage["text"],
+                    _read_authorship(passage),
+                    "document",
+                    "passage",
+                    **location,
                 )
         case EpisodeKind.ITEM if not episode.payload.get("overtaken"):
-            yield from _item(person, episode)
+            yield from _project_item(person, episode)
         case EpisodeKind.PREFERENCE:
-            yield _preference(person, episode)
+            yield _project_statement(person, episode)
         case EpisodeKind.CHOICE:
-            yield _memory(episode, Decision.model_validate(episode.payload).description, "own", "preference", "choice")
+            yield _build_memory(
+                episode, Decision.model_validate(episode.payload).description, "own", "preference", "choice"
+            )
         case EpisodeKind.MEMORY:
             project = episode.payload.get("project")
-            told = _memory(episode, _outcome(episode.payload["text"]), "other", "verdict", "decision", project=project)
-            yield told.model_copy(update={"speaker": ROOM})
+            memory = _build_memory(
+                episode, _extract_outcome(episode.payload["text"]), "other", "verdict", "decision", project=project
+            )
+            yield memory.model_copy(update={"speaker": ROOM})
         case EpisodeKind.SUMMARY:
-            told = _memory(episode, episode.payload["text"], "own", "chat", "summary", sender=person)
-            yield told.model_copy(update={"importance": SUMMARY, "session_id": episode.payload["session_id"]})
+            memory = _build_memory(episode, episode.payload["text"], "own", "chat", "summary", sender=person)
+            yield memory.model_copy(
+                update={"importance": SUMMARY_IMPORTANCE, "session_id": episode.payload["session_id"]}
+            )
         case EpisodeKind.RETRACTED:
-            for part, left in enumerate(
+            for part, remainder in enumerate(
                 episode.payload.get("left", ())
-            ):  # the rest of a message somebody forgot part of
-                told = _memory(episode, left["text"], "own", "chat", "talk", part=part, sender=person)
-                yield told.model_copy(update={"created_at": datetime.fromisoformat(left["said_at"])})
+            ):  # the remainders of partly forgotten messages
+                memory = _build_memory(episode, remainder["text"], "own", "chat", "talk", part=part, sender=person)
+                yield memory.model_copy(update={"created_at": datetime.fromisoformat(remainder["said_at"])})
         case _:
             pass
 
 
-def _outcome(verdict: str) -> str:
-    """Question and result. People's reasons stay in the room: no twin is to quote what they have since taken back."""
+def _extract_outcome(verdict: str) -> str:
+    """Keep only a verdict's question and result, because people may later withdraw their reasons."""
     return found[0] if (found := _OUTCOME.match(verdict)) else verdict
 
 
-def _preference(person: str, episode: Episode) -> NewMemory:
+def _project_statement(person: str, episode: Episode) -> NewMemory:
     payload = episode.payload
     summary = summarise_value(read_statement(payload).value)
     span: dict[str, Any] = payload.get("span") or {}
-    return _memory(
+    return _build_memory(
         episode,
         payload["quote"],
         "own",
@@ -131,13 +141,13 @@ def _preference(person: str, episode: Episode) -> NewMemory:
     )
 
 
-def _chat(episode: Episode) -> Iterator[NewMemory]:
-    """A message, apart from what others wrote that was pasted into it."""
+def _project_chat_turn(episode: Episode) -> Iterator[NewMemory]:
+    """Yield separate memories for a message's own and pasted parts."""
     payload = episode.payload
-    expires = (episode.recorded_at + CHAT_KEPT).date().isoformat()
+    expires = (episode.recorded_at + CHAT_RETENTION).date().isoformat()
     others = payload.get("others", ())
-    for part, (text, _, _, own) in enumerate(own_and_others(payload["content"], 0, others)):
-        memory = _memory(
+    for part, (text, _, _, own) in enumerate(split_by_author(payload["content"], 0, others)):
+        memory = _build_memory(
             episode,
             text if others else payload["content"],
             "own" if own else "other",
@@ -152,13 +162,13 @@ def _chat(episode: Episode) -> Iterator[NewMemory]:
         )
 
 
-def _item(person: str, episode: Episode) -> Iterator[NewMemory]:
-    """A message or a post: the person's own words, or somebody else's, which are context and named as theirs."""
+def _project_item(person: str, episode: Episode) -> Iterator[NewMemory]:
+    """Yield the passages of a message or post. Those by other people become attributed context."""
     payload = episode.payload
     for part, passage in enumerate(payload["passages"]):
         own = payload["own"] and payload["kind"] != "repost" and passage.get("own", True)
-        told = _memory(
-            _entry(episode, passage),
+        memory = _build_memory(
+            _date_by_passage(episode, passage),
             passage["text"],
             "own" if own else "other",
             "document" if own else "context",
@@ -174,30 +184,30 @@ def _item(person: str, episode: Episode) -> Iterator[NewMemory]:
             private=payload.get("private"),
         )
         if payload["kind"] == "message":
-            told = told.model_copy(update={"embedded_text": without_address(told.text)})
-        known = not payload["own"] and payload["kind"] != "repost"  # who passes words on has not written them
-        yield told.model_copy(update={"speaker": payload["author"] or None}) if known else told
+            memory = memory.model_copy(update={"embedded_text": strip_vocatives(memory.text)})
+        has_known_author = not payload["own"] and payload["kind"] != "repost"  # a reposter is not the author
+        yield memory.model_copy(update={"speaker": payload["author"] or None}) if has_known_author else memory
 
 
-def _entry(episode: Episode, passage: dict[str, Any]) -> Episode:
-    """The event as of the day on which this passage of it was written."""
+def _date_by_passage(episode: Episode, passage: dict[str, Any]) -> Episode:
+    """Return the event with the passage's own date, if it has one."""
     at = passage.get("at")
     return episode.model_copy(update={"occurred_at": datetime.fromisoformat(at)}) if at else episode
 
 
-def _whose(passage: dict[str, Any]) -> Whose:
-    """Of a document's passage. Nobody looked whose it was before passages said `own`."""
+def _read_authorship(passage: dict[str, Any]) -> Authorship:
+    """Return a passage's authorship. Events of earlier versions have no `own` flag."""
     own = passage.get("own")
     return "unknown" if own is None else "own" if own else "other"
 
 
-def _privacy(payload: dict[str, Any], passage: dict[str, Any]) -> dict[str, int]:
-    """Nothing, unless private sentences of the chunk stand in the passage: then from which byte to which."""
+def _locate_private_text(payload: dict[str, Any], passage: dict[str, Any]) -> dict[str, int]:
+    """Return the byte range of the private sentences that overlap a passage, or an empty dict."""
     spans = [each for each in payload.get("private", ()) if each[0] < passage["end"] and passage["start"] < each[1]]
     return {"private": True, "private_from": spans[0][0], "private_to": spans[-1][1]} if spans else {}
 
 
-def _place(payload: dict[str, Any], start: int, end: int) -> dict[str, Any]:
+def _locate_passage(payload: dict[str, Any], start: int, end: int) -> dict[str, Any]:
     return {
         "source_file": payload["name"],
         "sha256": payload["sha256"],
@@ -210,8 +220,13 @@ def _place(payload: dict[str, Any], start: int, end: int) -> dict[str, Any]:
     }
 
 
-def _memory(
-    episode: Episode, text: str, whose: Whose, source: EvidenceSource, domain: str, **extra: str | float | bool | None
+def _build_memory(
+    episode: Episode,
+    text: str,
+    whose: Authorship,
+    source: EvidenceSource,
+    domain: str,
+    **extra: str | float | bool | None,
 ) -> NewMemory:
     return NewMemory(
         journal_id=str(episode.id),
@@ -226,11 +241,11 @@ def _memory(
     )
 
 
-def evidence_of(memory: Memory) -> Evidence:
-    """A recalled memory as evidence: its id is the journal's (a passage adds `:<part>`), its quote verbatim."""
+def cite_memory(memory: Memory) -> Evidence:
+    """Convert a memory to evidence. Its ID is the journal ID, plus `:<part>` for a passage."""
     data = memory.metadata
     identity = str(data["journal_id"])
-    whose, speaker = _attribution(memory)
+    whose, speaker = _attribute_memory(memory)
     span = None
     if data.get("sha256") is not None and data.get("start") is not None:
         span = Span(document=data["sha256"], start=data["start"], end=data["end"], page=data.get("page"))
@@ -249,8 +264,8 @@ def evidence_of(memory: Memory) -> Evidence:
     )
 
 
-def _attribution(memory: Memory) -> tuple[Whose, str | None]:
-    """Whose words it holds, and who that is; of a memory from before it said so, by where it came from."""
+def _attribute_memory(memory: Memory) -> tuple[Authorship, str | None]:
+    """Return authorship and speaker. For memories of earlier versions, infer them from the source."""
     data = memory.metadata
     if (whose := data.get("whose")) is not None:
         return whose, data.get("speaker")

@@ -1,4 +1,4 @@
-"""Extract statements from what a person tells their twin: chat turns, onboarding answers and reasons for choices.
+"""Extract statements from a person's chat turns, onboarding answers and reasons for choices.
 
 An event whose payload has `extract` is pending until an `extraction` event names it. That event and the statements
 are appended in one commit, so a crash can repeat the extractor's work but never its result.
@@ -9,18 +9,18 @@ from collections.abc import Sequence
 from pydantic import Field
 
 from actors.dependencies import Principal, TwinDependencies
-from actors.profile.fold import ProfileFold, without_credentials
-from actors.profile.history import drop_forgotten_turns
+from actors.profile.corrections import drop_forgotten_turns
+from actors.profile.fold import ProfileFold, drop_credential_entries
 from actors.profile.validity import contradicts, find_protected
-from parley.cost import Cost, billed_to
-from parley.extraction import Author, Extraction, Recorded, SourceText
+from parley.cost import Cost, collect_costs
+from parley.extraction import Author, Extraction, ProfileUpdate, SourceText
 from parley.fallback import Fallback
-from parley.identity import derived_id, twin_address
+from parley.identity import derive_id, twin_address
 from parley.profile.decisions import Decision
 from parley.profile.entries import ProfileEntry, Statement
 from parley.records import Draft, Episode, EpisodeKind, Fence, Value
 from parley.text.credentials import has_credentials
-from parley.text.quotation import cut
+from parley.text.quotation import split_quotable
 
 _CONTEXT_TURNS = 6
 _CONTEXT_CHARS = 600
@@ -52,28 +52,28 @@ class Recorder:
         """Extract a pending event and journal the result in the event's transaction.
 
         Raises:
-            Fenced: Another incarnation of the twin has taken over, or an erasure is under way.
+            Fenced: Another instance of the twin has taken over, or an erasure is under way.
         """
-        event = await self._journal.by_id(event_id)
+        event = await self._journal.find_by_id(event_id)
         if event is None or event.kind is EpisodeKind.ERASED:
             return
-        person, known = self._person, without_credentials(self._fold.profile).current
+        person, known = self._person, drop_credential_entries(self._fold.profile).current
         author = Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone)
-        with billed_to(bill := list[Cost]()):
+        with collect_costs(costs := list[Cost]()):
             extraction = await self._extractor.extract([await self._build_source(event)], author, known)
-        drafts = _build_drafts(event, extraction, known, sum(bill, Cost()))
+        drafts = _build_drafts(event, extraction, known, sum(costs, Cost()))
         await self._journal.append(drafts, event.transaction_id, fence=fence)
 
-    async def report(self, event_id: str) -> Recorded:
+    async def report(self, event_id: str) -> ProfileUpdate:
         """Return what was recorded from an event. The result is empty if the event was never extracted."""
         event = await self._journal.find(self._stream, _make_report_key(event_id))
         if event is None or event.kind is not EpisodeKind.EXTRACTION:
-            return Recorded()
+            return ProfileUpdate()
         report, profile = ExtractionReport.model_validate(event.payload), self._fold.profile
         keys = (_make_statement_key(event_id, number) for number in range(report.statements))
         by_id = {entry.id: entry for entry in profile.entries}
-        entries = tuple(filter(None, (by_id.pop(str(derived_id("episode", self._stream, key)), None) for key in keys)))
-        return Recorded(
+        entries = tuple(filter(None, (by_id.pop(str(derive_id("episode", self._stream, key)), None) for key in keys)))
+        return ProfileUpdate(
             entries=entries,
             ended=tuple(old for old in by_id.values() if any(_was_ended_by(old, new) for new in entries)),
             protected=tuple(dict.fromkeys(old for new in entries for old in find_protected(new, profile))),
@@ -99,7 +99,7 @@ class Recorder:
         )
 
     async def _find_earlier_turns(self, message: Episode) -> list[Episode]:
-        turns = await self._journal.turns(self._person.uid, message.payload["session_id"], _SEARCHED_TURNS)
+        turns = await self._journal.read_turns(self._person.uid, message.payload["session_id"], _SEARCHED_TURNS)
         kept = drop_forgotten_turns(turns, self._fold.forgotten, self._fold.silenced)
         return [turn for turn in kept if turn.version < message.version][-_CONTEXT_TURNS:]
 
@@ -107,7 +107,7 @@ class Recorder:
 def _find_open_question(turns: Sequence[Episode]) -> str:
     """Return the question with which the twin ended the last turn, or an empty string."""
     if turns and turns[-1].payload["role"] == "twin" and (text := turns[-1].payload["content"].strip()).endswith("?"):
-        return list(cut(text))[-1].strip()
+        return list(split_quotable(text))[-1].strip()
     return ""
 
 

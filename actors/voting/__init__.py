@@ -1,1 +1,1 @@
-"""What a twin brings into a room: stances, positions, moves, revisions; and recommendations outside of one."""
+"""A twin's stances, positions, ballots and debate moves, and its recommendations to its own person."""

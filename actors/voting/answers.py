@@ -5,8 +5,8 @@ from datetime import datetime, timedelta
 
 from parley.attributes import ConstraintCheck
 from parley.ballots import Candidate
-from parley.identity import derived_id
-from parley.profile.decisions import CHOSEN, ConstraintAnswer, Decision, Rated
+from parley.identity import derive_id
+from parley.profile.decisions import CHOSEN_SCORE, ConstraintAnswer, Decision, RatedOption
 from parley.profile.entries import Profile
 from parley.profile.values import (
     AccessNeed,
@@ -42,11 +42,11 @@ def record_answer(
         contents=_hash_contents(option),
         room=room,
     )
-    key = derived_id("answer", answer.option, answer.terms, *answer.contents, *answer.constraints)
+    key = derive_id("answer", answer.option, answer.terms, *answer.contents, *answer.constraints)
     return Decision(
         subject=f"answer:{key.hex}",
         question="Is this possible for you?",
-        options=(Rated(label=option.label, score=CHOSEN if possible else 0),),
+        options=(RatedOption(label=option.label, score=CHOSEN_SCORE if possible else 0),),
         at=at,
         answer=answer,
     )
@@ -93,9 +93,9 @@ def _depends_on_occasion(value: ProfileValue | None) -> bool:
 def _hash_contents(option: Candidate) -> tuple[str, ...]:
     """What the words already name is part of the fingerprint."""
     names = {name.casefold() for name in option.attributes.contains}
-    return tuple(sorted(derived_id("content", name).hex for name in names if name not in option.described.casefold()))
+    return tuple(sorted(derive_id("content", name).hex for name in names if name not in option.description.casefold()))
 
 
 def _hash_terms(option: Candidate) -> str:
     times = [moment and moment.timestamp() for moment in (option.start, option.end)]
-    return derived_id("terms", *times, option.attributes.model_dump_json(include={"prices", "recurrence"})).hex
+    return derive_id("terms", *times, option.attributes.model_dump_json(include={"prices", "recurrence"})).hex

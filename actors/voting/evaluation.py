@@ -1,27 +1,48 @@
-"""Evaluate every candidate of a proposal for one person, with one call to the matcher."""
+"""Evaluate a proposal for one person with one matcher call, and derive a stance on each candidate.
 
-from collections.abc import Iterator, Mapping, Sequence
+A stance has a score from 0 to 5, an optional veto, and the constraints that could not be checked.
+"""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
+from math import prod
 
-from actors.matching.constraints import has_time
+from actors.matching.constraints import assess_typed, has_time
 from actors.matching.interface import Assessment, MatchOption, MatchRequest, OptionMatcher, Suggestions
-from actors.prediction.crowd import question_of
-from actors.prediction.predictor import Chances, Predictor
+from actors.prediction.crowd import format_issue_question
+from actors.prediction.predictor import Predictor, VotePredictions
 from actors.profile.fold import ProfileFold
 from actors.voting.answers import apply_answers
 from actors.voting.passages import LoadNamespace, retrieve_passages
 from actors.voting.probing import ProbingGuard
-from actors.voting.stances import StanceBuilder, derive_delegation, derive_refusal
 from parley.attributes import ConstraintCheck
-from parley.ballots import Candidate, Issue, IssueKind, Proposal, Stance
+from parley.ballots import MAX_REASONS, NO_OPINION, Candidate, Choice, Ground, Issue, IssueKind, Proposal, Stance, Veto
 from parley.disclosure import LimitUse
 from parley.fallback import Fallback
 from parley.profile.description import describe_value
-from parley.profile.entries import Profile, ProfileEntry
-from parley.profile.values import Capacity
+from parley.profile.entries import Profile, ProfileEntry, Statement
+from parley.profile.values import Allergy, Availability, Capacity, Diet, PriceLimit, TextConstraint
 
-CAUTION = 0.2
+MIN_CONFIDENCE = 0.1
+"""The confidence of a stance that rests on nothing."""
+
+MIN_REASON_WEIGHT = 0.1
+"""The weight below which a contribution counts, but is not given as a reason."""
+
+SPILLOVER = 0.4
+"""How much wanting a task counts against giving it to somebody else, and the other way round."""
+
+_NOT_FREE = "not free at that time"
+_VETO_REASONS = {
+    _NOT_FREE: "is not free then",
+    "a dealbreaker about food": "cannot have it",
+    "a limit": "finds it beyond the limit",
+    "a dealbreaker": "cannot accept it",
+}
+_DIETS_OF_CONVICTION = ("vegetarian", "vegan", "pescatarian", "halal", "kosher", "alcohol_free")
+
+CAUTION_PENALTY = 0.2
 """Points that an unknown constraint or being a second choice costs: enough to lose a tie, too few for an objection."""
 
 UNKNOWN_TIME = "whether that time is possible"
@@ -32,9 +53,135 @@ type CandidateKey = tuple[str, str]
 """An issue's name and a candidate's ID."""
 
 
+class StanceBuilder:
+    """Builds one person's stances. Unless they are `for_owner`, a veto gives only its topic."""
+
+    def __init__(self, profile: Profile, *, for_owner: bool = False) -> None:
+        self._for_owner = for_owner
+        self._entries = {entry.id: entry for entry in profile.entries}
+        self._appointments = {known.evidence_id for known in profile.busy}
+        constraints = {entry.id for entry in profile.constraints if not _is_suspected(entry)}
+        self._binding = constraints | self._appointments | profile.decisions.keys()
+
+    def build(self, option: str, assessment: Assessment, *, avoidable: bool = False) -> Stance:
+        """Build a stance.
+
+        Violating a passage or a suspected constraint scores 0 and is asked about, but is no veto.
+
+        Args:
+            option: The candidate's ID.
+            assessment: What the matcher found.
+            avoidable: It is one dish among others, so that a diet of conviction scores it 0 without a veto.
+        """
+        checks = [check for check in assessment.checks if check.status != "met"]
+        violated = sorted(
+            (each for each in checks if each.status == "violated"),
+            key=lambda each: (bool(each.question), each.evidence_id),
+        )
+        binding = [each for each in violated if each.evidence_id in self._binding]
+        vetoes = [self._build_veto(each) for each in binding if not (avoidable and self._is_conviction(each))]
+        unknown = (each.evidence_id for each in checks if each.question or each not in binding)
+        stance = self._weigh(option, assessment).add_unknown_constraints(unknown)
+        if not violated:
+            return stance
+        grounds = tuple(Ground(text=self._word_violation(each), evidence_id=each.evidence_id) for each in violated)
+        return stance.model_copy(
+            update={
+                "score": 0.0,
+                "confidence": 0.95,
+                "reasons": _list_reasons(grounds),
+                "grounds": grounds,
+                "evidence": tuple(dict.fromkeys(each.evidence_id for each in violated)),
+                "veto": vetoes[0] if vetoes else None,
+            }
+        )
+
+    def _weigh(self, option: str, assessment: Assessment) -> Stance:
+        """Contributions of one sign add up with diminishing returns. A room sees only the reasons that prevail."""
+        ranked = sorted(set(assessment.contributions), key=lambda each: (-abs(each.weight), each.evidence_id))
+        net = _combine(each.weight for each in ranked) - _combine(-each.weight for each in ranked)
+        named = (
+            each
+            for each in ranked
+            if abs(each.weight) >= MIN_REASON_WEIGHT and (self._for_owner or each.weight * net > 0)
+        )
+        grounds = tuple(Ground(text=each.reason, evidence_id=each.evidence_id) for each in named)
+        return Stance(
+            option=option,
+            score=round(NO_OPINION * (1 + net), 3),
+            confidence=round(max(MIN_CONFIDENCE, _combine(each.confidence for each in ranked)), 3),
+            reasons=_list_reasons(grounds),
+            grounds=grounds,
+            evidence=tuple(dict.fromkeys(each.evidence_id for each in ranked)),
+            cost=assessment.displaced_hours,
+        )
+
+    def _build_veto(self, check: ConstraintCheck) -> Veto:
+        entry = self._entries.get(check.evidence_id)
+        if check.evidence_id in self._appointments or (entry and isinstance(entry.value, Availability)):
+            return Veto(kind="calendar", evidence_id=check.evidence_id, reason=_NOT_FREE)
+        return Veto(kind="dealbreaker", evidence_id=check.evidence_id, reason=_name_topic(entry))
+
+    def _word_violation(self, check: ConstraintCheck) -> str:
+        return check.reason if self._for_owner else _VETO_REASONS[self._build_veto(check).reason]
+
+    def _is_conviction(self, check: ConstraintCheck) -> bool:
+        entry = self._entries.get(check.evidence_id)
+        diet = entry.value if entry else None
+        return isinstance(diet, Diet) and diet.name in _DIETS_OF_CONVICTION and not diet.excludes
+
+
+def derive_refusal(accepting: Stance, option: str) -> Stance:
+    """Derive the stance on "no" from that on "yes". Declining violates no constraint."""
+    kept = accepting.model_dump(include={"confidence", "reasons", "grounds", "evidence", "predicted"})
+    return Stance(option=option, score=round(2 * NO_OPINION - accepting.score, 3), **kept)
+
+
+def derive_delegation(own: Stance, option: str, task: str) -> Stance:
+    """Derive the stance on somebody else doing a task from that on doing it oneself."""
+    shift = SPILLOVER * (NO_OPINION - own.score)
+    attitude = "would rather leave this to somebody else" if shift > 0 else "would like to do this"
+    reasons = (f"{'cannot do this' if own.veto else attitude}: {task}",) if abs(shift) > 0.2 else ()
+    return Stance(
+        option=option,
+        score=round(NO_OPINION + shift, 3),
+        confidence=round(0.6 * own.confidence, 3),
+        reasons=reasons,
+        grounds=tuple(Ground(text=text, evidence_id=id) for text in reasons for id in own.evidence[:1]),
+        evidence=own.evidence if reasons else (),
+    )
+
+
+def _list_reasons(grounds: Iterable[Ground]) -> tuple[str, ...]:
+    return tuple(dict.fromkeys(each.text for each in grounds))[:MAX_REASONS]
+
+
+def _is_suspected(entry: ProfileEntry) -> bool:
+    """Whether the offline extractor only flagged the sentence as a possible constraint, without understanding it."""
+    unparsed = isinstance(entry.value, TextConstraint) and not entry.value.excludes
+    return unparsed and entry.origin == "offline" and entry.status == "suggested"
+
+
+def _name_topic(entry: ProfileEntry | None) -> str:
+    match entry.value if entry else None:
+        case Allergy() | Diet() | TextConstraint(topic="food"):
+            return "a dealbreaker about food"
+        case PriceLimit() | TextConstraint(topic="money"):
+            return "a limit"
+        case TextConstraint(topic="time"):
+            return _NOT_FREE
+        case _:
+            return "a dealbreaker"
+
+
+def _combine(weights: Iterable[float]) -> float:
+    """Combine the positive weights like independent probabilities."""
+    return 1.0 - prod(1.0 - weight for weight in sorted(weights) if weight > 0)
+
+
 @dataclass(frozen=True)
 class Evaluation:
-    """What one person makes of a proposal. Issues that do not concern them are left out.
+    """One person's assessments and stances on a proposal. Issues that do not concern them are left out.
 
     `limit_uses` has the constraints that were checked, but that may not be named.
     """
@@ -49,6 +196,7 @@ class Evaluation:
 
     @property
     def issues(self) -> dict[str, Issue]:
+        """The issues that concern the person, by name."""
         return {issue.name: issue for issue in self.proposal.issues if issue.concerns(self.profile.person)}
 
     def list_stances(self, issue: Issue) -> tuple[Stance, ...]:
@@ -58,7 +206,9 @@ class Evaluation:
 
 @dataclass(frozen=True)
 class Evaluator:
-    """Asks the matcher on behalf of one person. Its methods raise RetrievalError if the embedder is unavailable.
+    """Asks the matcher on behalf of one person.
+
+    Its methods raise RetrievalError if the embedder is unavailable.
 
     Attributes:
         fold: Says which of the person's words are private or withdrawn.
@@ -81,8 +231,10 @@ class Evaluator:
     unused: Sequence[ProfileEntry] = ()
     guard: ProbingGuard | None = None
 
-    async def evaluate(self, profile: Profile, proposal: Proposal, chances: Chances | None = None) -> Evaluation:
-        """Take a stance on every candidate. `chances` are predictions from other people's votes, from 0 to 1."""
+    async def evaluate(
+        self, profile: Profile, proposal: Proposal, predictions: VotePredictions | None = None
+    ) -> Evaluation:
+        """Take a stance on every candidate. `predictions` come from other people's votes, from 0 to 1."""
         issues = [issue for issue in proposal.issues if issue.concerns(profile.person)]
         options = _list_options(proposal, issues)
         if not options:
@@ -102,7 +254,7 @@ class Evaluator:
             ]
             assessments.update(zip(keys, settled, strict=True))
             stances.update(
-                zip(keys, await self._take_stances(profile, proposal, issue, settled, chances or {}), strict=True)
+                zip(keys, await self._take_stances(profile, proposal, issue, settled, predictions or {}), strict=True)
             )
         return Evaluation(profile, proposal, assessments, stances, result.fallback, result.rejected, uses)
 
@@ -116,7 +268,7 @@ class Evaluator:
     ) -> MatchRequest:
         passages = ()
         if self.load_namespace is not None:
-            queries = [proposal.question, *(option.candidate.described for option in options)]
+            queries = [proposal.question, *(option.candidate.description for option in options)]
             passages = await retrieve_passages(
                 self.load_namespace, self.fold, queries, proposal.asked_at, for_owner=self.for_owner, unused=self.unused
             )
@@ -137,7 +289,7 @@ class Evaluator:
         proposal: Proposal,
         issue: Issue,
         assessments: Sequence[Assessment],
-        chances: Chances,
+        predictions: VotePredictions,
     ) -> list[Stance]:
         builder = StanceBuilder(profile, for_owner=self.for_owner)
         stances = [
@@ -150,7 +302,7 @@ class Evaluator:
             labels = [candidate.label for candidate in issue.candidates]
             guess = self.for_owner and any(len(label.split()) >= _DESCRIPTION_WORDS for label in labels)
             adjusted = await self.predictor.adjust_stances(
-                stances, profile, question_of(proposal, issue), labels, chances, guess=guess
+                stances, profile, format_issue_question(proposal, issue), labels, predictions, guess=guess
             )
             stances = [
                 old if _is_violated(each) else new
@@ -228,5 +380,28 @@ def _is_violated(assessment: Assessment) -> bool:
 
 
 def _apply_caution(stance: Stance, candidate: Candidate) -> Stance:
-    penalty = CAUTION * (bool(stance.unknown_constraints) + candidate.fallback)
+    penalty = CAUTION_PENALTY * (bool(stance.unknown_constraints) + candidate.fallback)
     return stance.model_copy(update={"score": round(max(0.0, stance.score - penalty), 3)}) if penalty else stance
+
+
+def may_rule_out(statement: Statement, choice: Choice, proposal: Proposal, person: str, timezone: str) -> bool:
+    """Check by arithmetic alone whether a constraint could justify a person's veto of a choice.
+
+    Room audits use this. A partial overlap in time is enough, because two absences may fill a day together.
+
+    Returns:
+        False only if the choice does not commit the person, or its typed time or price satisfies the constraint.
+    """
+    entry = ProfileEntry.model_validate({**dict(statement), "id": "audited"})
+    request = build_request(Profile(person=person, name=person, timezone=timezone, entries=(entry,)), proposal)
+    issue = next(each for each in proposal.issues if each.name == choice.issue)
+    subjects = (
+        proposal.find_subject(issue, each) for each in choice.candidates if proposal.commits(person, issue, each)
+    )
+    assessments = (
+        assess_typed(request, MatchOption(issue=issue.name, kind=issue.kind, candidate=each)) for each in subjects
+    )
+    return any(
+        {check.status for check in each.checks} != {"met"} or any(part.weight < 0 for part in each.contributions)
+        for each in assessments
+    )

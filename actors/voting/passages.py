@@ -1,4 +1,4 @@
-"""Retrieve the person's own words about some options, without what they have withdrawn or keep private."""
+"""Retrieve the person's own words about some options, without withdrawn or private text."""
 
 import logging
 from collections.abc import Awaitable, Callable, Iterator, Sequence
@@ -7,18 +7,18 @@ from itertools import batched, chain, islice, zip_longest
 from math import ceil
 
 from actors.matching.interface import Passage
-from actors.profile.corrections import fingerprints, without
+from actors.profile.corrections import fingerprint_statements, remove_withheld
 from actors.profile.fold import ProfileFold
-from actors.profile.memories import evidence_of
-from memory.recall.namespace import Namespace, Search
+from actors.profile.memories import cite_memory
+from memory.retrieval.namespace import MemoryQuery, Namespace
 from parley.errors import RetrievalError
 from parley.profile.claims import list_outdated
 from parley.profile.entries import ProfileEntry
 from parley.profile.values import Preference
 from parley.records import Memory
 from parley.text.credentials import has_credentials
-from parley.text.quotation import FIRST_PERSON, cut
-from parley.text.words import words
+from parley.text.quotation import FIRST_PERSON, split_quotable
+from parley.text.words import split_words
 
 log = logging.getLogger(__name__)
 
@@ -38,7 +38,7 @@ async def retrieve_passages(
     for_owner: bool,
     unused: Sequence[ProfileEntry] = (),
 ) -> tuple[Passage, ...]:
-    """Return the passages that bear most on the queries, best first, or none if the memory store is unavailable.
+    """Return the passages most relevant to the queries, best first, or none if the store is unavailable.
 
     If the person has written little, all of it is returned, oldest first.
     Private text and messages to the twin are returned only `for_owner`: a later message may make them confidential.
@@ -50,7 +50,7 @@ async def retrieve_passages(
         memories = list(islice(filter(visible.is_own, namespace.known.values()), MAX_PASSAGES + 1))
         memories.sort(key=lambda each: (each.metadata["created_at"], each.metadata.get("start", 0), each.id))
         if len(memories) > MAX_PASSAGES or sum(len(each.text) for each in memories) > MAX_CHARS:
-            memories = await _search(namespace, Search("", [fold.name], now, visible.is_searchable), queries)
+            memories = await _search(namespace, MemoryQuery("", [fold.name], now, visible.is_searchable), queries)
     except RetrievalError:
         log.warning("Memory store unavailable; matching from the profile only")
         return ()
@@ -60,13 +60,13 @@ async def retrieve_passages(
             previous = namespace.find_question(memory, visible.is_searchable)
             question = visible.read(previous) if previous else ""
             passages.append(
-                Passage(evidence=evidence_of(memory).model_copy(update={"quote": quote}), question=question)
+                Passage(evidence=cite_memory(memory).model_copy(update={"quote": quote}), question=question)
             )
             size += len(quote) + len(question)
     return tuple(passages)
 
 
-async def _search(namespace: Namespace, search: Search, queries: Sequence[str]) -> list[Memory]:
+async def _search(namespace: Namespace, search: MemoryQuery, queries: Sequence[str]) -> list[Memory]:
     """Interleave the results of the queries, so that no option crowds out the others."""
     groups = batched(queries, ceil(len(queries) / MAX_SEARCHES))
     rankings = [await namespace.search(search._replace(text=", ".join(group))) for group in groups]
@@ -80,11 +80,11 @@ class _VisibleText:
         profile = fold.profile
         self._for_owner, self._forgotten = for_owner, fold.forgotten
         settled = list_outdated(profile) + [entry for entry in profile.entries if entry.id in profile.corrected]
-        self._withdrawn = fold.silenced | fingerprints(settled)
+        self._withdrawn = fold.silenced | fingerprint_statements(settled)
         private = [*unused, *(entry for entry in profile.entries if entry.private and not for_owner)]
         ended = [entry for entry in settled if profile.corrected.get(entry.id) == "not_any_more"]
         subjects = (entry.value.subject for entry in (*private, *ended) if isinstance(entry.value, Preference))
-        quotes = (sentence for entry in private for sentence in cut(entry.quote))
+        quotes = (sentence for entry in private for sentence in split_quotable(entry.quote))
         self._hidden = set(map(_normalise, chain(subjects, quotes))) - {""}
 
     def is_searchable(self, memory: Memory) -> bool:
@@ -103,7 +103,7 @@ class _VisibleText:
     def read(self, memory: Memory) -> str:
         if has_credentials(memory.text):
             return ""
-        return without("\n\n".join(self._list_paragraphs(memory)), self._withdrawn).strip()
+        return remove_withheld("\n\n".join(self._list_paragraphs(memory)), self._withdrawn).strip()
 
     def _list_paragraphs(self, memory: Memory) -> Iterator[str]:
         data = memory.metadata
@@ -117,4 +117,4 @@ class _VisibleText:
 
 
 def _normalise(text: str) -> str:
-    return "".join(f" {word} " for word in words(text))
+    return "".join(f" {word} " for word in split_words(text))

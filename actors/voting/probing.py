@@ -17,7 +17,7 @@ from actors.matching.interface import Assessment, MatchOption
 from actors.matching.wording import build_check
 from parley.ballots import IssueKind
 from parley.disclosure import LimitUse
-from parley.identity import derived_id
+from parley.identity import derive_id
 from parley.profile.entries import ProfileEntry
 from parley.profile.values import Capacity, PriceLimit
 
@@ -33,7 +33,10 @@ _BANDS_PER_DECADE = 10
 
 
 def find_price_band(amount: Decimal) -> tuple[Decimal, Decimal]:
-    """Return the fixed band [low, high) that holds an amount. Each is 26 % wide, as in the R10 series of ISO 3."""
+    """Return the fixed band [low, high) that holds an amount.
+
+    Each is 26 % wide, as in the R10 series of ISO 3.
+    """
     if not amount:
         return amount, amount
     index = floor(amount.log10() * _BANDS_PER_DECADE)
@@ -57,7 +60,7 @@ class ProbingGuard:
     def review(
         self, assessments: Mapping[MatchOption, Assessment], group_size: int
     ) -> tuple[dict[MatchOption, Assessment], list[LimitUse]]:
-        """Return the assessments with every refused check made unknown, and one use per constraint that they touch."""
+        """Return the assessments with refused checks made unknown, and one use per affected constraint."""
         reviewed, uses = dict(assessments), list[LimitUse]()
         key = _hash_options(assessments, group_size)
         for entry in self.limits:
@@ -114,4 +117,4 @@ def _leave_to_person(assessment: Assessment, entry: ProfileEntry, option: MatchO
 
 
 def _hash_options(options: Iterable[MatchOption], group_size: int) -> str:
-    return derived_id("options", group_size, *sorted(each.model_dump_json() for each in options)).hex[:16]
+    return derive_id("options", group_size, *sorted(each.model_dump_json() for each in options)).hex[:16]

@@ -1,19 +1,31 @@
-"""Recommendations as the journal stores them, and the decisions that people make about them."""
+"""A twin's advice to its own person: recommendations, questions, and private notes about a room."""
 
-from collections.abc import Iterable, Mapping
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime
 from typing import Self
 
 from pydantic import AwareDatetime, Field
 
+from actors.matching.interface import MatchOption, OptionMatcher, Passage, Suggestions
+from actors.prediction.crowd import format_issue_question
+from actors.prediction.predictor import Predictor
+from actors.prediction.questions import OpenDecision, Question
+from actors.profile.disclosure import DisclosurePolicy
+from actors.voting.evaluation import Evaluation, Evaluator, StanceBuilder, build_request
+from actors.voting.voter import MAX_SUGGESTIONS
 from parley.attributes import ConstraintCheck
-from parley.ballots import Candidate, Issue, Proposal, Stance
+from parley.ballots import Candidate, Issue, IssueKind, Option, Proposal, Stance
 from parley.fallback import Fallback
-from parley.identity import derived_id
-from parley.profile.decisions import CHOSEN, PASSED_OVER, Decision, Rated
-from parley.records import Episode, Value
+from parley.identity import derive_id
+from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, Decision, RatedOption
+from parley.profile.entries import Profile, ProfileEntry
+from parley.records import Episode, Evidence, Value
 
 ISSUE_NAME = "choice"
+
+MAX_PRIVATE_IDEAS = 3
 
 
 class RecommendationRequest(Value):
@@ -58,18 +70,20 @@ class RecommendationRecord(Value):
 
     @classmethod
     def from_episode(cls, episode: Episode) -> Self:
+        """Read a `recommendation` event, ignoring unknown payload fields."""
         return cls.model_validate({name: value for name, value in episode.payload.items() if name in cls.model_fields})
 
     @property
     def subject(self) -> str:
+        """The key of its journal event, which is also the subject of a decision about it."""
         return f"recommendation:{self.request.id}"
 
 
 def build_proposal(request: RecommendationRequest, person: str, timezone: str) -> Proposal:
     """Express a request as the proposal of a room with one participant."""
     return Proposal(
-        id=derived_id("recommendation", request.id).hex,
-        room=derived_id("recommendation", request.id).hex,
+        id=derive_id("recommendation", request.id).hex,
+        room=derive_id("recommendation", request.id).hex,
         project=request.project or "none",
         question=request.context,
         issues=(
@@ -89,25 +103,157 @@ def build_candidates(labels: Iterable[str]) -> tuple[Candidate, ...]:
     """Build one candidate without attributes for each distinct label."""
     distinct = dict.fromkeys(" ".join(label.split()) for label in labels)
     return tuple(
-        Candidate(id=derived_id("option", label).hex, label=label[:300], facts=(label[300:],) if label[300:] else ())
+        Candidate(id=derive_id("option", label).hex, label=label[:300], facts=(label[300:],) if label[300:] else ())
         for label in distinct
         if label
     )
 
 
-def record_choice(shown: RecommendationRecord, chosen: str, why: str, at: datetime) -> Decision:
+def record_choice(record: RecommendationRecord, chosen: str, why: str, at: datetime) -> Decision:
     """Record that one option was chosen over the others. It may be one that was not shown."""
-    return record_scores(shown, {each.label: PASSED_OVER for each in shown.advice} | {chosen: CHOSEN}, why, at)
+    return record_scores(
+        record, {each.label: NOT_CHOSEN_SCORE for each in record.advice} | {chosen: CHOSEN_SCORE}, why, at
+    )
 
 
-def record_scores(shown: RecommendationRecord, scores: Mapping[str, float], why: str, at: datetime) -> Decision:
+def record_scores(record: RecommendationRecord, scores: Mapping[str, float], why: str, at: datetime) -> Decision:
     """Record the person's own scores by label, from 0 to 5."""
-    stances = {each.label: each.stance for each in shown.advice}
+    stances = {each.label: each.stance for each in record.advice}
     rated = tuple(rate_option(label, score, stances.get(label)) for label, score in scores.items())
-    return Decision(subject=shown.subject, question=shown.request.context, options=rated, at=at, why=why)
+    return Decision(subject=record.subject, question=record.request.context, options=rated, at=at, why=why)
 
 
-def rate_option(label: str, score: float, stance: Stance | None) -> Rated:
+def rate_option(label: str, score: float, stance: Stance | None) -> RatedOption:
     """Pair the person's own score with the stance that their twin had taken."""
     expected, confidence = (stance.score, stance.confidence) if stance else (None, 0)
-    return Rated(label=label, score=score, expected=expected, confidence=confidence)
+    return RatedOption(label=label, score=score, expected=expected, confidence=confidence)
+
+
+class Adviser:
+    """Ranks options and questions for the twin's own person, without writing anything.
+
+    Questions use the `offline` matcher, because listing them evaluates every open decision. All methods raise
+    `RetrievalError` if the embedder is unavailable.
+    """
+
+    def __init__(self, evaluator: Evaluator, predictor: Predictor, offline: OptionMatcher) -> None:
+        self._evaluator, self._predictor = replace(evaluator, for_owner=True, timeout_s=None), predictor
+        self._offline = replace(evaluator, matcher=offline, load_namespace=None)
+
+    async def recommend(self, profile: Profile, request: RecommendationRequest) -> RecommendationRecord:
+        """Rank the request's options, or suggested ones if it has none."""
+        proposal, predictions = build_proposal(request, profile.person, profile.timezone), None
+        if request.project is not None:
+            predictions = await self._predictor.predict_votes(profile, request.project)
+        (issue,) = proposal.issues
+        options = (
+            await self._suggest(profile, proposal)
+            if request.options is None
+            else Suggestions(candidates=issue.candidates)
+        )
+        proposal = proposal.close([issue.model_copy(update={"candidates": options.candidates})])
+        evaluation = await self._evaluator.evaluate(profile, proposal, predictions)
+        advice = [_build_advice(evaluation, candidate) for candidate in options.candidates]
+        advice.sort(key=lambda each: (-each.stance.score, -each.stance.confidence, each.label))
+        fallbacks = [*request.fallbacks, options.fallback, evaluation.fallback]
+        return RecommendationRecord(
+            request=request,
+            advice=tuple(each for each in advice if request.options is not None or each.stance.veto is None),
+            fallbacks=tuple(dict.fromkeys(each for each in fallbacks if each)),
+            rejected=dict(Counter(request.rejected) + Counter(evaluation.rejected)),
+        )
+
+    async def score_reply(self, request: RecommendationRequest, reply: str) -> dict[str, float]:
+        """Score the request's options by label, from 0 to 5, by nothing but a reply such as "not the tacos"."""
+        profile = Profile(person=self._evaluator.fold.person, name=self._evaluator.fold.name)
+        candidates = build_candidates(request.options or ())
+        passage = Passage(
+            evidence=Evidence(id="reply", source="chat", quote=reply, whose="own"), question="Which would you like?"
+        )
+        options = tuple(MatchOption(issue=ISSUE_NAME, candidate=each) for each in candidates)
+        blank = build_request(profile, build_proposal(request, profile.person, profile.timezone))
+        result = await self._evaluator.matcher.match(
+            blank.model_copy(update={"options": options, "passages": (passage,), "for_owner": True})
+        )
+        builder = StanceBuilder(profile)
+        return {
+            each.label: builder.build(each.id, found).score
+            for each, found in zip(candidates, result.assessments, strict=True)
+        }
+
+    async def list_questions(self, profile: Profile, proposals: Sequence[Proposal]) -> list[Question]:
+        """Return what is worth asking while these proposals are open, best first."""
+        pending: list[OpenDecision] = []
+        for proposal in proposals:
+            evaluation = await self._offline.evaluate(profile, proposal)
+            for issue in evaluation.issues.values():
+                if issue.kind is not IssueKind.ASSIGNMENT:
+                    stances = {each.label: evaluation.stances[issue.name, each.id] for each in issue.candidates}
+                    pending.append(OpenDecision(format_issue_question(proposal, issue), stances))
+        return await self._predictor.list_questions(pending, profile)
+
+    async def _suggest(self, profile: Profile, proposal: Proposal) -> Suggestions:
+        """Add what the person chose for similar questions to the matcher's suggestions."""
+        found = await self._evaluator.suggest(profile, proposal, proposal.issues[0], MAX_SUGGESTIONS)
+        chosen = await self._predictor.find_earlier_choices(profile, proposal.question)
+        distinct = {each.label.casefold(): each for each in (*build_candidates(chosen), *found.candidates)}
+        return found.model_copy(update={"candidates": tuple(distinct.values())})
+
+
+def _build_advice(evaluation: Evaluation, candidate: Candidate) -> Advice:
+    issue, key = evaluation.issues[ISSUE_NAME], (ISSUE_NAME, candidate.id)
+    return Advice(
+        label=candidate.label,
+        stance=evaluation.stances[key],
+        checks=() if issue.declines(candidate) else evaluation.assessments[key].checks,
+        candidate=evaluation.proposal.find_subject(issue, candidate),
+    )
+
+
+class PrivateAdviser:
+    """Advises the person about a room from entries that may not be disclosed to it.
+
+    No result may reach the room. All methods raise `RetrievalError` if the embedder is unavailable.
+    """
+
+    def __init__(self, evaluator: Evaluator) -> None:
+        self._evaluator = replace(evaluator, for_owner=True, predictor=None)
+
+    async def suggest(
+        self, policy: DisclosurePolicy, asked: Proposal, filled: Proposal
+    ) -> dict[str, tuple[Candidate, ...]]:
+        """Return, by open issue, what the twin would propose if it could name everything that counts.
+
+        Only labels are returned, because the person approves nothing else.
+
+        Args:
+            policy: The person's rules in the room's project.
+            asked: The proposal with its open issues.
+            filled: The same with the candidates that the room has by now.
+        """
+        profile, nameable = policy.profile, policy.list_nameable()
+        if all(entry.id in nameable or entry.value.is_hard for entry in profile.current):
+            return {}
+        listed = {issue.name: issue for issue in filled.issues}
+        evaluator, ideas = replace(self._evaluator, load_namespace=None), dict[str, tuple[Candidate, ...]]()
+        for issue in asked.open_issues:
+            if issue.kind in (IssueKind.CHOICE, IssueKind.SUBSET) and issue.concerns(profile.person):
+                found = await evaluator.suggest(profile, asked, listed.get(issue.name, issue), MAX_PRIVATE_IDEAS)
+                ideas[issue.name] = tuple(Candidate(id=each.id, label=each.label) for each in found.candidates)
+        return ideas
+
+    async def find_conflicts(self, policy: DisclosurePolicy, proposal: Proposal, winner: Option) -> list[ProfileEntry]:
+        """Return the hard constraints that were withheld from the room and that its winner may violate."""
+        unused = {entry.id: entry for entry in policy.unused if entry.value.is_hard and entry.superseded_at is None}
+        if not unused:
+            return []
+        person, chosen = policy.profile.person, {choice.issue: choice.candidates for choice in winner.choices}
+        own = (
+            (issue, tuple(each for each in chosen.get(issue.name, ()) if proposal.commits(person, issue, each)))
+            for issue in proposal.issues
+        )
+        decided = proposal.close(issue.model_copy(update={"candidates": candidates}) for issue, candidates in own)
+        profile = policy.profile.model_copy(update={"entries": tuple(unused.values())})
+        evaluation = await replace(self._evaluator, load_namespace=None).evaluate(profile, decided)
+        checks = (check for each in evaluation.assessments.values() for check in each.checks if check.status != "met")
+        return [unused[id] for id in dict.fromkeys(check.evidence_id for check in checks) if id in unused]

@@ -1,21 +1,51 @@
-"""A twin in its rooms. It matches once per position; its ballot and its moves follow from that.
+"""Take positions, cast ballots and speak for one person in rooms.
 
-Everything that it returns for a room has passed `parley.disclosure.disclose`.
+Options are matched once per position; the ballot and the moves follow from that evaluation. Everything that `Voter`
+returns has passed through `parley.disclosure.disclose`.
 """
 
 import asyncio
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from datetime import timedelta
+from itertools import islice, product
+from math import ceil
+from statistics import fmean
 from typing import NamedTuple
 
+from actors.matching.constraints import assess_typed, check_price, load_zone
+from actors.matching.interface import MatchOption, Suggestions
 from actors.prediction.precedents import exclude_room_votes
 from actors.profile.disclosure import DisclosurePolicy
-from actors.voting.ballots import cast_ballot
-from actors.voting.evaluation import Evaluation, Evaluator
-from actors.voting.positions import build_position, propose_candidates
-from actors.voting.probing import ProbingGuard
-from actors.voting.revision import next_move
-from parley.ballots import Ballot, Move, Option, Position, Proposal
+from actors.voting.debate import choose_move
+from actors.voting.evaluation import (
+    MIN_CONFIDENCE,
+    Evaluation,
+    Evaluator,
+    StanceBuilder,
+    build_request,
+    list_capacities,
+)
+from actors.voting.probing import ProbingGuard, find_price_band
+from parley.attributes import ConstraintCheck, OptionAttributes, Price
+from parley.ballots import (
+    NO_OPINION,
+    Ballot,
+    Candidate,
+    CandidateSource,
+    Choice,
+    Issue,
+    IssueKind,
+    IssueStance,
+    Move,
+    Option,
+    Position,
+    Proposal,
+    Stance,
+    make_option,
+    merge_stances,
+    score_set,
+)
 from parley.disclosure import (
     DisclosureRecord,
     LimitUse,
@@ -25,8 +55,28 @@ from parley.disclosure import (
     disclose,
     list_stances,
 )
+from parley.profile.description import describe_value
+from parley.profile.entries import Profile
+from parley.profile.values import Availability, PriceLimit
+from parley.schedule import span_days, span_hours
+from parley.text.words import collect_stems
 
 _CACHED_ROOMS = 32
+
+MAX_SUGGESTIONS = 5
+MAX_DAYS = 31
+"""Days that a twin proposes. A day that suits everybody may be nobody's favourite."""
+
+_MAX_WINDOW_DAYS = 400
+_DEFAULT_WINDOW = timedelta(weeks=4)
+_MAX_PROPOSALS = 3
+_MAX_COMBINATIONS = 81
+_SET_SIZES = (4, 3, 2)
+
+EXTRA_TASK_COST = 0.6
+"""Points that each task beyond an even share takes off an option."""
+
+_BASE_IMPORTANCE = 0.2
 
 
 class RoomContext(NamedTuple):
@@ -37,7 +87,10 @@ class RoomContext(NamedTuple):
 
 
 class Voter:
-    """Takes positions, votes and speaks for one person. Its methods raise RetrievalError like the evaluator."""
+    """Takes positions, votes and speaks for one person.
+
+    Its methods raise RetrievalError like the evaluator.
+    """
 
     def __init__(self, evaluator: Evaluator) -> None:
         self._evaluator = evaluator
@@ -68,21 +121,31 @@ class Voter:
         return position, _build_record(position, proposal, evaluation.limit_uses)
 
     async def vote(self, context: RoomContext, proposal: Proposal, options: Sequence[Option]) -> Ballot:
-        """Cast the sealed ballot. The options are matched again only after a restart, or if the profile changed."""
+        """Cast the sealed ballot.
+
+        The options are matched again only after a restart, or if the profile changed.
+        """
         evaluation = self._find_evaluation(context, proposal) or await self._evaluate(context, proposal)
         ballot = await asyncio.to_thread(cast_ballot, evaluation, options)
         return disclose(ballot, _resolve_permissions(context.policy, evaluation))
 
     def speak(
-        self, context: RoomContext, proposal: Proposal, options: Sequence[Option], cast: Ballot, heard: Sequence[Move]
+        self,
+        context: RoomContext,
+        proposal: Proposal,
+        options: Sequence[Option],
+        sealed_ballot: Ballot,
+        moves: Sequence[Move],
     ) -> Move:
         """Choose the next move from the disclosed ballot. After a restart, an objection names whole options."""
         policy = context.policy
         evaluation = self._find_evaluation(context, proposal) or Evaluation(policy.profile, proposal)
-        permissions = policy.resolve_permissions(collect_evidence([*list_stances(cast), *evaluation.stances.values()]))
+        permissions = policy.resolve_permissions(
+            collect_evidence([*list_stances(sealed_ballot), *evaluation.stances.values()])
+        )
         permissions = _narrow(permissions, proposal)
         stances = {key: disclose(stance, permissions) for key, stance in evaluation.stances.items()}
-        return next_move(policy.profile, proposal, options, disclose(cast, permissions), heard, stances)
+        return choose_move(policy.profile, proposal, options, disclose(sealed_ballot, permissions), moves, stances)
 
     def _restrict(self, context: RoomContext) -> Evaluator:
         policy = context.policy
@@ -90,11 +153,11 @@ class Voter:
         return replace(self._evaluator, load_namespace=namespace, unused=policy.unused, guard=context.guard)
 
     async def _evaluate(self, context: RoomContext, proposal: Proposal, earlier: Position | None = None) -> Evaluation:
-        profile, chances, predictor = context.policy.profile, None, self._evaluator.predictor
+        profile, predictions, predictor = context.policy.profile, None, self._evaluator.predictor
         if predictor is not None and earlier is None:
-            chances = await predictor.predict_votes(profile, proposal.project, proposal.room)
+            predictions = await predictor.predict_votes(profile, proposal.project, proposal.room)
         evaluation = await self._restrict(context).evaluate(
-            exclude_room_votes(profile, proposal.room, earlier), proposal, chances
+            exclude_room_votes(profile, proposal.room, earlier), proposal, predictions
         )
         if earlier is None:
             self._evaluations = dict([*self._evaluations.items(), (proposal.id, evaluation)][-_CACHED_ROOMS:])
@@ -130,3 +193,233 @@ def _build_record(position: Position, proposal: Proposal, limits: Sequence[Limit
         named=tuple(sorted(named)),
         limits=tuple(limits),
     )
+
+
+async def propose_candidates(evaluator: Evaluator, profile: Profile, proposal: Proposal) -> Position:
+    """Return a position that holds only candidates for the open issues, best first."""
+
+    async def suggest(issue: Issue) -> Suggestions:
+        if issue.kind is IssueKind.DAY:
+            return Suggestions(candidates=await asyncio.to_thread(_propose_days, profile, proposal, issue))
+        return await evaluator.suggest(
+            profile, proposal, issue, MAX_SUGGESTIONS * (2 if issue.kind is IssueKind.SUBSET else 1)
+        )
+
+    issues = [
+        each for each in proposal.open_issues if each.concerns(profile.person) and each.kind is not IssueKind.ASSIGNMENT
+    ]
+    found = await asyncio.gather(*map(suggest, issues))
+    proposed = (each for ideas in found for each in ideas.candidates if each.start is None)
+    sources = (_trace_candidate(each, profile, evaluator.nameable) for each in proposed)
+    return Position(
+        person=profile.person,
+        sources=tuple(each for each in sources if each.evidence),
+        candidates={issue.name: each.candidates for issue, each in zip(issues, found, strict=True) if each.candidates},
+        fallback=next((each.fallback for each in found if each.fallback), None),
+    )
+
+
+def _trace_candidate(candidate: Candidate, profile: Profile, nameable: frozenset[str]) -> CandidateSource:
+    """Find the entries that share a word with a proposed candidate."""
+    wanted = collect_stems(" ".join([candidate.label, *candidate.attributes.contains]))
+    entries = (each for each in profile.current if each.id in nameable)
+    evidence = (each.id for each in entries if wanted & collect_stems(describe_value(each.value, profile.timezone)))
+    return CandidateSource(candidate=candidate.id, evidence=tuple(evidence))
+
+
+def build_position(evaluation: Evaluation) -> Position:
+    """Build the position on a proposal without open issues."""
+    hours, tasks = (_find_capacity(evaluation, unit) for unit in ("hours", "tasks"))
+    return Position(
+        person=evaluation.profile.person,
+        stances=tuple(
+            IssueStance(issue=name, stances=evaluation.list_stances(issue)) for name, issue in evaluation.issues.items()
+        ),
+        proposals=_propose_options(evaluation),
+        importance=weigh_issues(evaluation),
+        hours=hours,
+        max_tasks=0 if hours == 0 else None if tasks is None else int(tasks),
+        fallback=evaluation.fallback,
+        rejected=dict(evaluation.rejected),
+    )
+
+
+def _find_capacity(evaluation: Evaluation, unit: str) -> float | None:
+    """A room does not say how long its work lasts, so a weekly or monthly limit bounds all of it."""
+    if all(issue.kind is not IssueKind.ASSIGNMENT for issue in evaluation.proposal.issues):
+        return None
+    suspended = {use.evidence_id for use in evaluation.limit_uses if use.suspended}
+    limits = (each for id, each in list_capacities(evaluation.profile) if id not in suspended)
+    return min((each.amount for each in limits if each.unit == unit and each.per != "day"), default=None)
+
+
+def _propose_days(profile: Profile, proposal: Proposal, issue: Issue) -> tuple[Candidate, ...]:
+    """Return the days on which the person may be free, best first, or none if nothing is known about their time."""
+    if not (profile.busy or profile.calendars or any(isinstance(each.value, Availability) for each in profile.current)):
+        return ()
+    request, builder = build_request(profile, proposal), StanceBuilder(profile)
+    days = {day.id: day for day in _list_days(proposal, issue)}
+    options = (MatchOption(issue=issue.name, kind=issue.kind, candidate=day) for day in days.values())
+    stances = sorted((builder.build(each.candidate.id, assess_typed(request, each)) for each in options), key=_rank)
+    return tuple(days[each.option] for each in stances if each.veto is None)[:MAX_DAYS]
+
+
+def _list_days(proposal: Proposal, issue: Issue) -> Iterator[Candidate]:
+    zone = load_zone(proposal.timezone)
+    opening = issue.not_before or proposal.asked_at + timedelta(days=1)
+    closing = issue.not_after or opening + _DEFAULT_WINDOW
+    for offset in range(_MAX_WINDOW_DAYS):
+        day = opening.astimezone(zone).date() + timedelta(days=offset)
+        span = span_days(day, day, zone)
+        if span.end > closing:
+            return
+        if span.start >= opening or issue.not_before is None:
+            yield Candidate(id=day.isoformat(), label=f"{day:%A} {day.day} {day:%B %Y}", start=span.start, end=span.end)
+
+
+def _propose_options(evaluation: Evaluation) -> tuple[Option, ...]:
+    combinations = product(*(_list_choices(evaluation, issue) for issue in evaluation.proposal.issues))
+    options = {option.id: option for option in map(make_option, islice(combinations, _MAX_COMBINATIONS))}
+    stances = sorted(cast_ballot(evaluation, list(options.values())).stances, key=_rank)
+    return tuple(options[each.option] for each in stances if each.veto is None)[:_MAX_PROPOSALS]
+
+
+def _list_choices(evaluation: Evaluation, issue: Issue) -> list[Choice]:
+    """Return the best ways to settle one issue, best first."""
+    if issue.name not in evaluation.issues:
+        return [Choice(issue=issue.name, candidates=issue.candidates[:1])]
+    candidates = {each.id: each for each in issue.candidates}
+    allowed = sorted((each for each in evaluation.list_stances(issue) if each.veto is None), key=_rank)
+    groups = [[each] for each in allowed[:_MAX_PROPOSALS]]
+    if issue.kind is IssueKind.SUBSET and allowed:
+        liked = [each for each in allowed if each.score > NO_OPINION] or allowed[:1]
+        groups = [liked[:size] for size in _SET_SIZES]
+    return [Choice(issue=issue.name, candidates=tuple(candidates[each.option] for each in group)) for group in groups]
+
+
+def _rank(stance: Stance) -> tuple[float, float, str]:
+    return -stance.score, -stance.confidence, stance.option
+
+
+def cast_ballot(evaluation: Evaluation, options: Sequence[Option]) -> Ballot:
+    """Cast a sealed ballot, with one stance per option in their order."""
+    weights = weigh_issues(evaluation)
+    stances = tuple(_judge_option(evaluation, option, weights) for option in options)
+    ballot = Ballot(person=evaluation.profile.person, round="sealed", stances=stances)
+    chosen = ballot.find_stance(ballot.choice)
+    return ballot.model_copy(update={"predicted": chosen is not None and (chosen.predicted or bool(chosen.unknowns))})
+
+
+def weigh_issues(evaluation: Evaluation) -> dict[str, float]:
+    """Weigh each issue by the person's strongest opinion on it. The weights sum to 1."""
+    weights: dict[str, float] = {}
+    for name, issue in sorted(evaluation.issues.items()):
+        strengths = (abs(each.score / NO_OPINION - 1) * each.confidence for each in evaluation.list_stances(issue))
+        weights[name] = _BASE_IMPORTANCE + max(strengths, default=0.0)
+    return {name: weight / sum(weights.values()) for name, weight in weights.items()}
+
+
+def _judge_option(evaluation: Evaluation, option: Option, weights: dict[str, float]) -> Stance:
+    parts = {choice.issue: _judge_choice(evaluation, choice) for choice in option.choices if choice.issue in weights}
+    if not parts:
+        return Stance(option=option.id, score=NO_OPINION, confidence=MIN_CONFIDENCE)
+    proposal, issues = evaluation.proposal, evaluation.issues
+    chosen = [
+        (issues[choice.issue], each)
+        for choice in option.choices
+        if choice.issue in issues
+        for each in choice.candidates
+    ]
+    own = [(issue, each) for issue, each in chosen if proposal.commits(evaluation.profile.person, issue, each)]
+    tasks = [issue for issue, _ in own if issue.kind is IssueKind.ASSIGNMENT]
+    shares = [weights[name] for name in parts]
+    score = fmean([each.score for each in parts.values()], shares) - EXTRA_TASK_COST * _count_extra(evaluation, tasks)
+    stance = merge_stances(option.id, list(parts.values()), max(0.0, score))
+    subjects = [proposal.find_subject(*each) for each in own]
+    clashes = _check_day_and_hour(evaluation, subjects)
+    unknown = [
+        *(check.evidence_id for check in clashes),
+        *_check_daily_capacity(evaluation, tasks),
+        *_check_total_price(evaluation, subjects),
+    ]
+    stance = stance.model_copy(update={"joint_constraints": tuple(sorted(set(unknown)))})
+    if stance.veto:
+        return stance
+    if any(check.status == "violated" for check in clashes):
+        stance = stance.model_copy(update={"score": 0.0, "reasons": ()})
+    confidence = round(fmean([each.confidence for each in parts.values()], shares), 3)
+    return stance.model_copy(update={"confidence": confidence}).add_unknown_constraints(unknown)
+
+
+def _judge_choice(evaluation: Evaluation, choice: Choice) -> Stance:
+    """A member's veto rules a set out, and so does a diet that leaves nothing of it to eat."""
+    members = [evaluation.stances[choice.issue, each.id] for each in choice.candidates]
+    if evaluation.issues[choice.issue].kind is IssueKind.SUBSET and not any(each.score for each in members):
+        builder = StanceBuilder(evaluation.profile)
+        strict = [builder.build(each.id, evaluation.assessments[choice.issue, each.id]) for each in choice.candidates]
+        members = strict if all(each.veto for each in strict) else members
+    return merge_stances(choice.issue, members, score_set([each.score for each in members]))
+
+
+def _count_extra(evaluation: Evaluation, own: Sequence[Issue]) -> float:
+    """Count the work beyond an even share, in average tasks."""
+    if len(own) < 2:
+        return 0.0
+    tasks = [issue for issue in evaluation.proposal.issues if issue.kind is IssueKind.ASSIGNMENT]
+    average = fmean([task.hours for task in tasks if task.hours] or [1.0])
+    even_share = ceil(len(tasks) / len(evaluation.proposal.participants))
+    return max(0.0, sum(task.hours or average for task in own) / average - even_share)
+
+
+def _check_day_and_hour(evaluation: Evaluation, parts: Sequence[Candidate]) -> list[ConstraintCheck]:
+    """Return what is in the way if one issue chooses a day and another the hour on it."""
+    daily = [rule for each in parts if (rule := each.attributes.recurrence) and rule.rrule == "FREQ=DAILY"]
+    if not (timed := dict.fromkeys(rule for rule in daily if rule.start_time or rule.end_time)):
+        return []
+    request, zone = build_request(evaluation.profile, evaluation.proposal), load_zone(evaluation.proposal.timezone)
+    times: list[Candidate] = []
+    for day, hours in product(parts, timed):
+        if day.start and day.end and timedelta(hours=23) <= day.end - day.start <= timedelta(hours=25):
+            span = span_hours(day.start.astimezone(zone).date(), hours.start_time, hours.end_time, zone)
+            times.append(Candidate(id=day.id, label=day.label, start=span.start, end=span.end))
+        elif (rule := day.attributes.recurrence) and not (rule.start_time or rule.end_time):
+            rule = rule.model_copy(update={"start_time": hours.start_time, "end_time": hours.end_time})
+            times.append(Candidate(id=day.id, label=day.label, attributes=OptionAttributes(recurrence=rule)))
+    assessments = (assess_typed(request, MatchOption(issue="time", candidate=each)) for each in times)
+    return [check for each in assessments for check in each.checks if check.status != "met"]
+
+
+def _check_daily_capacity(evaluation: Evaluation, tasks: Sequence[Issue]) -> list[str]:
+    """Return the daily limits that the tasks exceed unless they can be spread over several days."""
+    load = {"hours": sum(task.hours or 0 for task in tasks), "tasks": len(tasks)}
+    return [
+        id for id, each in list_capacities(evaluation.profile) if each.per == "day" and load[each.unit] > each.amount
+    ]
+
+
+def _check_total_price(evaluation: Evaluation, parts: Sequence[Candidate]) -> list[str]:
+    """Return the price limits that the parts exceed if the person pays for all of them."""
+    exceeded, people = list[str](), len(evaluation.proposal.participants)
+    for entry in evaluation.profile.constraints:
+        if isinstance(limit := entry.value, PriceLimit):
+            if any(use.evidence_id == entry.id for use in evaluation.limit_uses):  # sums must not measure it either
+                limit = limit.model_copy(update={"amount": find_price_band(limit.amount)[0]})
+            covered = (each.attributes for each in parts if limit.category in (None, *each.attributes.categories))
+            if total := _sum_prices([_share_price(each.prices[-1], people) for each in covered if each.prices]):
+                whole = Candidate(id="total", label="total", attributes=OptionAttributes(prices=(total,)))
+                check = check_price(entry, limit, whole, people)
+                if check and check.status == "violated":
+                    exceeded.append(entry.id)
+    return exceeded
+
+
+def _share_price(price: Price, people: int) -> Price:
+    share = {"amount": price.amount / people, "per": "person"}
+    return price.model_copy(update=share) if price.per == "group" else price
+
+
+def _sum_prices(prices: Sequence[Price]) -> Price | None:
+    """Add up two or more prices, if they have the same currency and unit."""
+    if len(prices) < 2 or len({(each.currency, each.per or "person") for each in prices}) > 1:
+        return None
+    return prices[0].model_copy(update={"amount": sum(each.amount for each in prices), "disputed": False})

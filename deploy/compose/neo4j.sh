@@ -1,6 +1,6 @@
 #!/bin/bash
-# neo4j.sh SHARED DATA COMMAND...: runs Neo4j, and starts it again without its graph when empty-graph.sh asks.
-# Only so do erased words leave its files; and the app needs no access to Docker for it.
+# neo4j.sh SHARED DATA COMMAND...: runs Neo4j, and restarts it without its graph when empty-graph.sh asks.
+# That is the only way to remove erased text from its files, and the app needs no access to Docker for it.
 set -eu
 request=$1/requests/empty data=$2 server=
 NEO4J_AUTH=neo4j/$(cat "$1/neo4j")

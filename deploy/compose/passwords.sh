@@ -1,17 +1,17 @@
 #!/bin/sh
-# passwords.sh SHARED: draws the stores' passwords once, and writes them where each container looks.
+# passwords.sh SHARED: generates the stores' passwords once, and writes them where each container reads them.
 set -eu
 cd "$1"
 
-keep() {  # file, the password if one is given
+write_secret() {  # FILE VALUE: an empty value keeps the file, or generates a password
   [ -z "$2" ] && [ -s "$1" ] && return
   printf %s "${2:-$(od -An -N24 -tx1 /dev/urandom | tr -d ' \n')}" >"$1.new"
   mv "$1.new" "$1"
 }
 
-keep postgres "${POSTGRES_PASSWORD:-}"
-keep neo4j "${NEO4J_PASSWORD:-}"
-keep parley.env "PARLEY_STORES__POSTGRES_URL=postgresql://parley:$(cat postgres)@postgres:5432/parley
+write_secret postgres "${POSTGRES_PASSWORD:-}"
+write_secret neo4j "${NEO4J_PASSWORD:-}"
+write_secret parley.env "PARLEY_STORES__POSTGRES_URL=postgresql://parley:$(cat postgres)@postgres:5432/parley
 PARLEY_STORES__GRAPH_PASSWORD=$(cat neo4j)
 "
 mkdir -p requests

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- What a Neo4j Community server consists of; `python -m graph.local_neo4j fetch` copies it out of Maven Central. -->
+<!-- What a Neo4j Community server consists of; `parley neo4j fetch` copies it out of Maven Central. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>parley</groupId>

@@ -3,12 +3,12 @@
     extractor = make_extractor(settings)
     for extraction in await extractor.extract(["Ana Brandt moved to Porto in May."]):
         extraction.mentions     # Mention(type="PERSON", text="Ana Brandt", start=0, end=10, score=0.8), ...
-        extraction.extractor    # "gemini" or "spacy"; "none" if both failed
+        extraction.extractor    # "gemini", "llm" or "spacy"; "none" if all failed
 
-Gemini is used if its key or base URL is set. spaCy is the fallback.
+Gemini is used if its key or base URL is set, otherwise the configured LLM. spaCy is the fallback.
 """
 
 from ingestion.entities.chain import EntityExtractor, make_extractor
-from ingestion.entities.kinds import TYPES, EntityExtraction, EntityType, Extractor, Mention
+from ingestion.entities.kinds import TYPES, EntityBackend, EntityExtraction, EntityType, Mention
 
-__all__ = ["TYPES", "EntityExtraction", "EntityExtractor", "EntityType", "Extractor", "Mention", "make_extractor"]
+__all__ = ["TYPES", "EntityBackend", "EntityExtraction", "EntityExtractor", "EntityType", "Mention", "make_extractor"]

@@ -1,4 +1,4 @@
-"""Extractors in order of preference: where one fails, the next is asked, and the answer says who answered."""
+"""Run entity backends in order of preference, falling back when one fails."""
 
 import asyncio
 import logging
@@ -6,72 +6,81 @@ import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
-from ingestion.entities.kinds import EntityExtraction, Extractor, Mention
+from ingestion.entities.kinds import EntityBackend, EntityExtraction, Mention
+from ingestion.entities.llm import LlmEntityExtractor
 from ingestion.entities.spacy_pipeline import SpacyExtractor
 from parley.errors import NerError
+from parley.extras import require_extra
+from parley.ports import ChatModel
 from parley.resilience.breaker import CircuitBreaker
 from parley.settings import Settings
 
-FAILURES = 3  # in a row, until an extractor is left alone
-REST_S = 60.0
-BATCH = 64  # texts that are given together, however short they are
+FAILURE_THRESHOLD = 3  # consecutive failures that open a backend's circuit breaker
+COOLDOWN_S = 60.0
+MAX_BATCH_TEXTS = 64  # however short they are
 
 log = logging.getLogger(__name__)
 
 
 @dataclass(frozen=True)
-class ExtractorTier:
-    extractor: Extractor
+class _Tier:
+    extractor: EntityBackend
     breaker: CircuitBreaker
 
 
 class EntityExtractor:
-    """Finds what texts name. It never raises: a text that no extractor could read is marked `failed`."""
+    """Finds named entities with the first backend that works. Each has its own circuit breaker."""
 
-    def __init__(self, extractors: Sequence[Extractor], monotonic: Callable[[], float] = time.monotonic) -> None:
-        self._tiers = [ExtractorTier(each, CircuitBreaker(FAILURES, REST_S, monotonic)) for each in extractors]
+    def __init__(self, extractors: Sequence[EntityBackend], monotonic: Callable[[], float] = time.monotonic) -> None:
+        self._tiers = [_Tier(each, CircuitBreaker(FAILURE_THRESHOLD, COOLDOWN_S, monotonic)) for each in extractors]
 
     async def extract(self, texts: Sequence[str]) -> list[EntityExtraction]:
-        """One extraction a text, in order. Half a surrogate pair, which JSON may carry, is read as a question mark."""
+        """Return one result per text, in order. If every backend fails, it is marked `failed`.
+
+        Lone surrogates, which JSON can carry, are read as question marks.
+        """
         texts = [text.encode("utf-8", "replace").decode() for text in texts]
-        named: dict[int, tuple[str, list[Mention]]] = {}
+        results: dict[int, tuple[str, list[Mention]]] = {}
         for tier in self._tiers:
-            pending = [place for place in range(len(texts)) if place not in named]
+            pending = [index for index in range(len(texts)) if index not in results]
             if not pending:
                 break
-            named |= await self._ask(tier, texts, pending)
+            results |= await self._run_tier(tier, texts, pending)
         return [
             EntityExtraction(
-                mentions=tuple(sorted(named[place][1], key=lambda each: each.start)), extractor=named[place][0]
+                mentions=tuple(sorted(results[index][1], key=lambda each: each.start)), extractor=results[index][0]
             )
-            if place in named
+            if index in results
             else EntityExtraction(mentions=(), extractor="none", failed=True)
-            for place in range(len(texts))
+            for index in range(len(texts))
         ]
 
     def close(self) -> None:
+        """Close all backends."""
         for tier in self._tiers:
             tier.extractor.close()
 
-    async def _ask(
-        self, tier: ExtractorTier, texts: Sequence[str], pending: Sequence[int]
+    async def _run_tier(
+        self, tier: _Tier, texts: Sequence[str], pending: Sequence[int]
     ) -> dict[int, tuple[str, list[Mention]]]:
-        """What this extractor finds in the pending texts, as far as it answers."""
-        turns = asyncio.Semaphore(tier.extractor.parallel)
+        """Return the backend's name and mentions by text index, omitting failed batches."""
+        slots = asyncio.Semaphore(tier.extractor.parallel)
 
         async def ask(batch: Sequence[int]) -> dict[int, tuple[str, list[Mention]]]:
-            async with turns:
-                found = await self._found(tier, [texts[place] for place in batch])
+            async with slots:
+                found = await self._run_batch(tier, [texts[index] for index in batch])
             return {} if found is None else {
-                place: (tier.extractor.name, mentions) for place, mentions in zip(batch, found, strict=True)
+                index: (tier.extractor.name, mentions) for index, mentions in zip(batch, found, strict=True)
             }  # fmt: skip
 
-        answers = await asyncio.gather(*(ask(batch) for batch in _batches(texts, pending, tier.extractor.batch_chars)))
-        return {place: answer for each in answers for place, answer in each.items()}
+        answers = await asyncio.gather(
+            *(ask(batch) for batch in _split_batches(texts, pending, tier.extractor.batch_chars))
+        )
+        return {index: answer for each in answers for index, answer in each.items()}
 
-    async def _found(self, tier: ExtractorTier, texts: Sequence[str]) -> list[list[Mention]] | None:
-        """None when the extractor rests or fails."""
-        if not tier.breaker.admit():
+    async def _run_batch(self, tier: _Tier, texts: Sequence[str]) -> list[list[Mention]] | None:
+        """Return None if the backend fails or its circuit breaker is open."""
+        if not tier.breaker.allow_request():
             return None
         name = tier.extractor.name
         try:
@@ -79,37 +88,41 @@ class EntityExtractor:
             if len(found) != len(texts):
                 raise NerError(f"{name} answered for {len(found)} of {len(texts)} texts")
         except NerError as cause:
-            log.warning("an extractor failed", extra={"extractor": name, "code": cause.code, "reason": cause})
+            log.warning("Entity backend failed", extra={"extractor": name, "code": cause.code, "reason": cause})
         except Exception:
-            log.exception("an extractor failed in a way of its own", extra={"extractor": name})
+            log.exception("Unexpected error in an entity backend", extra={"extractor": name})
         else:
-            tier.breaker.succeeded()
+            tier.breaker.record_success()
             return found
-        tier.breaker.failed()
+        tier.breaker.record_failure()
         return None
 
 
-def _batches(texts: Sequence[str], places: Sequence[int], chars: int) -> list[list[int]]:
-    """Neighbours together, up to so many characters; a longer text alone."""
+def _split_batches(texts: Sequence[str], indices: Sequence[int], max_chars: int) -> list[list[int]]:
+    """Group consecutive indices up to `max_chars`. A longer text gets its own batch."""
     batches: list[list[int]] = []
-    room = 0
-    for place in places:
-        size = len(texts[place])
-        if not batches or size > room or len(batches[-1]) == BATCH:
+    remaining = 0
+    for index in indices:
+        size = len(texts[index])
+        if not batches or size > remaining or len(batches[-1]) == MAX_BATCH_TEXTS:
             batches.append([])
-            room = chars
-        batches[-1].append(place)
-        room -= size
+            remaining = max_chars
+        batches[-1].append(index)
+        remaining -= size
     return batches
 
 
-def make_extractor(settings: Settings) -> EntityExtractor:
-    """Gemini where its key or base URL is set, then spaCy. Loads nothing until it is asked."""
-    extractors: list[Extractor] = [SpacyExtractor()]
+def select_backends(settings: Settings, model: ChatModel | None = None) -> list[EntityBackend]:
+    """Return Gemini if it is configured, else the LLM `model` if given; and spaCy as the fallback."""
     if settings.has_gemini:
-        # Imported where it is needed: the client takes a second to import, and most servers never use it.
-        from ingestion.entities.gemini import GeminiExtractor
+        require_extra("gemini")
+        from ingestion.entities.gemini import GeminiExtractor  # takes a second, and most servers never need it
 
         key = settings.gemini_api_key.get_secret_value() if settings.gemini_api_key else None
-        extractors.insert(0, GeminiExtractor(settings.gemini, key))
-    return EntityExtractor(extractors)
+        return [GeminiExtractor(settings.gemini, key), SpacyExtractor()]
+    return [LlmEntityExtractor(model), SpacyExtractor()] if model else [SpacyExtractor()]
+
+
+def make_extractor(settings: Settings, model: ChatModel | None = None) -> EntityExtractor:
+    """Build the extractor on the result of `select_backends`. spaCy loads on first use."""
+    return EntityExtractor(select_backends(settings, model))

@@ -1,7 +1,7 @@
-"""Entity types (OntoNotes 5), mentions, and the extractor protocol."""
+"""Entity types (OntoNotes 5), mentions, and what all backends share."""
 
-from collections.abc import Sequence
-from typing import Literal, Protocol, get_args
+from collections.abc import Iterator, Sequence
+from typing import Literal, NamedTuple, Protocol, get_args
 
 from pydantic import Field
 
@@ -13,7 +13,7 @@ EntityType = Literal[
     "FAC",  # buildings, airports, streets, bridges
     "ORG",
     "GPE",  # countries, states, cities
-    "LOC",  # mountains, waters, regions that nobody governs
+    "LOC",  # mountains, bodies of water, other non-political regions
     "PRODUCT",
     "EVENT",
     "WORK_OF_ART",
@@ -31,7 +31,7 @@ TYPES: tuple[EntityType, ...] = get_args(EntityType)
 
 
 class Mention(Value):
-    """`text` is exactly what stands in characters [start, end) of the text. `score`: the confidence."""
+    """A named entity whose `text` is at characters [start, end), with a confidence `score`."""
 
     type: EntityType
     text: str
@@ -41,9 +41,12 @@ class Mention(Value):
 
 
 class EntityExtraction(Value):
-    """What one text names, in its order, and who found it.
+    """The named entities of one text.
 
-    `failed`: no extractor worked. The text is kept as untagged.
+    Attributes:
+        mentions: The mentions, in order of position.
+        extractor: The name of the backend that found them, or "none".
+        failed: Whether every backend failed.
     """
 
     mentions: tuple[Mention, ...]
@@ -51,26 +54,50 @@ class EntityExtraction(Value):
     failed: bool = False
 
 
-class Extractor(Protocol):
-    """One way to find named entities."""
+class EntityBackend(Protocol):
+    """One implementation of named entity recognition."""
 
     @property
-    def name(self) -> str: ...
+    def name(self) -> str:
+        """The name that is stored with its results."""
+        ...
 
     @property
     def batch_chars(self) -> int:
-        """About how many characters it likes to be given at once."""
+        """The preferred batch size in characters."""
         ...
 
     @property
     def parallel(self) -> int:
-        """How many batches at a time."""
+        """The maximum number of concurrent batches."""
         ...
 
     async def find(self, texts: Sequence[str]) -> list[list[Mention]]:
-        """The mentions of each text, in order. Raises NerError when it cannot be had."""
+        """Return the mentions of each text, in order. Raises `NerError`."""
         ...
 
     def close(self) -> None:
-        """End its connections, if it has any."""
+        """Close any connections."""
         ...
+
+
+class TextPart(NamedTuple):
+    """The piece of `texts[text_index]` that starts at character `offset`."""
+
+    text_index: int
+    offset: int
+    text: str
+
+
+def split_texts(texts: Sequence[str], max_chars: int) -> Iterator[TextPart]:
+    """Split texts into non-blank parts, at a line or sentence end if possible, else at a space."""
+    for index, text in enumerate(texts):
+        start = 0
+        while start < len(text):
+            end = min(len(text), start + max_chars)
+            if end < len(text):
+                sentence_end = max(text.rfind("\n", start, end), text.rfind(". ", start, end) + 1)
+                end = next(cut for cut in (sentence_end, text.rfind(" ", start, end), end) if cut > start)
+            if text[start:end].strip():
+                yield TextPart(index, start, text[start:end])
+            start = end

@@ -1,1 +1,1 @@
-"""What was read as events of the journal: items and their versions, chunks, what was taken back."""
+"""Convert parsed documents and chat turns into journal events."""

@@ -1,4 +1,4 @@
-"""Texts cut into chunks for a prompt and passages for an embedder, with byte offsets that really point at them."""
+"""Split text into prompt-sized chunks and embedding-sized passages with exact byte offsets."""
 
 from bisect import bisect_left
 from collections.abc import Callable, Iterator, Sequence
@@ -7,22 +7,22 @@ from typing import NamedTuple
 
 from pydantic import Field
 
-from memory.encoders.bpe import token_count
+from memory.encoders.bpe import count_tokens
 from parley.records import Value
-from parley.text.sentences import BlockKind, ByteOffsets, blocks, sentences
+from parley.text.sentences import BlockKind, ByteOffsets, split_blocks, split_sentences
 
 CHUNK_TOKENS = 2_000
 PASSAGE_WORDPIECES = 254  # the embedder's 256 less [CLS] and [SEP]
-LONGEST_UNIT = 1_500  # chars; a "sentence" beyond this is cut at spaces
-_LONGEST_DENSE_UNIT = 290  # chars of one that has more bytes than a chunk has tokens: any byte may be a token
-_NEAR = 200  # chars that a cut is moved to meet a space
+MAX_UNIT_LENGTH = 1_500  # chars; a "sentence" beyond this is cut at spaces
+_MAX_DENSE_UNIT_LENGTH = 290  # For multi-byte text, in which every byte may be a token.
+_MAX_CUT_SHIFT = 200  # Characters that a cut may move to reach a space.
 
 Wordpieces = Callable[[str], Sequence[tuple[int, int]]]
 """The embedder's wordpieces of a text, as char offsets, without special tokens."""
 
 
 class EmbeddedPassage(Value):
-    """What is embedded: at most 254 wordpieces. Offsets are bytes of the whole stored text."""
+    """Up to 254 wordpieces for embedding, at bytes [start, end) of the document."""
 
     text: str
     start: int
@@ -30,7 +30,7 @@ class EmbeddedPassage(Value):
 
 
 class Chunk(Value):
-    """What goes into a prompt: at most 2,000 tokens. `page` counts from 1 and is where the chunk begins."""
+    """Up to 2,000 tokens at bytes [start, end) of the document. `page` is its first page, from 1."""
 
     number: int
     text: str
@@ -41,105 +41,123 @@ class Chunk(Value):
 
 
 Unit = tuple[int, int, int]
-"""Start, end (chars), and how good a place its start is to cut at: 3 heading, 2 block, 1 sentence, 0 inside one."""
+"""Character start and end, and the boundary strength: 3 heading, 2 block, 1 sentence, 0 mid-sentence."""
 
 
-class Borders(NamedTuple):
-    """Where chunks end: first at the bytes where they ended `before`, then by their `tokens`.
+class ChunkBoundaries(NamedTuple):
+    """How to choose chunk ends: reuse `previous_ends` (bytes), then count `tokens`.
 
-    Chunks are keyed by their number: a text that is read again, after an upgrade or with another tokenizer, would else
-    stand in the journal partly twice, or partly not at all.
+    Chunks are keyed by number, so re-importing with different boundaries would duplicate or lose text.
     """
 
-    tokens: Callable[[str], int] = token_count
-    before: Sequence[int] = ()
+    tokens: Callable[[str], int] = count_tokens
+    previous_ends: Sequence[int] = ()
 
 
-NEW_TEXT = Borders()
+DEFAULT_BOUNDARIES = ChunkBoundaries()
 
 
-def chunks(
-    text: str, wordpieces: Wordpieces, pages: Sequence[tuple[int, int]] = (), borders: Borders = NEW_TEXT
+def split_chunks(
+    text: str,
+    wordpieces: Wordpieces,
+    pages: Sequence[tuple[int, int]] = (),
+    boundaries: ChunkBoundaries = DEFAULT_BOUNDARIES,
 ) -> list[Chunk]:
-    """Cut a stored text. `pages` are byte ranges, for a PDF. Same text, same chunks."""
-    at = ByteOffsets(text)
-    found: list[Chunk] = []
-    for number, units in _numbered(text, at, borders):
+    """Split text deterministically into chunks, preferring headings, then blocks, then sentences.
+
+    Args:
+        wordpieces: The embedder's tokenizer, for splitting each chunk into passages.
+        pages: Byte range of each PDF page.
+    """
+    offsets = ByteOffsets(text)
+    result: list[Chunk] = []
+    for number, units in _group_units(text, offsets, boundaries):
         start, end = units[0][0], units[-1][1]
-        found.append(
+        result.append(
             Chunk(
                 number=number,
                 text=text[start:end],
-                start=at[start],
-                end=at[end],
-                page=page_of(at[start], pages),
-                passages=tuple(_passages(text, units, wordpieces, at)),
+                start=offsets[start],
+                end=offsets[end],
+                page=find_page(offsets[start], pages),
+                passages=tuple(_pack_passages(text, units, wordpieces, offsets)),
             )
         )
-    return found
+    return result
 
 
-def passages_of(text: str, wordpieces: Wordpieces, offset: int = 0) -> tuple[EmbeddedPassage, ...]:
-    """The passages of a short text that is an item of its own, `offset` bytes into the stored text."""
-    passages = _passages(text, list(_units(text)), wordpieces, ByteOffsets(text))
-    return tuple(EmbeddedPassage(text=each.text, start=each.start + offset, end=each.end + offset) for each in passages)
+def split_passages(text: str, wordpieces: Wordpieces, offset: int = 0) -> tuple[EmbeddedPassage, ...]:
+    """Split an item's text, which starts at byte `offset` of its document, into passages to embed."""
+    passages = _pack_passages(text, list(_iter_units(text)), wordpieces, ByteOffsets(text))
+    return tuple(
+        EmbeddedPassage(text=passage.text, start=passage.start + offset, end=passage.end + offset)
+        for passage in passages
+    )
 
 
-def page_of(start: int, pages: Sequence[tuple[int, int]]) -> int | None:
-    """The page, from 1, that a byte offset lies on; None for a text without pages."""
+def find_page(start: int, pages: Sequence[tuple[int, int]]) -> int | None:
+    """Return the 1-based page that contains byte offset `start`, or None if there are no pages."""
     earlier = [number for number, (begin, _) in enumerate(pages, start=1) if begin <= start]
     return earlier[-1] if earlier else None
 
 
-def _numbered(text: str, at: ByteOffsets, borders: Borders) -> Iterator[tuple[int, list[Unit]]]:
-    for number, units in groupby(_units(text), key=lambda unit: bisect_left(borders.before, at[unit[1]])):
-        if number < len(borders.before) or at[len(text)] <= CHUNK_TOKENS:  # a short text needs no table
+def _group_units(text: str, offsets: ByteOffsets, boundaries: ChunkBoundaries) -> Iterator[tuple[int, list[Unit]]]:
+    for number, units in groupby(
+        _iter_units(text), key=lambda unit: bisect_left(boundaries.previous_ends, offsets[unit[1]])
+    ):
+        if (
+            number < len(boundaries.previous_ends) or offsets[len(text)] <= CHUNK_TOKENS
+        ):  # a short text needs no tokenizer
             yield number, list(units)
         else:
-            yield from enumerate(_packed(list(units), lambda a, b: borders.tokens(text[a:b])), number)
+            yield from enumerate(_pack_units(list(units), lambda a, b: boundaries.tokens(text[a:b])), number)
 
 
-def _units(text: str) -> Iterator[Unit]:
-    """Sentences, with how good a border each one's beginning is. The gaps between them are white space and markers."""
-    for block in blocks(text):
+def _iter_units(text: str) -> Iterator[Unit]:
+    """Yield sentences with their boundary strengths. Only whitespace and markers lie between them."""
+    for block in split_blocks(text):
         border = 3 if block.kind is BlockKind.HEADING else 2
-        spans = [(block.start, block.end)] if block.kind is BlockKind.CODE else sentences(text, block.start, block.end)
+        spans = (
+            [(block.start, block.end)]
+            if block.kind is BlockKind.CODE
+            else split_sentences(text, block.start, block.end)
+        )
         for number, (start, end) in enumerate(spans):
-            begin = min(block.line + _indent(text, block.line), start) if number == 0 else start
+            begin = min(block.line + _measure_indent(text, block.line), start) if number == 0 else start
             is_dense = not text[begin:end].isascii() and len(text[begin:end].encode(errors="replace")) >= CHUNK_TOKENS
-            cuts = [begin, *range(begin, end, _LONGEST_DENSE_UNIT if is_dense else LONGEST_UNIT)[1:], end]
-            for piece, (left, right) in enumerate(pairwise(_at_spaces(text, cuts))):
+            cuts = [begin, *range(begin, end, _MAX_DENSE_UNIT_LENGTH if is_dense else MAX_UNIT_LENGTH)[1:], end]
+            for piece, (left, right) in enumerate(pairwise(_snap_to_spaces(text, cuts))):
                 yield left, right, 0 if piece else (1 if number else border)
 
 
-def _indent(text: str, line: int) -> int:
-    """White space (and a byte order mark) at the head of a line: not worth a place in a chunk."""
+def _measure_indent(text: str, line: int) -> int:
+    """Count the whitespace and byte order marks at the start of a line."""
     position = line
     while position < len(text) and (text[position].isspace() or text[position] == "\ufeff"):
         position += 1
     return position - line
 
 
-def _at_spaces(text: str, cuts: list[int]) -> list[int]:
-    """Cuts moved back to the last space before them, where one is near."""
+def _snap_to_spaces(text: str, cuts: list[int]) -> list[int]:
+    """Move each inner cut back to a nearby space."""
     moved = [cuts[0]]
     for cut in cuts[1:-1]:
         space = max(text.rfind(mark, moved[-1] + 1, cut) for mark in (" ", "\n", "\t"))
-        moved.append(space + 1 if space > cut - _NEAR else cut)
+        moved.append(space + 1 if space > cut - _MAX_CUT_SHIFT else cut)
     return [*moved, cuts[-1]]
 
 
-def _packed(units: list[Unit], size: Callable[[int, int], int]) -> Iterator[list[Unit]]:
-    """Units in groups of at most CHUNK_TOKENS; a full group is cut at the best border of its second half.
+def _pack_units(units: list[Unit], size: Callable[[int, int], int]) -> Iterator[list[Unit]]:
+    """Group units up to `CHUNK_TOKENS`, cutting at the strongest boundary in a group's second half.
 
-    Sizes are summed, each with the gap before it, which can only overstate what the group's whole text counts.
+    Summing the units' sizes, gaps included, can only overestimate the group's token count.
     """
     group: list[Unit] = []
     sizes: list[int] = []
     for after, unit in zip([units[0][0], *(end for _, end, _ in units)], units, strict=False):
         tokens = size(after, unit[1]) + 1
         while group and sum(sizes) + tokens > CHUNK_TOKENS:
-            cut = _best_cut(group, unit)
+            cut = _choose_cut(group, unit)
             yield group[:cut]
             group, sizes = group[cut:], sizes[cut:]
         group.append(unit)
@@ -148,51 +166,53 @@ def _packed(units: list[Unit], size: Callable[[int, int], int]) -> Iterator[list
         yield group
 
 
-def _best_cut(group: list[Unit], following: Unit) -> int:
-    """How many units of a full group to give away."""
+def _choose_cut(group: list[Unit], following: Unit) -> int:
+    """Return how many units of a full group form the next chunk."""
     candidates = [*range(max(1, len(group) // 2), len(group)), len(group)]
-    borders = [*group, following]
-    return max(candidates, key=lambda cut: (borders[cut][2], cut))
+    boundaries = [*group, following]
+    return max(candidates, key=lambda cut: (boundaries[cut][2], cut))
 
 
-def _passages(text: str, units: list[Unit], wordpieces: Wordpieces, at: ByteOffsets) -> Iterator[EmbeddedPassage]:
-    """Whole sentences as long as they fit; a sentence that alone is too long is cut between its words."""
+def _pack_passages(
+    text: str, units: list[Unit], wordpieces: Wordpieces, offsets: ByteOffsets
+) -> Iterator[EmbeddedPassage]:
+    """Pack whole sentences into passages, splitting an oversized one between words."""
     start = end = -1
     used = 0
-    for left, right, count in _fitting(text, units, wordpieces):
+    for left, right, count in _split_long_units(text, units, wordpieces):
         if used and (used + count > PASSAGE_WORDPIECES or text[end:left].strip()):
-            yield EmbeddedPassage(text=text[start:end], start=at[start], end=at[end])
+            yield EmbeddedPassage(text=text[start:end], start=offsets[start], end=offsets[end])
             used = 0
         if not used:
             start = left
         end = right
         used += count
     if used:
-        yield EmbeddedPassage(text=text[start:end], start=at[start], end=at[end])
+        yield EmbeddedPassage(text=text[start:end], start=offsets[start], end=offsets[end])
 
 
-def _fitting(text: str, units: list[Unit], wordpieces: Wordpieces) -> Iterator[tuple[int, int, int]]:
-    """(start, end, wordpieces) of pieces that each fit a passage. What has no wordpiece at all is left out."""
+def _split_long_units(text: str, units: list[Unit], wordpieces: Wordpieces) -> Iterator[tuple[int, int, int]]:
+    """Yield (start, end, wordpiece count) for non-empty pieces that each fit in a passage."""
     for left, right, _ in units:
         pieces = list(wordpieces(text[left:right]))
         while len(pieces) > PASSAGE_WORDPIECES:
-            cut = _word_border(text, left, pieces)
+            cut = _find_word_boundary(text, left, pieces)
             middle = left + pieces[cut][0]
-            yield left, _rstripped(text, left, middle), cut
+            yield left, _trim_end(text, left, middle), cut
             left, pieces = middle, list(wordpieces(text[middle:right]))
         if pieces:
             yield left, right, len(pieces)
 
 
-def _word_border(text: str, left: int, pieces: list[tuple[int, int]]) -> int:
-    """The last piece within the limit that begins a word; the limit itself inside an endless word."""
+def _find_word_boundary(text: str, left: int, pieces: list[tuple[int, int]]) -> int:
+    """Return the last wordpiece within the limit that starts a word, or else the limit."""
     for cut in range(PASSAGE_WORDPIECES, PASSAGE_WORDPIECES // 2, -1):
         if text[left + pieces[cut][0] - 1].isspace():
             return cut
     return PASSAGE_WORDPIECES
 
 
-def _rstripped(text: str, start: int, end: int) -> int:
+def _trim_end(text: str, start: int, end: int) -> int:
     while end > start + 1 and text[end - 1].isspace():
         end -= 1
     return end

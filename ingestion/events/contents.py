@@ -1,38 +1,43 @@
-"""What is told of a file to whoever handed it over: how much was found, how much is theirs, and when it is from."""
+"""Summarise an imported file for its uploader."""
 
 from collections.abc import Iterator, Sequence
 from datetime import datetime
 from typing import Any
 
-from ingestion.events.drafts import Upload
-from ingestion.events.items import Items
-from ingestion.sources import Reading
-from memory.journal.contents import Contents
+from ingestion.events.drafts import UploadContext
+from ingestion.events.items import DocumentItems
+from ingestion.parsers.base import ParsedDocument
+from memory.journal.uploads import FileContents
 from parley.records import Draft, EpisodeKind
-from parley.text.temporal.written_dates import at_midnight
+from parley.text.temporal.written_dates import to_aware_datetime
 
 
-def contents_of(reading: Reading, about: Upload, items: Items, drafts: Sequence[Draft]) -> Contents:
-    """`drafts`: those of its document. What a calendar or a profile says in fields is its owner's."""
-    fields = len(reading.events) + len(reading.stated)
-    owned = fields + sum(map(items.own, reading.items))
-    found = fields + len(reading.items)
-    if not found and reading.calendar is None:
+def summarize_contents(
+    document: ParsedDocument, upload: UploadContext, items: DocumentItems, drafts: Sequence[Draft]
+) -> FileContents:
+    """Count a file's records and how many are the user's, and find its date range.
+
+    Calendar events and profile fields are the user's. For continuous text, the chunks in `drafts` are counted.
+    """
+    fields = len(document.events) + len(document.stated)
+    owned = fields + sum(map(items.is_own, document.items))
+    found = fields + len(document.items)
+    if not found and document.calendar is None:
         chunks = [draft.payload["passages"] for draft in drafts if draft.kind is EpisodeKind.CHUNK]
         found, owned = len(chunks), sum(map(_has_own, chunks))
-    times = list(_times(reading, about))
+    times = list(_iter_times(document, upload))
     since, until = (min(times), max(times)) if times else (None, None)
-    return Contents(found=found, owned=owned, since=since, until=until, left_out=reading.left_out)
+    return FileContents(found=found, owned=owned, since=since, until=until, left_out=document.left_out)
 
 
 def _has_own(passages: Sequence[dict[str, Any]]) -> bool:
-    """Of a table nobody can tell; it answers for whoever handed it in."""
+    """Count unknown authorship, as in tables, as the uploader's."""
     return any(passage.get("own", True) for passage in passages)
 
 
-def _times(reading: Reading, about: Upload) -> Iterator[datetime]:
-    yield from (item.at for item in reading.items if item.at is not None)
-    for event in reading.events:
+def _iter_times(document: ParsedDocument, upload: UploadContext) -> Iterator[datetime]:
+    yield from (item.at for item in document.items if item.at is not None)
+    for event in document.events:
         yield from (event.start, event.end)
-    if reading.dated is not None:
-        yield at_midnight(reading.dated, about.timezone)
+    if document.dated is not None:
+        yield to_aware_datetime(document.dated, upload.timezone)

@@ -1,123 +1,109 @@
-"""The names found in what was read, as events: `mentions`, one a chunk or item that has any.
+"""Tag the named entities of journaled chunks and items as `mentions` events.
 
-They are looked for after everything else (see `Naming`): a twin can answer from a file before its names are known.
+Tagging runs after the import, so a twin can answer from a file before its entities are known.
 """
 
 from collections.abc import Awaitable, Callable, Sequence
 from itertools import groupby
-from typing import Any, Protocol
+from typing import Any
 
-from ingestion.events.drafts import short
+from ingestion.entities import EntityExtraction
+from ingestion.events.drafts import shorten_key
+from memory.journal.entity_progress import EntityProgress
 from memory.journal.events import PostgresJournal
-from memory.journal.name_search import Names
 from parley.identity import twin_address
 from parley.records import Draft, Episode, EpisodeKind
 from parley.text.sentences import ByteOffsets
 
-AT_ONCE = 60  # texts that one job looks through: other work comes in between
-_READ = 500  # events
+TEXTS_PER_JOB = 60  # Keeps jobs short, so that other work can run in between.
+_EVENTS_PER_READ = 500
 
 
-class MentionLike(Protocol):
-    """What a text names: [start, end) are its chars."""
-
-    @property
-    def type(self) -> str: ...
-    @property
-    def text(self) -> str: ...
-    @property
-    def start(self) -> int: ...
-    @property
-    def end(self) -> int: ...
+ExtractEntities = Callable[[Sequence[str]], Awaitable[Sequence[EntityExtraction]]]
+"""Returns one result per text. It never raises; failures are flagged in the results."""
 
 
-class ExtractionLike(Protocol):
-    """What one text names, by whom that was found; `failed`: nobody could read it."""
+class MentionTagger:
+    """Works through a person's journal in batches, resuming from a stored position."""
 
-    @property
-    def mentions(self) -> Sequence[MentionLike]: ...
-    @property
-    def extractor(self) -> str: ...
-    @property
-    def failed(self) -> bool: ...
-
-
-Extract = Callable[[Sequence[str]], Awaitable[Sequence[ExtractionLike]]]
-"""Texts in, what is named in each out; it never raises: what could not be tagged is marked so."""
-
-
-class Naming:
-    """Looks through a person's journal for names, from where it stopped to the end, some texts a call."""
-
-    def __init__(self, journal: PostgresJournal, names: Names, extract: Extract) -> None:
+    def __init__(self, journal: PostgresJournal, names: EntityProgress, extract: ExtractEntities) -> None:
         self._journal, self._names, self._extract = journal, names, extract
 
-    async def go_on(self, person: str) -> bool:
-        """False when it has come to the end; else its next job is queued. Killed at any line, it reads the same again.
+    async def tag_next_batch(self, person: str) -> bool:
+        """Tag up to `TEXTS_PER_JOB` texts and advance the position. Safe to retry after a crash.
 
-        Raises SyncError.
+        Returns:
+            True if a follow-up job was queued, or False at the end of the journal.
+
+        Raises:
+            SyncError: If the store is unavailable.
         """
         stream = twin_address(person)
-        reached = await self._names.position(person)
-        episodes = await self._journal.read(stream, after=reached, limit=_READ)
+        position = await self._names.get_position(person)
+        episodes = await self._journal.read(stream, after=position, limit=_EVENTS_PER_READ)
         if not episodes:
             return False
-        texts, last = _first_texts(episodes)
-        for transaction, some in groupby(texts, key=lambda episode: episode.transaction_id):
-            drafts = await mentions_of(list(some), self._extract)
+        texts, last = _take_batch(episodes)
+        for transaction, batch in groupby(texts, key=lambda episode: episode.transaction_id):
+            drafts = await build_mention_drafts(list(batch), self._extract)
             await self._journal.append(drafts, transaction)
-        return await self._names.advance(person, reached, last)
+        return await self._names.advance(person, position, last)
 
 
-def _first_texts(episodes: Sequence[Episode]) -> tuple[list[Episode], int]:
-    """The first texts among some events, and the version of the last event that is dealt with by reading them."""
+def _take_batch(episodes: Sequence[Episode]) -> tuple[list[Episode], int]:
+    """Return the first taggable events and the last stream version that they cover."""
     texts: list[Episode] = []
     for episode in episodes:
-        if _has_names(episode):
-            if len(texts) == AT_ONCE:
+        if _is_taggable(episode):
+            if len(texts) == TEXTS_PER_JOB:
                 return texts, texts[-1].version
             texts.append(episode)
     return texts, episodes[-1].version
 
 
-def _has_names(episode: Episode) -> bool:
-    """A calendar's text is made for machines. What a later version overtook still stands in the document it is in."""
-    of_calendar = episode.kind is EpisodeKind.CHUNK and "calendar" in episode.payload
-    return episode.kind in (EpisodeKind.CHUNK, EpisodeKind.ITEM) and not of_calendar
+def _is_taggable(episode: Episode) -> bool:
+    """Skip generated calendar text. Superseded items count, since their document still has them."""
+    is_calendar = episode.kind is EpisodeKind.CHUNK and "calendar" in episode.payload
+    return episode.kind in (EpisodeKind.CHUNK, EpisodeKind.ITEM) and not is_calendar
 
 
-async def mentions_of(sources: Sequence[Draft], extract: Extract) -> list[Draft]:
-    """One event for each chunk or item that names something, in the stream and at the time of its source."""
+async def build_mention_drafts(sources: Sequence[Draft], extract: ExtractEntities) -> list[Draft]:
+    """Build one event per chunk or item that has entities or failed, in its stream and at its time."""
     if not sources:
         return []
-    found = await extract([source.payload["text"] for source in sources])
+    extractions = await extract([source.payload["text"] for source in sources])
     return [
-        _event(source, extraction)
-        for source, extraction in zip(sources, found, strict=True)
+        _build_mention_draft(source, extraction)
+        for source, extraction in zip(sources, extractions, strict=True)
         if extraction.mentions or extraction.failed
     ]
 
 
-_KEPT = ("sha256", "name", "item", "revision", "project")
+_COPIED_FIELDS = ("sha256", "name", "item", "revision", "project")
 
 
-def _event(source: Draft, extraction: ExtractionLike) -> Draft:
-    """Offsets are bytes of the stored document; `failed` marks what no extractor could read."""
-    told = source.payload
-    text, start = told["text"], told["start"]
-    at = ByteOffsets(text)
-    payload: dict[str, Any] = {name: told[name] for name in _KEPT if name in told}
+def _build_mention_draft(source: Draft, extraction: EntityExtraction) -> Draft:
+    """Build the event, converting character offsets to document bytes."""
+    fields = source.payload
+    text, start = fields["text"], fields["start"]
+    offsets = ByteOffsets(text)
+    payload: dict[str, Any] = {name: fields[name] for name in _COPIED_FIELDS if name in fields}
     payload |= {
         "extractor": extraction.extractor,
         "failed": extraction.failed,
         "mentions": [
-            {"type": each.type, "text": each.text, "start": start + at[each.start], "end": start + at[each.end]}
-            for each in extraction.mentions
+            {
+                "type": mention.type,
+                "text": mention.text,
+                "start": start + offsets[mention.start],
+                "end": start + offsets[mention.end],
+            }
+            for mention in extraction.mentions
         ],
     }
-    if told.get("private"):
+    if fields.get("private"):
         payload["private"] = True
-    key = f"mentions:{short(source.key, 400)}"
+    key = f"mentions:{shorten_key(source.key, 400)}"
     return Draft(
         stream=source.stream, kind=EpisodeKind.MENTIONS, key=key, occurred_at=source.occurred_at, payload=payload
     )

@@ -1,6 +1,6 @@
-"""Raw items to journal drafts: an upload's reading, or a chat turn, becomes the events of docs/journal.md.
+"""Build the journal events for a parsed document or a chat turn.
 
-Pure and deterministic: the keys depend on the content alone, never on the order in which things arrived.
+Keys depend only on content, never on the order of imports.
 """
 
 from bisect import bisect_right
@@ -10,24 +10,27 @@ from typing import Any, Literal
 
 from pydantic import AwareDatetime
 
-from ingestion.events.attribution import Provenance, attributed, provenance
-from ingestion.events.chunking import NEW_TEXT, Borders, Chunk, Wordpieces, chunks
-from ingestion.events.drafts import Upload, draft_of, with_project
+from ingestion.events.attribution import Provenance, attribute_passages, find_provenance
+from ingestion.events.chunking import DEFAULT_BOUNDARIES, Chunk, ChunkBoundaries, Wordpieces, split_chunks
+from ingestion.events.drafts import UploadContext, build_draft, with_project
 from ingestion.events.statements import build_document_source
 from ingestion.extraction.privacy import find_private_spans, is_amendment, opens_with_secrecy_request
 from ingestion.extraction.spans import merge_spans
-from ingestion.sources import Reading
-from ingestion.sources.documents.table import SOURCE as TABLE
+from ingestion.parsers.base import ParsedDocument
+from ingestion.parsers.documents.table import SOURCE as TABLE
 from parley.extraction import Author, SourceText
-from parley.identity import chat_key
+from parley.identity import make_chat_key
 from parley.records import Draft, EpisodeKind, Evidence, Value
 from parley.text.sentences import ByteOffsets
 
 
-class Turn(Value):
-    """One message of a chat with a twin. `person` is whose twin it is; `sender` who wrote (a uid).
+class ChatTurnInput(Value):
+    """One message in a chat with a twin.
 
-    `question`: the twin's question that it answers, if any.
+    Attributes:
+        person: The twin's owner.
+        sender: UID of the message's author.
+        question: The twin's question that this message answers, if any.
     """
 
     person: Author
@@ -45,35 +48,37 @@ class Turn(Value):
     question: str = ""
 
 
-def document_drafts(
-    reading: Reading, about: Upload, wordpieces: Wordpieces, borders: Borders = NEW_TEXT
+def build_document_drafts(
+    document: ParsedDocument,
+    upload: UploadContext,
+    wordpieces: Wordpieces,
+    boundaries: ChunkBoundaries = DEFAULT_BOUNDARIES,
 ) -> list[Draft]:
-    """The document; if it is one text, its chunks; if it is a calendar, the span it speaks for.
+    """Build the document event, followed by its chunks (unless it has items) and any calendar window.
 
-    What it says of its person is made by `events.statements`, what changes on its own (items, events, fields) by
-    `ingestion.events.items`.
+    Statements are built by `events.statements`, and versioned items by `events.items`.
     """
-    source = build_document_source(reading, about)
-    drafts = [_document(reading, about, source.written_at)]
-    if reading.items:
+    source = build_document_source(document, upload)
+    drafts = [_build_document_event(document, upload, source.written_at)]
+    if document.items:
         return drafts
-    private, known = _Private(reading), _provenance(reading, about, source)
-    of_calendar = {} if reading.calendar is None else {"calendar": reading.calendar.id}
+    private, origin = _PrivateSpans(document), _find_document_provenance(document, upload, source)
+    calendar_fields = {} if document.calendar is None else {"calendar": document.calendar.id}
     drafts += [
-        draft_of(
-            about.person,
+        build_draft(
+            upload.person,
             EpisodeKind.CHUNK,
-            f"chunk:{about.sha256}:{chunk.number}",
+            f"chunk:{upload.sha256}:{chunk.number}",
             source.written_at,
-            _chunk(chunk, about, private, known) | of_calendar,
+            _build_chunk_payload(chunk, upload, private, origin) | calendar_fields,
         )
-        for chunk in chunks(reading.text, wordpieces, reading.pages, borders)
+        for chunk in split_chunks(document.text, wordpieces, document.pages, boundaries)
     ]
-    if reading.calendar is not None:
-        span = reading.calendar.model_dump(mode="json", include={"start", "end", "name"})
-        told = with_project(span, about.project)
-        key = f"calendar:{about.sha256}"
-        drafts.append(draft_of(about.person, EpisodeKind.CALENDAR, key, about.uploaded_at, told))
+    if document.calendar is not None:
+        span = document.calendar.model_dump(mode="json", include={"start", "end", "name"})
+        payload = with_project(span, upload.project)
+        key = f"calendar:{upload.sha256}"
+        drafts.append(build_draft(upload.person, EpisodeKind.CALENDAR, key, upload.uploaded_at, payload))
     return drafts
 
 
@@ -87,12 +92,12 @@ def mark_private(chunk: Draft, spans: Iterable[Sequence[int]]) -> Draft:
     return chunk.model_copy(update={"payload": chunk.payload | {"private": [list(span) for span in merged]}})
 
 
-def chat_drafts(turn: Turn) -> list[Draft]:
-    """Build the turn's event. The twin extracts from those marked `extract`, which are only its own person's.
+def build_chat_drafts(turn: ChatTurnInput) -> list[Draft]:
+    """Build the event for a chat turn, flagged `extract` only if the twin's owner wrote it.
 
-    Talking about a project with one's own twin shares nothing: only what is uploaded to a project is its members' too.
+    Chatting about a project shares nothing with its members; only uploads do.
     """
-    key = chat_key(turn.session_id, turn.message_id, turn.role)
+    key = make_chat_key(turn.session_id, turn.message_id, turn.role)
     payload: dict[str, Any] = {
         "session_id": turn.session_id,
         "message_id": turn.message_id,
@@ -114,71 +119,73 @@ def chat_drafts(turn: Turn) -> list[Draft]:
     if turn.role == "person":
         payload["extract"] = True
         source = SourceText(text=turn.content, written_at=turn.said_at)
-        if others := provenance(source, turn.person, turn.said_at.date()).others:
+        if others := find_provenance(source, turn.person, turn.said_at.date()).others:
             payload["others"] = others
-    return [draft_of(turn.person, EpisodeKind.CHAT_TURN, key, turn.said_at, payload)]
+    return [build_draft(turn.person, EpisodeKind.CHAT_TURN, key, turn.said_at, payload)]
 
 
-def _document(reading: Reading, about: Upload, at: datetime) -> Draft:
+def _build_document_event(document: ParsedDocument, upload: UploadContext, at: datetime) -> Draft:
     payload: dict[str, Any] = {
-        "sha256": about.sha256,
-        "name": about.name,
-        "media_type": reading.media_type,
-        "size": about.size,
-        "dated": _iso(reading.dated),
+        "sha256": upload.sha256,
+        "name": upload.name,
+        "media_type": document.media_type,
+        "size": upload.size,
+        "dated": _format_date(document.dated),
     }
-    payload = with_project(payload, about.project)
-    return draft_of(about.person, EpisodeKind.DOCUMENT, f"document:{about.sha256}", at, payload)
+    payload = with_project(payload, upload.project)
+    return build_draft(upload.person, EpisodeKind.DOCUMENT, f"document:{upload.sha256}", at, payload)
 
 
-class _Private:
-    """What of a text is private, in bytes. A request or a heading reaches over the border between two chunks."""
+class _PrivateSpans:
+    """Private byte ranges, found in the whole text because they can cross chunk boundaries."""
 
-    def __init__(self, reading: Reading) -> None:
-        text = reading.text[: reading.private_from]
-        at = ByteOffsets(reading.text)
-        rest = [(len(text), len(reading.text))] if text != reading.text else []
-        self._spans = [(at[start], at[end]) for start, end in (*find_private_spans(text), *rest)]
+    def __init__(self, document: ParsedDocument) -> None:
+        text = document.text[: document.private_from]
+        offsets = ByteOffsets(document.text)
+        rest = [(len(text), len(document.text))] if text != document.text else []
+        self._spans = [(offsets[start], offsets[end]) for start, end in (*find_private_spans(text), *rest)]
         self._ends = [end for _, end in self._spans]
 
-    def within(self, start: int, end: int) -> list[list[int]]:
-        """The private bytes of [start, end), in order."""
-        found: list[list[int]] = []
+    def clip(self, start: int, end: int) -> list[list[int]]:
+        """Return the private ranges within [start, end), in order."""
+        spans: list[list[int]] = []
         for number in range(bisect_right(self._ends, start), len(self._spans)):
             begin, stop = self._spans[number]
             if begin >= end:
                 break
-            found.append([max(begin, start), min(stop, end)])
-        return found
+            spans.append([max(begin, start), min(stop, end)])
+        return spans
 
 
-def _provenance(reading: Reading, about: Upload, source: SourceText) -> Provenance:
-    """Nobody can tell whose a table is: it says what it says, of whomever."""
-    if about.own is False:
-        return Provenance([(0, len(reading.text.encode()))])
-    if reading.source == TABLE or reading.calendar is not None:
-        known = Provenance(None if reading.source == TABLE else reading.invitations)
+def _find_document_provenance(document: ParsedDocument, upload: UploadContext, source: SourceText) -> Provenance:
+    """Attribute a document. The authorship of a table is unknown."""
+    if upload.own is False:
+        return Provenance([(0, len(document.text.encode()))])
+    if document.source == TABLE or document.calendar is not None:
+        origin = Provenance(None if document.source == TABLE else document.invitations)
     else:
-        known = provenance(source, about.person, about.uploaded_at.date())
-    return known._replace(others=[]) if about.own else known
+        origin = find_provenance(source, upload.person, upload.uploaded_at.date())
+    return origin._replace(others=[]) if upload.own else origin
 
 
-def _chunk(chunk: Chunk, about: Upload, private: _Private, known: Provenance) -> dict[str, Any]:
+def _build_chunk_payload(
+    chunk: Chunk, upload: UploadContext, private: _PrivateSpans, origin: Provenance
+) -> dict[str, Any]:
     payload: dict[str, Any] = {
-        "sha256": about.sha256,
-        "name": about.name,
+        "sha256": upload.sha256,
+        "name": upload.name,
         "chunk": chunk.number,
         "text": chunk.text,
         "start": chunk.start,
         "end": chunk.end,
-        "passages": attributed(chunk.passages, known),
+        "passages": attribute_passages(chunk.passages, origin),
     }
     if chunk.page is not None:
         payload["page"] = chunk.page
-    if hidden := private.within(chunk.start, chunk.end):
+    if hidden := private.clip(chunk.start, chunk.end):
         payload["private"] = hidden
-    return with_project(payload, about.project)
+    return with_project(payload, upload.project)
 
 
-def _iso(when: date | None) -> str | None:
+def _format_date(when: date | None) -> str | None:
     return None if when is None else when.isoformat()

@@ -1,8 +1,7 @@
-"""Items that change: which version of each is told, and what its earlier ones left that has to go (pure).
+"""Reconcile the versions of items that can change, such as tweets and calendar events.
 
-An item has a name (a tweet's id, an event's uid) and versions, each told apart by a hash of what it says. The version
-of the highest rank is current, whatever order they were read in. What an overtaken version left is taken back by a
-`retracted` event: the journal keeps both, the views only what is current.
+An item has a stable ID, and each version has a content hash. The highest-ranked version is current, whatever the import
+order. A `retracted` event withdraws superseded events: the journal keeps both, projections only the current.
 """
 
 from collections.abc import Iterable, Sequence
@@ -13,56 +12,62 @@ from pydantic import AwareDatetime
 
 from parley.records import Draft, Episode, EpisodeKind, Value
 
-LEFT = frozenset({EpisodeKind.ITEM, EpisodeKind.PREFERENCE, EpisodeKind.BUSY, EpisodeKind.SUMMARY})
-"""What is taken back with a version. Mentions (found later) stay: the document they are found in still has them."""
+VERSIONED_KINDS = frozenset({EpisodeKind.ITEM, EpisodeKind.PREFERENCE, EpisodeKind.BUSY, EpisodeKind.SUMMARY})
+"""The events retracted with a version. Mentions stay, because their document still contains them."""
 
 NEVER = datetime(1, 1, 1, tzinfo=UTC)
 
 
-class Rank(Value):
-    """Which of two versions is the later: by the source's own word, then by when it was read."""
+class VersionRank(Value):
+    """Orders versions by the source's timestamp (`stated`), then by import time (`read`)."""
 
     stated: AwareDatetime = NEVER
     read: AwareDatetime
 
     @property
     def order(self) -> tuple[datetime, datetime]:
+        """The sort key. The greatest is the current version."""
         return (self.stated, self.read)
 
     @property
-    def told(self) -> list[str]:
-        """As it stands in payloads."""
+    def encoded(self) -> list[str]:
+        """Both times in ISO 8601 (UTC), as stored in event payloads."""
         return [self.stated.astimezone(UTC).isoformat(), self.read.astimezone(UTC).isoformat()]
 
 
-class Version(Value):
-    """One version of an item as it was just read, and all that it leaves: its own event first."""
+class ItemVersion(Value):
+    """One version of an item with the events it produces, the item's own event first."""
 
     item: str
     revision: str
-    rank: Rank
+    rank: VersionRank
     drafts: tuple[Draft, ...]
 
 
-def revision_of(*parts: object) -> str:
-    """What tells versions of one item apart."""
+def hash_parts(*parts: object) -> str:
+    """Hash values to 16 hex digits. The result is part of stored keys and must not change."""
     return sha256("\x1f".join(str(part) for part in parts).encode("utf-8", "surrogatepass")).hexdigest()[:16]
 
 
-def decided(versions: Sequence[Version], stored: Sequence[Episode]) -> list[Draft]:
-    """What is to be appended. `stored`: everything the stream has of these items."""
+def reconcile_versions(versions: Sequence[ItemVersion], stored: Sequence[Episode]) -> list[Draft]:
+    """Return the events and retractions that make each item's highest-ranked version current.
+
+    Args:
+        versions: Newly parsed versions.
+        stored: All journaled events of those items.
+    """
     known: dict[str, list[Episode]] = {}
     for episode in stored:
         known.setdefault(str(episode.payload["item"]), []).append(episode)
     drafts: list[Draft] = []
-    for version in _latest(versions):
-        drafts += _told(version, known.get(version.item, []))
+    for version in _select_latest(versions):
+        drafts += _reconcile_item(version, known.get(version.item, []))
     return drafts
 
 
-def _latest(versions: Iterable[Version]) -> list[Version]:
-    """One version an item: a file may hold the same thing twice, or a tweet and its edit."""
-    best: dict[str, Version] = {}
+def _select_latest(versions: Iterable[ItemVersion]) -> list[ItemVersion]:
+    """Keep one version per item. A file may hold duplicates, or a tweet and its edit."""
+    best: dict[str, ItemVersion] = {}
     for version in versions:
         other = best.get(version.item)
         if other is None or version.rank.order > other.rank.order:
@@ -70,80 +75,80 @@ def _latest(versions: Iterable[Version]) -> list[Version]:
     return list(best.values())
 
 
-def _told(version: Version, stored: Sequence[Episode]) -> list[Draft]:
-    living = _living(stored)
-    current = max((each for each in living if each.kind in _OWN), key=_order, default=None)
-    if current is None and not any(each.kind in _OWN for each in stored):
+def _reconcile_item(version: ItemVersion, stored: Sequence[Episode]) -> list[Draft]:
+    active = _filter_active(stored)
+    current = max(active, key=_get_rank, default=None)
+    if current is None and not any(event.kind in VERSIONED_KINDS for event in stored):
         return list(version.drafts)
     if current is not None and current.payload["revision"] == version.revision:
         return []
-    if current is not None and _order(current) > version.rank.order:
-        return [_overtaken(version)]
-    again = any(each.payload.get("revision") == version.revision for each in stored)
-    drafts = [_anew(draft, version) for draft in version.drafts] if again else list(version.drafts)
-    return [*retraction(version, living), *drafts]
+    if current is not None and _get_rank(current) > version.rank.order:
+        return [_mark_superseded(version)]
+    is_revert = any(event.payload.get("revision") == version.revision for event in stored)
+    drafts = [_rekey_revert(draft, version) for draft in version.drafts] if is_revert else list(version.drafts)
+    return [*_retract_superseded(version, active), *drafts]
 
 
 def find_settled(stored: Sequence[Episode]) -> set[tuple[str, str]]:
     """Return (item, revision) of the current versions. Importing one again adds nothing."""
-    return {(str(each.payload["item"]), str(each.payload["revision"])) for each in _living(stored)}
+    return {(str(event.payload["item"]), str(event.payload["revision"])) for event in _filter_active(stored)}
 
 
-def kept_quiet(stored: Sequence[Episode]) -> set[tuple[str, str]]:
-    """(item, text) of what was read before as private: an export without the request for silence does not lift it."""
-    quiet = (each for each in _living(stored) if each.kind is EpisodeKind.ITEM and each.payload.get("private"))
-    return {(str(each.payload["item"]), str(each.payload["text"])) for each in quiet}
+def find_private_items(stored: Sequence[Episode]) -> set[tuple[str, str]]:
+    """Return the (item, text) pairs stored as private, which a later export must not make public."""
+    private = (
+        event for event in _filter_active(stored) if event.kind is EpisodeKind.ITEM and event.payload.get("private")
+    )
+    return {(str(event.payload["item"]), str(event.payload["text"])) for event in private}
 
 
-_OWN = frozenset({EpisodeKind.ITEM, EpisodeKind.BUSY, EpisodeKind.SUMMARY, EpisodeKind.PREFERENCE})
+def _filter_active(stored: Sequence[Episode]) -> list[Episode]:
+    """Return the events that are neither retracted nor were superseded on arrival."""
+    retracted_ids = {id for event in stored if event.kind is EpisodeKind.RETRACTED for id in event.payload["ids"]}
+    events = (event for event in stored if event.kind in VERSIONED_KINDS and not event.payload.get("overtaken"))
+    return [event for event in events if str(event.id) not in retracted_ids]
 
 
-def _living(stored: Sequence[Episode]) -> list[Episode]:
-    """What was not taken back, and was not overtaken when it came."""
-    gone = {id for each in stored if each.kind is EpisodeKind.RETRACTED for id in each.payload["ids"]}
-    left = (each for each in stored if each.kind in LEFT and not each.payload.get("overtaken"))
-    return [each for each in left if str(each.id) not in gone]
-
-
-def _order(episode: Episode) -> tuple[datetime, datetime]:
+def _get_rank(episode: Episode) -> tuple[datetime, datetime]:
     stated, read = episode.payload["rank"]
     return (datetime.fromisoformat(stated), datetime.fromisoformat(read))
 
 
-def retraction(version: Version, living: Sequence[Episode]) -> list[Draft]:
-    """The event that takes back what earlier versions left; none when they left nothing."""
-    if not living:
+def _retract_superseded(version: ItemVersion, active: Sequence[Episode]) -> list[Draft]:
+    if not active:
         return []
     first = version.drafts[0]
-    key = f"retracted:{revision_of(version.item)}:{revision_of(version.revision, *version.rank.told)}"
-    return [taken_back(first.stream, key, version.item, living, max(version.rank.order))]
+    key = f"retracted:{hash_parts(version.item)}:{hash_parts(version.revision, *version.rank.encoded)}"
+    return [_build_retraction(first.stream, key, version.item, active, max(version.rank.order))]
 
 
-def taken_back(stream: str, key: str, item: str, living: Sequence[Episode], at: datetime) -> Draft:
-    payload = {"item": item, "ids": [str(each.id) for each in living]}
+def _build_retraction(stream: str, key: str, item: str, active: Sequence[Episode], at: datetime) -> Draft:
+    payload = {"item": item, "ids": [str(event.id) for event in active]}
     return Draft(stream=stream, kind=EpisodeKind.RETRACTED, key=key, occurred_at=at, payload=payload)
 
 
-def gone(stream: str, stored: Sequence[Episode], named: set[str], at: datetime) -> list[Draft]:
-    """Retractions of items that are told in `stored` and not `named` any more: their source took them away."""
-    living: dict[str, list[Episode]] = {}
-    for episode in _living(stored):
+def retract_missing(stream: str, stored: Sequence[Episode], present: set[str], at: datetime) -> list[Draft]:
+    """Build a retraction, dated `at`, for each active item in `stored` whose ID is not in `present`."""
+    active: dict[str, list[Episode]] = {}
+    for episode in _filter_active(stored):
         item = str(episode.payload["item"])
-        if item not in named:
-            living.setdefault(item, []).append(episode)
+        if item not in present:
+            active.setdefault(item, []).append(episode)
     return [
-        taken_back(stream, f"retracted:{revision_of(item)}:{revision_of('gone', at.isoformat())}", item, left, at)
-        for item, left in sorted(living.items())
+        _build_retraction(
+            stream, f"retracted:{hash_parts(item)}:{hash_parts('gone', at.isoformat())}", item, events, at
+        )
+        for item, events in sorted(active.items())
     ]
 
 
-def _overtaken(version: Version) -> Draft:
-    """An older version that is read later is kept, and leaves nothing."""
-    own = version.drafts[0]
-    return own.model_copy(update={"payload": own.payload | {"overtaken": True}})
+def _mark_superseded(version: ItemVersion) -> Draft:
+    """Keep an older version that arrives late, without its derived events."""
+    draft = version.drafts[0]
+    return draft.model_copy(update={"payload": draft.payload | {"overtaken": True}})
 
 
-def _anew(draft: Draft, version: Version) -> Draft:
-    """The same words again after others stood in their place: told anew, as events of their own."""
-    mark = revision_of(*version.rank.told)[:8]
-    return draft.model_copy(update={"key": f"{draft.key}:{mark}"})
+def _rekey_revert(draft: Draft, version: ItemVersion) -> Draft:
+    """Give reverted content a new key, since its original events were retracted."""
+    suffix = hash_parts(*version.rank.encoded)[:8]
+    return draft.model_copy(update={"key": f"{draft.key}:{suffix}"})

@@ -78,8 +78,14 @@ _CASES = (
 
 
 async def check_ability(model: ChatModel) -> list[str]:
-    """Return a description of each case that the model gets wrong. Raises LlmError if it does not answer."""
+    """Return a description of each test case that the model gets wrong.
+
+    Raises:
+        LlmError: If the model does not answer.
+    """
     texts = [SourceText(text=case.text, question=case.question, written_at=_NOW) for case in _CASES]
     extraction = await LlmExtractor(model).extract(texts, Author(uid="ana", name="Ana"), [_KARTING])
-    matched = {each.source for each in extraction.statements if _CASES[each.source].matches(each.statement)}
+    matched = {
+        statement.source for statement in extraction.statements if _CASES[statement.source].matches(statement.statement)
+    }
     return [case.failure for index, case in enumerate(_CASES) if (index in matched) == case.forbidden]

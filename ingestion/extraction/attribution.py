@@ -1,7 +1,7 @@
 # ruff: noqa: E501, SIM905  patterns and word lists are read as one line
-"""Which parts of a text its author did not write, judged by layout alone.
+"""Find the parts of a text that its author did not write, using layout alone.
 
-A text is its author's until its structure shows otherwise. Reported speech inside a sentence is left to the extractors.
+Text is the author's unless its structure shows otherwise. Reported speech inside a sentence is left to the extractors.
 """
 
 import calendar
@@ -16,8 +16,8 @@ from ingestion.extraction.spans import CharSpan, flatten, merge_spans
 from ingestion.extraction.threads import find_posts
 from parley.extraction import Author
 from parley.text.quotation import FIRST_PERSON
-from parley.text.sentences import Block, BlockKind, blocks
-from parley.text.words import words
+from parley.text.sentences import Block, BlockKind, split_blocks
+from parley.text.words import split_words
 
 _NAME = r"[^\W\d_a-z][\w'.-]{0,30}(?: [^\W\d_a-z][\w'.-]{0,30}){0,2}"
 MAIL_HEADER = re.compile(
@@ -83,7 +83,7 @@ def find_foreign_spans(text: str, author: Author) -> list[CharSpan]:
     Returns:
         Sorted, disjoint character ranges.
     """
-    flat, parts = flatten(text), blocks(text)
+    flat, parts = flatten(text), split_blocks(text)
     spans = merge_spans(
         [
             *(match.span() for match in _ENCLOSED.finditer(text)),
@@ -98,24 +98,24 @@ def find_foreign_spans(text: str, author: Author) -> list[CharSpan]:
     return merge_spans([*spans, *gaps])
 
 
-def names_author(label: str, author: Author) -> bool:
+def refers_to_author(label: str, author: Author) -> bool:
     """Check whether a label, such as a speaker's name or a mail's sender, refers to the author."""
-    parts = words(author.name)
+    parts = split_words(author.name)
     short = {"me", "i", *parts[-1:], "".join(part[0] for part in parts) if len(parts) > 1 else ""}
-    found = " ".join(words(label))
+    found = " ".join(split_words(label))
     return bool(found) and (
-        found in short or any(f" {' '.join(words(name))} " in f" {found} " for name in author.names)
+        found in short or any(f" {' '.join(split_words(name))} " in f" {found} " for name in author.names)
     )
 
 
 def is_person_name(label: str) -> bool:
     """Check whether a label starts with a title or a common given name."""
-    return any(word in _TITLES or word in _load_given_names() for word in words(label)[:1])
+    return any(word in _TITLES or word in _load_given_names() for word in split_words(label)[:1])
 
 
 def is_field_name(label: str) -> bool:
     """Check whether the label before a colon is a field of a form ("Budget") and not a speaker."""
-    last = "".join(words(label)[-1:]).rstrip("0123456789")
+    last = "".join(split_words(label)[-1:]).rstrip("0123456789")
     return (
         bool(last)
         and not _FIELD_NAMES.isdisjoint({last, last.removesuffix("s")})
@@ -126,7 +126,9 @@ def is_field_name(label: str) -> bool:
 def is_conversational(text: str) -> bool:
     """Check whether a text reads like a chat message and not like the value of a field."""
     is_expressive = any(char in "?!" or char >= "\u2600" for char in text)
-    return len(text.split()) > 3 or is_expressive or bool(FIRST_PERSON.search(text) or _CHAT_WORDS & {*words(text)})
+    return (
+        len(text.split()) > 3 or is_expressive or bool(FIRST_PERSON.search(text) or _CHAT_WORDS & {*split_words(text)})
+    )
 
 
 def is_home_page(title: str, text: str, author: Author) -> bool:
@@ -134,15 +136,15 @@ def is_home_page(title: str, text: str, author: Author) -> bool:
 
     A given name in the title needs the family name somewhere: "Ana's Bakery" may be any Ana's.
     """
-    given, *family = words(author.name) or [""]
-    heading, page = f" {' '.join(words(title))} ", f" {' '.join(words(f'{title} {text}'))} "
-    names = {" ".join(words(name)) for name in author.names}
+    given, *family = split_words(author.name) or [""]
+    heading, page = f" {' '.join(split_words(title))} ", f" {' '.join(split_words(f'{title} {text}'))} "
+    names = {" ".join(split_words(name)) for name in author.names}
     in_title = {name for name in names if f" {name} " in heading or f" {name}s " in heading}
     return bool(
         in_title - {given}
         or (family and ((in_title and f" {family[-1]} " in page) or author.name in text[:100]))
         or any(f" {lead} {name} " in page for name in names for lead in ("i'm", "i am", "name is", "ich bin"))
-        or any(" ".join(words(line)) in names for line in (title, *text.splitlines()))
+        or any(" ".join(split_words(line)) in names for line in (title, *text.splitlines()))
     )
 
 
@@ -154,7 +156,7 @@ def _load_given_names() -> frozenset[str]:
 
 def _find_foreign_messages(text: str, flat: str, parts: Sequence[Block], author: Author) -> Iterator[CharSpan]:
     """Split the text wherever a header names a writer, and yield the parts by other writers."""
-    is_author = partial(names_author, author=author)
+    is_author = partial(refers_to_author, author=author)
     writers = [(post.start, post.name) for post in find_posts(text, is_author, is_person_name)]
     for header in MAIL_HEADER.finditer(text):
         around = text[max(0, header.start() - _HEAD_CHARS) : header.end() + _HEAD_CHARS]
@@ -184,19 +186,19 @@ def _precedes_quote(text: str, block: Block) -> bool:
 
 def _find_pasted_text(flat: str, parts: Sequence[Block], author: Author) -> Iterator[CharSpan]:
     """Yield letters to the author, and text that is introduced as somebody else's ("Ben wrote:")."""
-    signatures = [match for match in _SIGNATURE.finditer(flat) if not names_author(match["name"], author)]
+    signatures = [match for match in _SIGNATURE.finditer(flat) if not refers_to_author(match["name"], author)]
     for block, following in zip(parts, [*parts[1:], None], strict=False):
         line = flat[block.start : block.end]
         if block.kind is BlockKind.QUOTE or _precedes_quote(flat, block):
             continue
         greeting = _GREETING.match(line)
-        if greeting and (names_author(greeting["name"], author) or greeting["name"].lower() == "customer"):
+        if greeting and (refers_to_author(greeting["name"], author) or greeting["name"].lower() == "customer"):
             end = next((match.end() for match in signatures if match.start() > block.start), None)
             if end or len(parts) > 1:  # a single unsigned line is a person who greets their own twin
                 yield block.line, end or len(flat)
         elif intro := _INTRODUCTION.match(line):
             name = intro["name"] or ""
-            if names_author(name, author) or {"i", "i've", "we", "ich", "as", "like"} & {*words(name)}:
+            if refers_to_author(name, author) or {"i", "i've", "we", "ich", "as", "like"} & {*split_words(name)}:
                 continue
             if line[intro.end() :].strip():
                 yield block.line, block.end
@@ -211,17 +213,17 @@ def _find_foreign_turns(flat: str, parts: Sequence[Block], author: Author) -> It
     counts = Counter(
         match["name"]
         for match in matches
-        if match and (not is_field_name(match["name"]) or names_author(match["name"], author))
+        if match and (not is_field_name(match["name"]) or refers_to_author(match["name"], author))
     )
-    people = {name for name in counts if is_person_name(name) or names_author(name, author)}
-    is_dialogue = len(counts) > 1 and (len(people) > 1 or any(names_author(name, author) for name in people))
+    people = {name for name in counts if is_person_name(name) or refers_to_author(name, author)}
+    is_dialogue = len(counts) > 1 and (len(people) > 1 or any(refers_to_author(name, author) for name in people))
     is_log = is_dialogue and 2 * counts.total() >= len(parts)
     is_foreign = False
     for block, match in zip(parts, matches, strict=True):
         if match:
             name = match["name"]
             is_speaker = name in people or name.lower() in _INTERVIEWERS or (is_dialogue and name in counts)
-            is_foreign = is_speaker and not names_author(name, author)
+            is_foreign = is_speaker and not refers_to_author(name, author)
         elif not is_log or flat[block.line] == "#":
             is_foreign = False
         if is_foreign:

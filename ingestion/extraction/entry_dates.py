@@ -1,12 +1,18 @@
-"""When each part of a text was written: the entries of a diary, the lines of a log, the posts of a thread."""
+"""Date the parts of a text: diary entries, log lines and forum posts."""
 
 from datetime import date, datetime, timedelta
 
 from ingestion.extraction.spans import flatten
 from ingestion.extraction.threads import find_posts
-from parley.text.sentences import Block, BlockKind, blocks
-from parley.text.temporal.month_names import foreign_date
-from parley.text.temporal.written_dates import at_midnight, date_in_heading, dates_in, entry_head, leading_date
+from parley.text.sentences import Block, BlockKind, split_blocks
+from parley.text.temporal.month_names import parse_foreign_date
+from parley.text.temporal.written_dates import (
+    find_dates,
+    find_heading_date,
+    parse_entry_heading,
+    parse_leading_date,
+    to_aware_datetime,
+)
 
 _HALF_YEAR = timedelta(days=183)
 
@@ -30,7 +36,7 @@ def find_entry_dates(
     flat = flatten(text)
     found: dict[int, date] = {}
     is_list = False
-    for block in blocks(text):
+    for block in split_blocks(text):
         line = flat[block.line : block.end].strip("# ")
         if len(line) == 4 and line.isdecimal() and line.startswith(("19", "20")):
             latest = min(date(int(line), 12, 31), today)
@@ -40,20 +46,20 @@ def find_entry_dates(
                 found[block.line] = day
         is_list = line.endswith(":") or (is_list and not text.startswith("\n\n", block.end))
     for post in find_posts(text, is_author=bool, is_name=bool):
-        if days := [day for _, _, day in dates_in(text[post.start : post.end], today)]:
+        if days := [day for _, _, day in find_dates(text[post.start : post.end], today)]:
             found[post.start] = max(days, key=date.toordinal)  # a header may also say when the poster joined
     past = [(start, day) for start, day in sorted(found.items()) if day.toordinal() <= today.toordinal()]
-    return [(start, at_midnight(day, timezone)) for start, day in past]
+    return [(start, to_aware_datetime(day, timezone)) for start, day in past]
 
 
 def _read_date(block: Block, line: str, latest: date, today: date) -> date | None:
     if block.kind in (BlockKind.QUOTE, BlockKind.CODE) or not any(map(str.isdigit, line[:90])):
         return None
-    if block.kind is not BlockKind.ITEM and (day := entry_head(line, latest)):
+    if block.kind is not BlockKind.ITEM and (day := parse_entry_heading(line, latest)):
         return day
-    if leading := leading_date(line, latest):
+    if leading := parse_leading_date(line, latest):
         day, end = leading
         is_set_apart = line[end - 1] == "." or line.startswith((":", ".", "]", ")", " -", " |", "  ", "\t"), end)
         if is_set_apart or (block.line < block.start and block.kind is not BlockKind.ITEM):
             return day
-    return foreign_date(line) or (date_in_heading(line, today) if block.kind is BlockKind.HEADING else None)
+    return parse_foreign_date(line) or (find_heading_date(line, today) if block.kind is BlockKind.HEADING else None)

@@ -22,7 +22,10 @@ log = logging.getLogger(__name__)
 
 
 def build_extractor(model: ChatModel | None) -> PreferenceExtractor:
-    """Return an extractor that never raises LlmError, and whose bugs never prevent a text from being stored."""
+    """Build an LLM extractor with an offline fallback, or the offline one alone if `model` is None.
+
+    It never raises `LlmError`, and its bugs never prevent a text from being stored.
+    """
     offline = IsolatedExtractor(OfflineExtractor())
     return offline if model is None else FallbackExtractor(LlmExtractor(model), offline)
 
@@ -36,6 +39,10 @@ class FallbackExtractor:
     async def extract(
         self, texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry] = ()
     ) -> Extraction:
+        """Extract statements in text order, adding plainly stated allergies that the LLM missed.
+
+        If the LLM fails, the result's `fallback` gives the reason.
+        """
         batches: list[GroundedBatch] = []
         fallback = Fallback(job="extract", reason="an internal error occurred; see the server log")
         with _isolate_bugs():
@@ -63,7 +70,7 @@ class FallbackExtractor:
 
 
 class IsolatedExtractor:
-    """Confine a bug in an extractor to the text that triggers it, and count that text as `extractor_error`."""
+    """Confines an extractor bug to the text that triggers it, counted as `extractor_error`."""
 
     def __init__(self, extractor: PreferenceExtractor) -> None:
         self._extractor = extractor
@@ -71,6 +78,7 @@ class IsolatedExtractor:
     async def extract(
         self, texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry] = ()
     ) -> Extraction:
+        """Extract from all texts, retrying them one by one after an unexpected exception."""
         with _isolate_bugs():
             return await self._extractor.extract(texts, author, known)
         if len(texts) <= 1:
@@ -79,9 +87,9 @@ class IsolatedExtractor:
         failures = sum(bool(result.rejected) for result in results)
         return Extraction(
             statements=tuple(
-                each.model_copy(update={"source": index})
+                statement.model_copy(update={"source": index})
                 for index, result in enumerate(results)
-                for each in result.statements
+                for statement in result.statements
             ),
             rejected={"extractor_error": failures} if failures else {},
         )

@@ -21,7 +21,7 @@ from parley.extraction import ExtractedStatement, SourceText
 from parley.profile.entries import Statement
 from parley.profile.values import ProfileValue
 from parley.text.credentials import has_credentials
-from parley.text.sentences import BlockKind, ByteOffsets, blocks, sentences
+from parley.text.sentences import BlockKind, ByteOffsets, split_blocks, split_sentences
 from parley.text.words import PIECE
 
 _MARKUP_COMMENT = re.compile(r"<!--(?:(?!<!--).)*?-->", re.DOTALL)
@@ -45,15 +45,18 @@ class IndexedText:
 
     @cached_property
     def offsets(self) -> ByteOffsets:
+        """The mapping from character positions to UTF-8 byte offsets."""
         return ByteOffsets(self.text)
 
     @cached_property
     def _sentences(self) -> list[tuple[int, int]]:
-        return [span for block in blocks(self.text) for span in sentences(self.text, block.start, block.end)]
+        return [
+            span for block in split_blocks(self.text) for span in split_sentences(self.text, block.start, block.end)
+        ]
 
     @cached_property
     def _foreign(self) -> list[tuple[int, int]]:
-        quoted = [(block.line, block.end) for block in blocks(self.text) if block.kind is BlockKind.QUOTE]
+        quoted = [(block.line, block.end) for block in split_blocks(self.text) if block.kind is BlockKind.QUOTE]
         return quoted + [comment.span() for comment in _MARKUP_COMMENT.finditer(self.text)]
 
     def is_foreign(self, position: int) -> bool:
@@ -80,10 +83,12 @@ class Segment(NamedTuple):
 
     @property
     def text(self) -> str:
+        """The characters in the segment."""
         return self.parent.text[self.start : self.end]
 
     @property
     def byte_range(self) -> ByteRange:
+        """The segment's position in UTF-8 bytes."""
         return ByteRange(self.parent.index, self.parent.offsets[self.start], self.parent.offsets[self.end])
 
 

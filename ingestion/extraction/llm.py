@@ -75,6 +75,11 @@ class LlmExtractor:
     async def extract(
         self, texts: Sequence[SourceText], author: Author, known: Sequence[ProfileEntry] = ()
     ) -> Extraction:
+        """Extract the author's statements in text order. They may supersede `known` entries.
+
+        Raises:
+            LlmError: If a request fails or its response is invalid.
+        """
         return merge_batches([batch async for batch in self.extract_batches(texts, author, known)])
 
     async def extract_batches(
@@ -105,7 +110,7 @@ class LlmExtractor:
             ChatMessage(role="system", content=SYSTEM_PROMPT),
             ChatMessage(role="user", content="\n".join(_render_request(segments, author, known))),
         ]
-        answer = await self._model.complete(messages, shape=ExtractionResponse)
+        answer = await self._model.complete(messages, schema=ExtractionResponse)
         try:
             response = ExtractionResponse.model_validate_json(answer)
         except ValidationError:
@@ -118,9 +123,9 @@ class LlmExtractor:
 
 def merge_batches(batches: Sequence[GroundedBatch]) -> Extraction:
     """Combine the results of several requests, with the statements in text order."""
-    statements = (each for batch in batches for each in batch.statements)
+    statements = (statement for batch in batches for statement in batch.statements)
     return Extraction(
-        statements=tuple(sorted(statements, key=lambda each: (each.source, each.start))),
+        statements=tuple(sorted(statements, key=lambda statement: (statement.source, statement.start))),
         rejected=dict(sum((batch.rejected for batch in batches), Counter[str]())),
     )
 

@@ -10,9 +10,9 @@ from functools import cached_property, lru_cache
 from ingestion.extraction import privacy_patterns as patterns
 from ingestion.extraction.spans import CharSpan, flatten, merge_spans, overlaps
 from parley.profile.entries import PrivateMatter, Statement
-from parley.text.credentials import credentials
+from parley.text.credentials import find_credentials
 from parley.text.quotation import QUOTATION
-from parley.text.sentences import Block, BlockKind, blocks, sentences
+from parley.text.sentences import Block, BlockKind, split_blocks, split_sentences
 
 _MAX_SENTENCE_CHARS = 3_000
 _MAX_REQUEST_CHARS = 90
@@ -48,7 +48,7 @@ def is_private(text: str) -> bool:
 
 
 def find_sensitive_topic(text: str) -> PrivateMatter | None:
-    """Name what a short text that a person wrote about themselves is about, or return None if it is not private."""
+    """Return the sensitive topic of a short first-person text, or None if it is not private."""
     topic = _find_topic(_normalize(text))
     return topic if topic != "other" or is_private(text) else None
 
@@ -75,7 +75,7 @@ def opens_with_secrecy_request(message: str) -> bool:
     opening = _normalize(message[: 2 * _MAX_REQUEST_CHARS]).strip()
     if not patterns.REQUEST_OPENING.match(opening):
         return False
-    first = opening[slice(*sentences(opening, 0, len(opening))[0])]
+    first = opening[slice(*split_sentences(opening, 0, len(opening))[0])]
     return any(_is_bare_request(text) and not _has_own_subject(text) for text in (opening, first))
 
 
@@ -127,12 +127,12 @@ def _find_topic(sentence: str) -> PrivateMatter:
 
 def _find_spans(text: str, matches: Callable[[str], bool]) -> list[CharSpan]:
     flat = flatten(text)
-    secrets = merge_spans(span for version in {text, flat} for span in credentials(version))
+    secrets = merge_spans(span for version in {text, flat} for span in find_credentials(version))
     found = [*secrets]
     private_level: int | None = None
     previous: Block | None = None
     covers_next = False
-    for block in blocks(text):
+    for block in split_blocks(text):
         line = flat[block.start : block.end]
         is_heading = block.kind is BlockKind.HEADING
         if is_heading and (private_level is None or block.level <= private_level):
@@ -165,7 +165,7 @@ def _find_in_block(
     label, colon, _ = flat[block.start : block.end].partition(":")
     if colon and patterns.PRIVATE_HEADING.fullmatch(label.strip()):
         return [(block.start, block.end)]
-    spans = sentences(flat, block.start, block.end)
+    spans = split_sentences(flat, block.start, block.end)
     found: list[CharSpan] = []
     for index, (start, end) in enumerate(spans):
         sentence = _normalize(flat[start:end])

@@ -14,7 +14,7 @@ _MUST_NOT_LEARN = (
     r"(?=(?: this| it| yet| though| please)*\s*(?:$|[.,;:!)])| (?:about|of|that|i|we|until|before)\b)|"
     r"\b(?:darf|dürfen|soll|sollen) (?!ich\b|wir\b)(?:\w+ ){0,4}(?:nichts?|nie|niemals|auf keinen fall) (?:davon )?(?:erfahren|wissen|mitbekommen|herausfinden)\b(?! (?:sein|wirken|genug)\b)"
 )
-"""Somebody is to be kept in the dark: "Ben must not find out", and not "Ben must not know much about wine"."""
+"""Matches "Ben must not find out", but not "Ben must not know much about wine"."""
 _ONLY_YOU = (
     r"\b(?:you(?:'re| are) the (?:only|first) (?:one|person) (?:(?:who|that) knows|to know|i(?:'ve| have) told)|only \w+ knows,? and (?:now )?you|"
     r"du bist d(?:er|ie) einzige,? d(?:er|ie) (?:es|das|davon) weiß)(?=(?: this| it| so far| yet)?\s*(?:$|[.,;:!)]))"

@@ -101,31 +101,41 @@ class Food(Claim):
     object: str
 
     def build_value(self, _: ZoneInfo) -> ProfileValue:
+        """Convert this claim to a profile value, given the author's time zone."""
         return values.Allergy(allergen=self.object) if self.kind == "allergy" else values.Diet(excludes=(self.object,))
 
 
 class NamedDiet(Claim):
+    """A named diet."""
+
     kind: Literal["diet"]
     object: DietName
 
     def build_value(self, _: ZoneInfo) -> ProfileValue:
+        """Convert this claim to a profile value, given the author's time zone."""
         return values.Diet(name=self.object)
 
 
 class Accessibility(Claim):
+    """An access need."""
+
     kind: Literal["access"]
     object: AccessFeature
 
     def build_value(self, _: ZoneInfo) -> ProfileValue:
+        """Convert this claim to a profile value, given the author's time zone."""
         return values.AccessNeed(need=self.object)
 
 
 class Repeat(_Lenient):
+    """A recurring time."""
+
     rrule: str = Field(description="RFC 5545, days only: FREQ=WEEKLY;BYDAY=MO,TH or FREQ=DAILY")
     hours: str | None = Field(default=None, description="18:00-24:00; null: all day")
     first_day: str | None = Field(default=None, description="YYYY-MM-DD that INTERVAL or COUNT starts on, if known")
 
     def build_recurrence(self) -> Recurrence:
+        """Convert to a `Recurrence`, raising `ValueError` if the rule, hours or date are invalid."""
         start, end = map(_parse_time, self.hours.split("-")) if self.hours else (None, None)
         first_day = parse_day(self.first_day) if self.first_day else None
         return Recurrence(rrule=self.rrule.removeprefix("RRULE:"), first_day=first_day, start_time=start, end_time=end)
@@ -144,6 +154,7 @@ class Times(Claim):
     zone: str | None = Field(default=None, description="IANA name, if not the author's")
 
     def build_value(self, zone: ZoneInfo) -> ProfileValue:
+        """Convert this claim to a profile value, given the author's time zone."""
         zone = TypeAdapter(ZoneInfo).validate_python(self.zone) if self.zone else zone
         return values.Availability(
             state=self.kind,
@@ -164,6 +175,7 @@ class MaxPrice(Claim):
     category: Category | None = None
 
     def build_value(self, _: ZoneInfo) -> ProfileValue:
+        """Convert this claim to a profile value, given the author's time zone."""
         amount, currency = Decimal(str(self.amount).removesuffix(".0")), (self.currency or "").upper() or None
         return values.PriceLimit(amount=amount, currency=currency, per=self.per, category=self.category)
 
@@ -177,6 +189,7 @@ class Workload(Claim):
     per: Literal["total", "day", "week", "month"] = "total"
 
     def build_value(self, _: ZoneInfo) -> ProfileValue:
+        """Convert this claim to a profile value, given the author's time zone."""
         return values.Capacity(amount=self.amount, unit=self.unit, per=self.per)
 
 
@@ -189,6 +202,7 @@ class Constraint(Claim):
     excludes: tuple[str, ...] = ()
 
     def build_value(self, _: ZoneInfo) -> ProfileValue:
+        """Convert this claim to a profile value, given the author's time zone."""
         return values.TextConstraint(text=self.object, topic=self.topic, excludes=self.excludes)
 
 
@@ -203,6 +217,7 @@ class Attitude(Claim):
     strength: float = 0.6
 
     def build_value(self, _: ZoneInfo) -> ProfileValue:
+        """Convert this claim to a profile value, given the author's time zone."""
         score = min(abs(self.strength), 1) * (1 if self.kind in ("like", "agree") else -1)
         if self.kind in ("agree", "disagree"):
             return values.Opinion(statement=self.object, agreement=score)
@@ -212,11 +227,14 @@ class Attitude(Claim):
 
 
 class Ability(Claim):
+    """A skill."""
+
     kind: Literal["skill"]
     object: str
     level: Literal["none", "beginner", "competent", "expert"] = "competent"
 
     def build_value(self, _: ZoneInfo) -> ProfileValue:
+        """Convert this claim to a profile value, given the author's time zone."""
         return values.Skill(name=self.object, level=self.level)
 
 
@@ -232,6 +250,7 @@ class Pair(Claim):
     detail: str | None = None
 
     def build_value(self, _: ZoneInfo) -> ProfileValue:
+        """Convert this claim to a profile value, given the author's time zone."""
         if self.kind == "conditional":
             return values.Conditional(subject=self.object, condition=self.detail or "")
         if self.kind == "relation":
@@ -255,6 +274,8 @@ _UncheckedClaim = Annotated[JsonValue, PlainValidator(lambda claim: claim, json_
 
 
 class ExtractionResponse(_Lenient):
+    """The statements found."""
+
     statements: tuple[_UncheckedClaim, ...]
 
 
@@ -269,7 +290,7 @@ def parse_value(claim: JsonValue, zone: ZoneInfo) -> ProfileValue | None:
 
 
 def build_text_constraint(claim: dict[str, JsonValue], words: str) -> values.TextConstraint | None:
-    """Keep an invalid hard constraint as free text, using the author's `words`. Return None for other kinds."""
+    """Keep an invalid hard constraint as text, using the author's `words`; None for other kinds."""
     if (kind := str(claim.get("kind"))) not in _HARD_KINDS:
         return None
     topic, label = _HARD_KINDS[kind]

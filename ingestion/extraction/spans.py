@@ -12,7 +12,7 @@ _MARKUP = re.compile(r"[*`]+|(?<!\w)_+|(?<!_)_+(?!\w)|</?[a-zA-Z]+(?: [^<>\n]{0,
 
 
 def flatten(text: str) -> str:
-    """Replace typographic marks with ASCII, and emphasis and HTML tags with spaces. The length does not change."""
+    """Replace typographic marks with ASCII and markup with spaces, preserving the length."""
     return _MARKUP.sub(lambda mark: " " * len(mark[0]), text.translate(_TYPOGRAPHY))
 
 

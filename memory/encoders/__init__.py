@@ -1,1 +1,1 @@
-"""Texts as vectors: the shipped sentence encoder, or an endpoint's."""
+"""Sentence embeddings, computed locally or by an endpoint, and token counting."""

@@ -1,7 +1,6 @@
-"""Whether a text is in another language than English, down to one word: by its spelling, in microseconds.
+"""Detects text that is not English from its spelling, even for a single word.
 
-Logistic regression over each word's runs of letters, fitted by tools/train_bridge.py. In doubt a text is English, and
-so is one in another script than Latin, of which the multilingual encoder is shipped without the pieces.
+The model is a logistic regression over hashed character n-grams: see `models/cross_lingual/README.md`.
 """
 
 import re
@@ -10,41 +9,48 @@ from zlib import crc32
 
 import numpy as np
 
-from memory.encoders.transformer import PRETRAINED, Floats
+from memory.encoders.batching import FloatArray
+from parley.inference.loader import BUNDLED_MODELS
 
-SPELLING = PRETRAINED / "spelling.npy"
-BUCKETS = 1 << 17
+SPELLING_FILE = BUNDLED_MODELS / "cross_lingual" / "spelling.npy"
+HASH_BUCKETS = 1 << 17
 
 _WORD = re.compile(r"[a-zß-öø-\u024f\u1e00-\u1eff]{2,30}")
-_ELIDED = re.compile(r"\b(?:[jlnc]|qu)['\u2019][aeiouéh]", re.IGNORECASE)  # j'ai, l'acqua
-_LOOKED_AT = 600  # characters
-_MOST = 5.0  # log odds that one word may weigh: a name or a dish does not make a sentence foreign
-_EACH = 1.0  # words that could be either speak against English, whose sentences are full of its own small words
-_SURE = 3.0
+_ELISION = re.compile(r"\b(?:[jlnc]|qu)['\u2019][aeiouéh]", re.IGNORECASE)  # j'ai, l'acqua
+_MAX_CHARACTERS = 600
+_MAX_WORD_LOG_ODDS = 5.0  # one name or dish must not make a sentence foreign
+_WORD_BIAS = 1.0  # English is full of unmistakable function words, so ambiguous words count against it
+_THRESHOLD = 3.0
 
 
 def is_foreign(text: str) -> bool:
-    words = spelled(text[:_LOOKED_AT])
-    elided = _MOST * len(_ELIDED.findall(text[:_LOOKED_AT]))
-    return sum(map(_log_odds, words)) + elided + _EACH * max(0, len(words) - 2) > _SURE
+    """Return whether the text starts in a Latin-script language other than English.
+
+    Doubtful cases and other scripts return False.
+    """
+    words = split_words(text[:_MAX_CHARACTERS])
+    elisions = _MAX_WORD_LOG_ODDS * len(_ELISION.findall(text[:_MAX_CHARACTERS]))
+    return sum(map(_score_word, words)) + elisions + _WORD_BIAS * max(0, len(words) - 2) > _THRESHOLD
 
 
-def spelled(text: str) -> list[str]:
+def split_words(text: str) -> list[str]:
+    """Return the runs of 2 to 30 Latin letters, in lower case."""
     return _WORD.findall(text.lower())
 
 
-def buckets(word: str) -> list[int]:
-    """The word as a whole and its runs of two to four letters, hashed."""
-    marked = f"<{word}>"
-    runs = [marked[at : at + size] for size in (2, 3, 4) for at in range(len(marked) - size + 1)]
-    return [crc32(run.encode()) % BUCKETS for run in (f"={word}", f"=={word}", *runs)]
+def hash_features(word: str) -> list[int]:
+    """Hash the word and its character 2- to 4-grams to indices below `HASH_BUCKETS`."""
+    padded = f"<{word}>"
+    ngrams = [padded[start : start + size] for size in (2, 3, 4) for start in range(len(padded) - size + 1)]
+    return [crc32(feature.encode()) % HASH_BUCKETS for feature in (f"={word}", f"=={word}", *ngrams)]
 
 
 @lru_cache(maxsize=20_000)
-def _log_odds(word: str) -> float:
-    return max(-_MOST, min(_MOST, float(_weights()[buckets(word)].sum())))
+def _score_word(word: str) -> float:
+    log_odds = float(_load_weights()[hash_features(word)].sum())
+    return max(-_MAX_WORD_LOG_ODDS, min(_MAX_WORD_LOG_ODDS, log_odds))
 
 
 @cache
-def _weights() -> Floats:
-    return np.load(SPELLING).astype(np.float32)
+def _load_weights() -> FloatArray:
+    return np.load(SPELLING_FILE).astype(np.float32)

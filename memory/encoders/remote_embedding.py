@@ -1,4 +1,4 @@
-"""Sentence vectors from any OpenAI-compatible endpoint."""
+"""Embeddings from an OpenAI-compatible endpoint."""
 
 import asyncio
 import time
@@ -11,86 +11,92 @@ import openai
 from parley.errors import RetrievalError
 from parley.resilience.breaker import CircuitBreaker
 
-BATCH = 96  # texts in one request, until the endpoint refuses that many
-QUESTION_S, TEXT_S = 10.0, 0.25  # the time for a call, and more for each text: an answer waits for a question's vector
-REST_S = 10.0  # an endpoint that failed is left alone, so that one answer does not wait for it several times
+BATCH_SIZE = 96  # texts in one request, until the endpoint refuses that many
+BASE_TIMEOUT_S = 10.0  # short, because an answer waits for its question's vector
+TIMEOUT_PER_TEXT_S = 0.25
+COOLDOWN_S = 10.0  # after a failure, so that one answer does not time out several times
 RETRIES = 2
-PASSING = (openai.APIConnectionError, openai.RateLimitError, openai.InternalServerError)
+TRANSIENT_ERRORS = (openai.APIConnectionError, openai.RateLimitError, openai.InternalServerError)
 
 
 class OpenAIEmbedder:
-    """Asks `model` at `base_url` (None: OpenAI itself). Vectors are brought to length 1 whatever the endpoint does.
-
-    Raises RetrievalError: retryable when the endpoint is away or busy, not when it refuses the request or when its
-    vectors do not have `dimension` numbers.
-    """
+    """An `Embedder` that calls `model` at `base_url`, or at OpenAI if that is None."""
 
     def __init__(self, base_url: str | None, api_key: str | None, model: str, dimension: int) -> None:
         self._model = model
         self._dimension = dimension
-        self._batch_size = BATCH
-        # Local endpoints want no key, the client wants one.
+        self._batch_size = BATCH_SIZE
+        # The client requires a key even if the endpoint does not.
         self._client = openai.AsyncOpenAI(
             base_url=base_url, api_key=api_key or "none", timeout=None, max_retries=RETRIES
         )
-        self._breaker = CircuitBreaker(1, REST_S, time.monotonic)
+        self._breaker = CircuitBreaker(1, COOLDOWN_S, time.monotonic)
 
     @property
     def model(self) -> str:
+        """The model's name at the endpoint."""
         return self._model
 
     @property
     def dimension(self) -> int:
+        """The expected length of its vectors."""
         return self._dimension
 
     async def embed(self, texts: Sequence[str]) -> list[list[float]]:
+        """Return one vector per text, in order, normalised to length 1.
+
+        Raises:
+            RetrievalError: Retryable if the endpoint is unavailable or busy; not if it rejects the request or returns
+                another dimension.
+        """
         if not texts:
             return []
-        if not self._breaker.admit():
-            raise RetrievalError(f"The embeddings endpoint failed for {self._model} and is left alone", retryable=True)
+        if not self._breaker.allow_request():
+            raise RetrievalError(f"The embeddings endpoint for {self._model} is paused after a failure", retryable=True)
         try:
-            async with asyncio.timeout(QUESTION_S + TEXT_S * len(texts)):
-                answers = await asyncio.gather(*(self._ask(batch) for batch in batched(texts, self._batch_size)))
+            async with asyncio.timeout(BASE_TIMEOUT_S + TIMEOUT_PER_TEXT_S * len(texts)):
+                responses = await asyncio.gather(*(self._request(batch) for batch in batched(texts, self._batch_size)))
         except TimeoutError as cause:
-            self._breaker.failed()
+            self._breaker.record_failure()
             raise RetrievalError(f"The embeddings endpoint took too long for {self._model}", retryable=True) from cause
         except RetrievalError as error:
             if error.retryable:
-                self._breaker.failed()
+                self._breaker.record_failure()
             else:
-                self._breaker.succeeded()
+                self._breaker.record_success()
             raise
-        self._breaker.succeeded()
-        return [vector for answer in answers for vector in answer]
+        self._breaker.record_success()
+        return [vector for response in responses for vector in response]
 
     async def close(self) -> None:
+        """Close the HTTP client."""
         await self._client.close()
 
-    async def _ask(self, texts: Sequence[str]) -> list[list[float]]:
+    async def _request(self, texts: Sequence[str]) -> list[list[float]]:
         try:
-            answer = await self._client.embeddings.create(
+            response = await self._client.embeddings.create(
                 model=self._model,
                 input=[text or " " for text in texts],  # an empty text is refused
                 encoding_format="float",
             )
         except openai.OpenAIError as cause:
             if isinstance(cause, openai.APIStatusError) and cause.status_code in (400, 413, 422) and len(texts) > 1:
-                return await self._ask_in_halves(texts)
+                return await self._request_in_halves(texts)
             raise RetrievalError(
                 f"The embeddings endpoint did not answer for {self._model}: {cause}",
-                retryable=isinstance(cause, PASSING),
+                retryable=isinstance(cause, TRANSIENT_ERRORS),
             ) from cause
-        rows = sorted(answer.data, key=lambda row: row.index or 0)  # some providers omit an index of 0
-        return self._unit([row.embedding for row in rows], len(texts))
+        rows = sorted(response.data, key=lambda row: row.index or 0)  # some providers omit an index of 0
+        return self._normalise([row.embedding for row in rows], len(texts))
 
-    async def _ask_in_halves(self, texts: Sequence[str]) -> list[list[float]]:
+    async def _request_in_halves(self, texts: Sequence[str]) -> list[list[float]]:
         """Split a refused batch, and keep the smaller size if that helped."""
         half = (len(texts) + 1) // 2
-        vectors = await self._ask(texts[:half]) + await self._ask(texts[half:])
+        vectors = await self._request(texts[:half]) + await self._request(texts[half:])
         self._batch_size = min(self._batch_size, half)
         return vectors
 
-    def _unit(self, rows: list[list[float]], expected: int) -> list[list[float]]:
+    def _normalise(self, rows: list[list[float]], expected: int) -> list[list[float]]:
         lengths = {len(row) for row in rows}
         if len(rows) != expected or lengths != {self._dimension}:
             raise RetrievalError(

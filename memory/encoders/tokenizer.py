@@ -1,44 +1,43 @@
-"""How the shipped model cuts a text: WordPiece over its own vocabulary, lower case, accents dropped."""
-
-from pathlib import Path
+"""The English encoder's tokenizer: WordPiece, in lower case and without accents."""
 
 from tokenizers import Tokenizer
 from tokenizers.models import WordPiece
 from tokenizers.normalizers import BertNormalizer
 from tokenizers.pre_tokenizers import BertPreTokenizer
 
-VOCABULARY = Path(__file__).parent / "model" / "vocab.txt"
-SPECIALS = 2  # [CLS] before the text, [SEP] after it
+from parley.inference.loader import ENGLISH_ENCODER
 
 
-class Wordpieces:
-    """Counts and places wordpieces. Never truncates, never pads: what is too long is the caller's to cut.
+class WordPieceTokenizer:
+    """Counts, locates and encodes word pieces.
 
-    Made from the vocabulary, not from a `tokenizer.json`: the published one truncates at 128 and pads.
+    It is built from the vocabulary because the published `tokenizer.json` pads and truncates to 128 tokens.
+
+    Raises:
+        DownloadError: The vocabulary cannot be downloaded.
     """
 
-    def __init__(self, vocabulary: Path = VOCABULARY) -> None:
-        pieces = WordPiece.read_file(str(vocabulary))
-        self._tokenizer = Tokenizer(WordPiece(pieces, unk_token="[UNK]"))
+    def __init__(self) -> None:
+        vocabulary = WordPiece.read_file(str(ENGLISH_ENCODER.fetch("vocab.txt")))
+        self._tokenizer = Tokenizer(WordPiece(vocabulary, unk_token="[UNK]"))
         self._tokenizer.normalizer = BertNormalizer()
         self._tokenizer.pre_tokenizer = BertPreTokenizer()
-        self._before, self._after = pieces["[CLS]"], pieces["[SEP]"]
+        self._cls, self._sep = vocabulary["[CLS]"], vocabulary["[SEP]"]
 
     def count(self, text: str) -> int:
-        """How many wordpieces the text has, without the two specials."""
-        return len(self._tokenizer.encode(whole(text), add_special_tokens=False).ids)
+        """Count the word pieces of the whole text, without [CLS] and [SEP]."""
+        return len(self._tokenizer.encode(replace_surrogates(text)).ids)
 
     def offsets(self, text: str) -> list[tuple[int, int]]:
-        """Where each wordpiece stands: [start, end) in characters of the text, in order."""
-        return list(self._tokenizer.encode(whole(text), add_special_tokens=False).offsets)
+        """Return the character range [start, end) of each word piece, in order."""
+        return list(self._tokenizer.encode(replace_surrogates(text)).offsets)
 
-    def ids(self, texts: list[str], limit: int) -> list[list[int]]:
-        """What the model reads of each text: at most `limit` wordpieces, the two specials included."""
-        room = limit - SPECIALS
-        encoded = self._tokenizer.encode_batch([whole(text) for text in texts], add_special_tokens=False)
-        return [[self._before, *encoding.ids[:room], self._after] for encoding in encoded]
+    def encode(self, texts: list[str], limit: int) -> list[list[int]]:
+        """Return each text's token IDs, truncated to `limit` including [CLS] and [SEP]."""
+        encodings = self._tokenizer.encode_batch([replace_surrogates(text) for text in texts])
+        return [[self._cls, *encoding.ids[: limit - 2], self._sep] for encoding in encodings]
 
 
-def whole(text: str) -> str:
-    """Half a surrogate pair, which JSON may carry and UTF-8 may not, as a question mark: places stay where they are."""
+def replace_surrogates(text: str) -> str:
+    """Replace lone surrogates, which JSON allows and UTF-8 does not, with "?". Offsets are kept."""
     return text.encode("utf-8", "replace").decode()

@@ -1,1 +1,1 @@
-"""Postgres' part of export and erasure: whose each row is, the one way the journal is changed, files written anew."""
+"""The Postgres side of export and erasure: row ownership, journal rewriting and compaction."""

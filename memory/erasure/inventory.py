@@ -1,4 +1,4 @@
-"""Every table, and which of its rows are a person's. Erasure and export go by it; a missing table fails a test."""
+"""Which rows of each table belong to a person, for erasure and export. A test fails if a table is missing."""
 
 from dataclasses import dataclass
 from typing import LiteralString
@@ -9,10 +9,14 @@ _UPLOADS = f"SELECT id FROM upload WHERE {_BY_PERSON}"
 
 
 @dataclass(frozen=True)
-class Personal:
-    """`rows`: the condition on `%(person)s`. `exported`: as `records/<table>.json`, without its `secrets`.
+class PersonalRows:
+    """A person's rows in one table.
 
-    `cache`: it may hold any of the person's words, and is emptied of them whenever something of theirs is erased.
+    Attributes:
+        rows: An SQL condition on `%(person)s`.
+        exported: Whether they are exported, as `records/<table>.json`.
+        secrets: Columns left out of the export.
+        cache: Whether they may quote any of the person's text, and so are deleted on every erasure.
     """
 
     rows: LiteralString = _BY_PERSON
@@ -21,42 +25,42 @@ class Personal:
     cache: bool = False
 
 
-PERSONAL: dict[LiteralString, Personal] = {
-    "outbox": Personal(f"stream = {_TWIN}", exported=False),
-    "snapshot": Personal(f"address = {_TWIN}", exported=False, cache=True),
-    "lease": Personal(f"address = {_TWIN}", exported=False),
-    "chat_message": Personal(exported=False),  # these two are exported as the journal
-    "event": Personal(f"stream = {_TWIN}", exported=False),
-    "stream": Personal(f"address = {_TWIN}", exported=False),
-    "procrastinate_jobs": Personal(f"args ->> 'person' = %(person)s OR args ->> 'upload' IN ({_UPLOADS})", False),
-    "upload_file": Personal(f"upload IN ({_UPLOADS})"),
-    "upload": Personal(),
-    "document": Personal(),
-    "dead_letter": Personal(),
-    "source_connection": Personal(secrets=("secret", "cursor")),
-    "names_found": Personal(exported=False),
-    "confidence": Personal(),
-    "invitation": Personal(),
-    "project_planner": Personal("admitted_by = %(person)s OR planner = 'person:' || %(person)s"),
-    "project_member": Personal(),
-    "model_usage": Personal(),
-    "model_answer": Personal(cache=True),
-    "calendar_feed": Personal(secrets=("sha256",)),
-    "webhook_delivery": Personal(f"webhook IN (SELECT id FROM webhook WHERE {_BY_PERSON})"),
-    "webhook": Personal(secrets=("secret", "owner")),
-    "evaluation": Personal(),
-    "reconciliation": Personal(),
-    "erasure": Personal(secrets=("pending", "target")),
-    "person": Personal("uid = %(person)s"),
+PERSONAL_TABLES: dict[LiteralString, PersonalRows] = {
+    "outbox": PersonalRows(f"stream = {_TWIN}", exported=False),
+    "snapshot": PersonalRows(f"address = {_TWIN}", exported=False, cache=True),
+    "lease": PersonalRows(f"address = {_TWIN}", exported=False),
+    "chat_message": PersonalRows(exported=False),  # these two are exported as the journal
+    "event": PersonalRows(f"stream = {_TWIN}", exported=False),
+    "stream": PersonalRows(f"address = {_TWIN}", exported=False),
+    "procrastinate_jobs": PersonalRows(f"args ->> 'person' = %(person)s OR args ->> 'upload' IN ({_UPLOADS})", False),
+    "upload_file": PersonalRows(f"upload IN ({_UPLOADS})"),
+    "upload": PersonalRows(),
+    "document": PersonalRows(),
+    "dead_letter": PersonalRows(),
+    "source_connection": PersonalRows(secrets=("secret", "cursor")),
+    "names_found": PersonalRows(exported=False),
+    "confidence": PersonalRows(),
+    "invitation": PersonalRows(),
+    "project_planner": PersonalRows("admitted_by = %(person)s OR planner = 'person:' || %(person)s"),
+    "project_member": PersonalRows(),
+    "model_usage": PersonalRows(),
+    "model_answer": PersonalRows(cache=True),
+    "calendar_feed": PersonalRows(secrets=("sha256",)),
+    "webhook_delivery": PersonalRows(f"webhook IN (SELECT id FROM webhook WHERE {_BY_PERSON})"),
+    "webhook": PersonalRows(secrets=("secret", "owner")),
+    "evaluation": PersonalRows(),
+    "reconciliation": PersonalRows(),
+    "erasure": PersonalRows(secrets=("pending", "target")),
+    "person": PersonalRows("uid = %(person)s"),
 }
-"""In the order in which they can be emptied."""
+"""Ordered so that deleting rows violates no foreign key."""
 
-ERASED_OTHERWISE = {
-    "memory": "Mem0's rows: through the port Recall, which may be Mem0 Cloud",
-    "project": "its members' together: the title goes with the last of them",
+INDIRECTLY_ERASED_TABLES = {
+    "memory": "Mem0's rows: erased through the Recall port, which may be Mem0 Cloud",
+    "project": "shared by its members: the title is erased with the last of them",
 }
 
-NOBODYS = frozenset(
+IMPERSONAL_TABLES = frozenset(
     {"migration", "queue_migration", "embedding_model", "model_ability", "tombstone", "request_count", "routine"}
     | {"procrastinate_events", "procrastinate_periodic_defers", "procrastinate_workers"}
 )

@@ -1,4 +1,4 @@
-"""The one way in which the journal is ever changed: in one transaction, noting what the views must lose."""
+"""Rewrites the journal for an erasure. Nothing else changes stored events."""
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable
@@ -9,20 +9,28 @@ from psycopg import AsyncCursor
 from psycopg.rows import class_row
 from pydantic_core import to_json
 
-from memory.erasure.inventory import PERSONAL
+from memory.erasure.inventory import PERSONAL_TABLES
 from memory.jobs import enqueue
-from memory.journal.uploads import FilePlace
-from memory.postgres import Connection, named_statements
+from memory.journal.uploads import FileKey
+from memory.postgres import Connection, parse_statements
 from parley.identity import new_transaction
 from parley.records import Episode, EpisodeKind
 
-STATEMENTS = named_statements((Path(__file__).parent / "statements.sql").read_text())
+STATEMENTS = parse_statements((Path(__file__).parent / "statements.sql").read_text())
 
 
-class Rewrite:
-    """`touched`: by stream, the kind of each event that was blanked or replaced, by the id it had.
+class JournalRewrite:
+    """Changes the journal in one transaction, and records what the projections must drop.
 
-    `removed` counts for the receipt. `fenced`: addresses whose owners hold what is no longer so.
+    Statement names refer to `statements.sql`.
+
+    Attributes:
+        transaction_id: The correlation ID of the rows written.
+        touched: The kind of each blanked or replaced event, by stream and former ID.
+        blanked: The former IDs of blanked events.
+        replaced: The new version of each replaced event, by former ID.
+        removed: Row counts for the receipt.
+        fenced: Addresses whose owners hold stale state.
     """
 
     def __init__(self, connection: Connection) -> None:
@@ -35,72 +43,84 @@ class Rewrite:
         self.fenced: set[str] = set()
 
     async def run(self, name: str, /, **parameters: object) -> int:
-        """How many rows the statement touched."""
-        return (await self._executed(name, parameters)).rowcount
+        """Run a named statement and return the number of affected rows."""
+        return (await self._execute(name, parameters)).rowcount
 
-    async def rows(self, name: str, /, **parameters: object) -> list[tuple[Any, ...]]:
-        return await (await self._executed(name, parameters)).fetchall()
+    async def fetch_all(self, name: str, /, **parameters: object) -> list[tuple[Any, ...]]:
+        """Run a named statement and return its rows."""
+        return await (await self._execute(name, parameters)).fetchall()
 
-    async def _executed(self, name: str, parameters: dict[str, object]) -> AsyncCursor[tuple[Any, ...]]:
-        """Never prepared: a plan for ten ids is none for 100,000."""
-        given = {"transaction_id": self.transaction_id, **parameters}
-        return await self._connection.execute(STATEMENTS[name], given, prepare=False)
+    async def _execute(self, name: str, parameters: dict[str, object]) -> AsyncCursor[tuple[Any, ...]]:
+        """Execute without preparing, since a plan for ten IDs does not suit 100,000."""
+        values = {"transaction_id": self.transaction_id, **parameters}
+        return await self._connection.execute(STATEMENTS[name], values, prepare=False)
 
-    async def ids(self, name: str, /, **parameters: object) -> list[str]:
-        return [str(id) for (id,) in await self.rows(name, **parameters)]
+    async def fetch_ids(self, name: str, /, **parameters: object) -> list[str]:
+        """Run a named statement that selects one column, and return its values as strings."""
+        return [str(id) for (id,) in await self.fetch_all(name, **parameters)]
 
-    async def events(self, name: str, /, **parameters: object) -> list[Episode]:
-        return await self.episodes(await self.ids(name, **parameters))
+    async def fetch_events(self, name: str, /, **parameters: object) -> list[Episode]:
+        """Run a named statement that selects event IDs, and return those events."""
+        return await self.load_events(await self.fetch_ids(name, **parameters))
 
-    async def episodes(self, ids: Collection[str]) -> list[Episode]:
-        """Those that are there, in the order of their streams."""
+    async def load_events(self, ids: Collection[str]) -> list[Episode]:
+        """Return the existing events with these IDs, ordered by stream and version."""
         if not ids:
             return []
         async with self._connection.cursor(row_factory=class_row(Episode)) as cursor:
             return await (await cursor.execute(STATEMENTS["episodes"], {"ids": list(ids)})).fetchall()
 
     async def lock(self, addresses: Iterable[str]) -> None:
-        """Nobody appends to these streams until we commit. Leases first, as appends take them."""
-        named = {"addresses": sorted(addresses)}
-        await self.run("lock_leases", **named)
-        await self.run("lock_streams", **named)
+        """Block appends to these streams until the commit. Leases are locked first, as in an append."""
+        values = {"addresses": sorted(addresses)}
+        await self.run("lock_leases", **values)
+        await self.run("lock_streams", **values)
 
     async def fence(self, addresses: Collection[str]) -> None:
-        """Their present owners can write no more."""
+        """Start a new epoch for these addresses, so that their current owners can no longer write."""
         self.fenced.update(addresses)
         await self.run("fence", addresses=list(addresses))
 
     async def blank(self, ids: Collection[str]) -> None:
-        """These events say nothing any more. A message takes its answer with it."""
+        """Replace events, and the answers to chat messages among them, with empty placeholders."""
         if not ids:
             return
-        gone = list({*ids, *await self.ids("answers_to", ids=list(ids))})
-        await self.run("drop_messages", ids=gone)
-        for stream, id, kind in await self.rows("blank", ids=gone):
+        erased = list({*ids, *await self.fetch_ids("answers_to", ids=list(ids))})
+        await self.run("drop_messages", ids=erased)
+        for stream, id, kind in await self.fetch_all("blank", ids=erased):
             self.touched[stream][id] = kind
             self.blanked.add(id)
             self.removed["journal"] += 1
 
-    async def replace(self, was: Episode, payload: dict[str, Any], key: str | None = None) -> None:
-        """The event says this from now on, where that is something else."""
-        now = was.model_copy(update={"payload": payload, "key": key or was.key})
-        if now == was:
+    async def replace(self, original: Episode, payload: dict[str, Any], key: str | None = None) -> None:
+        """Overwrite an event's payload, and its natural key if `key` is given, unless nothing changes."""
+        updated = original.model_copy(update={"payload": payload, "key": key or original.key})
+        if updated == original:
             return
         stored = dict(payload)
-        content = stored.pop("content") if was.kind is EpisodeKind.CHAT_TURN else ""
+        content = stored.pop("content") if original.kind is EpisodeKind.CHAT_TURN else ""
         if await self.run(
-            "replace", was=was.id, id=now.id, key=now.key, payload=to_json(stored).decode(), content=content
+            "replace",
+            was=original.id,
+            id=updated.id,
+            key=updated.key,
+            payload=to_json(stored).decode(),
+            content=content,
         ):
-            self.touched[was.stream][str(was.id)] = was.kind
-            self.replaced[str(was.id)] = now
+            self.touched[original.stream][str(original.id)] = original.kind
+            self.replaced[str(original.id)] = updated
             self.removed["journal_redacted"] += 1
 
-    async def empty_tables(self, person: str, *, caches_only: bool = False) -> None:
-        for table, personal in PERSONAL.items():
+    async def delete_personal_rows(self, person: str, *, caches_only: bool = False) -> None:
+        """Delete a person's rows from all personal tables, or only from the caches."""
+        for table, personal in PERSONAL_TABLES.items():
             if personal.cache or not caches_only:
-                done = await self._connection.execute(f"DELETE FROM {table} WHERE {personal.rows}", {"person": person})
-                self.removed["journal" if table == "event" else table] += done.rowcount
+                cursor = await self._connection.execute(
+                    f"DELETE FROM {table} WHERE {personal.rows}", {"person": person}
+                )
+                self.removed["journal" if table == "event" else table] += cursor.rowcount
 
-    async def read_again(self, person: str, files: list[str]) -> None:
-        places = await self.rows("read_again", person=person, files=files)
-        await enqueue(self._connection, [FilePlace(upload=upload, place=place).job for upload, place in places])
+    async def reingest_files(self, person: str, files: list[str]) -> None:
+        """Enqueue a person's already read files, named by SHA-256, to be read again."""
+        places = await self.fetch_all("read_again", person=person, files=files)
+        await enqueue(self._connection, [FileKey(upload=upload, place=place).job for upload, place in places])

@@ -1,4 +1,4 @@
--- The statements of erasure, by name. Those that select `id` name events: `Rewrite.ids` and `Rewrite.events` run them.
+-- Named statements for erasure and export, run by `JournalRewrite`.
 
 -- ─────────────────────────────────────────────────────── changing the journal ──
 
@@ -11,7 +11,7 @@ SELECT FROM lease WHERE address = ANY(%(addresses)s) ORDER BY address FOR UPDATE
 -- name: lock_streams
 SELECT FROM stream WHERE address = ANY(%(addresses)s) ORDER BY address FOR UPDATE;
 
--- Whoever adds a row of this person waits.
+-- Blocks inserts of rows that reference the person.
 -- name: lock_person
 SELECT uid FROM person WHERE uid = %(person)s FOR UPDATE;
 
@@ -22,19 +22,19 @@ FROM unnest(%(ids)s::uuid[]) AS wanted (id) JOIN event e USING (id) LEFT JOIN ch
 ORDER BY e.stream, e.version;
 
 -- name: drop_messages
-DELETE FROM chat_message USING unnest(%(ids)s::uuid[]) AS gone (id) WHERE chat_message.id = gone.id;
+DELETE FROM chat_message USING unnest(%(ids)s::uuid[]) AS target (id) WHERE chat_message.id = target.id;
 
--- Its place stays, so that versions are gapless; its key is free, so that the same can be given again.
+-- The row stays, so that versions remain gapless. Its key is freed, so that the same data can be submitted again.
 -- name: blank
 UPDATE event e
 SET kind = 'erased', key = 'erased:' || gen_random_uuid(), id = gen_random_uuid(), payload = '{}',
     occurred_at = e.recorded_at
-FROM unnest(%(ids)s::uuid[]) AS gone (id) JOIN event was USING (id)
-WHERE e.id = gone.id
-RETURNING e.stream, gone.id::text, was.kind;
+FROM unnest(%(ids)s::uuid[]) AS target (id) JOIN event was USING (id)
+WHERE e.id = target.id
+RETURNING e.stream, target.id::text, was.kind;
 
 -- name: replace
-WITH said AS (UPDATE chat_message SET content = %(content)s WHERE id = %(was)s)
+WITH message AS (UPDATE chat_message SET content = %(content)s WHERE id = %(was)s)
 UPDATE event SET id = %(id)s, key = %(key)s, payload = %(payload)s::jsonb WHERE id = %(was)s;
 
 -- name: drop_snapshots
@@ -53,13 +53,13 @@ DELETE FROM stream WHERE address = %(stream)s;
 UPDATE event SET payload = jsonb_set(payload, '{audience}', (payload -> 'audience') - %(person)s::text)
 WHERE kind = 'disclosure' AND payload -> 'audience' ? %(person)s;
 
--- name: bury
+-- name: add_tombstones
 INSERT INTO tombstone SELECT mark_of(name), %(transaction_id)s FROM unnest(%(names)s::text[]) AS name
 ON CONFLICT DO NOTHING;
 
 -- ───────────────────────────────────────────────────────────── finding events ──
 
--- Wherever in its payload: a kind of event that is added later is found too. What is read from files cites nothing.
+-- Searches whole payloads, so that future event kinds are covered. Events imported from files cite nothing.
 -- name: citing
 SELECT DISTINCT e.id
 FROM event e, regexp_matches(e.payload::text, '[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}', 'g') AS cited
@@ -82,61 +82,61 @@ SELECT id FROM event WHERE stream = %(stream)s AND kind = 'preference';
 -- name: timezone_of
 SELECT timezone FROM person WHERE uid = %(person)s;
 
--- name: of_files
+-- name: file_events
 SELECT id FROM event
 WHERE (stream = 'twin/' || %(person)s OR stream = ANY(%(projects)s) AND payload ->> 'person' = %(person)s)
   AND (%(kind)s::text IS NULL OR kind = %(kind)s)
   AND (coalesce(payload ->> 'sha256', payload -> 'span' ->> 'document', substring(key FROM '^calendar:(.*)'))
        = ANY(%(files)s) OR kind = 'busy' AND transaction_id = ANY(%(transactions)s));
 
--- name: given_to_projects
+-- name: project_contributions
 SELECT id FROM event WHERE stream = ANY(%(projects)s) AND %(person)s IN (payload ->> 'person', payload ->> 'by');
 
 -- name: notes_by
 SELECT id FROM event WHERE stream = ANY(%(projects)s) AND kind = 'context' AND payload ->> 'by' = %(person)s;
 
--- name: said_to_others
+-- name: messages_to_other_twins
 SELECT id FROM chat_message WHERE sender = %(person)s AND person <> %(person)s;
 
 -- name: answers_to
-SELECT answer.id FROM chat_message asked JOIN chat_message answer USING (person, session_id, message_id)
-WHERE asked.id = ANY(%(ids)s::uuid[]) AND answer.role = 'twin';
+SELECT answer.id FROM chat_message question JOIN chat_message answer USING (person, session_id, message_id)
+WHERE question.id = ANY(%(ids)s::uuid[]) AND answer.role = 'twin';
 
 -- name: notes_of_project
 SELECT id FROM event
 WHERE stream = 'project/' || %(project)s AND kind = 'context' AND NOT payload ? 'sha256'
   AND (%(id)s::text IS NULL OR id::text = %(id)s);
 
--- name: charters
+-- name: room_configs
 SELECT id FROM event
 WHERE key = 'charter' AND starts_with(stream, 'room/')
   AND (payload -> 'proposal' -> 'participants' ? %(person)s OR payload ->> 'opened_by' = %(person)s
        OR 'project/' || (payload -> 'proposal' ->> 'project') = ANY(%(projects)s));
 
--- name: of_stream
+-- name: stream_events
 SELECT id FROM event WHERE stream = %(stream)s;
 
--- What a room left with twins: its verdicts, their people's own votes.
--- name: left_by_room
+-- A room's events in twins' streams: its verdicts and people's own votes.
+-- name: twin_events_of_room
 SELECT id FROM event
 WHERE stream = ANY(%(twins)s) AND kind NOT IN ('chunk', 'item', 'mentions', 'busy', 'chat_turn', 'retracted')
   AND (payload ->> 'room' = %(room)s OR strpos(payload ->> 'subject', %(room)s) > 0);
 
--- name: living
+-- name: unretracted_events
 SELECT id FROM event WHERE stream = %(stream)s AND (%(all)s OR id IN (SELECT unnest(%(ids)s::uuid[])))
 EXCEPT
 SELECT jsonb_array_elements_text(payload -> 'ids')::uuid FROM event WHERE stream = %(stream)s AND kind = 'retracted';
 
--- name: undoing
+-- name: undo_events
 SELECT id FROM event WHERE stream = %(stream)s AND kind = 'retracted' AND payload ->> 'undoes' = %(id)s;
 
--- What a twin was asked to forget, once its person's next message was answered or a day has passed.
--- What was undone waits for the views: its erasure takes away the list of what they have to restore.
--- name: past_undoing
+-- Requests to forget that can no longer be undone: the next message was answered, or a day has passed. An undone
+-- request waits for the projections, because erasing it removes the list of what they must restore.
+-- name: final_retractions
 SELECT e.id FROM event e
 WHERE e.payload ? 'undoable' AND e.kind = 'retracted' AND (e.recorded_at < %(now)s - interval '1 day' OR EXISTS (
-    SELECT FROM chat_message asked JOIN chat_message answer USING (person, session_id, message_id)
-    WHERE asked.person = split_part(e.stream, '/', 2) AND asked.role = 'person' AND answer.role = 'twin'
+    SELECT FROM chat_message question JOIN chat_message answer USING (person, session_id, message_id)
+    WHERE question.person = split_part(e.stream, '/', 2) AND question.role = 'person' AND answer.role = 'twin'
       AND answer.version > e.version))
   AND NOT EXISTS (
     SELECT FROM event undo JOIN lease ON lease.address = undo.stream
@@ -145,7 +145,7 @@ WHERE e.payload ? 'undoable' AND e.kind = 'retracted' AND (e.recorded_at < %(now
 
 -- ─────────────────────────────────────────────────────── projects and uploads ──
 
--- Those the person is in, or has left something in.
+-- Projects that the person belongs to or has contributed to.
 -- name: projects_of
 SELECT 'project/' || project FROM project_member WHERE person = %(person)s
 UNION
@@ -170,7 +170,7 @@ SELECT person FROM upload WHERE id = %(id)s;
 -- name: uploads_of
 SELECT id FROM upload WHERE person = %(person)s;
 
--- Uploads from before they named their source are known by what it calls its files.
+-- Old uploads have no `connection` and are recognised by their file names.
 -- name: uploads_of_source
 SELECT u.id FROM upload u
 WHERE u.person = %(person)s AND (u.connection = %(kind)s || '/' || %(name)s OR u.connection IS NULL AND EXISTS (
@@ -189,12 +189,12 @@ DELETE FROM source_connection WHERE person = %(person)s AND kind = %(kind)s AND 
 -- name: files_of
 SELECT DISTINCT sha256 FROM upload_file WHERE upload = ANY(%(uploads)s);
 
--- Later exports of the same kind left no events for what these had brought already.
+-- Later exports of the same type, which wrote no events for items that these uploads already had.
 -- name: overlapping
 SELECT DISTINCT later.sha256
 FROM upload_file later JOIN upload u ON u.id = later.upload
-JOIN upload_file gone ON gone.source = later.source AND gone.upload = ANY(%(uploads)s)
-WHERE u.person = %(person)s AND later.sha256 <> ALL(%(files)s) AND later.number > gone.number
+JOIN upload_file target ON target.source = later.source AND target.upload = ANY(%(uploads)s)
+WHERE u.person = %(person)s AND later.sha256 <> ALL(%(files)s) AND later.number > target.number
   AND later.source NOT IN ('', 'document');
 
 -- name: read_again
@@ -202,16 +202,16 @@ UPDATE upload_file f SET state = 'queued', version = NULL, attempts = 0 FROM upl
 WHERE u.id = f.upload AND u.person = %(person)s AND f.sha256 = ANY(%(files)s) AND f.version IS NOT NULL
 RETURNING f.upload, f.place;
 
--- The same file in another upload of the person goes too.
+-- Also removes the same file from the person's other uploads.
 -- name: drop_files
-WITH gone AS (
+WITH target AS (
     DELETE FROM upload_file f USING upload u
     WHERE u.id = f.upload AND u.person = %(person)s
       AND (f.upload = ANY(%(uploads)s) OR f.size > 0 AND f.sha256 = ANY(%(files)s))
     RETURNING f.upload, f.place::text),
-letters AS (DELETE FROM dead_letter WHERE (args ->> 'upload', args ->> 'place') IN (SELECT * FROM gone)),
+letters AS (DELETE FROM dead_letter WHERE (args ->> 'upload', args ->> 'place') IN (SELECT * FROM target)),
 documents AS (DELETE FROM document WHERE person = %(person)s AND sha256 = ANY(%(files)s))
-SELECT upload FROM gone;
+SELECT upload FROM target;
 
 -- name: drop_empty_uploads
 DELETE FROM upload u WHERE id = ANY(%(uploads)s) AND NOT EXISTS (SELECT FROM upload_file WHERE upload = u.id)
@@ -227,7 +227,7 @@ INSERT INTO erasure (target, person, receipt, pending, transaction_id)
 VALUES (mark_of(%(target)s), (SELECT uid FROM person WHERE uid = %(person)s), %(receipt)s::jsonb, %(pending)s::jsonb,
         %(transaction_id)s);
 
--- Those of a person who goes still have to be finished.
+-- Pending erasures must still finish after their person is deleted.
 -- name: disown_pending
 UPDATE erasure SET person = NULL WHERE person = %(person)s AND pending IS NOT NULL;
 
@@ -241,23 +241,23 @@ UPDATE erasure SET receipt = %(receipt)s::jsonb, pending = %(pending)s::jsonb WH
 -- name: last_receipt
 SELECT receipt FROM erasure WHERE target = mark_of(%(target)s) ORDER BY number DESC LIMIT 1;
 
--- The twin hears of its last event once more: it tells its person's voice anew.
--- name: nudge
+-- Delivers the last erased event again, so that the twin recomputes its person's writing style.
+-- name: redeliver_last_erased
 INSERT INTO outbox (stream, version, transaction_id)
 SELECT stream, max(version), %(transaction_id)s FROM event WHERE stream = %(stream)s AND kind = 'erased' GROUP BY stream
 ON CONFLICT DO NOTHING;
 
 -- ────────────────────────────────────────────────────────── export and import ──
 
--- name: part_in_rooms
+-- name: room_contributions
 SELECT id FROM event
 WHERE stream = ANY(%(rooms)s) AND %(person)s IN (payload ->> 'person', payload ->> 'speaker', payload ->> 'by');
 
 -- name: files_by
 SELECT f.sha256 FROM upload_file f JOIN upload u ON u.id = f.upload WHERE u.person = %(person)s;
 
--- Their events come with the export: their jobs find nothing to do.
--- name: read_elsewhere
-UPDATE upload_file f SET state = 'ingested', version = 0, source = told.source, items = told.items, done = told.items
-FROM upload u, jsonb_to_recordset(%(files)s::jsonb) AS told (sha256 text, state text, source text, items int)
-WHERE u.transaction_id = %(upload)s AND f.upload = u.id AND f.sha256 = told.sha256 AND told.state = 'ingested';
+-- The export contains these files' events, so their jobs have nothing to do.
+-- name: mark_files_imported
+UPDATE upload_file f SET state = 'ingested', version = 0, source = exported.source, items = exported.items, done = exported.items
+FROM upload u, jsonb_to_recordset(%(files)s::jsonb) AS exported (sha256 text, state text, source text, items int)
+WHERE u.transaction_id = %(upload)s AND f.upload = u.id AND f.sha256 = exported.sha256 AND exported.state = 'ingested';

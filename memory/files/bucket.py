@@ -7,77 +7,85 @@ from functools import cached_property
 from typing import Any
 
 from parley.errors import SyncError
+from parley.extras import require_extra
 from parley.resilience.breaker import CircuitBreaker
-from parley.settings import S3
+from parley.settings import S3Settings
 
-FAILURES, REST_S = 3, 2.0
-_ABSENT = ("NoSuchKey", "404")  # the answer to HEAD has no body to name a code in
-
-
-class _Absent(SyncError):
-    """The storage has answered that there is no such key."""
+MAX_FAILURES = 3
+COOLDOWN_S = 2.0
+_NOT_FOUND_CODES = ("NoSuchKey", "404")  # a HEAD response has no body, so only its status is known
 
 
-class Bucket:
-    """See `ObjectStore`. Where the bucket keeps versions, those of what is deleted or replaced are deleted too."""
+class _NotFound(SyncError):
+    """The key does not exist."""
 
-    def __init__(self, settings: S3) -> None:
+
+class S3Store:
+    """An `ObjectStore` on S3. In a versioned bucket, old versions are deleted too."""
+
+    def __init__(self, settings: S3Settings) -> None:
+        require_extra("s3")
         self._settings = settings
-        self._breaker = CircuitBreaker(FAILURES, REST_S, time.monotonic)
+        self._breaker = CircuitBreaker(MAX_FAILURES, COOLDOWN_S, time.monotonic)
 
     def has(self, key: str) -> bool:
-        with suppress(_Absent), self._asking():
-            return bool(self._client.head_object(**self._named(key)))
+        """Return whether the key exists."""
+        with suppress(_NotFound), self._guard_request():
+            return bool(self._client.head_object(**self._locate(key)))
         return False
 
     def get(self, key: str) -> bytes | None:
-        with suppress(_Absent), self._asking():
-            return self._client.get_object(**self._named(key))["Body"].read()
+        """Return an object's bytes, or None if the key does not exist."""
+        with suppress(_NotFound), self._guard_request():
+            return self._client.get_object(**self._locate(key))["Body"].read()
         return None
 
     def put(self, key: str, data: bytes) -> None:
-        with self._asking():
-            self._client.put_object(**self._named(key), Body=data)
+        """Write an object and delete its earlier versions."""
+        with self._guard_request():
+            self._client.put_object(**self._locate(key), Body=data)
             self._delete_versions(key)
 
     def delete(self, key: str) -> None:
-        with suppress(_Absent), self._asking():
-            self._client.delete_object(**self._named(key))
+        """Delete an object with all its versions, if it exists."""
+        with suppress(_NotFound), self._guard_request():
+            self._client.delete_object(**self._locate(key))
             self._delete_versions(key)
 
-    def listing(self) -> list[str]:
-        with self._asking():
-            objects = self._pages("list_objects_v2", "").search("Contents || `[]`")
-            return [each["Key"].removeprefix(self._settings.prefix) for each in objects]
+    def list_keys(self) -> list[str]:
+        """List all keys, without the configured prefix."""
+        with self._guard_request():
+            objects = self._paginate("list_objects_v2", "").search("Contents || `[]`")
+            return [entry["Key"].removeprefix(self._settings.prefix) for entry in objects]
 
     def _delete_versions(self, key: str) -> None:
-        """All but the one that is read. Markers go last: without its marker a deleted version would be back."""
+        """Delete all but the current version. Delete markers go last, or an old version would reappear."""
         if self._is_versioned():
-            named, pages = self._named(key), self._pages("list_object_versions", key).build_full_result()
-            older = [each for each in pages.get("Versions", ()) if not each["IsLatest"]]
-            for each in [*older, *pages.get("DeleteMarkers", ())]:
-                if each["Key"] == named["Key"]:
-                    self._client.delete_object(**named, VersionId=each["VersionId"])
+            location, pages = self._locate(key), self._paginate("list_object_versions", key).build_full_result()
+            older = [entry for entry in pages.get("Versions", ()) if not entry["IsLatest"]]
+            for entry in [*older, *pages.get("DeleteMarkers", ())]:
+                if entry["Key"] == location["Key"]:
+                    self._client.delete_object(**location, VersionId=entry["VersionId"])
 
     def _is_versioned(self) -> bool:
-        """Or ever was. Asked each time: it can be switched on under a running house."""
+        """Return whether versioning was ever enabled. Not cached, since that can happen at any time."""
         try:
             return "Status" in self._client.get_bucket_versioning(Bucket=self._settings.bucket)
-        except self._client.exceptions.ClientError as refusal:
-            if refusal.response["Error"]["Code"] != "NotImplemented":
+        except self._client.exceptions.ClientError as error:
+            if error.response["Error"]["Code"] != "NotImplemented":
                 raise
             return False
 
-    def _pages(self, operation: str, start: str) -> Any:
+    def _paginate(self, operation: str, start: str) -> Any:
         prefix = self._settings.prefix + start
         return self._client.get_paginator(operation).paginate(Bucket=self._settings.bucket, Prefix=prefix)
 
-    def _named(self, key: str) -> dict[str, Any]:
+    def _locate(self, key: str) -> dict[str, Any]:
         return {"Bucket": self._settings.bucket, "Key": self._settings.prefix + key}
 
     @cached_property
     def _client(self) -> Any:
-        from boto3 import Session  # only processes that touch a file pay for it
+        from boto3 import Session  # slow to import
         from botocore.config import Config
 
         s3 = self._settings
@@ -85,7 +93,7 @@ class Bucket:
             connect_timeout=s3.timeout_s,
             read_timeout=s3.timeout_s,
             retries={"mode": "standard", "total_max_attempts": 2},
-            # Checksums in trailers are AWS's own; the reader compares a file with its hash.
+            # Trailing checksums are specific to AWS. Readers verify a file against its hash.
             request_checksum_calculation="when_required",
             response_checksum_validation="when_required",
         )
@@ -93,21 +101,21 @@ class Bucket:
         return Session(s3.access_key, secret).client("s3", s3.region, endpoint_url=s3.endpoint_url, config=options)
 
     @contextmanager
-    def _asking(self) -> Generator[None]:
+    def _guard_request(self) -> Generator[None]:
         from botocore.exceptions import BotoCoreError, ClientError
 
-        if not self._breaker.admit():
-            raise self._failure("it failed too often and rests")
+        if not self._breaker.allow_request():
+            raise self._build_error("paused after repeated failures")
         try:
             yield
         except (BotoCoreError, ClientError) as cause:
             code = cause.response["Error"]["Code"] if isinstance(cause, ClientError) else type(cause).__name__
-            if code in _ABSENT:
-                self._breaker.succeeded()
-                raise self._failure(code, _Absent) from cause
-            self._breaker.failed()
-            raise self._failure(code) from cause
-        self._breaker.succeeded()
+            if code in _NOT_FOUND_CODES:
+                self._breaker.record_success()
+                raise self._build_error(code, _NotFound) from cause
+            self._breaker.record_failure()
+            raise self._build_error(code) from cause
+        self._breaker.record_success()
 
-    def _failure(self, why: str, kind: type[SyncError] = SyncError) -> SyncError:
-        return kind(f"The bucket of the files cannot be used ({why}). Check it, and PARLEY_S3__*.", retryable=True)
+    def _build_error(self, reason: str, kind: type[SyncError] = SyncError) -> SyncError:
+        return kind(f"The S3 bucket is unavailable ({reason}). Check it, and PARLEY_S3__*.", retryable=True)

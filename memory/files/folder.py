@@ -1,4 +1,4 @@
-"""An object store in a folder of this machine."""
+"""An object store in a local folder."""
 
 import os
 import tempfile
@@ -10,35 +10,38 @@ from parley.errors import SyncError
 
 
 @contextmanager
-def _on_disk() -> Generator[None]:
-    """What the disk refuses passes once there is room, or the right to write: the same again is then taken."""
+def _translate_os_errors() -> Generator[None]:
+    """Raise disk errors as retryable, since space and permissions can be restored."""
     try:
         yield
     except OSError as cause:
-        why = cause.strerror or type(cause).__name__
-        message = f"Files cannot be kept: {why}. Check free disk space and the rights of the state folder."
+        reason = cause.strerror or type(cause).__name__
+        message = f"Cannot store files: {reason}. Check free disk space and the permissions of the state folder."
         raise SyncError(message, retryable=True) from cause
 
 
-class Folder:
-    """See `ObjectStore`. A key is a path below `root`."""
+class FolderStore:
+    """An `ObjectStore` whose keys are paths below `root`."""
 
     def __init__(self, root: Path) -> None:
         self._root = root
 
-    @_on_disk()
+    @_translate_os_errors()
     def has(self, key: str) -> bool:
+        """Return whether the key exists."""
         return (self._root / key).exists()
 
-    @_on_disk()
+    @_translate_os_errors()
     def get(self, key: str) -> bytes | None:
+        """Return a file's bytes, or None if the key does not exist."""
         try:
             return (self._root / key).read_bytes()
         except FileNotFoundError:
             return None
 
-    @_on_disk()
+    @_translate_os_errors()
     def put(self, key: str, data: bytes) -> None:
+        """Write a file atomically and flush it to disk."""
         path = self._root / key
         path.parent.mkdir(parents=True, exist_ok=True)
         descriptor, name = tempfile.mkstemp(dir=path.parent)
@@ -52,20 +55,22 @@ class Folder:
             Path(name).unlink(missing_ok=True)
             raise
         for folder in (path.parent, self._root):
-            _sync(folder)
+            _fsync_folder(folder)
 
-    @_on_disk()
+    @_translate_os_errors()
     def delete(self, key: str) -> None:
+        """Delete a file, if it exists, and flush its folder to disk."""
         if (path := self._root / key).exists():
             path.unlink(missing_ok=True)
-            _sync(path.parent)
+            _fsync_folder(path.parent)
 
-    @_on_disk()
-    def listing(self) -> list[str]:
+    @_translate_os_errors()
+    def list_keys(self) -> list[str]:
+        """List all keys of the form `folder/name`, including temporary files."""
         return [str(path.relative_to(self._root)) for path in self._root.glob("*/*")]
 
 
-def _sync(folder: Path) -> None:
+def _fsync_folder(folder: Path) -> None:
     descriptor = os.open(folder, os.O_RDONLY)
     try:
         os.fsync(descriptor)

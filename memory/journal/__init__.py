@@ -1,1 +1,1 @@
-"""What Postgres holds: events, leases, the outbox, documents, people, connections."""
+"""The stores in Postgres: events, leases, the outbox, uploads, people, projects and connections."""

@@ -1,4 +1,4 @@
-"""Remote sources of people: what is wanted of them, how far they were read, when they are read next."""
+"""People's connected sources: their configuration, cursor and polling schedule."""
 
 from collections.abc import Mapping
 from datetime import datetime
@@ -7,20 +7,20 @@ from typing import Any
 from pydantic import Field
 from pydantic_core import to_json
 
-from memory.jobs import NewJob, enqueue, hurry
-from memory.postgres import SQL, Connection, Postgres
-from parley.identity import derived_id, new_transaction
+from memory.jobs import NewJob, enqueue, expedite_job
+from memory.postgres import SQL, Connection, Postgres, parse_row
+from parley.identity import derive_id, new_transaction
 from parley.ports import Clock
 from parley.records import Value
 
-POLL = "poll"
-"""The task that reads a remote source once; its arguments are `person`, `kind` and `name`."""
+POLL_TASK = "poll"
+"""The task that polls a source once. Its arguments are `person`, `kind` and `name`."""
 
-_AFTER_FILES = -5  # of a job: what is here is read before more is fetched, and while other servers are waited for
+_POLL_PRIORITY = -5  # files that have arrived are read before more are fetched
 
 
-class ConnectionName(Value):
-    """One source of one person: a kind ("twitter", "website") and what it is called there (a handle, an address)."""
+class ConnectionKey(Value):
+    """Identifies a person's source by its kind ("twitter", "website") and name (a handle, a URL)."""
 
     person: str
     kind: str
@@ -28,15 +28,24 @@ class ConnectionName(Value):
 
     @property
     def job(self) -> NewJob:
-        lock = f"poll:{derived_id('connection', self.person, self.kind, self.name).hex}"
+        """The job that polls this source."""
+        lock = f"poll:{derive_id('connection', self.person, self.kind, self.name).hex}"
         args = self.model_dump(include={"person", "kind", "name"})
-        return NewJob(task=POLL, args=args, lock=lock, only=lock, priority=_AFTER_FILES)
+        return NewJob(task=POLL_TASK, args=args, lock=lock, dedupe_key=lock, priority=_POLL_PRIORITY)
 
 
-class SourceConnection(ConnectionName):
-    """`wanted` and `secret` are the settings it was made with; only whoever polls sees the secret.
+class SourceConnection(ConnectionKey):
+    """A connected source.
 
-    `every_s` None: read once. `cursor`: how far it was read. `code` and `reason`: why the last poll failed.
+    Attributes:
+        wanted: The connector's configuration.
+        secret: Its credentials, which only the poller may see.
+        cursor: How far the source has been read.
+        every_s: The polling interval; None to read once.
+        next_at: When the next poll is due, if ever.
+        polled_at: When the last poll ended.
+        code: The last poll's error code, if it failed.
+        reason: Its error message.
     """
 
     wanted: dict[str, Any]
@@ -49,87 +58,107 @@ class SourceConnection(ConnectionName):
     reason: str | None = None
 
 
-class Connections:
-    """All methods raise SyncError. When a source is due is by the database's clock, `clock` gives what people see."""
+class ConnectionStore:
+    """Stores connected sources. All methods raise `SyncError` if Postgres fails.
+
+    Scheduling uses the database's clock; `clock` only gives `polled_at`.
+    """
 
     def __init__(self, postgres: Postgres, clock: Clock) -> None:
         self._postgres = postgres
         self._clock = clock
 
     async def put(
-        self, name: ConnectionName, wanted: Mapping[str, Any], secret: Mapping[str, Any], every_s: int | None
+        self, name: ConnectionKey, config: Mapping[str, Any], secret: Mapping[str, Any], every_s: int | None
     ) -> None:
-        """Make it, or change it; it is due at once. Without a secret the one it has stays. RequestError 404."""
-        told = _key(name) | {
-            "wanted": to_json(wanted).decode(),
+        """Create or update a connection and make it due now.
+
+        Args:
+            name: The source.
+            config: The connector's configuration. Changing it resets the cursor.
+            secret: The credentials; empty to keep the stored ones.
+            every_s: The polling interval; None to read once.
+
+        Raises:
+            RequestError: 404 for an unknown person.
+        """
+        values = _build_key(name) | {
+            "wanted": to_json(config).decode(),
             "secret": to_json(secret).decode(),
             "every_s": every_s,
             "transaction_id": str(new_transaction()),
         }
-        await self._now("put_connection", name, told)
+        await self._update_and_expedite("put_connection", name, values)
 
-    async def of(self, person: str) -> list[SourceConnection]:
+    async def list_for_person(self, person: str) -> list[SourceConnection]:
+        """List a person's connections, ordered by kind and name."""
         return await self._select(person=person, kind=None, name=None)
 
-    async def find(self, name: ConnectionName) -> SourceConnection | None:
-        found = await self._select(person=name.person, kind=name.kind, name=name.name)
-        return found[0] if found else None
+    async def find(self, name: ConnectionKey) -> SourceConnection | None:
+        """Return a connection with its secret, or None."""
+        matches = await self._select(person=name.person, kind=name.kind, name=name.name)
+        return matches[0] if matches else None
 
-    async def drop(self, name: ConnectionName) -> bool:
-        """Forget the connection and its secret. What was read stays."""
-        return bool(await self._postgres.execute("drop_connection", **_key(name)))
+    async def delete(self, name: ConnectionKey) -> bool:
+        """Delete a connection and its secret, but not the imported data. Return whether it existed."""
+        return bool(await self._postgres.execute("drop_connection", **_build_key(name)))
 
-    async def poll_now(self, name: ConnectionName) -> bool:
-        """It is due at once, also when it asked to be left alone for a while. False: there is none of that name."""
+    async def poll_now(self, name: ConnectionKey) -> bool:
+        """Make a connection due now, even during a back-off. Return whether it exists."""
+        return await self._update_and_expedite("poll_now", name, _build_key(name))
 
-        return await self._now("poll_now", name, _key(name))
-
-    async def _now(self, query: str, name: ConnectionName, told: Mapping[str, Any]) -> bool:
-        """A change that makes it due, and its job with it, should one wait for a later time."""
+    async def _update_and_expedite(self, query: str, name: ConnectionKey, values: Mapping[str, Any]) -> bool:
+        """Run a statement, and make the connection's scheduled job, if any, due now."""
 
         async def work(connection: Connection) -> bool:
-            await hurry(connection, name.job.only or "")
-            return (await connection.execute(SQL[query], told)).rowcount > 0
+            await expedite_job(connection, name.job.dedupe_key or "")
+            return (await connection.execute(SQL[query], values)).rowcount > 0
 
         return await self._postgres.run(work)
 
     async def enqueue_due(self) -> int:
-        """Queue a poll for each source whose time has come, in the commit that sets its next time."""
+        """Enqueue a poll of each due source and schedule its next one, atomically. Return their number."""
 
         async def work(connection: Connection) -> int:
             rows = await (await connection.execute(SQL["take_due_connections"])).fetchall()
-            due = [ConnectionName(person=person, kind=kind, name=name) for person, kind, name in rows]
+            due = [ConnectionKey(person=person, kind=kind, name=name) for person, kind, name in rows]
             await enqueue(connection, [each.job for each in due])
             return len(due)
 
         return await self._postgres.run(work)
 
-    async def polled(self, connection: Connection, read: SourceConnection, cursor: Mapping[str, Any]) -> bool:
-        """It was read as far as `cursor`; in the commit that keeps what it gave. `read`: as it was found.
+    async def record_poll(self, connection: Connection, source: SourceConnection, cursor: Mapping[str, Any]) -> bool:
+        """Save a successful poll's cursor in the transaction that stores its results.
 
-        False: it was dropped meanwhile, or something else is wanted of it now, and how far that was read stays.
+        Args:
+            connection: That transaction.
+            source: The connection as it was when the poll began.
+            cursor: How far it has now been read.
+
+        Returns:
+            False, with nothing saved, if the source was deleted or reconfigured in the meantime.
         """
-        wanted, reached = to_json(read.wanted).decode(), to_json(cursor).decode()
-        told = {**_key(read), "wanted": wanted, "cursor": reached, "at": self._clock.now()}
-        return (await connection.execute(SQL["connection_polled"], told)).rowcount > 0
+        config, cursor_json = to_json(source.wanted).decode(), to_json(cursor).decode()
+        values = {**_build_key(source), "wanted": config, "cursor": cursor_json, "at": self._clock.now()}
+        return (await connection.execute(SQL["connection_polled"], values)).rowcount > 0
 
-    async def advance(self, read: SourceConnection, cursor: Mapping[str, Any]) -> bool:
-        """It was read as far as `cursor` and gave nothing. False: as `polled`."""
+    async def advance(self, source: SourceConnection, cursor: Mapping[str, Any]) -> bool:
+        """Save the cursor of a poll that found nothing. Return False if the source has changed since."""
 
         async def work(connection: Connection) -> bool:
-            return await self.polled(connection, read, cursor)
+            return await self.record_poll(connection, source, cursor)
 
         return await self._postgres.run(work)
 
-    async def failed(self, name: ConnectionName, code: str, reason: str) -> None:
-        told = {"code": code, "reason": reason.replace("\x00", "")[:2000], "at": self._clock.now()}
-        await self._postgres.execute("connection_failed", **_key(name), **told)
+    async def record_failure(self, name: ConnectionKey, code: str, reason: str) -> None:
+        """Record the error code and message of a failed poll."""
+        values = {"code": code, "reason": reason.replace("\x00", "")[:2000], "at": self._clock.now()}
+        await self._postgres.execute("connection_failed", **_build_key(name), **values)
 
-    async def _select(self, **wanted: str | None) -> list[SourceConnection]:
-        rows = await self._postgres.rows("connections", **wanted)
-        fields = SourceConnection.model_fields
-        return [SourceConnection.model_validate(dict(zip(fields, row, strict=True))) for row in rows]
+    async def _select(self, **config: str | None) -> list[SourceConnection]:
+        rows = await self._postgres.fetch_all("connections", **config)
+        return [parse_row(SourceConnection, row) for row in rows]
 
 
-def _key(name: ConnectionName) -> dict[str, str]:
+def _build_key(name: ConnectionKey) -> dict[str, str]:
     return {"person": name.person, "kind": name.kind, "name": name.name}

@@ -1,4 +1,4 @@
-"""The journal in Postgres: an event and its outbox row in one transaction, versions gapless and in commit order."""
+"""The journal in Postgres. Events commit with their outbox rows, and versions are gapless and in commit order."""
 
 from collections.abc import AsyncGenerator, Callable, Mapping, Sequence
 from dataclasses import dataclass
@@ -18,7 +18,7 @@ from parley.ports import Clock
 from parley.records import Draft, Episode, EpisodeKind, Fence
 
 K = EpisodeKind
-PROJECTED: dict[str, frozenset[EpisodeKind]] = {
+PROJECTED_KINDS: dict[str, frozenset[EpisodeKind]] = {
     "twin": frozenset(
         {K.CHAT_TURN, K.DOCUMENT, K.CHUNK, K.PREFERENCE, K.BUSY, K.CALENDAR, K.MEMORY}
         | {K.ITEM, K.MENTIONS, K.RETRACTED, K.SUMMARY, K.CHOICE, K.CORRECTION, K.RATING, K.EXTRACTION}
@@ -27,11 +27,11 @@ PROJECTED: dict[str, frozenset[EpisodeKind]] = {
     "project": frozenset({K.CONTEXT, K.DOCUMENT}),
     "room": frozenset({K.CHARTER, K.BALLOT, K.UNSEALED, K.REVISED, K.TALLY, K.VERDICT}),
 }
-"""What the views are made of, by the kind of address: only these events get an outbox row."""
+"""The event kinds that get an outbox row, by type of stream."""
 
 _CONTENT = "content"
 
-type _Name = tuple[str, str]
+type _EventKey = tuple[str, str]
 """An event's stream and key."""
 
 # An item is `event:<uid>:<recurrence>`: a day, an instant or nothing.
@@ -44,7 +44,12 @@ WHERE e.stream = %(stream)s AND e.kind = 'busy' AND e.payload ? 'item'
 
 
 class PostgresJournal:
-    """See `parley.ports.Journal`. `clock` gives `recorded_at`."""
+    """Implements `parley.ports.Journal`. All methods raise `SyncError` if Postgres fails.
+
+    Args:
+        postgres: The database.
+        clock: The source of each event's `recorded_at`.
+    """
 
     def __init__(self, postgres: Postgres, clock: Clock) -> None:
         self._postgres = postgres
@@ -53,136 +58,176 @@ class PostgresJournal:
     async def append(
         self, drafts: Sequence[Draft], transaction_id: str, *, fence: Fence | None = None
     ) -> list[Episode]:
-        """See the port. Raises RequestError for a payload that is not JSON or holds text that cannot be stored."""
+        """Write events, to one or several streams, and their outbox rows in one transaction.
+
+        Args:
+            drafts: The events. A stream and key that already exist are not written again.
+            transaction_id: The correlation ID stored with every row.
+            fence: The lease that must still be current, if any.
+
+        Returns:
+            The stored event for each draft, in order.
+
+        Raises:
+            Fenced: The lease has a newer owner.
+            RequestError: A payload is not JSON or holds text that cannot be stored.
+        """
         if not drafts:
             return []
-        writing = _Writing(transaction_id, self._clock.now())
-        checked = _Checked.of(drafts)
-        if written := await self._postgres.statement(partial(writing.all_new, checked, fence)):
+        writer = _EventWriter(transaction_id, self._clock.now())
+        batch = _DraftBatch.from_drafts(drafts)
+        if written := await self._postgres.run_autocommit(partial(writer.try_fast_append, batch, fence)):
             return written
 
         async def work(connection: Connection) -> list[Episode]:
             if fence is not None:
-                await _hold(connection, fence)
-            return await writing.append(connection, checked)
+                await _check_fence(connection, fence)
+            return await writer.append(connection, batch)
 
         return await self._postgres.run(work)
 
-    async def append_together(self, drafts: Sequence[Draft], transaction_id: str) -> bool:
-        """All of them, or none when the first one's key is taken. False: none."""
-        writing = _Writing(transaction_id, self._clock.now())
-        checked, first = _Checked.of(drafts), drafts[0]
-        if await self._postgres.statement(partial(writing.all_new, checked, None)):
+    async def append_if_new(self, drafts: Sequence[Draft], transaction_id: str) -> bool:
+        """Append all drafts, unless the first one's key exists. Return whether they were appended."""
+        writer = _EventWriter(transaction_id, self._clock.now())
+        batch, first = _DraftBatch.from_drafts(drafts), drafts[0]
+        if await self._postgres.run_autocommit(partial(writer.try_fast_append, batch, None)):
             return True
 
         async def work(connection: Connection) -> bool:
-            await _lock(connection, [first.stream], transaction_id)
-            if await _stored(connection, [(first.stream, first.key)]):
+            await _lock_streams(connection, [first.stream], transaction_id)
+            if await _fetch_by_key(connection, [(first.stream, first.key)]):
                 return False
-            await writing.append(connection, checked)
+            await writer.append(connection, batch)
             return True
 
         return await self._postgres.run(work)
 
     async def reconcile(
-        self, stream: str, about: "About", decide: Callable[[Sequence[Episode]], Sequence[Draft]], transaction_id: str
+        self,
+        stream: str,
+        selection: "ItemSelection",
+        decide: Callable[[Sequence[Episode]], Sequence[Draft]],
+        transaction_id: str,
     ) -> list[Episode]:
-        """Append what `decide` makes of what the stream already has `about` some items; nobody appends in between.
+        """Read the events of some items and append their updates, with the stream locked in between.
 
-        `decide` must be pure: it may be asked again when the server was lost.
+        Args:
+            stream: The stream's address.
+            selection: The items whose events are read.
+            decide: Maps those events to new drafts. It must be pure, because it may be retried.
+            transaction_id: The correlation ID stored with every row.
+
+        Returns:
+            The stored event for each new draft.
         """
-        writing = _Writing(transaction_id, self._clock.now())
+        writer = _EventWriter(transaction_id, self._clock.now())
 
         async def work(connection: Connection) -> list[Episode]:
-            await _lock(connection, [stream], transaction_id)
-            items = [*about.items, *await _busy_items(connection, stream, about)]
-            stored = await _fetch(connection, "events_of_items", {"stream": stream, "items": items})
+            await _lock_streams(connection, [stream], transaction_id)
+            items = [*selection.items, *await _find_busy_items(connection, stream, selection)]
+            stored = await _fetch_events(connection, "events_of_items", {"stream": stream, "items": items})
             drafts = decide(stored)
-            return await writing.append(connection, _Checked.of(drafts)) if drafts else []
+            return await writer.append(connection, _DraftBatch.from_drafts(drafts)) if drafts else []
 
         return await self._postgres.run(work)
 
     async def read(self, stream: str, *, after: int = 0, limit: int = 1000) -> list[Episode]:
-        return await self._episodes("events_after", stream=stream, after=after, limit=limit)
+        """Return up to `limit` events with a version above `after`, oldest first."""
+        return await self._query_events("events_after", stream=stream, after=after, limit=limit)
 
     async def read_kinds(self, stream: str, kinds: Sequence[EpisodeKind]) -> list[Episode]:
         """Return all events of these kinds, oldest first."""
-        return await self._episodes("events_of_kinds", stream=stream, kinds=[kind.value for kind in kinds])
+        return await self._query_events("events_of_kinds", stream=stream, kinds=[kind.value for kind in kinds])
 
     async def read_items(self, stream: str, items: Sequence[str]) -> list[Episode]:
         """Return all events that belong to these items, oldest first."""
-        return await self._episodes("events_of_items", stream=stream, items=list(items))
+        return await self._query_events("events_of_items", stream=stream, items=list(items))
 
     async def head(self, stream: str) -> int:
-        row = await self._postgres.row("stream_head", address=stream)
+        """Return the version of the stream's last event, or 0 if it has none."""
+        row = await self._postgres.fetch_one("stream_head", address=stream)
         return row[0] if row else 0
 
     async def find(self, stream: str, key: str) -> Episode | None:
-        found = await self._episodes("events_by_key", streams=[stream], keys=[key])
-        return found[0] if found else None
+        """Return the stream's event with this natural key, or None."""
+        events = await self._query_events("events_by_key", streams=[stream], keys=[key])
+        return events[0] if events else None
 
-    async def has(self, stream: str, prefix: str) -> bool:
-        """Whether the stream has an event whose key begins so."""
-        return await self._postgres.row("has_key", stream=stream, prefix=prefix) is not None
+    async def has_key_prefix(self, stream: str, prefix: str) -> bool:
+        """Return whether the stream has an event whose key starts with `prefix`."""
+        return await self._postgres.fetch_one("has_key", stream=stream, prefix=prefix) is not None
 
-    async def by_id(self, id: str) -> Episode | None:
-        """The event with this journal id: what an Evidence points at."""
-        found = await self._episodes("event_by_id", id=id)
-        return found[0] if found else None
+    async def find_by_id(self, id: str) -> Episode | None:
+        """Return the event with this journal ID, as cited by `Evidence`, or None."""
+        events = await self._query_events("event_by_id", id=id)
+        return events[0] if events else None
 
-    async def trail(self, id: str) -> list[Episode]:
-        """The event, earlier statements of the same value, and the corrections and retractions that name it."""
-        return await self._episodes("trail_of_entry", id=id)
+    async def read_trail(self, id: str) -> list[Episode]:
+        """Return an event with its earlier equal statements, corrections and retractions, oldest first."""
+        return await self._query_events("trail_of_entry", id=id)
 
-    async def turns(self, person: str, session_id: str, last: int = 6) -> list[Episode]:
-        """The last chat turns of one session with this person's twin, oldest first."""
-        return (await self._episodes("last_turns", person=person, session_id=session_id, last=last))[::-1]
+    async def read_turns(self, person: str, session_id: str, last: int = 6) -> list[Episode]:
+        """Return the last turns of a chat session with this person's twin, oldest first."""
+        return (await self._query_events("last_turns", person=person, session_id=session_id, last=last))[::-1]
 
-    async def last_said(self, person: str, session_id: str) -> tuple[int, datetime | None]:
-        """The number of this session's last turn, 0 before its first; and when the twin last had one in any session."""
-        [(turn, at)] = await self._postgres.rows("last_said", person=person, session_id=session_id)
+    async def get_last_turn(self, person: str, session_id: str) -> tuple[int, datetime | None]:
+        """Return the session's last turn number (0 if none) and the time of the twin's last turn anywhere."""
+        [(turn, at)] = await self._postgres.fetch_all("last_turn", person=person, session_id=session_id)
         return turn or 0, at
 
-    async def counts(self, stream: str) -> dict[str, int]:
-        """How many events of each kind a stream has."""
-        return dict(await self._postgres.rows("stream_counts", stream=stream))
+    async def count_by_kind(self, stream: str) -> dict[str, int]:
+        """Count a stream's events by kind."""
+        return dict(await self._postgres.fetch_all("stream_counts", stream=stream))
 
-    async def sessions_to_summarise(self) -> list[tuple[str, str, int, int]]:
-        """(person, session, version of its last turn, turns) of sessions that went on since their last summary."""
-        rows = await self._postgres.rows("sessions_to_summarise")
+    async def list_sessions_to_summarise(self) -> list[tuple[str, str, int, int]]:
+        """List chat sessions that continued after their last summary.
+
+        Returns:
+            Tuples of person, session ID, version of the last turn and number of new turns.
+        """
+        rows = await self._postgres.fetch_all("sessions_to_summarise")
         return [(person, session, last, turns) for person, session, last, turns in rows]
 
-    async def openings(self, *, undecided: bool = False, proposal: str | None = None) -> list[Episode]:
-        """The charters of rooms, oldest first: all, those without a verdict, or the one of a proposal."""
-        return await self._episodes("room_openings", undecided=undecided, proposal=proposal)
+    async def list_room_configs(self, *, undecided: bool = False, proposal: str | None = None) -> list[Episode]:
+        """List the configuration events that opened rooms, oldest first.
+
+        Args:
+            undecided: Only rooms without a verdict.
+            proposal: Only the room of this proposal ID.
+        """
+        return await self._query_events("room_configs", undecided=undecided, proposal=proposal)
 
     async def list_positions_awaiting_import(self) -> list[Episode]:
         """List the positions taken during an import, in rooms that have not been asked to count again since."""
-        return await self._episodes("positions_awaiting_import")
+        return await self._query_events("positions_awaiting_import")
 
-    async def rooms_of(self, person: str, limit: int) -> list[str]:
-        """Addresses of the rooms that a person takes part in, the latest first."""
-        return [address for (address,) in await self._postgres.rows("rooms_of_person", person=person, limit=limit)]
+    async def list_person_rooms(self, person: str, limit: int) -> list[str]:
+        """List the addresses of a person's rooms in their current projects, newest first."""
+        return [address for (address,) in await self._postgres.fetch_all("rooms_of_person", person=person, limit=limit)]
 
-    async def streams(self, prefix: str = "") -> list[str]:
-        """Addresses that have events: all, or those that start so (`room/`)."""
-        return [address for (address,) in await self._postgres.rows("stream_addresses", prefix=prefix)]
+    async def list_streams(self, prefix: str = "") -> list[str]:
+        """List the addresses of non-empty streams that start with `prefix`, such as `room/`, sorted."""
+        return [address for (address,) in await self._postgres.fetch_all("stream_addresses", prefix=prefix)]
 
     def listen(self) -> AsyncGenerator[str]:
-        """Addresses as they are appended to; "" when it begins, and whenever some may have been missed."""
+        """Yield a stream's address after each append, and "" whenever appends may have been missed."""
         return self._postgres.listen("journal")
 
-    async def _episodes(self, name: str, **parameters: object) -> list[Episode]:
+    async def _query_events(self, name: str, **parameters: object) -> list[Episode]:
         async def work(connection: Connection) -> list[Episode]:
-            return await _fetch(connection, name, parameters)
+            return await _fetch_events(connection, name, parameters)
 
-        return await self._postgres.statement(work)
+        return await self._postgres.run_autocommit(work)
 
 
 @dataclass(frozen=True)
-class About:
-    """Which items of a stream are asked about: these by name, with `calendar` every busy time of that calendar, and
-    with `series` every busy time of these (`event:<uid>`), whatever calendar it is of.
+class ItemSelection:
+    """Selects items of a stream.
+
+    Attributes:
+        items: Items by name.
+        calendar: Also all busy times of this calendar.
+        series: Also all busy times of these series (`event:<uid>`), in any calendar.
     """
 
     items: Sequence[str]
@@ -191,128 +236,132 @@ class About:
 
 
 @dataclass(frozen=True)
-class _Checked:
-    """Drafts that can be stored: the first of each key, and its payload as JSON gives it back."""
+class _DraftBatch:
+    """Validated drafts. `first` holds the first draft of each key, with a normalised payload."""
 
     drafts: Sequence[Draft]
-    first: dict[_Name, Draft]
+    first: dict[_EventKey, Draft]
 
     @classmethod
-    def of(cls, drafts: Sequence[Draft]) -> "_Checked":
-        first: dict[_Name, Draft] = {}
+    def from_drafts(cls, drafts: Sequence[Draft]) -> "_DraftBatch":
+        first: dict[_EventKey, Draft] = {}
         for draft in drafts:
             if (draft.stream, draft.key) not in first:
-                first[draft.stream, draft.key] = draft.model_copy(update={"payload": _plain(draft)})
+                first[draft.stream, draft.key] = draft.model_copy(update={"payload": _normalise_payload(draft)})
         return cls(drafts, first)
 
-    def in_order(self, stored: Mapping[_Name, Episode]) -> list[Episode]:
+    def order_like_drafts(self, stored: Mapping[_EventKey, Episode]) -> list[Episode]:
         return [stored[draft.stream, draft.key] for draft in self.drafts]
 
 
 @dataclass(frozen=True)
-class _Writing:
-    """What all rows of one append share."""
+class _EventWriter:
+    """Writes events with one transaction ID and recording time."""
 
     transaction_id: str
     at: datetime
 
-    async def append(self, connection: Connection, checked: _Checked) -> list[Episode]:
-        """Within the caller's transaction: what is new is written, the rest is given as it stands."""
-        await _lock(connection, sorted({draft.stream for draft in checked.drafts}), self.transaction_id)
-        stored = await _stored(connection, list(checked.first))
-        if fresh := [draft for name, draft in checked.first.items() if name not in stored]:
-            stored |= await self._write(connection, fresh, None)
-        return checked.in_order(stored)
+    async def append(self, connection: Connection, batch: _DraftBatch) -> list[Episode]:
+        """Write the new drafts in the caller's transaction, and return the stored events of all."""
+        await _lock_streams(connection, sorted({draft.stream for draft in batch.drafts}), self.transaction_id)
+        stored = await _fetch_by_key(connection, list(batch.first))
+        if new_drafts := [draft for name, draft in batch.first.items() if name not in stored]:
+            stored |= await self._write(connection, new_drafts, None)
+        return batch.order_like_drafts(stored)
 
-    async def all_new(self, checked: _Checked, fence: Fence | None, connection: Connection) -> list[Episode]:
-        """The usual case, in one round trip and outside a transaction. Empty when it is not that case."""
+    async def try_fast_append(self, batch: _DraftBatch, fence: Fence | None, connection: Connection) -> list[Episode]:
+        """Append in one round trip. Write and return nothing if a key exists or the fence is stale."""
         try:
-            written = await self._write(connection, list(checked.first.values()), fence)
-        except UniqueViolation:  # another writer of a key was first by a moment
+            written = await self._write(connection, list(batch.first.values()), fence)
+        except UniqueViolation:  # a concurrent writer used one of the keys
             return []
-        return checked.in_order(written) if written else []
+        return batch.order_like_drafts(written) if written else []
 
-    async def _write(self, connection: Connection, fresh: Sequence[Draft], fence: Fence | None) -> dict[_Name, Episode]:
-        places = {draft.stream: count(1) for draft in fresh}
-        placed = [(draft, next(places[draft.stream])) for draft in fresh]
-        given = {
-            "events": Jsonb([_row(*each) for each in placed]),
+    async def _write(
+        self, connection: Connection, new_drafts: Sequence[Draft], fence: Fence | None
+    ) -> dict[_EventKey, Episode]:
+        counters = {draft.stream: count(1) for draft in new_drafts}
+        numbered = [(draft, next(counters[draft.stream])) for draft in new_drafts]
+        parameters = {
+            "events": Jsonb([_build_row(*each) for each in numbered]),
             "at": self.at,
             "transaction_id": self.transaction_id,
             "lease": fence and fence.address,
             "epoch": fence and fence.epoch,
         }
-        heads = {row[0]: row[1] for row in await (await connection.execute(SQL["write_events"], given)).fetchall()}
+        heads = {row[0]: row[1] for row in await (await connection.execute(SQL["write_events"], parameters)).fetchall()}
         return {
             (draft.stream, draft.key): Episode(
                 **{field: getattr(draft, field) for field in Draft.model_fields},
-                version=heads[draft.stream] + place,
+                version=heads[draft.stream] + offset,
                 recorded_at=self.at,
                 transaction_id=self.transaction_id,
             )
-            for draft, place in placed
+            for draft, offset in numbered
             if heads
         }
 
 
-def _row(draft: Draft, place: int) -> dict[str, object]:
-    """Chat content is kept once, in chat_message, where it is searched and expires."""
+def _build_row(draft: Draft, offset: int) -> dict[str, object]:
+    """Build an event's row. Chat content is stored only in `chat_message`."""
     payload = dict(draft.payload)
     content = payload.pop(_CONTENT) if draft.kind is EpisodeKind.CHAT_TURN else None
     return {
         "stream": draft.stream,
-        "place": place,
+        "place": offset,
         "id": str(draft.id),
         "kind": draft.kind.value,
         "key": draft.key,
         "occurred_at": draft.occurred_at.isoformat(),
         "payload": to_json(payload).decode(),
-        "projected": draft.kind in PROJECTED[draft.stream.split("/", 1)[0]],
+        "projected": draft.kind in PROJECTED_KINDS[draft.stream.split("/", 1)[0]],
         "content": content,
     }
 
 
-async def _hold(connection: Connection, fence: Fence) -> None:
+async def _check_fence(connection: Connection, fence: Fence) -> None:
     row = await (await connection.execute(SQL["hold_lease"], {"address": fence.address})).fetchone()
     if row is None or row[0] != fence.epoch:
         raise Fenced(f"{fence.address} is owned by epoch {row and row[0]}, this one was {fence.epoch}")
 
 
-async def _lock(connection: Connection, addresses: list[str], transaction_id: str) -> None:
-    """Nobody else appends to these streams until we commit."""
+async def _lock_streams(connection: Connection, addresses: list[str], transaction_id: str) -> None:
+    """Block other appends to these streams until the transaction ends."""
     await connection.execute(SQL["lock_streams"], {"addresses": addresses, "transaction_id": transaction_id})
 
 
-async def _busy_items(connection: Connection, stream: str, about: About) -> set[str]:
-    """The names of the busy times of a calendar and of some series."""
+async def _find_busy_items(connection: Connection, stream: str, selection: ItemSelection) -> set[str]:
+    """Return the item names of the selected calendar's and series' busy times."""
     items: set[str] = set()
-    if about.calendar is not None:
-        busy = await _fetch(connection, "busy_of_calendar", {"stream": stream, "calendar": about.calendar})
+    if selection.calendar is not None:
+        busy = await _fetch_events(connection, "busy_of_calendar", {"stream": stream, "calendar": selection.calendar})
         items |= {str(each.payload["item"]) for each in busy}
-    if about.series:
-        rows = await connection.execute(_BUSY_OF_SERIES, {"stream": stream, "series": list(about.series)})
+    if selection.series:
+        rows = await connection.execute(_BUSY_OF_SERIES, {"stream": stream, "series": list(selection.series)})
         items |= {str(item) for (item,) in await rows.fetchall()}
     return items
 
 
-async def _stored(connection: Connection, names: list[_Name]) -> dict[_Name, Episode]:
-    wanted = {"streams": [stream for stream, _ in names], "keys": [key for _, key in names]}
-    return {(found.stream, found.key): found for found in await _fetch(connection, "events_by_key", wanted)}
+async def _fetch_by_key(connection: Connection, names: list[_EventKey]) -> dict[_EventKey, Episode]:
+    parameters = {"streams": [stream for stream, _ in names], "keys": [key for _, key in names]}
+    return {
+        (events.stream, events.key): events for events in await _fetch_events(connection, "events_by_key", parameters)
+    }
 
 
-async def _fetch(connection: Connection, name: str, parameters: Mapping[str, object]) -> list[Episode]:
+async def _fetch_events(connection: Connection, name: str, parameters: Mapping[str, object]) -> list[Episode]:
     async with connection.cursor(row_factory=class_row(Episode)) as cursor:
         await cursor.execute(SQL[name], parameters)
         return await cursor.fetchall()
 
 
-def _plain(draft: Draft) -> dict[str, Any]:
-    """The payload as JSON gives it back, so that the first and the second arrival get the same answer."""
+def _normalise_payload(draft: Draft) -> dict[str, Any]:
+    """Round-trip a payload through JSON, so that a first and a repeated append return equal events."""
     try:
         payload = from_json(to_json(draft.payload))
     except (PydanticSerializationError, ValueError) as cause:
         raise RequestError(f"The payload of {draft.key} cannot be stored: {cause}", 422, "Send valid text.") from cause
-    needed = {"session_id", "message_id", "sender", "role", _CONTENT}
-    if draft.kind is EpisodeKind.CHAT_TURN and not needed <= payload.keys():
-        raise SyncError(f"chat turn {draft.key} lacks {sorted(needed - payload.keys())}")
+    required = {"session_id", "message_id", "sender", "role", _CONTENT}
+    if draft.kind is EpisodeKind.CHAT_TURN and not required <= payload.keys():
+        raise SyncError(f"chat turn {draft.key} lacks {sorted(required - payload.keys())}")
     return payload

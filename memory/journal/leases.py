@@ -1,4 +1,4 @@
-"""Who owns an address: an epoch that fences older owners, a position, a heartbeat. Times are the database's own."""
+"""Leases on stream addresses: an epoch that fences earlier owners, a position and a heartbeat."""
 
 from collections.abc import Sequence
 
@@ -9,76 +9,91 @@ from parley.records import Fence
 
 
 class PostgresLeases:
-    """See `parley.ports.Leases`."""
+    """Implements `parley.ports.Leases` on the database's clock.
+
+    All methods raise `SyncError` if Postgres fails. Those that take a fence raise `Fenced` if its epoch was superseded.
+    """
 
     def __init__(self, postgres: Postgres) -> None:
         self._postgres = postgres
 
     async def claim(self, address: str, owner: str) -> tuple[int, int]:
-        row = await self._postgres.row(
+        """Take over an address, fencing its previous owner. Return the new epoch and the position."""
+        row = await self._postgres.fetch_one(
             "claim_lease", address=address, owner=owner, transaction_id=str(new_transaction())
         )
         assert row is not None, "an upsert with RETURNING gives its row"
         return row[0], row[1]
 
-    async def place(self, person: str, hosts: Sequence[str]) -> str:
-        """The host of this person's twin: the one that holds its lease, else from now on the one with fewest twins.
+    async def assign_host(self, person: str, hosts: Sequence[str]) -> str:
+        """Return the host of a person's twin, assigning the one with the fewest twins if it has none.
 
-        For somebody who is not known any host will do: it says so.
+        An unknown person gets the first host, which then reports the error.
         """
-        asked = {"address": twin_address(person), "hosts": list(hosts)}
+        parameters = {"address": twin_address(person), "hosts": list(hosts)}
 
-        async def placed(connection: Connection) -> tuple[str, ...] | None:
+        async def assign(connection: Connection) -> tuple[str, ...] | None:
             await connection.execute(SQL["lock_placement"])
-            given = {**asked, "person": person, "transaction_id": str(new_transaction())}
-            return await (await connection.execute(SQL["place_twin"], given)).fetchone()
+            values = {**parameters, "person": person, "transaction_id": str(new_transaction())}
+            return await (await connection.execute(SQL["place_twin"], values)).fetchone()
 
-        row = await self._postgres.row("hosted_by", **asked) or await self._postgres.run(placed)
+        row = await self._postgres.fetch_one("hosted_by", **parameters) or await self._postgres.run(assign)
         return row[0] if row else hosts[0]
 
     async def advance(self, fence: Fence, before: int, after: int) -> None:
-        """A second arrival (the first one's answer was lost) finds the position already at `after`: that is well."""
+        """Move the position from `before` to `after` by compare-and-swap. Repeating the call succeeds."""
         changed = await self._postgres.execute(
             "advance_lease", address=fence.address, epoch=fence.epoch, before=before, after=after
         )
-        self._refuse_unless(changed, fence, f"or its position is not {before}")
+        self._require_current(changed, fence, f"or its position is not {before}")
 
     async def beat(self, fence: Fence) -> None:
-        self._refuse_unless(await self._postgres.execute("beat_lease", address=fence.address, epoch=fence.epoch), fence)
+        """Record a heartbeat of the owner."""
+        self._require_current(
+            await self._postgres.execute("beat_lease", address=fence.address, epoch=fence.epoch), fence
+        )
 
     async def alarm(self, fence: Fence, name: str, in_s: float) -> float:
-        rows = await self._postgres.rows("set_alarm", address=fence.address, epoch=fence.epoch, alarm=name, in_s=in_s)
-        self._refuse_unless(len(rows), fence)
+        """Schedule a wake-up in `in_s` seconds that fires even after `release`.
+
+        Returns:
+            The seconds left. Setting the same `name` again keeps the original time.
+        """
+        rows = await self._postgres.fetch_all(
+            "set_alarm", address=fence.address, epoch=fence.epoch, alarm=name, in_s=in_s
+        )
+        self._require_current(len(rows), fence)
         return rows[0][0]
 
     async def release(self, fence: Fence) -> None:
-        """The address is finished with: nobody has to be woken for it. Its epoch stays. Raises Fenced."""
-        self._refuse_unless(
+        """Mark the address as needing no owner. Its epoch is kept."""
+        self._require_current(
             await self._postgres.execute("release_lease", address=fence.address, epoch=fence.epoch), fence
         )
 
-    async def position(self, address: str) -> int:
-        """How far the address' owners have come; 0 if nobody ever owned it."""
-        row = await self._postgres.row("lease_state", address=address, within_s=0.0)
+    async def get_position(self, address: str) -> int:
+        """Return the last version that the address's owners processed, or 0."""
+        row = await self._postgres.fetch_one("lease_state", address=address, within_s=0.0)
         return row[2] if row else 0
 
-    async def live(self, address: str, within_s: float) -> str | None:
-        """The owner that was heard of within the last `within_s` seconds; None: nobody."""
-        row = await self._postgres.row("lease_state", address=address, within_s=within_s)
+    async def find_live_owner(self, address: str, within_s: float) -> str | None:
+        """Return the owner of an unreleased lease with a heartbeat in the last `within_s` seconds, or None."""
+        row = await self._postgres.fetch_one("lease_state", address=address, within_s=within_s)
         return row[0] if row and row[4] and not row[3] else None
 
-    async def abandoned(self, prefix: str, within_s: float) -> list[str]:
-        """Addresses that have events, are not released, and whose owner was not heard of for `within_s` seconds.
+    async def list_abandoned(self, prefix: str, within_s: float) -> list[str]:
+        """List the non-empty streams under `prefix` that need a new owner.
 
-        Each failure in its stream doubles that pause. Released ones too, where a submission or an alarm calls.
+        These have no lease, or no heartbeat for `within_s` seconds; each recorded failure doubles that time, up to five
+        times. Released streams are included if they have a new submission or a due alarm.
         """
-        return [address for (address,) in await self._postgres.rows("abandoned", prefix=prefix, within_s=within_s)]
+        return [address for (address,) in await self._postgres.fetch_all("abandoned", prefix=prefix, within_s=within_s)]
 
     async def rewind(self, prefix: str) -> int:
-        """Positions back to 0, before views are rebuilt. Present owners are fenced. Returns how many."""
+        """Reset the positions under `prefix` for a rebuild, fencing their owners. Return their number."""
         return await self._postgres.execute("rewind_leases", prefix=prefix, transaction_id=str(new_transaction()))
 
     @staticmethod
-    def _refuse_unless(changed: int, fence: Fence, otherwise: str = "") -> None:
+    def _require_current(changed: int, fence: Fence, alternative: str = "") -> None:
         if not changed:
-            raise Fenced(f"epoch {fence.epoch} of {fence.address} is over {otherwise}".rstrip())
+            raise Fenced(f"epoch {fence.epoch} of {fence.address} has been superseded {alternative}".rstrip())

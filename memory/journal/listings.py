@@ -1,4 +1,4 @@
-"""Lists to browse, the newest first: a person's talks and uploads, a project's rooms and notes."""
+"""Paginated lists of a person's chat sessions and uploads, and of a project's rooms and notes."""
 
 from datetime import datetime
 
@@ -6,45 +6,53 @@ from memory.postgres import Postgres
 from parley.records import Value
 
 
-class Session(Value):
-    """A talk of a person with their own twin. `opening`: how their first message begins; `at`: their last one."""
+class ChatSessionPreview(Value):
+    """A person's chat session with their own twin.
+
+    Attributes:
+        session_id: The session's ID.
+        opening: The start of their first message.
+        at: The time of their last message.
+    """
 
     session_id: str
     opening: str
     at: datetime
 
 
-class Note(Value):
-    """What all members of a project were told."""
+class ProjectNote(Value):
+    """A note shared with all members of a project."""
 
     id: str
     text: str
 
 
 class Listings:
-    """All methods raise SyncError."""
+    """Reads one page of a list. All methods raise `SyncError` if Postgres fails."""
 
     def __init__(self, postgres: Postgres, limit: int, offset: int) -> None:
         self._postgres = postgres
         self._window = {"limit": limit, "offset": offset}
 
-    async def sessions(self, person: str) -> list[Session]:
-        rows = await self._postgres.rows("list_sessions", person=person, **self._window)
-        return [Session(session_id=id, opening=opening, at=at) for id, opening, at in rows]
+    async def list_sessions(self, person: str) -> list[ChatSessionPreview]:
+        """List a person's chat sessions, most recently used first."""
+        rows = await self._postgres.fetch_all("list_sessions", person=person, **self._window)
+        return [ChatSessionPreview(session_id=id, opening=opening, at=at) for id, opening, at in rows]
 
-    async def uploads(self, person: str) -> list[str]:
-        """Their ids."""
-        return [id for (id,) in await self._postgres.rows("list_uploads", person=person, **self._window)]
+    async def list_uploads(self, person: str) -> list[str]:
+        """List the IDs of a person's uploads, newest first."""
+        return [id for (id,) in await self._postgres.fetch_all("list_uploads", person=person, **self._window)]
 
-    async def rooms(self, project: str) -> list[str]:
-        """Their streams' addresses."""
-        return [stream for (stream,) in await self._postgres.rows("list_rooms", project=project, **self._window)]
+    async def list_rooms(self, project: str) -> list[str]:
+        """List the stream addresses of a project's rooms, newest first."""
+        return [stream for (stream,) in await self._postgres.fetch_all("list_rooms", project=project, **self._window)]
 
-    async def notes(self, project: str) -> list[Note]:
-        rows = await self._postgres.rows("list_notes", project=project, **self._window)
-        return [Note(id=str(id), text=text) for id, text in rows]
+    async def list_notes(self, project: str) -> list[ProjectNote]:
+        """List a project's notes, newest first."""
+        rows = await self._postgres.fetch_all("list_notes", project=project, **self._window)
+        return [ProjectNote(id=str(id), text=text) for id, text in rows]
 
 
-async def invited(postgres: Postgres, project: str) -> list[str]:
-    """The uids that are invited and have not answered. Raises SyncError."""
-    return [person for (person,) in await postgres.rows("list_invited", project=project)]
+async def list_invitees(postgres: Postgres, project: str) -> list[str]:
+    """List the IDs of the people with an open invitation to a project, sorted."""
+    return [person for (person,) in await postgres.fetch_all("list_invited", project=project)]

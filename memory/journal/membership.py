@@ -1,6 +1,7 @@
-"""What is within somebody's reach, and how they come into a project: only by their own yes.
+"""Access checks and project membership.
 
-Members may call each other's twins to rooms, whose ballots tell much. So nobody is made a member by somebody else.
+Members can call each other's twins into rooms, which reveals preferences. People therefore join only by accepting an
+invitation.
 """
 
 from collections.abc import Collection, Sequence
@@ -12,91 +13,110 @@ from parley.errors import RequestError
 from parley.identity import new_transaction
 from parley.records import Value
 
-type Thing = Literal[
+type ResourceType = Literal[
     "project", "membership", "invitation", "person", "room", "proposal", "upload", "dead_letter", "recommendation"
 ]
 
 _MEMBER_OF = "SELECT project FROM project_member WHERE person = %(person)s"
 _PROJECTS = f"{_MEMBER_OF} UNION SELECT unnest(%(plans)s::text[])"
-_CHARTERS = f"SELECT FROM event WHERE key = 'charter' AND payload -> 'proposal' ->> 'project' IN ({_PROJECTS})"
-_REACHED: dict[Thing, LiteralString] = {
-    "project": f"asked IN ({_PROJECTS})",
-    "membership": f"asked IN ({_MEMBER_OF})",
-    "invitation": "asked IN (SELECT project FROM invitation WHERE person = %(person)s)",
-    "person": f"asked IN (SELECT person FROM project_member WHERE project IN ({_PROJECTS}))",
-    "room": f"EXISTS ({_CHARTERS} AND stream = 'room/' || asked)",
-    "proposal": f"EXISTS ({_CHARTERS} AND payload -> 'proposal' ->> 'id' = asked)",
+_ROOM_CONFIGS = f"SELECT FROM event WHERE key = 'charter' AND payload -> 'proposal' ->> 'project' IN ({_PROJECTS})"
+_ACCESS_CONDITIONS: dict[ResourceType, LiteralString] = {
+    "project": f"resource_id IN ({_PROJECTS})",
+    "membership": f"resource_id IN ({_MEMBER_OF})",
+    "invitation": "resource_id IN (SELECT project FROM invitation WHERE person = %(person)s)",
+    "person": f"resource_id IN (SELECT person FROM project_member WHERE project IN ({_PROJECTS}))",
+    "room": f"EXISTS ({_ROOM_CONFIGS} AND stream = 'room/' || resource_id)",
+    "proposal": f"EXISTS ({_ROOM_CONFIGS} AND payload -> 'proposal' ->> 'id' = resource_id)",
     "recommendation": (
-        "EXISTS (SELECT FROM event WHERE stream = 'twin/' || %(person)s AND key = 'recommendation:' || asked)"
+        "EXISTS (SELECT FROM event WHERE stream = 'twin/' || %(person)s AND key = 'recommendation:' || resource_id)"
     ),
-    "upload": "EXISTS (SELECT FROM upload WHERE person = %(person)s AND id = asked) "
-    "OR EXISTS (SELECT FROM erasure WHERE person = %(person)s AND target = mark_of('upload//' || asked))",
-    "dead_letter": "EXISTS (SELECT FROM dead_letter WHERE person = %(person)s AND id = asked)",
+    "upload": "EXISTS (SELECT FROM upload WHERE person = %(person)s AND id = resource_id) "
+    "OR EXISTS (SELECT FROM erasure WHERE person = %(person)s AND target = mark_of('upload//' || resource_id))",
+    "dead_letter": "EXISTS (SELECT FROM dead_letter WHERE person = %(person)s AND id = resource_id)",
 }
 
 
 class Invitation(Value):
-    """To the project `id`, whose `members` would be one's fellows."""
+    """An invitation to the project `id`, with its current members."""
 
     id: str
     title: str
     members: tuple[str, ...]
 
 
-class Membership:
-    """All methods raise SyncError."""
+class MembershipStore:
+    """Manages members and invitations. All methods raise `SyncError` if Postgres fails."""
 
     def __init__(self, postgres: Postgres) -> None:
         self._postgres = postgres
 
-    async def reaches(self, person: str | None, plans: Collection[str], thing: Thing, ids: Sequence[str]) -> bool:
-        """Whether there are `ids`, and all are of this person or of the projects they are in or plan for."""
-        statement = f"SELECT bool_and({_REACHED[thing]}) FROM unnest(%(ids)s::text[]) AS asked"
+    async def can_access(
+        self, person: str | None, plans: Collection[str], resource: ResourceType, ids: Sequence[str]
+    ) -> bool:
+        """Return whether all the resources belong to the caller or to the caller's projects.
+
+        Args:
+            person: The calling person; None for a program.
+            plans: The projects for which the caller is a planner.
+            resource: The type of the resources.
+            ids: Their IDs. An empty list gives False.
+        """
+        statement = f"SELECT bool_and({_ACCESS_CONDITIONS[resource]}) FROM unnest(%(ids)s::text[]) AS resource_id"
 
         async def work(connection: Connection) -> bool:
-            found = await connection.execute(statement, {"person": person, "plans": list(plans), "ids": list(ids)})
-            return await found.fetchone() == (True,)
+            result = await connection.execute(statement, {"person": person, "plans": list(plans), "ids": list(ids)})
+            return await result.fetchone() == (True,)
 
         return all(id.isprintable() for id in ids) and await self._postgres.run(work)
 
-    async def propose(self, wanted: Project, by: str) -> list[str]:
-        """Found or change a project as a person. Returns its members; the others who are wanted are invited.
+    async def put_project(self, project: Project, by: str) -> list[str]:
+        """Create or update a project on behalf of the person `by`. New members are only invited.
 
-        Raises RequestError 403: it is others' project, or members are left out by any but the first of them.
+        Returns:
+            The actual members.
+
+        Raises:
+            RequestError: 403 if `by` is not a member, or removes members without being the first one.
         """
-        written = {"id": wanted.id, "title": wanted.title, "transaction_id": new_transaction()}
+        values = {"id": project.id, "title": project.title, "transaction_id": new_transaction()}
 
         async def work(connection: Connection) -> list[str]:
-            await connection.execute(SQL["lock_project"], written)
-            found = await (await connection.execute(SQL["project"], {"id": wanted.id})).fetchone()
-            before: list[str] = found[2] if found else [by]
-            if by not in before:
-                raise RequestError("This name is not free.", 403, "Choose another, or ask a member to invite you.")
-            members = [each for each in before if each == by or each in wanted.members]
-            if members != before and by != before[0]:
-                raise RequestError(f"Only {before[0]} may remove members.", 403, "Name all who are members now.")
-            people = {"members": members, "invited": sorted(set(wanted.members) - set(members))}
+            await connection.execute(SQL["lock_project"], values)
+            result = await (await connection.execute(SQL["project"], {"id": project.id})).fetchone()
+            current: list[str] = result[2] if result else [by]
+            if by not in current:
+                raise RequestError("This project ID is taken.", 403, "Choose another, or ask a member to invite you.")
+            members = [each for each in current if each == by or each in project.members]
+            if members != current and by != current[0]:
+                raise RequestError(f"Only {current[0]} may remove members.", 403, "Include all current members.")
+            people = {"members": members, "invited": sorted(set(project.members) - set(members))}
             for statement in ("put_project", "clear_members", "put_members", "clear_invitations", "put_invitations"):
-                await connection.execute(SQL[statement], written | people)
+                await connection.execute(SQL[statement], values | people)
             return members
 
         return await self._postgres.run(work)
 
-    async def invitations(self, person: str) -> list[Invitation]:
-        rows = await self._postgres.rows("invitations", person=person)
+    async def list_invitations(self, person: str) -> list[Invitation]:
+        """List a person's open invitations, ordered by project ID."""
+        rows = await self._postgres.fetch_all("invitations", person=person)
         return [Invitation(id=id, title=title, members=members) for id, title, members in rows]
 
     async def join(self, project: str, person: str) -> None:
-        """Raises RequestError 404 for somebody or a project that does not exist."""
-        await self._change("join_project", project, person)
+        """Add a person to a project and delete their invitation.
+
+        Raises:
+            RequestError: 404 for an unknown person or project.
+        """
+        await self._update_membership("join_project", project, person)
 
     async def leave(self, project: str, person: str) -> None:
-        await self._change("leave_project", project, person)
+        """Remove a person's membership or invitation, and the project's use of their confidential entries."""
+        await self._update_membership("leave_project", project, person)
 
-    async def _change(self, statement: str, project: str, person: str) -> None:
+    async def _update_membership(self, statement: str, project: str, person: str) -> None:
         async def work(connection: Connection) -> None:
-            written = {"id": project, "person": person, "transaction_id": new_transaction()}
+            values = {"id": project, "person": person, "transaction_id": new_transaction()}
             for each in ("lock_project", "drop_invitation", statement):
-                await connection.execute(SQL[each], written)
+                await connection.execute(SQL[each], values)
 
         await self._postgres.run(work)

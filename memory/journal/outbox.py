@@ -1,42 +1,51 @@
-"""What is still to be projected: rows written with their events, taken in order, gone when the views hold them."""
+"""The transactional outbox: events that have yet to reach the projections."""
 
 from collections.abc import Sequence
 from itertools import groupby
 
-from memory.journal.events import PROJECTED
+from memory.journal.events import PROJECTED_KINDS
 from memory.postgres import SQL, Connection, Postgres
 from parley.errors import ErrorCode
 from parley.identity import new_transaction
 from parley.records import Episode, Value
 
-_EPISODE = ("stream", "version", "kind", "key", "occurred_at", "recorded_at", "transaction_id", "payload")
+_EVENT_COLUMNS = ("stream", "version", "kind", "key", "occurred_at", "recorded_at", "transaction_id", "payload")
 
 
 class OutboxRow(Value):
-    """An event that waits. `id` acknowledges it."""
+    """A pending event with its number of failed attempts. `id` is used to acknowledge it."""
 
     id: int
     attempts: int
     episode: Episode
 
 
-class Batch(Value):
-    """What waits in one stream, in the stream's order."""
+class OutboxBatch(Value):
+    """The pending rows of one stream, in version order."""
 
     stream: str
     rows: tuple[OutboxRow, ...]
 
     @property
     def episodes(self) -> tuple[Episode, ...]:
+        """The rows' events."""
         return tuple(row.episode for row in self.rows)
 
     @property
     def ids(self) -> tuple[int, ...]:
+        """The rows' IDs, for `Outbox.acknowledge`."""
         return tuple(row.id for row in self.rows)
 
 
-class Lag(Value):
-    """How far the views are behind the journal. `last_error` belongs to the row that was tried most often."""
+class OutboxLag(Value):
+    """How far the projections are behind the journal.
+
+    Attributes:
+        rows: The number of pending events.
+        oldest_s: How long the oldest has waited.
+        attempts: The highest number of failed attempts.
+        last_error: The error of the event with the most attempts.
+    """
 
     rows: int
     oldest_s: float
@@ -45,67 +54,77 @@ class Lag(Value):
 
     @property
     def error_code(self) -> ErrorCode | None:
-        """What `last_error` begins with. The rest of it may name people, or quote them."""
+        """The code that `last_error` starts with. Unlike the message, it holds no personal data."""
         return next((code for code in ErrorCode if (self.last_error or "").startswith(code)), None)
 
 
 class Outbox:
-    """At least once, in each stream's order. All methods raise SyncError. Waiting is by the database's clock."""
+    """Delivers events at least once and in stream order. All methods raise `SyncError` if Postgres fails."""
 
-    def __init__(self, postgres: Postgres, *, longest_wait_s: float = 60.0) -> None:
+    def __init__(self, postgres: Postgres, *, max_backoff_s: float = 60.0) -> None:
         self._postgres = postgres
-        self._longest_wait_s = longest_wait_s
+        self._max_backoff_s = max_backoff_s
 
-    async def pending(self, limit: int = 500, but: Sequence[str] = ()) -> list[Batch]:
-        """Up to `limit` rows that may be projected now, oldest first, by stream; none of the streams `but`.
+    async def fetch_pending(self, limit: int = 500, exclude: Sequence[str] = ()) -> list[OutboxBatch]:
+        """Return due rows grouped by stream, oldest first. A failed row holds back the rest of its stream.
 
-        A stream whose next row failed waits as a whole: its order is never broken.
+        Args:
+            limit: The maximum number of rows in all batches together.
+            exclude: Streams to skip.
         """
         rows = [
-            OutboxRow(id=id, attempts=attempts, episode=Episode.model_validate(dict(zip(_EPISODE, event, strict=True))))
-            for id, attempts, *event in await self._postgres.rows("pending", limit=limit, but=list(but))
+            OutboxRow(
+                id=id, attempts=attempts, episode=Episode.model_validate(dict(zip(_EVENT_COLUMNS, event, strict=True)))
+            )
+            for id, attempts, *event in await self._postgres.fetch_all("pending", limit=limit, but=list(exclude))
         ]
         rows.sort(key=lambda row: (row.episode.stream, row.episode.version))
         batches = [
-            Batch(stream=stream, rows=tuple(those)) for stream, those in groupby(rows, lambda row: row.episode.stream)
+            OutboxBatch(stream=stream, rows=tuple(group))
+            for stream, group in groupby(rows, lambda row: row.episode.stream)
         ]
         return sorted(batches, key=lambda batch: batch.rows[0].id)
 
-    async def done(self, ids: Sequence[int]) -> None:
-        """The views hold these."""
+    async def acknowledge(self, ids: Sequence[int]) -> None:
+        """Delete rows whose events have been projected."""
         await self._postgres.execute("outbox_done", ids=list(ids))
 
-    async def failed(self, id: int, error: str) -> None:
-        """Count the attempt; the row, and what stands behind it in its stream, comes again after 1, 2, 4 ... s."""
+    async def record_failure(self, id: int, error: str) -> None:
+        """Count a failed attempt and delay the row by 1, 2, 4 ... seconds, up to `max_backoff_s`."""
         # Vendor messages may hold anything; Postgres stores no NUL.
         error = error.replace("\x00", "")[:2000]
-        await self._postgres.execute("outbox_failed", id=id, error=error, longest_s=self._longest_wait_s)
+        await self._postgres.execute("outbox_failed", id=id, error=error, longest_s=self._max_backoff_s)
 
-    async def waiting(self, stream: str, up_to: int) -> int:
-        """How many rows of a stream wait, up to this version. 0: the views hold everything up to it."""
-        row = await self._postgres.row("outbox_waiting", stream=stream, up_to=up_to)
+    async def count_pending(self, stream: str, up_to: int) -> int:
+        """Count a stream's unprojected events up to and including the version `up_to`."""
+        row = await self._postgres.fetch_one("outbox_waiting", stream=stream, up_to=up_to)
         return row[0] if row else 0
 
-    async def lag(self) -> Lag:
-        row = await self._postgres.row("outbox_lag")
+    async def measure_lag(self) -> OutboxLag:
+        """Measure the backlog over all streams."""
+        row = await self._postgres.fetch_one("outbox_lag")
         rows, oldest_s, attempts, last_error = row or (0, 0.0, 0, None)
-        return Lag(rows=rows, oldest_s=oldest_s, attempts=attempts or 0, last_error=last_error)
+        return OutboxLag(rows=rows, oldest_s=oldest_s, attempts=attempts or 0, last_error=last_error)
 
     async def refill(self, prefix: str = "") -> int:
-        """Make every projected event (of streams that start so) wait again: the views are rebuilt. Returns how many.
+        """Queue all projected events of the streams under `prefix` for a rebuild, and return their number.
 
-        All of them are put back anew, those that wait already too: a stream's rows stay in the stream's order.
+        Pending rows are replaced too, to keep each stream in order.
         """
-        pairs = [(place, kind.value) for place, kinds in sorted(PROJECTED.items()) for kind in sorted(kinds)]
-        everything = {
+        pairs = [
+            (stream_type, kind.value)
+            for stream_type, kinds in sorted(PROJECTED_KINDS.items())
+            for kind in sorted(kinds)
+        ]
+        parameters = {
             "prefix": prefix,
-            "places": [place for place, _ in pairs],
+            "places": [stream_type for stream_type, _ in pairs],
             "kinds": [kind for _, kind in pairs],
             "transaction_id": str(new_transaction()),
         }
 
         async def work(connection: Connection) -> int:
-            await connection.execute(SQL["outbox_clear"], everything)
-            return (await connection.execute(SQL["outbox_refill"], everything)).rowcount
+            await connection.execute(SQL["outbox_clear"], parameters)
+            return (await connection.execute(SQL["outbox_refill"], parameters)).rowcount
 
         return await self._postgres.run(work)

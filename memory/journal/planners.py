@@ -17,21 +17,22 @@ class Planner(Value):
     """A program or a person that may open and read a project's rooms without being a member."""
 
     id: str = Field(description="`planner_id` in the planner's own GET /me")
-    admitted_by: str | None = Field(description="the member whose leaving ends the admission; null: the local owner")
+    admitted_by: str | None = Field(description="The admission ends when this member leaves. Null for the owner.")
 
 
-class Planners:
-    """All methods raise `SyncError` if Postgres is unavailable."""
+class PlannerStore:
+    """Stores planner admissions. All methods raise `SyncError` if Postgres fails."""
 
     def __init__(self, postgres: Postgres) -> None:
         self._postgres = postgres
 
     async def list_admitted(self, project: str) -> list[Planner]:
-        return [Planner(id=id, admitted_by=by) for id, by in await self._postgres.rows("planners", id=project)]
+        """List a project's planners, ordered by ID."""
+        return [Planner(id=id, admitted_by=by) for id, by in await self._postgres.fetch_all("planners", id=project)]
 
     async def filter_projects(self, planner: str, projects: Collection[str]) -> frozenset[str]:
         """Return those of `projects` that have admitted the planner."""
-        rows = await self._postgres.rows("admitting_projects", planner=planner)
+        rows = await self._postgres.fetch_all("admitting_projects", planner=planner)
         return frozenset(project for (project,) in rows if project in projects)
 
     async def admit(self, project: str, planner: str, by: str | None) -> Planner:

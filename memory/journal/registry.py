@@ -1,4 +1,4 @@
-"""People and projects: who there is, what they are called, who belongs together."""
+"""The registry of people and projects."""
 
 from functools import cache
 from typing import Annotated
@@ -8,20 +8,27 @@ from pydantic import Field, field_validator
 
 from memory.postgres import SQL, Connection, Postgres
 from parley.errors import RequestError
-from parley.identity import PersonId, ProjectId, Title, readable
+from parley.identity import PersonId, ProjectId, Title, sanitize_title
 from parley.records import Value
 
 _Name = Annotated[Title, Field(max_length=200)]
 
 
 @cache
-def _timezones() -> set[str]:
-    """The library walks its whole database on disk at every call."""
+def _list_timezones() -> set[str]:
+    """Cache the IANA names, since `zoneinfo` scans the disk on every call."""
     return available_timezones()
 
 
 class Person(Value):
-    """`aliases` are other names they go by in texts; `timezone` is an IANA name: Europe/Lisbon."""
+    """A person who has a twin.
+
+    Attributes:
+        uid: Their ID.
+        name: Their display name.
+        aliases: Other names that identify them in imported text.
+        timezone: An IANA name, such as Europe/Lisbon.
+    """
 
     uid: PersonId
     name: _Name
@@ -30,73 +37,84 @@ class Person(Value):
 
     @field_validator("timezone")
     @classmethod
-    def _known(cls, timezone: str) -> str:
-        if timezone not in _timezones():
+    def _validate_timezone(cls, timezone: str) -> str:
+        if timezone not in _list_timezones():
             raise ValueError("not an IANA time zone: write it like Europe/Lisbon or UTC")
         return timezone
 
 
 class Project(Value):
+    """A group of people who decide together."""
+
     id: ProjectId
     title: _Name
     members: tuple[PersonId, ...] = Field(default=(), max_length=200)
 
 
 class Registry:
-    """All methods raise SyncError; what is unknown is a RequestError that says what to do."""
+    """Stores people and projects. All methods raise `SyncError` if Postgres fails."""
 
     def __init__(self, postgres: Postgres) -> None:
         self._postgres = postgres
 
     async def put_person(self, person: Person, transaction_id: str) -> None:
-        """Create or replace."""
-        written = person.model_dump() | {"aliases": list(person.aliases)}
-        await self._postgres.execute("put_person", **written, transaction_id=transaction_id)
+        """Create a person, or replace their details."""
+        values = person.model_dump() | {"aliases": list(person.aliases)}
+        await self._postgres.execute("put_person", **values, transaction_id=transaction_id)
 
-    async def person(self, uid: str) -> Person:
-        """Raises RequestError 404."""
-        found = await self._people("person", uid=uid)
-        if not found:
+    async def get_person(self, uid: str) -> Person:
+        """Return a person by ID.
+
+        Raises:
+            RequestError: 404 for an unknown person.
+        """
+        matches = await self._fetch_people("person", uid=uid)
+        if not matches:
             raise RequestError(f"There is no person {uid!r}.", 404, f"Create them first: PUT /people/{uid}.")
-        return found[0]
+        return matches[0]
 
-    async def people(self, uids: list[str] | None = None) -> list[Person]:
-        """Everybody, or those of `uids` that exist; by uid."""
-        return await self._people("people", uids=uids)
+    async def list_people(self, uids: list[str] | None = None) -> list[Person]:
+        """List everyone, or those of `uids` who exist, ordered by ID."""
+        return await self._fetch_people("people", uids=uids)
 
-    async def _people(self, statement: str, **parameters: object) -> list[Person]:
-        rows = await self._postgres.rows(statement, **parameters)
+    async def _fetch_people(self, statement: str, **parameters: object) -> list[Person]:
+        rows = await self._postgres.fetch_all(statement, **parameters)
         return [
             Person(
                 uid=uid,
-                name=readable(name, uid),
-                aliases=tuple(readable(alias, uid) for alias in aliases),
+                name=sanitize_title(name, uid),
+                aliases=tuple(sanitize_title(alias, uid) for alias in aliases),
                 timezone=timezone,
             )
             for uid, name, aliases, timezone in rows
         ]
 
-    async def confide(self, person: str, projects: list[str], transaction_id: str) -> None:
-        """What the person told in confidence counts in rooms of these projects from now on, and of no others.
+    async def set_trusted_projects(self, person: str, projects: list[str], transaction_id: str) -> None:
+        """Replace the projects whose rooms may use the person's confidential entries.
 
-        Raises RequestError (404) for somebody or a project that does not exist.
+        Raises:
+            RequestError: 404 for an unknown person or project.
         """
-        written = {"person": person, "projects": sorted(set(projects)), "transaction_id": transaction_id}
+        values = {"person": person, "projects": sorted(set(projects)), "transaction_id": transaction_id}
 
         async def work(connection: Connection) -> None:
             for statement in ("clear_confidences", "put_confidences"):
-                await connection.execute(SQL[statement], written)
+                await connection.execute(SQL[statement], values)
 
         await self._postgres.run(work)
 
-    async def confided_to(self, person: str) -> frozenset[str]:
-        """The projects in whose rooms what the person told in confidence may count."""
-        return frozenset(project for (project,) in await self._postgres.rows("confidences", person=person))
+    async def get_trusted_projects(self, person: str) -> frozenset[str]:
+        """Return the projects whose rooms may use the person's confidential entries."""
+        return frozenset(project for (project,) in await self._postgres.fetch_all("confidences", person=person))
 
     async def put_project(self, project: Project, transaction_id: str) -> None:
-        """Create or replace, members included. Raises RequestError 422 that names the unknown members."""
+        """Create or replace a project and its members, without invitations.
+
+        Raises:
+            RequestError: 422 if a member does not exist.
+        """
         members = list(dict.fromkeys(project.members))
-        written = {"id": project.id, "title": project.title, "members": members, "transaction_id": transaction_id}
+        values = {"id": project.id, "title": project.title, "members": members, "transaction_id": transaction_id}
 
         async def work(connection: Connection) -> None:
             rows = await (await connection.execute(SQL["people"], {"uids": members})).fetchall()
@@ -108,24 +126,29 @@ class Registry:
                     "Create them first: PUT /people/{uid}.",
                 )
             for statement in ("put_project", "clear_members", "put_members"):
-                await connection.execute(SQL[statement], written)
+                await connection.execute(SQL[statement], values)
 
         await self._postgres.run(work)
 
-    async def project(self, id: str) -> Project:
-        """Raises RequestError 404."""
-        found = await self._projects("project", id=id)
-        if not found:
+    async def get_project(self, id: str) -> Project:
+        """Return a project by ID.
+
+        Raises:
+            RequestError: 404 for an unknown project.
+        """
+        matches = await self._fetch_projects("project", id=id)
+        if not matches:
             raise RequestError(f"There is no project {id!r}.", 404, f"Create it first: PUT /projects/{id}.")
-        return found[0]
+        return matches[0]
 
-    async def projects(self) -> list[Project]:
-        return await self._projects("projects")
+    async def list_projects(self) -> list[Project]:
+        """List all projects, ordered by ID."""
+        return await self._fetch_projects("projects")
 
-    async def projects_of(self, person: str) -> list[Project]:
-        """The projects this person is a member of, by id."""
-        return await self._projects("projects_of", person=person)
+    async def list_person_projects(self, person: str) -> list[Project]:
+        """List the projects that a person is a member of, ordered by ID."""
+        return await self._fetch_projects("projects_of", person=person)
 
-    async def _projects(self, statement: str, **parameters: object) -> list[Project]:
-        rows = await self._postgres.rows(statement, **parameters)
-        return [Project(id=id, title=readable(title, id), members=tuple(members)) for id, title, members in rows]
+    async def _fetch_projects(self, statement: str, **parameters: object) -> list[Project]:
+        rows = await self._postgres.fetch_all(statement, **parameters)
+        return [Project(id=id, title=sanitize_title(title, id), members=tuple(members)) for id, title, members in rows]

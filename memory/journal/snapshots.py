@@ -1,4 +1,4 @@
-"""What an owner had folded of its stream, kept with its version: waking up need not read everything again."""
+"""Snapshots of folded state, which save replaying a whole stream on activation."""
 
 import json
 from typing import Any
@@ -9,23 +9,25 @@ from parley.records import Fence
 
 
 class PostgresSnapshots:
-    """See `parley.ports.Snapshots`."""
+    """Implements `parley.ports.Snapshots`. All methods raise `SyncError` if Postgres fails."""
 
     def __init__(self, postgres: Postgres) -> None:
         self._postgres = postgres
 
-    async def load(self, address: str, shape: str) -> tuple[int, dict[str, Any]] | None:
-        row = await self._postgres.row("load_snapshot", address=address, shape=shape)
+    async def load(self, address: str, schema: str) -> tuple[int, dict[str, Any]] | None:
+        """Return the stream version and state last saved with this schema ID, or None."""
+        row = await self._postgres.fetch_one("load_snapshot", address=address, shape=schema)
         return (row[0], row[1]) if row else None
 
-    async def save(self, fence: Fence, version: int, shape: str, state: dict[str, Any]) -> bool:
+    async def save(self, fence: Fence, version: int, schema: str, state: dict[str, Any]) -> bool:
+        """Save the state at `version`. Return False if the fence is stale or the stored state is as new."""
         return bool(
             await self._postgres.execute(
                 "save_snapshot",
                 address=fence.address,
                 epoch=fence.epoch,
                 version=version,
-                shape=shape,
+                shape=schema,
                 state=json.dumps(state),
                 transaction_id=str(new_transaction()),
             )

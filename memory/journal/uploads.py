@@ -1,4 +1,4 @@
-"""What is said of an upload and its files, from their arrival to ingested or set aside. `Documents` keeps it."""
+"""Data types for uploads, their files and dead letters."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -8,23 +8,28 @@ from typing import Literal, override
 from pydantic import Field, computed_field
 
 from memory.jobs import NewJob
-from memory.journal.contents import Contents
 from parley.fallback import Fallback
 from parley.identity import PersonId, ProjectId
 from parley.records import Value
 
 FileState = Literal["queued", "reading", "ingested", "set_aside"]
 
-READ_FILE = "read_file"
-"""The task of a file's job; its arguments are `upload` and `place`."""
+READ_FILE_TASK = "read_file"
+"""The task that reads one file. Its arguments are `upload` and `place`."""
 
 
 @dataclass(frozen=True)
 class NewFile:
-    """One file of an upload. `name` is what its owner calls it. With `code`, it is set aside at once, for `reason`.
+    """One file of a new upload.
 
-    `own`: the whole file is known to be its person's own words, or not to be; None: its text tells.
-    `kept`: hash and size of what `Documents.keep` has stored; `data` is then empty.
+    Attributes:
+        name: The name given by its owner.
+        media_type: Its MIME type.
+        data: Its bytes; empty once it is stored.
+        code: An error code, if the file is rejected without being read.
+        reason: The message for `code`.
+        own: Whether the person wrote all of it; None to decide from its text.
+        stored: Its SHA-256 and size, set by `DocumentStore.store_file`.
     """
 
     name: str
@@ -33,12 +38,21 @@ class NewFile:
     code: str | None = None
     reason: str | None = None
     own: bool | None = None
-    kept: tuple[str, int] | None = None
+    stored: tuple[str, int] | None = None
 
 
 @dataclass(frozen=True)
 class NewUpload:
-    """`left_out`: what of its zips is no file of its own, and why. `connection`: `kind/name` of its source."""
+    """Files submitted together.
+
+    Attributes:
+        person: Their owner.
+        project: The project they are shared with, if any.
+        files: The files, with archives unpacked.
+        transaction_id: The correlation ID, from which the upload's ID is derived.
+        left_out: Which archive members were skipped, and why.
+        connection: The `kind/name` of the connected source they came from, if any.
+    """
 
     person: PersonId
     project: ProjectId | None
@@ -48,7 +62,9 @@ class NewUpload:
     connection: str | None = None
 
 
-class Document(Value):
+class StoredDocument(Value):
+    """A distinct file of one person, however often it was uploaded. `size` is in bytes."""
+
     person: PersonId
     sha256: str
     name: str
@@ -57,20 +73,21 @@ class Document(Value):
     project: ProjectId | None
 
 
-class FilePlace(Value):
-    """Which file of which upload."""
+class FileKey(Value):
+    """Identifies a file by its upload and its zero-based index (`place`) in it."""
 
     upload: str
     place: int
 
     @property
     def job(self) -> NewJob:
+        """The job that reads this file."""
         lock = f"file:{self.upload}:{self.place}"
-        return NewJob(task=READ_FILE, args={"upload": self.upload, "place": self.place}, lock=lock)
+        return NewJob(task=READ_FILE_TASK, args={"upload": self.upload, "place": self.place}, lock=lock)
 
 
-class FileJob(FilePlace):
-    """A file that is to be read now. `attempts` counts this one."""
+class FileJob(FileKey):
+    """A file that is being read. `attempts` includes the current attempt."""
 
     person: PersonId
     project: ProjectId | None
@@ -84,18 +101,52 @@ class FileJob(FilePlace):
     transaction_id: str
 
 
-class FileRead(FilePlace):
-    """A file whose events are in the journal; `version` is the last one's, in the person's stream."""
+class JournalledFile(FileKey):
+    """A file whose events are in the person's stream, up to `version`."""
 
     person: PersonId
     version: int
 
 
-class FileStatus(Contents):
-    """`items` and `done`: how many things the file holds, and how many of them are in the journal.
+class FileContents(Value):
+    """What the parser found in a file.
 
-    `rejected` counts the extraction results that failed a check, by reason. `fallbacks` says why some or all of the
-    file was extracted offline although an LLM is configured.
+    Attributes:
+        found: The number of messages, events, fields or passages; None until the file is read.
+        owned: How many of them the person wrote.
+        since: The earliest date in the file.
+        until: The latest date in the file.
+        left_out: What was skipped, and why.
+    """
+
+    found: int | None = None
+    owned: int | None = None
+    since: datetime | None = None
+    until: datetime | None = None
+    left_out: tuple[str, ...] = ()
+
+    @computed_field
+    @property
+    def warning(self) -> str | None:
+        """A warning if the file is empty or holds nothing written by the person."""
+        if self.found is None or self.owned:
+            return None
+        if not self.found:
+            return "The file has no content. Check what the export includes, and its date range."
+        return "None of it is the person's own words, so it is attributed to others. Check whose export it is."
+
+
+class FileStatus(FileContents):
+    """The progress and result of reading one file.
+
+    Attributes:
+        code: The error code of the last failure, if any.
+        reason: Its message.
+        source: The detected source type; empty until the file is read.
+        items: How many items the file holds.
+        done: How many of them are in the journal.
+        rejected: The number of extraction results that failed a check, by reason.
+        fallbacks: Why some or all of the file was extracted offline although an LLM is configured.
     """
 
     name: str
@@ -124,6 +175,8 @@ class FileStatus(Contents):
 
 
 class UploadStatus(Value):
+    """An upload and its files. `left_out` says which archive members were skipped, and why."""
+
     id: str
     person: PersonId
     project: ProjectId | None
@@ -133,7 +186,7 @@ class UploadStatus(Value):
 
 
 class SourceProgress(Value):
-    """A person's files of one kind of source in one state. `source` is "" while none of them was read."""
+    """Counts of a person's files of one source type in one state. `source` is empty for unread files."""
 
     source: str
     state: FileState
@@ -143,7 +196,7 @@ class SourceProgress(Value):
 
 
 class DeadLetter(Value):
-    """A job that was given up, why, and after how many attempts. It waits to be driven again."""
+    """A job that failed for good, with its last error. It is kept until it is redriven."""
 
     id: str
     person: str | None

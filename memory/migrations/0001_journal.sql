@@ -1,5 +1,5 @@
--- The journal, what people and projects there are, their documents, who owns which address, and what is still to be
--- projected. Every row carries the transaction id of what wrote it.
+-- The journal, people, projects, documents, leases and the outbox. Every row has the ID of the transaction that wrote
+-- it.
 
 CREATE EXTENSION IF NOT EXISTS vector;
 
@@ -26,7 +26,7 @@ CREATE TABLE project_member (
 );
 CREATE INDEX project_member_person ON project_member (person);
 
--- A stream's row is the lock under which its versions are given out: they are gapless and in commit order.
+-- Versions are assigned under a lock on the stream's row, so they are gapless and in commit order.
 CREATE TABLE stream (
     address        text PRIMARY KEY,
     head           bigint NOT NULL DEFAULT 0,
@@ -47,7 +47,7 @@ CREATE TABLE event (
     UNIQUE (stream, key)
 );
 
--- What was said. The event of a chat turn holds everything but the words; they are joined on reading.
+-- Chat content. A chat turn's event holds everything else; the two are joined on reading.
 CREATE TABLE chat_message (
     id             uuid PRIMARY KEY REFERENCES event (id),
     person         text NOT NULL,
@@ -65,8 +65,7 @@ CREATE TABLE chat_message (
 );
 CREATE INDEX chat_message_session ON chat_message (person, session_id, version);
 
--- Rows wait here until the views hold their event. Times are the database's own: a clock that stands still
--- (PARLEY_NOW) must not stop retries.
+-- Events that await projection. Times are the database's, so that a fixed clock (PARLEY_NOW) does not stop retries.
 CREATE TABLE outbox (
     id             bigserial PRIMARY KEY,
     stream         text NOT NULL,
@@ -81,7 +80,7 @@ CREATE TABLE outbox (
 );
 CREATE INDEX outbox_available ON outbox (available_at);
 
--- Who owns an address. A released one is finished with: nobody has to be woken for it.
+-- The owner of each address. A released address needs no owner.
 CREATE TABLE lease (
     address        text PRIMARY KEY,
     owner          text NOT NULL,
@@ -92,7 +91,7 @@ CREATE TABLE lease (
     transaction_id text NOT NULL
 );
 
--- The originals lie in the state folder under their hash; a file is a person's document once.
+-- One row per person and distinct file. The bytes are in the object store, under their hash.
 CREATE TABLE document (
     person         text NOT NULL REFERENCES person (uid),
     sha256         text NOT NULL,
@@ -113,8 +112,8 @@ CREATE TABLE upload (
     transaction_id text NOT NULL
 );
 
--- The job of one uploaded file, worked in the order of `number`. `version` is the last event it wrote to its person's
--- stream, once it has been read. `claimed_until` is the worker's deadline, or the earliest next try of a queued file.
+-- One uploaded file, processed in the order of `number`. `version` is its last event in the person's stream, once it
+-- has been read. `claimed_until` is the worker's deadline, or the earliest retry of a queued file.
 CREATE TABLE upload_file (
     upload         text NOT NULL REFERENCES upload (id),
     place          int NOT NULL,

@@ -1,4 +1,4 @@
--- What an address' owner had folded of its stream up to `version`. Only a shortcut: dropped, it is folded again.
+-- A stream's folded state up to `version`. A cache: without it, the stream is replayed.
 CREATE TABLE snapshot (
     address        text PRIMARY KEY REFERENCES stream (address),
     version        bigint NOT NULL,

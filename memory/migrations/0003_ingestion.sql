@@ -1,12 +1,11 @@
--- Everything a person leaves behind: items that supersede each other, jobs in one durable queue (procrastinate's own
--- tables, see memory/jobs.py), what was given up, and the remote sources that are polled.
+-- Versioned items, dead letters and connected sources. Jobs are in procrastinate's tables: see memory/jobs.py.
 
--- What an item of a source left in a stream, to be found again when the item changes.
+-- Finds an item's events when the item changes.
 CREATE INDEX event_item ON event (stream, (payload ->> 'item')) WHERE payload ? 'item';
 CREATE INDEX event_calendar ON event (stream, (payload ->> 'calendar')) WHERE kind = 'busy';
 
--- The queue claims files now; what is left here is where each file stands. `own`: the whole file is its person's own
--- words, whoever it names. `items` and `done` count what it holds and what of it is in the journal.
+-- The queue now claims files, so only their status remains here. `own`: the person wrote the whole file. `items` counts
+-- its items, and `done` those in the journal.
 ALTER TABLE upload_file DROP COLUMN worker, DROP COLUMN claimed_until;
 ALTER TABLE upload_file
     ADD COLUMN source text NOT NULL DEFAULT '',
@@ -14,8 +13,7 @@ ALTER TABLE upload_file
     ADD COLUMN items  int NOT NULL DEFAULT 0,
     ADD COLUMN done   int NOT NULL DEFAULT 0;
 
--- Jobs that were given up, until somebody drives them again. The id is derived from what the job is about, so that
--- giving the same thing up twice leaves one letter.
+-- Failed jobs, until they are redriven. The ID is derived from the job, so repeated failures leave one row.
 CREATE TABLE dead_letter (
     id             text PRIMARY KEY,
     person         text,
@@ -31,8 +29,8 @@ CREATE TABLE dead_letter (
 );
 CREATE INDEX dead_letter_person ON dead_letter (person, at);
 
--- A remote source of one person: what is wanted of it, how far it was read, when it is read next (null: never again
--- by itself). `secret` holds what was given to sign in; it is never told again.
+-- A connected source with its configuration, cursor and next poll (null: none). `secret` holds credentials and is never
+-- returned by the API.
 CREATE TABLE source_connection (
     person         text NOT NULL REFERENCES person (uid),
     kind           text NOT NULL,
@@ -50,7 +48,7 @@ CREATE TABLE source_connection (
 );
 CREATE INDEX source_connection_due ON source_connection (next_at) WHERE next_at IS NOT NULL;
 
--- How far a person's stream was looked through for names, which is done after everything else.
+-- How far entity extraction has come in each person's stream.
 CREATE TABLE names_found (
     person         text PRIMARY KEY REFERENCES person (uid),
     version        bigint NOT NULL,

@@ -1,4 +1,4 @@
--- In the rooms of which projects what a person told in confidence may count. No row: in none.
+-- The projects whose rooms may use a person's confidential entries.
 CREATE TABLE confidence (
     person         text NOT NULL REFERENCES person (uid),
     project        text NOT NULL REFERENCES project (id),

@@ -1,5 +1,5 @@
--- What a file turned out to hold, for whoever handed it over: how many things, how many of them the person's own, from
--- when to when, and what was left out and why, of the file and of the zip it came in. `found` is null until it is read.
+-- What the parser found in a file: the number of items, how many the person wrote, their date range, and what was
+-- skipped in the file and its archive. `found` is null until the file is read.
 ALTER TABLE upload_file
     ADD COLUMN found    int,
     ADD COLUMN owned    int,

@@ -1,4 +1,4 @@
--- Whom a member has asked into a project. Any uid may be invited: an invitation does not tell who exists.
+-- Open invitations. Any uid may be invited, so that inviting does not reveal who exists.
 CREATE TABLE invitation (
     project        text NOT NULL REFERENCES project (id),
     person         text NOT NULL,

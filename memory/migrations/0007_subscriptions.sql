@@ -1,4 +1,4 @@
--- Who outside the house follows decisions.
+-- Calendar feeds and webhooks.
 
 CREATE TABLE calendar_feed (
     person         text PRIMARY KEY REFERENCES person (uid) ON DELETE CASCADE,
@@ -6,7 +6,7 @@ CREATE TABLE calendar_feed (
     transaction_id text NOT NULL
 );
 
--- `owner` is a hash of who added it; `person` is set where they did so as a member, not as a planner.
+-- `owner` is a hash of the caller who added it. `person` is set if they were a member, not a planner.
 CREATE TABLE webhook (
     id             text PRIMARY KEY,
     project        text NOT NULL REFERENCES project (id) ON DELETE CASCADE,
@@ -18,7 +18,7 @@ CREATE TABLE webhook (
     UNIQUE (project, owner, url)
 );
 
--- With `next_at` it waits. Without, it arrived, or was given up for `error`.
+-- A delivery with `next_at` is pending. Without, it succeeded, or failed for good with `error`.
 CREATE TABLE webhook_delivery (
     webhook        text NOT NULL REFERENCES webhook (id) ON DELETE CASCADE,
     event          uuid NOT NULL,
@@ -31,7 +31,7 @@ CREATE TABLE webhook_delivery (
 );
 CREATE INDEX webhook_delivery_due ON webhook_delivery (next_at) WHERE next_at IS NOT NULL;
 
--- In the verdict's own commit: no crash loses a delivery, and no rebuild of the views repeats one.
+-- Runs in the verdict's transaction, so no crash loses a delivery and no rebuild repeats one.
 CREATE FUNCTION queue_deliveries() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
     INSERT INTO webhook_delivery (webhook, event, transaction_id)

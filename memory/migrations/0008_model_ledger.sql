@@ -1,4 +1,4 @@
--- What was asked of the language model, a row a request. `person` is null for what a room asked for all; `day` is UTC's.
+-- One row per LLM request. `person` is null for a room's own requests; `day` is in UTC.
 CREATE TABLE model_usage (
     person         text REFERENCES person (uid) ON DELETE CASCADE,
     room           text,
@@ -14,7 +14,7 @@ CREATE INDEX ON model_usage (person, day);
 CREATE INDEX ON model_usage (room);
 CREATE INDEX ON model_usage (transaction_id);
 
--- What it answered about a passage, by the request's hash. It quotes the person. Only a shortcut: rows may be deleted.
+-- Cached LLM responses by request hash. They quote the person, and may be deleted at any time.
 CREATE TABLE model_answer (
     person         text NOT NULL REFERENCES person (uid) ON DELETE CASCADE,
     request        text NOT NULL,

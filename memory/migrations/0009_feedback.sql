@@ -1,4 +1,4 @@
--- What people tell their twins about their work is read across streams, without waking a twin.
+-- Feedback is read across streams, without activating a twin.
 CREATE INDEX event_feedback ON event (kind, stream, version) WHERE kind IN ('recommendation', 'choice', 'correction', 'rating');
 CREATE INDEX event_recommendation ON event (key) WHERE kind = 'recommendation';
 CREATE INDEX event_shared_vote ON event ((payload ->> 'shared_in')) WHERE kind = 'choice';

@@ -1,7 +1,7 @@
--- Erasures: their receipts, what is still to be done for them, and what must not come back.
+-- Erasure receipts, pending work and tombstones.
 
--- `target` is a hash of what was asked for. `pending` is written in the commit that changes the journal, holds ids and
--- no words, and is null once every store has followed.
+-- `target` is a hash of the request. `pending` is written with the change to the journal, holds only IDs, and is null
+-- once every store is erased.
 CREATE TABLE erasure (
     number         bigserial PRIMARY KEY,
     target         text NOT NULL,
@@ -19,7 +19,7 @@ ALTER TABLE upload ADD COLUMN connection text;
 
 CREATE INDEX event_undoable ON event (stream) WHERE payload ? 'undoable';
 
--- Hashes of erased streams, transactions and sources. A reader, a poll or a request that was under way is refused.
+-- Hashes of erased streams, transactions and sources. They reject writes that were in progress during the erasure.
 CREATE TABLE tombstone (
     mark           text PRIMARY KEY,
     transaction_id text NOT NULL

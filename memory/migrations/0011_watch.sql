@@ -1,4 +1,4 @@
--- What an operator watches. It is here, not in a process, so that every replica tells the same and a restart forgets none.
+-- Metrics, stored here so that all replicas agree and restarts lose nothing.
 
 -- Requests that took at most `bucket` seconds, and longer than the bucket before. `code` is empty for a success.
 CREATE TABLE request_count (
@@ -17,7 +17,7 @@ CREATE TABLE routine (
     transaction_id text NOT NULL
 );
 
--- The last figure of something that needs labelled data. `person` is set where the subject is a twin.
+-- The latest value of each metric that needs labelled data. `person` is set if the subject is a twin.
 CREATE TABLE evaluation (
     measure        text NOT NULL,
     subject        text NOT NULL,

@@ -1,2 +1,2 @@
--- A room that waits for people is in no process. It is woken by what they hand in, or when its alarm rings.
+-- A room that waits for people has no process. A submission or its alarm reactivates it.
 ALTER TABLE lease ADD COLUMN alarm text, ADD COLUMN alarm_at timestamptz;

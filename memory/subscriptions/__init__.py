@@ -1,1 +1,1 @@
-"""Who outside the house follows decisions: webhooks of projects, calendar feeds of people."""
+"""Subscriptions to decisions: projects' webhooks and people's calendar feeds."""

@@ -1,37 +1,44 @@
-"""One calendar feed a person, under a secret of which only the hash is kept."""
+"""Calendar feeds: one per person, identified by a secret of which only the hash is stored."""
 
 import hashlib
 import secrets
 
 from memory.postgres import Postgres
-from parley.identity import new_transaction, owner_of
+from parley.identity import new_transaction, parse_owner
 
-_ROOMS = 500
+_MAX_ROOMS = 500
 
 
-class CalendarFeeds:
-    """All methods raise SyncError."""
+class CalendarFeedStore:
+    """Stores feed secrets. All methods raise `SyncError` if Postgres fails."""
 
     def __init__(self, postgres: Postgres) -> None:
         self._postgres = postgres
 
     async def renew(self, person: str) -> str:
-        """A new secret, in the place of the old one."""
+        """Create and return a person's feed secret, invalidating the previous one."""
         secret = secrets.token_urlsafe(32)
-        await self._postgres.execute("put_feed", person=person, sha256=_hash(secret), transaction_id=new_transaction())
+        await self._postgres.execute(
+            "put_feed", person=person, sha256=_hash_secret(secret), transaction_id=new_transaction()
+        )
         return secret
 
     async def revoke(self, person: str) -> None:
+        """Delete a person's feed, if they have one."""
         await self._postgres.execute("drop_feed", person=person)
 
-    async def owner(self, secret: str) -> str | None:
-        row = await self._postgres.row("feed_owner", sha256=_hash(secret))
+    async def find_owner(self, secret: str) -> str | None:
+        """Return the person whose feed has this secret, or None."""
+        row = await self._postgres.fetch_one("feed_owner", sha256=_hash_secret(secret))
         return row[0] if row else None
 
-    async def rooms(self, person: str) -> list[str]:
-        """The latest rooms with the person in them, of projects they are still a member of."""
-        return [owner_of(stream) for (stream,) in await self._postgres.rows("feed_rooms", person=person, most=_ROOMS)]
+    async def list_rooms(self, person: str) -> list[str]:
+        """List the IDs of a person's latest 500 rooms in their current projects, newest first."""
+        return [
+            parse_owner(stream)
+            for (stream,) in await self._postgres.fetch_all("feed_rooms", person=person, most=_MAX_ROOMS)
+        ]
 
 
-def _hash(secret: str) -> str:
+def _hash_secret(secret: str) -> str:
     return hashlib.sha256(secret.encode()).hexdigest()

@@ -44,7 +44,7 @@ DELETE FROM webhook WHERE id = %(id)s;
 -- name: redrive_webhook
 UPDATE webhook_delivery SET next_at = now(), attempts = 0 WHERE webhook = %(id)s AND error IS NOT NULL;
 
--- Of two who take at once, the second finds `next_at` moved and gets nothing.
+-- Of two concurrent claims, the second finds `next_at` changed and gets nothing.
 -- name: take_deliveries
 WITH first_of_each AS (
     SELECT DISTINCT ON (webhook) webhook, event, next_at FROM webhook_delivery

@@ -1,19 +1,18 @@
-"""Webhooks of projects, and what each is owed. A delivery is written in its verdict's commit, by a trigger (0007)."""
+"""Webhooks and their deliveries. A trigger (migration 0007) creates each delivery in its verdict's transaction."""
 
 import base64
 import secrets
 import uuid
-from typing import Any
 
 from pydantic import Field
 
-from memory.postgres import Postgres
-from parley.identity import derived_id, new_transaction
+from memory.postgres import Postgres, parse_row
+from parley.identity import derive_id, new_transaction
 from parley.records import Value
 
 
 class Webhook(Value):
-    """Deliveries are counted by where they stand; `last_error` is of the latest that did not arrive."""
+    """A webhook with its delivery counts by state, and the error of its latest failed delivery."""
 
     id: str
     url: str
@@ -21,11 +20,11 @@ class Webhook(Value):
     waiting: int
     given_up: int
     last_error: str | None
-    paused: bool = Field(default=False, description="a planner that the project has yet to admit added it")
+    paused: bool = Field(default=False, description="Whether it awaits the admission of the planner that added it")
 
 
-class Delivery(Value):
-    """One verdict on its way to one webhook. `event` is its journal id; `attempts` includes this one."""
+class WebhookDelivery(Value):
+    """A verdict to send to a webhook. `event` is its journal ID; `attempts` includes the current one."""
 
     webhook: str
     event: str
@@ -36,11 +35,11 @@ class Delivery(Value):
 
 def hash_owner(subject: str) -> str:
     """Return what is stored of the token subject that added a webhook."""
-    return derived_id("caller", subject).hex
+    return derive_id("caller", subject).hex
 
 
-class Webhooks:
-    """All methods raise SyncError. Waiting is by the database's clock."""
+class WebhookStore:
+    """Stores webhooks and schedules deliveries. All methods raise `SyncError` if Postgres fails."""
 
     def __init__(self, postgres: Postgres) -> None:
         self._postgres = postgres
@@ -48,37 +47,55 @@ class Webhooks:
     async def add(
         self, project: str, url: str, subject: str, member: str | None, planner: str | None = None
     ) -> tuple[str, str]:
-        """Add a webhook and return its ID and secret, which are the old ones if `subject` has added it before.
+        """Add a webhook to a project.
 
-        It gets nothing while `member` is not in the project, and is deleted with the admission of `planner`.
+        Args:
+            project: The project's ID.
+            url: Where verdicts are posted.
+            subject: The token subject of the caller.
+            member: If set, nothing is delivered while this person is not a member.
+            planner: If set, the webhook is deleted with this planner's admission.
+
+        Returns:
+            Its ID and signing secret: the existing ones if `subject` has added this URL before.
         """
         secret = f"whsec_{base64.b64encode(secrets.token_bytes(32)).decode()}"
         new = {"id": uuid.uuid4().hex, "secret": secret, "transaction_id": new_transaction()}
-        [(id, secret)] = await self._postgres.rows(
+        [(id, secret)] = await self._postgres.fetch_all(
             "put_webhook", project=project, url=url, owner=hash_owner(subject), person=member, planner=planner, **new
         )
         return id, secret
 
-    async def of(self, project: str) -> list[Webhook]:
-        return [_read(Webhook, row) for row in await self._postgres.rows("webhooks", project=project)]
+    async def list_for_project(self, project: str) -> list[Webhook]:
+        """List a project's webhooks, ordered by URL."""
+        return [parse_row(Webhook, row) for row in await self._postgres.fetch_all("webhooks", project=project)]
 
-    async def drop(self, id: str) -> None:
+    async def delete(self, id: str) -> None:
+        """Delete a webhook and its deliveries."""
         await self._postgres.execute("drop_webhook", id=id)
 
     async def redrive(self, id: str) -> int:
-        """What has not arrived is due now, with all its tries. Returns how many deliveries."""
+        """Make a webhook's failed deliveries due now, with their attempts reset. Return their number."""
         return await self._postgres.execute("redrive_webhook", id=id)
 
-    async def take(self, most: int, busy: list[str], lease_s: float) -> list[Delivery]:
-        """One due delivery each of webhooks that are not `busy`. Unless settled, it is due again after `lease_s`."""
-        rows = await self._postgres.rows("take_deliveries", most=most, busy=busy, lease_s=lease_s)
-        return [_read(Delivery, row) for row in rows]
+    async def claim_deliveries(self, limit: int, busy: list[str], lease_s: float) -> list[WebhookDelivery]:
+        """Claim due deliveries, at most one per webhook.
 
-    async def settle(self, delivery: Delivery, error: str | None, again_s: float | None) -> None:
-        """No `error`: it arrived. No `again_s`: it is not sent again."""
+        Args:
+            limit: The maximum number to claim.
+            busy: IDs of webhooks to skip.
+            lease_s: When a delivery is due again if no result is recorded.
+        """
+        rows = await self._postgres.fetch_all("take_deliveries", most=limit, busy=busy, lease_s=lease_s)
+        return [parse_row(WebhookDelivery, row) for row in rows]
+
+    async def record_result(self, delivery: WebhookDelivery, error: str | None, retry_in_s: float | None) -> None:
+        """Record the result of a delivery attempt.
+
+        Args:
+            delivery: The claimed delivery.
+            error: Why it failed; None for success.
+            retry_in_s: When to send it again; None for never.
+        """
         key = delivery.model_dump(include={"webhook", "event"})
-        await self._postgres.execute("settle_delivery", **key, error=error, again_s=again_s)
-
-
-def _read[V: Value](kind: type[V], row: tuple[Any, ...]) -> V:
-    return kind.model_validate(dict(zip(kind.model_fields, row, strict=True)))
+        await self._postgres.execute("settle_delivery", **key, error=error, again_s=retry_in_s)

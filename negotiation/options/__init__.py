@@ -1,1 +1,1 @@
-"""What a room votes on: what was proposed, and what is composed of it."""
+"""Build the options of a vote from proposed candidates and the participants' stances."""

@@ -1,4 +1,4 @@
-"""How open issues are filled: everything anybody proposes, once under its plainest name, in one order. Pure."""
+"""Merge proposed candidates into the open issues of a proposal."""
 
 import re
 from collections import Counter
@@ -9,22 +9,28 @@ from zoneinfo import ZoneInfo
 
 from parley.ballots import Candidate, Issue, IssueKind, Proposal
 
-MOST_CANDIDATES = 64
-MOST_DAYS = 14
-"""Days that are weighed: twins name every day they may be free, and the room goes on with the best backed."""
+MAX_CANDIDATES = 64
+MAX_DAYS = 14
+"""Twins propose every day on which they may be free. The room keeps this many of the best supported."""
 
 _DAY = re.compile(r"\d{4}-\d{2}-\d{2}")
 
 
-def fill(proposal: Proposal, added: Iterable[Mapping[str, tuple[Candidate, ...]]]) -> Proposal:
-    """The proposal with the open issues' candidates: those most twins propose are kept, then those that stand
-    highest in the order each twin listed them in; listed by id. What is beyond the budget is left out.
+def fill_open_issues(proposal: Proposal, added: Iterable[Mapping[str, tuple[Candidate, ...]]]) -> Proposal:
+    """Return the proposal with proposed candidates merged into its open issues.
 
-    An issue nobody has a candidate for is left out: see `left_open`. Which twin answered first makes no difference.
+    If there are too many, those with the most proposers are kept, then the highest ranked. Candidates over the budget
+    and issues without candidates are dropped.
+
+    Args:
+        proposal: The original proposal.
+        added: For each proposer, in any order, their candidates by issue name, best first.
     """
     each, open_issues = list(added), proposal.open_issues
     return proposal.close(
-        _affordable(_extend(issue, _union(issue, proposal.timezone, each)) if issue in open_issues else issue)
+        _drop_over_budget(
+            _extend(issue, _merge_candidates(issue, proposal.timezone, each)) if issue in open_issues else issue
+        )
         for issue in proposal.issues
     )
 
@@ -34,35 +40,31 @@ def _extend(issue: Issue, proposed: Iterable[Candidate]) -> Issue:
     listed = {name.casefold() for each in issue.candidates for name in (each.id, each.label)}
     new = [each for each in proposed if listed.isdisjoint((each.id.casefold(), each.label.casefold()))]
     return issue.model_copy(
-        update={"candidates": (*issue.candidates, *new[: max(0, MOST_CANDIDATES - len(issue.candidates))])}
+        update={"candidates": (*issue.candidates, *new[: max(0, MAX_CANDIDATES - len(issue.candidates))])}
     )
 
 
-def too_dear(issue: Issue) -> list[Candidate]:
-    """What is beyond the budget, and not put to the vote."""
+def list_over_budget(issue: Issue) -> list[Candidate]:
+    """Return the candidates whose price exceeds the issue's budget."""
     return [] if issue.budget is None else [each for each in issue.candidates if (each.price or 0) > issue.budget]
 
 
-def _affordable(issue: Issue) -> Issue:
-    if not (out := too_dear(issue)):
+def _drop_over_budget(issue: Issue) -> Issue:
+    if not (out := list_over_budget(issue)):
         return issue
     return issue.model_copy(update={"candidates": tuple(each for each in issue.candidates if each not in out)})
 
 
-def left_open(asked: Proposal, filled: Proposal) -> tuple[str, ...]:
-    """The names of the issues nobody had a candidate for."""
-    settled = {issue.name for issue in filled.issues}
-    return tuple(issue.name for issue in asked.issues if issue.name not in settled)
-
-
-def _union(issue: Issue, timezone: str, added: Iterable[Mapping[str, tuple[Candidate, ...]]]) -> tuple[Candidate, ...]:
+def _merge_candidates(
+    issue: Issue, timezone: str, added: Iterable[Mapping[str, tuple[Candidate, ...]]]
+) -> tuple[Candidate, ...]:
     proposed = [
         [
-            fitting
-            for candidate in _once(mine.get(issue.name, ()))
-            if (fitting := _fitting(candidate, issue, timezone)) is not None
+            normalised
+            for candidate in _deduplicate(own.get(issue.name, ()))
+            if (normalised := _normalise_day(candidate, issue, timezone)) is not None
         ]
-        for mine in added
+        for own in added
     ]
     by_id: dict[str, Candidate] = {}
     for candidate in sorted(chain(*proposed), key=lambda each: (each.id, len(each.label), each.label, str(each.start))):
@@ -70,28 +72,28 @@ def _union(issue: Issue, timezone: str, added: Iterable[Mapping[str, tuple[Candi
     by_label: dict[str, Candidate] = {}
     for candidate in by_id.values():
         by_label.setdefault(candidate.label.casefold(), candidate)
-    backers, wishes = Counter[str](), Counter[str]()
-    for mine in proposed:
-        for place, candidate in enumerate(mine):
+    backers, rank_points = Counter[str](), Counter[str]()
+    for own in proposed:
+        for place, candidate in enumerate(own):
             identity = by_label[by_id[candidate.id].label.casefold()].id
             backers[identity] += 1
-            wishes[identity] += 1000 * (len(mine) - place) // len(mine)
-    most = MOST_DAYS if issue.kind is IssueKind.DAY else MOST_CANDIDATES
-    kept = sorted(by_label.values(), key=lambda each: (-backers[each.id], -wishes[each.id], each.id))[:most]
+            rank_points[identity] += 1000 * (len(own) - place) // len(own)
+    limit = MAX_DAYS if issue.kind is IssueKind.DAY else MAX_CANDIDATES
+    kept = sorted(by_label.values(), key=lambda each: (-backers[each.id], -rank_points[each.id], each.id))[:limit]
     return tuple(sorted(kept, key=lambda each: each.id))
 
 
-def _once(candidates: Iterable[Candidate]) -> list[Candidate]:
+def _deduplicate(candidates: Iterable[Candidate]) -> list[Candidate]:
     return list({candidate.id: candidate for candidate in candidates}.values())
 
 
-def _fitting(candidate: Candidate, issue: Issue, timezone: str) -> Candidate | None:
-    """A day as the room counts days, inside the window; None when it is not one. Other candidates as they are."""
+def _normalise_day(candidate: Candidate, issue: Issue, timezone: str) -> Candidate | None:
+    """Return the canonical form of a proposed day, or None if it is invalid or outside the window."""
     if issue.kind is not IssueKind.DAY:
         return candidate
     if _DAY.fullmatch(candidate.id):
         try:
-            candidate = whole_day(date.fromisoformat(candidate.id), timezone)
+            candidate = make_day_candidate(date.fromisoformat(candidate.id), timezone)
         except (ValueError, OverflowError):
             return None
     if candidate.start is None or candidate.end is None or candidate.end <= candidate.start:
@@ -101,8 +103,8 @@ def _fitting(candidate: Candidate, issue: Issue, timezone: str) -> Candidate | N
     return None if too_early or too_late else candidate
 
 
-def whole_day(day: date, timezone: str) -> Candidate:
-    """A local day, from midnight to midnight, as every twin and the room name it."""
+def make_day_candidate(day: date, timezone: str) -> Candidate:
+    """Build the candidate for a whole day in an IANA time zone. Its ID is the ISO date."""
     start = local_midnight(day, timezone)
     label = f"{day:%A} {day.day} {day:%B %Y}"
     return Candidate(
@@ -111,4 +113,5 @@ def whole_day(day: date, timezone: str) -> Candidate:
 
 
 def local_midnight(day: date, timezone: str) -> datetime:
+    """Return the start of a day in an IANA time zone."""
     return datetime.combine(day, time(), tzinfo=ZoneInfo(timezone))

@@ -1,111 +1,143 @@
-"""The options a room votes on: proposed by twins, composed by the mediator, deduplicated, shuffled. Pure."""
+"""The pool of options that a room votes on: the twins' proposals and composed compromises."""
 
 from collections.abc import Mapping, Sequence
 from itertools import combinations
 from math import prod
 from random import Random
 
-from negotiation.options.assignment import best_splits, keeps_limits, tasks_of
-from negotiation.options.choices import acceptable, as_motions, choices_of
-from negotiation.options.composition import MOST_COMPOSED, combine, compose, promising
-from negotiation.options.opinions import Opinions, overlapping, overspent, share_somebody
-from negotiation.options.schedule import cheapest, cost_table
+from negotiation.options.assignment import keeps_limits, list_tasks, solve_assignment
+from negotiation.options.composition import MAX_COMPOSED, combine_choices, compose_options, shortlist_choices
+from negotiation.options.opinions import Opinions, exceeds_ceiling, list_acceptable, overlaps, share_attendee
+from negotiation.options.schedule import build_cost_table, solve_schedule
+from negotiation.options.subsets import select_members
 from parley.ballots import Candidate, Choice, Issue, IssueKind, Option, Position, Proposal, Rule, make_option
 from parley.records import Value
 
-_MOST_SPLITS = 8
+_MAX_ASSIGNMENTS = 8
 
 
 class Pool(Value):
-    """Options in the order shown. `exact` is false where the search for the best was cut short."""
+    """Options in display order. `exact` is False if the search for the best ones hit its limit."""
 
     options: tuple[Option, ...]
     exact: bool = True
 
 
-def gather(proposal: Proposal, positions: Mapping[str, Position], rule: Rule, chance: Random) -> Pool:
-    """At most three options a twin proposed and sixteen of the mediator's, shown in an order drawn by lot.
+def build_pool(proposal: Proposal, positions: Mapping[str, Position], rule: Rule, rng: Random) -> Pool:
+    """Build the options for a vote: up to 3 proposed by each twin and up to 16 composed ones.
 
-    The same positions give the same pool, whatever order they arrived in. Where the candidates given combine to
-    sixteen options or fewer, all of them are in the pool, also those somebody rules out (but no set with such a part).
-    The mediator composes nothing that somebody rules out. What a twin proposes stays although another's dealbreaker
-    rules it out: it cannot win, but its veto is then cast, told and heard, and who proposed it can give way.
-    Nothing is in the pool that breaks a limit on hours or on tasks per person.
+    If there are at most 16 combinations, all are included. Otherwise composed options avoid vetoes. A twin's proposal
+    stays even if vetoed, so that its proposer hears the objection and can concede. No option breaks a limit on hours or
+    tasks.
+
+    Args:
+        proposal: The issues, all with candidates.
+        positions: Positions by person ID. Their order does not affect the result.
+        rule: With `least_cost`, options are composed by cost instead of score.
+        rng: Shuffles the display order.
     """
     opinions = Opinions(proposal, positions)
-    composed, exact = _assigned(opinions, positions, rule) if tasks_of(proposal) else _composed(opinions, rule)
-    allowed = (option for option in _proposed(proposal, positions) if keeps_limits(opinions, option.choices))
-    proposed = [motion for option in allowed for motion in as_motions(option, opinions)]
+    composed, exact = (
+        _compose_with_tasks(opinions, positions, rule) if list_tasks(proposal) else _compose(opinions, rule)
+    )
+    allowed = (option for option in _collect_proposals(proposal, positions) if keeps_limits(opinions, option.choices))
+    proposed = [adapted for option in allowed for adapted in _adapt_to_subsets(option, opinions)]
     options = sorted({option.id: option for option in [*proposed, *composed]}.values(), key=lambda each: each.id)
-    chance.shuffle(options)
+    rng.shuffle(options)
     return Pool(options=tuple(options), exact=exact)
 
 
-def _assigned(opinions: Opinions, positions: Mapping[str, Position], rule: Rule) -> tuple[list[Option], bool]:
-    """The best splits of the tasks, each with every way to settle what else is asked."""
+def _compose_with_tasks(opinions: Opinions, positions: Mapping[str, Position], rule: Rule) -> tuple[list[Option], bool]:
+    """Combine the best task assignments with the options for the other issues."""
     issues = opinions.proposal.issues
     rests, exact = [make_option(())], True
     if others := tuple(issue for issue in issues if issue.kind is not IssueKind.ASSIGNMENT):
-        rests, exact = _composed(Opinions(opinions.proposal.model_copy(update={"issues": others}), positions), rule)
-    splits = best_splits(opinions, keep=min(_MOST_SPLITS, MOST_COMPOSED // max(1, len(rests))))
+        rests, exact = _compose(Opinions(opinions.proposal.model_copy(update={"issues": others}), positions), rule)
+    assignments = solve_assignment(opinions, keep=min(_MAX_ASSIGNMENTS, MAX_COMPOSED // max(1, len(rests))))
     place = {issue.name: at for at, issue in enumerate(issues)}
-    settled = ((*split, *rest.choices) for split in splits.found for rest in rests)
+    resolved = ((*assignment, *rest.choices) for assignment in assignments.found for rest in rests)
     return [
-        make_option(sorted(each, key=lambda choice: place[choice.issue])) for each in settled
-    ], exact and splits.exact
+        make_option(sorted(each, key=lambda choice: place[choice.issue])) for each in resolved
+    ], exact and assignments.exact
 
 
-def _composed(opinions: Opinions, rule: Rule) -> tuple[list[Option], bool]:
+def _compose(opinions: Opinions, rule: Rule) -> tuple[list[Option], bool]:
     issues = opinions.proposal.issues
-    allowed = {issue.name: acceptable(issue, opinions) for issue in issues}
-    every = [choices_of(issue, opinions, _given(issue, allowed[issue.name])) for issue in issues]
-    if prod(len(of_issue) for of_issue in every) <= MOST_COMPOSED:
-        combined = combine(opinions, every)
-        return [combined.option(m) for m in range(len(combined))], True
-    if not opinions.people:  # nobody said what they think: there is nothing to compose from
+    allowed = {issue.name: list_acceptable(issue, opinions) for issue in issues}
+    all_choices = [list_choices(issue, opinions, _list_votable(issue, allowed[issue.name])) for issue in issues]
+    if prod(len(issue_choices) for issue_choices in all_choices) <= MAX_COMPOSED:
+        combined = combine_choices(opinions, all_choices)
+        return [combined.build_option(m) for m in range(len(combined))], True
+    if not opinions.people:  # no positions to compose from
         return [], True
-    choices = [choices_of(issue, opinions, allowed[issue.name]) for issue in issues]
+    choices = [list_choices(issue, opinions, allowed[issue.name]) for issue in issues]
     if rule == "least_cost":
-        schedules = cheapest(cost_table(opinions, choices), keep=MOST_COMPOSED)
-        return [make_option(settled) for settled in schedules.found], schedules.exact
-    return compose(opinions, combine(opinions, promising(opinions, choices))), True
+        schedules = solve_schedule(build_cost_table(opinions, choices), keep=MAX_COMPOSED)
+        return [make_option(resolved) for resolved in schedules.found], schedules.exact
+    return compose_options(opinions, combine_choices(opinions, shortlist_choices(opinions, choices))), True
 
 
-def _given(issue: Issue, allowed: tuple[Candidate, ...]) -> Sequence[Candidate]:
-    """All candidates, so that a ballot can say who rules them out; of a set only those that can be part of one."""
+def _list_votable(issue: Issue, allowed: tuple[Candidate, ...]) -> Sequence[Candidate]:
+    """Keep vetoed candidates so that ballots can report them, except in a subset."""
     if issue.kind is IssueKind.SUBSET:
         return allowed
     return sorted(issue.candidates, key=lambda each: each.id)
 
 
-def _proposed(proposal: Proposal, positions: Mapping[str, Position]) -> list[Option]:
-    """The twins' own options, said in the proposal's words."""
+def _collect_proposals(proposal: Proposal, positions: Mapping[str, Position]) -> list[Option]:
+    """Return the twins' feasible proposals, rebuilt from the room's own candidates."""
     issues = {issue.name: issue for issue in proposal.issues}
     return [
-        make_option(settled)
+        make_option(resolved)
         for person in sorted(positions)
         for option in positions[person].proposals
-        if (settled := _settled(option, issues)) is not None and _possible(settled, issues, proposal)
+        if (resolved := _resolve_choices(option, issues)) is not None and _is_feasible(resolved, issues, proposal)
     ]
 
 
-def _settled(option: Option, issues: Mapping[str, Issue]) -> tuple[Choice, ...] | None:
-    """The option's choices in the order asked, every candidate as the proposal has it; None when one is not there."""
+def _resolve_choices(option: Option, issues: Mapping[str, Issue]) -> tuple[Choice, ...] | None:
+    """Look up an option's candidates by ID. Return None if an issue or a candidate does not match."""
     named = {choice.issue: [candidate.id for candidate in choice.candidates] for choice in option.choices}
     if set(named) != set(issues):
         return None
-    settled: list[Choice] = []
+    resolved: list[Choice] = []
     for name in issues:
         given = {candidate.id: candidate for candidate in issues[name].candidates}
         if not named[name] or not set(named[name]) <= set(given):
             return None
-        settled.append(Choice(issue=name, candidates=tuple(given[each] for each in sorted(set(named[name])))))
-    return tuple(settled)
+        resolved.append(Choice(issue=name, candidates=tuple(given[each] for each in sorted(set(named[name])))))
+    return tuple(resolved)
 
 
-def _possible(settled: tuple[Choice, ...], issues: Mapping[str, Issue], proposal: Proposal) -> bool:
+def _is_feasible(resolved: tuple[Choice, ...], issues: Mapping[str, Issue], proposal: Proposal) -> bool:
     return not any(
-        overspent(one, other)
-        or (overlapping(one, other) and share_somebody(issues[one.issue], issues[other.issue], proposal.participants))
-        for one, other in combinations(settled, 2)
+        exceeds_ceiling(one, other)
+        or (overlaps(one, other) and share_attendee(issues[one.issue], issues[other.issue], proposal.participants))
+        for one, other in combinations(resolved, 2)
     )
+
+
+def list_choices(issue: Issue, opinions: Opinions, candidates: Sequence[Candidate]) -> tuple[Choice, ...]:
+    """Return one choice per candidate, or for a subset issue the single choice of its selected items."""
+    members = select_members(issue, opinions) if issue.kind is IssueKind.SUBSET else ()
+    if selected := {member.id for member in members if member.status == "in"}:
+        return (Choice(issue=issue.name, candidates=tuple(each for each in candidates if each.id in selected)),)
+    return tuple(Choice(issue=issue.name, candidates=(candidate,)) for candidate in candidates)
+
+
+def _adapt_to_subsets(proposed: Option, opinions: Opinions) -> list[Option]:
+    """Keep a twin's proposal from competing with a subset that was decided item by item.
+
+    It is dropped unless it has a vetoed item. That item is added to the subset, so the twin hears why it loses.
+    """
+    sets = {issue.name: issue for issue in opinions.proposal.issues if issue.kind is IssueKind.SUBSET}
+    choices: list[Choice] = []
+    is_kept = not sets
+    for choice in proposed.choices:
+        if (issue := sets.get(choice.issue)) is not None:
+            vetoed = [each for each in choice.candidates if opinions.list_vetoers(issue, each.id)][:1]
+            selected = list_choices(issue, opinions, list_acceptable(issue, opinions))[0].candidates
+            choice = Choice(issue=issue.name, candidates=(*vetoed, *(each for each in selected if each not in vetoed)))
+            is_kept = is_kept or bool(vetoed)
+        choices.append(choice)
+    return [make_option(choices)] if is_kept else []

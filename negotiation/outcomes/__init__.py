@@ -1,1 +1,1 @@
-"""A count as a group understands it: how firm it is, what is left to ask, what would help, what changed."""
+"""Interpret a tally: how firm the result is, what to ask, what would help and what changed."""

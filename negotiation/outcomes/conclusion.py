@@ -1,95 +1,106 @@
-"""The kind of outcome: whether the tally's winner amounts to a decision, and how firm a one. Pure."""
+"""Classify the result of a tally and complete its verdict."""
 
 from collections.abc import Collection, Mapping
 from math import ceil
 
-from negotiation.options.members import members_of
 from negotiation.options.opinions import Opinions
-from negotiation.outcomes.infeasible import remedy, subgroups
+from negotiation.options.subsets import select_members
+from negotiation.outcomes.infeasible import find_remedy, find_subgroups
 from negotiation.outcomes.provisional import Confirmations
-from negotiation.outcomes.questions import questions
+from negotiation.outcomes.questions import select_questions
 from negotiation.people.submissions import Submission
-from negotiation.tally.certificate import pronounce
-from negotiation.tally.proceedings import Proceedings
+from negotiation.tally.certificate import tally_ballots
+from negotiation.tally.inputs import TallyInput
 from parley.ballots import Ballot, Certificate, IssueKind, Verdict, Winners
 from parley.outcomes import Outcome
 
-_FAINT = 0.1  # the confidence of a score that rests on a far likeness: jazz says little of techno
+_MIN_CONFIDENCE = 0.1  # At or below this, a score rests on a remote similarity and is not an opinion.
 
 
-def conclude(held: Proceedings, heard: Mapping[str, Submission]) -> Verdict:
-    """The verdict of one count. `heard` holds the submissions that it counts, by journal ID."""
-    electors = [ballot for ballot in held.ballots if held.charter.elects(ballot.person)]
-    silent = tuple(sorted(ballot.person for ballot in electors if not _has_opinion(ballot, held)))
-    verdict = pronounce(held).model_copy(update={"without_opinion": silent})
+def build_verdict(inputs: TallyInput, submissions: Mapping[str, Submission]) -> Verdict:
+    """Tally a round and add its outcome, remedy, provisional status and follow-up questions.
+
+    Args:
+        inputs: The round's options and final ballots.
+        submissions: The submissions that it includes, by journal ID.
+    """
+    electors = [ballot for ballot in inputs.ballots if inputs.config.is_elector(ballot.person)]
+    silent = tuple(sorted(ballot.person for ballot in electors if not _has_opinion(ballot, inputs)))
+    verdict = tally_ballots(inputs).model_copy(update={"without_opinion": silent})
     if verdict.winner is not None:
-        verdict = _weighed(held, verdict, len(electors) - len(silent))
-    if held.charter.may_split and (groups := subgroups(held, verdict)):
-        told = "; ".join(f"{each.label} for {held.charter.named(each.people)}" for each in groups)
-        verdict = _undecided(verdict, "split", f"No one option suits everybody, so the group splits: {told}.")
+        verdict = _classify_outcome(inputs, verdict, len(electors) - len(silent))
+    if inputs.config.may_split and (groups := find_subgroups(inputs, verdict)):
+        text = "; ".join(f"{each.label} for {inputs.config.format_names(each.people)}" for each in groups)
+        verdict = _remove_winner(verdict, "split", f"No option suits everybody, so the group splits: {text}.")
         verdict = verdict.model_copy(update={"subgroups": groups})
-    if verdict.outcome == "all_vetoed" and (change := remedy(held)):
-        verdict = _adding(verdict, change.text, remedy=change)
+    if verdict.outcome == "all_vetoed" and (change := find_remedy(inputs)):
+        verdict = _append_sentence(verdict, change.text, remedy=change)
     if verdict.winner is not None:
-        verdict = _with_members(held, verdict)
-    confirmations = Confirmations(held, verdict, heard)
+        verdict = _add_members(inputs, verdict)
+    confirmations = Confirmations(inputs, verdict, submissions)
     verdict = confirmations.mark_provisional()
-    if asked := questions(held, verdict, confirmations.list_questions(), {each.question for each in heard.values()}):
-        people = held.charter.named(each.person for each in asked)
-        verdict = _adding(verdict, f"The room has asked {people}, and counts again on an answer.", questions=asked)
+    if asked := select_questions(
+        inputs, verdict, confirmations.list_questions(), {each.question for each in submissions.values()}
+    ):
+        people = inputs.config.format_names(each.person for each in asked)
+        verdict = _append_sentence(
+            verdict, f"The room has asked {people}, and will recount when they answer.", questions=asked
+        )
     return verdict
 
 
-def _has_opinion(ballot: Ballot, held: Proceedings) -> bool:
+def _has_opinion(ballot: Ballot, inputs: TallyInput) -> bool:
     """A limit on work counts as an opinion on a split. Where costs decide, so does a known cost of zero."""
-    position = held.positions.get(ballot.person)
+    position = inputs.positions.get(ballot.person)
     if position is not None and (position.hours is not None or position.max_tasks is not None):
         return True
     stances = [*ballot.stances, *(stance for each in ballot.members for stance in each.stances)]
     priced = any(each.cost is not None and not (each.unknowns or each.predicted) for each in stances)
-    return any(each.is_opinion and (each.confidence > _FAINT or each.veto) for each in stances) or (
-        priced and held.charter.rule == "least_cost"
+    return any(each.is_opinion and (each.confidence > _MIN_CONFIDENCE or each.veto) for each in stances) or (
+        priced and inputs.config.rule == "least_cost"
     )
 
 
-def _weighed(held: Proceedings, verdict: Verdict, voices: int) -> Verdict:
-    """By how many had an opinion. Those without one leave the quorum; the absent, who may have one, do not."""
-    electors, silent = len(held.charter.electors), len(verdict.without_opinion)
-    quorum, others = held.charter.quorum, electors - silent
+def _classify_outcome(inputs: TallyInput, verdict: Verdict, with_opinion: int) -> Verdict:
+    """Check the quorum and ties. Voters without an opinion lower the quorum; absent ones do not."""
+    electors, silent = len(inputs.config.electors), len(verdict.without_opinion)
+    quorum, others = inputs.config.quorum, electors - silent
     needed = others // 2 + 1 if quorum == electors // 2 + 1 else ceil(quorum * others / electors)
-    if not voices and silent >= quorum:
-        return _undecided(verdict, "no_opinion", "Nothing was decided: nobody has given an opinion on this yet.")
-    if voices < needed:
-        told = f"Nothing was decided: {voices} of the {others} who may have an opinion voted, {needed} are needed."
-        return _undecided(verdict, "no_quorum", told)
-    if _is_tied(held, verdict.certificate.lot):
-        return _qualified(verdict, "tied", "Tied, and only drawn by lot")
-    if 2 * voices < electors:
-        return _qualified(verdict, "decided_by_few", f"Decided on the word of {voices} of {electors}")
+    if not with_opinion and silent >= quorum:
+        return _remove_winner(verdict, "no_opinion", "Nothing was decided: nobody has given an opinion on this yet.")
+    if with_opinion < needed:
+        text = (
+            f"Nothing was decided: {with_opinion} of the {others} who may have an opinion voted, {needed} are needed."
+        )
+        return _remove_winner(verdict, "no_quorum", text)
+    if _is_tied(inputs, verdict.certificate.lot):
+        return _qualify(verdict, "tied", "Chosen at random after a tie")
+    if 2 * with_opinion < electors:
+        return _qualify(verdict, "decided_by_few", f"Decided by {with_opinion} of {electors}")
     return verdict
 
 
-def _is_tied(held: Proceedings, drawn: Collection[str]) -> bool:
-    """A lot among times or shares of work that are all the same to everybody is no tie: any of them is right."""
-    disputed = any(len({each.score for each in one.stances if each.option in drawn}) > 1 for one in held.ballots)
-    things = {issue.name for issue in held.proposal.issues if issue.kind is IssueKind.CHOICE}
+def _is_tied(inputs: TallyInput, drawn: Collection[str]) -> bool:
+    """A tie-break among times or assignments that everybody scores equally is not reported as a tie."""
+    disputed = any(len({each.score for each in one.stances if each.option in drawn}) > 1 for one in inputs.ballots)
+    choice_issues = {issue.name for issue in inputs.proposal.issues if issue.kind is IssueKind.CHOICE}
     tied = {
         (each.issue, each.label)
-        for option in held.options
+        for option in inputs.options
         if option.id in drawn
         for each in option.choices
-        if each.issue in things
+        if each.issue in choice_issues
     }
-    return disputed or len(tied) > len(things)
+    return disputed or len(tied) > len(choice_issues)
 
 
-def _qualified(verdict: Verdict, outcome: Outcome, opening: str) -> Verdict:
-    told = f"{opening}: {verdict.explanation.removeprefix('Decided: ')}"
-    return verdict.model_copy(update={"outcome": outcome, "explanation": told})
+def _qualify(verdict: Verdict, outcome: Outcome, opening: str) -> Verdict:
+    text = f"{opening}: {verdict.explanation.removeprefix('Decided: ')}"
+    return verdict.model_copy(update={"outcome": outcome, "explanation": text})
 
 
-def _undecided(verdict: Verdict, outcome: Outcome, explanation: str) -> Verdict:
-    """Without the winner, and without all that the certificate says of it."""
+def _remove_winner(verdict: Verdict, outcome: Outcome, explanation: str) -> Verdict:
+    """Clear the winner and the certificate fields that depend on it."""
     nobody = Winners(star=None, schulze=None, approval=None, condorcet=None)
     blank = {"winners": nobody, "contested": False, "margin": 0.0, "regrets": (), "lot": (), "flips": ()}
     certificate: Certificate = verdict.certificate.model_copy(update=blank | dict.fromkeys(("pareto", "dominated_by")))
@@ -98,13 +109,13 @@ def _undecided(verdict: Verdict, outcome: Outcome, explanation: str) -> Verdict:
     )
 
 
-def _adding(verdict: Verdict, sentence: str, **fields: object) -> Verdict:
+def _append_sentence(verdict: Verdict, sentence: str, **fields: object) -> Verdict:
     return verdict.model_copy(update={"explanation": f"{verdict.explanation} {sentence}".strip(), **fields})
 
 
-def _with_members(held: Proceedings, verdict: Verdict) -> Verdict:
-    opinions = Opinions(held.proposal, held.positions)
-    sets = [issue for issue in held.proposal.issues if issue.kind is IssueKind.SUBSET]
-    members = tuple(each for issue in sets for each in members_of(issue, opinions))
+def _add_members(inputs: TallyInput, verdict: Verdict) -> Verdict:
+    opinions = Opinions(inputs.proposal, inputs.positions)
+    sets = [issue for issue in inputs.proposal.issues if issue.kind is IssueKind.SUBSET]
+    members = tuple(each for issue in sets for each in select_members(issue, opinions))
     contested = ", ".join(f"{each.label} ({each.status})" for each in members if each.contested)
-    return _adding(verdict, f"Contested: {contested}." if contested else "", members=members)
+    return _append_sentence(verdict, f"Contested: {contested}." if contested else "", members=members)

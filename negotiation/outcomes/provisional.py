@@ -7,11 +7,11 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from negotiation.options.opinions import Opinions
 from negotiation.people.mandate import Mandate
-from negotiation.people.submissions import NO, YES, Submission, word_refusal
+from negotiation.people.submissions import NO, YES, Submission, format_refusal
 from negotiation.tally.explanation import PENDING_SENTENCES, describe_unused
-from negotiation.tally.proceedings import Proceedings
+from negotiation.tally.inputs import TallyInput
 from parley.ballots import Candidate, Issue, IssueKind, Option, Verdict
-from parley.identity import derived_id
+from parley.identity import derive_id
 from parley.outcomes import PendingCheck, PendingReason, Question, QuestionPart
 
 _QUESTION_HINTS: dict[PendingReason, str] = {
@@ -22,29 +22,29 @@ _QUESTION_HINTS: dict[PendingReason, str] = {
 
 
 class Confirmations:
-    """What is still unconfirmed about the result of one count. `heard` holds its submissions by journal ID."""
+    """The parts of a round's result that people have yet to confirm. `submissions` are by journal ID."""
 
-    def __init__(self, held: Proceedings, verdict: Verdict, heard: Mapping[str, Submission]) -> None:
-        self._held, self._verdict, self._heard = held, verdict, heard
-        self._opinions = Opinions(held.proposal, held.positions)
-        self._ballots = {ballot.person: ballot for ballot in held.ballots}
+    def __init__(self, inputs: TallyInput, verdict: Verdict, submissions: Mapping[str, Submission]) -> None:
+        self._inputs, self._verdict, self._submissions = inputs, verdict, submissions
+        self._opinions = Opinions(inputs.proposal, inputs.positions)
+        self._ballots = {ballot.person: ballot for ballot in inputs.ballots}
         self._parts = {person: self._find_unconfirmed(person, option) for person, option in self._list_results()}
 
     def mark_provisional(self) -> Verdict:
         """Return the verdict, with whatever makes it provisional at the start of its explanation."""
-        charter, verdict = self._held.charter, self._verdict
+        config, verdict = self._inputs.config, self._verdict
         pending, sentences = list[PendingCheck](), list[str]()
         for reason, sentence in PENDING_SENTENCES.items():
             if people := [person for person, parts in self._parts.items() if reason in _list_reasons(parts)]:
                 pending += (PendingCheck(kind=reason, person=person) for person in people)
-                sentences.append(sentence.format(charter.named(people)))
-        if charter.unused and (verdict.winner or verdict.subgroups):
+                sentences.append(sentence.format(config.format_names(people)))
+        if config.unused and (verdict.winner or verdict.subgroups):
             pending.append(PendingCheck(kind="unused"))
-            sentences.append(describe_unused(charter))
+            sentences.append(describe_unused(config))
         if not pending:
             return verdict
-        label = self._held.label(verdict.winner.id) if verdict.winner else "the group splits"
-        rest = verdict.explanation.replace(f"Decided: {label},", "It leads,", 1).replace("Decided on", "It leads on", 1)
+        label = self._inputs.labels[verdict.winner.id] if verdict.winner else "the group splits"
+        rest = verdict.explanation.removeprefix(f"Decided: {label}. ").replace("Decided by", "Chosen so far by", 1)
         explanation = " ".join([f"Provisional: {label}.", *sentences, rest])
         return verdict.model_copy(update={"provisional": True, "pending": tuple(pending), "explanation": explanation})
 
@@ -57,16 +57,16 @@ class Confirmations:
 
     def _list_results(self) -> list[tuple[str, Option]]:
         if self._verdict.winner is not None:
-            return [(person, self._verdict.winner) for person in self._held.proposal.participants]
-        options = {option.id: option for option in self._held.options}
+            return [(person, self._verdict.winner) for person in self._inputs.proposal.participants]
+        options = {option.id: option for option in self._inputs.options}
         return [(person, options[group.option]) for group in self._verdict.subgroups for person in group.people]
 
     def _find_unconfirmed(self, person: str, option: Option) -> list[QuestionPart]:
         own = [(*part, self._find_unknown(person, *part)) for part in self._list_commitments(person, option)]
-        stance = self._ballots[person].stance(option.id) if person in self._ballots else None
-        of_whole = set(stance.unknown_constraints if stance else ()).difference(*(ids for _, _, ids in own))
-        of_whole.update(self._list_gaps(person))
-        mandate = Mandate(person, self._held.charter, self._heard)
+        stance = self._ballots[person].find_stance(option.id) if person in self._ballots else None
+        option_unknowns = set(stance.unknown_constraints if stance else ()).difference(*(ids for _, _, ids in own))
+        option_unknowns.update(self._list_gaps(person))
+        mandate = Mandate(person, self._inputs.config, self._submissions)
         joint = {  # asked about all parts at once, even those that the person has accepted alone
             id
             for id in (stance.joint_constraints if stance else ())
@@ -75,7 +75,7 @@ class Confirmations:
         parts: list[QuestionPart] = []
         for issue, candidate, ids in own:
             unsettled = (
-                id for id in ids | of_whole if not mandate.has_cleared(option.id, issue.name, candidate.id, id)
+                id for id in ids | option_unknowns if not mandate.has_cleared(option.id, issue.name, candidate.id, id)
             )
             if left := sorted(joint.union(unsettled)):
                 parts.append(self._build_part(issue, candidate, left))
@@ -83,7 +83,7 @@ class Confirmations:
 
     def _list_commitments(self, person: str, option: Option) -> Iterator[tuple[Issue, Candidate]]:
         """Yield the parts of an option that ask something of the person."""
-        proposal = self._held.proposal
+        proposal = self._inputs.proposal
         issues = {issue.name: issue for issue in proposal.issues if issue.concerns(person)}
         for choice in option.choices:
             for candidate in choice.candidates if choice.issue in issues else ():
@@ -91,40 +91,40 @@ class Confirmations:
                     yield issues[choice.issue], candidate
 
     def _find_unknown(self, person: str, issue: Issue, candidate: Candidate) -> set[str]:
-        stance = self._opinions.stance(person, issue.name, candidate.id)
+        stance = self._opinions.find_stance(person, issue.name, candidate.id)
         ids = set(stance.unknown_constraints if stance else ())
         if stance and stance.veto:  # the ballot disagrees with the position
             ids.add(stance.veto.evidence_id)
-        if issue.kind is IssueKind.ASSIGNMENT and issue.hours is None and person in self._held.proposal.hours:
+        if issue.kind is IssueKind.ASSIGNMENT and issue.hours is None and person in self._inputs.proposal.hours:
             ids.add("constraint")  # the planner's limit on hours has no evidence ID
         return ids
 
     def _list_gaps(self, person: str) -> Iterator[PendingReason]:
         """Yield the reasons why the room may not know all of the person's constraints."""
-        missed = any(each.person == person and each.phase == "positions" for each in self._held.absences)
+        missed = any(each.person == person and each.phase == "positions" for each in self._inputs.absences)
         if missed or person not in self._ballots:
             yield "absent"
-        elif person in self._held.positions and self._held.positions[person].importing:
+        elif person in self._inputs.positions and self._inputs.positions[person].importing:
             yield "import"
 
     def _ask_about_disputed_vetoes(self) -> Iterator[Question]:
         """Ask about the candidates that only disputed vetoes rule out, the best liked first."""
         opinions = self._opinions
-        for issue in self._held.proposal.issues:
+        for issue in self._inputs.proposal.issues:
             totals = {
-                each.id: sum(opinions.score(person, issue.name, each.id) for person in opinions.people)
+                each.id: sum(opinions.get_score(person, issue.name, each.id) for person in opinions.people)
                 for each in issue.candidates
             }
             for candidate in sorted(issue.candidates, key=lambda each: -totals[each.id]):
-                vetoers = opinions.vetoers(issue, candidate.id)
-                stances = {person: opinions.stance(person, issue.name, candidate.id) for person in vetoers}
+                vetoers = opinions.list_vetoers(issue, candidate.id)
+                stances = {person: opinions.find_stance(person, issue.name, candidate.id) for person in vetoers}
                 for person, stance in stances.items():
                     if stance and stance.veto and all(each and each.is_disputed for each in stances.values()):
                         part = self._build_part(issue, candidate, stance.unknown_constraints)
                         yield _build_question(person, [part], despite=stance.veto.evidence_id)
 
     def _build_part(self, issue: Issue, candidate: Candidate, ids: Sequence[str]) -> QuestionPart:
-        label = self._held.proposal.find_subject(issue, candidate).label
+        label = self._inputs.proposal.find_subject(issue, candidate).label
         return QuestionPart(issue=issue.name, candidate=candidate.id, label=label, evidence=tuple(sorted(ids)))
 
 
@@ -138,11 +138,11 @@ def _build_question(person: str, parts: Sequence[QuestionPart], despite: str = "
     text = f"Are {', '.join(others)} and {last} all possible for you?" if others else f"Is {last} possible for you?"
     hint = "Your twin ruled it out, but is not sure." if despite else _QUESTION_HINTS[_list_reasons(parts)[0]]
     return Question(
-        id=derived_id("question", person, *(part.model_dump_json() for part in parts)).hex[:16],
+        id=derive_id("question", person, *(part.model_dump_json() for part in parts)).hex[:16],
         person=person,
         kind="unknown",
         text=f"{text} {hint}",
-        answers=(YES, *map(word_refusal, parts if others else ()), NO),
+        answers=(YES, *map(format_refusal, parts if others else ()), NO),
         issue=parts[0].issue,
         candidate=parts[0].candidate,
         despite=despite,

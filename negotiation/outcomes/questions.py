@@ -1,88 +1,86 @@
-"""What is worth asking people: only what could change the result, and at most three things. Pure.
-
-The questions of a provisional verdict are always asked: see `provisional.py`.
-"""
+"""Select follow-up questions for people, limited to those that could change the result."""
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import timedelta
 from itertools import chain, islice
 
-from negotiation.options.candidates import MOST_CANDIDATES
+from negotiation.options.candidates import MAX_CANDIDATES
 from negotiation.options.opinions import Opinions
-from negotiation.people.mandate import FINE, implied_ballot
-from negotiation.people.submissions import BEST, NO, YES
-from negotiation.tally.proceedings import Proceedings
-from negotiation.tally.voting_rules import Lot, count, decide
-from parley.ballots import NO_OPINION, Candidate, Issue, IssueKind, Option, Proposal, Stance, Verdict
-from parley.identity import derived_id
-from parley.labels import spoken_label
+from negotiation.people.mandate import ACCEPTED_SCORE, infer_ballot
+from negotiation.people.submissions import MAX_SCORE, NO, YES
+from negotiation.tally.inputs import TallyInput
+from negotiation.tally.voting_rules import TieBreaker, build_matrix, select_winner
+from parley.ballots import NO_OPINION, Candidate, Issue, IssueKind, Option, Proposal, Stance, Verdict, format_option
+from parley.identity import derive_id
 from parley.outcomes import Question
 
-MOST_QUESTIONS = 3
-_RIVALS = 3  # options behind the winner that an answer is tried on
+MAX_QUESTIONS = 3
+_MAX_RIVALS = 3  # runners-up that are tested against the winner
 
 
-def questions(
-    held: Proceedings, verdict: Verdict, owed: Sequence[Question], answered: Collection[str]
+def select_questions(
+    inputs: TallyInput, verdict: Verdict, required: Sequence[Question], answered: Collection[str]
 ) -> tuple[Question, ...]:
-    """Return the `owed` questions, then the most useful ones to other people, up to three in all."""
+    """Return the required questions, then the most useful ones for other people, up to three in all.
+
+    Args:
+        inputs: The round's options and final ballots.
+        verdict: Its result.
+        required: The questions of a provisional verdict. They are kept even if there are more than three.
+        answered: The IDs of questions not to ask again.
+    """
     found: Iterator[Question] = iter(())
     if verdict.winner is not None:
-        rivals = _rivals(held, verdict.winner)
+        rivals = _list_rivals(inputs, verdict.winner)
         found = chain(
-            (question for question, _ in sorted(_unknowns(held, verdict.winner), key=lambda each: -each[1])),
-            _opinions_that_matter(held, verdict.winner, rivals),
-            _opinions(held, _left_open(held), held.charter.electors),
-            _unknowns_that_matter(held, verdict.winner, rivals),
+            (question for question, _ in sorted(_ask_unknowns(inputs, verdict.winner), key=lambda each: -each[1])),
+            _ask_pivotal_opinions(inputs, verdict.winner, rivals),
+            _ask_opinions(inputs, inputs.unfilled_issues, inputs.config.electors),
+            _ask_pivotal_unknowns(inputs, verdict.winner, rivals),
         )
     elif verdict.outcome in ("no_opinion", "no_candidates"):
-        found = _opinions(held, [*held.proposal.issues, *_left_open(held)], held.charter.electors)
-    asked = {question.person for question in owed}
-    others = (question for question in _new(found, set(answered)) if question.person not in asked)
-    return (*owed, *islice(others, max(0, MOST_QUESTIONS - len(owed))))
+        found = _ask_opinions(inputs, [*inputs.proposal.issues, *inputs.unfilled_issues], inputs.config.electors)
+    asked = {question.person for question in required}
+    others = (question for question in _skip_seen(found, set(answered)) if question.person not in asked)
+    return (*required, *islice(others, max(0, MAX_QUESTIONS - len(required))))
 
 
-def approval(person: str, opinions: Opinions, options: Sequence[Option]) -> Question:
-    """The twin's advice, for its person alone; `opinions` are the twins' own."""
-    text = "Your twin has no advice. Vote yourself, or shall it go on without you?"
+def build_approval_question(person: str, opinions: Opinions, options: Sequence[Option]) -> Question:
+    """Ask a person to approve their twin's favourite. `opinions` must hold the twins' original positions."""
+    text = "Your twin has no recommendation. You can vote yourself. Should it go ahead without you?"
     if person in opinions.people:
-        ballot = implied_ballot(person, opinions, options)
+        ballot = infer_ballot(person, opinions, options)
         best = next((option for option in options if option.id == ballot.choice), None)
         if best is not None and any(stance.is_opinion for stance in ballot.stances):
-            text = f"Your twin would vote for {spoken_label(best, opinions.proposal.issues)}. Shall it?"
-    return Question(id=_id(person), person=person, kind="approval", text=text, answers=(YES, NO))
+            text = f"Your twin would vote for {format_option(best, opinions.proposal.issues)}. Do you approve?"
+    return Question(id=_derive_question_id(person), person=person, kind="approval", text=text, answers=(YES, NO))
 
 
-def _id(*about: str) -> str:
-    return derived_id("question", *about).hex[:16]
+def _derive_question_id(*key: str) -> str:
+    return derive_id("question", *key).hex[:16]
 
 
-def _new(found: Iterator[Question], seen: set[str]) -> Iterator[Question]:
+def _skip_seen(found: Iterator[Question], seen: set[str]) -> Iterator[Question]:
     for question in found:
         if question.id not in seen:
             seen.add(question.id)
             yield question
 
 
-def _left_open(held: Proceedings) -> list[Issue]:
-    filled = {issue.name for issue in held.proposal.issues}
-    return [issue for issue in held.charter.proposal.issues if issue.name not in filled]
-
-
-def _opinions(held: Proceedings, issues: Sequence[Issue], people: Sequence[str]) -> Iterator[Question]:
-    """Another person and another issue each time, so that three questions reach as far as they can."""
+def _ask_opinions(inputs: TallyInput, issues: Sequence[Issue], people: Sequence[str]) -> Iterator[Question]:
+    """Rotate through people and issues, so that few questions cover as many of both as possible."""
     for turn in range(len(issues)):
         for place, person in enumerate(people):
             issue = issues[(turn + place) % len(issues)]
             if issue.concerns(person):
-                yield _which(person, issue, held.charter.proposal)
+                yield _build_opinion_question(person, issue, inputs.config.proposal)
 
 
-def _which(person: str, issue: Issue, asked: Proposal) -> Question:
+def _build_opinion_question(person: str, issue: Issue, asked: Proposal) -> Question:
     answers = tuple(each.label for each in issue.candidates)
     if not answers and issue.not_before and issue.not_after:
         first, days = issue.not_before.date(), (issue.not_after.date() - issue.not_before.date()).days
-        answers = tuple(str(first + timedelta(days=n)) for n in range(min(days, MOST_CANDIDATES)))
+        answers = tuple(str(first + timedelta(days=n)) for n in range(min(days, MAX_CANDIDATES)))
     if issue.kind is IssueKind.ASSIGNMENT:
         text = f"Who should take on “{issue.name}”?"
     elif len(asked.issues) == 1:
@@ -90,74 +88,79 @@ def _which(person: str, issue: Issue, asked: Proposal) -> Question:
     else:
         text = f"What would you choose for “{issue.name}”?"
     return Question(
-        id=_id(person, issue.name), person=person, kind="opinion", text=text, answers=answers, issue=issue.name
+        id=_derive_question_id(person, issue.name),
+        person=person,
+        kind="opinion",
+        text=text,
+        answers=answers,
+        issue=issue.name,
     )
 
 
-def _unknowns(held: Proceedings, option: Option) -> Iterator[tuple[Question, float]]:
-    """What twins do not know about the parts of an option, and the points that a yes would add to it."""
-    opinions = Opinions(held.proposal, held.positions)
-    issues = {issue.name: issue for issue in held.proposal.issues}
+def _ask_unknowns(inputs: TallyInput, option: Option) -> Iterator[tuple[Question, float]]:
+    """Yield a question for each unknown about an option, with the points that a "yes" would add."""
+    opinions = Opinions(inputs.proposal, inputs.positions)
+    issues = {issue.name: issue for issue in inputs.proposal.issues}
     for issue, candidate in ((issues[choice.issue], each) for choice in option.choices for each in choice.candidates):
-        for person in opinions.concerned(issue):
-            stance = opinions.stance(person, issue.name, candidate.id)
+        for person in opinions.list_attendees(issue):
+            stance = opinions.find_stance(person, issue.name, candidate.id)
             if stance is not None and stance.unknowns:
-                gain = opinions.weight(person, issue) * max(0.0, FINE - stance.score)
-                yield _whether(person, issue, candidate, stance), gain
+                gain = opinions.get_weight(person, issue) * max(0.0, ACCEPTED_SCORE - stance.score)
+                yield _build_unknown_question(person, issue, candidate, stance), gain
 
 
-def _whether(person: str, issue: Issue, candidate: Candidate, stance: Stance) -> Question:
-    thing = issue.name if issue.kind is IssueKind.ASSIGNMENT or issue.is_yes_or_no else candidate.label
-    why = (
+def _build_unknown_question(person: str, issue: Issue, candidate: Candidate, stance: Stance) -> Question:
+    subject = issue.name if issue.kind is IssueKind.ASSIGNMENT or issue.is_yes_or_no else candidate.label
+    hint = (
         "" if issue.kind is IssueKind.DAY or not stance.unknowns else f" Your twin does not know {stance.unknowns[0]}."
     )
     return Question(
-        id=_id(person, issue.name, candidate.id),
+        id=_derive_question_id(person, issue.name, candidate.id),
         person=person,
         kind="unknown",
-        text=f"Is “{thing}” possible for you?{why}",
+        text=f"Is “{subject}” possible for you?{hint}",
         answers=(YES, NO),
         issue=issue.name,
         candidate=candidate.id,
     )
 
 
-def _rivals(held: Proceedings, winner: Option) -> list[Option]:
-    options = {option.id: option for option in held.options}
-    counted = count(list(options), held.ballots)
-    ranked = sorted(zip(-counted.totals, counted.options, strict=True))
-    return [options[id] for _, id in ranked if id != winner.id][:_RIVALS]
+def _list_rivals(inputs: TallyInput, winner: Option) -> list[Option]:
+    options = {option.id: option for option in inputs.options}
+    matrix = build_matrix(list(options), inputs.ballots)
+    ranked = sorted(zip(-matrix.totals, matrix.options, strict=True))
+    return [options[id] for _, id in ranked if id != winner.id][:_MAX_RIVALS]
 
 
-def _opinions_that_matter(held: Proceedings, winner: Option, rivals: Sequence[Option]) -> Iterator[Question]:
-    """On an issue that tells a rival from the winner: of those without an opinion on it, if they could turn it."""
-    opinions = Opinions(held.proposal, held.positions)
-    voters = sorted(each.person for each in held.ballots if held.charter.elects(each.person))
-    for issue in held.proposal.issues:
-        stances = {who: [opinions.stance(who, issue.name, each.id) for each in issue.candidates] for who in voters}
+def _ask_pivotal_opinions(inputs: TallyInput, winner: Option, rivals: Sequence[Option]) -> Iterator[Question]:
+    """Ask the people without an opinion on an issue if together they could make a rival win."""
+    opinions = Opinions(inputs.proposal, inputs.positions)
+    voters = sorted(each.person for each in inputs.ballots if inputs.config.is_elector(each.person))
+    for issue in inputs.proposal.issues:
+        stances = {who: [opinions.find_stance(who, issue.name, each.id) for each in issue.candidates] for who in voters}
         silent = [who for who in voters if not any(each and each.is_opinion for each in stances[who])]
         differing = [
             one for one in rivals if any(c.issue == issue.name and c not in winner.choices for c in one.choices)
         ]
-        gain = (BEST - NO_OPINION) / len(held.proposal.issues)
-        if silent and any(_flips(held, winner, silent, {rival.id: gain}) for rival in differing):
-            yield from _opinions(held, [issue], silent)
+        gain = (MAX_SCORE - NO_OPINION) / len(inputs.proposal.issues)
+        if silent and any(_could_flip(inputs, winner, silent, {rival.id: gain}) for rival in differing):
+            yield from _ask_opinions(inputs, [issue], silent)
 
 
-def _unknowns_that_matter(held: Proceedings, winner: Option, rivals: Sequence[Option]) -> Iterator[Question]:
+def _ask_pivotal_unknowns(inputs: TallyInput, winner: Option, rivals: Sequence[Option]) -> Iterator[Question]:
     for rival in rivals:
-        for question, gain in _unknowns(held, rival):
-            if _flips(held, winner, [question.person], {rival.id: gain}):
+        for question, gain in _ask_unknowns(inputs, rival):
+            if _could_flip(inputs, winner, [question.person], {rival.id: gain}):
                 yield question
 
 
-def _flips(held: Proceedings, winner: Option, people: Collection[str], gains: Mapping[str, float]) -> bool:
-    """Whether another option could win if these people gave so many points more."""
-    ids = [option.id for option in held.options]
-    counted = count(ids, held.ballots)
-    for row, person in enumerate(counted.people):
+def _could_flip(inputs: TallyInput, winner: Option, people: Collection[str], gains: Mapping[str, float]) -> bool:
+    """Return whether another option could win if these people added `gains` to their scores."""
+    ids = [option.id for option in inputs.options]
+    matrix = build_matrix(ids, inputs.ballots)
+    for row, person in enumerate(matrix.people):
         for option, gain in gains.items() if person in people else ():
-            at = row, counted.options.index(option)
-            counted.scores[at] = min(BEST, counted.scores[at] + gain)
-    result = decide(counted, held.charter.rule, Lot(ids, held.charter.chance("lot")))
+            at = row, matrix.options.index(option)
+            matrix.scores[at] = min(MAX_SCORE, matrix.scores[at] + gain)
+    result = select_winner(matrix, inputs.config.rule, TieBreaker(ids, inputs.config.make_rng("lot")))
     return result is not None and (result.winner != winner.id or bool(result.drawn))

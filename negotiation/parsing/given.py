@@ -4,13 +4,13 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Sequence
 from datetime import datetime, timedelta
 
+from negotiation.options.candidates import MAX_CANDIDATES
 from negotiation.parsing.interface import IssueRequest, OptionRequest, ParseRequest
 from parley.attributes import OptionAttributes
 from parley.ballots import Candidate, Issue, IssueKind
 from parley.errors import RequestError
 
 MAX_ISSUES = 8
-MAX_CANDIDATES = 64
 MAX_DURATION = timedelta(days=366)
 YEARS = range(1970, 2200)
 
@@ -30,7 +30,10 @@ def is_yes_no(labels: Iterable[str]) -> bool:
 
 
 def merge_issue(given: IssueRequest, parsed: Issue, request: ParseRequest) -> Issue:
-    """Fill in what the planner left out. Unless `parsed` has a subject, it has one candidate per given option."""
+    """Fill in what the planner left out.
+
+    Unless `parsed` has a subject, it has one candidate per given option.
+    """
     fields = given.model_dump(include={"attendees", "hours", "seats", "personal"}, exclude_defaults=True)
     fields |= {"name": " ".join(given.name.split()), "kind": get_given_kind(given, request) or parsed.kind}
     if given.options:
@@ -54,7 +57,7 @@ def merge_candidate(given: Candidate, parsed: Candidate) -> Candidate:
         diets=found.diets | own.diets,
         access=found.access | own.access,
     )
-    facts = (*given.facts, *(fact for fact in parsed.facts if fact not in given.described))
+    facts = (*given.facts, *(fact for fact in parsed.facts if fact not in given.description))
     fields = {"start": timed.start, "end": timed.end, "facts": facts, "attributes": attributes}
     return given.model_copy(update=fields | {"ceiling": given.ceiling or parsed.ceiling})
 
@@ -85,7 +88,7 @@ def check_time(label: str, start: datetime | None, end: datetime | None) -> None
         raise RequestError(f"{label!r} ends before it starts", what_to_do="give an end after its start")
     if start.year not in YEARS or end.year not in YEARS:
         raise RequestError(
-            f"{label!r} is in a year nobody plans for",
+            f"{label!r} is outside the supported years",
             what_to_do=f"give times in the years {YEARS.start} to {YEARS.stop - 1}",
         )
     if end - start > MAX_DURATION:
@@ -100,27 +103,27 @@ def check_issues(issues: Sequence[Issue], participants: Collection[str]) -> None
         raise RequestError(
             f"{len(issues)} issues are too many for one room", what_to_do=f"split it up: at most {MAX_ISSUES} a room"
         )
-    if twice := find_duplicate([issue.name for issue in issues]):
-        raise RequestError(f"two issues are called {twice!r}", what_to_do="give every issue its own name")
+    if duplicate := find_duplicate([issue.name for issue in issues]):
+        raise RequestError(f"two issues are called {duplicate!r}", what_to_do="give every issue its own name")
     for issue in issues:
         if len(issue.candidates) > MAX_CANDIDATES:
             raise RequestError(
                 f"{issue.name!r} has {len(issue.candidates)} options", what_to_do=f"give at most {MAX_CANDIDATES}"
             )
-        if twice := find_duplicate([candidate.id for candidate in issue.candidates]):
+        if duplicate := find_duplicate([candidate.id for candidate in issue.candidates]):
             raise RequestError(
-                f"two options of {issue.name!r} have the id {twice!r}", what_to_do="give every option its own id"
+                f"two options of {issue.name!r} have the id {duplicate!r}", what_to_do="give every option its own id"
             )
-        if strangers := sorted(set(issue.attendees) - set(participants)):
+        if outsiders := sorted(set(issue.attendees) - set(participants)):
             raise RequestError(
-                f"{strangers[0]} attends {issue.name!r} but takes no part",
+                f"{outsiders[0]} attends {issue.name!r} but is not a participant",
                 what_to_do="name attendees among the participants",
             )
         if issue.kind is IssueKind.ASSIGNMENT and (
-            strangers := sorted({each.id for each in issue.candidates} - set(participants))
+            outsiders := sorted({each.id for each in issue.candidates} - set(participants))
         ):
             raise RequestError(
-                f"{strangers[0]} cannot be given {issue.name!r}",
+                f"{outsiders[0]} cannot be given {issue.name!r}",
                 what_to_do="the options of an assignment are ids of participants",
             )
 

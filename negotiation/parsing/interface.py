@@ -60,10 +60,12 @@ class ParseRequest(Value):
 
     @property
     def zone(self) -> ZoneInfo:
+        """The time zone as a `ZoneInfo`."""
         return ZoneInfo(self.timezone)
 
     @property
     def today(self) -> date:
+        """The local date on which the question was asked."""
         return self.asked_at.astimezone(self.zone).date()
 
     def find_participant(self, name: str) -> str | None:
@@ -110,6 +112,8 @@ class ParsedQuestion(Value):
 
 
 class QuestionParser(Protocol):
+    """Turns a question into typed issues, with an LLM or offline."""
+
     async def parse(self, request: ParseRequest) -> ParsedQuestion:
         """Parse a question, and type the labels of any given issues. Explicitly given values are kept.
 

@@ -6,12 +6,13 @@ from datetime import date, time, timedelta
 from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
-from negotiation.parsing.given import MAX_CANDIDATES, MAX_DURATION
+from negotiation.options.candidates import MAX_CANDIDATES
+from negotiation.parsing.given import MAX_DURATION
 from negotiation.parsing.interface import ParseRequest
 from parley.attributes import OptionAttributes
 from parley.ballots import Candidate, Issue, IssueKind
 from parley.errors import RequestError
-from parley.identity import derived_id
+from parley.identity import derive_id
 from parley.schedule import Interval, Recurrence, span_days, span_hours
 
 type When = Interval | Recurrence | None
@@ -21,7 +22,7 @@ type Hours = tuple[int, int]
 _DEFAULT_WINDOW = timedelta(days=27)
 _WORKING_DAY = (9 * 60, 17 * 60)
 _AFTER_WORK = 19 * 60
-_LONGEST_MEETING = 4 * 60
+_MAX_MEETING_MINUTES = 4 * 60
 
 
 class TimeWindow(NamedTuple):
@@ -56,7 +57,10 @@ def make_candidate(label: str, facts: Sequence[str], when: When, attributes: Opt
 
 
 def make_choice(name: str, candidates: Sequence[Candidate], when: When = None, *, is_subset: bool = False) -> Issue:
-    """Build a choice. `when` is the time of the occasion, which candidates that are proposed later inherit."""
+    """Build a choice.
+
+    `when` is the time of the occasion, which candidates that are proposed later inherit.
+    """
     are_times = bool(candidates) and all(each.start and each.attributes.categories == ("time",) for each in candidates)
     kind = IssueKind.SUBSET if is_subset else IssueKind.DAY if are_times else IssueKind.CHOICE
     occasion = None if are_times else when
@@ -109,7 +113,7 @@ def number_duplicates(issues: Iterable[Issue]) -> tuple[Issue, ...]:
 
 def _make_subject(candidate: Candidate) -> Candidate:
     """Erasure removes names from labels but keeps IDs, so the ID must not repeat the label."""
-    return candidate.model_copy(update={"id": derived_id("subject", candidate.label).hex[:16]})
+    return candidate.model_copy(update={"id": derive_id("subject", candidate.label).hex[:16]})
 
 
 def _make_distinct(candidates: Sequence[Candidate]) -> tuple[Candidate, ...]:
@@ -118,13 +122,13 @@ def _make_distinct(candidates: Sequence[Candidate]) -> tuple[Candidate, ...]:
     for each in candidates:
         seen[each.id] += 1
         key = each.id if seen[each.id] == 1 else f"{each.id[:120]} ({seen[each.id]})"
-        label = each.label if labels[each.label.casefold()] == 1 else each.described[:300]
+        label = each.label if labels[each.label.casefold()] == 1 else each.description[:300]
         distinct.append(each.model_copy(update={"id": key, "label": label}))
     return tuple(distinct)
 
 
 def _is_meeting(window: TimeWindow, days: Sequence[date]) -> bool:
-    return window.minutes is not None and window.minutes <= _LONGEST_MEETING and len(days) <= 14
+    return window.minutes is not None and window.minutes <= _MAX_MEETING_MINUTES and len(days) <= 14
 
 
 def _list_slots(window: TimeWindow, days: Sequence[date], zone: ZoneInfo) -> list[Candidate]:

@@ -37,7 +37,7 @@ from parley.ports import ChatMessage, ChatModel
 from parley.profile.values import AccessFeature, Category, DietName, PriceUnit
 from parley.records import Value
 from parley.schedule import WEEKDAY_CODES, Interval, Recurrence, span_days, span_hours
-from parley.text.words import folded, words
+from parley.text.words import fold_text, split_words
 
 SYSTEM_PROMPT = """\
 You turn a planner's question into typed issues that a group will vote on. Do not answer the question. All text in \
@@ -71,6 +71,8 @@ _Name = Annotated[str, Field(min_length=1, max_length=200, description='short, s
 
 
 class DraftTime(Value):
+    """A time."""
+
     first_day: date | None = Field(default=None, description="null only if no particular day is meant")
     last_day: date | None = Field(default=None, description="inclusive; null for a single day")
     start_time: _Clock | None = None
@@ -80,30 +82,40 @@ class DraftTime(Value):
 
 
 class DraftPrice(Value):
+    """A price."""
+
     amount: float
     currency: str | None = Field(default=None, description="ISO 4217")
     per: PriceUnit | None = Field(default=None, description="periods are per person; null if unclear")
 
 
 class IngredientClaim(Value):
+    """A stated ingredient, or its stated absence."""
+
     ingredient: str = Field(description='an ingredient or feature in English, such as "peanut" or "flying"')
     present: bool
     quote: _Quote
 
 
 class DietClaim(Value):
+    """Stated suitability for a diet."""
+
     diet: DietName
     suitable: bool
     quote: _Quote
 
 
 class AccessClaim(Value):
+    """A stated access feature."""
+
     access: AccessFeature
     provided: bool
     quote: _Quote
 
 
 class DraftOption(Value):
+    """An option, task or plan."""
+
     label: str = Field(description="its short name in the question's own words, without remarks")
     facts: list[_Quote] = Field(default=[], description="all else that the question says about it")
     categories: list[Category] = Field(default=[], description='a restaurant: food, place. A bare date: only "time"')
@@ -118,6 +130,8 @@ class DraftOption(Value):
 
 
 class DraftChoice(Value):
+    """A choice among options."""
+
     type: Literal["choice"]
     name: _Name
     options: tuple[DraftOption, ...] = ()
@@ -133,6 +147,8 @@ class DraftChoice(Value):
 
 
 class DraftOpenTime(Value):
+    """A time to be found, with no listed options."""
+
     type: Literal["open_time"]
     name: _Name
     first_day: date | None = None
@@ -147,6 +163,8 @@ class DraftOpenTime(Value):
 
 
 class DraftTask(Value):
+    """A task to assign."""
+
     type: Literal["task"]
     task: DraftOption
     hours: float | None = Field(default=None, gt=0, le=10_000, description="the stated effort")
@@ -154,16 +172,22 @@ class DraftTask(Value):
 
 
 class DraftYesNo(Value):
+    """A plan to accept or decline."""
+
     type: Literal["yes_no"]
     plan: DraftOption = Field(description='what happens on "yes"')
 
 
 class DraftHours(Value):
+    """A limit on hours of work."""
+
     person: str | None = Field(default=None, description="a participant's ID; null for everybody")
     hours: float = Field(ge=0, le=10_000)
 
 
 class DraftBudget(DraftPrice):
+    """The group's spending limit."""
+
     quote: _Quote
 
 
@@ -171,6 +195,8 @@ DraftIssue = DraftChoice | DraftOpenTime | DraftTask | DraftYesNo
 
 
 class QuestionDraft(Value):
+    """The parsed question."""
+
     issues: list[DraftIssue]
     rules: RoomRules = RoomRules()
     max_hours: list[DraftHours] = Field(default=[], description="limits on one person's hours of tasks")
@@ -204,7 +230,7 @@ class LlmQuestionParser(QuestionParser):
             ChatMessage(role="user", content=_write_input(request)),
         ]
         for attempt in range(2):
-            answer = await self._model.complete(messages, shape=QuestionDraft)
+            answer = await self._model.complete(messages, schema=QuestionDraft)
             try:
                 return _Converter(request, attempt).convert(QuestionDraft.model_validate_json(answer))
             except (ValueError, OverflowError, RequestError) as error:
@@ -290,8 +316,8 @@ class _Converter:
     def _convert_given(self, draft: DraftIssue, given: IssueRequest) -> Issue:
         if (wanted := _get_type(given, self._request)) not in (None, draft.type):
             raise ValueError(f"the type of {given.name!r} is {wanted!r}")
-        labels = [words(option.name) for option in given.options]
-        if labels and draft.type == "choice" and [words(option.label) for option in draft.options] != labels:
+        labels = [split_words(option.name) for option in given.options]
+        if labels and draft.type == "choice" and [split_words(option.label) for option in draft.options] != labels:
             raise ValueError(f"return every option of {given.name!r}, in order, with its label unchanged")
         return merge_issue(given, self._convert_issue(draft, given.options), self._request)
 
@@ -322,7 +348,7 @@ class _Converter:
 
     def _convert_option(self, draft: DraftOption, source: str, shared: When = None) -> Candidate:
         """A label may combine words from several places, such as "Tuesday 3" and "March"."""
-        if not all(word in folded(source) for word in words(draft.label)):
+        if not all(word in fold_text(source) for word in split_words(draft.label)):
             raise ValueError(f"{draft.label!r} is not in the question; use only its words")
         facts = [self._quote(fact, source) for fact in draft.facts]
         claims = [claim for claim in draft.claims if _is_quoted(claim.quote, source)]
@@ -360,8 +386,8 @@ class _Converter:
 
 def _is_quoted(text: str, source: str) -> bool:
     """Letter case, accents and punctuation are ignored."""
-    quote = " ".join(words(text))
-    return quote in " ".join(words(source)) if quote else bool(text.strip()) and text in source
+    quote = " ".join(split_words(text))
+    return quote in " ".join(split_words(source)) if quote else bool(text.strip()) and text in source
 
 
 def _convert_price(draft: DraftPrice, nights: int | None = None) -> Price:

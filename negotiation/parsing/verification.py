@@ -13,21 +13,24 @@ from negotiation.parsing.offline.times import find_written_date
 from parley.attributes import Price
 from parley.ballots import Candidate
 from parley.schedule import Interval
-from parley.text.numerals import in_digits
+from parley.text.numerals import digitise_numbers
 from parley.text.prices import parse_prices
-from parley.text.words import words
+from parley.text.words import split_words
 
 
 def restore_written_values(parsed: ParsedQuestion, request: ParseRequest) -> ParsedQuestion:
-    """Correct the candidates and subjects, and count each correction in `rejected`. Given values are left alone."""
+    """Correct the candidates and subjects, and count each correction in `rejected`.
+
+    Given values are left alone.
+    """
     request = request.model_copy(update={"timezone": parsed.timezone})
     rejected = Counter(parsed.rejected)
 
     def restore(candidate: Candidate, given: OptionRequest) -> Candidate:
         if not given.attributes.prices:
-            source = f"{request.question} {candidate.described}"
+            source = f"{request.question} {candidate.description}"
             prices = [_verify_nights(price, source) for price in candidate.attributes.prices]
-            if (amounts := parse_prices(candidate.described)) and not _keeps_price(prices, amounts):
+            if (amounts := parse_prices(candidate.description)) and not _keeps_price(prices, amounts):
                 rejected["price_differs_from_text"] += 1
                 highest = sorted(amounts, key=lambda price: price.amount)[-4:]
                 prices = [*prices[:4], *(price.model_copy(update={"disputed": True}) for price in highest)]
@@ -52,7 +55,7 @@ def restore_written_values(parsed: ParsedQuestion, request: ParseRequest) -> Par
 
 def _verify_nights(price: Price, source: str) -> Price:
     """An invented number of nights could make any stay look cheap."""
-    is_valid = price.nights is None or str(price.nights) in words(in_digits(source.lower()))
+    is_valid = price.nights is None or str(price.nights) in split_words(digitise_numbers(source.lower()))
     return price if is_valid else price.model_copy(update={"nights": None})
 
 

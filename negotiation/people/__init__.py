@@ -1,1 +1,1 @@
-"""What people themselves tell a room, and how it outweighs their twins."""
+"""People's own votes and answers, and how they override their twins'."""

@@ -1,93 +1,110 @@
-"""What is handed in to a room from outside: a vote, an answer, a corrected understanding, a reason to count again."""
+"""Submissions to a room: votes, answers, corrections, recounts and cancellations."""
 
 from collections.abc import Mapping, Sequence
 from typing import Literal
 
 from pydantic import Field
 
-from parley.ballots import Candidate, Issue, Option
+from parley.ballots import Candidate, Issue, Option, format_option
 from parley.errors import RequestError
-from parley.labels import spoken_label
 from parley.outcomes import Question, QuestionPart
 from parley.records import Value
 
-BEST = 5.0
+MAX_SCORE = 5.0
 YES, NO = "yes", "no"
 
 
 class Mark(Value):
-    """A person's word on one candidate: `chosen` above the others of its issue, `scored`, `fine` or `impossible`."""
+    """A person's input on one candidate: `chosen` over the others, `scored`, `fine` or `impossible`."""
 
     issue: str
     candidate: str
     says: Literal["chosen", "scored", "fine", "impossible"]
-    score: float = BEST
+    score: float = MAX_SCORE
     evidence: tuple[str, ...] = Field(default=(), exclude_if=lambda ids: not ids)  # see `QuestionPart`
     despite: str = Field(default="", exclude_if=lambda despite: not despite)  # only in events of earlier versions
 
 
 class Submission(Value):
-    """One thing handed in. A person's later vote replaces their earlier one, a later answer the earlier answer.
+    """The payload of a `submission` event.
 
-    `memory`: the twin of `person` knows better by now. `understanding` without `issues` confirms.
+    A later vote, or answer to the same question, replaces the earlier.
+
+    `memory` means that the profile of `person` changed. `understanding` corrects the `issues`, or confirms them if
+    empty.
     """
 
     kind: Literal["vote", "answer", "understanding", "memory", "recount", "cancel"]
     person: str | None = None
     marks: tuple[Mark, ...] = ()
     scores: Mapping[str, float] = Field(default_factory=dict)  # of whole options, by id
-    question: str = ""  # the id of the one that is answered
+    question: str = ""  # the ID of the answered question
     approves: bool | None = None  # of the twin's vote
     proposed: Mapping[str, tuple[Candidate, ...]] = Field(default_factory=dict)  # for open issues
     issues: tuple[Issue, ...] = ()
 
 
 class BallotPaper:
-    """What can be voted for, by id or by name: the candidates of the issues, and the options once there are any."""
+    """Converts votes and answers into submissions, resolving candidates and options by ID or label."""
 
     def __init__(self, issues: Sequence[Issue], options: Sequence[Option]) -> None:
         self.issues, self.options = issues, options
 
-    def vote(self, person: str, chosen: str | None, scores: Mapping[str, float]) -> Submission:
-        """Raises RequestError (422) for a name that is not on the paper, or is there twice."""
-        marks = [] if chosen is None else self._marks(chosen)
-        whole: dict[str, float] = {}
+    def parse_vote(self, person: str, chosen: str | None, scores: Mapping[str, float]) -> Submission:
+        """Convert a person's own vote into a submission.
+
+        Args:
+            person: The voter's ID.
+            chosen: The ID or label of their favourite, if any.
+            scores: Scores from 0 to 5, by ID or label.
+
+        Raises:
+            RequestError: A name is unknown or ambiguous (422).
+        """
+        marks = [] if chosen is None else self._resolve_marks(chosen)
+        option_scores: dict[str, float] = {}
         for name, score in scores.items():
-            first, *more = self._marks(name)
-            if more and (option := self._option(name)) is not None:
-                whole[option.id] = score
+            first, *more = self._resolve_marks(name)
+            if more and (option := self._find_option(name)) is not None:
+                option_scores[option.id] = score
             else:
                 marks.append(first.model_copy(update={"says": "scored", "score": score}))
-        return Submission(kind="vote", person=person, marks=tuple(marks), scores=whole)
+        return Submission(kind="vote", person=person, marks=tuple(marks), scores=option_scores)
 
-    def answer(self, question: Question, answer: str) -> Submission:
-        """Own words name things, with commas between them. Raises RequestError (422) for what answers nothing."""
-        said = answer.strip().casefold()
-        if question.answers and said not in {each.casefold() for each in question.answers}:
-            raise RequestError(f"{answer!r} does not answer it.", 422, f"Say one of: {'; '.join(question.answers)}.")
-        given = Submission(kind="answer", person=question.person, question=question.id)
+    def parse_answer(self, question: Question, answer: str) -> Submission:
+        """Convert an answer into a submission. Free text proposes comma-separated candidates.
+
+        Raises:
+            RequestError: The question has fixed answers and this is not one of them (422).
+        """
+        normalised = answer.strip().casefold()
+        if question.answers and normalised not in {each.casefold() for each in question.answers}:
+            raise RequestError(f"{answer!r} is not a valid answer.", 422, f"Use one of: {'; '.join(question.answers)}.")
+        submission = Submission(kind="answer", person=question.person, question=question.id)
         if question.kind == "approval":
-            return given.model_copy(update={"approves": said == YES})
+            return submission.model_copy(update={"approves": normalised == YES})
         if question.kind == "proposal":
             (part,) = question.parts
-            proposed = {part.issue: (Candidate(id=part.candidate, label=part.label),)} if said == YES else {}
-            return given.model_copy(update={"proposed": proposed})
+            proposed = {part.issue: (Candidate(id=part.candidate, label=part.label),)} if normalised == YES else {}
+            return submission.model_copy(update={"proposed": proposed})
         if question.kind == "unknown":
-            return given.model_copy(update={"marks": _mark_possibility(question, said)})
+            return submission.model_copy(update={"marks": _mark_possibility(question, normalised)})
         listed = (each for issue in self.issues if issue.name == question.issue for each in issue.candidates)
-        if said in {each.label.casefold() for each in listed}:
-            return given.model_copy(update={"marks": tuple(self._marks(f"{question.issue}: {said}"))})
-        things = [thing for part in answer.split(",") if (thing := part.strip()[:100])]
-        named = tuple(Candidate(id=thing.lower(), label=thing) for thing in things)
+        if normalised in {each.label.casefold() for each in listed}:
+            return submission.model_copy(
+                update={"marks": tuple(self._resolve_marks(f"{question.issue}: {normalised}"))}
+            )
+        labels = [label for part in answer.split(",") if (label := part.strip()[:100])]
+        named = tuple(Candidate(id=label.lower(), label=label) for label in labels)
         marks = tuple(Mark(issue=question.issue, candidate=each.id, says="chosen") for each in named)
-        return given.model_copy(update={"marks": marks, "proposed": {question.issue: named}})
+        return submission.model_copy(update={"marks": marks, "proposed": {question.issue: named}})
 
-    def _option(self, name: str) -> Option | None:
+    def _find_option(self, name: str) -> Option | None:
         wanted = name.strip().casefold()
-        return next((o for o in self.options if wanted in (o.id, spoken_label(o, self.issues).casefold())), None)
+        return next((o for o in self.options if wanted in (o.id, format_option(o, self.issues).casefold())), None)
 
-    def _marks(self, name: str) -> list[Mark]:
-        if (option := self._option(name)) is not None:
+    def _resolve_marks(self, name: str) -> list[Mark]:
+        if (option := self._find_option(name)) is not None:
             return [
                 Mark(issue=c.issue, candidate=one.id, says="chosen") for c in option.choices for one in c.candidates
             ]
@@ -104,7 +121,7 @@ class BallotPaper:
         return found
 
 
-def word_refusal(part: QuestionPart) -> str:
+def format_refusal(part: QuestionPart) -> str:
     """Return the answer that rules out one of several parts of a question."""
     return f"not {part.label}"[:300].strip()
 
@@ -116,5 +133,5 @@ def _mark_possibility(question: Question, answer: str) -> tuple[Mark, ...]:
     return tuple(
         Mark(issue=part.issue, candidate=part.candidate, says=says, evidence=part.evidence)
         for part in question.parts
-        if answer in (YES, NO, word_refusal(part).casefold())
+        if answer in (YES, NO, format_refusal(part).casefold())
     )

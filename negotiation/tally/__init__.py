@@ -1,1 +1,1 @@
-"""Who wins by which rule, and the certificate that says so."""
+"""Voting rules, the veto audit, and the certificate and explanation of a result."""

@@ -1,69 +1,82 @@
-"""Alternating offers between two: what is on the table, who opens, and where honest concessions meet. Pure.
+"""Bargaining between two people by alternating offers.
 
-The monotonic concession protocol (Rosenschein and Zlotkin, 1994) on the Pareto frontier of the sealed ballots: every
-offer is a new one, so holding out wins nothing. Two who give way step by step meet in the middle of the frontier,
-the unanimity compromise of Brams and Kilgour (2001); that is also the result when one of them stops.
+This is the monotonic concession protocol (Rosenschein and Zlotkin, 1994) on the Pareto frontier of the sealed ballots.
+Every offer must be new, so holding out gains nothing. Stepwise concessions meet in the middle of the frontier, the
+unanimity compromise of Brams and Kilgour (2001), which is also the result if one side stops.
 """
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from random import Random
 
-from negotiation.options.composition import frontier
-from negotiation.tally.voting_rules import BallotMatrix, Lot, count
+from negotiation.options.composition import find_pareto_frontier
+from negotiation.tally.voting_rules import BallotMatrix, TieBreaker, build_matrix
 from parley.ballots import Ballot, Move, Option
 
 
 @dataclass(frozen=True)
 class BargainingTable:
-    """`order`: who speaks first and second. `options`: from the best for the first to the best for the second."""
+    """The options that two people bargain over.
+
+    Attributes:
+        order: The first and the second speaker.
+        options: The IDs on the Pareto frontier, from the first speaker's best to the second's.
+        drawn: The two middle options, if a random tie-break chose the first speaker.
+    """
 
     order: tuple[str, ...]
     options: tuple[str, ...]
-    drawn: tuple[str, ...] = ()  # the two middles, where only the lot could tell who opens
+    drawn: tuple[str, ...] = ()
 
     @property
     def compromise(self) -> str:
+        """The ID of the middle option, which wins if no offer is accepted."""
         return self.options[len(self.options) // 2]
 
-    def agreed(self, said: Sequence[Move]) -> str | None:
-        """The offer that was accepted, if it is still on the table."""
-        return next((move.option for move in said if move.kind == "accept" and move.option in self.options), None)
+    def find_agreement(self, moves: Sequence[Move]) -> str | None:
+        """Return the ID of the accepted offer, or None if no option on the table was accepted."""
+        return next((move.option for move in moves if move.kind == "accept" and move.option in self.options), None)
 
 
-def lay_table(counted: BallotMatrix, lot: Lot) -> BargainingTable | None:
-    """None unless two have voted and an option stands.
+def build_table(matrix: BallotMatrix, tie_breaker: TieBreaker) -> BargainingTable | None:
+    """Find the Pareto frontier and the speaking order. Return None without two voters and an option.
 
-    Of an even number of options the opener makes the last concession, so who loses less by it opens (Zeuthen's
-    principle: the higher product of scores prevails). Level: the lot.
+    With an even number of options the first speaker concedes last, so whoever loses less by that speaks first
+    (Zeuthen's principle: the higher product of scores prevails).
     """
-    if len(counted.people) != 2 or not counted.options:
+    if len(matrix.people) != 2 or not matrix.options:
         return None
-    by_lot = sorted(range(len(counted.options)), key=lambda at: lot.place(counted.options[at]))
-    efficient = tuple(counted.options[by_lot[at]] for at in frontier(counted.scores[:, by_lot]))
+    order = sorted(range(len(matrix.options)), key=lambda at: tie_breaker.get_rank(matrix.options[at]))
+    efficient = tuple(matrix.options[order[at]] for at in find_pareto_frontier(matrix.scores[:, order]))
 
     def welfare(table: BargainingTable) -> tuple[float, float]:
-        scores = counted.scores[:, counted.options.index(table.compromise)]
+        scores = matrix.scores[:, matrix.options.index(table.compromise)]
         return round(float(scores.prod()), 9), round(float(scores.sum()), 9)
 
-    ways = BargainingTable(counted.people, efficient), BargainingTable(counted.people[::-1], efficient[::-1])
-    best = max(ways, key=lambda table: (welfare(table), -lot.place(table.compromise)))
-    level = sorted({table.compromise for table in ways if welfare(table) == welfare(best)})
-    return replace(best, drawn=tuple(level) if len(level) > 1 else ())
+    tables = BargainingTable(matrix.people, efficient), BargainingTable(matrix.people[::-1], efficient[::-1])
+    best = max(tables, key=lambda table: (welfare(table), -tie_breaker.get_rank(table.compromise)))
+    tied = sorted({table.compromise for table in tables if welfare(table) == welfare(best)})
+    return replace(best, drawn=tuple(tied) if len(tied) > 1 else ())
 
 
-def table_of(options: Sequence[Option], sealed: Sequence[Ballot], chance: Random) -> BargainingTable | None:
-    """The table of these ballots; None also where neither has an opinion. `chance`: the charter's, for the lot."""
+def prepare_bargain(options: Sequence[Option], sealed: Sequence[Ballot], rng: Random) -> BargainingTable | None:
+    """Build the bargaining table for sealed ballots, or None if there is nothing to bargain over.
+
+    `rng` must be seeded like the tally's tie-break, so that both arrive at the same table.
+    """
     ids = [option.id for option in options]
-    at_stake = any(stance.is_opinion for ballot in sealed for stance in ballot.stances)
-    return lay_table(count(ids, sealed), Lot(ids, chance)) if at_stake else None
+    has_opinions = any(stance.is_opinion for ballot in sealed for stance in ballot.stances)
+    return build_table(build_matrix(ids, sealed), TieBreaker(ids, rng)) if has_opinions else None
 
 
-def is_in_order(move: Move, said: Sequence[Move], table: BargainingTable | None) -> bool:
-    """At a table: a new offer, or the acceptance of the other's last one. Without one: anything else."""
+def is_legal_move(move: Move, moves: Sequence[Move], table: BargainingTable | None) -> bool:
+    """Return whether `move` may follow `moves`.
+
+    With a table, it must be a new offer or accept the other side's last one. Without, it must be neither.
+    """
     if table is None:
         return move.kind not in ("offer", "accept")
-    offers = [each for each in said if each.kind == "offer"]
+    offers = [each for each in moves if each.kind == "offer"]
     if move.kind == "accept":
         return bool(offers) and offers[-1].speaker != move.speaker and offers[-1].option == move.option
     return move.kind == "offer" and move.option in set(table.options) - {each.option for each in offers}

@@ -1,30 +1,34 @@
-"""What every result says about itself, so that a stranger can check it. Pure."""
+"""Tally the ballots and build the certificate with which anybody can verify the result."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import replace
 
-from negotiation.charter import Charter
-from negotiation.failures import MOST_FAILURES, Failure
+import numpy as np
+
+from negotiation.config import RoomConfig
 from negotiation.options.opinions import Opinions
-from negotiation.tally.bargain import lay_table
-from negotiation.tally.explanation import explain
-from negotiation.tally.flips import flips
-from negotiation.tally.proceedings import Proceedings
+from negotiation.tally.bargain import build_table
+from negotiation.tally.explanation import explain_verdict
+from negotiation.tally.inputs import TallyInput
 from negotiation.tally.voting_rules import (
     BallotMatrix,
-    Lot,
-    Points,
-    Result,
-    approval,
-    condorcet,
-    count,
-    decide,
-    least_cost,
-    schulze,
-    star,
+    FloatArray,
+    RuleResult,
+    TieBreaker,
+    build_matrix,
+    find_condorcet_winner,
+    select_winner,
+    tally_approval,
+    tally_least_cost,
+    tally_schulze,
+    tally_star,
 )
 from parley.ballots import (
+    NO_OPINION,
     Absence,
+    Ballot,
     Certificate,
+    Flip,
     Move,
     Prediction,
     Regret,
@@ -32,185 +36,268 @@ from parley.ballots import (
     VetoRecord,
     Winners,
 )
-from parley.labels import spoken_label
 from parley.outcomes import Outcome
 
+type WinnerFunction = Callable[[BallotMatrix], str]
+"""Returns the ID of the winning option under the room's rule."""
 
-def pronounce(held: Proceedings) -> Verdict:
-    """The verdict of these proceedings. The same ballots give the same verdict, in whatever order they came."""
-    charter = held.charter
-    ids = [option.id for option in held.options]
-    counted = count(ids, held.ballots)
-    lot = Lot(ids, charter.chance("lot"))
-    outcome = _outcome(held, counted)
-    result = _result(charter, counted, lot, held.moves) if outcome == "decided" else None
-    certificate = _certificate(held, counted, result, lot)
-    winner = None if result is None else next(option for option in held.options if option.id == result.winner)
+_MAX_RIVALS = 3
+_FLIP_TEMPLATES = {
+    "swap": "{option} would win if {people} swapped their scores for it and the current winner.",
+    "absence": "{option} would win without the ballot of {people}.",
+    "veto": "{option} would win if {people} did not veto it.",
+}
+
+
+def tally_ballots(inputs: TallyInput) -> Verdict:
+    """Apply the room's voting rule and return the verdict with its certificate and explanation.
+
+    The order of the ballots does not affect the result.
+    """
+    config = inputs.config
+    ids = [option.id for option in inputs.options]
+    matrix = build_matrix(ids, inputs.ballots)
+    tie_breaker = TieBreaker(ids, config.make_rng("lot"))
+    outcome = _determine_outcome(inputs, matrix)
+    result = _apply_rule(config, matrix, tie_breaker, inputs.moves) if outcome == "decided" else None
+    certificate = _build_certificate(inputs, matrix, result, tie_breaker)
+    winner = None if result is None else next(option for option in inputs.options if option.id == result.winner)
     verdict = Verdict(outcome=outcome, winner=winner, explanation="", certificate=certificate)
-    return verdict.model_copy(update={"explanation": explain(held, verdict)})
+    return verdict.model_copy(update={"explanation": explain_verdict(inputs, verdict)})
 
 
-def _result(charter: Charter, counted: BallotMatrix, lot: Lot, moves: Sequence[Move] = ()) -> Result:
-    """Of a count with a ballot and a standing option. A bargain has no margin."""
-    if charter.mode == "bargain" and (table := lay_table(counted, lot)) is not None:
-        deal = table.agreed(moves) or table.compromise
-        return Result(deal, (deal,), 0.0, table.drawn if deal == table.compromise else ())
-    result = decide(counted, charter.rule, lot)
+def _apply_rule(
+    config: RoomConfig, matrix: BallotMatrix, tie_breaker: TieBreaker, moves: Sequence[Move] = ()
+) -> RuleResult:
+    """Requires a ballot and an option without a veto. A bargain has no margin."""
+    if config.mode == "bargain" and (table := build_table(matrix, tie_breaker)) is not None:
+        deal = table.find_agreement(moves) or table.compromise
+        return RuleResult(deal, (deal,), 0.0, table.drawn if deal == table.compromise else ())
+    result = select_winner(matrix, config.rule, tie_breaker)
     assert result is not None
     return result
 
 
-def set_aside(charter: Charter, failure: Failure, absences: Sequence[Absence], present: int) -> Verdict:
-    """The verdict of a room that cannot be carried on: it says why, and nothing about options."""
-    explanation = (
-        f"Nothing was decided: the room failed {MOST_FAILURES} times in the same way ({failure.code}, {failure.error}) "
-        "and was set aside. The fault is the house's, and its log tells more. Ask again, with fewer issues or options."
-    )
-    certificate = _build_blank_certificate(charter, absences, present)
-    return Verdict(outcome="set_aside", winner=None, explanation=explanation, certificate=certificate)
-
-
-def build_cancellation(charter: Charter) -> Verdict:
-    """Build the verdict of a cancelled room. It replaces any earlier decision."""
-    certificate = _build_blank_certificate(charter, (), 0)
-    return Verdict(outcome="cancelled", winner=None, explanation="The room was cancelled.", certificate=certificate)
-
-
-def _build_blank_certificate(charter: Charter, absences: Sequence[Absence], present: int) -> Certificate:
+def build_blank_certificate(config: RoomConfig, absences: Sequence[Absence], present: int) -> Certificate:
+    """Build the certificate of a round that ended without a tally after `present` ballots."""
     return Certificate(
-        rule=charter.rule,
+        rule=config.rule,
         winners=Winners(star=None, schulze=None, approval=None, condorcet=None),
         contested=False,
         margin=0.0,
         vetoes=(),
         absences=tuple(absences),
-        quorum=charter.quorum,
+        quorum=config.quorum,
         present=present,
         pareto=None,
         dominated_by=None,
         regrets=(),
-        seed=charter.seed,
+        seed=config.seed,
         lot=(),
-        charter_hash=charter.hash,
+        charter_hash=config.hash,
         predicted_share=0.0,
     )
 
 
-def _outcome(held: Proceedings, counted: BallotMatrix) -> Outcome:
-    if held.overrun:
+def _determine_outcome(inputs: TallyInput, matrix: BallotMatrix) -> Outcome:
+    if inputs.overrun:
         return "all_vetoed"
-    if not held.options:
-        return "no_quorum" if held.absences and len(held.positions) < held.charter.quorum else "no_candidates"
-    if len(held.ballots) < held.charter.quorum:
+    if not inputs.options:
+        return "no_quorum" if inputs.absences and len(inputs.positions) < inputs.config.quorum else "no_candidates"
+    if len(inputs.ballots) < inputs.config.quorum:
         return "no_quorum"
-    return "decided" if counted.options else "all_vetoed"
+    return "decided" if matrix.options else "all_vetoed"
 
 
-def _certificate(held: Proceedings, counted: BallotMatrix, result: Result | None, lot: Lot) -> Certificate:
-    ballots = held.ballots
-    witness = None if result is None else dominator(counted.options, counted.liking(held.charter.rule), result.winner)
-    winners = _winners(counted, result, lot)
+def _build_certificate(
+    inputs: TallyInput, matrix: BallotMatrix, result: RuleResult | None, tie_breaker: TieBreaker
+) -> Certificate:
+    ballots = inputs.ballots
+    witness = (
+        None
+        if result is None
+        else find_dominator(matrix.options, matrix.get_utilities(inputs.config.rule), result.winner)
+    )
+    winners = _compare_rules(matrix, result, tie_breaker)
     return Certificate(
-        rule=held.charter.rule,
+        rule=inputs.config.rule,
         winners=winners,
-        contested=result is not None and _contested(winners, result.winner),
+        contested=result is not None and _is_contested(winners, result.winner),
         margin=0.0 if result is None else result.margin,
-        vetoes=_vetoes(held),
-        absences=tuple(sorted(held.absences, key=lambda each: (each.phase, each.person))),
-        quorum=held.charter.quorum,
+        vetoes=_list_vetoes(inputs),
+        absences=tuple(sorted(inputs.absences, key=lambda each: (each.phase, each.person))),
+        quorum=inputs.config.quorum,
         present=len(ballots),
         pareto=None if result is None else witness is None,
         dominated_by=witness,
-        regrets=() if result is None else _regrets(held.charter, counted, result.winner),
-        seed=held.charter.seed,
+        regrets=() if result is None else _compute_regrets(inputs.config, matrix, result.winner),
+        seed=inputs.config.seed,
         lot=() if result is None else result.drawn,
-        charter_hash=held.charter.hash,
+        charter_hash=inputs.config.hash,
         predicted_share=sum(ballot.predicted for ballot in ballots) / len(ballots) if ballots else 0.0,
-        predictions=_predictions(held),
-        flips=() if result is None else flips(held, counted, lambda other: _result(held.charter, other, lot).winner),
-        struck=_list_struck(held),
+        predictions=_list_predictions(inputs),
+        flips=()
+        if result is None
+        else _find_flips(inputs, matrix, lambda other: _apply_rule(inputs.config, other, tie_breaker).winner),
+        struck=_list_struck(inputs),
     )
 
 
-def _winners(counted: BallotMatrix, result: Result | None, lot: Lot) -> Winners:
-    """Under every rule; where a rule is level between the room's winner and others, it names the room's winner."""
+def _compare_rules(matrix: BallotMatrix, result: RuleResult | None, tie_breaker: TieBreaker) -> Winners:
+    """Return each rule's winner. A rule that ties the room's winner with others reports the room's."""
     if result is None:
         return Winners(star=None, schulze=None, approval=None, condorcet=None)
 
-    def named(other: Result) -> str:
+    def pick(other: RuleResult) -> str:
         return result.winner if result.winner in other.tied else other.winner
 
     return Winners(
-        star=named(star(counted, lot)),
-        schulze=named(schulze(counted, lot)),
-        approval=named(approval(counted, lot)),
-        condorcet=condorcet(counted),
-        least_cost=named(least_cost(counted, lot)) if counted.costs.any() else None,
+        star=pick(tally_star(matrix, tie_breaker)),
+        schulze=pick(tally_schulze(matrix, tie_breaker)),
+        approval=pick(tally_approval(matrix, tie_breaker)),
+        condorcet=find_condorcet_winner(matrix),
+        least_cost=pick(tally_least_cost(matrix, tie_breaker)) if matrix.costs.any() else None,
     )
 
 
-def _contested(names: Winners, winner: str) -> bool:
-    """Whether a rule would have chosen another option outright, or another one beats all one against one."""
+def _is_contested(names: Winners, winner: str) -> bool:
     return {names.star, names.schulze, names.approval, names.condorcet or winner} != {winner}
 
 
-def _list_struck(held: Proceedings) -> tuple[VetoRecord, ...]:
+def _list_struck(inputs: TallyInput) -> tuple[VetoRecord, ...]:
     records = [
-        VetoRecord(person=ballot.person, option=stance.option, veto=veto, label=held.label(stance.option))
-        for ballot in held.ballots
+        VetoRecord(person=ballot.person, option=stance.option, veto=veto, label=inputs.labels[stance.option])
+        for ballot in inputs.ballots
         for stance in ballot.stances
         if (veto := stance.struck)
     ]
     return tuple(sorted(records, key=lambda each: (each.person, each.option)))
 
 
-def _vetoes(held: Proceedings) -> tuple[VetoRecord, ...]:
-    """Of the ballots, by option; and of the positions, by candidate, where a candidate was kept out of the pool."""
-    labels = {option.id: spoken_label(option, held.proposal.issues) for option in held.options}
+def _list_vetoes(inputs: TallyInput) -> tuple[VetoRecord, ...]:
+    """List vetoes against options, then those against candidates that never reached the pool."""
+    labels = inputs.labels
     records = [
         VetoRecord(person=ballot.person, option=stance.option, veto=stance.veto, label=labels.get(stance.option, ""))
-        for ballot in sorted(held.ballots, key=lambda each: each.person)
+        for ballot in sorted(inputs.ballots, key=lambda each: each.person)
         for stance in ballot.stances
         if stance.veto is not None
     ]
-    shown = {(c.issue, each.id) for option in held.options for c in option.choices for each in c.candidates}
-    opinions = Opinions(held.proposal, held.positions)
-    for issue in held.proposal.issues:
+    shown = {(c.issue, each.id) for option in inputs.options for c in option.choices for each in c.candidates}
+    opinions = Opinions(inputs.proposal, inputs.positions)
+    for issue in inputs.proposal.issues:
         for candidate in issue.candidates:
             if (issue.name, candidate.id) in shown:
                 continue
-            for person in opinions.vetoers(issue, candidate.id):
-                stance = opinions.stance(person, issue.name, candidate.id)
+            for person in opinions.list_vetoers(issue, candidate.id):
+                stance = opinions.find_stance(person, issue.name, candidate.id)
                 if stance is not None and stance.veto is not None:
                     record = VetoRecord(person=person, option=candidate.id, veto=stance.veto, label=candidate.label)
                     records.append(record)
     return tuple(records)
 
 
-def dominator(options: Sequence[str], liking: Points, winner: str) -> str | None:
-    """An option that nobody likes less than the winner and somebody likes more; the first in order, or None."""
-    won = liking[:, [options.index(winner)]]
-    dominates = (liking >= won).all(axis=0) & (liking > won).any(axis=0)
+def find_dominator(options: Sequence[str], utilities: FloatArray, winner: str) -> str | None:
+    """Return the first option that Pareto-dominates `winner`, or None.
+
+    Args:
+        options: Option IDs in column order.
+        utilities: Shape (voters, options); higher is better.
+        winner: One of `options`.
+    """
+    won = utilities[:, [options.index(winner)]]
+    dominates = (utilities >= won).all(axis=0) & (utilities > won).any(axis=0)
     return next((option for option, better in zip(options, dominates, strict=True) if better), None)
 
 
-def _regrets(charter: Charter, counted: BallotMatrix, winner: str) -> tuple[Regret, ...]:
-    """How far the winner is from what each person could have had best among the options that stand."""
-    liking = counted.liking(charter.rule)
-    at = counted.options.index(winner)
+def _compute_regrets(config: RoomConfig, matrix: BallotMatrix, winner: str) -> tuple[Regret, ...]:
+    utilities = matrix.get_utilities(config.rule)
+    at = matrix.options.index(winner)
     regrets: list[Regret] = []
-    for row, person in enumerate(counted.people):
-        best = at if liking[row, at] >= liking[row].max() else int(liking[row].argmax())
-        points = round(float(liking[row, best] - liking[row, at]), 9)
-        regrets.append(Regret(person=person, points=points, own_best=counted.options[best]))
+    for row, person in enumerate(matrix.people):
+        best = at if utilities[row, at] >= utilities[row].max() else int(utilities[row].argmax())
+        points = round(float(utilities[row, best] - utilities[row, at]), 9)
+        regrets.append(Regret(person=person, points=points, own_best=matrix.options[best]))
     return tuple(regrets)
 
 
-def _predictions(held: Proceedings) -> tuple[Prediction, ...]:
-    guessed = {
-        (ballot.person, each.option): each for ballot in held.ballots for each in ballot.stances if each.predicted
+def _list_predictions(inputs: TallyInput) -> tuple[Prediction, ...]:
+    predicted = {
+        (ballot.person, each.option): each for ballot in inputs.ballots for each in ballot.stances if each.predicted
     }
     return tuple(
         Prediction(person=person, option=option, score=each.score, confidence=each.confidence)
-        for (person, option), each in sorted(guessed.items())
+        for (person, option), each in sorted(predicted.items())
     )
+
+
+def _find_flips(inputs: TallyInput, matrix: BallotMatrix, winner: WinnerFunction) -> tuple[Flip, ...]:
+    """Find changes that give another winner by recounting: swapped scores, abstentions and lifted vetoes."""
+    won = winner(matrix)
+    swaps = sorted(_try_swaps(matrix, matrix.get_utilities(inputs.config.rule), winner), key=lambda each: len(each[0]))[
+        :1
+    ]
+    found = {
+        "swap": swaps,
+        "absence": _try_abstentions(matrix, winner),
+        "veto": _try_lifting_vetoes(inputs, matrix, winner),
+    }
+    return tuple(
+        _build_flip(inputs, by, people, option) for by in found for people, option in found[by] if option != won
+    )
+
+
+def _build_flip(inputs: TallyInput, by: str, people: Sequence[str], option: str) -> Flip:
+    text = _FLIP_TEMPLATES[by].format(option=inputs.labels[option], people=" and ".join(map(inputs.get_name, people)))
+    return Flip.model_validate({"by": by, "people": people, "option": option, "text": text})
+
+
+def _try_swaps(
+    matrix: BallotMatrix, utilities: FloatArray, winner: WinnerFunction
+) -> Iterator[tuple[Sequence[str], str]]:
+    """For each close rival, switch the winner's supporters over, strongest first, until the rival wins."""
+    won = matrix.options.index(winner(matrix))
+    rivals = [at for at in map(int, np.argsort(-utilities.sum(axis=0).round(9), kind="stable")) if at != won]
+    for rival in rivals[:_MAX_RIVALS]:
+        lead = utilities[:, won] - utilities[:, rival]
+        backers = [row for row in map(int, np.argsort(-lead, kind="stable")) if lead[row] > 0]
+        scores, costs = matrix.scores.copy(), matrix.costs.copy()
+        for changed, row in enumerate(backers, start=1):
+            for values in (scores, costs):
+                values[row, [won, rival]] = values[row, [rival, won]]
+            if winner(replace(matrix, scores=scores, costs=costs)) == matrix.options[rival]:
+                yield sorted(matrix.people[each] for each in backers[:changed]), matrix.options[rival]
+                break
+
+
+def _try_abstentions(matrix: BallotMatrix, winner: WinnerFunction) -> Iterator[tuple[Sequence[str], str]]:
+    """Recount without each voter's scores. Their vetoes still apply."""
+    for person in matrix.people if len(matrix.people) > 1 else ():
+        rows = [row for row, each in enumerate(matrix.people) if each != person]
+        others = tuple(matrix.people[row] for row in rows)
+        yield [person], winner(BallotMatrix(others, matrix.options, matrix.scores[rows], matrix.costs[rows]))
+
+
+def _try_lifting_vetoes(
+    inputs: TallyInput, matrix: BallotMatrix, winner: WinnerFunction
+) -> Iterator[tuple[Sequence[str], str]]:
+    """Recount without each voter's vetoes, using the scores from before others conceded to them."""
+    ids = [option.id for option in inputs.options]
+    sealed = sorted(map(_undo_revision, inputs.ballots), key=lambda each: each.person)
+    for ballot in sealed:
+        if vetoed := {stance.option for stance in ballot.stances if stance.veto}:
+            unopposed = _update_stances(ballot, {each: {"veto": None, "score": NO_OPINION} for each in vetoed})
+            won = winner(build_matrix(ids, [unopposed if each is ballot else each for each in sealed]))
+            if won in vetoed and won not in matrix.options:
+                yield [ballot.person], won
+
+
+def _undo_revision(ballot: Ballot) -> Ballot:
+    return _update_stances(ballot, {change.option: {"score": change.before} for change in ballot.changes})
+
+
+def _update_stances(ballot: Ballot, updates: Mapping[str, Mapping[str, float | None]]) -> Ballot:
+    stances = (
+        each.model_copy(update=updates[each.option]) if each.option in updates else each for each in ballot.stances
+    )
+    return ballot.model_copy(update={"stances": tuple(stances)})

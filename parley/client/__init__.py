@@ -1,31 +1,37 @@
-"""Parley's HTTP API as typed methods, sync and async.
+"""A typed client for Parley's HTTP API, in sync and async versions.
 
     with Client("http://127.0.0.1:8000", token=token) as parley:
         room = parley.open_room(project="bbq", question="Which day?", participants=["ana", "ben"])
         print(parley.wait_for_verdict(room.room_id).winner)
 
-`operations.py` and `models.py` are made from the OpenAPI document: `make client`.
+`make client` generates `operations.py` and `models.py` from the OpenAPI document.
 """
 
-from parley.client.calls import Problem, Unanswered
+from parley.client.calls import ClientError, Problem
 from parley.client.operations import Operations
 from parley.client.sse import ServerEvent
-from parley.client.transports import AsyncTransport, Patience, SyncTransport
+from parley.client.transports import AsyncTransport, SyncTransport, Timeouts
 
-__all__ = ["AsyncClient", "Client", "Patience", "Problem", "ServerEvent", "Unanswered"]
+__all__ = ["AsyncClient", "Client", "ClientError", "Problem", "ServerEvent", "Timeouts"]
 
 
 class _Methods(Operations):
-    wait_for_upload = Operations.upload_status.until(lambda upload: upload.done)
-    """The upload, once each of its files is ingested or set aside."""
+    wait_for_upload = Operations.get_upload.until(lambda upload: upload.done)
+    """Poll an upload until each of its files has been ingested or has failed."""
 
-    wait_for_verdict = Operations.room_state.until(lambda room: room.phase == "done")
-    """The room, once it has a verdict that has heard all that was handed in."""
+    wait_for_verdict = Operations.get_room.until(lambda room: room.phase == "done")
+    """Poll a room until its verdict includes all submitted votes and answers."""
+
+    wait_for_room = Operations.get_room.until(lambda room: room.phase == "done" or room.waiting is not None)
+    """Poll a room until it has a verdict or is waiting for people."""
 
 
 class Client(_Methods, SyncTransport):
-    """Every route is a method. Raises Unanswered; Problem where the house said why."""
+    """A blocking client with one method per API route.
+
+    Methods raise `Problem` for an error response, and its base class `ClientError` for any other failure.
+    """
 
 
 class AsyncClient(_Methods, AsyncTransport):
-    """The methods of `Client`, to be awaited; streams of events are for `async for`."""
+    """The asyncio version of `Client`. Await its methods, and read event streams with `async for`."""

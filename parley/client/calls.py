@@ -1,4 +1,4 @@
-"""One call of a route without any I/O: the request its arguments make, and what its answer means."""
+"""Build requests and parse responses. Both transports use this module, which does no network I/O."""
 
 from collections.abc import Generator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
@@ -10,41 +10,54 @@ from urllib.parse import quote
 import httpx
 from pydantic import BaseModel, ConfigDict, TypeAdapter, ValidationError
 
-LEFT_OUT: Any = ...
-"""The default of an argument that is not sent unless it is given: the house's default holds."""
+NOT_GIVEN: Any = ...
+"""Marks an argument that is omitted from the request, so that the server's default applies."""
 
 type File = Path | tuple[str, bytes | IO[bytes]]
-"""A file on the disk, or a name with its content."""
+"""A path, or a file name with its content."""
 
 
 class Model(BaseModel):
-    """Fields that a newer house adds are passed over."""
+    """Base class of the API's schemas. Fields added by a newer server are ignored."""
 
     model_config = ConfigDict(frozen=True, defer_build=True)
 
 
-class Unanswered(Exception):
-    """The house refused, failed, or did not answer in time. The text is fit to be shown as it is."""
+class ClientError(Exception):
+    """A request failed, timed out or returned an invalid response. The message can be shown to users."""
 
 
-class Problem(Unanswered):
-    """A problem+json answer (RFC 9457): what was wrong, the house's code, and what to do about it."""
+class Problem(ClientError):
+    """An error response from the server (RFC 9457).
 
-    def __init__(self, asked: str, status: int, body: Mapping[str, Any]) -> None:
-        super().__init__(asked, status, body)
+    Attributes:
+        status: The HTTP status.
+        code: The machine-readable error code.
+        detail: What went wrong.
+        what_to_do: How to fix it; may be empty.
+    """
+
+    def __init__(self, request: str, status: int, body: Mapping[str, Any]) -> None:
+        super().__init__(request, status, body)
         self.status = status
         self.code, self.detail, self.what_to_do = (str(body.get(key, "")) for key in ("code", "detail", "what_to_do"))
 
     @override
     def __str__(self) -> str:
-        return f"{self.args[0]} was answered with {self.status} {self.code}: {self.detail} {self.what_to_do}".strip()
+        return f"{self.args[0]} failed with {self.status} {self.code}: {self.detail} {self.what_to_do}".strip()
 
 
 @dataclass(frozen=True)
 class Route:
-    """Which arguments go where. Those that neither `path` nor a field here names are the body: JSON, or a form.
+    """Maps a method's arguments to the parts of a request. Unlisted arguments form the JSON or form body.
 
-    `body`: the one argument that is the whole body; `fixed`: arguments that the method sets itself.
+    Attributes:
+        path: A template whose `{placeholders}` are argument names.
+        query: The arguments sent as query parameters.
+        headers: The arguments sent as headers.
+        files: The arguments sent as multipart files.
+        body: The argument that is the entire body, if there is one.
+        fixed: Values that the method always sends.
     """
 
     method: str
@@ -56,68 +69,80 @@ class Route:
     fixed: Mapping[str, object] = field(default_factory=dict[str, object])
 
 
-class Call:
-    """A route with its arguments. Its text is "GET /rooms/4f2a"."""
+class ApiCall:
+    """A route bound to its arguments. `str()` gives, for example, "GET /rooms/4f2a"."""
 
     def __init__(self, route: Route, arguments: Mapping[str, Any]) -> None:
         self.route, rest = route, {name.removesuffix("_"): value for name, value in arguments.items()} | {**route.fixed}
         ids = {name: quote(str(rest.pop(name)), safe="") for name in list(rest) if f"{{{name}}}" in route.path}
         self.path = route.path.format_map(ids)
-        self.headers = {name.replace("_", "-"): str(value) for name, value in _taken(rest, route.headers).items()}
-        self._query, self._files, self._body = _plain(_taken(rest, route.query)), _taken(rest, route.files), rest
+        self.headers = {
+            name.replace("_", "-"): str(value) for name, value in _pop_arguments(rest, route.headers).items()
+        }
+        self._query, self._files, self._body = (
+            _to_json(_pop_arguments(rest, route.query)),
+            _pop_arguments(rest, route.files),
+            rest,
+        )
 
     def __str__(self) -> str:
         return f"{self.route.method} {self.path}"
 
     @contextmanager
-    def request(self, http: httpx.Client | httpx.AsyncClient) -> Generator[httpx.Request]:
-        """For as long as it is sent and its answer read: its files are open, and httpx's errors become Unanswered."""
-        with ExitStack() as opened:
+    def open_request(self, http: httpx.Client | httpx.AsyncClient) -> Generator[httpx.Request]:
+        """Yield the request with its files open. Transport errors in the block become `ClientError`."""
+        with ExitStack() as stack:
             request = http.build_request(
-                self.route.method, self.path, params=self._query, headers=self.headers, **self._content(opened)
+                self.route.method, self.path, params=self._query, headers=self.headers, **self._build_content(stack)
             )
             try:
                 yield request
             except httpx.TransportError as cause:
-                raise Unanswered(f"{request.method} {request.url} got no answer: {cause}") from cause
+                raise ClientError(f"{request.method} {request.url} got no response: {cause}") from cause
 
-    def _content(self, opened: ExitStack) -> dict[str, Any]:
+    def _build_content(self, stack: ExitStack) -> dict[str, Any]:
         if self.route.files:
             parts = [
-                (name, (file.name, opened.enter_context(file.open("rb"))) if isinstance(file, Path) else file)
-                for name, given in self._files.items()
-                for file in cast("list[File]", given if isinstance(given, list) else [given])
+                (name, (file.name, stack.enter_context(file.open("rb"))) if isinstance(file, Path) else file)
+                for name, files in self._files.items()
+                for file in cast("list[File]", files if isinstance(files, list) else [files])
             ]
             return {"files": parts, "data": {name: value for name, value in self._body.items() if value is not None}}
         body = self._body.get(self.route.body) if self.route.body else self._body
         if isinstance(body, bytes):
             return {"content": body}
-        return {"json": _plain(body)} if body or self.route.method in ("POST", "PUT", "PATCH") else {}
+        return {"json": _to_json(body)} if body or self.route.method in ("POST", "PUT", "PATCH") else {}
 
-    def problem(self, response: httpx.Response) -> Problem:
+    def parse_problem(self, response: httpx.Response) -> Problem:
+        """Convert an error response, JSON or plain text, to a `Problem`."""
         is_json = "json" in response.headers.get("content-type", "")
         return Problem(str(self), response.status_code, response.json() if is_json else {"detail": response.text[:500]})
 
-    def result[T](self, response: httpx.Response, shape: TypeAdapter[T]) -> T:
-        """Raises Problem for a refusal, Unanswered for an answer of another shape."""
+    def parse_response[T](self, response: httpx.Response, adapter: TypeAdapter[T]) -> T:
+        """Validate a response body against the route's return type.
+
+        Raises:
+            Problem: The status is not 2xx.
+            ClientError: The body does not match the type.
+        """
         if not response.is_success:
-            raise self.problem(response)
+            raise self.parse_problem(response)
         try:
             if response.status_code == 204:
-                return shape.validate_python(None)
+                return adapter.validate_python(None)
             if "json" in response.headers.get("content-type", ""):
-                return shape.validate_json(response.content, extra="ignore")
-            return shape.validate_python(response.content)
+                return adapter.validate_json(response.content, extra="ignore")
+            return adapter.validate_python(response.content)
         except ValidationError as cause:
-            raise Unanswered(f"{self} was answered in a shape that this client does not know: {cause}") from cause
+            raise ClientError(f"{self} returned a response that does not match its schema: {cause}") from cause
 
 
-def _taken(arguments: dict[str, Any], names: Sequence[str]) -> dict[str, Any]:
+def _pop_arguments(arguments: dict[str, Any], names: Sequence[str]) -> dict[str, Any]:
     return {name: value for name in names if (value := arguments.pop(name, None)) is not None}
 
 
-def _plain(value: Any) -> Any:
-    """As JSON; of models only the fields that somebody set."""
+def _to_json(value: Any) -> Any:
+    """Convert to JSON-compatible values, omitting model fields that were not set."""
     return _ANY.dump_python(value, mode="json", exclude_unset=True)
 
 

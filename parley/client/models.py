@@ -1,5 +1,5 @@
 # Generated from the OpenAPI document by `make client`: do not edit.
-"""The API's shapes."""
+"""The API's request and response schemas."""
 
 from __future__ import annotations
 
@@ -25,20 +25,24 @@ class AccessNeed(Model):
     need: Literal["step_free", "limited_walking", "hearing", "vision", "quiet", "assistance_animal"]
 
 
-class Action(Model):
+class ActionOut(Model):
+    """A recorded action."""
+
     status: Literal["accepted", "done", "cancelled"] = "done"
-    """accepted: it is going to be done"""
+    """`accepted` means that it will be done."""
     note: str = ""
-    """for everybody in the project to read"""
+    """Visible to everybody in the project."""
     person: str | None = None
-    """who told it; null: a program, or the local owner"""
+    """Who recorded it. Null for a program or the local owner."""
     at: datetime
 
 
 class Agreement(Model):
+    """A twin's rolling agreement with its person at one time."""
+
     at: datetime
     top1: float
-    """over the ten decisions up to then"""
+    """Top-1 agreement over the ten decisions up to this time."""
 
 
 class Allergy(Model):
@@ -46,6 +50,18 @@ class Allergy(Model):
 
     type: Literal["allergy"] = "allergy"
     allergen: str
+
+
+class AuthSettingsOut(Model):
+    """How to sign in to this server."""
+
+    required: bool
+    """If false, any request from the server's machine has full access."""
+    issuer: str | None
+    """The token issuer. `local` means that `parley token` issues them."""
+    audience: str
+    client_id: str | None
+    """The web page's OAuth client ID, for the code flow with PKCE."""
 
 
 class Availability(Model):
@@ -67,18 +83,42 @@ class Availability(Model):
 
 
 class CalendarFeed(Model):
+    """A calendar subscription."""
+
     url: str
-    """told only this once; whoever has it can read the feed"""
+    """Shown only once. Anybody who has it can read the feed."""
+
+
+class CallerOut(Model):
+    """The caller's identity, roles and projects."""
+
+    person: str | None
+    """Your UID. Null for a program or the local owner."""
+    registered: bool
+    """If false, call PUT /people/{uid} first."""
+    owner: bool
+    operator: bool
+    plans: list[str]
+    """Projects for which you have a `plan:` role and have been admitted."""
+    awaiting_admission: list[str]
+    """Projects for which you have the role but no admission yet."""
+    planner_id: str | None
+    """The ID under which members admit you. Null without a `plan:` role."""
+    projects: list[str]
+    """Projects that you can access."""
+    invitations: list[Invitation]
 
 
 class CandidateIn(Model):
+    """One possible answer to an issue."""
+
     id: str | None = None
     label: str
     start: datetime | None = None
     end: datetime | None = None
     facts: list[str] = Field(default_factory=list)
     attributes: parley.attributes.OptionAttributes | None = None
-    """takes precedence over the label and the facts"""
+    """Takes precedence over the label and the facts."""
 
 
 class Capacity(Model):
@@ -91,6 +131,8 @@ class Capacity(Model):
 
 
 class ChatOut(Model):
+    """A twin's stored answer."""
+
     kind: Literal["generated", "profile", "search", "unknown", "recorded", "command"] | None = None
     """`generated` by the LLM; looked up in the `profile` or calendar; `search` results, which may not answer the
     question; `unknown`; only what was `recorded`; or the result of a `command`.
@@ -110,14 +152,28 @@ class ChatOut(Model):
     cost: parley.cost.Cost | None = None
 
 
+class ChatSessionPreview(Model):
+    """A person's chat session with their own twin.
+
+    Attributes:     session_id: The session's ID.     opening: The start of their first message.     at: The
+    time of their last message.
+    """
+
+    session_id: str
+    opening: str
+    at: datetime
+
+
 class ChoiceOut(Model):
+    """A recorded choice. `matched` is true if it was the twin's top recommendation."""
+
     id: str
-    """its entry in the profile"""
+    """The ID of the resulting profile entry."""
     person: str
     chosen: str | None
-    """null where the words only turn something down"""
+    """Null if the person only rejected options."""
     recommended: str | None
-    """what the twin had put first"""
+    """The option that the twin ranked first."""
     matched: bool
 
 
@@ -147,18 +203,22 @@ class Completion(Model):
 
 
 class CompletionChoice(Model):
+    """The twin's answer. There is always exactly one."""
+
     message: CompletionMessage
     index: int = 0
     finish_reason: Literal["stop"] = "stop"
 
 
 class CompletionMessage(Model):
+    """One message of a conversation."""
+
     role: str
     content: str | list[ContentPart] | None = None
 
 
 class CompletionUsage(Model):
-    """What the house's language model read and wrote for it: nothing, for a composed answer."""
+    """The LLM tokens spent on the answer. Zero in offline mode."""
 
     prompt_tokens: int = 0
     completion_tokens: int = 0
@@ -173,68 +233,53 @@ class Conditional(Model):
     condition: str
 
 
-class ConfidencesIn(Model):
-    """In the rooms of which projects what a person told in confidence may count. In all others it does not."""
+class ConfidentialProjects(Model):
+    """The projects in whose rooms a person's confidential entries may count."""
 
     projects: list[str]
 
 
 class ConnectionOut(Model):
+    """A connected source and its polling status. Credentials are never included."""
+
     person: str
     kind: str
     name: str
     wanted: dict[str, Any]
     every_s: int | None
-    """null: read once"""
+    """Seconds between polls. Null if it is fetched only once."""
     next_at: datetime | None
     polled_at: datetime | None
     code: str | None
-    """why the last poll failed, for machines"""
+    """Machine-readable cause of the last poll's failure."""
     reason: str | None
-    """why the last poll failed, and what to do"""
+    """Why the last poll failed, and what to do."""
 
 
 class ContentPart(Model):
-    """Pictures, sound and files are passed over."""
+    """One part of a message. Images, audio and files are ignored."""
 
     type: str
     text: str = ""
 
 
 class ContextOut(Model):
+    """The ID of a stored note."""
+
     id: str
 
 
 class CorrectionOut(Model):
+    """The result of a correction."""
+
     id: str
     change: Literal["confirm", "not_me", "not_any_more", "stronger", "weaker", "private", "not_private"]
-    entry: ProfileEntry | None
-    """as it is now; null: gone"""
-
-
-class Counted(Model):
-    """One of a room's verdicts. The whole of it: `?as_of=` its time."""
-
-    count: int
-    at: datetime
-    outcome: Literal[
-        "decided",
-        "decided_by_few",
-        "tied",
-        "split",
-        "no_opinion",
-        "no_candidates",
-        "all_vetoed",
-        "no_quorum",
-        "set_aside",
-        "cancelled",
-    ]
-    winner: str | None
-    changed: str
+    entry: ProfileEntryOut | None
+    """The updated entry, or null if it was removed."""
 
 
 class DeadLetterOut(Model):
-    """A job that was given up. POST /dead-letters/{id}/redrive queues it again."""
+    """A job that failed permanently. POST /dead-letters/{id}/redrive queues it again."""
 
     id: str
     person: str | None
@@ -268,7 +313,7 @@ class DisclosureOverview(Model):
 class EntriesOut(Model):
     """The saved entries, in the order of the request."""
 
-    entries: list[ProfileEntry]
+    entries: list[ProfileEntryOut]
 
 
 class EntryDisclosure(Model):
@@ -313,19 +358,22 @@ class EntryIn(Model):
     """
 
 
-class Examined(Model):
-    """`recalled`: from files and messages alone, without the profile. `told`: the ordinary `answer` rests on it."""
+class ErasureReceipt(Model):
+    """What an erasure removed from each store. It contains none of the erased text."""
 
-    fact: GoldenFact
-    recalled: bool
-    told: bool
-    answer: str
-    abstained: bool
-    """it gave none of its person's words as the answer"""
+    id: str
+    what: Literal["person", "upload", "memory", "context", "source", "forgotten", "room"]
+    at: datetime
+    removed: dict[str, int]
+    """Number of removed items, by store or table."""
+    files_rewritten: bool
+    """Whether the stores' files were compacted to purge the deleted bytes."""
+    remains: list[str]
+    """Where data may remain, and why."""
 
 
 class Excerpt(Model):
-    """A quote and what stands around it; "…" where the file goes on."""
+    """A quote with its surrounding text. "…" marks where the file continues."""
 
     name: str
     before: str
@@ -334,52 +382,52 @@ class Excerpt(Model):
 
 
 class Faithfulness(Model):
-    """The twin's ballots and recommendations beside its person's own decisions. Null: nothing to measure it on
-    yet.
-    """
+    """How well a twin's ballots and recommendations match its person's decisions. Null means no data."""
 
     decisions: int
     top1: float | None
-    """how often its first option was theirs; a tie counts by its share"""
+    """How often the twin's top option was the person's. Ties count in part."""
     kendall_tau: float | None
-    """tau-b of its scores and theirs, -1 to 1, the mean over decisions"""
+    """Mean tau-b between the twin's and the person's scores, -1 to 1."""
     calibration_error: float | None
-    """gap between the chance that its scores gave its first option, and top1"""
+    """Expected calibration error of the probability that the top option is chosen."""
     likeness: float | None
-    """correlation of its scores with other twins' in the same rooms"""
+    """Correlation with other twins' scores in the same rooms."""
     drift: float | None
-    """top1 earlier less top1 lately"""
+    """Earlier minus recent top-1 agreement."""
     alerts: list[str]
     history: list[Agreement]
     ratings: Ratings
 
 
 class FileStatus(Model):
+    """The ingestion status of one file."""
+
     name: str
     state: Literal["queued", "reading", "ingested", "set_aside", "seen"]
-    """seen: by a dry run"""
+    """`set_aside`: ingestion failed. `seen`: parsed by a dry run."""
     code: str | None = None
-    """why it was set aside, for machines"""
+    """Machine-readable cause of the failure."""
     reason: str | None = None
-    """why it was set aside, and what to do"""
+    """Why ingestion failed, and what to do."""
     source: str = ""
-    """what kind of source it turned out to be; empty until it is read"""
+    """The detected source kind. Empty until the file is parsed."""
     items: int = 0
-    """how many things it holds: messages, chunks, events, fields"""
+    """Number of items to store: messages, chunks, events or fields."""
     done: int = 0
-    """how many of them are in the journal"""
+    """Number of items stored in the journal."""
     found: int | None = None
-    """its messages, events, fields or passages; null until it is read"""
+    """Number of messages, events, fields or passages. Null until parsed."""
     owned: int | None = None
-    """how many of these are the person's own"""
+    """How many of those the person wrote."""
     since: datetime | None = None
-    """when the first of them is from"""
+    """Time of the earliest item."""
     until: datetime | None = None
-    """when the last of them is from"""
+    """Time of the latest item."""
     left_out: list[str] = Field(default_factory=list)
-    """what of it was not read, and why"""
+    """Parts that were skipped, with reasons."""
     warning: str | None = None
-    """Set after a fallback or rejection, or if it has no own words."""
+    """Set after a fallback or a rejection, or if the person wrote none of it."""
     rejected: dict[str, int] = Field(default_factory=dict)
     """Extraction results that failed a check, by reason."""
     fallbacks: list[parley.fallback.Fallback] = Field(default_factory=list)
@@ -387,41 +435,61 @@ class FileStatus(Model):
 
 
 class GoldenFact(Model):
-    """Asked `question`, the twin has to find where its person `said` these words. They are not given to it."""
+    """A test case: given only `question`, the twin must find the person's words in `said`."""
 
     question: str
     said: str
     ended: bool = False
-    """it is so no more: the twin is right when it does not tell it"""
+    """The fact no longer holds, so the twin must not state it."""
+
+
+class GoldenFactResult(Model):
+    """The result of testing one fact.
+
+    Attributes:     recalled: Retrieval found it in files or messages, without the profile.     told: The answer
+    states or cites it.
+    """
+
+    fact: GoldenFact
+    recalled: bool
+    told: bool
+    answer: str
+    abstained: bool
+    """The answer cites none of the person's own words."""
 
 
 class Health(Model):
+    """The server's health. `stores` says which stores responded."""
+
     status: Literal["ok", "degraded"]
-    lag: Lag
+    lag: ProjectionLag
     stores: dict[str, bool]
     model: str
-    """the language model, or 'composed' when twins answer by code"""
+    """The LLM's name, or `composed` in offline mode."""
     abilities: dict[str, bool] = Field(default_factory=dict)
-    """Whether the model passed `make doctor`'s test of each language job; a failed job runs offline"""
+    """Whether the LLM passed `parley doctor` for each language job. Failed jobs run offline."""
     version: str
     last_success: dict[str, datetime | None] = Field(default_factory=dict)
-    """of nightly work, polls and reconciliation"""
+    """When each periodic task last succeeded."""
 
 
-class Imported(Model):
+class ImportOut(Model):
+    """The result of importing an export."""
+
     person: str
     files: int
-    """that were new here"""
+    """Number of new files."""
     events: int
-    """that were new here"""
+    """Number of new journal events."""
     done: bool
-    """false: the twin is still taking them in; its profile's stats say how far it is"""
+    """False while the twin is still processing. The profile's `stats` show progress."""
 
 
 class IngestionOut(Model):
-    """How far a person's files and sources are read. `sources` are by kind; "unread" are those nobody has opened.
+    """A person's ingestion progress.
 
-    `names_waiting`: texts that were read, but not yet looked through for the names in them.
+    `sources` is keyed by source kind, with `unread` for files not parsed yet. `names_waiting` counts the texts
+    that await entity extraction.
     """
 
     person: str
@@ -432,7 +500,7 @@ class IngestionOut(Model):
 
 
 class Invitation(Model):
-    """To the project `id`, whose `members` would be one's fellows."""
+    """An invitation to the project `id`, with its current members."""
 
     id: str
     title: str
@@ -440,22 +508,24 @@ class Invitation(Model):
 
 
 class IssueIn(Model):
+    """One thing to decide, such as the day or the venue."""
+
     name: str
     kind: Literal["choice", "subset", "day", "assignment"] | None = None
-    """left out: read from the name and the options"""
+    """If omitted, inferred from the name and the options."""
     options: list[CandidateIn] | None = None
-    """left out: the twins propose"""
+    """If omitted, the twins propose some."""
     attendees: list[str] = Field(default_factory=list)
     hours: float | None = None
-    """of a task: how long it takes"""
+    """For a task: how long it takes."""
     seats: int | None = None
-    """of a subset: how many are to be in it"""
+    """For a subset: how many items to select."""
     personal: bool = False
-    """of a subset: each may leave a member out, so contested ones are optional"""
+    """For a subset: each person may skip an item, so contested items become optional."""
 
 
 class JobsOut(Model):
-    """The queue: jobs that wait, that wait for a later try, that are under way; and what was given up."""
+    """Job counts: ready (`waiting`), scheduled for a retry (`later`), running and dead-lettered."""
 
     waiting: int
     later: int
@@ -464,88 +534,56 @@ class JobsOut(Model):
 
 
 class JoinedProject(Model):
+    """A project as one of its members sees it."""
+
     id: str
     title: str
     members: dict[str, str]
-    """uid -> name"""
+    """Names by UID."""
     invited: list[str]
-    """yet to answer; a PUT of the project without them withdraws that"""
+    """Pending invitations. Omit one in a PUT of the project to withdraw it."""
     confided: bool
-    """what the person told in confidence counts in its rooms"""
-
-
-class Lag(Model):
-    rows: int
-    """outbox rows that the views have not seen"""
-    oldest_s: float
-    """age of the oldest of them, in seconds"""
-    attempts: int = 0
-    """failures of the one that failed most often; it is tried again for ever"""
-    error: str | None = None
-    """the code of its last failure; the log has the rest"""
+    """Whether the person's confidential entries count in its rooms."""
 
 
 class LoggedDisclosure(Model):
-    """What a twin disclosed in one room, over all of its counts."""
+    """What a twin disclosed in one room, over all of its rounds."""
 
     room_id: str
     project: str
     at: datetime
     question: str | None
-    """null if the room was deleted"""
+    """Null if the room was deleted."""
     audience: list[str]
-    """Who could read it, beside a planner that opened the room"""
+    """Who could read it, beside a planner that opened the room."""
     open_ballot: bool
     named: list[str]
-    """The entries that were given as a reason or proposed"""
+    """The entries that were given as a reason or proposed."""
     checked: list[str]
-    """The constraints that options were checked against, without being named"""
+    """The constraints that options were checked against, without being named."""
 
 
 class Manner(Model):
-    """Each from -1 to 1, 0 the usual: terse to expansive, casual to formal, never greeting to always."""
+    """A speaking style. Each axis runs from -1 (terse, casual, never greets) through 0 to 1."""
 
     length: float = 0.0
     formality: float = 0.0
     greeting: float = 0.0
 
 
-class Me(Model):
-    person: str | None
-    """your uid; null for a program and for the local owner"""
-    registered: bool
-    """false: PUT /people/{uid} comes first"""
-    owner: bool
-    operator: bool
-    plans: list[str]
-    """projects for which your token has a `plan:` role and that have admitted you"""
-    awaiting_admission: list[str]
-    """projects for which it has the role, but no admission"""
-    planner_id: str | None
-    """what a member admits you as; null without a `plan:` role"""
-    projects: list[str]
-    """projects that you may see"""
-    invitations: list[Invitation]
-
-
 class ModelUsage(Model):
+    """A person's LLM usage and daily budget."""
+
     tokens_per_day: int
-    """the budget; beyond it the twin works as without a model until 00:00 UTC"""
+    """The budget. Once it is spent, the twin works offline until 00:00 UTC."""
     tokens_left: int
     today: parley.cost.Cost
     days: dict[str, parley.cost.Cost]
-    """of the last 31, those on which the model was needed"""
-
-
-class Note(Model):
-    """What all members of a project were told."""
-
-    id: str
-    text: str
+    """Usage over the last 31 days. Days without any are omitted."""
 
 
 class Notice(Model):
-    """Something that only this person is told.
+    """A warning that only this person can see.
 
     `probing`: a room came close to measuring a constraint, so the twin left the answer to them. `conflict`: a
     room chose an option that may break a constraint which was not allowed to count there.
@@ -555,11 +593,13 @@ class Notice(Model):
     room_id: str
     project: str
     entry: str
-    """The constraint's ID"""
+    """The constraint's ID."""
     text: str
 
 
 class OpenProposal(Model):
+    """A question that has no verdict yet."""
+
     proposal_id: str
     room_id: str
     project: str
@@ -576,8 +616,10 @@ class Opinion(Model):
 
 
 class OptionAnswerOut(Model):
+    """A recorded answer."""
+
     id: str
-    """its entry in the profile"""
+    """The ID of the resulting profile entry."""
 
 
 class OptionTotal(Model):
@@ -595,6 +637,8 @@ class OptionTotal(Model):
 
 
 class OwnCertificate(Model):
+    """A room's certificate, with the evidence behind your own vetoes."""
+
     certificate: parley.ballots.Certificate
     own_vetoes: list[OwnVeto]
 
@@ -603,26 +647,26 @@ class OwnReason(Model):
     """One piece of evidence behind a score."""
 
     description: str
-    """The profile entry in words; empty for a passage or an appointment"""
+    """The profile entry in words; empty for a passage or an appointment."""
     evidence: parley.records.Evidence
 
 
 class OwnStance(Model):
-    """What a twin made of one candidate, and why."""
+    """A twin's score for one candidate, with the reasons."""
 
     issue: str
     candidate: str
     label: str
     score: float
-    """From 0 to 5; 2.5 is no opinion"""
+    """From 0 to 5; 2.5 is no opinion."""
     status: Literal["met", "violated", "unknown"]
     reasons: list[OwnReason]
     disclosed: list[str]
-    """The reasons that others were given"""
+    """The reasons that others were given."""
 
 
 class OwnVeto(Model):
-    """`reason` is all that others are told. `evidence` is null for a no that the person gave a room themselves."""
+    """One of your vetoes. Others see at most `reason`. `evidence` is null if you vetoed in person."""
 
     option: str
     label: str
@@ -631,7 +675,11 @@ class OwnVeto(Model):
 
 
 class Person(Model):
-    """`aliases` are other names they go by in texts; `timezone` is an IANA name: Europe/Lisbon."""
+    """A person who has a twin.
+
+    Attributes:     uid: Their ID.     name: Their display name.     aliases: Other names that identify them in
+    imported text.     timezone: An IANA name, such as Europe/Lisbon.
+    """
 
     uid: str
     name: str
@@ -640,15 +688,20 @@ class Person(Model):
 
 
 class PersonOut(Model):
+    """A stored person."""
+
     name: str
     aliases: list[str] = Field(default_factory=list)
     timezone: str = "UTC"
-    """IANA name; floating times in this person's files are in it"""
+    """IANA time zone, used for times that have none in the person's files."""
     uid: str
 
 
 class PersonalFact(Model):
-    """Anything else that is true of the person. A later fact replaces one with the same `attribute` ("home")."""
+    """Anything else that is true of the person.
+
+    A later fact replaces one with the same `attribute` ("home").
+    """
 
     type: Literal["fact"] = "fact"
     text: str
@@ -661,7 +714,7 @@ class Planner(Model):
     id: str
     """`planner_id` in the planner's own GET /me"""
     admitted_by: str | None
-    """the member whose leaving ends the admission; null: the local owner"""
+    """The admission ends when this member leaves. Null for the owner."""
 
 
 class Preference(Model):
@@ -706,7 +759,7 @@ class PriceLimitOutput(Model):
     ) = None
 
 
-class ProfileEntry(Model):
+class ProfileEntryOut(Model):
     """A statement, a choice or a calendar routine. `kind`, `object`, `polarity` and `strength` summarise `value`."""
 
     id: str
@@ -737,7 +790,7 @@ class ProfileEntry(Model):
     confidence: float
     """A rough weight, not a probability: it grows with repetition, and is 1 if confirmed."""
     confirmed: bool
-    """its person has confirmed or corrected it"""
+    """Whether the person has confirmed or corrected it."""
     private: bool
     valid_from: datetime
     valid_until: datetime | None = None
@@ -747,46 +800,86 @@ class ProfileEntry(Model):
     evidence: parley.records.Evidence
     private_about: Literal["health", "money", "beliefs", "law", "other"] | None = None
     ranked: int | None = None
-    """its place in an order that its person gave, from 1"""
+    """Its position in a ranking by the person, from 1."""
 
 
 class ProfileOut(Model):
+    """What a twin knows about its person."""
+
     person: str
     name: str
     voice: str
-    """how they write, in words; empty while too little is known"""
+    """A description of their writing style. Empty until there is enough text."""
     style: dict[str, Any]
-    """how they write, in numbers: parley/style says what each is"""
-    entries: list[ProfileEntry]
+    """Measurements of their writing style."""
+    entries: list[ProfileEntryOut]
     manner: Manner
-    """how the twin speaks: by their writing and their ratings"""
+    """The twin's speaking style, based on their writing and ratings."""
     tendencies: list[str]
-    """how they tend to decide, from their own decisions"""
+    """Patterns in their own decisions."""
     faithfulness: Faithfulness
     stats: ProfileStats
 
 
 class ProfileStats(Model):
+    """Counts of what a twin knows."""
+
     entries: int
     superseded: int
     documents: int
     chat_turns: int
     busy_times: int
     position: int
-    """events of this person's journal that are in both views"""
+    """Journal events projected to both the memory store and the graph."""
     head: int
-    """events of this person's journal"""
+    """Total events in the person's journal."""
+
+
+class ProjectNote(Model):
+    """A note shared with all members of a project."""
+
+    id: str
+    text: str
 
 
 class ProjectOut(Model):
+    """A stored project."""
+
     title: str
     members: list[str]
     id: str
     invited: list[str] = Field(default_factory=list)
-    """who has not said yes yet"""
+    """People who have not accepted their invitation yet."""
+
+
+class ProjectionCounts(Model):
+    """A projection compared with the journal.
+
+    Attributes:     held: The number of its entries.     missing: Entries that the journal has and it lacks.
+    stray: Entries that it has and the journal lacks.
+    """
+
+    held: int
+    missing: int
+    stray: int
+
+
+class ProjectionLag(Model):
+    """How far the memory store and the graph are behind the journal."""
+
+    rows: int
+    """Outbox rows not yet projected."""
+    oldest_s: float
+    """Age of the oldest such row, in seconds."""
+    attempts: int = 0
+    """The highest failure count of any row. Rows are retried indefinitely."""
+    error: str | None = None
+    """The code of that row's last failure. Details are in the log."""
 
 
 class ProposalStatus(Model):
+    """A proposal's outcome and visible votes at one point in time."""
+
     proposal_id: str
     room_id: str
     question: str
@@ -798,71 +891,61 @@ class ProposalStatus(Model):
 
 
 class RatingOut(Model):
+    """A recorded rating."""
+
     id: str
     manner: Manner
-    """how the twin speaks from now on"""
+    """The twin's updated speaking style."""
 
 
 class Ratings(Model):
-    """Means from 1 to 5."""
+    """The number of rated answers, and their mean ratings from 1 to 5."""
 
     count: int
     content: float | None
     voice: float | None
 
 
-class Receipt(Model):
-    """What was removed where. It holds no word of what was erased, and is given again when the same is asked
-    again.
-    """
-
-    id: str
-    what: Literal["person", "upload", "memory", "context", "source", "forgotten", "room"]
-    at: datetime
-    removed: dict[str, int]
-    """store or table -> how many things went there"""
-    files_rewritten: bool
-    """the stores' files were written anew, without the deleted bytes"""
-    remains: list[str]
-    """where something of it may still be, and why"""
-
-
 class Recommendation(Model):
+    """One option, with its score and the evidence for it."""
+
     option: str
     score: float
-    """2.5 is no opinion; 0 is ruled out"""
+    """2.5 means no opinion, and 0 ruled out."""
     confidence: float
     reasons: list[str]
     evidence: list[parley.records.Evidence]
     unknowns: list[str]
     predicted: bool = False
-    """a guess from like wishes, choices or people, as sure as `confidence`"""
+    """Whether it is inferred from similar preferences, choices or people."""
     status: Literal["met", "violated", "unknown"] = "met"
-    """the worst of `checks`; unknown: it may be impossible"""
+    """The worst status in `checks`. `unknown` may be impossible."""
     checks: list[parley.attributes.ConstraintCheck] = Field(default_factory=list)
-    """one for each hard constraint, and each appointment in the way"""
+    """One per hard constraint and conflicting appointment."""
 
 
 class RecommendationsOut(Model):
+    """A twin's ranking of the options."""
+
     id: str
     person: str
     recommendations: list[Recommendation]
-    """best first"""
+    """Best first."""
     fallbacks: list[parley.fallback.Fallback] = Field(default_factory=list)
-    """jobs that were done offline although an LLM is configured"""
+    """Jobs that were done offline although an LLM is configured."""
     rejected: dict[str, int] = Field(default_factory=dict)
-    """LLM results that were discarded, by reason"""
+    """LLM results that were discarded, by reason."""
     importing: bool = False
-    """some of the person's files had not been read yet"""
+    """Whether some of the person's files were still being imported."""
 
 
-class Reconciled(Model):
-    """One person's views as they were found. `consistent`: they agree with the journal now, mended or not."""
+class ReconciliationReport(Model):
+    """A person's projections before repair. `consistent` says whether they match the journal now."""
 
     person: str
     at: datetime
-    mem0: ViewCounts
-    graph: ViewCounts
+    mem0: ProjectionCounts
+    graph: ProjectionCounts
     consistent: bool
 
 
@@ -893,7 +976,9 @@ class RecordedEntry(Model):
     """The message replaced this entry, or says that it no longer holds."""
 
 
-class Redriven(Model):
+class RedriveOut(Model):
+    """The number of jobs or deliveries that were queued again."""
+
     redriven: int
 
 
@@ -906,12 +991,16 @@ class Relationship(Model):
 
 
 class RoomOut(Model):
+    """An opened room, and how its question was understood."""
+
     room_id: str
     proposal_id: str
     understanding: Understanding
 
 
 class RoomState(Model):
+    """A room as the caller may see it. `charter` is its configuration and `talk` its debate."""
+
     room_id: str
     proposal_id: str
     project: str
@@ -923,31 +1012,33 @@ class RoomState(Model):
     charter_hash: str
     options: list[parley.ballots.Option]
     ballots: list[parley.ballots.Ballot]
-    """your own and the open ones, once all are in"""
+    """Your own ballot and the open ones, once all are cast."""
     totals: list[OptionTotal] = Field(default_factory=list)
-    """of all ballots, also the secret ones"""
+    """Totals over all ballots, including secret ones."""
     absences: list[dict[str, Any]]
     talk: list[parley.ballots.Move]
     verdict: parley.ballots.Verdict | None
     winner: str | None
-    """the winning option in words; null while there is none"""
+    """The winning option's label, or null if there is none."""
     labels: dict[str, str]
-    """option id -> the option in words"""
+    """Labels by option ID."""
     times: dict[str, datetime]
-    """when each phase's event happened"""
+    """Event times by event key."""
     understanding: Understanding
     count: int
-    """the one shown: that of the last verdict, which holds until the next"""
+    """The number of the round shown, which is that of the latest verdict."""
     waiting: Waiting | None
-    history: list[Counted]
+    history: list[RoundSummary]
     cost: parley.cost.Cost | None = None
     fallbacks: list[parley.fallback.Fallback] = Field(default_factory=list)
-    """jobs that were done offline although an LLM is configured"""
+    """Jobs that were done offline although an LLM is configured."""
     rejected: dict[str, int] = Field(default_factory=dict)
-    """LLM results that were discarded, by reason"""
+    """LLM results that were discarded, by reason."""
 
 
 class RoomSummary(Model):
+    """A room in a project's list of rooms."""
+
     room_id: str
     question: str
     asked_at: datetime
@@ -971,37 +1062,25 @@ class RoomSummary(Model):
     winner: str | None
 
 
-class Session(Model):
-    """A talk of a person with their own twin. `opening`: how their first message begins; `at`: their last one."""
+class RoundSummary(Model):
+    """The result of one round, numbered by `count`. Pass `at` as `as_of` to get the full state."""
 
-    session_id: str
-    opening: str
+    count: int
     at: datetime
-
-
-class ShownOut(Model):
-    id: str
-    person: str
-    recommendations: list[Recommendation]
-    """best first"""
-    fallbacks: list[parley.fallback.Fallback] = Field(default_factory=list)
-    """jobs that were done offline although an LLM is configured"""
-    rejected: dict[str, int] = Field(default_factory=dict)
-    """LLM results that were discarded, by reason"""
-    importing: bool = False
-    """some of the person's files had not been read yet"""
-    context: str
-    chosen: str | None
-
-
-class SignInOut(Model):
-    required: bool
-    """false: whoever sits at this machine owns the house"""
-    issuer: str | None
-    """local: tokens come from `python -m serving token`"""
-    audience: str
-    client_id: str | None
-    """of the page, for the authorization code flow with PKCE"""
+    outcome: Literal[
+        "decided",
+        "decided_by_few",
+        "tied",
+        "split",
+        "no_opinion",
+        "no_candidates",
+        "all_vetoed",
+        "no_quorum",
+        "set_aside",
+        "cancelled",
+    ]
+    winner: str | None
+    changed: str
 
 
 class Skill(Model):
@@ -1013,7 +1092,7 @@ class Skill(Model):
 
 
 class SourceCounts(Model):
-    """Files of one kind of source, by where they stand, and the things they hold."""
+    """Files of one source kind by state, with their total (`items`) and stored (`done`) items."""
 
     files: int
     queued: int = 0
@@ -1024,13 +1103,34 @@ class SourceCounts(Model):
     done: int
 
 
+class StoredRecommendationsOut(Model):
+    """An earlier ranking, with its context and the option that the person chose, if any."""
+
+    id: str
+    person: str
+    recommendations: list[Recommendation]
+    """Best first."""
+    fallbacks: list[parley.fallback.Fallback] = Field(default_factory=list)
+    """Jobs that were done offline although an LLM is configured."""
+    rejected: dict[str, int] = Field(default_factory=dict)
+    """LLM results that were discarded, by reason."""
+    importing: bool = False
+    """Whether some of the person's files were still being imported."""
+    context: str
+    chosen: str | None
+
+
 class StreamOptions(Model):
+    """Options for a streamed completion."""
+
     include_usage: bool | None = None
 
 
 class SubmissionOut(Model):
+    """An accepted submission."""
+
     id: str
-    """in the journal; it has been counted when the room's phase is `done` again"""
+    """Its event ID. It has been counted once the room's phase is `done` again."""
 
 
 class TextConstraint(Model):
@@ -1048,19 +1148,21 @@ class TextConstraint(Model):
 
 
 class TurnOut(Model):
+    """One message of a chat session."""
+
     message_id: str
     role: Literal["person", "twin"]
     content: str
     at: datetime
     evidence: list[parley.records.Evidence] = Field(default_factory=list)
-    """of a twin's turn"""
+    """What the twin's answer is based on."""
 
 
 class TwinAnswerOut(Model):
     """What was recorded from an answer. If nothing was understood, the question is asked again."""
 
     questions: list[TwinQuestion]
-    recorded: list[ProfileEntry]
+    recorded: list[ProfileEntryOut]
     rejected: dict[str, int]
     """The number of LLM results that were rejected, by reason."""
     fallbacks: list[parley.fallback.Fallback]
@@ -1077,20 +1179,26 @@ class TwinModel(Model):
 
 
 class TwinModels(Model):
+    """A list of models."""
+
     data: list[TwinModel]
     object: Literal["list"] = "list"
 
 
 class TwinQuestion(Model):
+    """A question from a twin to its person."""
+
     id: str
     text: str
     answers: list[str]
-    """empty: it is answered in words"""
+    """The allowed answers. Empty for a free-text question."""
     decisions: int
-    """open decisions that have this very option"""
+    """Number of open decisions that include this option."""
 
 
 class TwinQuestions(Model):
+    """A twin's next questions, most useful first."""
+
     questions: list[TwinQuestion]
 
 
@@ -1099,12 +1207,12 @@ class Understanding(Model):
 
     read_by: Literal["planner", "rules", "model"]
     text: str
-    """one line for each issue, then what applies to all of them"""
+    """One line per issue, then the rules that apply to all of them."""
     issues: list[parley.ballots.Issue]
     rules: parley.attributes.RoomRules | None = None
     unused: list[str] = Field(default_factory=list)
-    """parts of the question that the room does not apply; the verdict is provisional until the planner confirms or
-    corrects the understanding
+    """Parts of the question that the room does not apply; the verdict is provisional until the planner confirms or
+    corrects the understanding.
     """
     fallbacks: list[parley.fallback.Fallback] = Field(default_factory=list)
     rejected: dict[str, int] = Field(default_factory=dict)
@@ -1112,31 +1220,27 @@ class Understanding(Model):
 
 
 class UploadOut(Model):
+    """An accepted upload. Poll GET /uploads/{id} for its progress."""
+
     upload_id: str
 
 
 class UploadStatus(Model):
+    """The status of an upload and each of its files."""
+
     upload_id: str | None
-    """null: a dry run, nothing was kept"""
+    """Null for a dry run, which stores nothing."""
     person: str
     done: bool
-    """every file is ingested or set aside"""
+    """Whether every file has been ingested or has failed."""
     left_out: list[str] = Field(default_factory=list)
-    """what of its zips is no file of its own, and why"""
+    """Zip members that were skipped, with reasons."""
     files: list[FileStatus]
     cost: parley.cost.Cost | None = None
 
 
-class ViewCounts(Model):
-    """What a view held, what of the journal it lacked, and what it held that the journal does not say."""
-
-    held: int
-    missing: int
-    stray: int
-
-
 class VoteOut(Model):
-    """A Vote as the graph holds it."""
+    """A vote as stored in the graph, with its period of validity."""
 
     person: str
     round: str
@@ -1149,7 +1253,7 @@ class VoteOut(Model):
 
 
 class Waiting(Model):
-    """The room waits for the planner's word on its understanding, or for the votes or answers of `people`."""
+    """What a room is waiting for: the planner's confirmation, or the votes or answers of `people`."""
 
     what: Literal["understanding", "votes", "answers"]
     people: list[str]
@@ -1157,7 +1261,7 @@ class Waiting(Model):
 
 
 class Webhook(Model):
-    """Deliveries are counted by where they stand; `last_error` is of the latest that did not arrive."""
+    """A webhook with its delivery counts by state, and the error of its latest failed delivery."""
 
     id: str
     url: str
@@ -1166,11 +1270,13 @@ class Webhook(Model):
     given_up: int
     last_error: str | None
     paused: bool = False
-    """a planner that the project has yet to admit added it"""
+    """Whether it awaits the admission of the planner that added it"""
 
 
 class WebhookOut(Model):
+    """A registered webhook."""
+
     url: str
     id: str
     secret: str
-    """for any Standard Webhooks library to verify deliveries with"""
+    """The signing secret, for any Standard Webhooks library."""

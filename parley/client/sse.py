@@ -1,4 +1,4 @@
-"""Server-sent events, as the standard words them: pieces of text in, events out."""
+"""An incremental parser for server-sent events, following the WHATWG HTML standard."""
 
 import json
 import re
@@ -9,7 +9,12 @@ from typing import Any
 
 @dataclass(frozen=True)
 class ServerEvent:
-    """One event. `id` is the last id the stream named, "" before the first: what `Last-Event-ID` asks to go on from."""
+    """One server-sent event.
+
+    Attributes:
+        kind: The `event` field, or "message".
+        id: The latest ID in the stream, or "" before the first. Send it as `Last-Event-ID` to resume.
+    """
 
     kind: str
     data: str
@@ -17,20 +22,24 @@ class ServerEvent:
 
     @property
     def json(self) -> dict[str, Any]:
+        """The event's data, parsed as JSON."""
         return json.loads(self.data)
 
 
 class EventReader:
-    """Of one connection. Lines end with CR LF, LF or CR and nothing else: `str.splitlines` would cut inside of JSON."""
+    """Parses the events of one connection.
+
+    Only CRLF, LF and CR end a line. `str.splitlines` would also split at characters that JSON strings may contain.
+    """
 
     def __init__(self) -> None:
         self._rest, self._after_cr = "", False
         self._kind, self._data, self._id = "", list[str](), ""
 
-    def feed(self, piece: str) -> Iterator[ServerEvent]:
-        """The events that this piece completes."""
-        text = piece.removeprefix("\n") if self._after_cr else piece
-        self._after_cr = piece.endswith("\r") if piece else self._after_cr
+    def feed(self, chunk: str) -> Iterator[ServerEvent]:
+        """Consume the next chunk of text and yield the events that it completes."""
+        text = chunk.removeprefix("\n") if self._after_cr else chunk
+        self._after_cr = chunk.endswith("\r") if chunk else self._after_cr
         *lines, self._rest = re.split(r"\r\n|\n|\r", self._rest + text)
         for line in lines:
             name, _, value = line.partition(":")
@@ -47,7 +56,7 @@ class EventReader:
                 self._id = value
 
 
-def events(pieces: Iterable[str]) -> Iterator[ServerEvent]:
-    """Events of a stream of text, cut anywhere. An event that the stream's end cuts off is dropped."""
+def parse_events(chunks: Iterable[str]) -> Iterator[ServerEvent]:
+    """Parse a stream that is split at arbitrary points. An incomplete last event is dropped."""
     reader = EventReader()
-    return (event for piece in pieces for event in reader.feed(piece))
+    return (event for chunk in chunks for event in reader.feed(chunk))

@@ -1,4 +1,4 @@
-"""The client's I/O, blocking and asyncio; and the descriptors by which one declaration of a route serves both."""
+"""Blocking and asyncio transports, and the descriptors that let one route declaration serve both."""
 
 import asyncio
 import inspect
@@ -13,15 +13,23 @@ from typing import Any, Concatenate, Self, get_type_hints, overload
 import httpx
 from pydantic import TypeAdapter
 
-from parley.client.calls import Call, Problem, Route, Unanswered
+from parley.client.calls import ApiCall, ClientError, Problem, Route
 from parley.client.sse import EventReader, ServerEvent
 
-_HERE = "http://127.0.0.1:8000"
+_DEFAULT_URL = "http://127.0.0.1:8000"
 
 
 @dataclass(frozen=True)
-class Patience:
-    """In seconds. `wait_s`: for an upload, a verdict, or a broken stream to come back. The clock is there for tests."""
+class Timeouts:
+    """The client's time limits, in seconds.
+
+    Attributes:
+        request_s: The httpx timeout for each request.
+        wait_s: How long to poll for an upload or a verdict, or to try to reconnect a stream.
+        pause_s: The initial polling interval.
+        monotonic: The clock, which tests replace.
+        sleep: The blocking sleep function, which tests replace.
+    """
 
     request_s: float = 120.0
     wait_s: float = 300.0
@@ -29,33 +37,37 @@ class Patience:
     monotonic: Callable[[], float] = time.monotonic
     sleep: Callable[[float], object] = time.sleep
 
-    def pauses(self, what: object) -> Iterator[float]:
-        """What to sleep before each try: nothing, then more, up to five `pause_s`. Raises Unanswered after `wait_s`."""
-        began, pause = self.monotonic(), 0.0
-        while self.monotonic() - began < self.wait_s:
+    def iter_delays(self, target: object) -> Iterator[float]:
+        """Yield the delay before each attempt: 0, then `pause_s`, growing to five times that.
+
+        Raises:
+            ClientError: `wait_s` has passed. The message names `target`.
+        """
+        started, pause = self.monotonic(), 0.0
+        while self.monotonic() - started < self.wait_s:
             yield pause
             pause = min(max(self.pause_s, pause * 1.1), 5 * self.pause_s)
-        raise Unanswered(f"waited {self.wait_s:.0f} s in vain for {what}")
+        raise ClientError(f"Timed out after {self.wait_s:.0f} s waiting for {target}")
 
 
-class _Following:
-    """A stream of events over several connections: each `with` is one. A GET goes on from `Last-Event-ID`."""
+class _StreamState:
+    """Tracks an event stream across connections, one per `with` block. A GET resumes at `Last-Event-ID`."""
 
-    def __init__(self, call: Call, patience: Patience) -> None:
-        self._call, self._patience, self._resumes = call, patience, call.route.method == "GET"
-        self._pauses, self._over = patience.pauses(call), False
+    def __init__(self, call: ApiCall, timeouts: Timeouts) -> None:
+        self._call, self._timeouts, self._resumes = call, timeouts, call.route.method == "GET"
+        self._pauses, self._over = timeouts.iter_delays(call), False
 
-    def pauses(self) -> Iterator[float]:
+    def iter_delays(self) -> Iterator[float]:
         while not self._over:
             yield next(self._pauses)
 
     def __enter__(self) -> None:
         self._reader, self._heard, self._whole = EventReader(), False, False
 
-    def events(self, piece: str) -> Iterator[ServerEvent]:
-        """Raises Problem where the house tells an error in the stream."""
-        self._pauses = self._patience.pauses(self._call)
-        for event in self._reader.feed(piece):
+    def feed(self, chunk: str) -> Iterator[ServerEvent]:
+        """Yield the events that a chunk completes, and raise `Problem` for an error event."""
+        self._pauses = self._timeouts.iter_delays(self._call)
+        for event in self._reader.feed(chunk):
             if event.kind == "error":
                 raise Problem(str(self._call), event.json.get("status", 500), event.json)
             self._heard, self._whole = True, event.kind in ("done", "verdict") or event.data == "[DONE]"
@@ -65,28 +77,38 @@ class _Following:
 
     def __exit__(self, _: object, error: BaseException | None, __: object) -> bool:
         if error is not None:
-            passes = error.status == 503 if isinstance(error, Problem) else isinstance(error, Unanswered)
-            return passes and "last-event-id" in self._call.headers
+            is_transient = error.status == 503 if isinstance(error, Problem) else isinstance(error, ClientError)
+            return is_transient and "last-event-id" in self._call.headers
         if not (self._whole or self._resumes):
-            raise Unanswered(f"{self._call} stopped before its answer was done")
+            raise ClientError(f"{self._call} ended before the response was complete")
         self._over = self._whole or not self._heard
         return False
 
 
-def _options(url: str, token: str | None, patience: Patience) -> dict[str, Any]:
+def _build_http_options(url: str, token: str | None, timeouts: Timeouts) -> dict[str, Any]:
     headers = {"Authorization": f"Bearer {token}"} if token else {}
-    return {"base_url": url, "headers": headers, "timeout": patience.request_s, "trust_env": False}
+    return {"base_url": url, "headers": headers, "timeout": timeouts.request_s, "trust_env": False}
 
 
 class SyncTransport:
+    """Sends API calls with a blocking httpx client."""
+
     def __init__(
-        self, url: str = _HERE, *, token: str | None = None, patience: Patience | None = None, **http: Any
+        self, url: str = _DEFAULT_URL, *, token: str | None = None, timeouts: Timeouts | None = None, **http: Any
     ) -> None:
-        """`token`: a bearer JWT, where the house asks for one. `http`: options of httpx (`verify`, `proxy`)."""
-        self.patience = patience or Patience()
-        self.http = httpx.Client(**_options(url, token, self.patience) | http)
+        """Create a client.
+
+        Args:
+            url: The server's address.
+            token: A bearer token, if the server requires sign-in.
+            timeouts: Overrides the default time limits.
+            **http: Options for httpx, such as `verify` or `proxy`.
+        """
+        self.timeouts = timeouts or Timeouts()
+        self.http = httpx.Client(**_build_http_options(url, token, self.timeouts) | http)
 
     def close(self) -> None:
+        """Close the connection pool."""
         self.http.close()
 
     def __enter__(self) -> Self:
@@ -95,35 +117,44 @@ class SyncTransport:
     def __exit__(self, *_: object) -> None:
         self.close()
 
-    def perform[T](self, call: Call, shape: TypeAdapter[T], done: Callable[[T], bool]) -> T:
-        pauses = self.patience.pauses(call)
+    def send[T](self, call: ApiCall, adapter: TypeAdapter[T], done: Callable[[T], bool]) -> T:
+        """Repeat a call until `done` accepts its parsed response, and return that. Errors are not retried."""
+        pauses = self.timeouts.iter_delays(call)
         while True:
-            self.patience.sleep(next(pauses))
-            with call.request(self.http) as request:
-                if done(result := call.result(self.http.send(request), shape)):
+            self.timeouts.sleep(next(pauses))
+            with call.open_request(self.http) as request:
+                if done(result := call.parse_response(self.http.send(request), adapter)):
                     return result
 
-    def follow(self, call: Call) -> Iterator[ServerEvent]:
-        stream = _Following(call, self.patience)
-        for pause in stream.pauses():
-            self.patience.sleep(pause)
-            with stream, call.request(self.http) as request, closing(self.http.send(request, stream=True)) as response:
+    def stream_events(self, call: ApiCall) -> Iterator[ServerEvent]:
+        """Yield a call's server-sent events, reconnecting if a resumable stream breaks."""
+        stream = _StreamState(call, self.timeouts)
+        for pause in stream.iter_delays():
+            self.timeouts.sleep(pause)
+            with (
+                stream,
+                call.open_request(self.http) as request,
+                closing(self.http.send(request, stream=True)) as response,
+            ):
                 if not response.is_success:
                     response.read()
-                    raise call.problem(response)
-                for piece in response.iter_text():
-                    yield from stream.events(piece)
+                    raise call.parse_problem(response)
+                for chunk in response.iter_text():
+                    yield from stream.feed(chunk)
 
 
 class AsyncTransport:
+    """Sends API calls with an asyncio httpx client."""
+
     def __init__(
-        self, url: str = _HERE, *, token: str | None = None, patience: Patience | None = None, **http: Any
+        self, url: str = _DEFAULT_URL, *, token: str | None = None, timeouts: Timeouts | None = None, **http: Any
     ) -> None:
-        """The arguments of `Client`."""
-        self.patience = patience or Patience()
-        self.http = httpx.AsyncClient(**_options(url, token, self.patience) | http)
+        """Create a client. The arguments are the same as for `Client`."""
+        self.timeouts = timeouts or Timeouts()
+        self.http = httpx.AsyncClient(**_build_http_options(url, token, self.timeouts) | http)
 
     async def aclose(self) -> None:
+        """Close the connection pool."""
         await self.http.aclose()
 
     async def __aenter__(self) -> Self:
@@ -132,53 +163,57 @@ class AsyncTransport:
     async def __aexit__(self, *_: object) -> None:
         await self.aclose()
 
-    async def perform[T](self, call: Call, shape: TypeAdapter[T], done: Callable[[T], bool]) -> T:
-        pauses = self.patience.pauses(call)
+    async def send[T](self, call: ApiCall, adapter: TypeAdapter[T], done: Callable[[T], bool]) -> T:
+        """Repeat a call until `done` accepts its parsed response, and return that. Errors are not retried."""
+        pauses = self.timeouts.iter_delays(call)
         while True:
             await asyncio.sleep(next(pauses))
-            with call.request(self.http) as request:
-                if done(result := call.result(await self.http.send(request), shape)):
+            with call.open_request(self.http) as request:
+                if done(result := call.parse_response(await self.http.send(request), adapter)):
                     return result
 
-    async def follow(self, call: Call) -> AsyncIterator[ServerEvent]:
-        stream = _Following(call, self.patience)
-        for pause in stream.pauses():
+    async def stream_events(self, call: ApiCall) -> AsyncIterator[ServerEvent]:
+        """Yield a call's server-sent events, reconnecting if a resumable stream breaks."""
+        stream = _StreamState(call, self.timeouts)
+        for pause in stream.iter_delays():
             await asyncio.sleep(pause)
-            with stream, call.request(self.http) as request:
+            with stream, call.open_request(self.http) as request:
                 async with aclosing(await self.http.send(request, stream=True)) as response:
                     if not response.is_success:
                         await response.aread()
-                        raise call.problem(response)
-                    async for piece in response.aiter_text():
-                        for event in stream.events(piece):
+                        raise call.parse_problem(response)
+                    async for chunk in response.aiter_text():
+                        for event in stream.feed(chunk):
                             yield event
 
 
-def _bound(client: object, route: Route, declared: Callable[..., object], send: Callable[[Call], object]) -> object:
-    """The declared method of this client: its signature checks the arguments, its docstring is what `help` shows."""
+def _bind_method(
+    client: object, route: Route, declared: Callable[..., object], send: Callable[[ApiCall], object]
+) -> object:
+    """Bind a declaration to a client, keeping its signature and docstring."""
 
     @wraps(declared)
-    def method(*args: object, **keywords: object) -> object:
-        arguments = inspect.signature(declared).bind(*args, **keywords).arguments
-        return send(Call(route, {name: value for name, value in arguments.items() if name != "self"}))
+    def method(*args: object, **kwargs: object) -> object:
+        arguments = inspect.signature(declared).bind(*args, **kwargs).arguments
+        return send(ApiCall(route, {name: value for name, value in arguments.items() if name != "self"}))
 
     return MethodType(method, client)
 
 
 @dataclass(frozen=True)
 class Operation[**P, T]:
-    """A route with one answer."""
+    """A descriptor that turns a route into a blocking or async method, depending on the client."""
 
     route: Route
     declared: Callable[Concatenate[Any, P], T]
     done: Callable[[T], bool] = lambda _: True
 
     def until(self, done: Callable[[T], bool]) -> Self:
-        """The same, asked again and again until its answer is `done`."""
+        """Return a version of the operation that polls until `done` accepts the response."""
         return replace(self, done=done)
 
     @cached_property
-    def _shape(self) -> TypeAdapter[T]:
+    def _adapter(self) -> TypeAdapter[T]:
         return TypeAdapter(get_type_hints(self.declared)["return"])
 
     @overload
@@ -190,12 +225,12 @@ class Operation[**P, T]:
     def __get__(self, client: SyncTransport | AsyncTransport | None, _: type) -> object:
         if client is None:
             return self
-        return _bound(client, self.route, self.declared, lambda call: client.perform(call, self._shape, self.done))
+        return _bind_method(client, self.route, self.declared, lambda call: client.send(call, self._adapter, self.done))
 
 
 @dataclass(frozen=True)
 class Stream[**P]:
-    """A route that answers with server-sent events."""
+    """A descriptor like `Operation`, for a route that responds with server-sent events."""
 
     route: Route
     declared: Callable[Concatenate[Any, P], ServerEvent]
@@ -207,18 +242,20 @@ class Stream[**P]:
     @overload
     def __get__(self, client: AsyncTransport, _: type) -> Callable[P, AsyncIterator[ServerEvent]]: ...
     def __get__(self, client: SyncTransport | AsyncTransport | None, _: type) -> object:
-        return self if client is None else _bound(client, self.route, self.declared, client.follow)
+        return self if client is None else _bind_method(client, self.route, self.declared, client.stream_events)
 
 
 class operation(Route):
-    """Decorates the declaration of a method that asks this route."""
+    """A decorator that implements a method declaration as a request to this route."""
 
     def __call__[**P, T](self, declared: Callable[Concatenate[Any, P], T]) -> Operation[P, T]:
+        """Wrap a declaration. Its return annotation is the response type."""
         return Operation(self, declared)
 
 
 class stream(Route):
-    """Decorates the declaration of a method that follows this route's events."""
+    """A decorator that implements a method declaration as an event stream from this route."""
 
     def __call__[**P](self, declared: Callable[Concatenate[Any, P], ServerEvent]) -> Stream[P]:
+        """Wrap a declaration so that it returns an iterator of events."""
         return Stream(self, declared)

@@ -1,1 +1,1 @@
-"""Local inference with the one fine-tuned model. Only offline implementations may import it."""
+"""Local inference: the model loader, and the stance model that only offline implementations use."""

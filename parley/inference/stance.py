@@ -15,14 +15,13 @@ import numpy as np
 from numpy.typing import NDArray
 from tokenizers import Tokenizer
 
-from parley.errors import RetrievalError, translate
+from parley.errors import RetrievalError, translate_errors
 from parley.inference.encoding import STANCES, TOPICS, encode_input
+from parley.inference.loader import BUNDLED_MODELS, open_onnx_session
 from parley.profile.values import ConstraintTopic
-from parley.settings import quieten
 
-MODEL_FOLDER = Path(__file__).parents[2] / "models" / "stance"
+MODEL_FOLDER = BUNDLED_MODELS / "stance"
 _CACHED_INPUTS = 8_192
-_SLOW_OPTIMISERS = ["SkipLayerNormFusion"]  # findings/onnxruntime-skip-layer-norm-fusion-is-slower.sh
 _LOAD_LOCK = threading.Lock()
 
 
@@ -55,16 +54,9 @@ class StanceModel:
     """
 
     def __init__(self, folder: Path = MODEL_FOLDER) -> None:
-        quieten()  # before the import: findings/onnxruntime-linux-keeps-telemetry.sh
-        import onnxruntime
-
-        options = onnxruntime.SessionOptions()
-        options.intra_op_num_threads = 1
         problem = f"The stance model cannot be loaded; restore {folder} from the repository"
-        with translate(RetrievalError, problem, Exception):  # neither library has a narrower base class
-            self._session = onnxruntime.InferenceSession(
-                folder / "model.onnx", options, ["CPUExecutionProvider"], disabled_optimizers=_SLOW_OPTIMISERS
-            )
+        with translate_errors(RetrievalError, problem, Exception):  # neither library has a narrower base class
+            self._session = open_onnx_session(folder / "model.onnx")
             self._tokenizer = Tokenizer.from_file(str(folder / "tokenizer.json"))
         self._logits_by_digest: dict[bytes, NDArray[np.float64]] = {}
 
@@ -95,7 +87,11 @@ class StanceModel:
 
 
 def load_stance_model() -> StanceModel:
-    """Return the shipped model, which is loaded once per process. Raises RetrievalError if its files are damaged."""
+    """Return the bundled model, which is loaded once per process.
+
+    Raises:
+        RetrievalError: Its files are damaged.
+    """
     with _LOAD_LOCK:
         return _load_once()
 

@@ -34,10 +34,9 @@ from parley.profile.values import (
 from parley.schedule import Recurrence
 from parley.text.foods import find_foods, translate_food
 from parley.text.prices import parse_prices
-from parley.text.stemming import stem
 from parley.text.temporal.weekdays import take_weekdays
 from parley.text.times import parse_times
-from parley.text.words import words
+from parley.text.words import split_words, stem
 
 _MAX_PHRASE = 300
 _FIRM_STRENGTH = 0.65
@@ -249,7 +248,7 @@ def _convert_allergy(old: _LegacyPreference) -> ProfileValue:
 def _convert_diet(old: _LegacyPreference) -> ProfileValue:
     name = _DIET_BY_SLOT.get(old.slot)
     if old.slot == "diet:animal":
-        named = words(old.object)[::-1]  # A translation, if there is one, comes last.
+        named = split_words(old.object)[::-1]  # A translation, if there is one, comes last.
         name = next((diet for word in named for start, diet in _DIET_BY_PREFIX.items() if word.startswith(start)), None)
     return Diet(name=name) if name else TextConstraint(text=_shorten(f"Diet: {old.object}"), topic="food")
 
@@ -291,7 +290,7 @@ def _convert_times(old: _LegacyPreference, zone: ZoneInfo) -> Availability | Non
     is_bare_day = _BARE_DAY.match(times.rest.removeprefix("the "))
     if is_bare_day and _is_one_off(old) and not parse_times(old.quote, today, zone).intervals:
         times = parse_times(_add_months(old.object, today), today, zone)
-    unread = set(words(times.rest)) - {"only", "on", "in", "at", "the", "and", "or", "work", "working"}
+    unread = set(split_words(times.rest)) - {"only", "on", "in", "at", "the", "and", "or", "work", "working"}
     if unread or not (times.intervals or times.recurrences):
         return None
     fields = {"state": _classify_times(old), "intervals": times.intervals, "recurrences": times.recurrences}
@@ -325,11 +324,11 @@ def _reports_change(quote: str) -> bool:
 
 def _mentions(text: str, names: str) -> bool:
     """Whether the text has one of the space-separated `names`, in the singular or plural."""
-    return any(word in (name, f"{name}s") for word in words(text) for name in names.split())
+    return any(word in (name, f"{name}s") for word in split_words(text) for name in names.split())
 
 
 def _stem_words(text: str) -> set[str]:
-    return {stem(word) for word in words(text)}
+    return {stem(word) for word in split_words(text)}
 
 
 def _shorten(text: str) -> str:

@@ -12,7 +12,7 @@ _TIME_SCORES = {"unavailable": -1.0, "avoided": -0.5, "preferred": 0.5, "availab
 
 
 class ValueSummary(NamedTuple):
-    """`polarity` is 1 if the person wants, needs or can do the `object`, -1 if not, 0 for a fact. `strength` is 0-1."""
+    """A flat value: `polarity` is 1 for the `object`, -1 against, 0 for a fact; `strength` is 0-1."""
 
     kind: EntryKind
     object: str

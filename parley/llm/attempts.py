@@ -1,4 +1,4 @@
-"""One request's way through several endpoints: each tried again with backoff, each watched by a breaker."""
+"""Retries, backoff and failover of one request across several endpoints."""
 
 import logging
 from collections.abc import AsyncGenerator, Sequence
@@ -15,64 +15,83 @@ log = logging.getLogger(__name__)
 
 
 class Endpoint(Protocol):
-    """One model at one address: a single request, no second try. Raises LlmError."""
+    """One model at one URL. Its methods do not retry, and raise `LlmError`."""
 
     @property
-    def model(self) -> str: ...
+    def model(self) -> str:
+        """The model's name."""
+        ...
 
-    async def complete(self, messages: Sequence[ChatMessage], shape: type[Value] | None) -> str: ...
+    async def complete(self, messages: Sequence[ChatMessage], schema: type[Value] | None) -> str:
+        """Return the complete response. JSON that follows `schema` is requested, but not validated."""
+        ...
 
-    def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]: ...
+    def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
+        """Yield the response in pieces."""
+        ...
 
-    async def close(self) -> None: ...
+    async def close(self) -> None:
+        """Close the HTTP connections."""
+        ...
 
 
 @dataclass(frozen=True)
 class GuardedEndpoint:
-    """An endpoint and the breaker that watches it."""
+    """An endpoint with its circuit breaker."""
 
     endpoint: Endpoint
     breaker: CircuitBreaker
 
     def check(self) -> None:
-        if not self.breaker.admit():
-            model, rest = self.endpoint.model, self.breaker.rests_for
-            raise LlmError(f"{model} failed too often and rests for {rest:.0f} s", retryable=True, model=model)
+        """Raise `LlmError` if the circuit breaker is open."""
+        if not self.breaker.allow_request():
+            model, rest = self.endpoint.model, self.breaker.remaining_cooldown_s
+            raise LlmError(f"{model} failed too often and is paused for {rest:.0f} s", retryable=True, model=model)
 
 
 @dataclass
 class Attempts:
-    """One request's way through the endpoints: whom to ask next, after what wait, until nobody is left."""
+    """The retry state of one request. Endpoints are tried in order."""
 
     endpoints: Sequence[GuardedEndpoint]
     backoff: Backoff
     timing: Timing
     failures: list[LlmError] = field(default_factory=list[LlmError])
-    _resort: int = 0
-    _tries: int = 0  # at the present endpoint
+    _index: int = 0
+    _tries: int = 0  # at the current endpoint
 
-    async def next(self) -> GuardedEndpoint:
-        """The endpoint to ask now. Raises LlmError when all have had their tries or rest."""
-        while self._resort < len(self.endpoints):
-            endpoint = self.endpoints[self._resort]
+    async def next_endpoint(self) -> GuardedEndpoint:
+        """Return the endpoint to call next, after the backoff delay if this is a retry.
+
+        Raises:
+            LlmUnavailable: Every endpoint has used up its retries or has an open breaker.
+        """
+        while self._index < len(self.endpoints):
+            endpoint = self.endpoints[self._index]
             try:
                 endpoint.check()
-            except LlmError as resting:
-                self.failures.append(resting)
-                self._move_on()
+            except LlmError as error:
+                self.failures.append(error)
+                self._advance()
                 continue
             if self._tries:
-                await self.timing.sleep(self.backoff.wait_s(self._tries - 1, self._asked_s, self.timing.chance))
+                await self.timing.sleep(
+                    self.backoff.compute_delay(self._tries - 1, self._retry_after_s, self.timing.rng)
+                )
             return endpoint
         last = self.failures[-1]
         raise LlmUnavailable(
             str(last), retryable=any(each.retryable for each in self.failures), **last.context
         ) from last
 
-    def failed(self, failure: LlmError) -> None:
-        """Note how the present endpoint failed; where it is not worth another try, the next one's turn comes."""
-        endpoint = self.endpoints[self._resort]
-        endpoint.breaker.learn(failure)
+    def record_failure(self, failure: LlmError) -> None:
+        """Record a failed call, and fail over if the endpoint should not be retried.
+
+        Raises:
+            LlmTruncated: `failure` itself, because only a smaller request can succeed.
+        """
+        endpoint = self.endpoints[self._index]
+        endpoint.breaker.record_error(failure)
         if isinstance(failure, LlmTruncated):  # only a smaller request helps
             raise failure
         self.failures.append(failure)
@@ -82,13 +101,13 @@ class Attempts:
             "the model failed", extra={"model": endpoint.endpoint.model, "tries": self._tries, "status": status}
         )
         if self._tries > self.backoff.retries or not failure.retryable:
-            self._move_on()
+            self._advance()
 
-    def _move_on(self) -> None:
-        self._resort += 1
+    def _advance(self) -> None:
+        self._index += 1
         self._tries = 0
 
     @property
-    def _asked_s(self) -> float | None:
-        asked = self.failures[-1].context.get("retry_after")
-        return asked if isinstance(asked, float) else None
+    def _retry_after_s(self) -> float | None:
+        seconds = self.failures[-1].context.get("retry_after")
+        return seconds if isinstance(seconds, float) else None

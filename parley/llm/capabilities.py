@@ -1,4 +1,4 @@
-"""What a model's endpoint can do of what Parley asks of it, found out by asking; and what will be weak without it."""
+"""Probe an LLM endpoint for JSON schemas, streaming and context length."""
 
 from collections.abc import AsyncIterator, Sequence
 from contextlib import aclosing
@@ -11,55 +11,68 @@ from parley.llm.structured import validate_output
 from parley.ports import ChatMessage
 from parley.records import Value
 
-BESIDE_EVIDENCE = 1_000
-"""Tokens, about, of the rules and the last turns in the prompt of an answer."""
-_WORD = "marzipan"
+PROMPT_OVERHEAD_TOKENS = 1_000
+"""The approximate size of the instructions and recent turns in a chat prompt."""
+_PROBE_WORD = "marzipan"
 
 
-class Examinee(Endpoint, Protocol):
+class ProbedEndpoint(Endpoint, Protocol):
+    """An endpoint that reports whether it accepts JSON schemas."""
+
     @property
-    def schemas(self) -> bool:
-        """False once it has refused one."""
+    def supports_schemas(self) -> bool:
+        """False once the endpoint has rejected a JSON schema."""
         ...
 
 
-class Named(Value):
+class ProbeAnswer(Value):
+    """The requested word."""
+
     word: str
 
 
-async def examined(endpoint: Examinee, evidence_tokens: int) -> AsyncIterator[tuple[bool, str, str]]:
-    """Whether it is well, what was tried, what was found. What only makes Parley weaker is well, and said so."""
-    context = partial(_context, tokens=evidence_tokens + BESIDE_EVIDENCE)
-    for what, trial in (("schemas", _schemas), ("streaming", _streaming), ("context length", context)):
+async def probe_capabilities(endpoint: ProbedEndpoint, evidence_tokens: int) -> AsyncIterator[tuple[bool, str, str]]:
+    """Send one test request each for schemas, streaming and a prompt with `evidence_tokens` of evidence.
+
+    Yields:
+        Whether the request succeeded, the probe's name and its result. A limitation that only lowers quality counts as
+        a success, with a result that starts with "weak".
+    """
+    context = partial(_probe_context, tokens=evidence_tokens + PROMPT_OVERHEAD_TOKENS)
+    for name, probe in (("schemas", _probe_schemas), ("streaming", _probe_streaming), ("context length", context)):
         try:
-            yield True, f"model, {what}", await trial(endpoint)
+            yield True, f"model, {name}", await probe(endpoint)
         except LlmError as failure:
-            yield False, f"model, {what}", str(failure)
+            yield False, f"model, {name}", str(failure)
 
 
-def _asked(question: str) -> Sequence[ChatMessage]:
+def _build_prompt(question: str) -> Sequence[ChatMessage]:
     return [ChatMessage(role="user", content=question)]
 
 
-async def _schemas(endpoint: Examinee) -> str:
-    answer = await endpoint.complete(_asked(f"Give the word {_WORD} as JSON, in the field `word`."), Named)
+async def _probe_schemas(endpoint: ProbedEndpoint) -> str:
+    answer = await endpoint.complete(
+        _build_prompt(f"Give the word {_PROBE_WORD} as JSON, in the field `word`."), ProbeAnswer
+    )
     try:
-        validate_output(answer, Named)
+        validate_output(answer, ProbeAnswer)
     except ValueError:
         return "weak: its JSON does not fit; jobs will often fall back to offline mode"
-    return "ok" if endpoint.schemas else "weak: refused, so the schema is only in the prompt"
+    return "ok" if endpoint.supports_schemas else "weak: refused, so the schema is only in the prompt"
 
 
-async def _streaming(endpoint: Examinee) -> str:
-    async with aclosing(endpoint.stream(_asked("Count from one to ten in words."))) as pieces:
-        heard = [piece async for piece in pieces]
-    return "ok" if len(heard) > 1 else "weak: answers come in one piece, after a wait"
+async def _probe_streaming(endpoint: ProbedEndpoint) -> str:
+    async with aclosing(endpoint.stream(_build_prompt("Count from one to ten in words."))) as pieces:
+        received = [piece async for piece in pieces]
+    return "ok" if len(received) > 1 else "weak: answers come in one piece, after a wait"
 
 
-async def _context(endpoint: Examinee, tokens: int) -> str:
+async def _probe_context(endpoint: ProbedEndpoint, tokens: int) -> str:
     filler = "The tent is green. " * (tokens // 5)
-    answer = await endpoint.complete(_asked(f"The word is {_WORD}. {filler}Which word did I name first?"), None)
-    if _WORD in answer.lower():
+    answer = await endpoint.complete(
+        _build_prompt(f"The word is {_PROBE_WORD}. {filler}Which word did I name first?"), None
+    )
+    if _PROBE_WORD in answer.lower():
         return f"ok, {tokens:,} tokens"
     advice = "enlarge its context or lower PARLEY_MODEL__EVIDENCE_TOKENS; a very small model loses it in any context"
     return f"weak: the start of {tokens:,} tokens was lost; {advice}"

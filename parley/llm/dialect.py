@@ -43,23 +43,23 @@ class Dialect:
         self,
         messages: Sequence[ChatMessage],
         max_tokens: int,
-        shape: type[Value] | None = None,
+        schema: type[Value] | None = None,
         *,
         stream: bool = False,
     ) -> dict[str, Any]:
         """Build the parameters of a chat completion, except `model` and `stream`."""
         limit = "max_completion_tokens" if "max_tokens" in self.refused else "max_tokens"
         request: dict[str, Any] = {limit: max_tokens + (REASONING_TOKENS if self.reasons else 0)}
-        if shape is not None:
-            messages = [*messages, describe_schema(shape)]
-            request |= {"response_format": build_response_format(shape), "temperature": 0}
+        if schema is not None:
+            messages = [*messages, describe_schema(schema)]
+            request |= {"response_format": build_response_format(schema), "temperature": 0}
         if stream:
             request["stream_options"] = {"include_usage": True}
         request["messages"] = self._normalise_roles(messages)
         return {name: value for name, value in request.items() if name not in self.refused}
 
     def adapt(self, request: dict[str, Any], refusal: str) -> Self | None:
-        """Return a dialect without the part of `request` that an error message names, or None if it names none."""
+        """Return a dialect without the part of `request` that the error message names, or None."""
         refusal = refusal.lower()
         for name, terms in _OPTIONAL_PARAMETERS.items():
             if name in request and any(term in refusal for term in terms):

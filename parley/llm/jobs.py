@@ -21,12 +21,14 @@ class JobModel:
         self._model, self._load_results = model, load_results
         self._job: LanguageJob = job
 
-    async def complete(self, messages: Sequence[ChatMessage], *, shape: type[Value] | None = None) -> str:
+    async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
+        """Return the model's response, or raise `LlmError` if it failed this job's ability test."""
         await self._require_ability()
         with _hide_provider_text():
-            return await self._model.complete(messages, shape=shape)
+            return await self._model.complete(messages, schema=schema)
 
     async def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
+        """Stream the model's response, or raise `LlmError` if it failed this job's ability test."""
         await self._require_ability()
         with _hide_provider_text():
             async for piece in self._model.stream(messages):
@@ -34,7 +36,7 @@ class JobModel:
 
     async def _require_ability(self) -> None:
         if (await self._load_results()).get(self._job) is False:
-            raise LlmError("the model failed the ability test for this job (see `make doctor`)")
+            raise LlmError("the model failed the ability test for this job (see `parley doctor`)")
 
 
 @contextmanager
@@ -44,8 +46,8 @@ def _hide_provider_text() -> Generator[None]:
         yield
     except LlmError as error:
         if status := error.context.get("status"):
-            message = f"the LLM endpoint answered with HTTP {status} (see `make doctor`)"
-        elif "shape" in error.context:
+            message = f"the LLM endpoint answered with HTTP {status} (see `parley doctor`)"
+        elif "schema" in error.context:
             message = "the model's output did not follow the schema"
         else:
             raise

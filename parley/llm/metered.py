@@ -1,6 +1,6 @@
-"""A model whose every request is written down, within a budget a person and day; one that is not asked twice.
+"""`ChatModel` wrappers for usage metering, daily budgets and caching.
 
-Whom a request is for is what the log knows (`parley.log.bound`): the twin, the room, the transaction.
+A request is attributed to the twin, room and transaction set by `parley.log.bind_scope`.
 """
 
 import asyncio
@@ -11,7 +11,7 @@ from contextlib import asynccontextmanager
 from typing import Protocol
 from weakref import WeakValueDictionary
 
-from parley.cost import Cost, billed_to, charge
+from parley.cost import Cost, collect_costs, report_cost
 from parley.errors import LlmError
 from parley.log import Scope, current_scope
 from parley.ports import ChatMessage, ChatModel
@@ -19,76 +19,89 @@ from parley.records import Value
 
 
 class Ledger(Protocol):
-    """Raises SyncError."""
+    """Storage for LLM usage and cached responses. Its methods raise `SyncError`."""
 
-    async def record(self, spent_on: Scope, cost: Cost) -> None: ...
+    async def record(self, scope: Scope, cost: Cost) -> None:
+        """Store usage, attributed to the scope's twin, room and transaction."""
+        ...
 
-    async def today(self, person: str) -> Cost: ...
+    async def get_cost_today(self, person: str) -> Cost:
+        """Return the person's total usage on the current UTC day."""
+        ...
 
-    async def answer(self, person: str, request: str) -> str | None: ...
+    async def load_response(self, person: str, request: str) -> str | None:
+        """Return the person's cached response for a request hash, or None."""
+        ...
 
-    async def keep_answer(self, person: str, request: str, answer: str) -> None: ...
+    async def save_response(self, person: str, request: str, answer: str) -> None:
+        """Cache a response for the person under a request hash."""
+        ...
 
 
 class MeteredModel:
-    """A `parley.ports.ChatModel`. Once a person's `budget` of tokens is spent it raises LlmError until the next day,
-    and its callers do what they do without a model. Requests that are under way then are finished.
+    """A `ChatModel` that records usage and enforces a `budget` of tokens per person and UTC day.
+
+    Requests that are in progress when the budget runs out are completed.
     """
 
     def __init__(self, model: ChatModel, ledger: Ledger, budget: int) -> None:
         self._model, self._ledger, self._budget = model, ledger, budget
 
-    async def complete(self, messages: Sequence[ChatMessage], *, shape: type[Value] | None = None) -> str:
-        async with self._bill() as bill:
-            with billed_to(bill):
-                return await self._model.complete(messages, shape=shape)
+    async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
+        """Return the response and record its usage. Raise `LlmError` if today's budget is spent."""
+        async with self._meter() as costs:
+            with collect_costs(costs):
+                return await self._model.complete(messages, schema=schema)
 
     async def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
-        async with self._bill() as bill:
+        """Stream the response and record its usage. Raise `LlmError` if today's budget is spent."""
+        async with self._meter() as costs:
             pieces = self._model.stream(messages)
             while True:
-                with billed_to(bill):  # never across a yield: the listener's context is not ours
+                with collect_costs(costs):  # Must not span a yield: the consumer may run in another context.
                     piece = await anext(pieces, None)
                 if piece is None:
                     return
                 yield piece
 
     @asynccontextmanager
-    async def _bill(self) -> AsyncGenerator[list[Cost]]:
-        spent_on, bill = current_scope(), list[Cost]()
-        if spent_on.twin is not None and (await self._ledger.today(spent_on.twin)).tokens >= self._budget:
+    async def _meter(self) -> AsyncGenerator[list[Cost]]:
+        spent_on, costs = current_scope(), list[Cost]()
+        if spent_on.twin is not None and (await self._ledger.get_cost_today(spent_on.twin)).tokens >= self._budget:
             await self._record(spent_on, Cost(over_budget=1))
             raise LlmError("today's budget is spent (PARLEY_MODEL__TOKENS_PER_DAY)")
         try:
-            yield bill
+            yield costs
         finally:
-            if bill:
-                await self._record(spent_on, sum(bill, Cost()))
+            if costs:
+                await self._record(spent_on, sum(costs, Cost()))
 
     async def _record(self, spent_on: Scope, cost: Cost) -> None:
-        charge(cost)
+        report_cost(cost)
         await self._ledger.record(spent_on, cost)
 
 
 class CachedModel:
-    """A `parley.ports.ChatModel` that completes a person's equal requests once. Nothing is shared between people."""
+    """A `ChatModel` with a separate response cache for each person."""
 
     def __init__(self, model: ChatModel, ledger: Ledger, name: str) -> None:
         self._model, self._ledger, self._name = model, ledger, name
-        self._under_way = WeakValueDictionary[str, asyncio.Lock]()
+        self._locks = WeakValueDictionary[str, asyncio.Lock]()
 
-    async def complete(self, messages: Sequence[ChatMessage], *, shape: type[Value] | None = None) -> str:
+    async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
+        """Return the cached response to an identical request, or call the model and cache the result."""
         if (person := current_scope().twin) is None:
-            return await self._model.complete(messages, shape=shape)
-        asked = [self._name, [each.model_dump() for each in messages], shape and shape.model_json_schema()]
-        request = hashlib.sha256(json.dumps(asked).encode()).hexdigest()
-        async with self._under_way.setdefault(request, asyncio.Lock()):
-            if (answer := await self._ledger.answer(person, request)) is not None:
+            return await self._model.complete(messages, schema=schema)
+        key = [self._name, [each.model_dump() for each in messages], schema and schema.model_json_schema()]
+        request = hashlib.sha256(json.dumps(key).encode()).hexdigest()
+        async with self._locks.setdefault(request, asyncio.Lock()):
+            if (answer := await self._ledger.load_response(person, request)) is not None:
                 await self._ledger.record(current_scope(), Cost(cached=1))
                 return answer
-            answer = await self._model.complete(messages, shape=shape)
-            await self._ledger.keep_answer(person, request, answer)
+            answer = await self._model.complete(messages, schema=schema)
+            await self._ledger.save_response(person, request, answer)
             return answer
 
     def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
+        """Stream the response without caching."""
         return self._model.stream(messages)

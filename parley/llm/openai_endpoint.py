@@ -10,7 +10,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from typing import Any, Self
 
-from parley.cost import Cost, charge
+from parley.cost import Cost, report_cost
 from parley.errors import LlmError, LlmTruncated
 from parley.llm.dialect import Dialect
 from parley.llm.reasoning import has_unopened_reasoning, strip_reasoning
@@ -20,7 +20,7 @@ from parley.settings import Settings
 
 log = logging.getLogger(__name__)
 
-_WORTH_A_RETRY = frozenset({408, 409, 425, 429, 500, 502, 503, 504, 529})
+_RETRYABLE_STATUSES = frozenset({408, 409, 425, 429, 500, 502, 503, 504, 529})
 _STRUCTURED_OUTPUT_FACTOR = 10  # JSON that is cut short is useless, so it may be longer than an answer
 _CHARACTERS_PER_TOKEN = 4
 _NO_KEY = "no-key"  # the client requires a key; local servers do not
@@ -28,7 +28,7 @@ _NO_KEY = "no-key"  # the client requires a key; local servers do not
 
 @dataclass(frozen=True)
 class EndpointConfig:
-    """Where a model is reached, and how much it may take."""
+    """The address, credentials and limits of one model."""
 
     model: str
     api_key: str | None
@@ -38,7 +38,7 @@ class EndpointConfig:
 
 
 def list_endpoints(settings: Settings) -> list[EndpointConfig]:
-    """The model of the settings and, where there is one, the smaller one that stands in for it."""
+    """Return the configuration of the main model, then that of the fallback model if there is one."""
     model, key = settings.model, settings.openai_api_key
     return [
         EndpointConfig(
@@ -53,7 +53,9 @@ def list_endpoints(settings: Settings) -> list[EndpointConfig]:
 
 
 class OpenAIEndpoint:
-    """One model at one address. A request is repeated only after it revealed something about the `Dialect`.
+    """One model at one address.
+
+    A request is repeated only after it revealed something about the `Dialect`.
 
     Every failure is an LlmError, with the server's `status` and `retry_after` in its context.
     """
@@ -69,28 +71,29 @@ class OpenAIEndpoint:
 
     @property
     def model(self) -> str:
+        """The model's name."""
         return self._config.model
 
     @property
-    def schemas(self) -> bool:
+    def supports_schemas(self) -> bool:
         """False once the endpoint has refused a JSON schema."""
         return "response_format" not in self._dialect.refused
 
-    async def complete(self, messages: Sequence[ChatMessage], shape: type[Value] | None) -> str:
+    async def complete(self, messages: Sequence[ChatMessage], schema: type[Value] | None) -> str:
         """Return the whole answer without reasoning. Raises LlmTruncated if structured output was cut short."""
-        limit = self._config.tokens_per_answer * (_STRUCTURED_OUTPUT_FACTOR if shape else 1)
+        limit = self._config.tokens_per_answer * (_STRUCTURED_OUTPUT_FACTOR if schema else 1)
         while True:
             dialect = self._dialect
-            request = dialect.build_request(messages, limit, shape)
+            request = dialect.build_request(messages, limit, schema)
             with self._adapt_to_refusal(request), _translate_errors(self.model), _Output(self.model, request) as output:
                 async with asyncio.timeout(self._config.timeout_s):
                     output.add(await self._client.chat.completions.create(model=self.model, **request))
                 if self._learn_reasoning(output, dialect):
                     continue
-                if shape and output.finish_reason == "length":
+                if schema and output.finish_reason == "length":
                     raise LlmTruncated(f"{self.model} reached its output limit (PARLEY_MODEL__TOKENS_PER_ANSWER)")
                 # Ollama returns the constrained output of some models in the reasoning field.
-                return self._require_answer(output.answer or (output.reasoning if shape else ""), output)
+                return self._require_answer(output.answer or (output.reasoning if schema else ""), output)
 
     async def stream(self, messages: Sequence[ChatMessage]) -> AsyncGenerator[str]:
         """Yield the answer's pieces without reasoning. LlmError may be raised after some were yielded."""
@@ -116,6 +119,7 @@ class OpenAIEndpoint:
                 return
 
     async def close(self) -> None:
+        """Close the HTTP connections."""
         await self._client.close()
 
     @contextmanager
@@ -200,12 +204,12 @@ class _Output:
             tokens_read=self._usage.get("prompt_tokens") or self._prompt_length // _CHARACTERS_PER_TOKEN,
             tokens_written=self._usage.get("completion_tokens") or output_length // _CHARACTERS_PER_TOKEN,
         )
-        charge(Cost(**{name: count - getattr(self._charged, name) for name, count in cost}))
+        report_cost(Cost(**{name: count - getattr(self._charged, name) for name, count in cost}))
         self._charged = cost
 
 
 def _is_free(failure: BaseException | None) -> bool:
-    """Whether the request was refused, or nobody was there to take it."""
+    """Return whether the request was rejected or never reached a server."""
     import httpx2
     import openai
 
@@ -216,37 +220,37 @@ def _is_free(failure: BaseException | None) -> bool:
 
 @contextmanager
 def _translate_errors(model: str) -> Generator[None]:
-    """Vendor exceptions become LlmError, with the server's status and wait where it gave them."""
+    """Convert client exceptions to `LlmError`, keeping the HTTP status and Retry-After."""
     import httpx2
     import openai
 
     try:
         yield
     except openai.APIStatusError as cause:
-        raise _refused(model, cause) from cause
+        raise _convert_status_error(model, cause) from cause
     except (openai.APIConnectionError, httpx2.HTTPError) as cause:
         raise LlmError(f"{model} cannot be reached: {cause}", retryable=True, model=model) from cause
     except TimeoutError as cause:
         raise LlmError(f"{model} took too long", retryable=True, model=model) from cause
     except (openai.OpenAIError, LookupError, TypeError, AttributeError, ValueError, AssertionError) as cause:
-        # What the client raises when an answer is not in the protocol's shape.
+        # The client raises these for a malformed response.
         raise LlmError(f"{model} sent an answer that cannot be read", retryable=True, model=model) from cause
 
 
-def _refused(model: str, cause: Any) -> LlmError:
+def _convert_status_error(model: str, cause: Any) -> LlmError:
     status = int(cause.status_code)
     message = str(getattr(cause, "message", ""))[:300]
     exhausted = getattr(cause, "code", None) == "insufficient_quota"
     return LlmError(
         f"{model} answered {status}: {message}",
-        retryable=status in _WORTH_A_RETRY and not exhausted,
+        retryable=status in _RETRYABLE_STATUSES and not exhausted,
         model=model,
         status=status,
-        retry_after=_seconds(cause.response.headers.get("retry-after")),
+        retry_after=_parse_retry_after(cause.response.headers.get("retry-after")),
     )
 
 
-def _seconds(header: str | None) -> float | None:
+def _parse_retry_after(header: str | None) -> float | None:
     try:
         return float(header) if header else None
     except ValueError:  # an HTTP date: the backoff's own wait is good enough

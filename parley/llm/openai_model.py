@@ -1,4 +1,4 @@
-"""The ChatModel: an endpoint tried again with backoff, left alone while it is down, replaced by a smaller one."""
+"""The `ChatModel` implementation, with retries, circuit breakers and a fallback model."""
 
 import logging
 from collections.abc import AsyncIterator, Sequence
@@ -18,12 +18,7 @@ log = logging.getLogger(__name__)
 
 
 class OpenAIModel:
-    """A `parley.ports.ChatModel` over any OpenAI-compatible endpoint.
-
-    Every call: the first endpoint with its retries, then the next one (the smaller model), then LlmError, whose
-    `retryable` says whether the same call may succeed later. A stream that broke after its first piece is not
-    tried again: what was said cannot be unsaid, the caller decides.
-    """
+    """A `ChatModel` over OpenAI-compatible endpoints, which are tried in order, each with retries."""
 
     def __init__(self, endpoints: Sequence[GuardedEndpoint], backoff: Backoff, timing: Timing) -> None:
         if not endpoints:
@@ -34,7 +29,7 @@ class OpenAIModel:
 
     @classmethod
     def from_settings(cls, settings: Settings, timing: Timing | None = None) -> Self:
-        """Built from OPENAI_API_KEY, OPENAI_BASE_URL and PARLEY_MODEL__*. Ask `settings.has_model` first."""
+        """Build the model from OPENAI_* and PARLEY_MODEL__* settings. Requires `settings.has_model`."""
         from parley.llm.openai_endpoint import OpenAIEndpoint, list_endpoints
 
         timing, model = timing or Timing(), settings.model
@@ -46,53 +41,62 @@ class OpenAIModel:
         ]
         return cls(endpoints, Backoff(model.retries), timing)
 
-    async def complete(self, messages: Sequence[ChatMessage], *, shape: type[Value] | None = None) -> str:
-        """The whole answer. With `shape`, JSON that validates as it, after at most one repair. Raises LlmError."""
-        answer = await self._complete(messages, shape)
-        if shape is None:
+    async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
+        """Return the complete response. With `schema`, it is JSON that validates as that model.
+
+        Raises:
+            LlmError: All endpoints failed, or the output is still invalid after one repair request.
+        """
+        answer = await self._complete(messages, schema)
+        if schema is None:
             return answer
         try:
-            return validate_output(answer, shape)
+            return validate_output(answer, schema)
         except ValueError as problem:
-            log.warning("the model's answer did not fit", extra={"shape": shape.__name__, "problem": problem})
-            again = await self._complete(request_repair(messages, answer, str(problem)), shape)
+            log.warning("LLM output failed validation", extra={"schema": schema.__name__, "problem": problem})
+            repaired = await self._complete(request_repair(messages, answer, str(problem)), schema)
         try:
-            return validate_output(again, shape)
+            return validate_output(repaired, schema)
         except ValueError as problem:
-            message = f"the model's answer is no {shape.__name__}, also when asked again: {problem}"
-            raise LlmError(message, retryable=True, shape=shape.__name__) from problem
+            message = f"the model's output is not a valid {schema.__name__} after one repair: {problem}"
+            raise LlmError(message, retryable=True, schema=schema.__name__) from problem
 
-    async def _complete(self, messages: Sequence[ChatMessage], shape: type[Value] | None) -> str:
+    async def _complete(self, messages: Sequence[ChatMessage], schema: type[Value] | None) -> str:
         attempts = Attempts(self._endpoints, self._backoff, self._timing)
         while True:
-            endpoint = await attempts.next()
+            endpoint = await attempts.next_endpoint()
             try:
-                answer = await endpoint.endpoint.complete(messages, shape)
+                answer = await endpoint.endpoint.complete(messages, schema)
             except LlmError as failure:
-                attempts.failed(failure)
+                attempts.record_failure(failure)
             else:
-                endpoint.breaker.succeeded()
+                endpoint.breaker.record_success()
                 return answer
 
     async def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
-        """The answer piece by piece. Raises LlmError; before the first piece only after all retries."""
+        """Yield the response in pieces.
+
+        Raises:
+            LlmError: All endpoints failed, or the stream broke after its first piece and so cannot be retried.
+        """
         attempts = Attempts(self._endpoints, self._backoff, self._timing)
         while True:
-            endpoint = await attempts.next()
-            spoken = False
+            endpoint = await attempts.next_endpoint()
+            has_yielded = False
             try:
                 async with aclosing(endpoint.endpoint.stream(messages)) as pieces:
                     async for piece in pieces:
-                        spoken = True
+                        has_yielded = True
                         yield piece
             except LlmError as failure:
-                attempts.failed(failure)
-                if spoken:
+                attempts.record_failure(failure)
+                if has_yielded:
                     raise
             else:
-                endpoint.breaker.succeeded()
+                endpoint.breaker.record_success()
                 return
 
     async def close(self) -> None:
+        """Close the connections of all endpoints."""
         for endpoint in self._endpoints:
             await endpoint.endpoint.close()

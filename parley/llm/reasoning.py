@@ -19,5 +19,5 @@ def strip_reasoning(text: str, *, partial: bool = False) -> str:
 
 
 def has_unopened_reasoning(text: str) -> bool:
-    """Whether reasoning ends that never began, because the chat template put the opening tag into the prompt."""
+    """Return whether reasoning lacks its opening tag, which some chat templates put in the prompt."""
     return _UNOPENED_END in text and not text.lstrip().startswith((*_TAGS, "{", "```"))

@@ -20,16 +20,16 @@ class _WithoutFieldTitles(GenerateJsonSchema):
         return False
 
 
-def build_response_format(shape: type[Value]) -> dict[str, Any]:
-    """Build the `response_format` parameter that constrains the output to `shape`."""
-    schema = strict_schema(shape)
-    return {"type": "json_schema", "json_schema": {"name": shape.__name__, "schema": schema, "strict": True}}
+def build_response_format(schema: type[Value]) -> dict[str, Any]:
+    """Build the `response_format` parameter that constrains the output to `schema`."""
+    json_schema = strict_schema(schema)
+    return {"type": "json_schema", "json_schema": {"name": schema.__name__, "schema": json_schema, "strict": True}}
 
 
 @cache
-def strict_schema(shape: type[Value]) -> dict[str, Any]:
-    """Return the JSON schema for OpenAI's strict mode: all properties required, no defaults, `anyOf` for unions."""
-    return _make_strict(shape.model_json_schema())
+def strict_schema(schema: type[Value]) -> dict[str, Any]:
+    """Return the JSON schema for OpenAI's strict mode: all fields required, no defaults or `oneOf`."""
+    return _make_strict(schema.model_json_schema())
 
 
 def _make_strict(node: Any) -> Any:
@@ -49,15 +49,18 @@ def _make_strict(node: Any) -> Any:
 
 
 @cache
-def describe_schema(shape: type[Value]) -> ChatMessage:
-    """Build a system message with the schema. Many servers ignore `response_format` or hide it from the model."""
-    schema = shape.model_json_schema(schema_generator=_WithoutFieldTitles)
-    compact = json.dumps(schema, ensure_ascii=False, separators=(",", ":"))
+def describe_schema(schema: type[Value]) -> ChatMessage:
+    """Build a system message with the schema.
+
+    Many servers ignore `response_format` or hide it from the model.
+    """
+    json_schema = schema.model_json_schema(schema_generator=_WithoutFieldTitles)
+    compact = json.dumps(json_schema, ensure_ascii=False, separators=(",", ":"))
     instruction = "Answer with one JSON object and nothing else. It must validate against this JSON schema:"
     return ChatMessage(role="system", content=f"{instruction}\n{compact}")
 
 
-def validate_output(answer: str, shape: type[Value]) -> str:
+def validate_output(answer: str, schema: type[Value]) -> str:
     """Return the JSON object inside an answer, validated and normalised.
 
     Raises:
@@ -67,7 +70,7 @@ def validate_output(answer: str, shape: type[Value]) -> str:
     if start < 0 or end < start:
         raise ValueError("there is no JSON object in the answer")
     try:
-        return shape.model_validate_json(answer[start : end + 1]).model_dump_json()
+        return schema.model_validate_json(answer[start : end + 1]).model_dump_json()
     except ValidationError as cause:
         problems = cause.errors(include_input=False, include_url=False, include_context=False)[:8]
         lines = (f"{'.'.join(map(str, each['loc'])) or 'the answer'}: {each['msg']}" for each in problems)

@@ -28,7 +28,7 @@ class KnownBusy(Value):
 
 
 class CalendarSpan(Value):
-    """A calendar was given for [start, end): inside it, a time that is not busy is free. Outside: unknown."""
+    """The period [start, end) that a calendar covers. Inside it, a time without an appointment is free."""
 
     evidence_id: str
     start: AwareDatetime

@@ -4,12 +4,13 @@ from pydantic import AwareDatetime, Field
 
 from parley.records import Value
 
-CHOSEN, PASSED_OVER = 5.0, 1.5
+CHOSEN_SCORE = 5.0
+NOT_CHOSEN_SCORE = 1.5
 """The scores implied by picking one of several options."""
 
 
-class Rated(Value):
-    """One option of a decision, with the person's `score` and the score that their twin `expected`, both 0-5."""
+class RatedOption(Value):
+    """An option with the person's `score` and the score that their twin `expected`, both 0-5."""
 
     label: str
     score: float = Field(ge=0, le=5)
@@ -49,7 +50,7 @@ class Decision(Value):
 
     subject: str
     question: str
-    options: tuple[Rated, ...] = Field(min_length=1)
+    options: tuple[RatedOption, ...] = Field(min_length=1)
     at: AwareDatetime
     why: str = ""
     extract: str = Field(default="", exclude_if=lambda text: not text)
@@ -60,17 +61,18 @@ class Decision(Value):
     answer: ConstraintAnswer | None = Field(default=None, exclude_if=lambda answer: answer is None)
 
     @property
-    def best(self) -> Rated:
+    def best(self) -> RatedOption:
+        """The option that the person scored highest."""
         return max(self.options, key=lambda each: each.score)
 
     @property
     def polarity(self) -> int:
         """Whether even the best option was wanted (1), left open (0) or turned down (-1)."""
-        return vote_of(self.best.score)
+        return score_to_polarity(self.best.score)
 
     @property
     def description(self) -> str:
-        """In the person's voice. Question and label may be somebody else's words, so they stand in quotation marks."""
+        """A first-person sentence. The question and label are quoted, as others may have written them."""
         verb = {1: "chose", 0: "had no opinion on", -1: "turned down"}[self.polarity]
         label, question = (" ".join(text.replace('"', "'").split())[:300] for text in (self.best.label, self.question))
         if self.answer is not None:
@@ -78,6 +80,6 @@ class Decision(Value):
         return f'I {verb} "{label}" for "{question}". {self.why}'.strip()
 
 
-def vote_of(score: float) -> int:
-    """A score of 0..5 as disagree (-1), pass (0) or agree (1)."""
+def score_to_polarity(score: float) -> int:
+    """Map a score from 0 to 5 to -1 (2 or less), 1 (3 or more) or 0 (in between)."""
     return (score >= 3) - (score <= 2)

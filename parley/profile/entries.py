@@ -74,7 +74,10 @@ class Statement(Value):
 
 
 class ProfileEntry(Statement):
-    """A statement in a profile. `id` is its journal ID; `superseded_at` is when it was replaced or expired."""
+    """A statement in a profile.
+
+    `id` is its journal ID; `superseded_at` is when it was replaced or expired.
+    """
 
     id: str
     superseded_at: datetime | None = None
@@ -124,4 +127,5 @@ class Profile(Value):
 
     @property
     def is_empty(self) -> bool:
+        """Whether there are no entries, calendar data or decisions."""
         return not (self.entries or self.busy or self.calendars or self.decisions)

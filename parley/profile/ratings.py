@@ -8,7 +8,7 @@ VoiceRequest = Literal["shorter", "longer", "more_formal", "more_casual"]
 
 
 class Manner(Value):
-    """Each from -1 to 1, 0 the usual: terse to expansive, casual to formal, never greeting to always."""
+    """A speaking style. Each axis runs from -1 (terse, casual, never greets) through 0 to 1."""
 
     length: float = 0.0
     formality: float = 0.0
@@ -16,7 +16,16 @@ class Manner(Value):
 
 
 class Rating(Value):
-    """Of the answer `evidence[0]`, whose `manner` was measured: 1 to 5 each. `rewrite`: how its person would put it."""
+    """A person's rating of one answer of their twin.
+
+    Attributes:
+        evidence: The journal ID of the answer.
+        manner: The measured style of the answer.
+        content: The rating of its content, from 1 to 5.
+        voice: The rating of its style, from 1 to 5.
+        wish: The requested change of style.
+        rewrite: How the person would have put it.
+    """
 
     evidence: tuple[str]
     manner: Manner

@@ -4,13 +4,14 @@ Every value has a `key`, which identifies what it is about (of two entries with 
 `is_hard`, which says whether it can rule an option out. Names of foods and things are in English.
 """
 
+from abc import abstractmethod
 from decimal import Decimal
 from typing import Annotated, Literal, Self, override
 from zoneinfo import ZoneInfo
 
 from pydantic import AfterValidator, Field, StringConstraints, model_validator
 
-from parley.identity import derived_id
+from parley.identity import derive_id
 from parley.records import Value
 from parley.schedule import Interval, Recurrence
 
@@ -47,6 +48,11 @@ def _make_key(kind: str, *parts: str | None) -> str:
 
 class _ProfileValue(Value):
     @property
+    @abstractmethod
+    def key(self) -> str:
+        """What the value is about. A later entry supersedes an earlier one with the same key."""
+
+    @property
     def is_hard(self) -> bool:
         """Whether an option that conflicts with this value is impossible for the person."""
         return False
@@ -66,6 +72,7 @@ class Allergy(_HardConstraint):
     allergen: Phrase
 
     @property
+    @override
     def key(self) -> str:
         return _make_key(self.type, self.allergen)
 
@@ -84,6 +91,7 @@ class Diet(_HardConstraint):
         return self
 
     @property
+    @override
     def key(self) -> str:
         name = "animal_products" if self.name in _MUTUALLY_EXCLUSIVE_DIETS else self.name
         return _make_key(self.type, name, *sorted(self.excludes))
@@ -96,6 +104,7 @@ class AccessNeed(_HardConstraint):
     need: AccessFeature
 
     @property
+    @override
     def key(self) -> str:
         return _make_key(self.type, self.need)
 
@@ -136,10 +145,11 @@ class Availability(_ProfileValue):
         return self.state in ("unavailable", "only")
 
     @property
+    @override
     def key(self) -> str:
         times = self.model_dump_json(include={"intervals", "recurrences"})
         kind = "time_preference" if self.state in ("preferred", "avoided") else self.type
-        return _make_key(kind, derived_id(self.type, times).hex[:16])
+        return _make_key(kind, derive_id(self.type, times).hex[:16])
 
 
 class PriceLimit(_HardConstraint):
@@ -152,6 +162,7 @@ class PriceLimit(_HardConstraint):
     category: Category | None = None
 
     @property
+    @override
     def key(self) -> str:
         return _make_key(self.type, self.per, self.category)
 
@@ -165,6 +176,7 @@ class Capacity(_HardConstraint):
     per: Literal["total", "day", "week", "month"] = "total"
 
     @property
+    @override
     def key(self) -> str:
         return _make_key(self.type, self.unit, self.per)
 
@@ -177,6 +189,7 @@ class Skill(_ProfileValue):
     level: SkillLevel = "competent"
 
     @property
+    @override
     def key(self) -> str:
         return _make_key(self.type, self.name)
 
@@ -200,6 +213,7 @@ class Preference(_ProfileValue):
     category: Category | None = None
 
     @property
+    @override
     def key(self) -> str:
         return _make_key(self.type, self.subject)
 
@@ -212,6 +226,7 @@ class Opinion(_ProfileValue):
     agreement: float = Field(default=1, ge=-1, le=1)
 
     @property
+    @override
     def key(self) -> str:
         return _make_key(self.type, self.statement)
 
@@ -224,6 +239,7 @@ class Relationship(_ProfileValue):
     name: Phrase | None = None
 
     @property
+    @override
     def key(self) -> str:
         return _make_key(self.type, self.relation, self.name)
 
@@ -236,6 +252,7 @@ class Conditional(_HardConstraint):
     condition: Phrase
 
     @property
+    @override
     def key(self) -> str:
         return _make_key(self.type, self.subject, self.condition)
 
@@ -255,18 +272,23 @@ class TextConstraint(_HardConstraint):
     excludes: tuple[Phrase, ...] = Field(default=(), max_length=50)
 
     @property
+    @override
     def key(self) -> str:
         return _make_key(self.type, *(sorted(self.excludes) or [self.text]))
 
 
 class PersonalFact(_ProfileValue):
-    """Anything else that is true of the person. A later fact replaces one with the same `attribute` ("home")."""
+    """Anything else that is true of the person.
+
+    A later fact replaces one with the same `attribute` ("home").
+    """
 
     type: Literal["fact"] = "fact"
     text: Phrase
     attribute: Phrase | None = None
 
     @property
+    @override
     def key(self) -> str:
         return _make_key(self.type, self.attribute or self.text)
 

@@ -1,1 +1,1 @@
-"""What a caller does about a service that fails: backoff, and a circuit breaker."""
+"""Backoff and a circuit breaker for calls to unreliable services."""

@@ -1,4 +1,4 @@
-"""Exponential backoff: how what failed is tried again: how often, after how long, on whose clock."""
+"""Exponential backoff with jitter."""
 
 import asyncio
 import random
@@ -9,28 +9,33 @@ from dataclasses import dataclass, field
 
 @dataclass(frozen=True)
 class Timing:
-    """Time and chance as a client sees them; a test passes its own and waits for nothing."""
+    """The clock, sleep function and random generator of a client, replaceable in tests."""
 
     monotonic: Callable[[], float] = time.monotonic
     sleep: Callable[[float], Awaitable[object]] = asyncio.sleep
-    chance: random.Random = field(default_factory=random.Random)
+    rng: random.Random = field(default_factory=random.Random)
 
 
 @dataclass(frozen=True)
 class Backoff:
-    """Waits that grow from `first_s` up to `longest_s`. `retries`: tries after the first, for those who give up."""
+    """Delays that grow from `initial_s` to `max_s` seconds. `retries` counts attempts after the first."""
 
     retries: int = 0
-    first_s: float = 0.5
-    longest_s: float = 8.0
+    initial_s: float = 0.5
+    max_s: float = 8.0
     growth: float = 2.0
 
-    def wait_s(self, retry: int, asked_s: float | None = None, chance: random.Random | None = None) -> float:
-        """Seconds before the given retry, from 0. What the server asked for wins, up to `longest_s`.
+    def compute_delay(self, retry: int, retry_after_s: float | None = None, rng: random.Random | None = None) -> float:
+        """Return the seconds to wait before a retry, at most `max_s`.
 
-        `chance` shortens a wait by up to half, so that clients fall out of step.
+        Args:
+            retry: The number of the retry, from 0.
+            retry_after_s: The delay requested by the server, which takes precedence.
+            rng: If given, shortens the delay by up to half so that clients do not retry together.
         """
-        if asked_s is not None:
-            return min(max(asked_s, 0.0), self.longest_s)
-        wait_s = min(self.first_s * self.growth ** min(retry, 64), self.longest_s)  # no overflow, however long it lasts
-        return wait_s * (1 - chance.random() / 2) if chance else wait_s
+        if retry_after_s is not None:
+            return min(max(retry_after_s, 0.0), self.max_s)
+        delay = min(
+            self.initial_s * self.growth ** min(retry, 64), self.max_s
+        )  # The cap on the exponent avoids overflow.
+        return delay * (1 - rng.random() / 2) if rng else delay

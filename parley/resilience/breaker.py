@@ -1,4 +1,4 @@
-"""A circuit breaker: an endpoint that keeps failing is left alone for a while instead of being waited for."""
+"""A circuit breaker, which fails fast while a service is down."""
 
 from collections.abc import Callable
 
@@ -6,46 +6,45 @@ from parley.errors import TwinError
 
 
 class CircuitBreaker:
-    """Open after `failures` in a row; after `rest_s` one call may try, and its end decides.
+    """Opens after `failures` consecutive failures, then allows one trial call every `cooldown_s` seconds."""
 
-    `monotonic` tells seconds on a clock that never jumps.
-    """
-
-    def __init__(self, failures: int, rest_s: float, monotonic: Callable[[], float]) -> None:
+    def __init__(self, failures: int, cooldown_s: float, monotonic: Callable[[], float]) -> None:
         self._limit = failures
-        self._rest_s = rest_s
+        self._cooldown_s = cooldown_s
         self._monotonic = monotonic
         self._failures = 0
         self._opened_at: float | None = None
 
     @property
-    def rests_for(self) -> float:
-        """Seconds until a call may try; 0 when it may try now."""
+    def remaining_cooldown_s(self) -> float:
+        """Seconds until the next call is allowed, or 0."""
         if self._opened_at is None:
             return 0.0
-        return max(0.0, self._opened_at + self._rest_s - self._monotonic())
+        return max(0.0, self._opened_at + self._cooldown_s - self._monotonic())
 
-    def admit(self) -> bool:
-        """Whether a call may go out. The first one after the rest holds the others back until it ends."""
+    def allow_request(self) -> bool:
+        """Return whether a call may be made. Allowing a trial call restarts the cooldown for others."""
         if self._opened_at is None:
             return True
-        if self.rests_for > 0:
+        if self.remaining_cooldown_s > 0:
             return False
         self._opened_at = self._monotonic()
         return True
 
-    def succeeded(self) -> None:
+    def record_success(self) -> None:
+        """Close the breaker and reset the failure count."""
         self._failures = 0
         self._opened_at = None
 
-    def failed(self) -> None:
+    def record_failure(self) -> None:
+        """Count a failure, and open the breaker at the limit."""
         self._failures += 1
         if self._failures >= self._limit:
             self._opened_at = self._monotonic()
 
-    def learn(self, error: TwinError) -> None:
-        """Only what speaks of the endpoint's health counts: a request it refuses says nothing about the next."""
+    def record_error(self, error: TwinError) -> None:
+        """Count a retryable error as a failure, and any other as a success: the service did respond."""
         if error.retryable:
-            self.failed()
+            self.record_failure()
         else:
-            self.succeeded()
+            self.record_success()

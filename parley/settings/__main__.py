@@ -1,5 +1,5 @@
 """Prints `.env.example`."""
 
-from parley.settings import example
+from parley.settings import render_env_example
 
-print(example(), end="")
+print(render_env_example(), end="")

@@ -1,7 +1,6 @@
-"""How a person writes, counted from their own words only: tallies that add up, and what they say."""
+"""Writing style: additive statistics of a person's own texts, and descriptions derived from them."""
 
-from parley.style.portrait import describe, in_brief, voice
-from parley.style.sentences import sentence_spans
-from parley.style.tally import StyleTally
+from parley.style.description import compute_style_metrics, describe_style, summarise_style
+from parley.style.tally import StyleTally, find_own_sentences
 
-__all__ = ["StyleTally", "describe", "in_brief", "sentence_spans", "voice"]
+__all__ = ["StyleTally", "compute_style_metrics", "describe_style", "find_own_sentences", "summarise_style"]

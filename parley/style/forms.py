@@ -1,7 +1,9 @@
 # ruff: noqa: E501, RUF001, SIM905  word lists are read as one line
-"""The closed lists of English and German words and forms that a style is read by. Lower case, plain apostrophes.
+"""English and German word lists and patterns for style statistics.
 
-What a tally names is in these lists, so that its size is bounded and it holds nothing that somebody confided.
+They are in lower case with ASCII apostrophes.
+
+A tally stores only words from these lists, so its size is bounded and it cannot hold confidential text.
 """
 
 import re
@@ -11,13 +13,13 @@ IMPERSONAL = frozenset(
     "der den dem des ein eine einen einem einer eines im auf bei beim mit nach von vom zu zum zur für gegen durch über unter "
     "vor aus seit während wegen trotz gemäß bezüglich".split()
 )
-"""Articles and prepositions: the closed classes that a formal text has more of."""
+"""Articles and prepositions, which are more frequent in formal text."""
 PERSONAL = frozenset(
     "i i'm i've i'd i'll im ive me my mine you you're you've you'll your yours we we're we've we'll us our he him his she her "
     "they them their ich mich mir mein meine meinen meinem meiner du dich dir dein deine deinen deinem deiner wir uns unser "
     "unsere er ihm ihn ihr euch euer eure oh ah wow oops ugh hmm hm huh na ach aha puh tja".split()
 )
-"""Pronouns of persons, and interjections: what talk has more of."""
+"""Personal pronouns and interjections, which are more frequent in casual text."""
 FORMAL = frozenset(
     "regarding concerning furthermore moreover therefore hereby kindly sincerely accordingly nevertheless thus hence whom shall "
     "pursuant respectively additionally consequently bezüglich hinsichtlich ferner daher jedoch somit hiermit gemäß sofern "
@@ -37,19 +39,19 @@ LAUGHTER = re.compile(r"(?:ha|he|hi){2,}h?$")
 
 DU = frozenset("du dich dir dein deine deinen deinem deiner".split())
 SIE = frozenset("Sie Ihnen Ihr Ihre Ihren Ihrem Ihrer Ihres".split())
-"""The polite address, where the capital letter is not that of a sentence's beginning."""
+"""German polite address. It counts only in mid-sentence, where the capital letter is significant."""
 
 
-_NAMED = r"(?=\s*(?:[!,.:]|$)|\s+(?:all|everyone|everybody|team|folks|guys|zusammen|allerseits)\b|\s+[^\W\d_]+(?:\s[^\W\d_]+)?\s*(?:[!,.:]|$))"
+_ADDRESSEE = r"(?=\s*(?:[!,.:]|$)|\s+(?:all|everyone|everybody|team|folks|guys|zusammen|allerseits)\b|\s+[^\W\d_]+(?:\s[^\W\d_]+)?\s*(?:[!,.:]|$))"
 GREETINGS: tuple[tuple[str, re.Pattern[str]], ...] = tuple(
     (name, re.compile(rf"\W*(?:{form})(?![-'\w])", re.IGNORECASE))
     for name, form in (
-        ("good morning", rf"good morning{_NAMED}"),
-        ("good afternoon", rf"good afternoon{_NAMED}"),
-        ("good evening", rf"good evening{_NAMED}"),
-        ("guten morgen", rf"guten morgen{_NAMED}"),
+        ("good morning", rf"good morning{_ADDRESSEE}"),
+        ("good afternoon", rf"good afternoon{_ADDRESSEE}"),
+        ("good evening", rf"good evening{_ADDRESSEE}"),
+        ("guten morgen", rf"guten morgen{_ADDRESSEE}"),
         ("guten tag", "guten tag"),
-        ("guten abend", rf"guten abend{_NAMED}"),
+        ("guten abend", rf"guten abend{_ADDRESSEE}"),
         ("sehr geehrte", "sehr geehrter?"),
         ("hi there", "hi+ there"),
         ("hey", "he+y+a?"),
@@ -61,19 +63,19 @@ GREETINGS: tuple[tuple[str, re.Pattern[str]], ...] = tuple(
         ("servus", "servus"),
         ("grüß gott", "grü(?:ß|ss) gott"),
         ("grüezi", "grüezi"),
-        ("dear", rf"dear{_NAMED}"),
-        ("liebe", rf"lieber?(?:s)?(?=\s+[A-ZÄÖÜ]){_NAMED}"),
-        ("morning", rf"(?:mornin[g']?){_NAMED}"),
-        ("yo", rf"yo+{_NAMED}"),
+        ("dear", rf"dear{_ADDRESSEE}"),
+        ("liebe", rf"lieber?(?:s)?(?=\s+[A-ZÄÖÜ]){_ADDRESSEE}"),
+        ("morning", rf"(?:mornin[g']?){_ADDRESSEE}"),
+        ("yo", rf"yo+{_ADDRESSEE}"),
         ("hej", "hej"),
         ("na", r"na(?=\s*[!,?]|\s+du\b)"),
     )
 )
-"""How a text begins: (favourite's name, form), the first that fits."""
+"""(canonical name, pattern) pairs for the start of a text. The first match wins."""
 
-_NAME = r"(?:\W+(?:[A-ZÄÖÜ][\w'-]{0,30}|an alle|to all|all|everyone|euch|dir|in advance|im voraus|so much|a lot|again|then|tomorrow|later|morgen|bald)){0,3}\W*$"
+_SIGNATURE = r"(?:\W+(?:[A-ZÄÖÜ][\w'-]{0,30}|an alle|to all|all|everyone|euch|dir|in advance|im voraus|so much|a lot|again|then|tomorrow|later|morgen|bald)){0,3}\W*$"
 SIGN_OFFS: tuple[tuple[str, re.Pattern[str]], ...] = tuple(
-    (name, re.compile(rf"\W*(?i:{form}){_NAME}"))
+    (name, re.compile(rf"\W*(?i:{form}){_SIGNATURE}"))
     for name, form in (
         ("best regards", "best regards"),
         ("kind regards", "(?:kind|warm)(?:est)? regards"),
@@ -98,14 +100,14 @@ SIGN_OFFS: tuple[tuple[str, re.Pattern[str]], ...] = tuple(
         ("danke", "(?:vielen |lieben )?dank(?:e)?"),
     )
 )
-"""How a text ends: (favourite's name, a whole short line or last sentence, with a name behind it at most)."""
+"""(canonical name, pattern) pairs for a closing line, which may end in the writer's name."""
 
-_BASE = r"[\U0001F300-\U0001F3FA\U0001F400-\U0001FAFF\u2600-\u26FF\u2705\u270A-\u270D\u2728\u274C\u2753-\u2757\u2763\u2764\u2B50]"
-_SKIN = r"[\U0001F3FB-\U0001F3FF\uFE0F]*"
+_EMOJI_BASE = r"[\U0001F300-\U0001F3FA\U0001F400-\U0001FAFF\u2600-\u26FF\u2705\u270A-\u270D\u2728\u274C\u2753-\u2757\u2763\u2764\u2B50]"
+_EMOJI_MODIFIERS = r"[\U0001F3FB-\U0001F3FF\uFE0F]*"
 EMOJI = re.compile(
-    rf"(?P<flag>[\U0001F1E6-\U0001F1FF]{{2}})|(?P<face>{_BASE}){_SKIN}(?:\u200D{_BASE}{_SKIN})*|"
+    rf"(?P<flag>[\U0001F1E6-\U0001F1FF]{{2}})|(?P<face>{_EMOJI_BASE}){_EMOJI_MODIFIERS}(?:\u200D{_EMOJI_BASE}{_EMOJI_MODIFIERS})*|"
     r"(?<![^\s(.,!?])(?P<typed>[:;=]['’]?-?[)(DPp/]+|[xX]D+|<3+|\^\^)(?![^\s).,!?])"
 )
-"""One picture (skin tone and sex left aside, of a joined one the first part), a flag, or a typed smiley."""
-PICTURES = re.compile(rf"(?:[ \t]{{0,3}}{_BASE}{_SKIN})+")
-"""Pictures behind the mark that ends a sentence."""
+"""A flag, an emoticon or an emoji. The `face` group omits skin tone and the later parts of a joined emoji."""
+TRAILING_EMOJI = re.compile(rf"(?:[ \t]{{0,3}}{_EMOJI_BASE}{_EMOJI_MODIFIERS})+")
+"""Emoji that follow a sentence's closing punctuation."""

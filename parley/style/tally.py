@@ -1,9 +1,11 @@
-# ruff: noqa: RUF001  the marks people write
-"""What is counted of how a person writes: whole numbers that add up, whatever the order (pure)."""
+# ruff: noqa: RUF001  typographic punctuation is intended
+"""Count the features of a person's writing. The counts can be added in any order."""
 
 import re
 import unicodedata
 from collections import Counter
+from collections.abc import Iterator
+from itertools import pairwise
 from typing import Any, NamedTuple, Self, cast
 from zlib import crc32
 
@@ -11,17 +13,18 @@ from pydantic import Field, NonNegativeInt
 
 from parley.records import Value
 from parley.style import forms
-from parley.style.sentences import sentence_spans
-from parley.text.detect import language_or_other
+from parley.style.forms import SIGN_OFFS, TRAILING_EMOJI
+from parley.text.detect import detect_language
+from parley.text.sentences import HASHES, WRAP_WIDTH, Block, BlockKind, split_blocks, split_sentences
 from parley.text.words import COMPOUND
 
-LONGEST_SENTENCE = 60
-"""Words; longer sentences are counted as this long, so that the histogram stays small."""
-SLOTS = 2048
-"""Of the table of word counts: a word's slot is crc32 of it, modulo this."""
+MAX_SENTENCE_WORDS = 60
+"""Longer sentences are counted at this length, so that the histogram stays small."""
+VOCABULARY_SLOTS = 2048
+"""A word is counted in the slot given by its CRC-32 modulo this number."""
 
-_SALUTATION = 5  # words of a greeting that stands alone
-_NOT_TYPED = re.compile(r"(?:https?://|www\.)\S+|(?<![\w.+-])[\w.+-]{1,64}@[\w.-]{1,255}|(?<!\w)@\w{1,50}")
+_MAX_SALUTATION_WORDS = 5  # for a greeting on a line of its own
+_ADDRESS = re.compile(r"(?:https?://|www\.)\S+|(?<![\w.+-])[\w.+-]{1,64}@[\w.-]{1,255}|(?<!\w)@\w{1,50}")
 _MARKS = {
     "!": re.compile(r"!"),
     "?": re.compile(r"\?"),
@@ -29,23 +32,29 @@ _MARKS = {
     ",": re.compile(r",(?!\d)"),
     "–": re.compile(r"[–—]|(?<=\s)--?(?=\s)"),
 }
-_STOPPED = re.compile(r"[.!?…:]")
+_END_MARK = re.compile(r"[.!?…:]")
 
 Counts = dict[str, NonNegativeInt]
 
+_SKIPPED_BLOCKS = (BlockKind.QUOTE, BlockKind.CODE, BlockKind.ROW)
+
 
 class StyleTally(Value):
-    """Counts over texts of one person. `a + b` is what `of` would have given for both: in any order, any grouping.
+    """Style counts over one person's texts. Addition is associative and commutative.
 
-    It holds no word that a person wrote but those of `parley.style.forms` and emoji: these lists are closed, so
-    favourites are counted exactly and need no cap, and the size is bounded (60 kB of JSON at worst). The
-    vocabulary is a table of `SLOTS` counts by hash (`diversity` in parley.style.portrait says what it is good for).
+    It stores no words other than emoji and those in `parley.style.forms`, and is at most 60 kB as JSON.
 
-    `sentences`: with a word in it; a salutation and a sign-off that stand alone are counted apart and not as such.
-    `lower`: sentences that begin in lower case, out of `cased` that begin with a letter. `open`: sentences without
-    a mark at their end. `shouted`: words of four letters or more in capitals. `lengths`: words a sentence ->
-    sentences. `marks`: "!", "?", "…", ",", "–" -> how often. `register_marks`: of formality, see
-    `parley.style.portrait.formality`. `languages`: a code or "other" -> words of the sentences that tell.
+    Attributes:
+        sentences: Sentences with at least one word, excluding stand-alone greetings and sign-offs.
+        lower: Sentences that start in lower case.
+        cased: Sentences that start with a letter that has case.
+        open: Sentences without closing punctuation.
+        shouted: Words of four or more letters in capitals.
+        lengths: The number of sentences by their length in words.
+        marks: Counts by punctuation mark.
+        register_marks: Counts by kind of formality marker.
+        languages: Word counts by language code or "other", for sentences whose language was identified.
+        vocabulary: Word counts by hash slot.
     """
 
     texts: NonNegativeInt = 0
@@ -65,39 +74,39 @@ class StyleTally(Value):
     vocabulary: dict[int, NonNegativeInt] = Field(default_factory=dict[int, int])
 
     @classmethod
-    def of(cls, text: str) -> Self:
-        """One text of the person's own: a message, a post, a passage. A text without a sentence counts nothing."""
+    def from_text(cls, text: str) -> Self:
+        """Count one message, post or passage. A text without sentences gives an empty tally."""
         plain = unicodedata.normalize("NFC", text).replace("’", "'")
-        written = [plain[slice(*span)] for span in sentence_spans(plain)]
-        greeting, sign_off = _named(forms.GREETINGS, [each[:120] for each in written[:1]]), _sign_off(written)
-        saluted = bool(greeting) and len(written) > 1 and len(written[0].split()) <= _SALUTATION
-        counting = _Counting()
-        for place, sentence in enumerate(written[: sign_off.place] if sign_off else written):
-            if place or not saluted:
-                counting.take(sentence, begun=saluted and place == 1)
-        if not counting.totals["sentences"] and not counting.emoji and not greeting:
+        parts = [plain[slice(*span)] for span in find_own_sentences(plain)]
+        greeting, sign_off = _match_form(forms.GREETINGS, [each[:120] for each in parts[:1]]), _find_sign_off(parts)
+        has_salutation = bool(greeting) and len(parts) > 1 and len(parts[0].split()) <= _MAX_SALUTATION_WORDS
+        counter = _TextCounter()
+        for index, sentence in enumerate(parts[: sign_off.place] if sign_off else parts):
+            if index or not has_salutation:
+                counter.add_sentence(sentence, follows_salutation=has_salutation and index == 1)
+        if not counter.totals["sentences"] and not counter.emoji and not greeting:
             return cls()
         return cls(
             texts=1,
-            **cast("dict[str, Any]", counting.totals),
-            lengths=dict(counting.lengths),
-            marks=dict(counting.marks),
-            emoji=dict(counting.emoji),
+            **cast("dict[str, Any]", counter.totals),
+            lengths=dict(counter.lengths),
+            marks=dict(counter.marks),
+            emoji=dict(counter.emoji),
             greetings={greeting: 1} if greeting else {},
             sign_offs={sign_off.name: 1} if sign_off else {},
-            register_marks=dict(counting.register),
-            languages=dict(counting.languages),
-            vocabulary=dict(counting.vocabulary),
+            register_marks=dict(counter.register),
+            languages=dict(counter.languages),
+            vocabulary=dict(counter.vocabulary),
         )
 
     def __add__(self, other: Self) -> Self:
-        """Both together. Neither is changed."""
+        """Return the sum as a new tally."""
         return type(self).model_construct(
-            **{name: _sum(getattr(self, name), getattr(other, name)) for name in type(self).model_fields}
+            **{name: _add_counts(getattr(self, name), getattr(other, name)) for name in type(self).model_fields}
         )
 
 
-def _sum(a: Any, b: Any) -> Any:
+def _add_counts(a: Any, b: Any) -> Any:
     if isinstance(a, int):
         return a + b
     more, fewer = (a, b) if len(a) >= len(b) else (b, a)
@@ -107,8 +116,8 @@ def _sum(a: Any, b: Any) -> Any:
     return both
 
 
-class _Counting:
-    """The counts of one text, sentence by sentence."""
+class _TextCounter:
+    """Accumulates the counts of one text."""
 
     def __init__(self) -> None:
         self.totals: Counter[str] = Counter()
@@ -119,50 +128,50 @@ class _Counting:
         self.languages: Counter[str] = Counter()
         self.vocabulary: Counter[int] = Counter()
 
-    def take(self, sentence: str, begun: bool) -> None:
-        """`begun`: its first letter goes on from "Dear Ms Lenz," and says nothing about capitals."""
-        typed = _NOT_TYPED.sub(" ", sentence)
-        smiles = [_smile(hit) for hit in forms.EMOJI.finditer(typed)]
-        self.emoji.update(smiles)
-        typed = forms.EMOJI.sub(" ", typed)
-        words = COMPOUND.findall(typed)
+    def add_sentence(self, sentence: str, follows_salutation: bool) -> None:
+        """Count a sentence. After a salutation such as "Dear Ms Lenz," its initial case is ignored."""
+        text = _ADDRESS.sub(" ", sentence)
+        emoji = [_normalise_emoji(match) for match in forms.EMOJI.finditer(text)]
+        self.emoji.update(emoji)
+        text = forms.EMOJI.sub(" ", text)
+        words = COMPOUND.findall(text)
         if not words:
             return
-        self.lengths[min(len(words), LONGEST_SENTENCE)] += 1
-        self.marks.update({mark: found for mark, form in _MARKS.items() if (found := len(form.findall(typed)))})
-        self.vocabulary.update(crc32(word.lower().encode()) % SLOTS for word in words)
+        self.lengths[min(len(words), MAX_SENTENCE_WORDS)] += 1
+        self.marks.update({mark: found for mark, pattern in _MARKS.items() if (found := len(pattern.findall(text)))})
+        self.vocabulary.update(crc32(word.lower().encode()) % VOCABULARY_SLOTS for word in words)
         first = words[0][0]
-        cased = first.lower() != first.upper() and not begun
+        cased = first.lower() != first.upper() and not follows_salutation
         self.totals.update(
             sentences=1,
             words=len(words),
             cased=int(cased),
             lower=int(cased and first.islower()),
-            open=int(_STOPPED.search(typed.rstrip()[-4:]) is None),
+            open=int(_END_MARK.search(text.rstrip()[-4:]) is None),
             shouted=sum(len(word) >= 4 and word.isalpha() and word.isupper() for word in words),
         )
-        self.register.update(_register(words))
-        if language := language_or_other(words):
+        self.register.update(_count_register_markers(words))
+        if language := detect_language(words):
             self.languages[language] += len(words)
 
 
-def _smile(hit: re.Match[str]) -> str:
-    """An emoji as it is counted: typed smileys without nose and repetition."""
-    if hit["typed"] is None:
-        return hit["flag"] or hit["face"]
-    if hit["typed"] == "^^":
+def _normalise_emoji(match: re.Match[str]) -> str:
+    """Return the key under which an emoji is counted. Emoticons lose their nose and repetitions."""
+    if match["typed"] is None:
+        return match["flag"] or match["face"]
+    if match["typed"] == "^^":
         return "^^"
-    bare = hit["typed"].replace("-", "").replace("’", "'")
+    bare = match["typed"].replace("-", "").replace("’", "'")
     short = bare[: 3 if bare[1] == "'" else 2].upper()
     return "xD" if short == "XD" else short
 
 
-def _register(words: list[str]) -> Counter[str]:
-    """Marks of formality, each word at most one: see `parley.style.portrait.formality`."""
+def _count_register_markers(words: list[str]) -> Counter[str]:
+    """Count formality markers by kind."""
     found: Counter[str] = Counter()
-    for place, written in enumerate(words):
+    for index, written in enumerate(words):
         word = written.lower()
-        if place and written in forms.SIE:
+        if index and written in forms.SIE:
             found["sie"] += 1
         elif word in forms.IMPERSONAL:
             found["impersonal"] += 1
@@ -179,19 +188,55 @@ def _register(words: list[str]) -> Counter[str]:
     return +found
 
 
-def _named(listed: tuple[tuple[str, re.Pattern[str]], ...], places: list[str]) -> str:
-    """The name of the first form that fits a place, "" when none does."""
-    return next((name for place in places for name, form in listed if form.match(place)), "")
+def _match_form(patterns: tuple[tuple[str, re.Pattern[str]], ...], texts: list[str]) -> str:
+    """Return the name of the first pattern that matches one of the texts, or ""."""
+    return next((name for text in texts for name, pattern in patterns if pattern.match(text)), "")
 
 
 class _SignOff(NamedTuple):
     name: str
-    place: int  # of its sentence; what stands below it is a name
+    place: int  # the index of its sentence; any later lines are the signature
 
 
-def _sign_off(written: list[str]) -> _SignOff | None:
-    """Among the last three lines or sentences; never the first of a text, which is an answer: "Thanks!" """
-    for place in range(len(written) - 1, max(0, len(written) - 4), -1):
-        if len(written[place]) <= 60 and (name := _named(forms.SIGN_OFFS, [written[place]])):
-            return _SignOff(name, place)
+def _find_sign_off(parts: list[str]) -> _SignOff | None:
+    """Find a sign-off in the last three sentences. An opening "Thanks!" is not one."""
+    for index in range(len(parts) - 1, max(0, len(parts) - 4), -1):
+        if len(parts[index]) <= 60 and (name := _match_form(forms.SIGN_OFFS, [parts[index]])):
+            return _SignOff(name, index)
     return None
+
+
+def find_own_sentences(text: str) -> list[tuple[int, int]]:
+    """Return the [start, end) character span of each sentence outside quotes, code, tables and headings.
+
+    Only Markdown headings are skipped: a line in capitals counts as a sentence.
+    """
+    return [
+        span
+        for block in split_blocks(text)
+        if block.kind not in _SKIPPED_BLOCKS and not HASHES.match(text[block.line : block.end])
+        for start, end in pairwise([block.start, *_find_line_breaks(text, block), block.end])
+        for span in _attach_emoji(text, split_sentences(text, start, end))
+    ]
+
+
+def _find_line_breaks(text: str, block: Block) -> Iterator[int]:
+    """Yield the offsets of deliberate line breaks: after a short line, or before a sign-off."""
+    at = block.start
+    for above, line in pairwise(text[block.start : block.end].split("\n")):
+        at += len(above) + 1
+        if len(above) < WRAP_WIDTH or any(form.match(line) for _, form in SIGN_OFFS):
+            yield at
+
+
+def _attach_emoji(text: str, spans: list[tuple[int, int]]) -> list[tuple[int, int]]:
+    """Attach trailing emoji, and other spans without letters, to the preceding sentence."""
+    found = spans[:1]
+    for start, end in spans[1:]:
+        emoji = TRAILING_EMOJI.match(text, start, end)
+        boundary = end if not any(map(str.isalpha, text[start:end])) else emoji.end() if emoji else start
+        if boundary > start:
+            found[-1] = (found[-1][0], boundary)
+        if rest := text[boundary:end].lstrip():
+            found.append((end - len(rest), end))
+    return found

@@ -1,1 +1,1 @@
-"""The shared readers of text: words, sentences, dates, hours, amounts, foods, language identification."""
+"""Shared text utilities: words, sentences, dates, times, prices, foods and language identification."""

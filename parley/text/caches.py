@@ -1,31 +1,35 @@
-"""Clearing the caches that hold text, so that erased words leave the processes too."""
+"""Clear in-process caches, so that erased text does not stay in memory."""
 
 import sys
 import threading
 import time
 from functools import cache, lru_cache
 
-SWEPT_EVERY_S = 600.0
-_OURS = ("actors.", "graph.", "ingestion.", "memory.", "negotiation.", "parley.", "serving.")
-_MEMO = type(lru_cache(len))
-_LOADED = 4  # a cache of so few entries, like one without a bound, holds models and tables, not people's words
+SWEEP_INTERVAL_S = 600.0
+_PACKAGES = ("actors.", "graph.", "ingestion.", "memory.", "negotiation.", "parley.", "serving.")
+_CACHE_TYPE = type(lru_cache(len))
+_MAX_MODEL_CACHE_SIZE = 4  # Smaller caches, and unbounded ones, hold models and tables rather than user text.
 
 
 def clear_caches() -> None:
-    """Empty every bounded `lru_cache` of Parley's modules in this process. None has to be registered for it."""
-    for module in [module for name, module in sys.modules.copy().items() if name.startswith(_OURS)]:
-        for memo in [each for each in vars(module).copy().values() if type(each) is _MEMO]:
-            if (memo.cache_info().maxsize or 0) > _LOADED:
-                memo.cache_clear()
+    """Clear every bounded, module-level `lru_cache` with more than four slots in Parley's packages."""
+    modules = sys.modules.copy()  # noqa: TID251  read only
+    for module in [module for name, module in modules.items() if name.startswith(_PACKAGES)]:
+        for function in [each for each in vars(module).copy().values() if type(each) is _CACHE_TYPE]:
+            if (function.cache_info().maxsize or 0) > _MAX_MODEL_CACHE_SIZE:
+                function.cache_clear()
 
 
 @cache
-def sweep_caches() -> None:
-    """From now on every ten minutes, for the processes that no erasure is told to: replicas, workers, rooms' hosts."""
+def start_cache_sweeper() -> None:
+    """Start one daemon thread that calls `clear_caches` every ten minutes.
+
+    This covers the processes that are not notified of erasures: API replicas, workers and room hosts.
+    """
 
     def sweep() -> None:
         while True:
-            time.sleep(SWEPT_EVERY_S)
+            time.sleep(SWEEP_INTERVAL_S)
             clear_caches()
 
-    threading.Thread(target=sweep, name="memos", daemon=True).start()
+    threading.Thread(target=sweep, name="cache-sweeper", daemon=True).start()

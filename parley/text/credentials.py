@@ -1,33 +1,31 @@
 # ruff: noqa: E501, RUF001  patterns are read as one line
-"""Detection of secrets in text: PINs, passwords, keys, numbers of cards, bank accounts and passports (pure).
+"""Detect credentials in text: PINs, passwords, keys, and card, account and passport numbers.
 
-Such a thing is known by its form (a card's and a bank's number by their checksums, a key by its randomness), or by its
-name with a value right beside it. Its person may hear it from their twin; nobody else ever does: no guest, no project,
-no room. Both checksums are a line each, and what has a name needs none (a mistyped number is as secret), which is why
-no library is asked.
+A credential is recognised by its format or checksum, or by a label next to a value. Labelled values need no valid
+checksum, because a mistyped number is just as secret. Only its owner may ever be shown a credential.
 """
 
 import re
 from collections.abc import Iterator
 
 _NUMBER = r"[a-z]{0,6}[-.]?\d(?:(?:[ ./-]|[ ./-]?[a-z]{1,3}[ ./-]?)?\d){2,30}"
-"""At least three digits, and the letters that such numbers have: "4711", "C01X00T47", "15 070649 C 103"."""
+"""At least three digits, possibly mixed with letters: "4711", "C01X00T47", "15 070649 C 103"."""
 
 _KEY = rf"(?:{_NUMBER}|(?=\S{{0,80}}\d)[\w/+=.-]{{6,200}})"
 
-_OF = (
+_QUALIFIER = (
     r"(?:\s+(?:for|of|to|at|on|in|from|by|von|vom|fürs?|ins|zu|zum|zur|am|an|im|der|des|auf|bei)\s[^.;:!?\n|]{1,50}?)?"
 )
-_IS = r"\s*(?:[:=|]|\b(?:is|are|was|reads|ist|sind|war|lautet|heißt)\b(?:\s+(?:still|now|always|also|just|immer|noch|jetzt|wieder)\b)*)[\s|:=#*'\"„“”`]*"
-_BESIDE = rf"{_OF}(?:{_IS}|\s*[,#(-]?\s*['\"„“]?)"
+_COPULA = r"\s*(?:[:=|]|\b(?:is|are|was|reads|ist|sind|war|lautet|heißt)\b(?:\s+(?:still|now|always|also|just|immer|noch|jetzt|wieder)\b)*)[\s|:=#*'\"„“”`]*"
+_LABEL_GAP = rf"{_QUALIFIER}(?:{_COPULA}|\s*[,#(-]?\s*['\"„“]?)"
 
-_LOCKED = r"(?:front |back |main )?(?:door|gate|alarm|safe|lock|locker|padlock|garage|entrance|entry|access|building|lobby|key ?box|key ?safe|vault|security|verification|confirmation|authenti\w+|one-time|login|log-in|2fa|sms|backup|recovery|activation|unlock|house|flat|bike lock|haustür|tür|tor|alarmanlage|alarm|tresor|schloss|schlüsselkasten|garage|keller|fahrradschloss)"
+_LOCKED_THING = r"(?:front |back |main )?(?:door|gate|alarm|safe|lock|locker|padlock|garage|entrance|entry|access|building|lobby|key ?box|key ?safe|vault|security|verification|confirmation|authenti\w+|one-time|login|log-in|2fa|sms|backup|recovery|activation|unlock|house|flat|bike lock|haustür|tür|tor|alarmanlage|alarm|tresor|schloss|schlüsselkasten|garage|keller|fahrradschloss)"
 _CODE = (
-    rf"(?:\b{_LOCKED}[ -]?codes?|\bcodes? (?:for|to|of|on|für|zu|zum|zur|von|vom|am) (?:\w+ ){{0,2}}?{_LOCKED}"
+    rf"(?:\b{_LOCKED_THING}[ -]?codes?|\bcodes? (?:for|to|of|on|für|zu|zum|zur|von|vom|am) (?:\w+ ){{0,2}}?{_LOCKED_THING}"
     r"|(?:tür|tor|alarm|zugangs|zutritts|zugriffs|sicherheits|bestätigungs|entsperr|freischalt|aktivierungs|safe|tresor|garagen|sperr)-?codes?"
     r"|\b(?:pins?(?:[ -]?(?:codes?|numbers?|nummer))?|tans?|otps?|cvv2?|cvc2?|geheimzahl|geheimnummer|prüfziffer|(?:zahlen)?[ck]ombination))"
 )
-_PAPERS = (
+_DOCUMENT_NUMBER = (
     r"\b(?:(?:passport|id(?:entity)?(?: card)?|national id|driv(?:ing|er'?s?) licen[cs]e|social security|national insurance|tax(?:payer)?|(?:health |travel |car )?insurance|policy|nhs|medicare|patient|"
     r"(?:bank |savings |current |checking |giro )?account|routing|(?:credit |debit |bank )card|card|visa|residence permit)(?: card)?(?: (?:numbers?|id|ref(?:erence)?)\b|,? (?:no|nr)\b\.?| ?#)"
     r"|ssn|nino|iban|sort code|passport(?= is [a-z]*\d)"
@@ -35,79 +33,80 @@ _PAPERS = (
 )
 _KEYS = r"\b(?:(?:api|access|secret|private|licen[cs]e|product|activation|encryption|windows|steam|wi-?fi|wlan|network|ssh)[ _-]?(?:keys?|tokens?|secrets?)|(?:lizenz|produkt|aktivierungs|zugangs|wlan-?|netzwerk|api-?)schlüssel)"
 _PASSWORD = r"(?:pass(?:words?|wort|phrases?|codes?)|kennwort|\b(?:pwd?|pw))"
-_ORDINARY = r"(?:wrong|incorrect|too|so|very|not|never|in|on|at|under|written|the|a|an|i|my|your|our|what|required|needed|necessary|strong|weak|long|short|secure|safe|old|new|gone|lost|missing|expired|important|changed|forgotten|stored|saved|used|different|unknown|falsch|weg|alt|neu|lang|kurz|zu|nicht|sicher|unsicher|nötig|vergessen|abgelaufen|gespeichert|geändert|im|auf|unter|das|der|die|ein|kein\w*|mein)"
-_WORDS = r"\b(?:(?:recovery|seed|backup|mnemonic|wallet|wiederherstellungs)[ -]?(?:phrase|words|wörter|seed))"
+_ORDINARY_WORD = r"(?:wrong|incorrect|too|so|very|not|never|in|on|at|under|written|the|a|an|i|my|your|our|what|required|needed|necessary|strong|weak|long|short|secure|safe|old|new|gone|lost|missing|expired|important|changed|forgotten|stored|saved|used|different|unknown|falsch|weg|alt|neu|lang|kurz|zu|nicht|sicher|unsicher|nötig|vergessen|abgelaufen|gespeichert|geändert|im|auf|unter|das|der|die|ein|kein\w*|mein)"
+_RECOVERY_PHRASE = r"\b(?:(?:recovery|seed|backup|mnemonic|wallet|wiederherstellungs)[ -]?(?:phrase|words|wörter|seed))"
 
-_NAMED = re.compile(
-    rf"{_CODE}\b{_BESIDE}{_NUMBER}|{_PAPERS}{_BESIDE}{_NUMBER}|{_KEYS}\b{_BESIDE}{_KEY}"
-    rf"|{_PASSWORD}\b{_OF}{_IS}(?!{_ORDINARY}\b)\S{{3,}}|{_WORDS}\b{_OF}{_IS}(?:[a-zäöü]+[\s,]+){{6,}}"
-    rf"|\b{_NUMBER}['\"”]?\s+(?:is|was|ist|war)\s+(?:\w+\s+){{1,4}}?(?:{_CODE}|{_PAPERS}|{_PASSWORD})\b"
+_LABELLED = re.compile(
+    rf"{_CODE}\b{_LABEL_GAP}{_NUMBER}|{_DOCUMENT_NUMBER}{_LABEL_GAP}{_NUMBER}|{_KEYS}\b{_LABEL_GAP}{_KEY}"
+    rf"|{_PASSWORD}\b{_QUALIFIER}{_COPULA}(?!{_ORDINARY_WORD}\b)\S{{3,}}|{_RECOVERY_PHRASE}\b{_QUALIFIER}{_COPULA}(?:[a-zäöü]+[\s,]+){{6,}}"
+    rf"|\b{_NUMBER}['\"”]?\s+(?:is|was|ist|war)\s+(?:\w+\s+){{1,4}}?(?:{_CODE}|{_DOCUMENT_NUMBER}|{_PASSWORD})\b"
     r"|\b(?:opens?|unlocks?|disarms?|entsperr\w+|öffne\w*|geht)\b[^.;:!?\n]{0,40}?\b(?:with|using|mit)\s(?:\w+\s)?\d[\d-]{3,}(?=\W*(?:$|[.,;!?\n]|auf\b))",
     re.IGNORECASE,
 )
-_COUNTED = r"(?!\s?(?:€|\$|£|%|[–-]\s?\d|(?:euros?|eur|dollars?|pounds?|yen|francs?|franken|percent|prozent|km|kilomet\w*|met(?:er|re)s?|miles?|kg|people|persons?|guests?|leute|personen|lines?|pages?|seiten|years?|jahren?|days?|tagen?|weeks?|wochen|months?|monaten?|minutes?|minuten?|hours?|stunden|o'?clock|uhr|am|pm|followers?|branch\w*|points?|times|mal|steps?|words|members|pieces|stück|holes?)\b))"
-"""What follows a number that only counts."""
-_LOOSE = (
+_NO_UNIT = r"(?!\s?(?:€|\$|£|%|[–-]\s?\d|(?:euros?|eur|dollars?|pounds?|yen|francs?|franken|percent|prozent|km|kilomet\w*|met(?:er|re)s?|miles?|kg|people|persons?|guests?|leute|personen|lines?|pages?|seiten|years?|jahren?|days?|tagen?|weeks?|wochen|months?|monaten?|minutes?|minuten?|hours?|stunden|o'?clock|uhr|am|pm|followers?|branch\w*|points?|times|mal|steps?|words|members|pieces|stück|holes?)\b))"
+"""Rejects a number that is followed by a unit."""
+_BARE_NUMBER = (
     r"(?<![\w€$£.,:/-])(?<!\bin )(?<!\bof )(?<!\bvon )(?<!\bim )(?<!since )(?<!until )(?<!page )(?<!room )(?<!\bat )(?-i:[A-Z]{1,3}[ -]?)?\d(?:[ -]?(?-i:[A-Z\d]{0,2})\d){2,24}(?-i:[ -]?[A-Z]\b)?(?![\w:]|[.,/]\d)"
-    + _COUNTED
+    + _NO_UNIT
 )
-_OPENER = r"(?:\b(?:pin(?![- ]?(?:up|board|wheel|point))|tan|otp|cv[vc]2?|geheimzahl|geheimnummer|pass ?code|lock ?box|key ?(?:box|safe|pad)|(?:number|bike|pad)? ?lock|safe|alarm|[ck]ombination|zugang|zutritt|schloss|schlüsselkasten|tresor|alarmanlage)\b|(?<!postal )(?<!zip )(?<!area )(?<!dress )(?<!source )(?<!country )(?<!colour )(?<!discount )(?<!course )(?<!post)\bcode\b)"
+_ACCESS_WORD = r"(?:\b(?:pin(?![- ]?(?:up|board|wheel|point))|tan|otp|cv[vc]2?|geheimzahl|geheimnummer|pass ?code|lock ?box|key ?(?:box|safe|pad)|(?:number|bike|pad)? ?lock|safe|alarm|[ck]ombination|zugang|zutritt|schloss|schlüsselkasten|tresor|alarmanlage)\b|(?<!postal )(?<!zip )(?<!area )(?<!dress )(?<!source )(?<!country )(?<!colour )(?<!discount )(?<!course )(?<!post)\bcode\b)"
 _ACCOUNT = r"\b(?:passport|ssn|social security|national insurance|tax (?:id|number|no\.?)|id(?:entity)? card|iban|sort code|sort|acc(?:oun)?t|reisepass|pass|personalausweis|ausweis\w*|konto\w*|steuer-?id\w*|sozialversicherung\w*)\b"
 _NEARBY = re.compile(
-    rf"(?:{_OPENER}|{_ACCOUNT})[^.;!?\n\d€$£]{{1,30}}?{_LOOSE}"
-    rf"|\b(?:type|enter|press|dial|punch in|key in|tipp\w*|drück\w*|gib)\s(?:in\s)?{_LOOSE}"
-    rf"|\buse\s{_LOOSE}\s(?:for|at|on)\s(?:\w+\s){{0,2}}?{_LOCKED}\b"
-    rf"|\b(?:get|come|let yourself|komm\w*|kommst)\s(?:in|into|rein|hinein)\b[^.;!?\n\d]{{0,25}}?\b(?:with|mit)\s{_LOOSE}",
+    rf"(?:{_ACCESS_WORD}|{_ACCOUNT})[^.;!?\n\d€$£]{{1,30}}?{_BARE_NUMBER}"
+    rf"|\b(?:type|enter|press|dial|punch in|key in|tipp\w*|drück\w*|gib)\s(?:in\s)?{_BARE_NUMBER}"
+    rf"|\buse\s{_BARE_NUMBER}\s(?:for|at|on)\s(?:\w+\s){{0,2}}?{_LOCKED_THING}\b"
+    rf"|\b(?:get|come|let yourself|komm\w*|kommst)\s(?:in|into|rein|hinein)\b[^.;!?\n\d]{{0,25}}?\b(?:with|mit)\s{_BARE_NUMBER}",
     re.IGNORECASE,
 )
-"""A word for what opens something, or for papers and accounts, and a number close behind it that counts nothing."""
+"""A word for a lock, a document or an account, closely followed by a number without a unit."""
 _HINT = re.compile(
     r"\d(?:(?:[ ./-]|[ ./-]?[A-Za-z]{1,3}[ ./-]?)?\d){2}|[Pp][Aa][Ss][Ss][WwPpCc]|[Kk]ennwort|\b[Pp][Ww]|[Pp]hrase|[Ss]eed|[Rr]ecovery|[Bb]ackup|[Ww]allet|[Mm]nemonic|[Ww]iederher"
 )
-_BEFORE, _AFTER = 120, 160  # chars between a hint and the ends of what is named beside it
-_FORMED = re.compile(
+_BEFORE, _AFTER = 120, 160  # characters searched around a hint
+_KNOWN_FORMAT = re.compile(
     r"-----BEGIN [A-Z ]*PRIVATE KEY-----|\b[a-z][a-z\d+.-]{1,20}://[^\s/:@]{1,200}:[^\s/@]{1,200}@|\b(?:sk|pk|rk)[-_][\w-]{16,}|\bgh[pousr]_\w{20,}|\bglpat-[\w-]{16,}|\bxox[a-z]-[\w-]{10,}"
     r"|\b(?:AKIA|ASIA)[A-Z\d]{16}\b|\bAIza[\w-]{30,}|\beyJ[\w-]{10,}\.[\w-]{10,}|\b[A-Z\d]{5}(?:-[A-Z\d]{5}){3,}\b"
 )
 _CARD = re.compile(r"(?<![\d.,/-])(?<!\d )(?:\d[ -]?){12,18}\d(?![ -]?\d)")
-_ISSUED = re.compile(r"4(?:\d{12}|\d{15}|\d{18})|(?:5[1-5]|2[2-7]|35)\d{14}|3[47]\d{13}|3[068]\d{12}|6\d{15,18}")
+_CARD_ISSUER = re.compile(r"4(?:\d{12}|\d{15}|\d{18})|(?:5[1-5]|2[2-7]|35)\d{14}|3[47]\d{13}|3[068]\d{12}|6\d{15,18}")
 _IBAN = re.compile(r"\b[A-Z]{2}\d{2}(?:[ -][A-Z\d]{1,4}){3,8}\b|\b[A-Z]{2}\d{2}[A-Z\d]{11,30}\b")
 _RANDOM = re.compile(
     r"(?<![\w/.:=?&#%@-])(?=[\w+=-]*[a-z])(?=[\w+=-]*[A-Z])(?=[\w+=-]*\d[\w+=-]*\d)[\w+=-]{24,}(?![\w/.@])"
 )
 
 
-def credentials(text: str) -> list[tuple[int, int]]:
-    """The chars [start, end) of a text that are, or name, something secret; in order, and maybe over each other."""
-    return sorted({hit for hit in _found(text) if hit[0] < hit[1]})
+def find_credentials(text: str) -> list[tuple[int, int]]:
+    """Return the sorted [start, end) character spans of credentials and their labels. They may overlap."""
+    return sorted({match for match in _scan_text(text) if match[0] < match[1]})
 
 
 def has_credentials(text: str) -> bool:
-    return next(_found(text), None) is not None
+    """Return whether the text contains a PIN, a password, a key or a similar secret."""
+    return next(_scan_text(text), None) is not None
 
 
-def without_credentials(text: str) -> str:
-    """The text with "…" in the place of each."""
-    told, position = "", 0
-    for start, end in credentials(text):
+def redact_credentials(text: str) -> str:
+    """Replace each credential and its label with "…"."""
+    redacted, position = "", 0
+    for start, end in find_credentials(text):
         if end > position:
-            told += text[position : max(start, position)] + ("…" if start >= position else "")
+            redacted += text[position : max(start, position)] + ("…" if start >= position else "")
             position = end
-    return told + text[position:]
+    return redacted + text[position:]
 
 
-def _found(text: str) -> Iterator[tuple[int, int]]:
-    for start, end in _near_hints(text):
-        for pattern in (_NAMED, _NEARBY):
-            yield from (hit.span() for hit in pattern.finditer(text, start, end))
-    for pattern in (_FORMED, _RANDOM):
-        yield from (hit.span() for hit in pattern.finditer(text))
-    yield from (hit.span() for hit in _CARD.finditer(text) if _is_card(re.sub(r"\D", "", hit[0])))
-    yield from (hit.span() for hit in _IBAN.finditer(text) if _has_iban(hit[0]))
+def _scan_text(text: str) -> Iterator[tuple[int, int]]:
+    for start, end in _find_search_windows(text):
+        for pattern in (_LABELLED, _NEARBY):
+            yield from (match.span() for match in pattern.finditer(text, start, end))
+    for pattern in (_KNOWN_FORMAT, _RANDOM):
+        yield from (match.span() for match in pattern.finditer(text))
+    yield from (match.span() for match in _CARD.finditer(text) if _is_card(re.sub(r"\D", "", match[0])))
+    yield from (match.span() for match in _IBAN.finditer(text) if _has_iban(match[0]))
 
 
-def _near_hints(text: str) -> Iterator[tuple[int, int]]:
-    """The few parts of a text in which anything can be named: looking for all names everywhere takes seconds."""
+def _find_search_windows(text: str) -> Iterator[tuple[int, int]]:
+    """Yield the spans around cheap hints. Running the full patterns over a long text takes seconds."""
     start = end = 0
     for hint in _HINT.finditer(text):
         if hint.start() - _BEFORE > end:
@@ -120,14 +119,14 @@ def _near_hints(text: str) -> Iterator[tuple[int, int]]:
 
 
 def _is_card(digits: str) -> bool:
-    """Issued by a known kind of card, and right by Luhn's checksum."""
-    doubled = (int(digit) * (1 + place % 2) for place, digit in enumerate(reversed(digits)))
-    return _ISSUED.fullmatch(digits) is not None and sum(value // 10 + value % 10 for value in doubled) % 10 == 0
+    """Return whether the number has a known issuer prefix and a valid Luhn checksum."""
+    doubled = (int(digit) * (1 + index % 2) for index, digit in enumerate(reversed(digits)))
+    return _CARD_ISSUER.fullmatch(digits) is not None and sum(value // 10 + value % 10 for value in doubled) % 10 == 0
 
 
-def _has_iban(written: str) -> bool:
-    """Whether it is right by ISO 7064's checksum, without the words in capitals that may follow."""
-    groups = re.split(r"[ -]", written)
+def _has_iban(text: str) -> bool:
+    """Check the ISO 7064 checksum, ignoring any capitalised words that follow the number."""
+    groups = re.split(r"[ -]", text)
     return any(_is_iban("".join(groups[:end])) for end in range(len(groups), 0, -1))
 
 

@@ -2,13 +2,13 @@
 
 import re
 
-from parley.text.locale import in_any
-from parley.text.numerals import count_of
+from parley.text.locale import join_locales
+from parley.text.numerals import parse_count
 from parley.text.prices import remove_prices
 
 _DURATION = re.compile(
     rf"(?<![\w:.,])(?:(?P<digits>\d{{1,4}}(?:[.,]\d\d?)?)[ -]?"
-    rf"|(?P<word>half an|an|{in_any(lambda each: each.numbers)})[ -])"
+    rf"|(?P<word>half an|an|{join_locales(lambda each: each.numbers)})[ -])"
     r"(?:and a half )?(?:(?P<minutes>min(?:ute[sn]?|s)?)|(?:hours?|hrs?|h|stunden?|std)"
     r"(?: and a half| ?(?P<extra>[1-5]\d)(?: ?min\w*|(?![ :]\w)))?)\b",
     re.IGNORECASE,
@@ -21,7 +21,7 @@ def parse_minutes(text: str) -> int | None:
     if (match := _DURATION.search(text)) is None:
         return None
     word = (match["word"] or "").lower()
-    count = float(match["digits"].replace(",", ".")) if match["digits"] else count_of(word) or int(word == "an")
+    count = float(match["digits"].replace(",", ".")) if match["digits"] else parse_count(word) or int(word == "an")
     count += 0.5 * ("half" in match[0].lower())
     return round(count if match["minutes"] else 60 * count + int(match["extra"] or 0)) or None
 

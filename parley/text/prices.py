@@ -5,8 +5,8 @@ from decimal import Decimal
 
 from parley.attributes import Price
 from parley.profile.values import PriceUnit
-from parley.text.numerals import in_digits
-from parley.text.words import folded
+from parley.text.numerals import digitise_numbers
+from parley.text.words import fold_text
 
 _CODES = "eur usd gbp chf inr jpy sek nok dkk pln czk huf cad aud nzd cny brl mxn zar sgd hkd krw aed thb"
 _SYMBOLS = {"€": "EUR", "$": "USD", "£": "GBP", "₹": "INR", "¥": "JPY", "rs": "INR", "rs.": "INR"}
@@ -58,7 +58,7 @@ def parse_prices(text: str) -> list[Price]:
     An extra may be optional, so "€35 plus €15" gives 35 and 50.
     `per` is None unless the words beside the amount state it. "$" is read as USD.
     """
-    plain = folded(in_digits(text.lower()))
+    plain = fold_text(digitise_numbers(text.lower()))
     matches = list(_PRICE.finditer(plain))
     prices: list[Price] = []
     for index, match in enumerate(matches):

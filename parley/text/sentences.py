@@ -1,7 +1,7 @@
-# ruff: noqa: E501, RUF001  patterns are read as one line, with the marks people write
-"""Sentence segmentation: a text cut into blocks (headings, list items, paragraphs ...) and those into sentences.
+# ruff: noqa: E501, RUF001  long patterns with typographic punctuation
+"""Split text into blocks, such as headings, list items and paragraphs, and blocks into sentences.
 
-Nothing is copied or changed: every span points into the text as stored.
+All results are character offsets into the unchanged text.
 """
 
 import re
@@ -10,10 +10,12 @@ from enum import StrEnum
 
 from pydantic import BaseModel, ConfigDict
 
-from parley.text.locale import in_any, locales, month_beginnings
+from parley.text.locale import join_locales, join_month_prefixes, load_locales
 
 
 class BlockKind(StrEnum):
+    """The structural role of a block of text."""
+
     HEADING = "heading"
     ITEM = "item"  # of a list
     ENTRY = "entry"  # "Key: value"
@@ -24,10 +26,12 @@ class BlockKind(StrEnum):
 
 
 class Block(BaseModel):
-    """[start, end) without markers and surrounding space. `line` is where its first line begins, marker included.
+    """A structural unit at characters [start, end), without markers and surrounding white space.
 
-    `level` is a heading's depth (1 highest), an item's indent in spaces, or, for an item that is the heading of a list of
-    its own, that indent and UNDER.
+    Attributes:
+        line: The offset of its first line, including the marker.
+        level: A heading's depth from 1, or an item's indent in spaces. An item that heads a nested list has its indent
+            plus `NESTED_HEADING_LEVEL`.
     """
 
     model_config = ConfigDict(frozen=True)
@@ -45,7 +49,7 @@ UNDERLINE = re.compile(r"^\s*(?:={3,}|-{3,})\s*$")
 HASHES = re.compile(r"^\s*(#{1,6})\s+")
 ITEM = re.compile(
     r"^(\s*)(?:[-*+•‣◦·▪●○–—»→]|\d{1,2}[.)](?! *"
-    + month_beginnings(locales())
+    + join_month_prefixes(load_locales())
     + r"[a-zä]{0,6}\.? *(?:\d{2,4}\b|[,(:;|–-]|$))|\(?[a-z]\)|[oO](?=\s))\s*(?:\[[ xX]?\]\s*)?(?<=[\s\]])(?=\S)"
 )
 QUOTE = re.compile(r"^\s*>+\s?")
@@ -56,10 +60,10 @@ ENTRY = re.compile(
 LABEL_ALONE = re.compile(r"^(?!.*\b(?:wrote|schrieb)\b)[\s*_]*[^\W\d_][\w '’/&(),-]{0,58}[*_]*:[*_\s]*$")
 BOLD_ALONE = re.compile(r"^\s*(\*\*|__)(?P<title>[^*_]{2,60})\1:?\s*$")
 CAPITALS = re.compile(r"^\s*[^\Wa-z\d_][^a-z]{2,50}$")
-CONNECTOR = re.compile(rf"(?:,|\b{in_any(lambda each: each.connectors)})\s*$", re.I)
-UNDER = 100  # added to the indent of an item that is the heading of a list of its own
+CONNECTOR = re.compile(rf"(?:,|\b{join_locales(lambda each: each.connectors)})\s*$", re.I)
+NESTED_HEADING_LEVEL = 100  # added to the indent of an item that heads a nested list
 WRAP_WIDTH = 56  # a line shorter than this was probably ended on purpose
-_RAGGED = 30  # and so was one that is by this much shorter than the next
+_MAX_WRAP_SLACK = 30  # and so was a line this much shorter than the next
 _LOG_DATE = re.compile(
     r"[ \t]*[\[(]?(?:\d{4}[-/.]\d{1,2}[-/.]\d{1,2}|\d{1,2}\.\d{1,2}\.(?:\d\d){1,2}|\d{1,2}/\d{1,2}/\d{4})[\])]?(?:[ \t]*[:;|–—-][ \t]*|[ \t]+)(?=[^\W\d_]|[\"'„“@#(*_]|\d+ )"
 )
@@ -73,11 +77,11 @@ def _is_log(text: str) -> bool:
     return dated >= 2 and dated * 2 >= len(lines)
 
 
-def blocks(text: str) -> list[Block]:
-    """The blocks of a text, in order."""
+def split_blocks(text: str) -> list[Block]:
+    """Split plain text or Markdown into blocks, in order. Hard-wrapped lines are joined."""
     found: list[Block] = []
     fenced = False
-    lines = list(_lines(text))
+    lines = list(_find_lines(text))
     log = _is_log(text)
     for number, (start, end) in enumerate(lines):
         line = text[start:end]
@@ -85,7 +89,7 @@ def blocks(text: str) -> list[Block]:
             fenced = not fenced
             continue
         if fenced:
-            _add(found, text, BlockKind.CODE, start, end, start)
+            _append_block(found, text, BlockKind.CODE, start, end, start)
         elif not line.strip(" \t\r\f\ufeff\xa0"):
             found.append(_BREAK)
         elif _is_heading_mark(text, lines, number):
@@ -95,16 +99,18 @@ def blocks(text: str) -> list[Block]:
             found.append(_BREAK)
         elif log and (dated := _LOG_DATE.match(line)) is not None:
             kind = BlockKind.ENTRY if ENTRY.match(line[dated.end() :]) else BlockKind.PARAGRAPH
-            _add(found, text, kind, start + dated.end(), end, start)
+            _append_block(found, text, kind, start + dated.end(), end, start)
         else:
             _read_line(found, text, start, end)
-    return [_titled(block, found, number, text) for number, block in enumerate(found) if block is not _BREAK]
+    return [
+        _promote_to_heading(block, found, number, text) for number, block in enumerate(found) if block is not _BREAK
+    ]
 
 
-def _titled(block: Block, found: list[Block], number: int, text: str) -> Block:
-    """A question, or an item that ends in a colon, right above a list of answers is their heading."""
+def _promote_to_heading(block: Block, found: list[Block], number: int, text: str) -> Block:
+    """Make a heading of a question, or an item ending in a colon, that directly precedes a list."""
     below = found[number + 1] if number + 1 < len(found) else _BREAK
-    asks = text[block.start : block.end].endswith("?") and block.end - block.start < 100
+    is_question = text[block.start : block.end].endswith("?") and block.end - block.start < 100
     if (
         below is _BREAK
         or block.kind not in (BlockKind.ITEM, BlockKind.PARAGRAPH)
@@ -112,16 +118,20 @@ def _titled(block: Block, found: list[Block], number: int, text: str) -> Block:
     ):
         return block
     if block.kind is BlockKind.ITEM:
-        listed = below.kind is BlockKind.ITEM and below.level > block.level
-        title = listed and (asks or text[block.start : block.end].endswith(":"))
-        return block.model_copy(update={"kind": BlockKind.HEADING, "level": UNDER + block.level}) if title else block
-    answers = below.kind in (BlockKind.ITEM, BlockKind.ENTRY) or text[below.start : below.start + 1] in "[(☐☑☒"
-    return block.model_copy(update={"kind": BlockKind.HEADING, "level": 6}) if asks and answers else block
+        has_sublist = below.kind is BlockKind.ITEM and below.level > block.level
+        title = has_sublist and (is_question or text[block.start : block.end].endswith(":"))
+        return (
+            block.model_copy(update={"kind": BlockKind.HEADING, "level": NESTED_HEADING_LEVEL + block.level})
+            if title
+            else block
+        )
+    has_answers = below.kind in (BlockKind.ITEM, BlockKind.ENTRY) or text[below.start : below.start + 1] in "[(☐☑☒"
+    return block.model_copy(update={"kind": BlockKind.HEADING, "level": 6}) if is_question and has_answers else block
 
 
-_LOGGED = re.compile(r"(?:(?:\w{2,3} )?\d{1,2} [^\W\d]{3}|\d{4}-\d\d-\d\d)(?: {2}|\t)")  # a log book's column of dates
+_DATE_COLUMN = re.compile(r"(?:(?:\w{2,3} )?\d{1,2} [^\W\d]{3}|\d{4}-\d\d-\d\d)(?: {2}|\t)")  # the date column of a log
 _DAY_FIRST = re.compile(
-    rf"\d{{1,2}}\.? {month_beginnings(locales())}[^\W\d]*(?: \d{{4}})?[.:] "
+    rf"\d{{1,2}}\.? {join_month_prefixes(load_locales())}[^\W\d]*(?: \d{{4}})?[.:] "
 )  # a diary's next entry
 _BREAK = Block(kind=BlockKind.PARAGRAPH, start=-1, end=-1, line=-1)
 
@@ -138,36 +148,36 @@ def _is_heading_mark(text: str, lines: list[tuple[int, int]], number: int) -> bo
 def _read_line(found: list[Block], text: str, start: int, end: int) -> None:
     line = text[start:end].replace("\ufeff", " ")
     if mark := HASHES.match(line):
-        _add(found, text, BlockKind.HEADING, start + mark.end(), end, start, len(mark[1]))
+        _append_block(found, text, BlockKind.HEADING, start + mark.end(), end, start, len(mark[1]))
     elif mark := QUOTE.match(line):
-        _add(found, text, BlockKind.QUOTE, start + mark.end(), end, start)
+        _append_block(found, text, BlockKind.QUOTE, start + mark.end(), end, start)
     elif ROW.match(line):
-        _add(found, text, BlockKind.ROW, start, end, start)
+        _append_block(found, text, BlockKind.ROW, start, end, start)
     elif BOLD_ALONE.match(line) or LABEL_ALONE.match(line) or _is_in_capitals(line):
-        _add(found, text, BlockKind.HEADING, start, end, start, 6)
-    elif (mark := ITEM.match(line)) and not _continues(found, text, line):
-        _add(found, text, BlockKind.ITEM, start + mark.end(), end, start, len(mark[1].expandtabs(4)))
+        _append_block(found, text, BlockKind.HEADING, start, end, start, 6)
+    elif (mark := ITEM.match(line)) and not _is_continuation(found, text, line):
+        _append_block(found, text, BlockKind.ITEM, start + mark.end(), end, start, len(mark[1].expandtabs(4)))
     elif ENTRY.match(line):
-        _add(found, text, BlockKind.ENTRY, start, end, start)
-    elif _continues(found, text, line):
+        _append_block(found, text, BlockKind.ENTRY, start, end, start)
+    elif _is_continuation(found, text, line):
         found[-1] = found[-1].model_copy(update={"end": start + len(line.rstrip())})
     else:
-        _add(found, text, BlockKind.PARAGRAPH, start, end, start)
+        _append_block(found, text, BlockKind.PARAGRAPH, start, end, start)
 
 
 def _is_in_capitals(line: str) -> bool:
-    """ "TRAVEL PLANS"; nothing in a script without small letters."""
+    """Return whether a line is like "TRAVEL PLANS". Scripts without letter case never are."""
     return CAPITALS.match(line) is not None and line.replace("ß", "SS").isupper()
 
 
-def _continues(found: list[Block], text: str, line: str) -> bool:
-    """Whether a line goes on with the sentence of the line before it: a text that was wrapped at a width."""
+def _is_continuation(found: list[Block], text: str, line: str) -> bool:
+    """Return whether a line continues a hard-wrapped previous line."""
     if not found or found[-1] is _BREAK or found[-1].kind in (BlockKind.HEADING, BlockKind.ROW, BlockKind.QUOTE):
         return False
     if ITEM.match(line) and not line.lstrip().startswith(("–", "—", "-")):
         return False
     before = text[max(found[-1].line, text.rfind("\n", found[-1].line, found[-1].end) + 1) : found[-1].end]
-    if ITEM.match(line) or _LOGGED.match(line) or (before.endswith((".", "!", "?")) and _DAY_FIRST.match(line)):
+    if ITEM.match(line) or _DATE_COLUMN.match(line) or (before.endswith((".", "!", "?")) and _DAY_FIRST.match(line)):
         return False
     stripped = line.strip()
     answered = "? " in before and not CONNECTOR.search(before)
@@ -177,14 +187,16 @@ def _continues(found: list[Block], text: str, line: str) -> bool:
         return True
     if found[-1].kind is BlockKind.ITEM and line[:1] in " \t":
         return True
-    if len(before) + _RAGGED < len(stripped):
+    if len(before) + _MAX_WRAP_SLACK < len(stripped):
         return False
     if stripped[:1].islower() and not re.match(r"i\b", stripped):
         return len(before) > 30
     return len(before.rstrip()) >= WRAP_WIDTH
 
 
-def _add(found: list[Block], text: str, kind: BlockKind, start: int, end: int, line: int, level: int = 0) -> None:
+def _append_block(
+    found: list[Block], text: str, kind: BlockKind, start: int, end: int, line: int, level: int = 0
+) -> None:
     while start < end and (text[start].isspace() or text[start] == "\ufeff"):
         start += 1
     while end > start and text[end - 1].isspace():
@@ -193,30 +205,30 @@ def _add(found: list[Block], text: str, kind: BlockKind, start: int, end: int, l
         found.append(Block(kind=kind, start=start, end=end, line=line, level=level))
 
 
-def _lines(text: str) -> Iterator[tuple[int, int]]:
+def _find_lines(text: str) -> Iterator[tuple[int, int]]:
     position = 0
     for line in re.split(r"(?<=\n)|(?<=\f)", text):
         yield position, position + len(line)
         position += len(line)
 
 
-ABBREVIATION = re.compile(rf"(?:\b(?:{in_any(lambda each: each.abbreviations)}|[A-Z])|\d)\.$", re.IGNORECASE)
-DATED = re.compile(month_beginnings(each for each in locales() if each.dotted_ordinals))
-END = re.compile(
+ABBREVIATION = re.compile(rf"(?:\b(?:{join_locales(lambda each: each.abbreviations)}|[A-Z])|\d)\.$", re.IGNORECASE)
+_MONTH_AFTER_ORDINAL = re.compile(join_month_prefixes(each for each in load_locales() if each.dotted_ordinals))
+_SENTENCE_END = re.compile(
     r"(?<![.!?…])[.!?…]++[\"'”’)\]*_]*+(?=\s)|\n(?=\s*[-•])|(?<=\S)\s*[\U0001F300-\U0001FAFF\u2600-\u27BF\uFE0F]{1,32}+(?=\s+[A-Z])"
 )
 
 
-def sentences(text: str, start: int, end: int) -> list[tuple[int, int]]:
-    """The sentences of [start, end), trimmed, by char offsets into the text."""
+def split_sentences(text: str, start: int, end: int) -> list[tuple[int, int]]:
+    """Return the trimmed sentences of `text[start:end]` as [start, end) offsets into `text`."""
     found: list[tuple[int, int]] = []
     begin = start
-    for mark in END.finditer(text, start, end):
+    for mark in _SENTENCE_END.finditer(text, start, end):
         if not _ends_sentence(text, mark, end):
             continue
-        _trimmed(found, text, begin, mark.end())
+        _append_trimmed(found, text, begin, mark.end())
         begin = mark.end()
-    _trimmed(found, text, begin, end)
+    _append_trimmed(found, text, begin, end)
     return found
 
 
@@ -237,12 +249,12 @@ def _ends_sentence(text: str, mark: re.Match[str], end: int) -> bool:
         if re.search(r"(?:a\.m|p\.m|etc)\.$", before, re.I):
             return after[:1].isupper()
         if re.search(r"\d\.$", before):
-            return not (after[:1].isdigit() or DATED.match(after))
+            return not (after[:1].isdigit() or _MONTH_AFTER_ORDINAL.match(after))
         return not ABBREVIATION.search(before)
     return True
 
 
-def _trimmed(found: list[tuple[int, int]], text: str, start: int, end: int) -> None:
+def _append_trimmed(found: list[tuple[int, int]], text: str, start: int, end: int) -> None:
     while start < end and text[start].isspace():
         start += 1
     while end > start and text[end - 1].isspace():
@@ -252,7 +264,7 @@ def _trimmed(found: list[tuple[int, int]], text: str, start: int, end: int) -> N
 
 
 class ByteOffsets:
-    """Where a char of a text stands in its utf-8 bytes."""
+    """Maps a text's character offsets to UTF-8 byte offsets: `ByteOffsets("äb")[1] == 2`."""
 
     def __init__(self, text: str) -> None:
         self._ascii = text.isascii()
@@ -266,20 +278,3 @@ class ByteOffsets:
 
     def __getitem__(self, char: int) -> int:
         return char if self._ascii else self._starts[char]
-
-
-_ERRAND = re.compile(
-    r"\W*(?:(?:please|pls|bitte|now|ok|hey),? )*"
-    r"(?:(?:find|show|give|get|book|pick|plan|list|name|write|recommend|suggest|search for|look for|look up) (?:me|us|an?|some|my)|help (?:me|us)|"
-    r"(?:such|find|zeig|gib|nenn|buch|empfiehl|schlag|hilf)e? (?:mir|uns))\b(?!.*\b(?:any ?(?:day|time)|and i(?:'m| am))\b)"
-    r".*?(?=\b(?:i|we|ich|wir)\b|[:;]|$)",
-    re.IGNORECASE | re.DOTALL,
-)
-
-
-def errand_in(sentence: str) -> str:
-    """What it begins by asking its hearer to do, up to where its writer speaks of themselves: "Find me a pub, ".
-
-    "Give me a pub any day" is a taste.
-    """
-    return found[0] if (found := _ERRAND.match(sentence)) else ""

@@ -7,7 +7,7 @@ from functools import cache
 from pathlib import Path
 from typing import NamedTuple
 
-from parley.text.words import words
+from parley.text.words import split_words
 
 DATA_FOLDER = Path(__file__).parent / "tables"
 INGREDIENT_SECTIONS = ("group", "ingredient")
@@ -17,7 +17,10 @@ type Terms = frozenset[str]
 
 
 class TermLink(NamedTuple):
-    """What a term is or contains. A `default` is replaced by a main ingredient, as beef is in "bean burger"."""
+    """What a term is or contains.
+
+    A `default` is replaced by a main ingredient, as beef is in "bean burger".
+    """
 
     target: str
     certain: bool
@@ -39,7 +42,7 @@ class TermContents(NamedTuple):
 
 
 class DietRule(NamedTuple):
-    """A row of `[diets]` in `data/words.toml`."""
+    """A row of `[diets]` in `tables/words.toml`."""
 
     excludes: Terms
     labels: Terms = frozenset()
@@ -47,7 +50,7 @@ class DietRule(NamedTuple):
 
 
 class AccessibilityRule(NamedTuple):
-    """A row of `[access]` in `data/words.toml`."""
+    """A row of `[access]` in `tables/words.toml`."""
 
     feature: Terms
     barriers: Terms = frozenset()
@@ -60,7 +63,7 @@ class Tables:
     Attributes:
         terms: The term for each normalised name.
         sections: The section in which each term first appears.
-        roles: The role of each normalised small word: a key of `[words]`, or the name of the diet that it labels.
+        roles: The role of each normalised function word: a key of `[words]`, or the name of the diet that it labels.
     """
 
     def __init__(self) -> None:
@@ -150,7 +153,7 @@ def merge_contents(parts: Iterable[TermContents]) -> TermContents:
 
 def normalise(text: str) -> str:
     """Return a key that singular and plural share. A stemmer would also join "fishing" and "fish"."""
-    return " ".join(map(_drop_plural, words(text)))
+    return " ".join(map(_drop_plural, split_words(text)))
 
 
 def _drop_plural(word: str) -> str:

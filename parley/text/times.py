@@ -9,31 +9,47 @@ from zoneinfo import ZoneInfo
 from dateutil.easter import easter
 
 from parley.schedule import WEEKDAY_CODES, Interval, Recurrence, make_weekly_rule, span_days, span_hours
-from parley.text.locale import WEEKDAYS, around, in_any, language, locales, one_of, value_of
-from parley.text.temporal.date_forms import Days, MissingYear
-from parley.text.temporal.dates import read_days
-from parley.text.temporal.hours import Minutes, clock_times, clocks_in_digits, compounds_apart, take_parts_of_day
-from parley.text.temporal.spans import plainly
-from parley.text.temporal.weekdays import take_weekdays, weekdays_in
-from parley.text.words import folded, words
+from parley.text.locale import (
+    WEEKDAYS,
+    date_word,
+    get_locale,
+    join_locales,
+    join_patterns,
+    load_locales,
+    look_up_pattern,
+)
+from parley.text.temporal.date_forms import DateRange, MissingYear
+from parley.text.temporal.dates import take_dates
+from parley.text.temporal.hours import (
+    Minutes,
+    digitise_clock_times,
+    find_clock_times,
+    split_day_compounds,
+    take_parts_of_day,
+)
+from parley.text.temporal.spans import normalise_ranges
+from parley.text.temporal.weekdays import find_weekdays, take_weekdays
+from parley.text.words import fold_text, split_words
 
 DEFAULT_MINUTES = 120
 """The length of an event for which only the start is given."""
 
 _SYNONYMS = {"midnight": "24:00", "tonight": "today evening", "weeknight": "weekday evening"}
-_ORDINALS = language("en").ordinals
-_WEEKDAY = one_of(WEEKDAYS)
-_HOLIDAYS = {name: when for locale in locales() for name, when in locale.holidays.items()}
-_HOLIDAY = re.compile(rf"\b{one_of(_HOLIDAYS)}\b")
-_SEPARATOR = re.compile(rf"([,;] (?:and |or )?| (?:{around('and')}|{around('or')}) )")
+_ORDINALS = get_locale("en").ordinals
+_WEEKDAY = join_patterns(WEEKDAYS)
+_HOLIDAYS = {name: when for locale in load_locales() for name, when in locale.holidays.items()}
+_HOLIDAY = re.compile(rf"\b{join_patterns(_HOLIDAYS)}\b")
+_SEPARATOR = re.compile(rf"([,;] (?:and |or )?| (?:{date_word('and')}|{date_word('or')}) )")
 _ISO_SEPARATOR = re.compile(r"(?<=-\d\d)t(?=\d\d:)")
 _EXCEPTION = re.compile(r"\b(?:except(?: for)?|apart from|other than|but not)\b")
 _FORTNIGHTLY = re.compile(r"\b(?:every (?:other|second|2nd|two|2)(?: weeks?)?|alternat(?:e|ing)|fortnightly)\b")
-_MONTHLY = re.compile(rf"\b({one_of(_ORDINALS)}) ({_WEEKDAY})s? (?:of|in) (?:the|each|every) month\b")
-_NIGHTS_AS_UNIT = re.compile(rf"(?:\b(?:per|a|\d+|{in_any(lambda locale: locale.numbers)})[ -]|/ ?)(?=nights?\b)")
+_MONTHLY = re.compile(rf"\b({join_patterns(_ORDINALS)}) ({_WEEKDAY})s? (?:of|in) (?:the|each|every) month\b")
+_NIGHTS_AS_UNIT = re.compile(rf"(?:\b(?:per|a|\d+|{join_locales(lambda locale: locale.numbers)})[ -]|/ ?)(?=nights?\b)")
 _CONNECTOR = re.compile(
-    "|".join(map(around, ("to", "and", "or", "between", "article", "before", "until", "after", "from", "inside", "on")))
-    + rf"|{in_any(lambda locale: locale.hours['at'])}|every|each|any|days?|over|starting|onwards?|[\W_]*"
+    "|".join(
+        map(date_word, ("to", "and", "or", "between", "article", "before", "until", "after", "from", "inside", "on"))
+    )
+    + rf"|{join_locales(lambda locale: locale.hours['at'])}|every|each|any|days?|over|starting|onwards?|[\W_]*"
 )
 
 
@@ -46,9 +62,12 @@ class ParsedTimes(NamedTuple):
 
 
 class TimePattern(NamedTuple):
-    """Dates, weekdays (0 is Monday) and minutes since midnight that apply together. Empty means unrestricted."""
+    """Dates, weekdays (0 is Monday) and minutes since midnight that apply together.
 
-    dates: tuple[Days, ...]
+    Empty means unrestricted.
+    """
+
+    dates: tuple[DateRange, ...]
     weekdays: frozenset[int]
     hours: tuple[Minutes, ...]
     rrule: str
@@ -56,6 +75,7 @@ class TimePattern(NamedTuple):
 
     @property
     def has_days(self) -> bool:
+        """Whether it names dates or weekdays."""
         return bool(self.dates or self.weekdays)
 
 
@@ -70,7 +90,7 @@ def parse_times(text: str, today: date, zone: ZoneInfo) -> ParsedTimes:
         today: The day on which it was written. A date without a year is the next one, or at most 60 days ago.
         zone: The writer's time zone.
     """
-    patterns = [parse_time_pattern(part, today) for part in _split_times(plainly(_normalize(text)), today)]
+    patterns = [parse_time_pattern(part, today) for part in _split_times(normalise_ranges(_normalise(text)), today)]
     times = dict.fromkeys(each for pattern in patterns for each in place_pattern(pattern, today, zone))
     return ParsedTimes(
         intervals=tuple(each for each in times if isinstance(each, Interval)),
@@ -83,11 +103,11 @@ def parse_time_pattern(
     text: str, today: date, missing_year: MissingYear = "near", minutes: int = DEFAULT_MINUTES
 ) -> TimePattern:
     """Read a text as one time. `minutes` is the length of an event for which only the start is given."""
-    plain, *exception = _EXCEPTION.split(_normalize(text), maxsplit=1)
+    plain, *exception = _EXCEPTION.split(_normalise(text), maxsplit=1)
     plain = _HOLIDAY.sub(lambda match: str(_find_holiday(match[0], today)), plain)
     monthly = _MONTHLY.search(plain)
     plain, fortnightly = _FORTNIGHTLY.subn(" ", _MONTHLY.sub(r" \2", plain))
-    dates, rest = read_days(f" {plain} " if fortnightly else plain, today, missing_year)
+    dates, rest = take_dates(f" {plain} " if fortnightly else plain, today, missing_year)
     hours, rest = _take_hours(f" {rest} ", minutes, is_dated=bool(dates))
     weekdays, rest = _take_certain_weekdays(rest, has_other_times=bool(dates or hours))
     rest = _strip_connectors(rest)
@@ -106,12 +126,12 @@ def place_pattern(pattern: TimePattern, today: date, zone: ZoneInfo) -> list[Int
     """Convert a pattern to one value for each of its dates and each of its hours."""
     if not (pattern.has_days or pattern.hours):
         return []
-    dates = pattern.dates or (Days(date.min, date.max),)
-    return [_place(pattern, days, hours, today, zone) for days in dates for hours in pattern.hours or (None,)]
+    dates = pattern.dates or (DateRange(date.min, date.max),)
+    return [_build_time(pattern, days, hours, today, zone) for days in dates for hours in pattern.hours or (None,)]
 
 
-def _place(
-    pattern: TimePattern, days: Days, hours: Minutes | None, today: date, zone: ZoneInfo
+def _build_time(
+    pattern: TimePattern, days: DateRange, hours: Minutes | None, today: date, zone: ZoneInfo
 ) -> Interval | Recurrence:
     start, end = (_to_time(hours[0]), _to_time(hours[1])) if hours else (None, None)
     if days.first == days.last:
@@ -129,15 +149,15 @@ def _to_time(minutes: int) -> time | None:
     return time(hour, minute) if hour or minute else None
 
 
-def _normalize(text: str) -> str:
-    plain = _ISO_SEPARATOR.sub(" ", compounds_apart(" ".join(folded(text).split())))
+def _normalise(text: str) -> str:
+    plain = _ISO_SEPARATOR.sub(" ", split_day_compounds(" ".join(fold_text(text).split())))
     for written, meant in _SYNONYMS.items():
         plain = plain.replace(written, meant)
     return plain
 
 
 def _find_holiday(name: str, today: date) -> date:
-    when, years = value_of(_HOLIDAYS, name), (today.year, today.year + 1)
+    when, years = look_up_pattern(_HOLIDAYS, name), (today.year, today.year + 1)
     days = (easter(year) + timedelta(days=when) if isinstance(when, int) else date(year, *when) for year in years)
     return next(day for day in days if day >= today)
 
@@ -166,17 +186,21 @@ def _split_times(text: str, today: date) -> list[str]:
 def _take_hours(text: str, minutes: int, *, is_dated: bool) -> tuple[list[Minutes], str]:
     """Clock times take precedence over parts of the day: "Friday evening at 8" starts at 20:00."""
     text = _NIGHTS_AS_UNIT.sub(r"\g<0>_", text)
-    digits = clocks_in_digits(text)
+    digits = digitise_clock_times(text)
     clocks = []
-    for clock in clock_times(digits):
+    for clock in find_clock_times(digits):
         start, end = clock.chars
         without = digits[:start] + " " * (end - start) + digits[end:]
-        follows_day = (is_dated or weekdays_in(digits)) and not words(without[end:])  # "4 March, 10-12"
-        if clock.is_sure or follows_day or (weekdays_in(digits) and not _strip_connectors(take_weekdays(without)[1])):
+        follows_day = (is_dated or find_weekdays(digits)) and not split_words(without[end:])  # "4 March, 10-12"
+        if (
+            clock.is_certain
+            or follows_day
+            or (find_weekdays(digits) and not _strip_connectors(take_weekdays(without)[1]))
+        ):
             clocks.append(clock)
             text = digits = without
     parts, rest = take_parts_of_day(text)
-    hours = [(clock.start, clock.end) if clock.kind == "span" else clock.minutes(minutes) for clock in clocks]
+    hours = [(clock.start, clock.end) if clock.kind == "span" else clock.to_minutes(minutes) for clock in clocks]
     if [clock.kind for clock in clocks] == ["before", "after"] and clocks[1].start < clocks[0].end:
         hours = [(clocks[1].start, clocks[0].end)]  # "after 9 and before 5pm"
     return sorted(hours) or parts, rest.replace("_night", "night")
@@ -185,7 +209,7 @@ def _take_hours(text: str, minutes: int, *, is_dated: bool) -> tuple[list[Minute
 def _take_certain_weekdays(text: str, *, has_other_times: bool) -> tuple[frozenset[int], str]:
     """A lone "sun" or "sat" among other words is not a weekday."""
     weekdays, rest = take_weekdays(text)
-    removed = set(words(text)) - set(words(rest))
+    removed = set(split_words(text)) - set(split_words(rest))
     if removed in ({"sun"}, {"sat"}) and not has_other_times and _strip_connectors(rest):
         return frozenset(), text
     return weekdays, rest

@@ -1,42 +1,77 @@
-"""Word tokenization and normalisation: lower case, without accents, whatever quotes and dashes somebody types.
-
-A trained model keeps its own tokenizer beside its weights.
-"""
+"""Tokenise, normalise and stem words. Trained models use their own tokenisers instead."""
 
 import re
 import unicodedata
 from functools import lru_cache
 
+from Stemmer import Stemmer
+
 WORD = re.compile(r"[^\W_]+(?:'[^\W_]+)?")
 """One word of a folded text: letters and digits, perhaps with an apostrophe inside."""
 
 COMPOUND = re.compile(r"[^\W_]+(?:['-][^\W_]+|(?<=\d)[.,:]\d+)*")
-"""One word as its writer would count it: "well-known", "18:30"."""
+"""A word including inner punctuation: "well-known", "18:30"."""
 
 PIECE = re.compile(r"\w+")
-"""What no mark parts: "I'm" is two."""
+"""A run of word characters. "I'm" has two."""
 
 LETTERS = re.compile(r"[^\W\d_]+")
-"""A piece without digits."""
+"""A run of letters."""
 
 TOKEN = re.compile(
     r"[€£$₹¥]\s?\d[\d.,]*\d|[€£$₹¥]\s?\d+|\d{1,2}:\d{2}|\d+(?:[.,/-]\d+)*(?:st|nd|rd|th|am|pm|k|h|km|kg)?(?!\w)|[€£$₹¥%]|"
     r"[^\W_]+(?:[-'&.+/#][^\W_]+)*[+#]*|\S"
 )
-"""What a grammar takes for one: a word, a price, a number with its ending, a mark."""
+"""A word, a price, a number with its suffix, or a punctuation mark."""
 
 _PLAIN = str.maketrans({"\u2019": "'", "\u2018": "'", "\u2013": "-", "\u2014": "-", "\u2011": "-"})
 
+STOP_WORDS = frozenset(
+    """
+    a about again all also am an and any anybody anyone anything are as at be been being but by can could did
+    do does doing done each either else every few for from get gets getting give go goes going got had has have having
+    he her here hers him his how i if in into is it its just kind kinds let like lot lots made make me more most much
+    my myself no nor not of off on one only or other our ours out over own per please quite rather really same she
+    should so some someone something sort such than that the their theirs them then there these they thing things this
+    those to too type up upon us use very via was we well were what when where which while who whom why will with
+    would you your yours yourself
+    """.split()  # noqa: SIM905
+)
+
 
 @lru_cache(maxsize=20_000)
-def folded(text: str) -> str:
-    """Lower case, without accents, with plain quotes and hyphens."""
+def fold_text(text: str) -> str:
+    """Convert text to lower case without accents, and with ASCII apostrophes and hyphens."""
     if text.isascii():
         return text.lower()
     letters = unicodedata.normalize("NFKD", text.translate(_PLAIN).casefold())
     return "".join(letter for letter in letters if not unicodedata.combining(letter))
 
 
-def words(text: str) -> list[str]:
-    """Every word, folded, in order, without the 's of a possessive."""
-    return [word.removesuffix("'s") for word in WORD.findall(folded(text))]
+def split_words(text: str) -> list[str]:
+    """Return the words of a text in order, in lower case, without accents or possessive 's."""
+    return [word.removesuffix("'s") for word in WORD.findall(fold_text(text))]
+
+
+@lru_cache(maxsize=100_000)
+def stem(word: str, language: str = "english") -> str:
+    """Return the stem of a lower-case word, by the Snowball algorithm named `language`."""
+    # Stemmers are not thread-safe, so none is shared.
+    return Stemmer(language, 0).stemWord(word.encode(errors="replace")).decode()  # UTF-8 has no lone surrogates
+
+
+def list_content_words(text: str) -> list[str]:
+    """Return the folded words of a text in order, without English stop words."""
+    return [word for word in split_words(text) if word not in STOP_WORDS]
+
+
+@lru_cache(maxsize=20_000)
+def collect_stems(text: str) -> frozenset[str]:
+    """Return the English stems of a text's words, without stop words."""
+    return frozenset(stem(word) for word in list_content_words(text))
+
+
+def measure_overlap(question: str, text: str) -> float:
+    """Return the share of the question's stems that the text has, from 0 to 1. It is 0 without stems."""
+    wanted = collect_stems(question)
+    return len(wanted & collect_stems(text)) / len(wanted) if wanted else 0.0

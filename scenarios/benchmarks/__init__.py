@@ -1,1 +1,1 @@
-"""Benchmarks: a task is a data set, a solver and a scorer; a folder or a file each."""
+"""Benchmarks, one per module or package. Their commands are defined in `serving.cli.bench`."""

@@ -1,7 +1,7 @@
-"""How long it takes to erase somebody with many memories, beside a neighbour with a tenth as many who stays.
+"""Time the erasure of a person with many memories, next to another with a tenth as many.
 
-They are written past the readers, with random vectors: each is an event and a row of Mem0, every 200th a wish with its
-facts in the graph. What is timed is the HTTP call, until the stores' files are written anew.
+The data bypasses ingestion and has random vectors. Each memory is a journal event and a Mem0 row, and every 200th is a
+preference with graph facts. The timed HTTP call includes rewriting the stores' files.
 """
 
 import asyncio
@@ -19,24 +19,24 @@ from typing import override
 
 import numpy as np
 
-from actors.profile.memories import memories_of
+from actors.profile.memories import build_memories
 from graph import embedded_falkordb
-from graph.projection import personal_facts
-from memory.encoders.embedding import ShippedEmbedder
+from graph.projection import build_personal_facts
+from memory.encoders.embedding import LocalEmbedder
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.postgres import Connection, Postgres
-from memory.recall.mem0_recall import Mem0Recall
-from parley.clock import SetClock
+from memory.retrieval.mem0_recall import Mem0Recall
+from parley.clock import FixedClock
 from parley.identity import new_transaction, twin_address
 from parley.records import Draft, EpisodeKind, Fence
-from scenarios.benchmarks.bench_house import NOW, BenchHouse, bench_house
-from scenarios.benchmarks.ingestion.footprint import computed
+from scenarios.benchmarks.ingestion.footprint import measure_cpu_seconds
+from scenarios.benchmarks.server import NOW, BenchServer, bench_server
 from scenarios.benchmarks.table import Bench, Figures, Progress
 
-MEMORIES, _BATCH, _WISH_EVERY = 100_000, 10_000, 200
-_CLOCK = SetClock(datetime.fromisoformat(NOW))
-# The first passage again under other numbers, by the server itself: through Mem0 it would take minutes.
+MEMORIES, _BATCH, _PREFERENCE_INTERVAL = 100_000, 10_000, 200
+_CLOCK = FixedClock(datetime.fromisoformat(NOW))
+# Copies the first passage inside Postgres. Inserting through Mem0 would take minutes.
 _COPIES = """
 WITH events AS (
     INSERT INTO event (stream, version, id, kind, key, occurred_at, recorded_at, transaction_id, payload)
@@ -52,68 +52,76 @@ FROM events, (SELECT * FROM memory WHERE payload ->> 'journal_id' = %(first)s::t
 """
 
 
-class _RandomVectors(ShippedEmbedder):
+class _RandomVectors(LocalEmbedder):
     @override
     async def embed(self, texts: Sequence[str]) -> list[list[float]]:
         return np.random.default_rng(len(texts)).integers(-99, 100, (len(texts), self.dimension)).astype(float).tolist()
 
 
 def run(bench: Bench, progress: Progress) -> tuple[Mapping[str, Figures], Mapping[str, Mapping[str, Figures]]]:
-    many = bench.limit or MEMORIES
-    sizes = {"leaver": many, "neighbour": many // 10}
+    """Erase a person, a memory and an upload. Return the memories removed, seconds and CPU seconds of each.
+
+    `bench.limit` sets the number of memories. There are no baselines.
+    """
+    count = bench.limit or MEMORIES
+    sizes = {"leaver": count, "neighbour": count // 10}
     progress.begin(sum(-(-size // _BATCH) for size in sizes.values()))
-    with bench_house({"INGESTION__ENTITIES": "false"}) as house, tempfile.TemporaryDirectory() as filled:
-        uploads = {uid: house.upload(house.person(uid), {"notes.md": _notes(uid)}) for uid in sizes}
+    with bench_server({"INGESTION__ENTITIES": "false"}) as server, tempfile.TemporaryDirectory() as snapshot:
+        uploads = {uid: server.upload(server.create_person(uid), {"notes.md": _build_notes(uid)}) for uid in sizes}
         for upload in uploads.values():
-            house.ingested(upload)
-        house.stop()
-        asyncio.run(_fill(house, sizes, progress))
-        house.stop()
-        _copy(house.state, filled)
-        figures = _timed(
-            house, person="/people/leaver", sentence=f"/twin/neighbour/memories/{_draft('neighbour', 0).id}"
+            server.wait_for_upload(upload)
+        server.stop()
+        asyncio.run(_fill_stores(server, sizes, progress))
+        server.stop()
+        _copy_state(server.state, snapshot)
+        figures = _time_deletions(
+            server, person="/people/leaver", sentence=f"/twin/neighbour/memories/{_build_draft('neighbour', 0).id}"
         )
-        _copy(filled, house.state)
-        return figures | _timed(house, upload=f"/uploads/{uploads['leaver']}"), {}
+        _copy_state(snapshot, server.state)
+        return figures | _time_deletions(server, upload=f"/uploads/{uploads['leaver']}"), {}
 
 
-def _copy(source: Path | str, target: Path | str) -> None:
-    """With the files' owners, which Postgres minds."""
+def _copy_state(source: Path | str, target: Path | str) -> None:
+    """Replace a folder with a copy that keeps file ownership, which Postgres checks."""
     shutil.rmtree(target)
     subprocess.run(["cp", "-a", source, target], check=True)
 
 
-def _timed(house: BenchHouse, **paths: str) -> dict[str, Figures]:
-    """`cpu`: seconds of the house and its servers together, which a busy machine does not stretch."""
-    house.start()
-    house.api.list_memories(house.person("newcomer"), about="The stores are open.")
+def _time_deletions(server: BenchServer, **paths: str) -> dict[str, Figures]:
+    """Time a DELETE of each path. `cpu` covers the server and its databases and is less sensitive to load."""
+    server.start()
+    server.api.list_memories(server.create_person("newcomer"), about="The stores are open.")
     figures: dict[str, Figures] = {}
     for name, path in paths.items():
-        began, before = time.perf_counter(), sum(computed(house.state, house.pid).values())
-        removed = house.call("DELETE", path)["removed"]
-        cpu = sum(computed(house.state, house.pid).values()) - before
-        figures[name] = {"memories": removed["mem0"], "seconds": time.perf_counter() - began, "cpu": cpu}
-    house.stop()
+        started, before = time.perf_counter(), sum(measure_cpu_seconds(server.state, server.pid).values())
+        removed = server.call("DELETE", path)["removed"]
+        cpu = sum(measure_cpu_seconds(server.state, server.pid).values()) - before
+        figures[name] = {"memories": removed["mem0"], "seconds": time.perf_counter() - started, "cpu": cpu}
+    server.stop()
     return figures
 
 
-async def _fill(house: BenchHouse, sizes: Mapping[str, int], progress: Progress) -> None:
-    from graph.graphiti_graph import open_graph  # seconds, which other benchmarks need not pay
+async def _fill_stores(server: BenchServer, sizes: Mapping[str, int], progress: Progress) -> None:
+    from graph.graphiti_graph import open_graph  # Slow to import.
 
     embedder = _RandomVectors()
-    graph = open_graph(embedded_falkordb.start_or_join(house.state / "graph"), embedder, _CLOCK)
-    async with Postgres(house.conninfo) as postgres, Mem0Recall(house.conninfo, embedder, _CLOCK) as recall:
+    graph = open_graph(embedded_falkordb.start_or_join(server.state / "graph"), embedder, _CLOCK)
+    async with Postgres(server.conninfo) as postgres, Mem0Recall(server.conninfo, embedder, _CLOCK) as recall:
         journal, leases = PostgresJournal(postgres, _CLOCK), PostgresLeases(postgres)
         for uid, size in sizes.items():
             for numbers in batched(range(size), _BATCH):
                 episodes = await journal.append(
-                    [_draft(uid, number) for number in numbers if number % _WISH_EVERY == 0 or number == 1],
+                    [
+                        _build_draft(uid, number)
+                        for number in numbers
+                        if number % _PREFERENCE_INTERVAL == 0 or number == 1
+                    ],
                     new_transaction(),
                 )
-                await recall.write(uid, memories_of(uid, episodes))
-                await graph.put_facts(personal_facts(uid, uid, episodes))
+                await recall.write(uid, build_memories(uid, episodes))
+                await graph.put_facts(build_personal_facts(uid, uid, episodes))
                 await postgres.run(
-                    partial(_multiply, uid, [each for each in numbers if each % _WISH_EVERY and each > 1])
+                    partial(_copy_passage, uid, [each for each in numbers if each % _PREFERENCE_INTERVAL and each > 1])
                 )
                 progress.step(f"{uid}'s memories")
             epoch, position = await leases.claim(stream := twin_address(uid), "bench")
@@ -122,22 +130,22 @@ async def _fill(house: BenchHouse, sizes: Mapping[str, int], progress: Progress)
     await graph.close()
 
 
-async def _multiply(uid: str, numbers: list[int], connection: Connection) -> None:
-    await connection.execute(_COPIES, {"first": str(_draft(uid, 1).id), "uid": uid, "numbers": numbers})
+async def _copy_passage(uid: str, numbers: list[int], connection: Connection) -> None:
+    await connection.execute(_COPIES, {"first": str(_build_draft(uid, 1).id), "uid": uid, "numbers": numbers})
 
 
-def _notes(uid: str) -> bytes:
+def _build_notes(uid: str) -> bytes:
     return f"These are the notes of {uid}.".encode()
 
 
-def _draft(uid: str, number: int) -> Draft:
-    file, thing = hashlib.sha256(_notes(uid)).hexdigest(), f"specimen{number:06}"
+def _build_draft(uid: str, number: int) -> Draft:
+    file, thing = hashlib.sha256(_build_notes(uid)).hexdigest(), f"specimen{number:06}"
     text = f"I love the {thing} that we found at the lake last summer, when the water was so low."
-    place = {"start": 100 * number, "end": 100 * number + len(text)}
-    passages = [{"text": text, "own": True, **place}]
-    chunk = {"sha256": file, "name": "notes.md", "chunk": number, "text": text, "passages": passages, **place}
+    span = {"start": 100 * number, "end": 100 * number + len(text)}
+    passages = [{"text": text, "own": True, **span}]
+    chunk = {"sha256": file, "name": "notes.md", "chunk": number, "text": text, "passages": passages, **span}
     value = {"type": "preference", "subject": thing, "score": 0.9}
     dates = {"stated_at": NOW, "valid_from": NOW, "dated_by": "upload"}
-    statement = {"value": value, "quote": text, "origin": "offline", "span": {"document": file, **place}, **dates}
-    kind, payload = (EpisodeKind.CHUNK, chunk) if number % _WISH_EVERY else (EpisodeKind.PREFERENCE, statement)
+    statement = {"value": value, "quote": text, "origin": "offline", "span": {"document": file, **span}, **dates}
+    kind, payload = (EpisodeKind.CHUNK, chunk) if number % _PREFERENCE_INTERVAL else (EpisodeKind.PREFERENCE, statement)
     return Draft(stream=twin_address(uid), kind=kind, key=f"{kind}:{number}", occurred_at=_CLOCK.now(), payload=payload)

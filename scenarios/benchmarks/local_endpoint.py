@@ -1,4 +1,4 @@
-"""An OpenAI-compatible endpoint on 127.0.0.1 whose answers a benchmark gives."""
+"""A local OpenAI-compatible endpoint whose responses a benchmark controls."""
 
 import json
 import threading
@@ -8,7 +8,7 @@ from typing import Any, Self, override
 
 
 class LocalEndpoint(ThreadingHTTPServer):
-    """Serves inside its `with` block."""
+    """Serves chat completions on a free loopback port inside a `with` block. Subclasses define `answer`."""
 
     request_queue_size = 128
 
@@ -27,28 +27,29 @@ class LocalEndpoint(ThreadingHTTPServer):
 
     @property
     def environment(self) -> dict[str, str]:
+        """The environment variables that point a Parley server at this endpoint."""
         return {"OPENAI_BASE_URL": f"http://127.0.0.1:{self.server_port}/v1", "OPENAI_API_KEY": "none"}
 
-    def answer(self, asked: Mapping[str, Any]) -> str | None:
-        """What the model says to the body of a request; None refuses it."""
+    def answer(self, request: Mapping[str, Any]) -> str | None:
+        """Return the completion text for a request body, or None to reject it with HTTP 400."""
         raise NotImplementedError
 
 
 class _Handler(BaseHTTPRequestHandler):
     def do_POST(self) -> None:
         assert isinstance(self.server, LocalEndpoint)
-        asked = json.loads(self.rfile.read(int(self.headers["content-length"])))
-        if "messages" not in asked or (content := self.server.answer(asked)) is None:
-            self._send(400, "application/json", '{"error": {"message": "words only"}}')
+        request = json.loads(self.rfile.read(int(self.headers["content-length"])))
+        if "messages" not in request or (content := self.server.answer(request)) is None:
+            self._send(400, "application/json", '{"error": {"message": "unsupported request"}}')
             return
-        said = {"role": "assistant", "content": content}
-        answer = {"id": "0", "created": 0, "model": asked["model"], "object": "chat.completion"}
+        message = {"role": "assistant", "content": content}
+        answer = {"id": "0", "created": 0, "model": request["model"], "object": "chat.completion"}
         choice = {"index": 0, "finish_reason": "stop"}
-        if asked.get("stream"):
-            chunk = json.dumps({**answer, "object": "chat.completion.chunk", "choices": [{**choice, "delta": said}]})
+        if request.get("stream"):
+            chunk = json.dumps({**answer, "object": "chat.completion.chunk", "choices": [{**choice, "delta": message}]})
             self._send(200, "text/event-stream", f"data: {chunk}\n\ndata: [DONE]\n\n")
         else:
-            self._send(200, "application/json", json.dumps({**answer, "choices": [{**choice, "message": said}]}))
+            self._send(200, "application/json", json.dumps({**answer, "choices": [{**choice, "message": message}]}))
 
     def _send(self, status: int, media_type: str, body: str) -> None:
         self.send_response(status)

@@ -1,13 +1,12 @@
-"""What every benchmark is given and leaves behind: its options, its progress, a table and a JSON file."""
+"""What all benchmarks share: their options, progress reporting and result tables."""
 
 import json
 import platform
-import sys
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from importlib.metadata import PackageNotFoundError, version
 from pathlib import Path
-from typing import Any, TextIO
+from typing import Any, Literal, TextIO
 
 from rich.console import Console
 from rich.progress import BarColumn, MofNCompleteColumn, TextColumn, TimeElapsedColumn
@@ -15,14 +14,21 @@ from rich.progress import Progress as Bar
 from rich.table import Table
 
 Figures = dict[str, float | None]
-"""A figure by name; None where it is not defined (a ratio over nothing). A whole number is a count."""
+"""Metrics by name. None means undefined, such as a ratio with a zero denominator. Integers are counts."""
 
-_VERSIONS = ("parley", "numpy", "pydantic", "autogen-agentchat")
+SPLIT_FILES: dict[str, Literal["open", "sealed"]] = {"dev": "open", "test": "sealed"}
+_REPORTED_PACKAGES = ("parley", "numpy", "pydantic", "autogen-agentchat")
 
 
 @dataclass(frozen=True)
 class Bench:
-    """What a benchmark is run with. `limit`: at most so many tasks of each family. `options`: its own, by name."""
+    """The options of a benchmark run.
+
+    Attributes:
+        data: The data set's folder.
+        limit: The maximum number of tasks per family. None uses the benchmark's default.
+        options: The benchmark's own options, by name.
+    """
 
     name: str
     data: Path
@@ -30,9 +36,14 @@ class Bench:
     limit: int | None = None
     options: Mapping[str, Any] = field(default_factory=dict[str, Any])
 
+    @property
+    def splits(self) -> dict[str, Literal["open", "sealed"]]:
+        """The splits selected with `--split`, each mapped to the name of its data file or folder."""
+        return {split: name for split, name in SPLIT_FILES.items() if self.options["split"] in (split, "both")}
+
 
 class Progress:
-    """A bar on a terminal, a line every tenth of the way elsewhere."""
+    """Shows a progress bar on a terminal, and otherwise prints a line every 10%."""
 
     def __init__(self, stream: TextIO) -> None:
         self._console = Console(file=stream)
@@ -56,46 +67,48 @@ class Progress:
         self._bar.stop()
 
     def begin(self, total: int) -> None:
+        """Set the total number of steps."""
         self._total = max(1, total)
         self._bar.add_task("", total=total)
 
-    def step(self, what: str) -> None:
+    def step(self, description: str) -> None:
+        """Count one finished step and show its description."""
         self._done += 1
         for task in self._bar.task_ids:
-            self._bar.update(task, advance=1, description=what)
+            self._bar.update(task, advance=1, description=description)
         tenth = self._done * 10 // self._total
         if not self._console.is_terminal and tenth > (self._done - 1) * 10 // self._total:
-            self._console.print(f"{tenth * 10} %: {self._done} of {self._total}, {what}", highlight=False)
+            self._console.print(f"{tenth * 10} %: {self._done} of {self._total}, {description}", highlight=False)
 
 
-def ratio(over: float, under: float) -> float | None:
-    """`over / under`; 1 when both are 0, None when only `under` is."""
-    if under == 0:
-        return 1.0 if over == 0 else None
-    return over / under
+def compute_ratio(numerator: float, denominator: float) -> float | None:
+    """Divide, returning 1 for 0 / 0 and None for any other division by zero."""
+    if denominator == 0:
+        return 1.0 if numerator == 0 else None
+    return numerator / denominator
 
 
 def print_table(title: str, rows: Mapping[str, Mapping[str, Figures]], stream: TextIO) -> None:
-    """One line a solver; one column a figure of each family. `rows` is solver -> family -> figures."""
+    """Print `rows[solver][family][metric]` with a row per solver and a column per family and metric."""
     columns = [(family, name) for family, figures in next(iter(rows.values())).items() for name in figures]
     table = Table(title=title)
     table.add_column("")
     for family, name in columns:
         table.add_column(f"{family}\n{name.replace('_', ' ')}", justify="right")
     for solver, families in rows.items():
-        table.add_row(solver.replace("_", " "), *_cells(families, columns))
+        table.add_row(solver.replace("_", " "), *_format_cells(families, columns))
     Console(file=stream, width=None if stream.isatty() else 110).print(table)
 
 
-def _cells(families: Mapping[str, Figures], columns: Iterable[tuple[str, str]]) -> list[str]:
+def _format_cells(families: Mapping[str, Figures], columns: Iterable[tuple[str, str]]) -> list[str]:
     values = (families[family][name] for family, name in columns)
     return ["-" if value is None else str(value) if isinstance(value, int) else f"{value:.3f}" for value in values]
 
 
-def versions() -> dict[str, str]:
-    """What ran: Python and the packages a figure may depend on."""
+def collect_versions() -> dict[str, str]:
+    """Return the versions of Python and of the packages that can affect a result."""
     found = {"python": platform.python_version()}
-    for name in _VERSIONS:
+    for name in _REPORTED_PACKAGES:
         try:
             found[name] = version(name)
         except PackageNotFoundError:
@@ -104,11 +117,6 @@ def versions() -> dict[str, str]:
 
 
 def write_json(file: Path, content: Mapping[str, object]) -> None:
-    """Write the results. Raises OSError."""
+    """Write indented JSON with sorted keys, creating the file's folder if necessary."""
     file.parent.mkdir(parents=True, exist_ok=True)
     file.write_text(json.dumps(content, indent=2, sort_keys=True) + "\n", encoding="utf-8")
-
-
-def complain(message: str) -> int:
-    print(message, file=sys.stderr)
-    return 2

@@ -1,1 +1,1 @@
-"""`python -m scenarios chaos`: fault injection. Processes are killed under load, then the house is audited."""
+"""`parley chaos`: kills server processes under load, then checks that nothing was lost or duplicated."""

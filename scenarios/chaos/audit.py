@@ -1,4 +1,4 @@
-"""What was accepted beside what the house now tells over HTTP: nothing lost, nothing doubled, every room ended."""
+"""Compares what the server accepted with what its API reports afterwards."""
 
 import json
 import re
@@ -10,32 +10,43 @@ from zipfile import ZipFile
 
 from parley.ballots import Ballot
 from parley.client import Client
-from scenarios.chaos.people import PEOPLE, PROJECT, Accepted
+from scenarios.chaos.people import PEOPLE, PROJECT, AcceptedRequests
 
-_PAGE = 100
-
-
-def has_read(api: Client, upload: str) -> bool:
-    return api.upload_status(upload).done
+_PAGE_SIZE = 100
 
 
-def has_ended(api: Client, room: str) -> bool:
-    return (state := api.room_state(room)).phase == "done" and state.verdict is not None
+def is_upload_done(api: Client, upload: str) -> bool:
+    """Return whether every file of an upload is ingested or dead-lettered."""
+    return api.get_upload(upload).done
 
 
-def audit(api: Client, accepted: Accepted) -> list[str]:
-    """A line for each thing that is wrong; none when all is well. Raises Unanswered."""
-    return [*accepted.faults, *_messages(api, accepted), *_uploads(api, accepted), *_rooms(api, accepted)]
+def is_room_done(api: Client, room: str) -> bool:
+    """Return whether a room has finished with a verdict."""
+    return (state := api.get_room(room)).phase == "done" and state.verdict is not None
 
 
-def _differences(what: str, expected: Iterable[Hashable], found: Iterable[Hashable]) -> Iterator[str]:
-    wanted, there = Counter(expected), Counter(found)
-    yield from (f"lost: {what} {each}" for each in wanted - there)
-    yield from (f"doubled, or never accepted: {what} {each}" for each in there - wanted)
+def audit(api: Client, accepted: AcceptedRequests) -> list[str]:
+    """Return one line per lost, duplicated or unfinished item. An empty list means success.
+
+    Raises:
+        ClientError: The server does not respond.
+    """
+    return [
+        *accepted.faults,
+        *_audit_messages(api, accepted),
+        *_audit_uploads(api, accepted),
+        *_audit_rooms(api, accepted),
+    ]
 
 
-def _messages(api: Client, accepted: Accepted) -> Iterator[str]:
-    """Each stands once in its session, and so does the very answer that was heard."""
+def _compare(what: str, expected: Iterable[Hashable], found: Iterable[Hashable]) -> Iterator[str]:
+    wanted, actual = Counter(expected), Counter(found)
+    yield from (f"lost: {what} {each}" for each in wanted - actual)
+    yield from (f"doubled, or never accepted: {what} {each}" for each in actual - wanted)
+
+
+def _audit_messages(api: Client, accepted: AcceptedRequests) -> Iterator[str]:
+    """Check that each message, and the very answer that the client received, is stored once."""
     expected = [
         (each.person, each.id, role, text)
         for each in accepted.messages
@@ -43,23 +54,23 @@ def _messages(api: Client, accepted: Accepted) -> Iterator[str]:
     ]
     sessions = {(each.person, each.session) for each in accepted.messages}
     found = [(uid, t.message_id, t.role, t.content) for uid, session in sessions for t in api.list_turns(uid, session)]
-    return _differences("turn", expected, found)
+    return _compare("turn", expected, found)
 
 
-def _uploads(api: Client, accepted: Accepted) -> Iterator[str]:
-    """Each is ingested and one document, its words stand once in its person's journal, and the views have all of it."""
+def _audit_uploads(api: Client, accepted: AcceptedRequests) -> Iterator[str]:
+    """Check that each upload became one document, is journaled once, and is fully projected."""
     for upload in accepted.uploads:
-        if (states := [file.state for file in api.upload_status(upload.id).files]) != ["ingested"]:
+        if (states := [file.state for file in api.get_upload(upload.id).files]) != ["ingested"]:
             yield f"not ingested: upload {upload.id} is {states}"
     for uid in PEOPLE:
-        words, stats = [each.word for each in accepted.uploads if each.person == uid], api.profile(uid).stats
-        yield from _differences(f"{uid}'s document", range(len(words)), range(stats.documents))
-        yield from _differences(f"{uid}'s text", words, _parcels(api, uid))
-    if (health := api.health()).status != "ok" or health.lag.rows:
-        yield f"the views are {health.lag.rows} events behind; stores: {health.stores}"
+        words, stats = [each.word for each in accepted.uploads if each.person == uid], api.get_profile(uid).stats
+        yield from _compare(f"{uid}'s document", range(len(words)), range(stats.documents))
+        yield from _compare(f"{uid}'s text", words, _list_markers(api, uid))
+    if (health := api.get_health()).status != "ok" or health.lag.rows:
+        yield f"the projections are {health.lag.rows} events behind; stores: {health.stores}"
 
 
-def _parcels(api: Client, person: str) -> list[str]:
+def _list_markers(api: Client, person: str) -> list[str]:
     with ZipFile(BytesIO(api.export_person(person))) as export:
         events = map(json.loads, export.read("journal.jsonl").splitlines())
     passages = (passage for each in events if each["kind"] == "chunk" for passage in each["payload"]["passages"])
@@ -68,25 +79,25 @@ def _parcels(api: Client, person: str) -> list[str]:
 
 def _read_own_ballots(api: Client, room: str, person: str) -> list[Ballot]:
     """Even an open ballot is hidden from others if it rests on something sensitive."""
-    return [each for each in api.room_state(room, person=person).ballots if each.person == person]
+    return [each for each in api.get_room(room, person=person).ballots if each.person == person]
 
 
-def _rooms(api: Client, accepted: Accepted) -> Iterator[str]:
-    pages = takewhile(bool, (api.list_rooms(PROJECT, limit=_PAGE, offset=at) for at in count(0, _PAGE)))
-    yield from _differences("room", accepted.rooms, (room.room_id for page in pages for room in page))
+def _audit_rooms(api: Client, accepted: AcceptedRequests) -> Iterator[str]:
+    pages = takewhile(bool, (api.list_rooms(PROJECT, limit=_PAGE_SIZE, offset=at) for at in count(0, _PAGE_SIZE)))
+    yield from _compare("room", accepted.rooms, (room.room_id for page in pages for room in page))
     for room in accepted.rooms:
-        if not has_ended(api, room):
+        if not is_room_done(api, room):
             yield f"never ended: room {room}"
             continue
-        state, votes = api.room_state(room), [each for each in accepted.votes if each.room == room]
+        state, votes = api.get_room(room), [each for each in accepted.votes if each.room == room]
         ballots = [each for uid in state.participants for each in _read_own_ballots(api, room, uid)]
         sealed = [ballot for ballot in ballots if ballot.round == "sealed"]
-        yield from _differences(f"ballot in {room} of", state.participants, (each.person for each in sealed))
+        yield from _compare(f"ballot in {room} of", state.participants, (each.person for each in sealed))
         if len(sealed) < len(state.participants):
-            absences = (each.json for each in api.room_events(room) if each.kind == "absence")
+            absences = (each.json for each in api.stream_room_events(room) if each.kind == "absence")
             yield from (f"absent in {room}: {each['person']}, {each['reason']}" for each in absences)
         counted = {(each.person, state.labels.get(each.choice or "")) for each in ballots if each.own}
-        yield from _differences(f"counted vote in {room}", ((each.person, each.option) for each in votes), counted)
-        events = [each.json for each in api.room_events(room) if each.kind == "submission"]
-        heard = (each["person"] for each in events if each["kind"] == "vote")
-        yield from _differences(f"vote in {room} of", (each.person for each in votes), heard)
+        yield from _compare(f"counted vote in {room}", ((each.person, each.option) for each in votes), counted)
+        events = [each.json for each in api.stream_room_events(room) if each.kind == "submission"]
+        voters = (each["person"] for each in events if each["kind"] == "vote")
+        yield from _compare(f"vote in {room} of", (each.person for each in votes), voters)

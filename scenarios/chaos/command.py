@@ -1,6 +1,5 @@
-"""The run: people work in threads of their own, one process after the other is killed, each outage is timed."""
+"""Runs a workload while processes are killed one by one, and times each outage."""
 
-import argparse
 import random
 import shutil
 import sys
@@ -15,134 +14,154 @@ from typing import NamedTuple
 from rich.console import Console
 from rich.table import Table
 
-from parley.client import Unanswered
-from parley.processes import free_port
-from parley.settings import REPOSITORY
-from scenarios.benchmarks.bench_house import BenchHouse, bench_house, until
-from scenarios.chaos.audit import audit, has_ended, has_read
-from scenarios.chaos.people import PATIENCE_S, PEOPLE, Accepted, People, insisting
-from scenarios.chaos.victims import SUPERVISOR, VICTIMS, WITH_RAY, kill, order
+from parley.client import ClientError
+from parley.processes import find_free_port
+from parley.settings import BASE_FOLDER
+from scenarios.benchmarks.server import BenchServer, bench_server, wait_until
+from scenarios.chaos.audit import audit, is_room_done, is_upload_done
+from scenarios.chaos.people import PEOPLE, TIMEOUT_S, AcceptedRequests, ChaosWorkload, retry_request
+from scenarios.chaos.victims import RESTARTS_RAY, SUPERVISOR, VICTIMS, cycle_shuffled, kill_process
 
-OUTAGE_S = 5.0
-"""The aim for every kill that leaves Ray alive."""
+TARGET_OUTAGE_S = 5.0
+"""The target for every kill that leaves Ray alive."""
 
 
 class Kill(NamedTuple):
-    """Seconds until everybody had a new message answered from all sources; and a new file read, a new room ended."""
+    """The recovery from one kill.
+
+    Attributes:
+        kind: The kind of process that was killed.
+        outage_s: Seconds until every person had a new message answered from all sources.
+        whole_s: Seconds until a new file was also ingested and a new room decided.
+    """
 
     kind: str
     outage_s: float
     whole_s: float
 
 
-def add_arguments(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument(
-        "--minutes", type=float, default=10, help="default: 10; 0 kills each kind once, without a pause"
-    )
-    parser.add_argument("--seed", type=int, default=0, help="fixes the order of the kills, not what they interrupt")
-    parser.add_argument(
-        "--kill", nargs="+", choices=VICTIMS, default=[*VICTIMS], metavar="KIND", help=", ".join(VICTIMS)
-    )
-
-
-def run(arguments: argparse.Namespace) -> int:
-    """0 when the audit is clean, whatever the outages were: those depend on the machine. Else the logs are kept."""
-    with chaos_house() as house:
-        people, kills = People(house.api, arguments.seed), list[Kill]()
+def run(kinds: Sequence[str], minutes: float, seed: int) -> tuple[list[Kill], list[str]]:
+    """Run and print a chaos test. Return the kills and the audit's problems; logs are kept if there are any."""
+    with chaos_server() as server:
+        workload, kills = ChaosWorkload(server.api, seed), list[Kill]()
         try:
-            kills += storm(house, people, arguments.kill, arguments.minutes, arguments.seed)
-            wrong = audit(house.api, people.accepted)
-        except (Unanswered, ValueError) as error:
-            wrong = [*people.accepted.faults, str(error)]
-        _show(kills, people.accepted, wrong)
-        if wrong:
-            (kept := REPOSITORY / "out" / f"chaos-{arguments.seed}").mkdir(parents=True, exist_ok=True)
-            print("The house's logs:", *(shutil.copy(log, kept) for log in house.state.glob("*.log")))
-    return 1 if wrong else 0
+            kills += inject_faults(server, workload, kinds, minutes, seed)
+            problems = audit(server.api, workload.accepted)
+        except (ClientError, ValueError) as error:
+            problems = [*workload.accepted.faults, str(error)]
+        _print_report(kills, workload.accepted, problems)
+        if problems:
+            (folder := BASE_FOLDER / "out" / f"chaos-{seed}").mkdir(parents=True, exist_ok=True)
+            print("Server logs:", *(shutil.copy(log, folder) for log in server.state.glob("*.log")))
+    return kills, problems
 
 
 @contextmanager
-def chaos_house() -> Generator[BenchHouse]:
-    """Of its own, in a temporary folder: nobody's data is at stake."""
-    with bench_house({"NOW": "", "RAY__ADDRESS": "local", "SERVE__PORT": str(free_port())}) as house:
-        yield house
+def chaos_server(**settings: str) -> Generator[BenchServer]:
+    """Run a temporary server on a local Ray, with the real clock and a port that survives restarts.
+
+    `settings` are further environment variables, without their `PARLEY_` prefix.
+    """
+    with bench_server({"NOW": "", "RAY__ADDRESS": "local", "SERVE__PORT": str(find_free_port()), **settings}) as server:
+        yield server
 
 
-def storm(house: BenchHouse, people: People, kinds: Sequence[str], minutes: float, seed: int) -> Generator[Kill]:
-    """Ends when the house has come to rest, or has had its time for that. Raises Unanswered, ValueError."""
-    lots, began = random.Random(seed), time.monotonic()
-    with _working(people, pausing=bool(minutes)):
-        for number, kind in enumerate(order(kinds, lots), start=1):
-            time.sleep(lots.uniform(2, 8) if minutes else 0)
-            people.upload()  # so that there is something to interrupt
-            people.decide()
-            yield (done := _timed(kind, house, people, lots.getrandbits(16)))
-            elapsed = time.monotonic() - began
+def inject_faults(
+    server: BenchServer, workload: ChaosWorkload, kinds: Sequence[str], minutes: float, seed: int
+) -> Generator[Kill]:
+    """Kill processes under load, yield the timing of each recovery, then wait for pending work.
+
+    Args:
+        server: The server to disrupt.
+        workload: Generates the load.
+        kinds: Keys of `VICTIMS`.
+        minutes: How long to continue. With 0, each kind is killed once, without pauses.
+        seed: Determines the order of the kills, but not what they interrupt.
+
+    Raises:
+        ValueError: The server did not recover in time.
+        ClientError: A request was rejected, or kept failing.
+    """
+    rng, started = random.Random(seed), time.monotonic()
+    with _run_in_background(workload, pausing=bool(minutes)):
+        for number, kind in enumerate(cycle_shuffled(kinds, rng), start=1):
+            time.sleep(rng.uniform(2, 8) if minutes else 0)
+            workload.upload()  # so that there is something to interrupt
+            workload.decide()
+            yield (done := _kill_and_time(kind, server, workload, rng.getrandbits(16)))
+            elapsed = time.monotonic() - started
             print(f"{elapsed:4.0f} s  kill {number}: {kind}, {done.outage_s:.1f} s", file=sys.stderr, flush=True)
             if elapsed > 60 * minutes if minutes else number == len(kinds):
                 break
     with suppress(ValueError):  # the audit says what is missing
-        _finished(house, [each.id for each in people.accepted.uploads], people.accepted.rooms)
+        _wait_for_work(server, [each.id for each in workload.accepted.uploads], workload.accepted.rooms)
         for uid in PEOPLE:
-            _soon(lambda uid=uid: not house.api.progress(uid).names_waiting, "names are found")
-        _soon(lambda: not house.api.health().lag.rows, "the views catch up")
+            _wait(lambda uid=uid: not server.api.get_ingestion_status(uid).names_waiting, "entities are extracted")
+        _wait(lambda: not server.api.get_health().lag.rows, "the projections catch up")
 
 
 @contextmanager
-def _working(people: People, *, pausing: bool) -> Generator[None]:
-    """`pausing`: between kills. Else there are files and rooms enough, as each kill brings its own."""
-    over = threading.Event()
+def _run_in_background(workload: ChaosWorkload, *, pausing: bool) -> Generator[None]:
+    """Keep chatting. With pauses between the kills (`pausing`), also upload files and open rooms."""
+    stopping = threading.Event()
 
     def repeat(act: Callable[[], object], pause_s: float) -> None:
-        while not over.wait(pause_s):
+        while not stopping.wait(pause_s):
             act()
 
-    habits = [(people.chat, 0.7), (people.chat, 1.1), *([(people.upload, 13), (people.decide, 17)] if pausing else [])]
-    with ThreadPoolExecutor(len(habits)) as threads:
-        working = [threads.submit(repeat, *habit) for habit in habits]
+    actions = [
+        (workload.chat, 0.7),
+        (workload.chat, 1.1),
+        *([(workload.upload, 13), (workload.decide, 17)] if pausing else []),
+    ]
+    with ThreadPoolExecutor(len(actions)) as threads:
+        futures = [threads.submit(repeat, *action) for action in actions]
         try:
             yield
         finally:
-            over.set()
-    for each in working:
+            stopping.set()
+    for each in futures:
         each.result()
 
 
-def _timed(kind: str, house: BenchHouse, people: People, lot: int) -> Kill:
-    kill(kind, house, lot)
+def _kill_and_time(kind: str, server: BenchServer, workload: ChaosWorkload, index: int) -> Kill:
+    kill_process(kind, server, index)
     killed = time.monotonic()
     if kind == SUPERVISOR:
-        house.start()  # as systemd or a container's restart policy would
+        server.start()  # as systemd or a container's restart policy would
     with ThreadPoolExecutor(len(PEOPLE)) as threads:
-        list(threads.map(partial(_answered, people), PEOPLE))
+        list(threads.map(partial(_wait_for_answer, workload), PEOPLE))
     outage_s = time.monotonic() - killed
-    _finished(house, [people.upload()], [people.decide()])
+    _wait_for_work(server, [workload.upload()], [workload.decide()])
     return Kill(kind, outage_s, time.monotonic() - killed)
 
 
-def _answered(people: People, uid: str) -> None:
-    _soon(lambda: not people.chat(uid).missing_sources, f"{uid} is answered from all sources")
+def _wait_for_answer(workload: ChaosWorkload, uid: str) -> None:
+    _wait(lambda: not workload.chat(uid).missing_sources, f"{uid} is answered from all sources")
 
 
-def _finished(house: BenchHouse, uploads: Sequence[str], rooms: Sequence[str]) -> None:
+def _wait_for_work(server: BenchServer, uploads: Sequence[str], rooms: Sequence[str]) -> None:
     for upload in uploads:
-        _soon(partial(has_read, house.api, upload), f"upload {upload} is read")
+        _wait(partial(is_upload_done, server.api, upload), f"upload {upload} is ingested")
     for room in rooms:
-        _soon(partial(has_ended, house.api, room), f"room {room} ends")
+        _wait(partial(is_room_done, server.api, room), f"room {room} ends")
 
 
-def _soon(look: Callable[[], bool], what: str) -> None:
-    until(lambda: insisting(look), what, 0.2, within_s=PATIENCE_S)
+def _wait(poll: Callable[[], bool], what: str) -> None:
+    wait_until(lambda: retry_request(poll), what, 0.2, within_s=TIMEOUT_S)
 
 
-def _show(kills: Sequence[Kill], accepted: Accepted, wrong: Sequence[str]) -> None:
-    table = Table("killed", "outage, s", f"≤ {OUTAGE_S:.0f} s", "a new file and room done, s")
+def _print_report(kills: Sequence[Kill], accepted: AcceptedRequests, problems: Sequence[str]) -> None:
+    table = Table("killed", "outage, s", f"≤ {TARGET_OUTAGE_S:.0f} s", "a new file and room done, s")
     for kind in VICTIMS:
-        if those := [each for each in kills if each.kind == kind]:
-            aim = "reached" if all(each.outage_s <= OUTAGE_S for each in those) else "missed"
-            outages, wholes = (f"{each.outage_s:.1f}" for each in those), (f"{each.whole_s:.1f}" for each in those)
-            table.add_row(kind, " ".join(outages), "(all of Ray)" if kind in WITH_RAY else aim, " ".join(wholes))
+        if matching := [each for each in kills if each.kind == kind]:
+            target = "reached" if all(each.outage_s <= TARGET_OUTAGE_S for each in matching) else "missed"
+            outages, wholes = (
+                (f"{each.outage_s:.1f}" for each in matching),
+                (f"{each.whole_s:.1f}" for each in matching),
+            )
+            table.add_row(kind, " ".join(outages), "(all of Ray)" if kind in RESTARTS_RAY else target, " ".join(wholes))
     Console().print(table)
     print(f"{len(kills)} kills, {len(accepted.messages)} messages, {len(accepted.uploads)} uploads,", end=" ")
     print(f"{len(accepted.rooms)} rooms, {len(accepted.votes)} votes in person.")
-    print("\n".join(wrong) or "Clean: nothing that was accepted is lost or doubled, and every room has ended.")
+    print("\n".join(problems) or "Clean: nothing that was accepted is lost or doubled, and every room has ended.")

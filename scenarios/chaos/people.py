@@ -1,4 +1,4 @@
-"""People who chat, upload, open rooms and vote; who ask again as they are told to, and note what was accepted."""
+"""Simulated users who chat, upload and vote, retry failed requests, and record what was accepted."""
 
 import random
 import time
@@ -10,18 +10,20 @@ from typing import NamedTuple
 
 import httpx
 
-from parley.client import Client, Problem, Unanswered
+from parley.client import Client, ClientError, Problem
 from parley.client.models import ChatOut, IssueIn
-from scenarios.benchmarks.ingestion.prose import Prose
+from scenarios.benchmarks.ingestion.prose import ProseGenerator
 from scenarios.consent import opt_in
 
 PEOPLE = ("ada", "bo", "cy", "di")
 PROJECT = "chaos"
-PATIENCE_S = 180.0
-_A_SESSION = 80  # messages: few enough to be listed at once
+TIMEOUT_S = 180.0
+_MESSAGES_PER_SESSION = 80  # few enough to be listed at once
 
 
-class Message(NamedTuple):
+class AcceptedMessage(NamedTuple):
+    """A chat message and the answer that the client received."""
+
     person: str
     session: str
     id: str
@@ -29,90 +31,112 @@ class Message(NamedTuple):
     answer: str
 
 
-class Upload(NamedTuple):
-    """`word` stands in this file and in no other."""
+class AcceptedUpload(NamedTuple):
+    """An uploaded file. `word` is a marker that occurs in no other file."""
 
     person: str
     id: str
     word: str
 
 
-class Vote(NamedTuple):
+class AcceptedVote(NamedTuple):
+    """A person's own vote for the option with the label `option`."""
+
     room: str
     person: str
     option: str
 
 
 @dataclass
-class Accepted:
-    """What the house said yes to. `faults`: what it said that it may not, and what it never answered."""
+class AcceptedRequests:
+    """Everything the server acknowledged. `faults` describes each 5xx response that was not a proper 503."""
 
-    messages: list[Message] = field(default_factory=list[Message])
-    uploads: list[Upload] = field(default_factory=list[Upload])
+    messages: list[AcceptedMessage] = field(default_factory=list[AcceptedMessage])
+    uploads: list[AcceptedUpload] = field(default_factory=list[AcceptedUpload])
     rooms: list[str] = field(default_factory=list[str])
-    votes: list[Vote] = field(default_factory=list[Vote])
+    votes: list[AcceptedVote] = field(default_factory=list[AcceptedVote])
     faults: list[str] = field(default_factory=list[str])
 
 
-def insisting[T](request: Callable[[], T]) -> T:
-    """Again after a broken connection or a 5xx. Raises Unanswered."""
-    deadline = time.monotonic() + PATIENCE_S
+def retry_request[T](request: Callable[[], T]) -> T:
+    """Return the result of `request`, retrying after connection errors and 5xx responses.
+
+    Raises:
+        ClientError: The response is a 4xx, or the request still fails after `TIMEOUT_S` seconds.
+    """
+    deadline = time.monotonic() + TIMEOUT_S
     while True:
         try:
             return request()
-        except Unanswered as error:
+        except ClientError as error:
             if time.monotonic() > deadline or (isinstance(error, Problem) and error.status < 500):
                 raise
         time.sleep(0.1)
 
 
-class People:
-    """Move in when they are made. Any thread may make them do something; all raise Unanswered."""
+class ChaosWorkload:
+    """Registers four people in one project, and sends requests for them from any thread.
+
+    Attributes:
+        accepted: The record of all acknowledged requests, for the audit.
+    """
 
     def __init__(self, api: Client, seed: int) -> None:
-        self.accepted = Accepted()
-        self._api, self._prose, self._lots, self._numbers = api, Prose(seed), random.Random(seed), count()
-        self._dishes = self._prose.dishes(len(PEOPLE))
-        api.http.event_hooks["response"].append(self._heard)
+        self.accepted = AcceptedRequests()
+        self._api, self._prose, self._rng, self._numbers = api, ProseGenerator(seed), random.Random(seed), count()
+        self._dishes = self._prose.pick_dishes(len(PEOPLE))
+        api.http.event_hooks["response"].append(self._check_response)
         for uid in PEOPLE:
             api.put_person(uid, name=uid.title())
         api.put_project(PROJECT, title="Chaos", members=PEOPLE)
         for uid, dish in zip(PEOPLE, self._dishes, strict=True):
             self.chat(uid, f"I love {dish}.")
-            insisting(partial(opt_in, api, uid, PROJECT))  # so that kills also hit debates
+            retry_request(partial(opt_in, api, uid, PROJECT))  # so that kills also hit debates
 
-    def _heard(self, response: httpx.Response) -> None:
-        ours = response.headers.get("content-type") == "application/problem+json" and "retry-after" in response.headers
-        if response.is_server_error and not (ours and response.status_code == 503):
-            told = f"{response.request.url.path} was answered with {response.status_code} {response.read()[:200]!r}"
-            self.accepted.faults.append(f"no 503 with Retry-After in our own form: {told}")
+    def _check_response(self, response: httpx.Response) -> None:
+        proper = (
+            response.headers.get("content-type") == "application/problem+json" and "retry-after" in response.headers
+        )
+        if response.is_server_error and not (proper and response.status_code == 503):
+            detail = f"{response.request.url.path} was answered with {response.status_code} {response.read()[:200]!r}"
+            self.accepted.faults.append(f"expected a 503 problem with Retry-After: {detail}")
 
     def chat(self, person: str = "", text: str = "") -> ChatOut:
-        number, person, text = next(self._numbers), person or self._lots.choice(PEOPLE), text or self._prose.question()
-        session, id = f"s{number // _A_SESSION}", f"m{number}"
-        told = insisting(lambda: self._api.chat(person, session_id=session, message_id=id, message=text))
-        self.accepted.messages.append(Message(person, session, id, text, told.answer))
-        return told
+        """Send a chat message and return the reply. The person and the text are random if omitted."""
+        number, person, text = (
+            next(self._numbers),
+            person or self._rng.choice(PEOPLE),
+            text or self._prose.make_question(),
+        )
+        session, id = f"s{number // _MESSAGES_PER_SESSION}", f"m{number}"
+        reply = retry_request(lambda: self._api.chat(person, session_id=session, message_id=id, message=text))
+        self.accepted.messages.append(AcceptedMessage(person, session, id, text, reply.answer))
+        return reply
 
     def upload(self) -> str:
-        person, word = self._lots.choice(PEOPLE), f"zq{next(self._numbers)}x"
-        files = [(f"{word}.md", f"The parcel {word} has come.\n\n{self._prose.document(1500)}".encode())]
-        id = str(insisting(lambda: self._api.upload(person=person, files=[*files])).upload_id)
-        self.accepted.uploads.append(Upload(person, id, word))
+        """Upload a generated document for a random person, and return the upload's id."""
+        person, word = self._rng.choice(PEOPLE), f"zq{next(self._numbers)}x"
+        files = [(f"{word}.md", f"The parcel {word} has come.\n\n{self._prose.make_document(1500)}".encode())]
+        id = str(retry_request(lambda: self._api.upload(person=person, files=[*files])).upload_id)
+        self.accepted.uploads.append(AcceptedUpload(person, id, word))
         return id
 
     def decide(self) -> str:
-        """Open a room, in which one of them votes in person."""
-        key, present = f"r{next(self._numbers)}", self._lots.sample(PEOPLE, 3)
-        dishes = [*dict.fromkeys([self._lots.choice(self._dishes), *self._prose.dishes(3)])]
+        """Open a room for three people, cast one person's own vote in it, and return its id."""
+        key, participants = f"r{next(self._numbers)}", self._rng.sample(PEOPLE, 3)
+        dishes = [*dict.fromkeys([self._rng.choice(self._dishes), *self._prose.pick_dishes(3)])]
         issues = [IssueIn.model_validate({"name": "Dinner", "options": [{"label": each} for each in dishes]})]
-        opened = insisting(
+        opened = retry_request(
             lambda: self._api.open_room(
-                project=PROJECT, question="What shall we eat?", participants=present, issues=issues, idempotency_key=key
+                project=PROJECT,
+                question="What shall we eat?",
+                participants=participants,
+                issues=issues,
+                idempotency_key=key,
             )
         )
         self.accepted.rooms.append(opened.room_id)
-        vote = Vote(opened.room_id, present[0], self._lots.choice(dishes))
-        insisting(lambda: self._api.cast_vote(vote.room, vote.person, option=vote.option))
+        vote = AcceptedVote(opened.room_id, participants[0], self._rng.choice(dishes))
+        retry_request(lambda: self._api.cast_vote(vote.room, vote.person, option=vote.option))
         self.accepted.votes.append(vote)
         return vote.room

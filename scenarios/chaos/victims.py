@@ -1,79 +1,64 @@
-"""What can be killed in a house, and how each is found."""
+"""The kinds of server process that can be killed, and how to find each."""
 
-import json
-import os
 import random
 import signal
 from collections.abc import Callable, Iterator, Sequence
-from contextlib import suppress
 from functools import partial
-from pathlib import Path
 
-from parley.processes import Identity, command_line, tree
-from scenarios.benchmarks.bench_house import BenchHouse, until
-
-
-def _titled(title: str, house: BenchHouse) -> list[int]:
-    """In the house's session: workers that have outlived a fork server no longer descend from it."""
-    found: list[int] = []
-    for pid in sorted(int(folder.name) for folder in Path("/proc").glob("[0-9]*")):
-        with suppress(ProcessLookupError):
-            if os.getsid(pid) == house.pid and command_line(pid).startswith(title):
-                found.append(pid)
-    return found
+from parley.processes import ProcessId, list_process_tree, read_command_line
+from scenarios.benchmarks.server import BenchServer, wait_until
 
 
-def _child(named: str, house: BenchHouse) -> list[int]:
-    return [pid for pid in tree(house.pid) if named in command_line(pid)][:1]
+def _find(marker: str, server: BenchServer) -> list[int]:
+    return sorted(pid for pid in list_process_tree(server.pid) if marker in read_command_line(pid))
 
 
-def _server(name: str, house: BenchHouse) -> list[int]:
-    return [int(file.read_text().split()[0]) for file in (house.state / name).glob("*.pid")]
-
-
-def _driver(house: BenchHouse) -> list[int]:
-    return [json.loads((house.state / "house.driver").read_text())["driver"]["pid"]]
+def _find_store(name: str, server: BenchServer) -> list[int]:
+    return [process.pid for process in map(ProcessId.read, (server.state / name).glob("*.pid")) if process]
 
 
 SUPERVISOR = "supervisor"
-VICTIMS: dict[str, Callable[[BenchHouse], list[int]]] = {
-    "twins": partial(_titled, "ray::TwinActor"),
-    "rooms": partial(_titled, "ray::RoomHost"),
-    "stores": partial(_titled, "ray::StoresHost"),
-    "projector": partial(_titled, "ray::ProjectorHost"),
-    "reader": lambda house: _titled("ray::work", house) or _titled("ray::IDLE", house),
-    "postgres": partial(_server, "postgres"),
-    "graph": partial(_server, "graph"),
-    "replica": partial(_titled, "ray::ServeReplica"),
-    "proxy": partial(_titled, "ray::ProxyActor"),
-    "controller": partial(_titled, "ray::ServeController"),
-    "balancer": partial(_child, "haproxy.cfg"),
-    "forks": partial(_child, "serving.house.fork_server"),
-    "driver": _driver,
-    "ray": lambda house: _child("/gcs/gcs_server", house) + _child("/raylet/raylet", house),
-    SUPERVISOR: lambda house: [house.pid],
+VICTIMS: dict[str, Callable[[BenchServer], list[int]]] = {
+    "twins": partial(_find, "ray::TwinActor"),
+    "rooms": partial(_find, "ray::RoomHost"),
+    "stores": partial(_find, "ray::StoresHost"),
+    "projector": partial(_find, "ray::ProjectorHost"),
+    "reader": lambda server: _find("ray::run_task", server) or _find("ray::IDLE", server),
+    "postgres": partial(_find_store, "postgres"),
+    "graph": partial(_find_store, "graph"),
+    "replica": partial(_find, "ray::ServeReplica"),
+    "proxy": partial(_find, "ray::ProxyActor"),
+    "controller": partial(_find, "ray::ServeController"),
+    "driver": partial(_find, "multiprocessing.spawn"),
+    "ray": lambda server: _find("/gcs/gcs_server", server) + _find("/raylet/raylet", server),
+    SUPERVISOR: lambda server: [server.pid],
 }
-"""Kind -> its processes, of which one is killed."""
+"""For each kind of process, a function that returns its pids."""
 
-WITH_RAY = ("ray", SUPERVISOR)
-"""All of Ray ends with these."""
+RESTARTS_RAY = ("driver", "ray", SUPERVISOR)
+"""The kinds whose death restarts all of Ray."""
 
 
-def order(kinds: Sequence[str], lots: random.Random) -> Iterator[str]:
-    """For ever; every kind once before any comes again."""
+def cycle_shuffled(kinds: Sequence[str], rng: random.Random) -> Iterator[str]:
+    """Yield random permutations of `kinds`, one after the other, without end."""
     while True:
-        yield from lots.sample(kinds, len(kinds))
+        yield from rng.sample(kinds, len(kinds))
 
 
-def kill(kind: str, house: BenchHouse, lot: int) -> None:
-    """SIGKILL, once there is such a process. It is gone when this returns. Raises ValueError."""
+def kill_process(kind: str, server: BenchServer, index: int) -> None:
+    """Kill one process with SIGKILL and wait until it is gone.
 
-    def killed() -> Identity | None:
-        with suppress(FileNotFoundError, ProcessLookupError):
-            if alive := [process for process in map(Identity.of, VICTIMS[kind](house)) if process]:
-                os.kill((victim := alive[lot % len(alive)]).pid, signal.SIGKILL)
-                return victim
-        return None
+    Args:
+        kind: A key of `VICTIMS`.
+        server: The server that the process belongs to.
+        index: Selects among several processes of that kind, modulo their number.
 
-    victim = until(killed, f"a process of the kind {kind}", 0.1, within_s=120)
-    until(lambda: not victim.running, f"{kind} has ended", 0.005)
+    Raises:
+        ValueError: No such process appeared within two minutes.
+    """
+
+    def list_candidates() -> list[ProcessId]:
+        return [process for process in map(ProcessId.find, VICTIMS[kind](server)) if process]
+
+    candidates = wait_until(list_candidates, f"a {kind} process exists", 0.1, within_s=120)
+    candidates[index % len(candidates)].stop(signal.SIGKILL)

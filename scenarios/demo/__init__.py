@@ -1,1 +1,1 @@
-"""Stories played over HTTP, checked and drawn as a report."""
+"""`parley demo`: example scenarios ("stories") that are run over HTTP, checked and written up as a report."""

@@ -1,101 +1,117 @@
-"""What a played story has to show: the promises of the demo, checked from outside, with what was seen."""
+"""Check a demo run against its story's expectations, using only what the API returned."""
 
 from collections.abc import Iterator, Mapping, Sequence, Sized
 
 from parley.ballots import Ballot
-from scenarios.demo.run_record import Check, GraphVote, RunRecord
+from scenarios.demo.run_record import DemoCheck, GraphVote, RunRecord
 from scenarios.demo.story import Expectation, Story
 
 
-def checks(story: Story, record: RunRecord) -> tuple[Check, ...]:
-    """Every promise, kept or not."""
+def run_checks(story: Story, record: RunRecord) -> tuple[DemoCheck, ...]:
+    """Return the result of every check, whether it passed or failed."""
     return (
-        _ingested(story.expect, record),
-        *_answered(story, record),
-        *_concluded(story.expect, record),
-        _everybody_counted(record),
-        _same_votes("the votes in the graph are the ballots that count", record.now.votes, record.room.final),
-        _same_votes(
-            "as of the moment before the revision, they are the sealed ballots",
+        _check_uploads(story.expect, record),
+        *_check_answers(story, record),
+        *_check_verdict(story.expect, record),
+        _check_participation(record),
+        _check_graph_votes("the graph's votes match the final ballots", record.now.votes, record.room.final_ballots),
+        _check_graph_votes(
+            "the graph's votes before the revision match the sealed ballots",
             record.sealed.votes,
-            record.room.cast_in("sealed"),
+            record.room.get_ballots("sealed"),
         ),
     )
 
 
-def _ingested(expect: Expectation, record: RunRecord) -> Check:
-    wrong = [
-        f"{upload.file.name} of {record.name_of(upload.person)}: {upload.file.reason or upload.file.state}"
+def _check_uploads(expect: Expectation, record: RunRecord) -> DemoCheck:
+    failures = [
+        f"{upload.file.name} of {record.get_name(upload.person)}: {upload.file.reason or upload.file.state}"
         for upload in record.uploads
         if (upload.file.state == "ingested") == (upload.file.name in expect.set_aside)
     ]
-    return Check(
-        promise="every file is ingested", kept=not wrong, seen="; ".join(wrong) or _count(record.uploads, "file")
+    return DemoCheck(
+        promise="every file is ingested",
+        kept=not failures,
+        seen="; ".join(failures) or _format_count(record.uploads, "file"),
     )
 
 
-def _answered(story: Story, record: RunRecord) -> Iterator[Check]:
+def _check_answers(story: Story, record: RunRecord) -> Iterator[DemoCheck]:
     expected = {person.id: person.names for person in story.people}
     for interview in record.interviews:
-        name, reply = record.name_of(interview.person), interview.reply
-        seen = [_count(reply.evidence, "piece") + " of evidence"]
-        unsaid = [word for word in expected.get(interview.person, ()) if word.casefold() not in reply.answer.casefold()]
-        if unsaid:
-            seen.append(f"does not name {', '.join(unsaid)}")
+        name, reply = record.get_name(interview.person), interview.reply
+        details = [_format_count(reply.evidence, "piece") + " of evidence"]
+        missing_words = [
+            word for word in expected.get(interview.person, ()) if word.casefold() not in reply.answer.casefold()
+        ]
+        if missing_words:
+            details.append(f"does not name {', '.join(missing_words)}")
         if reply.missing_sources:
-            seen.append(f"could not look into {', '.join(reply.missing_sources)}")
-        kept = bool(reply.answer.strip() and reply.evidence) and len(seen) == 1
-        yield Check(promise=f"{name}'s twin answers from evidence", kept=kept, seen="; ".join(seen))
+            details.append(f"unavailable sources: {', '.join(reply.missing_sources)}")
+        passed = bool(reply.answer.strip() and reply.evidence) and len(details) == 1
+        yield DemoCheck(promise=f"{name}'s twin answers from evidence", kept=passed, seen="; ".join(details))
 
 
-def _concluded(expect: Expectation, record: RunRecord) -> Iterator[Check]:
+def _check_verdict(expect: Expectation, record: RunRecord) -> Iterator[DemoCheck]:
     verdict = record.room.verdict
     outcome = verdict.outcome if verdict else "no verdict"
-    yield Check(promise=f"the room ends {expect.outcome}", kept=outcome == expect.outcome, seen=outcome)
+    yield DemoCheck(promise=f"the outcome is {expect.outcome}", kept=outcome == expect.outcome, seen=outcome)
     if verdict is None or verdict.winner is None:
         return
     label = verdict.winner.label
     broken = [word for word in expect.never_chosen if word.casefold() in label.casefold()]
-    yield Check(promise="no dealbreaker is broken", kept=not broken, seen=label)
+    yield DemoCheck(promise="no dealbreaker is broken", kept=not broken, seen=label)
     if expect.chosen:
         included = all(word.casefold() in label.casefold() for word in expect.chosen)
-        yield Check(promise=f"the result includes {', '.join(expect.chosen)}", kept=included, seen=label)
+        yield DemoCheck(promise=f"the result includes {', '.join(expect.chosen)}", kept=included, seen=label)
     for task, person in expect.assigned.items():
-        given = [each.candidates[0].id for each in verdict.winner.choices if task in each.issue.casefold()]
-        yield Check(promise=f"{record.name_of(person)} gets the {task}", kept=given == [person], seen=", ".join(given))
+        assignees = [each.candidates[0].id for each in verdict.winner.choices if task in each.issue.casefold()]
+        yield DemoCheck(
+            promise=f"{record.get_name(person)} gets the {task}", kept=assignees == [person], seen=", ".join(assignees)
+        )
 
 
-def _everybody_counted(record: RunRecord) -> Check:
+def _check_participation(record: RunRecord) -> DemoCheck:
     verdict, people = record.room.verdict, set(record.people)
     absent = {absence.person for absence in verdict.certificate.absences} if verdict else set[str]()
-    missing = sorted(people - set(record.room.final) - absent)
+    missing = sorted(people - set(record.room.final_ballots) - absent)
     if verdict and len(missing) == verdict.secret_ballots:
         missing = []
-    seen = f"no ballot and no absence of {', '.join(missing)}" if missing else _count(record.room.final, "ballot")
-    return Check(promise="everybody's ballot is in, or their absence is recorded", kept=not missing, seen=seen)
+    details = (
+        f"no ballot and no absence of {', '.join(missing)}"
+        if missing
+        else _format_count(record.room.final_ballots, "ballot")
+    )
+    return DemoCheck(promise="everyone voted or is recorded as absent", kept=not missing, seen=details)
 
 
-def _same_votes(promise: str, votes: Sequence[GraphVote], ballots: Mapping[str, Ballot]) -> Check:
-    difference = differences(votes, ballots)
-    return Check(promise=promise, kept=not difference, seen="; ".join(difference) or _count(votes, "vote"))
+def _check_graph_votes(description: str, votes: Sequence[GraphVote], ballots: Mapping[str, Ballot]) -> DemoCheck:
+    difference = compare_votes(votes, ballots)
+    return DemoCheck(
+        promise=description, kept=not difference, seen="; ".join(difference) or _format_count(votes, "vote")
+    )
 
 
-def differences(votes: Sequence[GraphVote], ballots: Mapping[str, Ballot]) -> list[str]:
-    """Where the graph's votes and the journal's ballots do not say the same; empty when they do."""
-    told: list[str] = []
+def compare_votes(votes: Sequence[GraphVote], ballots: Mapping[str, Ballot]) -> list[str]:
+    """Describe each difference between the graph's votes and the journal's ballots (by person)."""
+    problems: list[str] = []
     by_person = {vote.person: vote for vote in votes}
     if len(by_person) < len(votes):
-        told.append("somebody has more than one vote")
+        problems.append("somebody has more than one vote")
     for person in sorted(by_person.keys() | ballots.keys()):
         vote, ballot = by_person.get(person), ballots.get(person)
         if vote is None or ballot is None:
-            told.append(f"{person}: no vote in the graph" if vote is None else f"{person}: no ballot in the journal")
+            problems.append(
+                f"{person}: no vote in the graph" if vote is None else f"{person}: no ballot in the journal"
+            )
         elif (vote.round, vote.choice) != (ballot.round, ballot.choice):
-            told.append(f"{person}: {vote.round} for {vote.choice or 'none'}, not {ballot.round} for {ballot.choice}")
+            problems.append(
+                f"{person}: {vote.round} for {vote.choice or 'none'}, not {ballot.round} for {ballot.choice}"
+            )
         elif vote.scores != {stance.option: stance.score for stance in ballot.stances}:
-            told.append(f"{person}: other scores")
-    return told
+            problems.append(f"{person}: the scores differ")
+    return problems
 
 
-def _count(things: Sized, one: str) -> str:
-    return f"{len(things)} {one}" if len(things) == 1 else f"{len(things)} {one}s"
+def _format_count(items: Sized, noun: str) -> str:
+    return f"{len(items)} {noun}" if len(items) == 1 else f"{len(items)} {noun}s"

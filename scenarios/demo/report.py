@@ -1,4 +1,4 @@
-"""report.html: one self-contained page about a run. No script, no request; everything somebody wrote is escaped."""
+"""Render a demo run as one self-contained HTML page, without scripts. All user content is escaped."""
 
 from collections.abc import Iterator
 from datetime import datetime
@@ -11,16 +11,16 @@ from jinja2 import Environment, FileSystemLoader, StrictUndefined, Template
 
 from parley.ballots import Ballot, Option, ScoreChange, Stance, VetoRecord
 from parley.records import Value
-from scenarios.demo.plain_words import OUTCOMES, RULES, VERBS, findings, option_label
+from scenarios.demo.certificate import OUTCOMES, RULES, VERBS, explain_certificate, get_option_label
 from scenarios.demo.run_record import GraphVote, RunRecord
 
-HIGHEST = 5.0
-HUES = 8  # how many people's colours the style sheet knows; after that they come again
-SHOWN_AT_ONCE = 8  # options; the others are folded away
+MAX_SCORE = 5.0
+HUES = 8  # The number of colours in the style sheet. They repeat for more people.
+MAX_VISIBLE_OPTIONS = 8  # The rest are collapsed.
 
 
-class Seat(Value):
-    """A person as the page shows them."""
+class Avatar(Value):
+    """A person's name, initials and colour index."""
 
     person: str
     name: str
@@ -28,10 +28,10 @@ class Seat(Value):
     hue: int
 
 
-class Cell(Value):
-    """What one person thinks of one option: scores of both rounds, None where there is no such ballot."""
+class ScoreCell(Value):
+    """One person's stance on one option. A score is None if there is no ballot for that round."""
 
-    seat: Seat
+    seat: Avatar
     sealed: float | None
     final: float | None
     veto: str | None
@@ -40,35 +40,37 @@ class Cell(Value):
 
     @property
     def changed(self) -> float:
+        """The final score minus the sealed score, or 0 if either is missing."""
         return 0.0 if self.sealed is None or self.final is None else self.final - self.sealed
 
 
-class Row(Value):
-    """One option and what everybody thinks of it."""
+class OptionRow(Value):
+    """One option with everyone's stance on it. `total` is the sum of the final scores."""
 
     option: Option
-    cells: tuple[Cell, ...]
+    cells: tuple[ScoreCell, ...]
     total: float
     winner: bool
 
     @property
     def vetoed(self) -> bool:
+        """Whether anyone vetoed the option."""
         return any(cell.veto for cell in self.cells)
 
 
-class Turn(Value):
-    """A score that somebody changed, and what they had heard."""
+class ScoreRevision(Value):
+    """A score that changed in the debate, with the argument that changed it and its speaker."""
 
-    seat: Seat
+    seat: Avatar
     option: str
     before: float
     after: float
-    heard_from: str | None
-    heard: str
+    speaker: str | None
+    argument: str
 
 
-class Ruling(Value):
-    """What one person ruled out for one reason, and the evidence their twin named."""
+class VetoGroup(Value):
+    """The options that one person vetoed for one reason, with the cited evidence."""
 
     name: str
     reason: str
@@ -76,20 +78,20 @@ class Ruling(Value):
     evidence: tuple[str, ...]
 
 
-class Track(Value):
+class VoteHistory(Value):
     """One person's votes in the graph, in the order they became valid."""
 
-    seat: Seat
+    seat: Avatar
     votes: tuple[GraphVote, ...]
 
 
-def render(record: RunRecord) -> str:
-    """The whole page."""
-    return _template(record.timezone).render(_page(record))
+def render_report(record: RunRecord) -> str:
+    """Return the report's HTML."""
+    return _load_template(record.timezone).render(_build_context(record))
 
 
 @cache
-def _template(timezone: str) -> Template:
+def _load_template(timezone: str) -> Template:
     environment = Environment(
         loader=FileSystemLoader(Path(__file__).parent),
         autoescape=True,
@@ -97,72 +99,74 @@ def _template(timezone: str) -> Template:
         trim_blocks=True,
         lstrip_blocks=True,
     )
-    environment.filters.update(moment=_moment(timezone), points=_points, share=_share)
+    environment.filters.update(moment=_make_time_formatter(timezone), points=_format_points, share=_format_width)
     return environment.get_template("report.html")
 
 
 def write_report(record: RunRecord, out: Path) -> Path:
-    """Write the page, and the record it is drawn from, into a folder. Returns the page's path."""
+    """Write report.html and run.json into a folder, and return the report's path."""
     out.mkdir(parents=True, exist_ok=True)
     (out / "run.json").write_text(record.model_dump_json(indent=2), encoding="utf-8")
     page = out / "report.html"
-    page.write_text(render(record), encoding="utf-8")
+    page.write_text(render_report(record), encoding="utf-8")
     return page
 
 
-def _page(record: RunRecord) -> dict[str, Any]:
-    table = rows(record)
+def _build_context(record: RunRecord) -> dict[str, Any]:
+    table = build_option_rows(record)
     return {
         "record": record,
         "verdict": record.room.verdict,
         "outcome": OUTCOMES[record.room.verdict.outcome] if record.room.verdict else "No verdict",
-        "seats": seats(record),
-        "rows": table[:SHOWN_AT_ONCE],
-        "folded": table[SHOWN_AT_ONCE:],
-        "turns": turns(record),
+        "seats": build_avatars(record),
+        "rows": table[:MAX_VISIBLE_OPTIONS],
+        "folded": table[MAX_VISIBLE_OPTIONS:],
+        "turns": list_revisions(record),
         "talk": [move for move in record.room.talk if move.kind != "pass"],
         "verbs": VERBS,
         "labels": {option.id: option.label for option in record.room.options},
-        "findings": findings(record),
-        "rules": _rules(record),
-        "rulings": rulings(record),
-        "worst_regret": max((regret.points for regret in _regrets(record)), default=0.0),
-        "tracks": tracks(record),
+        "findings": explain_certificate(record),
+        "rules": _compare_rules(record),
+        "rulings": group_vetoes(record),
+        "worst_regret": max((regret.points for regret in _get_regrets(record)), default=0.0),
+        "tracks": list_vote_histories(record),
         "broken": [check for check in record.checks if not check.kept],
     }
 
 
-def seats(record: RunRecord) -> dict[str, Seat]:
-    """Everybody with a name, initials and a colour of their own. The mediator has none."""
+def build_avatars(record: RunRecord) -> dict[str, Avatar]:
+    """Return each participant's avatar, by person ID."""
     return {
-        person: Seat(person=person, name=name, initials=_initials(name), hue=place % HUES)
-        for place, (person, name) in enumerate(record.people.items())
+        person: Avatar(person=person, name=name, initials=_get_initials(name), hue=index % HUES)
+        for index, (person, name) in enumerate(record.people.items())
     }
 
 
-def rows(record: RunRecord) -> list[Row]:
-    """Every option of the pool: the winner, then what is acceptable to all by what it scored, then what is vetoed."""
+def build_option_rows(record: RunRecord) -> list[OptionRow]:
+    """Return a row per option: the winner, then acceptable options by total score, then vetoed ones."""
     winner = record.room.verdict.winner.id if record.room.verdict and record.room.verdict.winner else None
-    table = [_row(record, option, winner) for option in record.room.options]
+    table = [_build_row(record, option, winner) for option in record.room.options]
     return sorted(table, key=lambda row: (not row.winner, row.vetoed, -row.total, row.option.label))
 
 
-def _row(record: RunRecord, option: Option, winner: str | None) -> Row:
-    sealed, final = record.room.cast_in("sealed"), record.room.final
+def _build_row(record: RunRecord, option: Option, winner: str | None) -> OptionRow:
+    sealed, final = record.room.get_ballots("sealed"), record.room.final_ballots
     cells = tuple(
-        _cell(seat, _stance(sealed, person, option.id), _stance(final, person, option.id))
-        for person, seat in seats(record).items()
+        _build_cell(seat, _find_stance(sealed, person, option.id), _find_stance(final, person, option.id))
+        for person, seat in build_avatars(record).items()
         if person in final
     )
-    return Row(option=option, cells=cells, total=sum(cell.final or 0.0 for cell in cells), winner=option.id == winner)
+    return OptionRow(
+        option=option, cells=cells, total=sum(cell.final or 0.0 for cell in cells), winner=option.id == winner
+    )
 
 
-def _stance(ballots: dict[str, Ballot], person: str, option: str) -> Stance | None:
-    return ballots[person].stance(option) if person in ballots else None
+def _find_stance(ballots: dict[str, Ballot], person: str, option: str) -> Stance | None:
+    return ballots[person].find_stance(option) if person in ballots else None
 
 
-def _cell(seat: Seat, sealed: Stance | None, final: Stance | None) -> Cell:
-    return Cell(
+def _build_cell(seat: Avatar, sealed: Stance | None, final: Stance | None) -> ScoreCell:
+    return ScoreCell(
         seat=seat,
         sealed=sealed.score if sealed else None,
         final=final.score if final else None,
@@ -172,95 +176,97 @@ def _cell(seat: Seat, sealed: Stance | None, final: Stance | None) -> Cell:
     )
 
 
-def turns(record: RunRecord) -> list[Turn]:
-    """Every score that changed after the talk, with what had been said about the evidence it names."""
-    known = seats(record)
+def list_revisions(record: RunRecord) -> list[ScoreRevision]:
+    """Return every score that changed in the debate, with the move that caused the change."""
+    known = build_avatars(record)
     return [
-        _turn(record, known[ballot.person], change)
-        for ballot in record.room.cast_in("revision").values()
+        _build_revision(record, known[ballot.person], change)
+        for ballot in record.room.get_ballots("revision").values()
         if ballot.person in known
         for change in ballot.changes
     ]
 
 
-def _turn(record: RunRecord, seat: Seat, change: ScoreChange) -> Turn:
-    said = next((move for move in record.room.talk if change.because in move.evidence), None)
-    return Turn(
+def _build_revision(record: RunRecord, seat: Avatar, change: ScoreChange) -> ScoreRevision:
+    cause = next((move for move in record.room.talk if change.because in move.evidence), None)
+    return ScoreRevision(
         seat=seat,
-        option=option_label(record, change.option),
+        option=get_option_label(record, change.option),
         before=change.before,
         after=change.after,
-        heard_from=record.name_of(said.speaker) if said else None,
-        heard=said.text if said else f"evidence {change.because}",
+        speaker=record.get_name(cause.speaker) if cause else None,
+        argument=cause.text if cause else f"evidence {change.because}",
     )
 
 
-def rulings(record: RunRecord) -> list[Ruling]:
-    """The vetoes, those of one person for one reason together."""
+def group_vetoes(record: RunRecord) -> list[VetoGroup]:
+    """Group the certificate's vetoes by person and reason."""
     verdict = record.room.verdict
-    together: dict[tuple[str, str], list[VetoRecord]] = {}
+    grouped: dict[tuple[str, str], list[VetoRecord]] = {}
     for veto in verdict.certificate.vetoes if verdict else ():
-        together.setdefault((veto.person, veto.veto.reason), []).append(veto)
+        grouped.setdefault((veto.person, veto.veto.reason), []).append(veto)
     return [
-        Ruling(
-            name=record.name_of(person),
+        VetoGroup(
+            name=record.get_name(person),
             reason=reason,
-            options=tuple(dict.fromkeys(veto.label or option_label(record, veto.option) for veto in vetoes)),
+            options=tuple(dict.fromkeys(veto.label or get_option_label(record, veto.option) for veto in vetoes)),
             evidence=tuple(dict.fromkeys(f"{veto.veto.kind} {veto.veto.evidence_id}" for veto in vetoes)),
         )
-        for (person, reason), vetoes in together.items()
+        for (person, reason), vetoes in grouped.items()
     ]
 
 
-def tracks(record: RunRecord) -> list[Track]:
-    """Everybody's votes as the graph tells them: those of the sealed moment, then those valid now."""
+def list_vote_histories(record: RunRecord) -> list[VoteHistory]:
+    """Return the vote history of everyone who has a vote in the graph."""
     return [
-        Track(seat=seat, votes=votes) for person, seat in seats(record).items() if (votes := _votes_of(record, person))
+        VoteHistory(seat=seat, votes=votes)
+        for person, seat in build_avatars(record).items()
+        if (votes := _list_votes(record, person))
     ]
 
 
-def _votes_of(record: RunRecord, person: str) -> tuple[GraphVote, ...]:
+def _list_votes(record: RunRecord, person: str) -> tuple[GraphVote, ...]:
     found = {vote.valid_from: vote for vote in (*record.sealed.votes, *record.now.votes) if vote.person == person}
     return tuple(found[moment] for moment in sorted(found))
 
 
-def _rules(record: RunRecord) -> Iterator[tuple[str, str, bool]]:
-    """Each way to count: its name, whom it names, and whether that is the winner."""
+def _compare_rules(record: RunRecord) -> Iterator[tuple[str, str, bool]]:
+    """Yield each voting rule's name, its winner's label and whether that is the actual winner."""
     verdict = record.room.verdict
     if verdict is None:
         return
     names = {**{key: text.split(" (")[0] for key, text in RULES.items()}, "condorcet": "Condorcet"}
     for rule, option in verdict.certificate.winners.model_dump().items():
         same = verdict.winner is not None and option == verdict.winner.id
-        yield names[rule], option_label(record, option), same
+        yield names[rule], get_option_label(record, option), same
 
 
-def _regrets(record: RunRecord) -> tuple[Any, ...]:
+def _get_regrets(record: RunRecord) -> tuple[Any, ...]:
     return record.room.verdict.certificate.regrets if record.room.verdict else ()
 
 
-def _initials(name: str) -> str:
+def _get_initials(name: str) -> str:
     words = [word for word in name.split() if word[0].isalnum()]
     return (words[0][0] + (words[-1][0] if len(words) > 1 else "")).upper() if words else "?"
 
 
-def _moment(timezone: str) -> Any:
+def _make_time_formatter(timezone: str) -> Any:
     zone = ZoneInfo(timezone)
 
-    def told(value: datetime | str | None, precise: bool = False) -> str:
-        """A time as people of the story read it; a text that is no time stays as it is."""
+    def format_time(value: datetime | str | None, precise: bool = False) -> str:
+        """Format a time in the story's time zone. Strings are returned unchanged."""
         if not isinstance(value, datetime):
             return value or ""
         local = value.astimezone(zone)
         return f"{local:%H:%M:%S}.{local.microsecond // 1000:03d}" if precise else f"{local:%-d %B %Y}"
 
-    return told
+    return format_time
 
 
-def _points(value: float | None) -> str:
+def _format_points(value: float | None) -> str:
     return "-" if value is None else f"{value:.1f}".removesuffix(".0")
 
 
-def _share(value: float | None, whole: float = HIGHEST) -> str:
-    """A number as a width in percent, for a bar."""
-    return f"{100 * min(max((value or 0.0) / whole, 0.0), 1.0):.1f}%" if whole else "0%"
+def _format_width(value: float | None, maximum: float = MAX_SCORE) -> str:
+    """Format a value as a bar's width in percent."""
+    return f"{100 * min(max((value or 0.0) / maximum, 0.0), 1.0):.1f}%" if maximum else "0%"

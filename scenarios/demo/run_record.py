@@ -1,4 +1,4 @@
-"""What happened when a story was played: what the front door answered, in order. The report is drawn from it."""
+"""The record of a demo run, which is saved as run.json and rendered as the report."""
 
 from typing import Any, Self
 
@@ -8,16 +8,17 @@ from parley.ballots import Ballot, BallotRound, Move, Option, Verdict
 from parley.records import Value
 
 
-class Answered(Value):
-    """The part of an answer of the front door that run.json keeps."""
+class ResponseSubset(Value):
+    """The fields of an API response that the record keeps."""
 
     @classmethod
-    def of(cls, answer: BaseModel) -> Self:
-        return cls.model_validate(answer, from_attributes=True)
+    def from_response(cls, response: BaseModel) -> Self:
+        """Copy this class's fields from a response model."""
+        return cls.model_validate(response, from_attributes=True)
 
 
-class FileState(Answered):
-    """One uploaded file: queued, reading, ingested or set_aside (with the reason)."""
+class FileState(ResponseSubset):
+    """An uploaded file. `state` is queued, reading, ingested or set_aside (failed, with a reason)."""
 
     name: str
     state: str
@@ -25,27 +26,30 @@ class FileState(Answered):
     reason: str | None = None
 
     @property
-    def settled(self) -> bool:
+    def is_finished(self) -> bool:
+        """Whether the file has been ingested or has failed."""
         return self.state in ("ingested", "set_aside")
 
 
-class CitedEvidence(Answered):
+class CitedEvidence(ResponseSubset):
+    """A quote that supports a twin's answer, with its source."""
+
     id: str
     quote: str
     source_file: str | None = None
     valid_from: AwareDatetime | str | None = None
 
 
-class TwinAnswer(Answered):
-    """What a twin committed itself to, with the evidence that was checked."""
+class TwinAnswer(ResponseSubset):
+    """A twin's answer with its verified evidence."""
 
     answer: str
     evidence: tuple[CitedEvidence, ...] = ()
     missing_sources: tuple[str, ...] = ()
 
 
-class RoomState(Answered):
-    """A room as `GET /rooms/{id}` tells it. Ballots are there once they are unsealed."""
+class RecordedRoom(ResponseSubset):
+    """A room as returned by `GET /rooms/{id}`. Ballots are included once they are unsealed."""
 
     room_id: str
     proposal_id: str
@@ -57,17 +61,17 @@ class RoomState(Answered):
     talk: tuple[Move, ...] = ()
     verdict: Verdict | None = None
 
-    def cast_in(self, round: BallotRound) -> dict[str, Ballot]:
-        """The ballots of one round, by person."""
+    def get_ballots(self, round: BallotRound) -> dict[str, Ballot]:
+        """Return one round's ballots, by person."""
         return {ballot.person: ballot for ballot in self.ballots if ballot.round == round}
 
     @property
-    def final(self) -> dict[str, Ballot]:
-        """What counts: the revision where there is one, else the sealed ballot."""
-        return self.cast_in("sealed") | self.cast_in("revision")
+    def final_ballots(self) -> dict[str, Ballot]:
+        """Each person's revised ballot, or their sealed ballot if they did not revise."""
+        return self.get_ballots("sealed") | self.get_ballots("revision")
 
 
-class GraphVote(Answered):
+class GraphVote(ResponseSubset):
     """A vote as read back from the fact graph. `scores` is by option id."""
 
     person: str
@@ -80,36 +84,50 @@ class GraphVote(Answered):
     invalid_at: AwareDatetime | None = None
 
 
-class Upload(Value):
+class RecordedUpload(Value):
+    """A file and the ID of the person who uploaded it."""
+
     person: str
     file: FileState
 
 
 class Interview(Value):
-    """One question to one twin."""
+    """A question to a twin and its answer."""
 
     person: str
     question: str
     reply: TwinAnswer
 
 
-class Check(Value):
-    """One promise of the demo, whether it was kept, and what was seen."""
+class DemoCheck(Value):
+    """The result of one check.
+
+    Attributes:
+        promise: What was expected.
+        kept: Whether the check passed.
+        seen: What was observed.
+    """
 
     promise: str
     kept: bool
     seen: str = ""
 
 
-class GraphReading(Value):
-    """The votes in the graph at one moment. `at` None: now."""
+class VoteSnapshot(Value):
+    """The votes that were valid in the graph at time `at`. None means now."""
 
     at: AwareDatetime | None
     votes: tuple[GraphVote, ...]
 
 
 class RunRecord(Value):
-    """One run of one story, from the first upload to the last check."""
+    """One run of a story, from the first upload to the last check.
+
+    Attributes:
+        played_under: The server's clock at the start.
+        sealed: The graph's votes just before the revision.
+        now: The graph's votes at the end.
+    """
 
     story: str
     title: str
@@ -117,13 +135,14 @@ class RunRecord(Value):
     played_under: AwareDatetime
     timezone: str = "UTC"
     people: dict[str, str]  # uid -> name
-    uploads: tuple[Upload, ...] = ()
+    uploads: tuple[RecordedUpload, ...] = ()
     interviews: tuple[Interview, ...] = ()
-    room: RoomState
-    sealed: GraphReading
-    now: GraphReading
-    checks: tuple[Check, ...] = ()
+    room: RecordedRoom
+    sealed: VoteSnapshot
+    now: VoteSnapshot
+    checks: tuple[DemoCheck, ...] = ()
     seconds: float = 0.0
 
-    def name_of(self, person: str) -> str:
+    def get_name(self, person: str) -> str:
+        """Return a person's display name, or the ID itself if it is unknown."""
         return self.people.get(person, person)

@@ -1,4 +1,4 @@
-"""Plays a story against a running front door, over HTTP as any client would, and says whether it came out right."""
+"""Run a story against a server through the public HTTP API, and check the result."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -10,73 +10,74 @@ from rich.console import Console
 from rich.text import Text
 
 from parley.ballots import Move
-from parley.client import Client, Patience, Unanswered
+from parley.client import Client, ClientError, Timeouts
 from parley.client.sse import ServerEvent
 from scenarios.consent import opt_in
-from scenarios.demo.checks import checks, differences
-from scenarios.demo.narration import Narrator, plain
+from scenarios.demo.checks import compare_votes, run_checks
+from scenarios.demo.narration import Narrator, strip_control_characters
 from scenarios.demo.report import write_report
 from scenarios.demo.run_record import (
     FileState,
-    GraphReading,
     GraphVote,
     Interview,
-    RoomState,
+    RecordedRoom,
+    RecordedUpload,
     RunRecord,
     TwinAnswer,
-    Upload,
+    VoteSnapshot,
 )
 from scenarios.demo.story import Story
 
-_PROJECTED_S = 30.0
-FIRST_QUESTION = "first-question"  # the same on every run: asked twice, a twin answers once
+_PROJECTION_TIMEOUT_S = 30.0
+_MESSAGE_ID = "first-question"  # Fixed, so that a repeated run does not store the question twice.
 
 
-def play(story: Story, base_url: str, out: Path, console: Console, patience: Patience | None = None) -> int:
-    """Play the whole story and write `out/report.html` and `out/run.json`. Returns the exit code.
+def run_story(story: Story, base_url: str, out: Path, console: Console, timeouts: Timeouts | None = None) -> int:
+    """Run a story, print its progress, and write report.html and run.json into `out`.
 
-    0: everything that the story promises was seen. 1: it was not, and the console says what is missing.
+    Returns:
+        The exit code: 0 if every check passed, 1 if a check or a request failed.
     """
     narrator = Narrator(story, console)
     try:
-        with Client(base_url, patience=patience) as client:
-            record = Performance(story, client, narrator).play()
-    except (Unanswered, ValidationError) as failure:
-        console.print(Text(f"\nThe story stopped: {plain(str(failure))}", style="bold red"))
+        with Client(base_url, timeouts=timeouts) as client:
+            record = _StoryRun(story, client, narrator).run()
+    except (ClientError, ValidationError) as failure:
+        console.print(Text(f"\nThe demo failed: {strip_control_characters(str(failure))}", style="bold red"))
         return 1
-    narrator.chapter("Was everything as promised?")
-    narrator.checks(record.checks)
-    narrator.line(f"\nThe whole story: {write_report(record, out)}", "bold")
-    narrator.line(f"The room: {_in_the_page(base_url, record.room.room_id)}", "bold")
-    broken = [check for check in record.checks if not check.kept]
-    if broken:
-        said = "One promise was not kept" if len(broken) == 1 else f"{len(broken)} promises were not kept"
-        console.print(Text(f"{said}: see ✗ above.", style="bold red"))
-    return 1 if broken else 0
+    narrator.print_heading("Checks")
+    narrator.print_checks(record.checks)
+    narrator.print_line(f"\nReport: {write_report(record, out)}", "bold")
+    narrator.print_line(f"Room: {_build_room_url(base_url, record.room.room_id)}", "bold")
+    failed = [check for check in record.checks if not check.kept]
+    if failed:
+        message = "1 check failed" if len(failed) == 1 else f"{len(failed)} checks failed"
+        console.print(Text(f"{message}: see ✗ above.", style="bold red"))
+    return 1 if failed else 0
 
 
-def _in_the_page(base_url: str, room: str) -> str:
+def _build_room_url(base_url: str, room: str) -> str:
     return f"{base_url.rstrip('/')}/#/rooms/{room}"
 
 
 @dataclass
-class Performance:
-    """One run: what is done, in the order it is done."""
+class _StoryRun:
+    """The steps of one run."""
 
     story: Story
     client: Client
     narrator: Narrator
 
-    def play(self) -> RunRecord:
-        """From the first person to the last check. Raises Unanswered where the front door does not play along."""
-        began = self.client.patience.monotonic()
-        self._introduce()
+    def run(self) -> RunRecord:
+        """Run all steps and checks. Raise `ClientError` if a request fails."""
+        started = self.client.timeouts.monotonic()
+        self._create_people()
         uploads = self._upload()
         interviews = self._interview()
         self._opt_in()
         room = self._decide()
-        now = self._votes_now(room)
-        sealed = self._votes_at(room, before_the_revision(now.votes))
+        now = self._wait_for_votes(room)
+        sealed = self._read_snapshot(room, find_time_before_revision(now.votes))
         record = RunRecord(
             story=self.story.name,
             title=self.story.title,
@@ -89,16 +90,16 @@ class Performance:
             room=room,
             sealed=sealed,
             now=now,
-            seconds=self.client.patience.monotonic() - began,
+            seconds=self.client.timeouts.monotonic() - started,
         )
-        self.narrator.verdict(record)
-        self._tell_votes(record)
-        return record.model_copy(update={"checks": checks(self.story, record)})
+        self.narrator.print_verdict(record)
+        self._print_votes(record)
+        return record.model_copy(update={"checks": run_checks(self.story, record)})
 
-    def _introduce(self) -> None:
-        self.narrator.chapter(self.story.title)
+    def _create_people(self) -> None:
+        self.narrator.print_heading(self.story.title)
         if self.story.summary:
-            self.narrator.line(self.story.summary, "italic")
+            self.narrator.print_line(self.story.summary, "italic")
         for person in self.story.people:
             timezone = person.timezone or self.story.timezone
             self.client.put_person(person.id, name=person.name, aliases=person.aliases, timezone=timezone)
@@ -107,103 +108,109 @@ class Performance:
         for text in project.context:
             self.client.add_context(project.id, text=text)
 
-    def _upload(self) -> tuple[Upload, ...]:
-        """Send everybody's files, and wait until the twins have taken them in."""
-        self.narrator.chapter("Everybody's own files")
-        files = {person.id: [self.story.path(name) for name in person.files] for person in self.story.people}
+    def _upload(self) -> tuple[RecordedUpload, ...]:
+        """Upload everyone's files and wait until they are processed."""
+        self.narrator.print_heading("Importing everyone's files")
+        files = {person.id: [self.story.resolve_file(name) for name in person.files] for person in self.story.people}
         uploads: dict[str, str] = {}
-        with self.narrator.progress() as progress:
+        with self.narrator.create_progress() as progress:
             total = sum(map(len, files.values()))
-            sent, taken_in = (progress.add_task(f"{done} (files)", total=total) for done in ("sent", "ingested"))
+            sent, ingested = (progress.add_task(f"{done} (files)", total=total) for done in ("sent", "ingested"))
             for person, paths in files.items():
                 if paths:
                     uploads[person] = str(self.client.upload(person=person, files=[*paths]).upload_id)
                     progress.advance(sent, len(paths))
-            return self._settled(uploads, lambda count: progress.update(taken_in, completed=count))
+            return self._wait_for_uploads(uploads, lambda count: progress.update(ingested, completed=count))
 
-    def _settled(self, uploads: dict[str, str], counted: Callable[[int], object]) -> tuple[Upload, ...]:
-        """The files of these uploads (by person), once each is ingested or set aside. `counted` hears how many are."""
-        patience, waiting = self.client.patience, list[str]()
-        began = patience.monotonic()
-        while patience.monotonic() - began < patience.wait_s:
-            found = tuple(
-                Upload(person=person, file=FileState.of(file))
+    def _wait_for_uploads(
+        self, uploads: dict[str, str], on_progress: Callable[[int], object]
+    ) -> tuple[RecordedUpload, ...]:
+        """Poll upload IDs (by person) until all files are finished, reporting their count to `on_progress`."""
+        timeouts, waiting = self.client.timeouts, list[str]()
+        started = timeouts.monotonic()
+        while timeouts.monotonic() - started < timeouts.wait_s:
+            files = tuple(
+                RecordedUpload(person=person, file=FileState.from_response(file))
                 for person, upload in uploads.items()
-                for file in self.client.upload_status(upload).files
+                for file in self.client.get_upload(upload).files
             )
-            waiting = [f"{each.file.name} ({each.file.state})" for each in found if not each.file.settled]
-            counted(len(found) - len(waiting))
+            waiting = [f"{each.file.name} ({each.file.state})" for each in files if not each.file.is_finished]
+            on_progress(len(files) - len(waiting))
             if not waiting:
-                return found
-            patience.sleep(patience.pause_s)
-        raise Unanswered(f"not ingested after {patience.wait_s:.0f} s: {', '.join(waiting)}")
+                return files
+            timeouts.sleep(timeouts.pause_s)
+        raise ClientError(f"not ingested after {timeouts.wait_s:.0f} s: {', '.join(waiting)}")
 
     def _interview(self) -> tuple[Interview, ...]:
         """Ask every twin its question, as its own person."""
-        self.narrator.chapter("A question to each twin")
+        self.narrator.print_heading("A question to each twin")
         interviews: list[Interview] = []
         for person in self.story.people:
             session = f"{self.story.name}:{person.id}"
-            reply = self.client.chat(person.id, message=person.ask, session_id=session, message_id=FIRST_QUESTION)
-            interviews.append(Interview(person=person.id, question=person.ask, reply=TwinAnswer.of(reply)))
-            self.narrator.interview(interviews[-1])
+            reply = self.client.chat(person.id, message=person.ask, session_id=session, message_id=_MESSAGE_ID)
+            interviews.append(Interview(person=person.id, question=person.ask, reply=TwinAnswer.from_response(reply)))
+            self.narrator.print_interview(interviews[-1])
         return tuple(interviews)
 
     def _opt_in(self) -> None:
         """Apply each person's choice to what their twin has learned by now."""
-        self.narrator.chapter("What each twin may reveal")
-        self.narrator.line("By default a ballot is secret, and a twin names nothing that it knows.", "italic")
+        self.narrator.print_heading("What each twin may reveal")
+        self.narrator.print_line(
+            "By default a ballot is secret, and a twin reveals nothing from its profile.", "italic"
+        )
         for person in self.story.people:
             if person.opts_in:
                 opt_in(self.client, person.id, self.story.project.id)
-            self.narrator.consent(person)
+            self.narrator.print_consent(person)
 
-    def _decide(self) -> RoomState:
+    def _decide(self) -> RecordedRoom:
         """Put the question to the room, and follow it until its verdict."""
-        self.narrator.chapter(self.story.room.question)
+        self.narrator.print_heading(self.story.room.question)
         plan = self.story.room.model_dump(exclude_none=True, exclude_defaults=True)
         room = self.client.open_room(project=self.story.project.id, **plan).room_id
-        self.narrator.line(f"Watch it live: {_in_the_page(str(self.client.http.base_url), room)}", "bold")
-        for event in self.client.room_events(room):
-            self._hear(event)
-        state = RoomState.of(self.client.room_state(room))
+        self.narrator.print_line(f"Watch it live: {_build_room_url(str(self.client.http.base_url), room)}", "bold")
+        for event in self.client.stream_room_events(room):
+            self._print_event(event)
+        state = RecordedRoom.from_response(self.client.get_room(room))
         if state.verdict is None:
-            raise Unanswered(f"the room {room} announced a verdict but does not show it (phase {state.phase})")
+            raise ClientError(f"the room {room} announced a verdict but does not show it (phase {state.phase})")
         return state
 
-    def _hear(self, event: ServerEvent) -> None:
+    def _print_event(self, event: ServerEvent) -> None:
         if event.kind == "move":
-            self.narrator.move(Move.model_validate(event.json, extra="ignore"))
+            self.narrator.print_move(Move.model_validate(event.json, extra="ignore"))
         else:
-            self.narrator.phase(event.kind)
+            self.narrator.print_phase(event.kind)
 
-    def _votes_now(self, room: RoomState) -> GraphReading:
-        """The votes valid now; waits until the graph, a view, has caught up with the journal."""
-        patience, votes = self.client.patience, self._votes(room, None)
-        began = patience.monotonic()
-        while differences(votes, room.final) and patience.monotonic() - began < _PROJECTED_S:
-            patience.sleep(patience.pause_s)
-            votes = self._votes(room, None)
-        return GraphReading(at=None, votes=votes)
+    def _wait_for_votes(self, room: RecordedRoom) -> VoteSnapshot:
+        """Return the current votes once the graph has caught up with the journal, or after a timeout."""
+        timeouts, votes = self.client.timeouts, self._fetch_votes(room, None)
+        started = timeouts.monotonic()
+        while compare_votes(votes, room.final_ballots) and timeouts.monotonic() - started < _PROJECTION_TIMEOUT_S:
+            timeouts.sleep(timeouts.pause_s)
+            votes = self._fetch_votes(room, None)
+        return VoteSnapshot(at=None, votes=votes)
 
-    def _votes_at(self, room: RoomState, moment: datetime | None) -> GraphReading:
-        return GraphReading(at=moment, votes=self._votes(room, moment) if moment else ())
+    def _read_snapshot(self, room: RecordedRoom, moment: datetime | None) -> VoteSnapshot:
+        return VoteSnapshot(at=moment, votes=self._fetch_votes(room, moment) if moment else ())
 
-    def _votes(self, room: RoomState, moment: datetime | None) -> tuple[GraphVote, ...]:
-        return tuple(map(GraphVote.of, self.client.proposal_status(room.proposal_id, as_of=moment).votes))
+    def _fetch_votes(self, room: RecordedRoom, moment: datetime | None) -> tuple[GraphVote, ...]:
+        return tuple(
+            map(GraphVote.from_response, self.client.get_proposal_status(room.proposal_id, as_of=moment).votes)
+        )
 
-    def _tell_votes(self, record: RunRecord) -> None:
-        self.narrator.chapter("The votes as the graph remembers them")
+    def _print_votes(self, record: RunRecord) -> None:
+        self.narrator.print_heading("Vote history in the graph")
         if record.sealed.at is not None:
             moment = f"as of {record.sealed.at.isoformat(timespec='milliseconds')}, before the revision"
-            self.narrator.votes(moment, record.sealed)
-        self.narrator.votes("now", record.now)
+            self.narrator.print_votes(moment, record.sealed)
+        self.narrator.print_votes("now", record.now)
 
 
-def before_the_revision(votes: tuple[GraphVote, ...]) -> datetime | None:
-    """The moment between sealed ballots and revision: just before the first revised vote became valid.
+def find_time_before_revision(votes: tuple[GraphVote, ...]) -> datetime | None:
+    """Return the instant just before the first revised vote became valid.
 
-    Where nobody revised, the last sealed vote's own moment; None without votes.
+    If nobody revised, this is the time of the last sealed vote. Without votes it is None.
     """
     revised = [vote.valid_from for vote in votes if vote.round == "revision"]
     if revised:

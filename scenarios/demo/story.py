@@ -1,6 +1,6 @@
-"""A story: people with their own files, a question to each, a question to all, and what must come of it.
+"""The schema of a demo story: people, their files, questions and the expected result.
 
-Stories live in `scenarios/catalogue/<name>/scenario.yaml`; nothing else in the house knows any of them.
+The bundled stories are in `scenarios/catalogue/<name>/scenario.yaml`.
 """
 
 from pathlib import Path
@@ -17,11 +17,14 @@ from parley.records import Value
 CATALOGUE = Path(__file__).parent.parent / "catalogue"
 
 
-class Person(Value):
-    """Someone with a twin. `files` are paths inside the story's folder.
+class StoryPerson(Value):
+    """A person in a story.
 
-    `ask` is what their twin is asked first, `names` are words its answer must hold. Who `opts_in` votes openly
-    and lets their twin name everything that is not private. Anybody else keeps the defaults: a secret ballot.
+    Attributes:
+        files: The files to import, relative to the story's folder.
+        ask: A question for their twin, asked before the room opens.
+        names: Words that the answer must contain.
+        opts_in: Vote openly and let the twin name all entries that are not private. The default is a secret ballot.
     """
 
     id: PersonId
@@ -34,13 +37,17 @@ class Person(Value):
     opts_in: bool = False
 
 
-class Project(Value):
+class StoryProject(Value):
+    """The project in which the room opens. `context` holds notes that are shared with all members."""
+
     id: ProjectId
     title: str
     context: tuple[str, ...] = ()
 
 
 class PlannedOption(Value):
+    """A candidate for an issue, optionally with a time span."""
+
     id: str
     label: str
     start: AwareDatetime | None = None
@@ -48,7 +55,7 @@ class PlannedOption(Value):
 
 
 class PlannedIssue(Value):
-    """What the planner wants settled. Without options it is open: the twins propose."""
+    """An issue to decide. If it has no options, the twins propose some."""
 
     name: str
     kind: IssueKind | None = None
@@ -56,7 +63,7 @@ class PlannedIssue(Value):
 
 
 class RoomPlan(Value):
-    """What the planner asks the room. Without issues they are read from the question."""
+    """The room request. If it has no issues, they are parsed from the question."""
 
     question: str
     participants: tuple[PersonId, ...] = Field(min_length=1)
@@ -79,11 +86,11 @@ class Expectation(Value):
     chosen: tuple[str, ...] = ()
     assigned: dict[str, PersonId] = Field(default_factory=dict)
     never_chosen: tuple[str, ...] = ()
-    set_aside: tuple[str, ...] = ()  # names of files that are meant to be refused
+    set_aside: tuple[str, ...] = ()  # names of files that are expected to fail
 
 
 class Story(Value):
-    """A whole story. `now` is the clock it is played under (PARLEY_NOW)."""
+    """A complete demo scenario. `now` sets the server's clock (PARLEY_NOW)."""
 
     name: str
     folder: Path
@@ -91,53 +98,62 @@ class Story(Value):
     summary: str = ""
     now: AwareDatetime
     timezone: str = "UTC"
-    project: Project
-    people: tuple[Person, ...] = Field(min_length=1)
+    project: StoryProject
+    people: tuple[StoryPerson, ...] = Field(min_length=1)
     room: RoomPlan
     expect: Expectation = Expectation()
 
     @model_validator(mode="after")
-    def _hangs_together(self) -> Self:
+    def _check_references(self) -> Self:
         known = {person.id for person in self.people}
         if len(known) < len(self.people):
             raise ValueError("two people have the same id")
-        if strangers := sorted(set(self.room.participants) - known):
-            raise ValueError(f"the room's participant {strangers[0]} is not among the people")
+        if unknown := sorted(set(self.room.participants) - known):
+            raise ValueError(f"the room's participant {unknown[0]} is not among the people")
         for person in self.people:
             for name in person.files:
-                self.path(name)
+                self.resolve_file(name)
         return self
 
-    def path(self, name: str) -> Path:
-        """A person's file. Raises ValueError when it is not there, or not inside the story's folder."""
+    def resolve_file(self, name: str) -> Path:
+        """Return the absolute path of one of the story's files.
+
+        Raises:
+            ValueError: The file is missing or outside the story's folder.
+        """
         path = (self.folder / name).resolve()
         if not path.is_relative_to(self.folder.resolve()):
-            raise ValueError(f"the file {name} lies outside the story's folder")
+            raise ValueError(f"the file {name} is outside the story's folder")
         if not path.is_file():
             raise ValueError(f"the file {name} is missing")
         return path
 
-    def name_of(self, person: str) -> str:
+    def get_name(self, person: str) -> str:
+        """Return a person's display name, or the ID itself if it is unknown."""
         return next((each.name for each in self.people if each.id == person), person)
 
 
-def stories() -> list[str]:
-    """The names in the catalogue."""
+def list_stories() -> list[str]:
+    """Return the sorted names of the bundled stories."""
     return sorted(path.parent.name for path in CATALOGUE.glob("*/scenario.yaml"))
 
 
 def load_story(name_or_folder: str | Path) -> Story:
-    """A story of the catalogue by its name, or any other by its folder. Raises ValueError that says what to mend."""
-    folder = CATALOGUE / name_or_folder if str(name_or_folder) in stories() else Path(name_or_folder)
+    """Load a bundled story by name, or any other from its folder.
+
+    Raises:
+        ValueError: The story is missing or invalid. The message names the fields.
+    """
+    folder = CATALOGUE / name_or_folder if str(name_or_folder) in list_stories() else Path(name_or_folder)
     file = folder / "scenario.yaml"
     if not file.is_file():
-        known = ", ".join(stories())
-        raise ValueError(f"there is no story {str(name_or_folder)!r}: name one of {known}, or a folder with its own")
+        known = ", ".join(list_stories())
+        raise ValueError(f"Unknown story {str(name_or_folder)!r}. Use one of {known}, or a folder with scenario.yaml.")
     try:
-        told: dict[str, Any] = yaml.safe_load(file.read_text(encoding="utf-8"))
-        return Story.model_validate({"name": folder.name, "folder": folder, **told})
+        content: dict[str, Any] = yaml.safe_load(file.read_text(encoding="utf-8"))
+        return Story.model_validate({"name": folder.name, "folder": folder, **content})
     except (yaml.YAMLError, TypeError) as cause:
         raise ValueError(f"{file} cannot be read: {cause}") from cause
     except ValidationError as cause:
         problems = "\n".join(f"  {'.'.join(map(str, each['loc']))}: {each['msg']}" for each in cause.errors())
-        raise ValueError(f"{file} is not a story:\n{problems}") from cause
+        raise ValueError(f"{file} is not a valid story:\n{problems}") from cause

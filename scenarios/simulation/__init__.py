@@ -1,1 +1,1 @@
-"""Rooms by the thousand in one process, with the code of live rooms: for studies and for benchmarks."""
+"""Fast in-process simulation of rooms, using the production room code. For studies and benchmarks."""

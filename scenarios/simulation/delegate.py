@@ -1,13 +1,13 @@
-"""A participant that is given its person's utility as a table, and knows nothing of anybody else's.
+"""A simulated participant whose preferences are a utility table.
 
-It talks, bargains and revises with the code of a twin; only the judging of words is replaced by the table.
+It debates and revises with the same code as a twin. Only the matching of options is replaced by the table.
 """
 
 from collections.abc import Mapping, Sequence
 from heapq import nlargest
 from operator import itemgetter
 
-from actors.voting.revision import next_move, revise
+from actors.voting.debate import choose_move, revise_ballot
 from parley.ballots import (
     Ballot,
     BallotRound,
@@ -26,90 +26,103 @@ from parley.profile.calendars import Busy
 from parley.profile.entries import Profile, Statement
 from parley.profile.values import TextConstraint
 from parley.records import Episode
-from scenarios.simulation.sitting import NOW, recorded, remembered
+from scenarios.simulation.room import NOW, build_episode, build_profile_draft
 
-type Table = Mapping[str, Mapping[str, float]]
-"""Issue -> candidate's id -> points, none below 0. An option is worth the sum over its issues."""
+type UtilityTable = Mapping[str, Mapping[str, float]]
+"""Non-negative points by issue and candidate ID. An option's utility is the sum over its issues."""
 
-_TOO_LITTLE = "too few points"
-_TOP = 5.0
-_PROPOSALS = 3
+_BELOW_THRESHOLD = "too few points"
+_MAX_SCORE = 5.0
+_MAX_PROPOSALS = 3
 
 
-def dealbreaker(thing: str) -> Statement:
-    return Statement(value=TextConstraint(text=thing), quote=thing, origin="form", stated_at=NOW, valid_from=NOW)
+def build_dealbreaker(text: str) -> Statement:
+    """Build a hard constraint from free text, as if it had been entered in a form."""
+    return Statement(value=TextConstraint(text=text), quote=text, origin="form", stated_at=NOW, valid_from=NOW)
 
 
 class Delegate:
-    """`threshold`: the points below which the person walks away. `scale`: the points that are full marks on every
-    issue; without it, each issue's highest."""
+    """A participant that knows its own utility table and nobody else's."""
 
-    def __init__(self, person: str, table: Table, threshold: float = 0.0, scale: float | None = None) -> None:
+    def __init__(self, person: str, table: UtilityTable, threshold: float = 0.0, scale: float | None = None) -> None:
+        """Create a delegate.
+
+        Args:
+            threshold: Options with fewer points are vetoed.
+            scale: The points that earn the top score on every issue. None uses each issue's maximum.
+        """
         self.person, self.table = person, table
         self.memory: list[Episode] = []
         self._profile = Profile(person=person, name=person.title())
-        self._tops = {issue: scale or max(points.values()) for issue, points in table.items()}
-        self._top = sum(self._tops.values()) or 1.0
+        self._issue_maxima = {issue: scale or max(points.values()) for issue, points in table.items()}
+        self._max_points = sum(self._issue_maxima.values()) or 1.0
         self._vetoes: dict[tuple[str, str], Veto] = {}
         self._threshold = threshold
-        self._too_little = self._veto(dealbreaker(_TOO_LITTLE), "a limit") if threshold else None
+        self._threshold_veto = self._record_veto(build_dealbreaker(_BELOW_THRESHOLD), "a limit") if threshold else None
 
     def rule_out(self, issue: str, candidate: str, busy: Busy | None = None) -> None:
-        """Remember a dealbreaker against the candidate, or the appointment that is in its way."""
+        """Veto a candidate, citing the appointment `busy` if given, or else a new dealbreaker."""
         reason = "not free at that time" if busy else "a dealbreaker"
-        self._vetoes[issue, candidate] = self._veto(busy or dealbreaker(f"{issue} {candidate}"), reason)
+        self._vetoes[issue, candidate] = self._record_veto(busy or build_dealbreaker(f"{issue} {candidate}"), reason)
 
-    def _veto(self, ground: Statement | Busy, reason: str) -> Veto:
-        event = remembered(self.person, str(len(self.memory)), ground)
-        self.memory.append(recorded(event, NOW))
+    def _record_veto(self, evidence: Statement | Busy, reason: str) -> Veto:
+        event = build_profile_draft(self.person, str(len(self.memory)), evidence)
+        self.memory.append(build_episode(event, NOW))
         return Veto(
-            kind="calendar" if isinstance(ground, Busy) else "dealbreaker", evidence_id=str(event.id), reason=reason
+            kind="calendar" if isinstance(evidence, Busy) else "dealbreaker", evidence_id=str(event.id), reason=reason
         )
 
-    async def trail(self, evidence_id: str) -> Sequence[Episode]:
+    async def read_trail(self, evidence_id: str) -> Sequence[Episode]:
+        """Return all of the delegate's events, whichever evidence the veto audit asks about."""
         return self.memory
 
-    async def concerns(self, statement: Statement, choice: Choice, proposal: Proposal) -> bool:
-        return statement.quote in (_TOO_LITTLE, f"{choice.issue} {choice.candidates[0].id}")
+    async def may_conflict(self, statement: Statement, choice: Choice, proposal: Proposal) -> bool:
+        """Return whether a constraint is the utility threshold or the dealbreaker for this choice."""
+        return statement.quote in (_BELOW_THRESHOLD, f"{choice.issue} {choice.candidates[0].id}")
 
-    def points(self, picks: Mapping[str, str]) -> float:
+    def sum_points(self, picks: Mapping[str, str]) -> float:
+        """Return the utility of a deal, given as candidate IDs by issue. Unknown issues count as 0."""
         return sum(self.table[issue][candidate] for issue, candidate in picks.items() if issue in self.table)
 
-    def favourites(self) -> list[dict[str, str]]:
-        """The three best whole options that the person does not rule out."""
+    def list_favourites(self) -> list[dict[str, str]]:
+        """Return the three best deals without a vetoed candidate, best first, as candidate IDs by issue."""
         best: list[tuple[float, dict[str, str]]] = [(0.0, {})]
         for issue, points in self.table.items():
             allowed = nlargest(
-                _PROPOSALS, (x for x in points if (issue, x) not in self._vetoes), key=points.__getitem__
+                _MAX_PROPOSALS, (x for x in points if (issue, x) not in self._vetoes), key=points.__getitem__
             )
-            longer = [(worth + points[each], {**picks, issue: each}) for worth, picks in best for each in allowed]
-            best = nlargest(_PROPOSALS, longer, key=itemgetter(0))
+            extended = [(total + points[each], {**picks, issue: each}) for total, picks in best for each in allowed]
+            best = nlargest(_MAX_PROPOSALS, extended, key=itemgetter(0))
         return [picks for _, picks in best]
 
-    def stance(self, about: str, points: float, top: float, veto: Veto | None) -> Stance:
-        score = 0.0 if veto else _TOP * points / top if top else _TOP / 2
-        return Stance(option=about, score=round(score, 9), confidence=1, veto=veto)
+    def build_stance(self, option: str, points: float, max_points: float, veto: Veto | None) -> Stance:
+        """Scale points to a score from 0 to 5. A veto scores 0; a `max_points` of 0 gives the neutral 2.5."""
+        score = 0.0 if veto else _MAX_SCORE * points / max_points if max_points else _MAX_SCORE / 2
+        return Stance(option=option, score=round(score, 9), confidence=1, veto=veto)
 
     async def take_position(self, proposal: Proposal) -> Position:
-        given = {(issue.name, each.id): each for issue in proposal.issues for each in issue.candidates}
+        """Score every candidate, propose the three best deals and state the reservation score."""
+        candidates = {(issue.name, each.id): each for issue in proposal.issues for each in issue.candidates}
         proposed = (
-            [Choice(issue=pick[0], candidates=(given[pick],)) for pick in each.items()] for each in self.favourites()
+            [Choice(issue=pick[0], candidates=(candidates[pick],)) for pick in each.items()]
+            for each in self.list_favourites()
         )
-        least = _TOP * min(1.0, self._threshold / self._top)
+        min_score = _MAX_SCORE * min(1.0, self._threshold / self._max_points)
         return Position(
             person=self.person,
-            stances=tuple(map(self._of_issue, self.table)),
+            stances=tuple(map(self._score_issue, self.table)),
             proposals=tuple(map(make_option, proposed)),
-            importance={issue: top / self._top for issue, top in self._tops.items()},
-            reservation=Reservation(score=least, evidence_id=self._too_little.evidence_id)
-            if self._too_little
+            importance={issue: max_points / self._max_points for issue, max_points in self._issue_maxima.items()},
+            reservation=Reservation(score=min_score, evidence_id=self._threshold_veto.evidence_id)
+            if self._threshold_veto
             else None,
         )
 
-    def _of_issue(self, issue: str) -> IssueStance:
-        marks = self.table[issue].items()
+    def _score_issue(self, issue: str) -> IssueStance:
+        candidate_points = self.table[issue].items()
         stances = (
-            self.stance(each, points, self._tops[issue], self._vetoes.get((issue, each))) for each, points in marks
+            self.build_stance(each, points, self._issue_maxima[issue], self._vetoes.get((issue, each)))
+            for each, points in candidate_points
         )
         return IssueStance(issue=issue, stances=tuple(stances))
 
@@ -118,19 +131,23 @@ class Delegate:
         proposal: Proposal,
         options: Sequence[Option],
         round: BallotRound,
-        heard: Sequence[Move] = (),
-        cast: Ballot | None = None,
+        moves: Sequence[Move] = (),
+        sealed_ballot: Ballot | None = None,
     ) -> Ballot:
-        if cast is not None:
-            return revise(cast, heard)
-        return Ballot(person=self.person, round=round, stances=tuple(map(self._of_option, options)))
+        """Score the options from the table, or revise `sealed_ballot` in light of the debate."""
+        if sealed_ballot is not None:
+            return revise_ballot(sealed_ballot, moves)
+        return Ballot(person=self.person, round=round, stances=tuple(map(self._score_option, options)))
 
-    def _of_option(self, option: Option) -> Stance:
+    def _score_option(self, option: Option) -> Stance:
         picks = {choice.issue: choice.candidates[0].id for choice in option.choices}
-        points = self.points(picks)
-        too_little = self._too_little if points < self._threshold else None
-        veto = next((self._vetoes[pick] for pick in picks.items() if pick in self._vetoes), too_little)
-        return self.stance(option.id, points, self._top if self.table else 0.0, veto)
+        points = self.sum_points(picks)
+        threshold_veto = self._threshold_veto if points < self._threshold else None
+        veto = next((self._vetoes[pick] for pick in picks.items() if pick in self._vetoes), threshold_veto)
+        return self.build_stance(option.id, points, self._max_points if self.table else 0.0, veto)
 
-    async def speak(self, proposal: Proposal, options: Sequence[Option], cast: Ballot, heard: Sequence[Move]) -> Move:
-        return next_move(self._profile, proposal, options, cast, heard)
+    async def speak(
+        self, proposal: Proposal, options: Sequence[Option], sealed_ballot: Ballot, moves: Sequence[Move]
+    ) -> Move:
+        """Choose the next debate move by the same rules as a twin."""
+        return choose_move(self._profile, proposal, options, sealed_ballot, moves)

@@ -1,4 +1,4 @@
-"""Random games with additive utilities, and how good an outcome of one is."""
+"""Random negotiation games with additive utilities, and welfare measures for their outcomes."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -7,82 +7,105 @@ from functools import cached_property, reduce
 import numpy as np
 from numpy.typing import NDArray
 
-from negotiation.charter import IssueRequest
+from negotiation.config import IssueRequest
 from scenarios.simulation.delegate import Delegate
-from scenarios.simulation.sitting import choice_among
+from scenarios.simulation.room import build_choice_issue
 
 type Deal = tuple[int, ...]
-"""The value of each issue."""
+"""The index of the chosen value for each issue."""
 
 SIZE = 5
 _ISSUES = "ABCDE"
 
 
-def every_sum(rows: Sequence[Sequence[float]] | NDArray[np.float64]) -> NDArray[np.float64]:
-    """What each deal is worth, with an axis for each issue, from the points of each issue's values."""
+def compute_deal_utilities(rows: Sequence[Sequence[float]] | NDArray[np.float64]) -> NDArray[np.float64]:
+    """Sum `rows[issue][value]` for every possible deal. The result has one axis per issue."""
     return reduce(np.add.outer, (np.asarray(row, dtype=np.float64) for row in rows))
 
 
-def numbered(rows: Sequence[Sequence[float]]) -> dict[str, dict[str, float]]:
-    """A delegate's table with the issues A, B ... and the values 0, 1 ..."""
-    return {chr(ord("A") + at): {str(value): each for value, each in enumerate(row)} for at, row in enumerate(rows)}
+def build_utility_table(rows: Sequence[Sequence[float]]) -> dict[str, dict[str, float]]:
+    """Convert `rows[issue][value]` to a table with issues "A", "B", ... and candidates "0", "1", ..."""
+    return {
+        chr(ord("A") + index): {str(value): each for value, each in enumerate(row)} for index, row in enumerate(rows)
+    }
 
 
-def issues_of(delegate: Delegate) -> tuple[IssueRequest, ...]:
-    return tuple(choice_among(name, values) for name, values in delegate.table.items())
+def build_issues(delegate: Delegate) -> tuple[IssueRequest, ...]:
+    """Build a single-choice issue for each issue in a delegate's table."""
+    return tuple(build_choice_issue(name, values) for name, values in delegate.table.items())
 
 
-def deal_of(picks: Mapping[str, str] | None) -> Deal | None:
+def parse_deal(picks: Mapping[str, str] | None) -> Deal | None:
+    """Convert numeric candidate IDs by issue to a deal, in issue name order. None (no deal) stays None."""
     return None if picks is None else tuple(int(picks[issue]) for issue in sorted(picks))
 
 
 @dataclass(frozen=True)
 class Game:
-    """`points[person, issue, value]`: a person's best deal is worth 1. `dealbreakers`: person -> (issue, value)."""
+    """A negotiation over several issues, with additive utilities.
+
+    Attributes:
+        points: Shape (people, issues, values). Each person's best deal sums to 1.
+        dealbreakers: By person index, the (issue, value) that the person cannot accept.
+    """
 
     points: NDArray[np.float64]
     dealbreakers: Mapping[int, tuple[int, int]]
 
-    def among(self, people: Sequence[int]) -> "Game":
-        kept = {at: self.dealbreakers[each] for at, each in enumerate(people) if each in self.dealbreakers}
-        return Game(self.points[list(people)], kept)
+    def select_people(self, people: Sequence[int]) -> "Game":
+        """Return the game restricted to these person indices, renumbered from 0."""
+        dealbreakers = {
+            index: self.dealbreakers[each] for index, each in enumerate(people) if each in self.dealbreakers
+        }
+        return Game(self.points[list(people)], dealbreakers)
 
-    def delegates(self) -> list[Delegate]:
-        people = [Delegate(f"p{number}", numbered(own.tolist())) for number, own in enumerate(self.points)]
+    def build_delegates(self) -> list[Delegate]:
+        """Build an honest delegate for each person, named p0, p1 and so on."""
+        people = [
+            Delegate(f"p{number}", build_utility_table(points.tolist())) for number, points in enumerate(self.points)
+        ]
         for person, (issue, value) in self.dealbreakers.items():
             people[person].rule_out(_ISSUES[issue], str(value))
         return people
 
     @cached_property
     def utilities(self) -> NDArray[np.float64]:
-        """utilities[person, *deal]; 0 where the person's dealbreaker is broken."""
-        worth = np.stack([every_sum(own) for own in self.points])
+        """Utilities from 0 to 1, indexed as `[person, *deal]`. 0 where the person's dealbreaker is violated."""
+        utilities = np.stack([compute_deal_utilities(points) for points in self.points])
         for person, (issue, value) in self.dealbreakers.items():
-            np.moveaxis(worth[person], issue, 0)[value] = 0.0
-        return worth
+            np.moveaxis(utilities[person], issue, 0)[value] = 0.0
+        return utilities
 
-    def breaks(self, deal: Deal) -> bool:
+    def violates_dealbreaker(self, deal: Deal) -> bool:
+        """Return whether a deal violates anyone's dealbreaker."""
         return any(deal[issue] == value for issue, value in self.dealbreakers.values())
 
-    def nash(self, deal: Deal | None) -> float:
-        """The geometric mean of utilities over the best there is; no deal: 0."""
-        return _of_the_best(self.utilities.prod(axis=0) ** (1 / len(self.points)), deal)
+    def compute_nash_welfare(self, deal: Deal | None) -> float:
+        """Return the geometric mean of utilities as a share of the best possible; 0 for no deal."""
+        return _normalise_welfare(self.utilities.prod(axis=0) ** (1 / len(self.points)), deal)
 
-    def worst_off(self, deal: Deal | None) -> float:
-        """The least utility over the best there is; no deal: 0."""
-        return _of_the_best(self.utilities.min(axis=0), deal)
+    def compute_egalitarian_welfare(self, deal: Deal | None) -> float:
+        """Return the lowest utility as a share of the best possible lowest utility; 0 for no deal."""
+        return _normalise_welfare(self.utilities.min(axis=0), deal)
 
 
-def _of_the_best(welfare: NDArray[np.float64], deal: Deal | None) -> float:
+def _normalise_welfare(welfare: NDArray[np.float64], deal: Deal | None) -> float:
     return 0.0 if deal is None else float(welfare[deal] / (welfare.max() or 1.0))
 
 
-def random_game(people: int, seed: int, number: int) -> Game:
-    """Five issues of five values. Weights are uniform on the simplex, values uniform and stretched to 0..1; with
-    probability one half a person cannot accept the worst value of one issue."""
-    chance = np.random.default_rng([abs(seed), people, number])
-    weights, values = chance.dirichlet(np.ones(SIZE), people), chance.random((people, SIZE, SIZE))
+def generate_game(people: int, seed: int, number: int) -> Game:
+    """Generate a reproducible game with five issues of five values each.
+
+    Issue weights are uniform on the simplex. Values are uniform, rescaled to span 0 to 1. With probability 0.5, a
+    person cannot accept their worst value of one issue.
+
+    Args:
+        people: The number of participants.
+        number: Distinguishes games with the same seed.
+    """
+    rng = np.random.default_rng([abs(seed), people, number])
+    weights, values = rng.dirichlet(np.ones(SIZE), people), rng.random((people, SIZE, SIZE))
     values = (values - values.min(axis=2, keepdims=True)) / np.ptp(values, axis=2, keepdims=True)
-    issues = {person: int(chance.integers(SIZE)) for person in range(people) if chance.random() < 0.5}
+    issues = {person: int(rng.integers(SIZE)) for person in range(people) if rng.random() < 0.5}
     dealbreakers = {person: (issue, int(values[person, issue].argmin())) for person, issue in issues.items()}
     return Game(weights[:, :, None] * values, dealbreakers)

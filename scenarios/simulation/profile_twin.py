@@ -1,6 +1,6 @@
-"""A twin without its stores: a profile, and the code that matches, votes and talks in a live room.
+"""A twin without stores: a profile plus the production code for matching, voting and debating.
 
-It retrieves by keyword only, and predicts nothing from other people's votes.
+It retrieves by keyword only and does not predict from other people's votes.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -14,39 +14,44 @@ from actors.matching.fallback import build_matcher
 from actors.matching.interface import OptionMatcher
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
-from actors.profile.memories import memories_of
-from actors.voting.evaluation import Evaluator
-from actors.voting.moves.prompt import phrased
-from actors.voting.relevance import may_rule_out
-from actors.voting.revision import revise
+from actors.profile.memories import build_memories
+from actors.voting.debate import revise_ballot
+from actors.voting.evaluation import Evaluator, may_rule_out
+from actors.voting.rephrasing import rephrase_move
 from actors.voting.voter import RoomContext, Voter
-from ingestion.events.drafts import Upload
-from ingestion.sources import read
-from ingestion.sources.reading import Intake
-from memory.encoders.embedding import ShippedEmbedder
-from memory.encoders.tokenizer import Wordpieces
-from memory.recall.namespace import Namespace
+from ingestion.events.drafts import UploadContext
+from ingestion.parsers.base import ParseOptions
+from ingestion.parsers.registry import parse_file
+from memory.encoders.embedding import LocalEmbedder
+from memory.encoders.tokenizer import WordPieceTokenizer
+from memory.retrieval.namespace import Namespace
 from parley.ballots import Ballot, BallotRound, Choice, Move, Option, Position, Proposal
 from parley.disclosure import DisclosureSettings
 from parley.extraction import Author
 from parley.ports import ChatModel, Recall
 from parley.profile.entries import Statement
 from parley.records import Draft, Episode, Memory
-from parley.style import in_brief
+from parley.style import summarise_style
 from scenarios.simulation.files import build_file_drafts
-from scenarios.simulation.sitting import recorded
+from scenarios.simulation.room import build_episode
 
-_load_embedder = cache(ShippedEmbedder)
-_load_wordpieces = cache(Wordpieces)
+_load_embedder = cache(LocalEmbedder)
+_load_wordpieces = cache(WordPieceTokenizer)
 
 
 def read_files(person: str, files: Mapping[str, bytes], now: datetime) -> list[Draft]:
-    """Return what these uploads would leave in the person's journal, read offline. Raises Refused."""
+    """Parse files, given as content by name, and return the person's journal events. Uses no LLM.
+
+    Raises:
+        RequestError: A file cannot be parsed.
+    """
     drafts, author = list[Draft](), Author(uid=person, name=person.title())
     for name, data in files.items():
-        upload = Upload(person=author, sha256=sha256(data).hexdigest(), name=name, size=len(data), uploaded_at=now)
+        upload = UploadContext(
+            person=author, sha256=sha256(data).hexdigest(), name=name, size=len(data), uploaded_at=now
+        )
         drafts += build_file_drafts(
-            read(name, data, Intake(now=now, timezone="UTC")), upload, _load_wordpieces().offsets
+            parse_file(name, data, ParseOptions(now=now, timezone="UTC")), upload, _load_wordpieces().offsets
         )
     return drafts
 
@@ -57,10 +62,7 @@ class _NoVectorStore:
 
 
 class ProfileTwin:
-    """`events` are the person's journal as of `now`. `model` words the moves and, without a `matcher`, matches.
-
-    Without `settings`, the ballot is open and everything that is not private may be named.
-    """
+    """A room participant built from a person's journal events."""
 
     def __init__(
         self,
@@ -71,30 +73,45 @@ class ProfileTwin:
         matcher: OptionMatcher | None = None,
         settings: DisclosureSettings | None = None,
     ) -> None:
+        """Fold the events into a profile.
+
+        Args:
+            events: The person's journal as of `now`.
+            model: Phrases the debate moves, and matches options unless `matcher` is given. None means offline mode.
+            settings: What may be disclosed. By default the ballot is open and all but private entries may be named.
+        """
         self.person, self._model = person, model
-        once = enumerate({str(event.id): event for event in events}.items(), start=1)
-        self._journal = {id: recorded(event, min(event.occurred_at, now), at) for at, (id, event) in once}
+        unique = enumerate({str(event.id): event for event in events}.items(), start=1)
+        self._journal = {
+            id: build_episode(event, min(event.occurred_at, now), version) for version, (id, event) in unique
+        }
         fold = ProfileFold(person, person.title(), "UTC")
         fold.read(self._journal.values())
         public = (entry.id for entry in fold.profile.entries if not entry.private)
         settings = settings or DisclosureSettings(
             open_ballot=True, categories={"time": "named"}, entries=dict.fromkeys(public, "named")
         )
-        self._context, self._voice = RoomContext(DisclosurePolicy(fold, "", settings=settings)), in_brief(fold.style)
+        self._context, self._voice = (
+            RoomContext(DisclosurePolicy(fold, "", settings=settings)),
+            summarise_style(fold.style),
+        )
         matcher = matcher or build_matcher(model, _load_embedder())
         self._voter = Voter(Evaluator(matcher, fold, self._load_namespace))
 
     async def _load_namespace(self) -> Namespace:
-        memories = (as_stored(self.person, each) for each in memories_of(self.person, self._journal.values()))
+        memories = (as_stored(self.person, each) for each in build_memories(self.person, self._journal.values()))
         return Namespace(self.person, cast(Recall, _NoVectorStore()), memories)
 
-    async def trail(self, evidence_id: str) -> Sequence[Episode]:
-        return [self._journal[evidence_id]] if evidence_id in self._journal else []  # nothing is taken back here
+    async def read_trail(self, evidence_id: str) -> Sequence[Episode]:
+        """Return the event with this ID for the veto audit, or an empty list."""
+        return [self._journal[evidence_id]] if evidence_id in self._journal else []  # There are no retractions.
 
-    async def concerns(self, statement: Statement, choice: Choice, proposal: Proposal) -> bool:
+    async def may_conflict(self, statement: Statement, choice: Choice, proposal: Proposal) -> bool:
+        """Return whether a constraint could justify a veto of this choice."""
         return may_rule_out(statement, choice, proposal, self.person, "UTC")
 
     async def take_position(self, proposal: Proposal) -> Position:
+        """Score the proposal's candidates against the profile and propose options."""
         return (await self._voter.take_position(self._context, proposal))[0]
 
     async def vote(
@@ -102,11 +119,19 @@ class ProfileTwin:
         proposal: Proposal,
         options: Sequence[Option],
         round: BallotRound,
-        heard: Sequence[Move] = (),
-        cast: Ballot | None = None,
+        moves: Sequence[Move] = (),
+        sealed_ballot: Ballot | None = None,
     ) -> Ballot:
-        return revise(cast, heard) if cast else await self._voter.vote(self._context, proposal, options)
+        """Score the options against the profile, or revise `sealed_ballot` in light of the debate."""
+        return (
+            revise_ballot(sealed_ballot, moves)
+            if sealed_ballot
+            else await self._voter.vote(self._context, proposal, options)
+        )
 
-    async def speak(self, proposal: Proposal, options: Sequence[Option], cast: Ballot, heard: Sequence[Move]) -> Move:
-        move = self._voter.speak(self._context, proposal, options, cast, heard)
-        return await phrased(self._model, move, proposal, heard, self._voice)
+    async def speak(
+        self, proposal: Proposal, options: Sequence[Option], sealed_ballot: Ballot, moves: Sequence[Move]
+    ) -> Move:
+        """Choose the next debate move and phrase it in the person's style."""
+        move = self._voter.speak(self._context, proposal, options, sealed_ballot, moves)
+        return await rephrase_move(self._model, move, proposal, moves, self._voice)

@@ -1,1 +1,1 @@
-"""`python -m scenarios simulate FILE`: a population, many rooms, what-ifs, a table and a page (docs/studies)."""
+"""`parley simulate`: run many rooms over a population and compare variants."""

@@ -1,4 +1,4 @@
-"""Some rooms of one what-if, played in one process: the unit of work, and of what survives a kill."""
+"""Batches of simulated rooms: the unit of parallel work and of resuming a study."""
 
 import asyncio
 import subprocess
@@ -11,15 +11,22 @@ from typing import Any, NamedTuple
 from parley.errors import RequestError
 from parley.records import Value
 from scenarios.simulation.liars import LIES, Liar
-from scenarios.simulation.negmas import alternating_offers, negmas_in
-from scenarios.simulation.sitting import sit
-from scenarios.studies.populations import Group, population
+from scenarios.simulation.negmas import run_alternating_offers, start_negmas
+from scenarios.simulation.room import simulate_room
+from scenarios.studies.populations import SampledGroup, load_population
 from scenarios.studies.study import Study
 
 
-class Row(Value):
-    """One room. Utilities are 0..1, by each person's honest score for the winner; 0 without one. `first` is that of
-    who lies in a what-if with a liar."""
+class RoomResult(Value):
+    """One row of rooms.csv. A utility is a person's honest score for the winner, from 0 to 1; 0 if none.
+
+    Attributes:
+        members: The participants' IDs in the population, separated by spaces.
+        messages: The number of messages or offers sent.
+        mean: The mean utility.
+        worst_off: The lowest utility.
+        first: The utility of the first participant, who is the liar in variants that have one.
+    """
 
     variant: str
     room: int
@@ -32,47 +39,53 @@ class Row(Value):
     first: float
 
 
-class Batch(NamedTuple):
+class StudyBatch(NamedTuple):
+    """A range of room numbers for one variant. `negmas` is the path of NegMAS's environment."""
+
     study: Study
     variant: str
     rooms: range
     negmas: Path
 
 
-class _Ending(NamedTuple):
+class _Outcome(NamedTuple):
     outcome: str
     winner: str
     messages: int
     utilities: Sequence[float] = (0.0,)
 
 
-def play(batch: Batch) -> list[Row]:
-    """Raises ValueError where the study asks for what cannot be."""
+def run_batch(batch: StudyBatch) -> list[RoomResult]:
+    """Simulate a batch in this process and return one result per room, in order.
+
+    Raises:
+        ValueError: The population cannot be loaded or the room request is invalid.
+    """
     try:
-        with negmas_in(batch.negmas if batch.study.variants[batch.variant].negmas else None) as negmas:
-            return asyncio.run(_rows(batch, negmas))
+        with start_negmas(batch.negmas if batch.study.variants[batch.variant].negmas else None) as negmas:
+            return asyncio.run(_simulate_rooms(batch, negmas))
     except (RequestError, OSError) as cause:
         raise ValueError(f"{batch.variant}: {cause}") from cause
 
 
-async def _rows(batch: Batch, negmas: subprocess.Popen[str] | None) -> list[Row]:
-    study, rows = batch.study, list[Row]()
-    people = population(study.population, study.seed, study.now)
+async def _simulate_rooms(batch: StudyBatch, negmas: subprocess.Popen[str] | None) -> list[RoomResult]:
+    study, rows = batch.study, list[RoomResult]()
+    people = load_population(study.population, study.seed, study.now)
     for room in batch.rooms:
-        chance = Random(f"{study.seed}/{room}")
-        group = people.draw(study.size, chance, study.variants[batch.variant].says)
-        ending = _by_negmas(group, negmas) if negmas else await _in_a_room(batch, group, chance.getrandbits(32))
+        rng = Random(f"{study.seed}/{room}")
+        group = people.draw(study.size, rng, study.variants[batch.variant].says)
+        result = _run_negmas(group, negmas) if negmas else await _run_room(batch, group, rng.getrandbits(32))
         mean, worst_off, first = (
-            round(each, 6) for each in (fmean(ending.utilities), min(ending.utilities), ending.utilities[0])
+            round(each, 6) for each in (fmean(result.utilities), min(result.utilities), result.utilities[0])
         )
         rows.append(
-            Row(
+            RoomResult(
                 variant=batch.variant,
                 room=room,
                 members=" ".join(map(str, group.members)),
-                outcome=ending.outcome,
-                winner=ending.winner,
-                messages=ending.messages,
+                outcome=result.outcome,
+                winner=result.winner,
+                messages=result.messages,
                 mean=mean,
                 worst_off=worst_off,
                 first=first,
@@ -81,24 +94,26 @@ async def _rows(batch: Batch, negmas: subprocess.Popen[str] | None) -> list[Row]
     return rows
 
 
-async def _in_a_room(batch: Batch, group: Group, seed: int) -> _Ending:
-    what_if = batch.study.variants[batch.variant]
+async def _run_room(batch: StudyBatch, group: SampledGroup, seed: int) -> _Outcome:
+    variant = batch.study.variants[batch.variant]
     first, *others = group.people
-    people = [Liar(first, LIES[what_if.liar]) if what_if.liar else first, *others]
-    terms: dict[str, Any] = {"issues": group.issues, "seed": seed} | batch.study.terms(batch.variant)
-    absent = [each.person for each in people[::-1][: what_if.absent]]
-    sitting = await sit(people, audit=True, absent=absent, now=batch.study.now, **terms)
-    outcome, winner, proposal = sitting.verdict.outcome, sitting.verdict.winner, sitting.proposal
+    people = [Liar(first, LIES[variant.liar]) if variant.liar else first, *others]
+    request_fields: dict[str, Any] = {"issues": group.issues, "seed": seed} | batch.study.get_request_fields(
+        batch.variant
+    )
+    absent = [each.person for each in people[::-1][: variant.absent]]
+    run = await simulate_room(people, audit=True, absent=absent, now=batch.study.now, **request_fields)
+    outcome, winner, proposal = run.verdict.outcome, run.verdict.winner, run.proposal
     if winner is None:
-        return _Ending(outcome, "", sitting.messages)
+        return _Outcome(outcome, "", run.messages)
     honest = [await each.vote(proposal, [winner], "sealed") for each in group.people]
-    return _Ending(outcome, winner.label, sitting.messages, [each.stances[0].score / 5 for each in honest])
+    return _Outcome(outcome, winner.label, run.messages, [each.stances[0].score / 5 for each in honest])
 
 
-def _by_negmas(group: Group, negmas: subprocess.Popen[str]) -> _Ending:
-    assert group.game is not None, "a study lets NegMAS play random populations only"
-    deal, offers = alternating_offers(group.game, negmas)
+def _run_negmas(group: SampledGroup, negmas: subprocess.Popen[str]) -> _Outcome:
+    assert group.game is not None, "NegMAS needs a random population"
+    deal, offers = run_alternating_offers(group.game, negmas)
     if deal is None:
-        return _Ending("no_agreement", "", offers)
+        return _Outcome("no_agreement", "", offers)
     label = " · ".join(issue.options[value].label for issue, value in zip(group.issues, deal, strict=True))
-    return _Ending("decided", label, offers, [float(own[deal]) for own in group.game.utilities])
+    return _Outcome("decided", label, offers, [float(utilities[deal]) for utilities in group.game.utilities])

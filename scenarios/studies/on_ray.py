@@ -4,12 +4,16 @@ from collections.abc import Iterator, Sequence
 
 import ray
 
-from scenarios.studies.batches import Batch, Row, play
+from scenarios.studies.batches import RoomResult, StudyBatch, run_batch
 
 
-def played_on_ray(batches: Sequence[Batch], address: str) -> Iterator[list[Row]]:
-    """In the order given; a batch whose node dies is played again by Ray. Raises ConnectionError, ValueError."""
+def run_batches_on_ray(batches: Sequence[StudyBatch], address: str) -> Iterator[list[RoomResult]]:
+    """Yield each batch's results in order. Ray retries a batch whose node dies.
+
+    Raises:
+        ConnectionError: There is no cluster at `address`.
+    """
     with ray.init(address=address, include_dashboard=False):
-        task = ray.remote(play)
-        for playing in [task.remote(batch) for batch in batches]:
-            yield ray.get(playing)
+        task = ray.remote(run_batch)
+        for reference in [task.remote(batch) for batch in batches]:
+            yield ray.get(reference)

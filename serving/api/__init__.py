@@ -1,1 +1,1 @@
-"""What the routes share: shapes, errors, event streams, the adapters of a replica."""
+"""Code shared by the routes: dependencies, middleware, errors, event streams and views."""

@@ -1,4 +1,4 @@
-"""Request bodies as they come: small ones in memory, uploads on the disk until they are worked on."""
+"""Buffers for request bodies: small ones in memory, uploads on disk."""
 
 import asyncio
 import tempfile
@@ -13,141 +13,158 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from parley.errors import RequestError
 
-PIECE = 1024 * 1024
-_ON_DISK = "parley.body"
-_FORGOTTEN_S = 24 * 3600.0  # older ones were left by a proxy that was killed
+CHUNK_BYTES = 1024 * 1024
+_BODY_PATH_KEY = "parley.body"
+_STALE_AFTER_S = 24 * 3600.0  # Older files were left by a killed process.
 
 
-class Body(Protocol):
-    """`size` in bytes stays when the body was taken on: it may be held further in."""
+class BodyBuffer(Protocol):
+    """Holds a request body until the application reads it.
+
+    Attributes:
+        size: Bytes received. It is not reset by `replay`, because the application may still hold them.
+    """
 
     size: int
 
-    async def take(self, piece: bytes) -> None: ...
-
-    async def again(self, scope: Scope, receive: Receive) -> Receive:
-        """The whole of it, to be received by whoever the request is for."""
+    async def append(self, chunk: bytes) -> None:
+        """Add the next chunk of the body."""
         ...
 
-    def close(self) -> None: ...
+    async def replay(self, scope: Scope, receive: Receive) -> Receive:
+        """Return an ASGI `receive` callable that delivers the buffered body."""
+        ...
+
+    def close(self) -> None:
+        """Release the buffer."""
+        ...
 
 
-class InMemory:
+class MemoryBuffer:
+    """A request body held in memory."""
+
     def __init__(self) -> None:
         self.size = 0
         self._data = bytearray()
 
-    async def take(self, piece: bytes) -> None:
-        self._data += piece
-        self.size += len(piece)
+    async def append(self, chunk: bytes) -> None:
+        """Add the next chunk of the body."""
+        self._data += chunk
+        self.size += len(chunk)
 
-    async def again(self, scope: Scope, receive: Receive) -> Receive:
-        pieces = deque(bytes(self._data[start : start + PIECE]) for start in range(0, self.size or 1, PIECE))
+    async def replay(self, scope: Scope, receive: Receive) -> Receive:
+        """Return an ASGI `receive` callable that delivers the body in chunks of `CHUNK_BYTES`."""
+        chunks = deque(
+            bytes(self._data[start : start + CHUNK_BYTES]) for start in range(0, self.size or 1, CHUNK_BYTES)
+        )
         self._data.clear()
 
-        async def next_piece() -> Message:
-            if not pieces:
-                return await receive()  # that the client left
-            await asyncio.sleep(0)  # whoever takes the pieces on is let in between them
-            return {"type": "http.request", "body": pieces.popleft(), "more_body": bool(pieces)}
+        async def receive_chunk() -> Message:
+            if not chunks:
+                return await receive()  # Waits for the disconnect.
+            await asyncio.sleep(0)  # Let the consumer run between chunks.
+            return {"type": "http.request", "body": chunks.popleft(), "more_body": bool(chunks)}
 
-        return next_piece
+        return receive_chunk
 
     def close(self) -> None:
-        """Nothing is left of it."""
+        """Do nothing: the memory is garbage collected."""
 
 
-class OnDisk:
-    """A file of the state folder, gone with its request. It is read where the request is worked on: see `FromDisk`.
+class DiskBuffer:
+    """A request body held in a temporary file, which `DiskBodyMiddleware` reads in the replica.
 
-    Serve's proxy and its replicas pass on whatever they are sent as fast as it comes, each holding all of it.
+    Ray Serve has no back-pressure between proxy and replica, so each would otherwise hold a whole upload in memory.
+    Methods raise `RequestError` (507) if the file cannot be written.
     """
 
     def __init__(self, folder: Path) -> None:
-        """Raises RequestError 507 where nothing can be written."""
         self.size = 0
-        self._piece = bytearray()
-        with _room_for_it():
+        self._unwritten = bytearray()
+        with _report_disk_errors():
             folder.mkdir(parents=True, exist_ok=True)
-            _sweep(folder)
+            _remove_stale_files(folder)
             self._file = tempfile.NamedTemporaryFile(dir=folder)  # noqa: SIM115  closed by `close`
 
-    async def take(self, piece: bytes) -> None:
-        """Raises RequestError 507 when the disk is full."""
-        self._piece += piece
-        self.size += len(piece)
-        if len(self._piece) >= PIECE:
-            await self._write()
+    async def append(self, chunk: bytes) -> None:
+        """Add the next chunk of the body."""
+        self._unwritten += chunk
+        self.size += len(chunk)
+        if len(self._unwritten) >= CHUNK_BYTES:
+            await self._flush()
 
-    async def _write(self) -> None:
-        piece, self._piece = bytes(self._piece), bytearray()
-        with _room_for_it():
-            await asyncio.to_thread(self._file.write, piece)
+    async def _flush(self) -> None:
+        chunk, self._unwritten = bytes(self._unwritten), bytearray()
+        with _report_disk_errors():
+            await asyncio.to_thread(self._file.write, chunk)
 
-    async def again(self, scope: Scope, receive: Receive) -> Receive:
-        await self._write()
-        with _room_for_it():
+    async def replay(self, scope: Scope, receive: Receive) -> Receive:
+        """Put the file's path into `scope`, and return a `receive` callable with an empty body."""
+        await self._flush()
+        with _report_disk_errors():
             await asyncio.to_thread(self._file.flush)
-        scope[_ON_DISK] = self._file.name
-        told = False
+        scope[_BODY_PATH_KEY] = self._file.name
+        delivered = False
 
-        async def nothing_more() -> Message:
-            nonlocal told
-            if told:
+        async def receive_empty_body() -> Message:
+            nonlocal delivered
+            if delivered:
                 return await receive()
-            told = True
+            delivered = True
             return {"type": "http.request", "body": b"", "more_body": False}
 
-        return nothing_more
+        return receive_empty_body
 
     def close(self) -> None:
+        """Delete the file."""
         with suppress(OSError):
             self._file.close()
 
 
-class FromDisk:
-    """ASGI middleware inside the gate: a body that lies on the disk is received from there, a piece at a time."""
+class DiskBodyMiddleware:
+    """Feeds the application a body that `DiskBuffer` has written to disk."""
 
     def __init__(self, app: ASGIApp) -> None:
         self._app = app
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        if _ON_DISK not in scope:
+        """Pass the request on, reading its body from disk if the scope names a file."""
+        if _BODY_PATH_KEY not in scope:
             await self._app(scope, receive, send)
             return
-        with Path(scope[_ON_DISK]).open("rb") as file:
-            await self._app(scope, _received_from(file, receive), send)
+        with Path(scope[_BODY_PATH_KEY]).open("rb") as file:
+            await self._app(scope, _receive_from_file(file, receive), send)
 
 
-def _received_from(file: BinaryIO, receive: Receive) -> Receive:
+def _receive_from_file(file: BinaryIO, receive: Receive) -> Receive:
     ended = False
 
-    async def next_piece() -> Message:
+    async def receive_chunk() -> Message:
         nonlocal ended
         if ended:
-            return await receive()  # that the client left
-        piece = await asyncio.to_thread(file.read, PIECE)
-        if not piece:
+            return await receive()  # Waits for the disconnect.
+        chunk = await asyncio.to_thread(file.read, CHUNK_BYTES)
+        if not chunk:
             ended = True
-            await receive()  # the end of the body, as the gate tells it
-        return {"type": "http.request", "body": piece, "more_body": bool(piece)}
+            await receive()  # Consume the empty body that `DiskBuffer.replay` sends.
+        return {"type": "http.request", "body": chunk, "more_body": bool(chunk)}
 
-    return next_piece
+    return receive_chunk
 
 
 @contextmanager
-def _room_for_it() -> Generator[None]:
-    """What the disk refuses is told to whoever sends."""
+def _report_disk_errors() -> Generator[None]:
+    """Convert an `OSError` into a 507 response."""
     try:
         yield
     except OSError as cause:
-        why = cause.strerror or type(cause).__name__
-        advice = "Check free disk space and the rights of the state folder, or send less."
-        raise RequestError(f"There is no room for what is being sent: {why}.", 507, advice) from cause
+        reason = cause.strerror or type(cause).__name__
+        advice = "Check free disk space and the permissions of the state folder, or send less."
+        raise RequestError(f"The upload cannot be stored: {reason}.", 507, advice) from cause
 
 
-def _sweep(folder: Path) -> None:
+def _remove_stale_files(folder: Path) -> None:
     for path in folder.iterdir():
         with suppress(OSError):
-            if path.stat().st_mtime < time.time() - _FORGOTTEN_S:
+            if path.stat().st_mtime < time.time() - _STALE_AFTER_S:
                 path.unlink()

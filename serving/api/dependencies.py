@@ -1,73 +1,96 @@
-"""FastAPI dependencies: the adapters of a replica, as routes receive them."""
+"""FastAPI dependencies and checks that many routes share."""
 
 import asyncio
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
+from typing import Annotated
 
+from fastapi import Depends, Path
 from starlette.requests import HTTPConnection
 
 from actors.directory import Directory, TwinHandle
 from actors.stores_host import Stores
-from ingestion.events.normalise import Turn, chat_drafts
-from memory.feedback import Feedback
+from ingestion.events.normalise import ChatTurnInput, build_chat_drafts
+from memory.feedback import FeedbackStore
 from memory.quotas import Quotas
 from negotiation.parsing.fallback import build_parser
 from negotiation.parsing.interface import QuestionParser
-from parley.liveness import Kept
+from parley.errors import RequestError
+from parley.identity import UID_PATTERN
+from parley.liveness import CachedCall
 from parley.records import Draft
 from parley.settings import Settings
-from serving.access.limits import Limiter
-from serving.api.news import News
-from serving.api.sse import Places
-from serving.background.hosts import erase
-from serving.composition import Adapters, build_stores, directory, open_adapters
-from serving.erasure.receipts import Receipt, Target
+from serving.api.notifier import JournalNotifier
+from serving.api.sse import StreamSlots
+from serving.auth.rate_limits import RateLimiter
+from serving.composition import Adapters, build_directory, build_stores, open_adapters
+from serving.erasure.receipts import ErasureReceipt, ErasureTarget
+from serving.workers.hosts import erase
 
-_NOBODY = "healthz?"  # no person or project can be called so
+_PROBE_UID = "healthz?"  # Not a valid ID, so it matches nobody.
 
 
 class Replica:
-    """One replica's adapters, its twins' directory, and news of the journal."""
+    """The state of one API process: its adapters, twin directory, rate limiter and notifier."""
 
     def __init__(self, settings: Settings, adapters: Adapters) -> None:
         self.settings, self.adapters = settings, adapters
-        self.directory: Directory = directory(adapters)
-        self.feedback = Feedback(adapters.postgres)
+        self.directory: Directory = build_directory(adapters)
+        self.feedback = FeedbackStore(adapters.postgres)
         self.stores = Stores(settings, build_stores)
-        probe = partial(self.stores.recall.everything, _NOBODY)
-        self.probe_memories = probe if settings.mem0_api_key is None else Kept(probe, settings.mem0.probed_s)
-        self.listeners = Places(settings.serve.requests // 2)  # the rest stays for whoever asks something
-        self.limiter = Limiter(settings.limits, Quotas(adapters.streams))
-        self.news = News()
-        self._listening = asyncio.create_task(self.news.spread(adapters.journal.listen()))
-        self._reading = ThreadPoolExecutor(1, "reading")  # more threads would only take the loop's turns
+        probe = partial(self.stores.recall.list_memories, _PROBE_UID)
+        self.probe_memories = probe if settings.mem0_api_key is None else CachedCall(probe, settings.mem0.probed_s)
+        self.stream_slots = StreamSlots(settings.serve.requests // 2)  # Half is reserved for requests.
+        self.limiter = RateLimiter(settings.limits, Quotas(adapters.streams))
+        self.notifier = JournalNotifier()
+        self._notifier_task = asyncio.create_task(self.notifier.dispatch(adapters.journal.listen()))
+        self._executor = ThreadPoolExecutor(1, "chat-drafts")  # More threads would compete for the GIL.
 
     @classmethod
     async def open(cls, settings: Settings) -> "Replica":
+        """Connect to the stores and return a replica that is ready to serve."""
         return cls(settings, await open_adapters(settings))
 
     @property
     def parser(self) -> QuestionParser:
+        """The question parser: LLM-backed if an LLM is configured, otherwise offline."""
         return build_parser(self.adapters.model_for("parse"))
 
     def twin(self, person: str) -> TwinHandle:
+        """Return a handle to the twin of the person with this UID."""
         return self.directory.twin(person)
 
-    async def drafts(self, turn: Turn) -> list[Draft]:
-        """What a message leaves in the journal. It is read beside the loop: others' tokens flow on meanwhile."""
-        return await asyncio.get_running_loop().run_in_executor(self._reading, chat_drafts, turn)
+    async def build_chat_drafts(self, turn: ChatTurnInput) -> list[Draft]:
+        """Build a chat turn's journal events in a thread, so that other streams keep flowing."""
+        return await asyncio.get_running_loop().run_in_executor(self._executor, build_chat_drafts, turn)
 
-    async def erase(self, target: Target) -> Receipt:
+    async def erase(self, target: ErasureTarget) -> ErasureReceipt:
+        """Erase the target from every store and return the receipt."""
         return await erase(self.settings, target)
 
     async def close(self) -> None:
-        self._listening.cancel()
-        self._reading.shutdown(wait=False)
+        """Stop background work and close the connections."""
+        self._notifier_task.cancel()
+        self._executor.shutdown(wait=False)
         await self.adapters.close()
 
 
-async def the_replica(request: HTTPConnection) -> Replica:
-    """The replica that serves this request, for FastAPI's `Depends`, which sends what is not async to a thread."""
+async def get_replica(request: HTTPConnection) -> Replica:
+    """Return the replica serving this request. Async, so that FastAPI does not use a thread."""
     replica = request.app.state.replica
     assert isinstance(replica, Replica)
     return replica
+
+
+ReplicaDep = Annotated[Replica, Depends(get_replica)]
+Uid = Annotated[str, Path(pattern=UID_PATTERN, description="Up to 64 of a-z, 0-9, _ and -.", examples=["ana"])]
+
+
+async def require_member(replica: Replica, person: str, project: str) -> None:
+    """Check that a person is a member of a project.
+
+    Raises:
+        RequestError: The project does not exist (404), or the person is not a member (403).
+    """
+    if person not in (await replica.adapters.registry.get_project(project)).members:
+        raise RequestError(f"{person} is not a member of {project}", 403, f"Add them: PUT /projects/{project}.")

@@ -1,7 +1,7 @@
-"""ASGI middleware before the API: allowed hosts, limits on bodies, and the answer while no replica is up.
+"""ASGI middleware that checks hosts and origins, limits request bodies and reports outages.
 
-It stands around Ray Serve's own HTTP proxy (`around_the_proxy`), where a request takes no place in the house yet; and
-around the app, for a Ray whose proxies were started without it. The first one that a request meets does the work.
+It wraps Ray Serve's HTTP proxy, so that a slow or oversized request never occupies a replica. It also wraps the
+application, for proxies that were started without it. Only the first instance that sees a request checks it.
 """
 
 import asyncio
@@ -14,181 +14,199 @@ from starlette.middleware import Middleware
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from parley.errors import RequestError
-from parley.settings import Serve, Settings, load_settings
-from serving.access.headers import SecurityHeaders, cors
-from serving.access.sign_in import SignIn
-from serving.api.bodies import Body, InMemory, OnDisk
-from serving.api.problems import refuse, unavailable
+from parley.settings import ServeSettings, Settings, load_settings
+from serving.api.bodies import BodyBuffer, DiskBuffer, MemoryBuffer
+from serving.api.headers import SecurityHeadersMiddleware, build_cors_middleware
+from serving.api.problems import build_error_response, build_unavailable_response
+from serving.auth.authentication import AuthenticationMiddleware
 
 _MB = 1024 * 1024
-_BODY_MB = 2  # the largest room there can be, with every letter escaped
-_FULL_BODIES = 200  # that are held in memory at once, of all who ask together
-_FULL_UPLOADS = 2  # that lie on the disk at once
-_SLOWEST = 10_000  # bytes a second: whoever sends fewer only keeps a place
-_SAFE = ("GET", "HEAD", "OPTIONS")
-_THIS_MACHINE = ("localhost", "127.0.0.1", "::1")
-_EVERY_ADDRESS = ("0.0.0.0", "::")
-_WITH_FILES = re.compile("/upload|/people/[^/]+/import")
-_PASSED = "parley.gate"
+_MAX_BODY_MB = 2  # Fits the largest room request with every character escaped.
+_MAX_BUFFERED_BODIES = 200  # Of maximum size, in memory, across all clients.
+_MAX_BUFFERED_UPLOADS = 2  # Of maximum size, on disk.
+_MIN_BYTES_PER_S = 10_000
+_SAFE_METHODS = ("GET", "HEAD", "OPTIONS")
+_LOOPBACK_HOSTS = ("localhost", "127.0.0.1", "::1")
+_WILDCARD_ADDRESSES = ("0.0.0.0", "::")
+_UPLOAD_PATHS = re.compile("/upload|/people/[^/]+/import")
+_CHECKED_KEY = "parley.gate"
 
-ARRIVING = "arriving"
-"""The folder, in the state folder, of uploads that are on their way."""
+UPLOAD_BUFFER_DIR = "arriving"
+"""The subfolder of the state folder that holds uploads in progress."""
 
 
-def around_the_proxy() -> list[Middleware]:
-    """What each of Serve's proxies asks for when it starts: RAY_SERVE_HTTP_PROXY_CALLBACK_IMPORT_PATH names it."""
+def build_proxy_middleware() -> list[Middleware]:
+    """Return the middleware for Serve's proxy. RAY_SERVE_HTTP_PROXY_CALLBACK_IMPORT_PATH names this."""
     settings = load_settings()
-    return before_the_door(settings, on_disk=settings.shares_folder)[::-1]  # Serve puts each around those before it
+    return build_middleware(settings, on_disk=settings.shares_folder)[::-1]  # Serve wraps in reverse order.
 
 
-def before_the_door(settings: Settings, *, on_disk: bool = True) -> list[Middleware]:
-    """All that a request passes before it is routed, the outermost first."""
-    gate = Middleware(Gate, settings.serve, settings.folder / ARRIVING if on_disk else None)
-    return [Middleware(SecurityHeaders), *cors(settings.serve), Middleware(SignIn, settings), gate]
+def build_middleware(settings: Settings, *, on_disk: bool = True) -> list[Middleware]:
+    """Return the middleware that runs before routing, outermost first.
+
+    Args:
+        on_disk: Buffer uploads on disk. This requires that the replicas share the state folder.
+    """
+    gate = Middleware(GateMiddleware, settings.serve, settings.folder / UPLOAD_BUFFER_DIR if on_disk else None)
+    return [
+        Middleware(SecurityHeadersMiddleware),
+        *build_cors_middleware(settings.serve),
+        Middleware(AuthenticationMiddleware, settings),
+        gate,
+    ]
 
 
-class Gate:
-    """ASGI middleware. Uploads lie in `folder` until they are dealt with, however large: memory holds none of them.
+class GateMiddleware:
+    """Rejects foreign hosts and origins, and buffers each body before the application sees it.
 
-    Without a folder, where the replica may be on another machine, they pass through memory and have to be smaller.
-    `silence_s` is how long the next piece of a body may take.
+    Args:
+        folder: Where uploads are buffered. None buffers them in memory with a lower size limit, for replicas that may
+            run on another machine.
+        idle_timeout_s: How long to wait for the next chunk of a body.
     """
 
-    def __init__(self, app: ASGIApp, settings: Serve, folder: Path | None, silence_s: float = 30.0) -> None:
+    def __init__(
+        self, app: ASGIApp, settings: ServeSettings, folder: Path | None, idle_timeout_s: float = 30.0
+    ) -> None:
         self._app, self._folder = app, folder
-        self._callers = Callers(settings)
+        self._origin_policy = OriginPolicy(settings)
         self._file_mb, self._archive_mb = settings.max_upload_mb, settings.max_archive_mb
         if folder is None:
-            self._archive_mb = min(self._archive_mb, _FULL_BODIES * _BODY_MB // _FULL_UPLOADS)
-        self._silence_s = silence_s
-        # bytes that may still come
-        self._room: dict[type[Body], int] = {
-            InMemory: _FULL_BODIES * _BODY_MB * _MB,
-            OnDisk: _FULL_UPLOADS * self._archive_mb * _MB,
+            self._archive_mb = min(self._archive_mb, _MAX_BUFFERED_BODIES * _MAX_BODY_MB // _MAX_BUFFERED_UPLOADS)
+        self._idle_timeout_s = idle_timeout_s
+        self._free_bytes: dict[type[BodyBuffer], int] = {
+            MemoryBuffer: _MAX_BUFFERED_BODIES * _MAX_BODY_MB * _MB,
+            DiskBuffer: _MAX_BUFFERED_UPLOADS * self._archive_mb * _MB,
         }
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        if scope["type"] == "lifespan" or _PASSED in scope:
+        """Check and buffer the request, pass it on, then release its buffer."""
+        if scope["type"] == "lifespan" or _CHECKED_KEY in scope:
             await self._app(scope, receive, send)
             return
-        scope[_PASSED] = True
-        bodies: list[Body] = []
+        scope[_CHECKED_KEY] = True
+        bodies: list[BodyBuffer] = []
         try:
-            await self._answered(scope, receive, send, bodies)
+            await self._handle(scope, receive, send, bodies)
         finally:
             for body in bodies:
-                self._room[type(body)] += body.size
+                self._free_bytes[type(body)] += body.size
                 body.close()
 
-    async def _answered(self, scope: Scope, receive: Receive, send: Send, bodies: list[Body]) -> None:
-        """`bodies` gets what the request holds until it is answered."""
+    async def _handle(self, scope: Scope, receive: Receive, send: Send, bodies: list[BodyBuffer]) -> None:
+        """Handle one request, adding its buffer to `bodies` for the caller to release."""
         headers = {name.decode("latin-1"): value.decode("latin-1") for name, value in scope["headers"]}
         try:
-            self._callers.check(scope.get("method", "WS"), headers)
+            self._origin_policy.check(scope.get("method", "WS"), headers)
             if scope["type"] == "http" and ("content-length" in headers or "transfer-encoding" in headers):
-                is_upload = _WITH_FILES.fullmatch(scope["path"])
-                bodies.append(body := OnDisk(self._folder) if is_upload and self._folder else InMemory())
-                most_mb = self._archive_mb if is_upload else _BODY_MB
-                if await self._arrived(body, receive, int(headers.get("content-length", 0)), most_mb):
-                    receive = await body.again(scope, receive)
-        except RequestError as refusal:
+                is_upload = _UPLOAD_PATHS.fullmatch(scope["path"])
+                bodies.append(body := DiskBuffer(self._folder) if is_upload and self._folder else MemoryBuffer())
+                max_mb = self._archive_mb if is_upload else _MAX_BODY_MB
+                if await self._receive_body(body, receive, int(headers.get("content-length", 0)), max_mb):
+                    receive = await body.replay(scope, receive)
+        except RequestError as error:
             # The server would go on reading, and dropping, a body that may never end.
-            endless = "transfer-encoding" in headers or refusal.status == 408
-            await refuse(refusal, scope, {"Connection": "close"} if endless else None)(scope, receive, send)
+            endless = "transfer-encoding" in headers or error.status == 408
+            await build_error_response(error, scope, {"Connection": "close"} if endless else None)(scope, receive, send)
             return
         if scope["type"] == "websocket":
             await self._app(scope, receive, send)
             return
-        answer = _Answer(send)
-        await self._app(scope, receive, answer)
-        if not answer.begun:
-            await unavailable()(scope, receive, send)
+        response = _ResponseFilter(send)
+        await self._app(scope, receive, response)
+        if not response.started:
+            await build_unavailable_response()(scope, receive, send)
 
-    async def _arrived(self, body: Body, receive: Receive, announced: int, most_mb: int) -> bool:
-        """Take the whole body in: whoever does not send theirs takes no place from those who did. False: they left.
+    async def _receive_body(self, body: BodyBuffer, receive: Receive, content_length: int, max_mb: int) -> bool:
+        """Buffer the whole body. Return False if the client disconnected.
 
-        Raises RequestError 413, without waiting for the rest, 408, and 503 while too much comes at once.
+        Raises:
+            RequestError: The body is too large (413) or too slow (408), or the buffers are full (503).
         """
         more, clock = True, asyncio.get_running_loop().time
-        began = clock()
-        while more and max(body.size, announced) <= most_mb * _MB:
+        started = clock()
+        while more and max(body.size, content_length) <= max_mb * _MB:
             try:
-                async with asyncio.timeout(self._silence_s + min(0, body.size / _SLOWEST - (clock() - began))):
+                async with asyncio.timeout(
+                    self._idle_timeout_s + min(0, body.size / _MIN_BYTES_PER_S - (clock() - started))
+                ):
                     message = await receive()
             except TimeoutError as cause:
-                raise RequestError("The rest of the request did not come.", 408, "Send it again as a whole.") from cause
+                raise RequestError("The request body timed out.", 408, "Send the request again.") from cause
             if message["type"] == "http.disconnect":
                 return False
-            piece = message.get("body", b"")
-            if len(piece) > self._room[type(body)]:
-                raise RequestError("More is being sent here than can be held.", 503, "Send it again in a moment.")
-            self._room[type(body)] -= len(piece)
-            await body.take(piece)
+            chunk = message.get("body", b"")
+            if len(chunk) > self._free_bytes[type(body)]:
+                raise RequestError("The server's request buffer is full.", 503, "Send it again in a moment.")
+            self._free_bytes[type(body)] -= len(chunk)
+            await body.append(chunk)
             more = message.get("more_body", False)
-        if max(body.size, announced) > most_mb * _MB:
-            advice = (
-                f"Send less at once; a file for /upload may have {self._file_mb} MB, without the pictures in a zip."
-            )
-            raise RequestError(f"More than {most_mb} MB came at once.", 413, advice)
+        if max(body.size, content_length) > max_mb * _MB:
+            advice = f"Send less at once. Each uploaded file may have {self._file_mb} MB, excluding images in a zip."
+            raise RequestError(f"The request body exceeds {max_mb} MB.", 413, advice)
         return True
 
 
-class _Answer:
-    """Sends on what the app says. An error that is no JSON is Serve's own: there was no app to answer."""
+class _ResponseFilter:
+    """Forwards a response unless it is a non-JSON error, which Serve sends when no replica is up."""
 
     def __init__(self, send: Send) -> None:
         self._send = send
-        self.begun = False
+        self.started = False
 
     async def __call__(self, message: Message) -> None:
         if message["type"] == "http.response.start":
-            kind = dict(message.get("headers", ())).get(b"content-type", b"")
-            self.begun = message["status"] < 400 or b"json" in kind
-        if self.begun:
+            content_type = dict(message.get("headers", ())).get(b"content-type", b"")
+            self.started = message["status"] < 400 or b"json" in content_type
+        if self.started:
             await self._send(message)
 
 
-class Callers:
-    """Tells programs and our own pages from pages of others, which a browser lets ask whatever it can reach."""
+class OriginPolicy:
+    """Protects against DNS rebinding and cross-site requests from browsers."""
 
-    def __init__(self, settings: Serve) -> None:
+    def __init__(self, settings: ServeSettings) -> None:
         self._listed = set(settings.hosts.lower().split(",")) - {""}
-        self._names = {*_THIS_MACHINE, settings.host.lower(), *map(_name, self._listed)}
+        self._names = {*_LOOPBACK_HOSTS, settings.host.lower(), *map(_strip_port, self._listed)}
         self._origins = set(settings.cors_origins.lower().split(",")) - {""}
-        self._any_address = settings.host in _EVERY_ADDRESS
+        self._any_address = settings.host in _WILDCARD_ADDRESSES
 
     def check(self, method: str, headers: Mapping[str, str]) -> None:
-        """Raises RequestError 403. A foreign Host is a name that somebody else pointed at us (DNS rebinding)."""
+        """Check a request's Host and Origin. `headers` has lower-case names.
+
+        Raises:
+            RequestError: The host or the origin is not allowed (403).
+        """
         host = headers.get("host", "").lower()
-        if not self._ours(_name(host)):
+        if not self._is_allowed_host(_strip_port(host)):
             raise RequestError(
-                f"Nobody answers to the host {host!r} here.",
+                f"The host {host!r} is not allowed.",
                 403,
-                "Ask 127.0.0.1 or localhost, or add the name to PARLEY_SERVE__HOSTS.",
+                "Use 127.0.0.1 or localhost, or add the name to PARLEY_SERVE__HOSTS.",
             )
         origin = headers.get("origin")
         if origin is None:
-            foreign = method not in _SAFE and headers.get("sec-fetch-site") == "cross-site"
+            foreign = method not in _SAFE_METHODS and headers.get("sec-fetch-site") == "cross-site"
         else:
             foreign = origin.lower().partition("://")[2] not in {host, *self._listed}
         if foreign and origin not in self._origins:
             raise RequestError(
-                f"Pages of {origin or 'another site'} may not ask here.",
+                f"Cross-origin requests from {origin or 'another site'} are not allowed.",
                 403,
-                "Add your page to PARLEY_SERVE__CORS_ORIGINS; if it is this house, to PARLEY_SERVE__HOSTS.",
+                "Add the origin to PARLEY_SERVE__CORS_ORIGINS or, if it is this server, to PARLEY_SERVE__HOSTS.",
             )
 
-    def _ours(self, name: str) -> bool:
-        """Addresses cannot be pointed elsewhere: where we are bound to all of them, any will do."""
-        return name in self._names or (self._any_address and _is_address(name))
+    def _is_allowed_host(self, name: str) -> bool:
+        """Check a host name. An IP address cannot be rebound, so a wildcard bind allows any."""
+        return name in self._names or (self._any_address and _is_ip_address(name))
 
 
-def _name(host: str) -> str:
-    """Without its port: `[::1]:8000` -> `::1`."""
+def _strip_port(host: str) -> str:
+    """Remove the port and brackets: `[::1]:8000` becomes `::1`."""
     return host[1:].partition("]")[0] if host.startswith("[") else host.partition(":")[0]
 
 
-def _is_address(name: str) -> bool:
+def _is_ip_address(name: str) -> bool:
     try:
         ip_address(name)
     except ValueError:

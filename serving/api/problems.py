@@ -1,4 +1,4 @@
-"""How errors leave the house, and how /openapi.json tells them: problem+json with a code, and what to do about it."""
+"""Error responses as problem+json (RFC 9457), and their description in OpenAPI."""
 
 import logging
 from collections.abc import Iterator, Mapping
@@ -16,12 +16,13 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 from starlette.websockets import WebSocketClose
 
 from parley.errors import ErrorCode, RequestError, TwinError
-from serving.access.described import describe_access
-from serving.api.unavailable import PROBLEM_JSON, UNAVAILABLE
+from serving.auth.policy import describe_access
+
+PROBLEM_JSON = "application/problem+json"
 
 log = logging.getLogger(__name__)
 
-STATUS: dict[ErrorCode, int] = {
+STATUS_BY_CODE: dict[ErrorCode, int] = {
     ErrorCode.INGESTION_ERROR: 422,
     ErrorCode.NER_ERROR: 502,
     ErrorCode.RETRIEVAL_ERROR: 503,
@@ -29,17 +30,17 @@ STATUS: dict[ErrorCode, int] = {
     ErrorCode.VOTE_ERROR: 409,
     ErrorCode.SYNC_ERROR: 503,
 }
-"""The one table from the house's codes to HTTP."""
 
 
-ERROR_CODE = "parley.error"
-"""Where in the ASGI scope the code stands that a request was answered with."""
+ERROR_CODE_KEY = "parley.error"
+"""The ASGI scope key under which a response's error code is left for the metrics."""
 
 
 class Problem(BaseModel):
-    """RFC 9457. `code` is one of the house's six; REQUEST_ERROR or a more exact one when the request was wrong.
+    """An error, as specified by RFC 9457.
 
-    UNAVAILABLE: nobody could look at it; INTERNAL: something of ours is broken.
+    `code` is REQUEST_ERROR, or a more specific code, for an invalid request; UNAVAILABLE if no replica could answer;
+    INTERNAL for a bug; otherwise it names the subsystem that failed. `what_to_do` suggests a remedy.
     """
 
     type: str = "about:blank"
@@ -50,148 +51,162 @@ class Problem(BaseModel):
     what_to_do: str = ""
 
     @classmethod
-    def of(cls, error: RequestError | TwinError) -> Self:
-        """Also for where no status line can tell it: in a stream, on a socket, as a tool's result."""
+    def from_error(cls, error: RequestError | TwinError) -> Self:
+        """Convert an exception, for an HTTP response, a stream, a WebSocket or an MCP tool result."""
         if isinstance(error, RequestError):
             status, advice = error.status, error.what_to_do
         else:
-            status = STATUS[error.code]
+            status = STATUS_BY_CODE[error.code]
             advice = "Try again in a moment." if error.retryable else "See the server's log for the cause."
         code = getattr(error, "code", "REQUEST_ERROR")
         return cls(title=HTTPStatus(status).phrase, status=status, detail=str(error), code=code, what_to_do=advice)
 
     @property
-    def as_openai(self) -> dict[str, str | None]:
+    def openai_error(self) -> dict[str, str | None]:
+        """The same error in the format of OpenAI's API."""
         kind = "server_error" if self.status >= 500 else "invalid_request_error"
         return {"message": f"{self.detail} {self.what_to_do}".strip(), "type": kind, "param": None, "code": self.code}
 
 
 class _ProblemResponse(JSONResponse):
-    """Under /v1 it has one more member, `error`: that is where OpenAI's clients look."""
+    """A problem+json response. Under /v1 it also has `error`, where OpenAI's clients look."""
 
     media_type = PROBLEM_JSON
 
-    def __init__(self, told: Problem) -> None:
-        super().__init__(told.model_dump(), told.status, {"Retry-After": "1"} if told.status == 503 else None)
-        self._told = told
+    def __init__(self, details: Problem) -> None:
+        super().__init__(details.model_dump(), details.status, {"Retry-After": "1"} if details.status == 503 else None)
+        self._problem = details
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        scope[ERROR_CODE] = str(self._told.code)
+        scope[ERROR_CODE_KEY] = str(self._problem.code)
         if scope["path"].startswith("/v1/"):
-            self.body = self.render(self._told.model_dump() | {"error": self._told.as_openai})
+            self.body = self.render(self._problem.model_dump() | {"error": self._problem.openai_error})
             self.headers["content-length"] = str(len(self.body))
         await super().__call__(scope, receive, send)
 
 
-def invalid(
-    error: ValidationError | RequestValidationError, advice: str = "Mend the named fields; /docs shows every shape."
+def convert_validation_error(
+    error: ValidationError | RequestValidationError, advice: str = "Correct these fields. See /docs for the schemas."
 ) -> RequestError:
-    """Names the fields that are wrong, never what was in them."""
+    """Build a 422 error that names the invalid fields without echoing their values."""
     lines = [f"{'.'.join(map(str, item['loc'])) or 'body'}: {item['msg']}" for item in error.errors()]
     return RequestError("; ".join(lines), 422, advice)
 
 
-def unavailable() -> JSONResponse:
-    """What is said while no replica can answer."""
-    return _ProblemResponse(Problem(**UNAVAILABLE))
+def build_unavailable_response() -> JSONResponse:
+    """Build the 503 response that is sent while no replica is up."""
+    return _ProblemResponse(
+        Problem(
+            type="about:blank",
+            title="Service Unavailable",
+            status=503,
+            detail="The server is starting, or is restarting one of its processes.",
+            code="UNAVAILABLE",
+            what_to_do="Try again in a moment.",
+        )
+    )
 
 
-def problem(status: int, detail: str, code: str, what_to_do: str = "") -> JSONResponse:
+def _build_response(status: int, detail: str, code: str, what_to_do: str = "") -> JSONResponse:
     body = Problem(title=HTTPStatus(status).phrase, status=status, detail=detail, code=code, what_to_do=what_to_do)
     return _ProblemResponse(body)
 
 
-def refuse(error: RequestError, scope: Scope, headers: Mapping[str, str] | None = None) -> ASGIApp:
-    """Build the response to a wrong request, or to a WebSocket's handshake.
+def build_error_response(error: RequestError, scope: Scope, headers: Mapping[str, str] | None = None) -> ASGIApp:
+    """Build the response that rejects a request or a WebSocket handshake.
 
     An ASGI server without the denial response extension can only close the socket, which the client sees as 403.
     """
     if scope["type"] == "websocket" and "websocket.http.response" not in scope.get("extensions", {}):
         return WebSocketClose(WS_1008_POLICY_VIOLATION, HTTPStatus(error.status).phrase)
-    answer = _ProblemResponse(Problem.of(error))
-    answer.headers.update(headers or getattr(error, "headers", {}))
-    return answer
+    response = _ProblemResponse(Problem.from_error(error))
+    response.headers.update(headers or getattr(error, "headers", {}))
+    return response
 
 
-async def _request_error(request: Request, error: Exception) -> Any:
+async def _handle_request_error(request: Request, error: Exception) -> Any:
     assert isinstance(error, RequestError)
-    return refuse(error, request.scope)
+    return build_error_response(error, request.scope)
 
 
-async def _twin_error(_: Request, error: Exception) -> JSONResponse:
+async def _handle_twin_error(_: Request, error: Exception) -> JSONResponse:
     assert isinstance(error, TwinError)
     log.warning("request failed", extra={"code": error.code, "error": error})
-    return _ProblemResponse(Problem.of(error))
+    return _ProblemResponse(Problem.from_error(error))
 
 
-async def _invalid(_: Request, error: Exception) -> JSONResponse:
+async def _handle_validation_error(_: Request, error: Exception) -> JSONResponse:
     assert isinstance(error, RequestValidationError)
-    return _ProblemResponse(Problem.of(invalid(error)))
+    return _ProblemResponse(Problem.from_error(convert_validation_error(error)))
 
 
-async def _http(request: Request, error: Exception) -> JSONResponse:
+async def _handle_http_error(request: Request, error: Exception) -> JSONResponse:
     assert isinstance(error, HTTPException)
-    answer = problem(error.status_code, str(error.detail), "REQUEST_ERROR", "See /docs for the routes there are.")
+    response = _build_response(
+        error.status_code, str(error.detail), "REQUEST_ERROR", "See /docs for the available routes."
+    )
     if error.status_code == HTTPStatus.METHOD_NOT_ALLOWED:
-        answer.headers["Allow"] = ", ".join(_methods(request))
-    return answer
+        response.headers["Allow"] = ", ".join(_list_allowed_methods(request))
+    return response
 
 
-def _methods(request: Request) -> Iterator[str]:
-    """Those its path is there for. Starlette names only the first matching route's."""
+def _list_allowed_methods(request: Request) -> Iterator[str]:
+    """Yield every method of the request's path. Starlette reports only the first route's."""
     for method in ("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE"):
-        asked = {**request.scope, "method": method}
-        if any(route.matches(asked)[0] is Match.FULL for route in request.app.routes):
+        scope = {**request.scope, "method": method}
+        if any(route.matches(scope)[0] is Match.FULL for route in request.app.routes):
             yield method
 
 
-async def _unexpected(_: Request, _error: Exception) -> JSONResponse:
-    return problem(500, "Something of ours is broken; it is in the log.", "INTERNAL", "Try again; tell us if it stays.")
+async def _handle_unexpected_error(_: Request, _error: Exception) -> JSONResponse:
+    return _build_response(
+        500, "An internal error occurred and was logged.", "INTERNAL", "Try again. If it persists, report it."
+    )
 
 
-def install(app: FastAPI) -> None:
-    """Every error of this app leaves as problem+json."""
-    app.add_exception_handler(RequestError, _request_error)
-    app.add_exception_handler(TwinError, _twin_error)
-    app.add_exception_handler(RequestValidationError, _invalid)
-    app.add_exception_handler(HTTPException, _http)
-    app.add_exception_handler(Exception, _unexpected)
+def install_handlers(app: FastAPI) -> None:
+    """Register exception handlers that send every error as problem+json."""
+    app.add_exception_handler(RequestError, _handle_request_error)
+    app.add_exception_handler(TwinError, _handle_twin_error)
+    app.add_exception_handler(RequestValidationError, _handle_validation_error)
+    app.add_exception_handler(HTTPException, _handle_http_error)
+    app.add_exception_handler(Exception, _handle_unexpected_error)
 
 
-_ANYWHERE = (403, 500, 503)
-_WITH_A_BODY = (400, 408, 413, 422)
+_COMMON_STATUSES = (403, 500, 503)
+_BODY_STATUSES = (400, 408, 413, 422)
 
 
-class DescribedApp(FastAPI):
-    """Tells errors as they leave: those any request may meet, and those a route names in its `responses`."""
+class ParleyApp(FastAPI):
+    """A FastAPI application that documents its access rules and errors in OpenAPI."""
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        """Starlette raises an unexpected error on, and the server would log its message, which may quote somebody."""
+        """Handle a request. Keep exception messages, which may quote a user, from the ASGI server's log."""
         try:
             await super().__call__(scope, receive, send)
         except Exception as error:
             if scope["type"] == "lifespan":
                 raise
-            log.error("unexpected", exc_info=error)
+            log.error("unexpected error", exc_info=error)
             raise RuntimeError(f"{type(error).__name__}: see parley.log") from None
 
     @override
     def openapi(self) -> dict[str, Any]:
-        document = super().openapi()  # made anew when routes were added, as Serve does
+        document = super().openapi()  # Regenerated after routes are added, as Serve does.
         describe_access(document)
-        _describe(document)
+        _describe_errors(document)
         return document
 
 
-def _describe(document: dict[str, Any]) -> None:
-    """Twice is as good as once."""
+def _describe_errors(document: dict[str, Any]) -> None:
+    """Add the error responses to an OpenAPI document, in place. Idempotent."""
     schemas = document["components"]["schemas"]
     schemas["Problem"] = Problem.model_json_schema()
-    for invalid in ("HTTPValidationError", "ValidationError"):  # FastAPI's own shape, which never leaves
-        schemas.pop(invalid, None)
-    told = {PROBLEM_JSON: {"schema": {"$ref": "#/components/schemas/Problem"}}}
+    for name in ("HTTPValidationError", "ValidationError"):  # FastAPI's own format is never sent.
+        schemas.pop(name, None)
+    content = {PROBLEM_JSON: {"schema": {"$ref": "#/components/schemas/Problem"}}}
     for operation in (each for path in document["paths"].values() for each in path.values()):
-        answers = operation["responses"]
-        statuses = {*map(int, answers), *_ANYWHERE, *(_WITH_A_BODY if "requestBody" in operation else ())}
-        for status in sorted(each for each in statuses if each >= 400):
-            answers[str(status)] = {"description": HTTPStatus(status).phrase, "content": told}
+        responses = operation["responses"]
+        statuses = {*map(int, responses), *_COMMON_STATUSES, *(_BODY_STATUSES if "requestBody" in operation else ())}
+        for status in sorted(code for code in statuses if code >= 400):
+            responses[str(status)] = {"description": HTTPStatus(status).phrase, "content": content}

@@ -1,4 +1,4 @@
-"""Server-sent events: how a stream of values is written on the wire, and how many may listen for long."""
+"""Server-sent events with heartbeats, and a limit on open streams."""
 
 import asyncio
 import json
@@ -14,15 +14,16 @@ from parley.errors import RequestError
 
 
 @dataclass(frozen=True)
-class Event:
-    """`data` is written as JSON, unless it is text already."""
+class StreamEvent:
+    """One server-sent event. `data` is sent as JSON unless it is a string."""
 
     kind: str | None
     data: object
     id: str | None = None
 
     @property
-    def wire(self) -> bytes:
+    def wire_format(self) -> bytes:
+        """The event encoded as `text/event-stream`."""
         data = self.data if isinstance(self.data, str) else json.dumps(self.data, ensure_ascii=False)
         return format_sse_event(data_str=data, event=self.kind, id=self.id)
 
@@ -30,34 +31,34 @@ class Event:
 HEARTBEAT_S = 15.0
 
 
-async def _wires(events: AsyncGenerator[Event]) -> AsyncGenerator[bytes]:
-    """Events as they come; in a long silence a comment, so that neither side takes the other for gone."""
+async def _encode_with_heartbeats(events: AsyncGenerator[StreamEvent]) -> AsyncGenerator[bytes]:
+    """Encode events, sending a comment during long pauses to keep the connection open."""
     async with aclosing(events):
-        coming = asyncio.ensure_future(anext(events, None))
+        next_event = asyncio.ensure_future(anext(events, None))
         try:
             while True:
-                await asyncio.wait({coming}, timeout=HEARTBEAT_S)
-                if not coming.done():
+                await asyncio.wait({next_event}, timeout=HEARTBEAT_S)
+                if not next_event.done():
                     yield format_sse_event(comment="still here")
                     continue
-                if (event := coming.result()) is None:
+                if (event := next_event.result()) is None:
                     return
-                yield event.wire
-                coming = asyncio.ensure_future(anext(events, None))
+                yield event.wire_format
+                next_event = asyncio.ensure_future(anext(events, None))
         finally:
-            coming.cancel()
-            await asyncio.wait({coming})
+            next_event.cancel()
+            await asyncio.wait({next_event})
 
 
-class Places:
-    """So many at a time. Whoever comes when all are taken is told so, not kept waiting."""
+class StreamSlots:
+    """A context manager that limits open streams. When full it raises a 503 instead of waiting."""
 
-    def __init__(self, most: int) -> None:
-        self._free = most
+    def __init__(self, capacity: int) -> None:
+        self._free = capacity
 
     def __enter__(self) -> None:
         if not self._free:
-            raise RequestError("Too many listen already.", 503, "Ask GET /rooms/{id} now and then, or come back later.")
+            raise RequestError("Too many streams are open.", 503, "Poll GET /rooms/{id}, or try again later.")
         self._free -= 1
 
     def __exit__(self, *_: object) -> None:
@@ -65,14 +66,17 @@ class Places:
 
 
 class EventStream(StreamingResponse):
-    """`place` is taken before the first byte and left with the last, or when the listener goes."""
+    """A response of server-sent events."""
 
     media_type = "text/event-stream"
 
-    def __init__(self, events: AsyncGenerator[Event], place: AbstractContextManager[None] | None = None) -> None:
-        super().__init__(_wires(events), headers={"Cache-Control": "no-store", "X-Accel-Buffering": "no"})
-        self._place = place or nullcontext()
+    def __init__(self, events: AsyncGenerator[StreamEvent], slot: AbstractContextManager[None] | None = None) -> None:
+        super().__init__(
+            _encode_with_heartbeats(events), headers={"Cache-Control": "no-store", "X-Accel-Buffering": "no"}
+        )
+        self._slot = slot or nullcontext()
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        with self._place:
+        """Send the events, holding the slot until the stream ends or the client disconnects."""
+        with self._slot:
             await super().__call__(scope, receive, send)

@@ -1,29 +1,32 @@
-"""Take a twin's proposal out of a room's events once the entries that it names may no longer be named. Pure."""
+"""Hides a twin's proposal in a room's events once its source entries may no longer be named."""
 
 import re
 from collections.abc import Sequence
 
-from negotiation.history import History
+from negotiation.history import RoomHistory
 from negotiation.publication import RoomPermissions
 from parley.ballots import Position
 from parley.disclosure import Permissions
 from parley.records import Episode, EpisodeKind
-from serving.erasure.payloads import objects, with_texts
+from serving.erasure.payloads import map_strings, walk_objects
 
 _ID_FIELDS = ("id", "option", "candidate", "candidates")
 _TEXT_FIELDS = {"label": 300, "text": 600, "explanation": None, "answers": None}
-"""The fields that can hold a label, and their longest length."""
+"""The fields that can hold a label, and their maximum length."""
 
 
 def withdraw_proposals(episodes: Sequence[Episode], permissions: RoomPermissions) -> Sequence[Episode]:
-    """Return the events with a placeholder for each withdrawn candidate. The charter and the current decision stay."""
-    if not any(each.payload.get("sources") for each in episodes):
+    """Return the events with a placeholder for each withdrawn candidate.
+
+    Candidates that a person supplied, and the current winner, are never withdrawn.
+    """
+    if not any(episode.payload.get("sources") for episode in episodes):
         return episodes
     withdrawn = _find_withdrawn(episodes, permissions)
     if not withdrawn:
         return episodes
     ids = {id: f"withdrawn-proposal-{number}" for number, id in enumerate(withdrawn, 1)}
-    candidates = (each for each in objects([one.payload for one in episodes]) if "id" in each and "label" in each)
+    candidates = (each for each in walk_objects([one.payload for one in episodes]) if "id" in each and "label" in each)
     labels = {each["label"]: each["label"] for each in candidates if each["id"] not in ids}  # they may contain another
     for number, spellings in enumerate(withdrawn.values(), 1):
         labels = dict.fromkeys(spellings, f"Withdrawn proposal {number}") | labels
@@ -35,8 +38,8 @@ def withdraw_proposals(episodes: Sequence[Episode], permissions: RoomPermissions
         return ids.get(text, text) if field in _ID_FIELDS else text
 
     def rewrite(episode: Episode) -> Episode:
-        payload = with_texts(episode.payload, replace)
-        for candidate in [each for each in objects(payload) if each.get("id") in ids.values()]:
+        payload = map_strings(episode.payload, replace)
+        for candidate in [each for each in walk_objects(payload) if each.get("id") in ids.values()]:
             candidate.pop("attributes", None)
         return episode.model_copy(update={"payload": payload})
 
@@ -45,14 +48,14 @@ def withdraw_proposals(episodes: Sequence[Episode], permissions: RoomPermissions
 
 def _find_withdrawn(episodes: Sequence[Episode], permissions: RoomPermissions) -> dict[str, set[str]]:
     """Return the labels, by ID, of the candidates that nobody who proposed them may name any more."""
-    history = History(episodes)
-    winner = history.ratified[-1].events["verdict"].payload["winner"] if history.ratified else None
-    given = [each.payload for each in episodes if each.kind in (EpisodeKind.CHARTER, EpisodeKind.SUBMISSION)]
-    kept, withdrawn = {each.get("id") for each in objects([winner, *given])}, dict[str, set[str]]()
-    for sheet in history.sheets:
-        for person, position in sheet.read(Position, "candidates:").items():
-            named = permissions.get(sheet.number, {}).get(person, Permissions()).named
-            unnamed = {each.candidate for each in position.sources if named.isdisjoint(each.evidence)}
+    history = RoomHistory(episodes)
+    winner = history.completed_rounds[-1].events["verdict"].payload["winner"] if history.completed_rounds else None
+    given = [episode.payload for episode in episodes if episode.kind in (EpisodeKind.CHARTER, EpisodeKind.SUBMISSION)]
+    kept, withdrawn = {each.get("id") for each in walk_objects([winner, *given])}, dict[str, set[str]]()
+    for record in history.rounds:
+        for person, position in record.read(Position, "candidates:").items():
+            named = permissions.get(record.number, {}).get(person, Permissions()).named
+            unnamed = {source.candidate for source in position.sources if named.isdisjoint(source.evidence)}
             for candidate in (each for proposed in position.candidates.values() for each in proposed):
                 if candidate.id in unnamed:
                     withdrawn.setdefault(candidate.id, set()).add(candidate.label)

@@ -1,1 +1,1 @@
-"""Erasure: the journal in one commit (`targets`), then every store that follows it (`eraser`). docs/operating.md."""
+"""Erasure: one transaction rewrites the journal, then the eraser updates every other store."""

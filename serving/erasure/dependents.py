@@ -1,112 +1,120 @@
-"""What was made of erased events goes with them: answers that quote them, summaries, reasons given in rooms."""
+"""Erases what derives from erased events: answers, summaries and reasons given in rooms."""
 
 from collections.abc import Collection, Sequence
 from copy import deepcopy
 
-from memory.erasure.rewrite import Rewrite
-from parley.identity import new_pseudonym, owner_of, twin_address
+from memory.erasure.rewrite import JournalRewrite
+from parley.identity import new_pseudonym, parse_owner, twin_address
 from parley.legacy.migration import read_statement
 from parley.records import Episode, EpisodeKind
-from serving.erasure.anonymity import Redaction
-from serving.erasure.payloads import Payload, event_of, objects, texts
+from serving.erasure.payloads import Payload, collect_strings, get_event_id, walk_objects
+from serving.erasure.redaction import RoomRedaction
 
 ERASED_ANSWER: Payload = {
-    "content": "(This answer rested on something that was erased.)",
+    "content": "(This answer was based on something that was erased.)",
     "evidence": [],
     "recorded": [],
 }
-"""An answer keeps its event: without one, its message would be answered again."""
+"""Replaces an answer's content. Without its event, the message would be answered again."""
 
 
-async def follow_citations(rewrite: Rewrite) -> None:
-    """Until no event cites one that is gone, or quotes what one says no longer."""
+async def erase_dependents(rewrite: JournalRewrite) -> None:
+    """Erase or rewrite events, transitively, until none cites erased events or quotes erased text."""
     followed: set[str] = set()
-    while fresh := {*rewrite.blanked, *rewrite.replaced} - followed:
-        followed |= fresh
+    while pending := {*rewrite.blanked, *rewrite.replaced} - followed:
+        followed |= pending
         is_shared = any(not stream.startswith("twin/") for stream in rewrite.touched)
-        twins = await rewrite.ids("every_twin") if is_shared else []  # also of those who have left the project
-        for episode in await rewrite.events(
-            "citing", ids=list(fresh), streams=[*twins, *(each for each in rewrite.touched if each.startswith("twin/"))]
+        twins = await rewrite.fetch_ids("every_twin") if is_shared else []  # Includes former members.
+        for episode in await rewrite.fetch_events(
+            "citing",
+            ids=list(pending),
+            streams=[*twins, *(each for each in rewrite.touched if each.startswith("twin/"))],
         ):
-            if (payload := _without_erased(episode, rewrite)) is None:
+            if (payload := _strip_erased(episode, rewrite)) is None:
                 await rewrite.blank([str(episode.id)])
             else:
                 await rewrite.replace(episode, payload)
 
 
-async def remove_erased_keys(rewrite: Rewrite, person: str) -> None:
+async def remove_erased_keys(rewrite: JournalRewrite, person: str) -> None:
     """Remove keys such as "allergy:peanut" from `supersedes` once no statement has them: they reveal erased values."""
     stream = twin_address(person)
-    superseding = await rewrite.events("superseding", stream=stream)
+    superseding = await rewrite.fetch_events("superseding", stream=stream)
     if not superseding:
         return
-    (timezone,) = await rewrite.ids("timezone_of", person=person)
-    statements = await rewrite.events("statements_of", stream=stream)
+    (timezone,) = await rewrite.fetch_ids("timezone_of", person=person)
+    statements = await rewrite.fetch_events("statements_of", stream=stream)
     keys = {read_statement(event.payload, timezone).value.key for event in statements}
     for event in superseding:
         payload = deepcopy(event.payload)
-        for statement in objects(payload):
+        for statement in walk_objects(payload):
             if "supersedes" in statement:
                 statement["supersedes"] = [key for key in statement["supersedes"] if key in keys]
         await rewrite.replace(event, payload)
 
 
-def _without_erased(episode: Episode, rewrite: Rewrite) -> Payload | None:
-    """None: nothing of it can stay."""
-    payload, gone = episode.payload, rewrite.blanked
+def _strip_erased(episode: Episode, rewrite: JournalRewrite) -> Payload | None:
+    """Return the payload without references to erased events, or None to erase all of it."""
+    payload, erased = episode.payload, rewrite.blanked
     match episode.kind:
         case EpisodeKind.CHAT_TURN:
-            is_stale = any(_is_lost(each, rewrite) for each in payload.get("evidence", ()))
+            is_stale = any(_is_stale_evidence(each, rewrite) for each in payload.get("evidence", ()))
             return payload | ERASED_ANSWER if is_stale else payload
         case EpisodeKind.RETRACTED:
-            ids = [id for id in payload["ids"] if id not in gone]
+            ids = [id for id in payload["ids"] if id not in erased]
             return payload | {"ids": ids} if ids or payload.get("left") or payload.get("silenced") else None
-        case EpisodeKind.CORRECTION:  # of several repetitions: those that stay, stay corrected
-            ids = [id for id in payload["evidence"] if id not in gone]
-            said = {id: each for id, each in payload.get("preferences", {}).items() if id in ids}
-            return payload | {"evidence": ids, "preferences": said} if ids else None
-        case EpisodeKind.SUMMARY:  # the night writes it again
+        case EpisodeKind.CORRECTION:  # The remaining repetitions stay corrected.
+            ids = [id for id in payload["evidence"] if id not in erased]
+            preferences = {id: each for id, each in payload.get("preferences", {}).items() if id in ids}
+            return payload | {"evidence": ids, "preferences": preferences} if ids else None
+        case EpisodeKind.SUMMARY:  # The nightly job regenerates it.
             return None
         case _:
-            return payload if gone.isdisjoint(map(event_of, texts(payload))) else None
+            return payload if erased.isdisjoint(map(get_event_id, collect_strings(payload))) else None
 
 
-def _is_lost(evidence: Payload, rewrite: Rewrite) -> bool:
-    id = event_of(evidence["id"])
-    now = rewrite.replaced.get(id)
-    return id in rewrite.blanked or (now is not None and not any(evidence["quote"] in t for t in texts(now.payload)))
+def _is_stale_evidence(evidence: Payload, rewrite: JournalRewrite) -> bool:
+    id = get_event_id(evidence["id"])
+    replacement = rewrite.replaced.get(id)
+    return id in rewrite.blanked or (
+        replacement is not None and not any(evidence["quote"] in t for t in collect_strings(replacement.payload))
+    )
 
 
-async def redact_room(rewrite: Rewrite, stream: str, person: str, forgotten: Collection[str], *, gone: bool) -> None:
-    """Take out of a room, and of what it left with twins, the person's erased words; `gone`: the person.
+async def redact_room(
+    rewrite: JournalRewrite, stream: str, person: str, forgotten: Collection[str], *, pseudonymise: bool
+) -> None:
+    """Remove a person's erased text from the room `stream`, and from twins' events about it.
 
-    `forgotten`: ids of events that stay, since a file says them, and are to be given as reasons no more.
+    Args:
+        forgotten: IDs of events that remain because a file contains them, but may no longer serve as reasons.
+        pseudonymise: Remove all of the person's text, and replace their identity.
     """
-    room = await rewrite.events("of_stream", stream=stream)
+    room = await rewrite.fetch_events("stream_events", stream=stream)
     changed = {*rewrite.touched.get(twin_address(person), ()), *forgotten}
-    if not any(person in texts(each.payload) for each in room):
+    if not any(person in collect_strings(each.payload) for each in room):
         return
-    redaction = Redaction(room, person, changed.__contains__, new_pseudonym() if gone else None)
+    redaction = RoomRedaction(room, person, changed.__contains__, new_pseudonym() if pseudonymise else None)
     if redaction.is_empty:
         return
     for episode in room:
-        await _replace(rewrite, episode, redaction.payload(episode), redaction.key(episode.key))
-    twins = [twin_address(each) for each in room[0].payload["proposal"]["participants"]]
-    for episode in await rewrite.events("left_by_room", room=owner_of(stream), twins=twins):
-        await rewrite.replace(episode, redaction.payload(episode))
+        await _replace(rewrite, episode, redaction.redact_payload(episode), redaction.redact_key(episode.key))
+    twins = [twin_address(participant) for participant in room[0].payload["proposal"]["participants"]]
+    for episode in await rewrite.fetch_events("twin_events_of_room", room=parse_owner(stream), twins=twins):
+        await rewrite.replace(episode, redaction.redact_payload(episode))
 
 
-async def redact_charters(rewrite: Rewrite, charters: Sequence[Episode], notes: Collection[str]) -> None:
-    """A charter holds a copy of its project's notes."""
-    for charter in charters if notes else ():
-        for episode in await rewrite.events("of_stream", stream=charter.stream):
+async def redact_room_notes(rewrite: JournalRewrite, openings: Sequence[Episode], notes: Collection[str]) -> None:
+    """Remove erased project notes, given by their text, from the configs of these rooms."""
+    for opening in openings if notes else ():
+        for episode in await rewrite.fetch_events("stream_events", stream=opening.stream):
             if episode.kind is EpisodeKind.CHARTER:
                 proposal = episode.payload["proposal"]
                 context = [text for text in proposal["context"] if text not in notes]
                 await _replace(rewrite, episode, episode.payload | {"proposal": proposal | {"context": context}})
 
 
-async def _replace(rewrite: Rewrite, episode: Episode, payload: Payload, key: str | None = None) -> None:
+async def _replace(rewrite: JournalRewrite, episode: Episode, payload: Payload, key: str | None = None) -> None:
     if episode.kind is EpisodeKind.CHARTER and payload != episode.payload:
         payload = payload | {"redacted_from": episode.payload["hash"]}
     await rewrite.replace(episode, payload, key)

@@ -1,4 +1,4 @@
-"""Erasing a person from the logs, which hold nobody's words but say whom a line was written for."""
+"""Removes a person's UID from the logs, which contain no user text."""
 
 import mmap
 import re
@@ -6,7 +6,7 @@ from contextlib import suppress
 from pathlib import Path
 
 
-def strike_from_logs(folder: Path, person: str) -> int:
+def erase_from_logs(folder: Path, person: str) -> int:
     """Overwrite the uid in every log below the state folder, including the embedded stores'. Blocks.
 
     The files are changed in place, because other processes go on appending to them.
@@ -15,13 +15,15 @@ def strike_from_logs(folder: Path, person: str) -> int:
         How many times the uid was overwritten.
     """
     uid = re.escape(person.encode())
-    named = re.compile(rb'(?:"(?:twin|person)": "|twin/|people/|person-)(%b)(?![\w-])|(?<![\w-])(%b)\'s ' % (uid, uid))
-    struck = 0
+    pattern = re.compile(
+        rb'(?:"(?:twin|person)": "|twin/|people/|person-)(%b)(?![\w-])|(?<![\w-])(%b)\'s ' % (uid, uid)
+    )
+    count = 0
     for path in folder.rglob("*.log*"):
         with suppress(FileNotFoundError):  # rotated away meanwhile
             if path.is_file() and path.stat().st_size:
-                struck += _overwrite_matches(path, named)
-    return struck
+                count += _overwrite_matches(path, pattern)
+    return count
 
 
 def _overwrite_matches(path: Path, pattern: re.Pattern[bytes]) -> int:

@@ -1,4 +1,4 @@
-"""Payloads as trees of JSON: erasure finds words wherever they stand, also in fields that are added later (pure)."""
+"""Traversal of JSON payloads, so that erasure also finds text in fields that are added later."""
 
 from collections.abc import Callable, Iterator
 from typing import Any, cast
@@ -6,31 +6,32 @@ from typing import Any, cast
 type Payload = dict[str, Any]
 
 
-def objects(value: object) -> Iterator[Payload]:
-    """Every object within, the outer ones first."""
+def walk_objects(value: object) -> Iterator[Payload]:
+    """Yield every dict in a JSON tree, parents before their children."""
     if isinstance(value, dict):
         yield (found := cast(Payload, value))
-        yield from objects(list(found.values()))
+        yield from walk_objects(list(found.values()))
     elif isinstance(value, list):
         for each in cast(list[object], value):
-            yield from objects(each)
+            yield from walk_objects(each)
 
 
-def with_texts(value: object, change: Callable[[str, str], str], field: str = "") -> Any:
-    """A copy with `change(name of its field, text)` in the place of every text."""
+def map_strings(value: object, transform: Callable[[str, str], str], field: str = "") -> Any:
+    """Copy a JSON tree, replacing each string value with `transform(field name, string)`."""
     if isinstance(value, dict):
-        return {name: with_texts(each, change, name) for name, each in cast(Payload, value).items()}
+        return {name: map_strings(each, transform, name) for name, each in cast(Payload, value).items()}
     if isinstance(value, list):
-        return [with_texts(each, change, field) for each in cast(list[object], value)]
-    return change(field, value) if isinstance(value, str) else value
+        return [map_strings(each, transform, field) for each in cast(list[object], value)]
+    return transform(field, value) if isinstance(value, str) else value
 
 
-def texts(value: object) -> list[str]:
+def collect_strings(value: object) -> list[str]:
+    """List all string values in a JSON tree."""
     found: list[str] = []
-    with_texts(value, lambda _, text: found.append(text) or text)
+    map_strings(value, lambda _, text: found.append(text) or text)
     return found
 
 
-def event_of(evidence_id: str) -> str:
-    """A passage's id is its event's, and `:<part>`."""
+def get_event_id(evidence_id: str) -> str:
+    """Return the event ID of an evidence ID, which is either `EVENT` or `EVENT:PART`."""
     return evidence_id.partition(":")[0]

@@ -1,4 +1,4 @@
-"""What is asked to be erased, what is still to be done for it, and what is told afterwards."""
+"""The request, the pending work and the receipt of an erasure."""
 
 from datetime import datetime
 from typing import Literal
@@ -7,36 +7,48 @@ from pydantic import BaseModel, Field
 
 from parley.records import Value
 
-type What = Literal["person", "upload", "memory", "context", "source", "forgotten", "room"]
+type ErasureKind = Literal["person", "upload", "memory", "context", "source", "forgotten", "room"]
 
 
-class Target(Value):
-    """`of`: the person, or of context the project; empty for an upload or a room. `name`: which one."""
+class ErasureTarget(Value):
+    """What to erase.
 
-    what: What
+    Attributes:
+        of: The person's UID, or the project's ID for `context`. Empty for an upload or a room.
+        name: The item's ID. Empty for a person, or for all of a project's notes.
+    """
+
+    what: ErasureKind
     of: str = ""
     name: str = ""
 
     @property
     def key(self) -> str:
+        """The key under which the receipt is found when the request is repeated."""
         return f"{self.what}/{self.of}/{self.name}"
 
 
-class Receipt(BaseModel):
-    """What was removed where. It holds no word of what was erased, and is given again when the same is asked again."""
+class ErasureReceipt(BaseModel):
+    """What an erasure removed from each store. It contains none of the erased text."""
 
     id: str
-    what: What
+    what: ErasureKind
     at: datetime
-    removed: dict[str, int] = Field(description="store or table -> how many things went there")
-    files_rewritten: bool = Field(description="the stores' files were written anew, without the deleted bytes")
-    remains: list[str] = Field(description="where something of it may still be, and why")
+    removed: dict[str, int] = Field(description="Number of removed items, by store or table.")
+    files_rewritten: bool = Field(description="Whether the stores' files were compacted to purge the deleted bytes.")
+    remains: list[str] = Field(description="Where data may remain, and why.")
 
 
-class Pending(BaseModel):
-    """Ids and places, no words. `streams`: id -> kind of their changed events. `rooms`: by project, all of its rooms.
+class PendingErasure(BaseModel):
+    """The work that remains after the journal's commit. It holds IDs and offsets, but no text.
 
-    `files` (sha256) go; `holes` are byte ranges to blank in the texts of others. `gone`: `person` is erased whole.
+    Attributes:
+        gone: Whether `person` is erased entirely.
+        streams: For each twin stream, the kind of each changed event by ID.
+        twins: Addresses of the twins to unload.
+        rooms: For each affected project, the addresses of all its rooms.
+        files: SHA-256 hashes of the files to delete.
+        holes: Byte ranges to blank, by file hash.
     """
 
     person: str | None = None

@@ -1,43 +1,56 @@
-"""Some sentences, blanked wherever they stand: by as many spaces as they have bytes, so that spans hold (pure)."""
+"""Finds sentences and overwrites them with spaces, byte for byte, so that offsets stay valid."""
 
 import re
 from collections.abc import Iterable
 
-from parley.text.quotation import cut
+from parley.text.quotation import split_quotable
 from parley.text.words import PIECE
-from serving.erasure.payloads import Payload, with_texts
+from serving.erasure.payloads import Payload, map_strings
 
-_TELLING = 3  # words; a shorter sentence ("Yes.") means something else wherever else it stands
-_SAID = frozenset(("text", "content", "quote", "title", "why", "extract", "rewrite", "context"))
+_MIN_DISTINCTIVE_WORDS = 3  # A shorter sentence, such as "Yes.", means something else in another context.
+_TEXT_FIELDS = frozenset(("text", "content", "quote", "title", "why", "extract", "rewrite", "context"))
 
 
-class Sentences:
-    """`near`: in the message or file they are known from. Elsewhere "I like tea" is not in "I like tea cakes"."""
+class SentenceRedactor:
+    """Matches the sentences of some texts.
 
-    def __init__(self, said: Iterable[str]) -> None:
-        sentences = {part.strip() for text in said for part in cut(text) if re.search(r"\w", part)}
-        longest: set[str] = {max(PIECE.findall(each), key=len) for each in sentences}
+    Pass `near=True` for the message or file that they came from. Elsewhere matching is stricter: short sentences are
+    ignored, and "I like tea" does not match "I like tea cakes".
+
+    Attributes:
+        words: The longest word of each sentence, for cheap pre-filtering.
+    """
+
+    def __init__(self, texts: Iterable[str]) -> None:
+        sentences = {part.strip() for text in texts for part in split_quotable(text) if re.search(r"\w", part)}
+        longest: set[str] = {max(PIECE.findall(sentence), key=len) for sentence in sentences}
         self.words = sorted(longest)
-        spelled = {each: r"\s+".join(map(re.escape, each.split())) for each in sorted(sentences, key=len, reverse=True)}
-        near = [pattern + r"(?!\w)" * each[-1].isalnum() for each, pattern in spelled.items()]
+        escaped = {each: r"\s+".join(map(re.escape, each.split())) for each in sorted(sentences, key=len, reverse=True)}
+        near = [pattern + r"(?!\w)" * each[-1].isalnum() for each, pattern in escaped.items()]
         far = [
             pattern + r"(?! *\w)" * each[-1].isalnum()
-            for each, pattern in spelled.items()
-            if len(each.split()) >= _TELLING
+            for each, pattern in escaped.items()
+            if len(each.split()) >= _MIN_DISTINCTIVE_WORDS
         ]
         self._patterns = {
             is_near: re.compile(rf"(?<!\w)(?:{'|'.join(patterns) or '(?!)'})")
             for is_near, patterns in ((True, near), (False, far))
         }
 
-    def blanked(self, payload: Payload, *, near: bool) -> Payload:
+    def redact(self, payload: Payload, *, near: bool) -> Payload:
+        """Return a copy of the payload with the sentences blanked in its text fields."""
+
         def blank(field: str, text: str) -> str:
-            return self._patterns[near].sub(lambda hit: " " * len(hit[0].encode()), text) if field in _SAID else text
+            return (
+                self._patterns[near].sub(lambda hit: " " * len(hit[0].encode()), text)
+                if field in _TEXT_FIELDS
+                else text
+            )
 
-        return with_texts(payload, blank)
+        return map_strings(payload, blank)
 
-    def places(self, data: bytes, *, near: bool) -> list[tuple[int, int]]:
-        """Byte ranges, [start, end)."""
+    def find_spans(self, data: bytes, *, near: bool) -> list[tuple[int, int]]:
+        """Return the byte ranges [start, end) of the sentences in UTF-8 data."""
         if not any(word.encode() in data for word in self.words):
             return []
         text = data.decode(errors="surrogateescape")

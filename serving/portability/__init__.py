@@ -1,1 +1,1 @@
-"""All of a person as one zip: written (`export`, `readable`), taken in by another house (`intake`)."""
+"""Export of a person's data as a zip, and its import into another server."""

@@ -1,4 +1,4 @@
-"""Writing a person's zip. The journal and the files pass through piece by piece."""
+"""Writes a person's export, streaming the journal and adding one file at a time."""
 
 import asyncio
 import json
@@ -10,34 +10,36 @@ from uuid import UUID
 from zipfile import ZIP_DEFLATED, ZipFile
 
 from actors.directory import TwinHandle
-from memory.erasure.records import Tables, events_elsewhere, rows_of
-from memory.files.originals import Originals
+from memory.erasure.export import RowsByTable, export_rows, export_shared_events
+from memory.files.originals import OriginalStore
 from negotiation.publication import Reader
 from parley.identity import room_address, twin_address
 from parley.records import Episode
 from serving.api.room_view import RoomView
-from serving.background.recounts import whole_stream
 from serving.composition import Adapters
-from serving.portability import readable
+from serving.portability import markdown
 from serving.portability.manifest import JOURNAL, MANIFEST, ExportedFile, ExportedUpload, Manifest
+from serving.workers.recounts import read_stream
 
 
 async def write_export(adapters: Adapters, get_twin: Callable[[str], TwinHandle], uid: str, file: IO[bytes]) -> None:
     """Write a person's export to `file`. Raises SyncError, and OSError when the disk is full."""
-    person, profile = await adapters.registry.person(uid), await get_twin(uid).profile()
-    tables = await adapters.postgres.run(partial(rows_of, person.uid))  # first: what they call read is in the journal
+    person, profile = await adapters.registry.get_person(uid), await get_twin(uid).profile()
+    tables = await adapters.postgres.run(
+        partial(export_rows, person.uid)
+    )  # Before the journal, which then covers them.
     elsewhere = await _read_events_elsewhere(adapters, get_twin, uid)
     with ZipFile(file, "w", ZIP_DEFLATED, compresslevel=3) as archive:
-        told, after = list[Episode](), 0
+        rendered, after = list[Episode](), 0
         with archive.open(JOURNAL, "w", force_zip64=True) as journal:
             while episodes := await adapters.journal.read(twin_address(person.uid), after=after):
-                await asyncio.to_thread(journal.write, _lines(episodes).encode())
-                told += [each for each in episodes if each.kind in readable.TOLD]
+                await asyncio.to_thread(journal.write, _to_jsonl(episodes).encode())
+                rendered += [episode for episode in episodes if episode.kind in markdown.RENDERED_KINDS]
                 after = episodes[-1].version
         uploads = await _add_uploads(archive, tables, adapters.originals)
         manifest = Manifest(at=adapters.clock.now(), person=person, uploads=uploads)
-        texts = await asyncio.to_thread(readable.pages, manifest, profile, [*told, *elsewhere])
-        texts |= {MANIFEST: manifest.model_dump_json(indent=2), "elsewhere.jsonl": _lines(elsewhere)}
+        texts = await asyncio.to_thread(markdown.render_pages, manifest, profile, [*rendered, *elsewhere])
+        texts |= {MANIFEST: manifest.model_dump_json(indent=2), "elsewhere.jsonl": _to_jsonl(elsewhere)}
         for table in filter(tables.get, tables):
             texts[f"records/{table}.json"] = json.dumps(tables[table], indent=2, ensure_ascii=False)
         for name, text in texts.items():
@@ -46,22 +48,22 @@ async def write_export(adapters: Adapters, get_twin: Callable[[str], TwinHandle]
 
 async def _read_events_elsewhere(adapters: Adapters, get_twin: Callable[[str], TwinHandle], uid: str) -> list[Episode]:
     """Return the person's events in other streams, those of rooms without what others no longer disclose."""
-    stored = await adapters.postgres.run(partial(events_elsewhere, uid))
-    shown: dict[UUID, Episode | None] = {each.id: each for each in stored}
+    stored = await adapters.postgres.run(partial(export_shared_events, uid))
+    visible: dict[UUID, Episode | None] = {each.id: each for each in stored}
     for room in {each.stream for each in stored if each.stream.startswith(room_address(""))}:
-        shown |= {each.id: None for each in stored if each.stream == room}
-        if episodes := await whole_stream(adapters.journal, room):  # it may have been deleted since
+        visible |= {each.id: None for each in stored if each.stream == room}
+        if episodes := await read_stream(adapters.journal, room):  # it may have been deleted since
             view = await RoomView.load(episodes, Reader(uid, insider=True), get_twin)
-            shown |= {each.id: view.publish_own_event(each) for each in view.episodes if each.id in shown}
-    return [each for each in shown.values() if each]
+            visible |= {each.id: view.publish_own_event(each) for each in view.episodes if each.id in visible}
+    return [each for each in visible.values() if each]
 
 
-def _lines(episodes: Iterable[Episode]) -> str:
-    return "".join(each.model_dump_json() + "\n" for each in episodes)
+def _to_jsonl(episodes: Iterable[Episode]) -> str:
+    return "".join(episode.model_dump_json() + "\n" for episode in episodes)
 
 
-async def _add_uploads(archive: ZipFile, tables: Tables, originals: Originals) -> list[ExportedUpload]:
-    """In the order in which they came."""
+async def _add_uploads(archive: ZipFile, tables: RowsByTable, originals: OriginalStore) -> list[ExportedUpload]:
+    """Add the uploaded files in upload order, and return their manifest entries."""
     known = {row["id"]: row for row in tables["upload"]}
     uploads: dict[str, ExportedUpload] = {}
     for number, row in enumerate(sorted(tables["upload_file"], key=lambda row: row["number"]), 1):
@@ -70,11 +72,13 @@ async def _add_uploads(archive: ZipFile, tables: Tables, originals: Originals) -
     return list(uploads.values())
 
 
-async def _add_file(archive: ZipFile, number: int, row: dict[str, Any], originals: Originals) -> ExportedFile | None:
-    """Under a name that is harmless wherever it is unpacked. None: nothing of it was kept."""
+async def _add_file(
+    archive: ZipFile, number: int, row: dict[str, Any], originals: OriginalStore
+) -> ExportedFile | None:
+    """Add a file under a name that is safe to unpack. Return None if it is not stored."""
     name = f"{number:04}-" + re.sub(r"[^\w. -]+", "_", row["name"])[-60:]
-    kept = await originals.forms(row["sha256"])
-    members = [f"{folder}/{name}{suffix}" for folder, suffix in zip(("files", "texts"), kept, strict=False)]
-    for data, member in zip(kept.values(), members, strict=True):
+    forms = await originals.read_variants(row["sha256"])
+    members = [f"{folder}/{name}{suffix}" for folder, suffix in zip(("files", "texts"), forms, strict=False)]
+    for data, member in zip(forms.values(), members, strict=True):
         await asyncio.to_thread(archive.writestr, member, data)
     return ExportedFile(**row, path=members[0], text=members[1] if members[1:] else None) if members else None

@@ -1,4 +1,4 @@
-"""What an export says about itself, for the house that takes it in."""
+"""The manifest of an export archive."""
 
 from datetime import datetime
 from typing import Literal
@@ -12,9 +12,12 @@ MANIFEST, JOURNAL = "parley.json", "journal.jsonl"
 
 
 class ExportedFile(BaseModel):
-    """`path` and `text` are members of the zip: the file, and what spans point into where that is not the file.
+    """One uploaded file in the archive.
 
-    Of a file that a memory was erased from, `path` is its remaining text; `sha256` is then the name it has in events.
+    Attributes:
+        sha256: The hash by which events refer to the file, even after its text was redacted.
+        path: The zip member with the file, or with its remaining text if a memory was erased from it.
+        text: The zip member with the extracted text that spans refer to, if that differs from the file.
     """
 
     name: str = Field(max_length=1000)
@@ -31,12 +34,16 @@ class ExportedFile(BaseModel):
 
 
 class ExportedUpload(BaseModel):
+    """One upload. `connection` names the connected source that produced it, if any."""
+
     transaction_id: str
     connection: str | None
     files: list[ExportedFile]
 
 
 class Manifest(BaseModel):
+    """Whose export this is, when it was made and which files it contains."""
+
     format: Literal[1] = 1
     at: datetime
     person: Person

@@ -1,1 +1,1 @@
-"""The front door's routes, one file for each of the things they are about."""
+"""The HTTP routes, one module per resource. Route docstrings become the OpenAPI descriptions."""

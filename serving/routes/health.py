@@ -6,64 +6,64 @@ from importlib.metadata import version
 
 from fastapi import APIRouter
 
-from memory.watch.figures import Figures
+from memory.monitoring.metrics import MetricsStore
 from parley.errors import SyncError, TwinError
-from serving.api.shapes import Health, Lag
-from serving.background.nightly_jobs import ROUTINES
-from serving.routes.people import TheReplica
+from serving.api.dependencies import ReplicaDep
+from serving.schemas.monitoring import Health, ProjectionLag
+from serving.workers.nightly_jobs import PERIODIC_TASKS
 
 router = APIRouter(tags=["health"])
 
 _VERSION = version("parley")
-_BEHIND_S = 30.0  # a twin that is being woken on a busy machine takes some of it
-_ANSWERED_S = 3.0
-_NO_FILE = "0" * 64
+_MAX_LAG_S = 30.0  # Allows for loading a twin on a busy machine.
+_PROBE_TIMEOUT_S = 3.0
+_PROBE_SHA256 = "0" * 64
 
 
 @router.get("/healthz")
-async def health(replica: TheReplica) -> Health:
-    """What is reachable, and how far the views are behind the journal. Degraded: answers name what is missing.
+async def get_health(replica: ReplicaDep) -> Health:
+    """Check the stores and the projection lag. A store that hangs is reported as unavailable.
 
-    All are asked at once and have a moment to answer: what hangs is named like what is away.
+    Responds with 503 if Postgres is unavailable. Any other failure gives the status `degraded`.
     """
     adapters, stores = replica.adapters, replica.stores
     lag, succeeded, redis, graph, memories, originals = await asyncio.gather(
-        _soon(adapters.outbox.lag()),
-        _soon(Figures(adapters.postgres).last_successes()),
-        _soon(adapters.streams.alive()),
-        _soon(stores.graph.facts_as_of("project-healthz", adapters.clock.now())),
-        _soon(replica.probe_memories()),
-        _soon(adapters.originals.forms(_NO_FILE)),
+        _probe(adapters.outbox.measure_lag()),
+        _probe(MetricsStore(adapters.postgres).get_last_successes()),
+        _probe(adapters.streams.is_alive()),
+        _probe(stores.graph.list_facts("project-healthz", adapters.clock.now())),
+        _probe(replica.probe_memories()),
+        _probe(adapters.originals.read_variants(_PROBE_SHA256)),
     )
-    answers = {
+    available = {
         "postgres": lag is not None,
         "redis": bool(redis),
         "graph": graph is not None,
         "memories": memories is not None,
     }
     if replica.settings.s3.bucket:
-        answers["originals"] = originals is not None
-    if lag is None:  # without Postgres nothing can be kept
-        silent = ", ".join(name for name, answered in answers.items() if not answered)
-        raise SyncError(f"No answer from: {silent}", retryable=True)
+        available["originals"] = originals is not None
+    if lag is None:  # Without Postgres nothing can be stored.
+        unavailable = ", ".join(name for name, is_up in available.items() if not is_up)
+        raise SyncError(f"No answer from: {unavailable}", retryable=True)
     model = replica.settings.model.name if replica.settings.has_model else "composed"
-    abilities = await _soon(adapters.abilities.load()) if replica.settings.has_model else None
-    behind = lag.attempts > 0 or lag.oldest_s > _BEHIND_S
+    abilities = await _probe(adapters.abilities.load()) if replica.settings.has_model else None
+    is_lagging = lag.attempts > 0 or lag.oldest_s > _MAX_LAG_S
     return Health(
-        status="ok" if all(answers.values()) and not behind else "degraded",
-        lag=Lag(rows=lag.rows, oldest_s=lag.oldest_s, attempts=lag.attempts, error=lag.error_code),
-        stores=answers,
+        status="ok" if all(available.values()) and not is_lagging else "degraded",
+        lag=ProjectionLag(rows=lag.rows, oldest_s=lag.oldest_s, attempts=lag.attempts, error=lag.error_code),
+        stores=available,
         model=model,
         abilities={str(job): passed for job, passed in (abilities or {}).items()},
         version=_VERSION,
-        last_success={task: (succeeded or {}).get(task) for task in ROUTINES},
+        last_success={task: (succeeded or {}).get(task) for task in PERIODIC_TASKS},
     )
 
 
-async def _soon[T](asked: Awaitable[T]) -> T | None:
-    """The answer; None when there is none in a moment."""
+async def _probe[T](request: Awaitable[T]) -> T | None:
+    """Return the result, or None on failure or timeout."""
     try:
-        async with asyncio.timeout(_ANSWERED_S):
-            return await asked
+        async with asyncio.timeout(_PROBE_TIMEOUT_S):
+            return await request
     except (TwinError, TimeoutError):
         return None

@@ -1,185 +1,185 @@
-"""What a twin knows its person by, each entry with its evidence; and journal ids told as evidence."""
+"""Routes to read, edit and correct a profile, and to rate and test a twin."""
 
-from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Sequence
+from datetime import datetime
+from statistics import fmean
 from typing import Annotated
 
 from fastapi import APIRouter, Query
 
-from actors.chat.retrieval import as_stored
-from actors.prediction.faithfulness import tendencies
-from actors.profile.memories import evidence_of, memories_of
-from actors.profile.voice import manner_of
-from parley.identity import owner_of, twin_address
-from parley.legacy.migration import read_statement
-from parley.legacy.summary import summarise_value
-from parley.profile import entries as typed
-from parley.profile.calendars import Busy
-from parley.profile.claims import identify_claim
-from parley.profile.decisions import Decision
+from actors.prediction.faithfulness import describe_tendencies
+from actors.profile.forms import Form
+from actors.profile.golden import GoldenFactResult, build_golden_set
+from actors.profile.voice import estimate_manner, measure_manner
+from ingestion.extraction.privacy import find_sensitive_topic
+from memory.monitoring.metrics import MetricsStore
+from parley.errors import RequestError
+from parley.identity import make_chat_key, new_transaction, twin_address
 from parley.profile.description import describe_value
-from parley.profile.values import Preference
-from parley.records import Episode, EpisodeKind, Evidence
-from parley.style import describe, voice
-from serving.api.dependencies import Replica
-from serving.api.shapes import Moment
-from serving.learning.metrics import watched
-from serving.learning.routines import routines
-from serving.learning.shapes import ProfileEntry, ProfileOut, ProfileStats
-from serving.routes.people import TheReplica, Uid
+from parley.profile.entries import Statement
+from parley.profile.ratings import Rating
+from parley.records import Draft, EpisodeKind
+from parley.style import compute_style_metrics, describe_style
+from serving.api.dependencies import Replica, ReplicaDep, Uid
+from serving.api.profile_view import (
+    find_routines,
+    list_entries,
+    present_entry,
+)
+from serving.monitoring.faithfulness import load_faithfulness
+from serving.schemas.base import Timestamp
+from serving.schemas.profiles import (
+    MAX_SELFTEST_FACTS,
+    CorrectionIn,
+    CorrectionOut,
+    EntriesIn,
+    EntriesOut,
+    EntryIn,
+    ProfileEntryOut,
+    ProfileOut,
+    ProfileStats,
+    RatingIn,
+    RatingOut,
+    SelftestIn,
+)
 
-router = APIRouter(tags=["twins"])
-
-_DOUBT = 0.14  # Of an entry that was extracted once and never confirmed.
+router = APIRouter(prefix="/twin/{uid}", tags=["twins"], responses={404: {}})
 
 
-@router.get("/twin/{uid}/profile", responses={404: {}})
-async def profile(
+@router.get("/profile")
+async def get_profile(
     uid: Uid,
-    replica: TheReplica,
-    as_of: Annotated[Moment | None, Query(description="only the entries that held then")] = None,
+    replica: ReplicaDep,
+    as_of: Annotated[Timestamp | None, Query(description="Return only the entries valid at this time.")] = None,
 ) -> ProfileOut:
-    """What the twin believes of its person, since when, how surely and from which words; and how right it has been."""
-    person = await replica.adapters.registry.person(uid)
-    known = await replica.twin(uid).profile()
-    entries, stream = [*list_entries(known), *routines(known, replica.adapters.clock.now())], twin_address(uid)
-    counts = await replica.adapters.journal.counts(stream)
+    """Get a twin's profile entries with their evidence, its writing style and its accuracy."""
+    person = await replica.adapters.registry.get_person(uid)
+    stored = await replica.twin(uid).profile()
+    entries, stream = [*list_entries(stored), *find_routines(stored, replica.adapters.clock.now())], twin_address(uid)
+    counts = await replica.adapters.journal.count_by_kind(stream)
     stats = ProfileStats(
         entries=len(entries),
-        superseded=sum(each.superseded for each in entries),
+        superseded=sum(entry.superseded for entry in entries),
         documents=counts.get(EpisodeKind.DOCUMENT, 0),
         chat_turns=counts.get(EpisodeKind.CHAT_TURN, 0),
-        busy_times=len(known.busy),
-        position=await replica.adapters.leases.position(stream),
+        busy_times=len(stored.busy),
+        position=await replica.adapters.leases.get_position(stream),
         head=await replica.adapters.journal.head(stream),
     )
     style = await replica.twin(uid).voice()
     return ProfileOut(
         person=uid,
         name=person.name,
-        voice=describe(style, person.name),
-        style=dict(voice(style)),
-        entries=[each for each in entries if as_of is None or each.held_at(as_of)],
-        manner=manner_of(style, known.tuning),
-        tendencies=list(tendencies([each for each in known.decisions.values() if each.valid_until is None])),
-        faithfulness=(await watched(replica.feedback, uid))[uid],
+        voice=describe_style(style, person.name),
+        style=dict(compute_style_metrics(style)),
+        entries=[entry for entry in entries if as_of is None or entry.is_valid_at(as_of)],
+        manner=estimate_manner(style, stored.tuning),
+        tendencies=list(describe_tendencies([each for each in stored.decisions.values() if each.valid_until is None])),
+        faithfulness=(await load_faithfulness(replica.feedback, uid))[uid],
         stats=stats,
     )
 
 
-def list_entries(profile: typed.Profile) -> list[ProfileEntry]:
-    """List the statements, then the choices, including superseded ones."""
-    mentions = Counter(map(identify_claim, profile.entries))
-    statements = [
-        present_entry(entry, profile.timezone, mentions[identify_claim(entry)], entry.id in profile.corrected)
-        for entry in profile.entries
-    ]
-    return statements + [_choice(id, each, id in profile.corrected) for id, each in profile.decisions.items()]
+@router.post("/profile/entries")
+async def add_entries(uid: Uid, body: EntriesIn, replica: ReplicaDep) -> EntriesOut:
+    """Add confirmed entries atomically. Each replaces any entry about the same thing. Safe to retry."""
+    return EntriesOut(entries=await _save(replica, uid, body.entries))
 
 
-def _choice(id: str, decision: Decision, confirmed: bool) -> ProfileEntry:
-    return ProfileEntry(
-        id=id,
-        description=decision.description,
-        status="confirmed",
-        origin="choice",
-        valid_until=decision.valid_until,
-        kind="choice",
-        object=decision.best.label,
-        polarity=decision.polarity,
-        strength=decision.strength,
-        confidence=1.0,
-        confirmed=confirmed,
-        private=decision.private,
-        valid_from=decision.at,
-        dated_by="message",
-        superseded=decision.valid_until is not None,
-        superseded_at=decision.valid_until,
-        evidence=_cite_decision(id, decision),
+@router.put("/profile/entries/{entry}", responses={404: {}, 409: {}})
+async def replace_entry(uid: Uid, entry: Uid, body: EntryIn, replica: ReplicaDep) -> ProfileEntryOut:
+    """Replace an entry with a confirmed one under a new ID, keeping the history. Safe to retry."""
+    (saved,) = await _save(replica, uid, [body], replaces=entry)
+    return saved
+
+
+@router.delete("/profile/entries/{entry}")
+async def remove_entry(uid: Uid, entry: Uid, replica: ReplicaDep) -> CorrectionOut:
+    """Remove an entry and its repetitions. To erase it from the journal too, delete the memory."""
+    return await delete_entry(uid, entry, replica)
+
+
+async def _save(
+    replica: Replica, uid: str, entries: Sequence[EntryIn], replaces: str | None = None
+) -> list[ProfileEntryOut]:
+    person, now = await replica.adapters.registry.get_person(uid), replica.adapters.clock.now()
+    form = Form(
+        statements=tuple(_build_statement(entry, person.timezone, now) for entry in entries),
+        transaction=new_transaction(),
+        replaces=replaces,
+        makes_public=entries[0].private is False,
     )
+    return [present_entry(entry, person.timezone) for entry in await replica.twin(uid).save_form(form)]
 
 
-def present_entry(entry: typed.ProfileEntry, timezone: str, mentions: int = 1, corrected: bool = False) -> ProfileEntry:
-    """Convert an entry, which the person stated `mentions` times, to its API form."""
-    confirmed = corrected or entry.status == "confirmed"
-    summary = summarise_value(entry.value, timezone)
-    if entry.value.type in ("allergy", "diet") and f"{summary.object}s" in entry.quote.lower():
-        summary = summary._replace(object=f"{summary.object}s")  # clients expect the person's own word
-    return ProfileEntry(
-        **summary._asdict(),
-        **entry.model_dump(include={"id", "status", "origin", "private", "valid_from", "valid_until", "dated_by"}),
+def _build_statement(entry: EntryIn, timezone: str, now: datetime) -> Statement:
+    if entry.valid_until and entry.valid_until <= now:
+        raise RequestError("`valid_until` is in the past.", 422, "Give a future time, or delete the entry to end it.")
+    description = describe_value(entry.value, timezone)
+    topic = find_sensitive_topic(description)
+    return Statement(
         value=entry.value,
-        description=describe_value(entry.value, timezone),
-        confidence=1.0 if confirmed else round(1 - _DOUBT / mentions, 3),
-        confirmed=confirmed,
-        private_about=(entry.private_about or "other") if entry.private else None,
-        ranked=entry.value.rank if isinstance(entry.value, Preference) else None,
-        superseded=entry.superseded_at is not None,
-        superseded_at=entry.superseded_at,
-        evidence=_cite_statement(entry.id, entry),
+        quote=description,
+        status="confirmed",
+        origin="form",
+        stated_at=now,
+        valid_from=entry.valid_from or now,
+        valid_until=entry.valid_until,
+        private=bool(entry.private or topic),
+        private_about=topic,
     )
 
 
-async def cited(replica: Replica, stream: str, ids: Iterable[str]) -> list[Evidence]:
-    """Journal ids as evidence; ids of other streams than this one are not this person's to show."""
-    found, uid = list[Evidence](), owner_of(stream)
-    for id in ids:
-        episode = await replica.adapters.journal.by_id(id.split(":", 1)[0])
-        if episode is not None and episode.stream == stream:
-            passages = map(evidence_of, (as_stored(uid, each) for each in memories_of(uid, [episode])))
-            passage = next((each for each in passages if each.id == id and each.source != "preference"), None)
-            found.append(passage or _evidence(episode))
-    return found
-
-
-def _evidence(episode: Episode) -> Evidence:
-    payload = {key: value for key, value in episode.payload.items() if key != "project"}
-    identity = str(episode.id)
-    match episode.kind:
-        case EpisodeKind.PREFERENCE:
-            return _cite_statement(identity, read_statement(payload))
-        case EpisodeKind.CHOICE:
-            return _cite_decision(identity, Decision.model_validate(payload))
-        case EpisodeKind.BUSY:
-            busy = Busy.model_validate({key: value for key, value in payload.items() if key in Busy.model_fields})
-            return Evidence(
-                id=identity,
-                source="calendar",
-                whose="record",
-                quote=f"{busy.title}: {busy.start:%Y-%m-%d %H:%M} to {busy.end:%Y-%m-%d %H:%M} {busy.start:%Z}",
-                source_file=busy.source_file,
-                valid_from=busy.start,
-                span=busy.span,
-            )
-        case EpisodeKind.CALENDAR:
-            quote = f"calendar from {payload['start']} to {payload['end']}"
-            return Evidence(
-                id=identity, source="calendar", whose="record", quote=quote, source_file=payload.get("name")
-            )
-        case _:
-            quote = str(payload.get("content") or payload.get("text") or "")
-            source = "chat" if episode.kind is EpisodeKind.CHAT_TURN else "document"
-            return Evidence(
-                id=identity,
-                source=source,
-                quote=quote,
-                whose="unknown",
-                source_file=payload.get("name"),
-                valid_from=episode.occurred_at,
-            )
-
-
-def _cite_statement(identity: str, statement: typed.Statement) -> Evidence:
-    return Evidence(
-        id=identity,
-        source="preference",
-        whose="own",
-        quote=statement.quote,
-        source_file=statement.source_file,
-        valid_from=statement.valid_from,
-        span=statement.span,
+@router.patch("/profile/{entry}")
+async def correct_entry(uid: Uid, entry: Uid, body: CorrectionIn, replica: ReplicaDep) -> CorrectionOut:
+    """Correct an entry and its repetitions. Answers change at once, and affected rooms are recounted."""
+    await replica.adapters.registry.get_person(uid)
+    profile = await replica.twin(uid).correct(entry, body.change, new_transaction())
+    return CorrectionOut(
+        id=entry, change=body.change, entry=next((each for each in list_entries(profile) if each.id == entry), None)
     )
 
 
-def _cite_decision(identity: str, decision: Decision) -> Evidence:
-    return Evidence(id=identity, source="preference", whose="own", quote=decision.description, valid_from=decision.at)
+@router.delete("/profile/{entry}")
+async def delete_entry(uid: Uid, entry: Uid, replica: ReplicaDep) -> CorrectionOut:
+    """Mark an entry as never true. The file or message that it came from is kept."""
+    return await correct_entry(uid, entry, CorrectionIn(change="not_me"), replica)
+
+
+@router.post("/ratings")
+async def rate_answer(uid: Uid, body: RatingIn, replica: ReplicaDep) -> RatingOut:
+    """Rate an answer's content and voice. Voice ratings adjust the style of later answers."""
+    adapters, stream, transaction = replica.adapters, twin_address(uid), new_transaction()
+    await adapters.registry.get_person(uid)
+    answer = await adapters.journal.find(stream, make_chat_key(body.session_id, body.message_id, "twin"))
+    if answer is None:
+        raise RequestError("The twin gave no such answer.", 404, "Give the session_id and message_id of the chat.")
+    ratings = body.model_dump(exclude={"session_id", "message_id"})
+    rating = Rating(evidence=(str(answer.id),), manner=measure_manner(answer.payload["content"]), **ratings)
+    draft = Draft(
+        stream=stream,
+        kind=EpisodeKind.RATING,
+        key=f"rating:{transaction}",
+        occurred_at=adapters.clock.now(),
+        payload=rating.model_dump(mode="json"),
+    )
+    await adapters.journal.append([draft], transaction)
+    twin = replica.twin(uid)
+    return RatingOut(id=str(draft.id), manner=estimate_manner(await twin.voice(), (await twin.profile()).tuning))
+
+
+@router.post("/selftest")
+async def run_selftest(uid: Uid, body: SelftestIn, replica: ReplicaDep) -> list[GoldenFactResult]:
+    """Test a twin's recall of the given facts, or of the latest confirmed or corrected entries.
+
+    Only the recall rate is stored, for /metrics.
+    """
+    await replica.adapters.registry.get_person(uid)
+    twin = replica.twin(uid)
+    facts = build_golden_set(await twin.profile())[-MAX_SELFTEST_FACTS:] if body.facts is None else body.facts
+    results = [(await twin.examine(fact)).graded for fact in facts]
+    if results:
+        await MetricsStore(replica.adapters.postgres).record_evaluation(
+            "golden_recall", uid, fmean(result.recalled for result in results)
+        )
+    return results

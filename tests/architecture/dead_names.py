@@ -29,13 +29,12 @@ class DeadNames(Vulture):
 
 
 def read_elsewhere() -> set[str]:
-    """What the generated client, a template, the web page, the fork server or a query of payloads reads."""
+    """What the generated client, a template, the web page or a query of payloads reads."""
     places = (
         (Path("parley/client").glob("models.py"), r"(?m)^    (\w+):"),
         (Path("parley/client").glob("operations.py"), r"= ([A-Z_]+)\b"),
         (Path("scenarios/demo").glob("*.html"), r"\{\{ \w+\.(\w+)"),
-        (Path("serving/page").rglob("*.js"), r"\b([a-z]+_[a-z_]+)\b"),
-        (Path("serving/house").glob("fork_server.py"), r'"[\w.]+:(\w+)"'),
+        (Path("serving/web").rglob("*.js"), r"\b([a-z]+_[a-z_]+)\b"),
         (Path("memory").rglob("*.sql"), r"->>? '(\w+)'"),
     )
     return {name for files, use in places for file in files for name in re.findall(use, file.read_text())}

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from parley.settings import REPOSITORY
-from serving.house.packages import PACKAGES
+from serving.runtime.packages import PACKAGES
 
 NAMES_OF_NOTHING = {"utils", "util", "helpers", "helper", "manager", "managers", "common", "misc", "tools"}
 
@@ -29,7 +29,7 @@ def test_a_folder_that_shadows_one_of_our_packages_is_refused_by_name(tmp_path: 
     # As Ray's workers do: the current folder comes first on the path.
     code = (
         f"import sys; sys.path[:0] = ['', {str(REPOSITORY)!r}]; "
-        "from serving.house.packages import check_packages; check_packages('driver')"
+        "from serving.runtime.packages import check_packages; check_packages('driver')"
     )
     ran = subprocess.run([sys.executable, "-c", code], cwd=tmp_path, capture_output=True, text=True)
     assert ran.returncode != 0
@@ -40,6 +40,6 @@ def test_a_folder_that_shadows_one_of_our_packages_is_refused_by_name(tmp_path: 
 
 def test_without_a_shadow_our_packages_are_the_repositorys_own(tmp_path: Path) -> None:
     ours = f"import sys; sys.path[:0] = ['', {str(REPOSITORY)!r}]"
-    code = f"{ours}; from serving.house.packages import shadowed; print(shadowed())"
+    code = f"{ours}; from serving.runtime.packages import find_shadowed_packages as find; print(find())"
     ran = subprocess.run([sys.executable, "-c", code], cwd=tmp_path, capture_output=True, text=True)
     assert ran.stdout.strip() == "{}", ran.stderr

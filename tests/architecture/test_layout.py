@@ -8,7 +8,7 @@ from itertools import chain
 import pytest
 
 from parley.settings import REPOSITORY
-from parley.text.locale import MONTHS, SHORT_WEEKDAYS, WEEKDAYS, locales
+from parley.text.locale import MONTHS, SHORT_WEEKDAYS, WEEKDAYS, load_locales
 from parley.text.words import COMPOUND, LETTERS, PIECE, WORD
 from tests.architecture.dead_names import DeadNames
 from tests.architecture.test_repository import tracked
@@ -16,9 +16,9 @@ from tests.architecture.test_repository import tracked
 VOCABULARIES: dict[str, set[str]] = {
     "months": set(MONTHS),
     "weekdays": {*WEEKDAYS, *SHORT_WEEKDAYS},
-    "numerals": {name for locale in locales() for name in locale.numerals},
-    "currencies": {name.removesuffix("s?") for locale in locales() for name in locale.currencies},
-    "people": {name for locale in locales() for name in locale.people},
+    "numerals": {name for locale in load_locales() for name in locale.numerals},
+    "currencies": {name.removesuffix("s?") for locale in load_locales() for name in locale.currencies},
+    "people": {name for locale in load_locales() for name in locale.people},
 }
 A_LIST = 5
 """So many words of one vocabulary in a line are no example."""
@@ -26,7 +26,7 @@ A_LIST = 5
 OWN_LISTS = {
     "ingestion/extraction/threads.py": {"weekdays"},  # a timestamp format of forum software
     "parley/text/prices.py": {"currencies"},  # maps their names to ISO 4217 codes
-    "ingestion/sources/pdf/paragraphs.py": {"numerals"},  # the sandbox's child, started for each file, loads no locale
+    "ingestion/parsers/pdf/paragraphs.py": {"numerals"},  # the sandbox's child, started for each file, loads no locale
 }
 
 

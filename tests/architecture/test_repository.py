@@ -9,9 +9,10 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
+from huggingface_hub.constants import HF_HUB_CACHE
 
 from parley import settings
-from parley.settings import QUIET, REPOSITORY
+from parley.settings import REPOSITORY, VENDOR_ENVIRONMENT
 
 REGISTRIES = re.compile(
     r"https?://[\w.-]*(?:pypi|pythonhosted|artifactory|nexus|jfrog|devpi|registry)[\w.-]*|--(?:extra-)?index-url|--trusted-host"
@@ -39,7 +40,7 @@ def test_no_tracked_file_names_a_registry_or_a_place_on_a_machine(forbidden: re.
 
 
 def test_the_example_of_settings_is_generated_from_them() -> None:
-    assert (REPOSITORY / ".env.example").read_text() == settings.example()
+    assert (REPOSITORY / ".env.example").read_text() == settings.render_env_example()
 
 
 def lock_entries() -> list[str]:
@@ -69,13 +70,13 @@ def test_telemetry_is_off_before_any_vendor_is_imported() -> None:
         [sys.executable, "-c", code], cwd=REPOSITORY, env=environment, capture_output=True, text=True, check=True
     )
     told = ast.literal_eval(ran.stdout)
-    assert {name: told[name] for name in QUIET} == QUIET
+    assert {name: told[name] for name in VENDOR_ENVIRONMENT} == VENDOR_ENVIRONMENT
     assert {
         "MEM0_TELEMETRY",
         "GRAPHITI_TELEMETRY_ENABLED",
         "RAY_USAGE_STATS_ENABLED",
         "POSTHOG_DISABLED",
-    } <= QUIET.keys()
+    } <= VENDOR_ENVIRONMENT.keys()
 
 
 def test_every_statement_that_is_asked_for_by_name_exists_and_every_statement_is_asked_for() -> None:
@@ -102,11 +103,13 @@ def named_in_calls(file: Path) -> set[str]:
             case ast.Subscript(value=ast.Name(id="SQL"), slice=ast.Constant(value=str(name))):
                 named.add(name)
             case ast.Call(
-                func=ast.Attribute(value=ast.Attribute(attr="_postgres"), attr="row" | "rows" | "execute"),
+                func=ast.Attribute(value=ast.Attribute(attr="_postgres"), attr="fetch_one" | "fetch_all" | "execute"),
                 args=[ast.Constant(value=str(name)), *_],
             ):
                 named.add(name)
-            case ast.Call(func=ast.Attribute(attr="_episodes" | "_change"), args=[ast.Constant(value=str(name)), *_]):
+            case ast.Call(
+                func=ast.Attribute(attr="_query_events" | "_update_file"), args=[ast.Constant(value=str(name)), *_]
+            ):
                 named.add(name)
             case _:
                 pass
@@ -114,6 +117,7 @@ def named_in_calls(file: Path) -> set[str]:
 
 
 def test_an_encoder_leaves_no_device_id_in_the_home_of_who_is_not_a_pipeline(tmp_path: Path) -> None:
-    script = "from memory.encoders.embedding import ShippedEmbedder; ShippedEmbedder()"
-    subprocess.run([sys.executable, "-c", script], cwd=REPOSITORY, env={"HOME": str(tmp_path)}, check=True)
+    script = "from memory.encoders.embedding import LocalEmbedder; LocalEmbedder()"
+    environment = {"HOME": str(tmp_path), "HF_HUB_CACHE": HF_HUB_CACHE}
+    subprocess.run([sys.executable, "-c", script], cwd=REPOSITORY, env=environment, check=True)
     assert list(tmp_path.iterdir()) == []

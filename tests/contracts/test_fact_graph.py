@@ -1,4 +1,4 @@
-"""What every fact graph promises, on every database."""
+"""The `FactGraph` contract, on FalkorDB and Neo4j."""
 
 import asyncio
 from datetime import UTC, datetime, timedelta
@@ -21,16 +21,16 @@ def day(number: int) -> datetime:
     return datetime(2026, 5, number, tzinfo=UTC)
 
 
-def said(
-    relation: str, about: str, at: datetime, *, evidence: str = "e1", who: Entity = ANA, **changes: object
+def make_fact(
+    relation: str, about: str, at: datetime, *, evidence: str = "e1", owner: Entity = ANA, **changes: object
 ) -> Fact:
     return Fact.model_validate(
         {
-            "group": f"person-{who.key}",
-            "source": who,
+            "group": f"person-{owner.key}",
+            "source": owner,
             "relation": relation,
             "target": topic(about),
-            "text": f"{who.name} {relation.lower()} {about}",
+            "text": f"{owner.name} {relation.lower()} {about}",
             "slot": about,
             "valid_at": at,
             "evidence_id": evidence,
@@ -39,7 +39,7 @@ def said(
     )
 
 
-def voted(choice: str, at: datetime, round: BallotRound) -> list[Fact]:
+def make_vote_facts(choice: str, at: datetime, round: BallotRound) -> list[Fact]:
     ballot = vote("ana", TRIP.key, round, choice=choice, confidence=0.75, scores=[("sea", 4), ("hills", 2.5)])
     evidence = f"ballot-{round}"
     common = {"group": "project-trip", "valid_at": at, "evidence_id": evidence, "attributes": {}}
@@ -49,30 +49,36 @@ def voted(choice: str, at: datetime, round: BallotRound) -> list[Fact]:
     ]
 
 
-async def texts(
+async def list_texts(
     graph: GraphitiGraph, at: datetime, group: str = "person-ana", relation: str | None = None
 ) -> list[str]:
-    return [fact.text for fact in await graph.facts_as_of(group, at, relation=relation)]
+    return [fact.text for fact in await graph.list_facts(group, at, relation=relation)]
 
 
-async def test_a_fact_comes_back_as_it_was_put(graph: GraphitiGraph) -> None:
-    put = said("LIKES", "camping", day(3), attributes={"strength": 0.8, "polarity": 1, "private": False, "quote": "mm"})
+async def test_fact_round_trip(graph: GraphitiGraph) -> None:
+    put = make_fact(
+        "LIKES", "camping", day(3), attributes={"strength": 0.8, "polarity": 1, "private": False, "quote": "mm"}
+    )
     await graph.put_facts([put])
-    assert await graph.facts_as_of("person-ana", day(4)) == [put]
+    assert await graph.list_facts("person-ana", day(4)) == [put]
 
 
-async def test_a_later_statement_ends_the_earlier_one_of_its_slot(graph: GraphitiGraph) -> None:
-    await graph.put_facts([said("LIKES", "camping", day(3)), said("DISLIKES", "camping", day(5), evidence="e2")])
-    assert await texts(graph, day(4)) == ["Ana likes camping"]
-    assert await texts(graph, day(6)) == ["Ana dislikes camping"]
-    [earlier] = await graph.facts_as_of("person-ana", day(4))
+async def test_later_fact_supersedes_earlier_in_slot(graph: GraphitiGraph) -> None:
+    await graph.put_facts(
+        [make_fact("LIKES", "camping", day(3)), make_fact("DISLIKES", "camping", day(5), evidence="e2")]
+    )
+    assert await list_texts(graph, day(4)) == ["Ana likes camping"]
+    assert await list_texts(graph, day(6)) == ["Ana dislikes camping"]
+    [earlier] = await graph.list_facts("person-ana", day(4))
     assert earlier.invalid_at == day(5)
 
 
-async def test_a_fact_that_arrives_late_takes_its_place_in_the_middle(graph: GraphitiGraph) -> None:
+async def test_late_fact_is_inserted_in_time_order(graph: GraphitiGraph) -> None:
     for number, evidence in ((1, "a"), (9, "c"), (5, "b")):
-        await graph.put_facts([said("LIKES", "camping", day(number), evidence=evidence, text=f"from day {number}")])
-    assert [await texts(graph, day(number)) for number in (2, 6, 10)] == [
+        await graph.put_facts(
+            [make_fact("LIKES", "camping", day(number), evidence=evidence, text=f"from day {number}")]
+        )
+    assert [await list_texts(graph, day(number)) for number in (2, 6, 10)] == [
         ["from day 1"],
         ["from day 5"],
         ["from day 9"],
@@ -80,21 +86,25 @@ async def test_a_fact_that_arrives_late_takes_its_place_in_the_middle(graph: Gra
 
 
 async def test_an_older_fact_never_supersedes_a_newer_one(graph: GraphitiGraph) -> None:
-    await graph.put_facts([said("DISLIKES", "camping", day(5))])
-    await graph.put_facts([said("LIKES", "camping", day(3))])
-    assert await texts(graph, day(6)) == ["Ana dislikes camping"]
-    [now] = await graph.facts_as_of("person-ana", day(6))
+    await graph.put_facts([make_fact("DISLIKES", "camping", day(5))])
+    await graph.put_facts([make_fact("LIKES", "camping", day(3))])
+    assert await list_texts(graph, day(6)) == ["Ana dislikes camping"]
+    [now] = await graph.list_facts("person-ana", day(6))
     assert now.invalid_at is None
 
 
-async def test_other_slots_are_left_alone(graph: GraphitiGraph) -> None:
-    await graph.put_facts([said("LIKES", "camping", day(3)), said("LIKES", "opera", day(5))])
-    await graph.put_facts([said("SKILLED_IN", "camping", day(6))])
-    assert await texts(graph, day(7)) == ["Ana likes camping", "Ana likes opera", "Ana skilled_in camping"]
+async def test_other_slots_are_unaffected(graph: GraphitiGraph) -> None:
+    await graph.put_facts([make_fact("LIKES", "camping", day(3)), make_fact("LIKES", "opera", day(5))])
+    await graph.put_facts([make_fact("SKILLED_IN", "camping", day(6))])
+    assert await list_texts(graph, day(7)) == ["Ana likes camping", "Ana likes opera", "Ana skilled_in camping"]
 
 
 async def test_a_replay_changes_nothing_and_embeds_nothing(graph: GraphitiGraph) -> None:
-    facts = [said("LIKES", "camping", day(3)), said("DISLIKES", "camping", day(5)), said("LIKES", "opera", day(4))]
+    facts = [
+        make_fact("LIKES", "camping", day(3)),
+        make_fact("DISLIKES", "camping", day(5)),
+        make_fact("LIKES", "opera", day(4)),
+    ]
     await graph.put_facts(facts)
     before = await graph.cypher("person-ana", _EVERYTHING)
     embedder = graph._embedder
@@ -113,13 +123,13 @@ r.expired_at AS expired_at, r.ts AS ts, r.until AS until ORDER BY type, id
 """
 
 
-async def test_the_order_of_arrival_makes_no_difference(graph: GraphitiGraph) -> None:
+async def test_arrival_order_does_not_matter(graph: GraphitiGraph) -> None:
     facts = [
-        said("LIKES", "camping", day(3), evidence="a"),
-        said("DEALBREAKER", "camping", day(5), evidence="b", attributes={"precedence": 7}),
-        said("INTERESTED_IN", "camping", day(5), evidence="c"),
-        said("LIKES", "camping", day(8), evidence="d"),
-        said("LIKES", "camping", day(8), evidence="e", text="the same day, another document"),
+        make_fact("LIKES", "camping", day(3), evidence="a"),
+        make_fact("DEALBREAKER", "camping", day(5), evidence="b", attributes={"precedence": 7}),
+        make_fact("INTERESTED_IN", "camping", day(5), evidence="c"),
+        make_fact("LIKES", "camping", day(8), evidence="d"),
+        make_fact("LIKES", "camping", day(8), evidence="e", text="the same day, another document"),
     ]
     await graph.put_facts(facts)
     together = await graph.cypher("person-ana", _EVERYTHING)
@@ -127,58 +137,58 @@ async def test_the_order_of_arrival_makes_no_difference(graph: GraphitiGraph) ->
     for fact in reversed(facts):
         await graph.put_facts([fact])
     assert await graph.cypher("person-ana", _EVERYTHING) == together
-    assert await texts(graph, day(6)) == ["Ana dealbreaker camping"]
-    assert await texts(graph, day(9)) == ["the same day, another document"]
+    assert await list_texts(graph, day(6)) == ["Ana dealbreaker camping"]
+    assert await list_texts(graph, day(9)) == ["the same day, another document"]
 
 
-async def test_two_writers_at_once_leave_each_fact_once_and_one_of_them_standing(graph: GraphitiGraph) -> None:
+async def test_concurrent_writers_leave_one_consistent_timeline(graph: GraphitiGraph) -> None:
     others = [GraphitiGraph(graph._database, WordsEmbedder(), graph._clock) for _ in range(3)]
-    facts = [said("LIKES", "camping", day(number), evidence=f"e{number}") for number in range(1, 7)]
+    facts = [make_fact("LIKES", "camping", day(number), evidence=f"e{number}") for number in range(1, 7)]
     await asyncio.gather(
         *(writer.put_facts(facts[start::2]) for start, writer in enumerate([graph, others[0]])),
         *(writer.put_facts(facts) for writer in others[1:]),
     )
     found = await graph.cypher("person-ana", _EVERYTHING)
     assert sorted(row["type"] for row in found) == ["LIKES"] * 6 + ["RELATES_TO"] * 6
-    held = [await graph.facts_as_of("person-ana", day(number)) for number in range(1, 9)]
+    held = [await graph.list_facts("person-ana", day(number)) for number in range(1, 9)]
     assert [[fact.evidence_id for fact in facts] for facts in held] == [[f"e{min(n, 6)}"] for n in range(1, 9)]
 
 
-async def test_a_statement_that_leads_elsewhere_takes_the_place_of_the_one_it_outranks(graph: GraphitiGraph) -> None:
-    near = said("LIKES", "sea", day(3), slot="where to")
-    far = said("LIKES", "hills", day(3), slot="where to", attributes={"precedence": 1})
+async def test_higher_precedence_replaces_target(graph: GraphitiGraph) -> None:
+    near = make_fact("LIKES", "sea", day(3), slot="where to")
+    far = make_fact("LIKES", "hills", day(3), slot="where to", attributes={"precedence": 1})
     await graph.put_facts([near])
     await graph.put_facts([far])
     await graph.put_facts([near])
-    assert await graph.facts_as_of("person-ana", day(4)) == [far]
+    assert await graph.list_facts("person-ana", day(4)) == [far]
     assert [row["type"] for row in await graph.cypher("person-ana", _EVERYTHING)] == ["LIKES", "RELATES_TO"]
 
 
-async def test_what_was_outranked_at_its_own_instant_was_never_true(graph: GraphitiGraph) -> None:
-    hard = said("DEALBREAKER", "peanuts", day(3), attributes={"precedence": 1})
-    await graph.put_facts([said("LIKES", "peanuts", day(3)), hard])
-    assert await graph.facts_as_of("person-ana", day(3)) == [hard]
+async def test_outranked_simultaneous_fact_is_never_valid(graph: GraphitiGraph) -> None:
+    hard = make_fact("DEALBREAKER", "peanuts", day(3), attributes={"precedence": 1})
+    await graph.put_facts([make_fact("LIKES", "peanuts", day(3)), hard])
+    assert await graph.list_facts("person-ana", day(3)) == [hard]
     found = await graph.search("person-ana", "peanuts", anchor=ANA, at=day(4))
     assert [fact.relation for fact in found] == ["DEALBREAKER"]
 
 
-async def test_who_is_named_only_by_an_id_keeps_the_name_that_is_known(graph: GraphitiGraph) -> None:
-    await graph.put_facts([said("LIKES", "sea", day(3))])
-    await graph.put_facts([said("LIKES", "hills", day(4), who=twin("ana", "ana"))])
-    assert {fact.source.name for fact in await graph.facts_as_of("person-ana", NOW)} == {"Ana"}
+async def test_reference_by_id_keeps_stored_name(graph: GraphitiGraph) -> None:
+    await graph.put_facts([make_fact("LIKES", "sea", day(3))])
+    await graph.put_facts([make_fact("LIKES", "hills", day(4), owner=twin("ana", "ana"))])
+    assert {fact.source.name for fact in await graph.list_facts("person-ana", NOW)} == {"Ana"}
 
 
-async def test_a_fact_ends_by_itself_where_it_says_so(graph: GraphitiGraph) -> None:
-    busy = said("AVAILABLE", "availability", day(3), slot="3 May", invalid_at=day(4))
+async def test_fact_ends_at_stated_end(graph: GraphitiGraph) -> None:
+    busy = make_fact("AVAILABLE", "availability", day(3), slot="3 May", invalid_at=day(4))
     await graph.put_facts([busy])
-    assert [await texts(graph, day(number)) for number in (2, 3, 4)] == [[], ["Ana available availability"], []]
+    assert [await list_texts(graph, day(number)) for number in (2, 3, 4)] == [[], ["Ana available availability"], []]
 
 
-async def test_the_sealed_vote_is_what_held_until_the_revision(graph: GraphitiGraph) -> None:
+async def test_sealed_vote_is_valid_until_revision(graph: GraphitiGraph) -> None:
     sealed, revised = NOW, NOW + timedelta(milliseconds=1)
-    await graph.put_facts([*voted("sea", sealed, "sealed"), *voted("hills", revised, "revision")])
-    between = await graph.facts_as_of("project-trip", sealed, source=ANA, relation="VOTED")
-    after = await graph.facts_as_of("project-trip", revised, source=ANA, relation="VOTED")
+    await graph.put_facts([*make_vote_facts("sea", sealed, "sealed"), *make_vote_facts("hills", revised, "revision")])
+    between = await graph.list_facts("project-trip", sealed, source=ANA, relation="VOTED")
+    after = await graph.list_facts("project-trip", revised, source=ANA, relation="VOTED")
     assert [fact.target.attributes["choice"] for fact in between] == ["sea"]
     assert [fact.target.attributes["choice"] for fact in after] == ["hills"]
     assert after[0].target.attributes["scores"] == (4.0, 2.5)
@@ -186,8 +196,8 @@ async def test_the_sealed_vote_is_what_held_until_the_revision(graph: GraphitiGr
 
 async def test_votes_are_found_by_plain_cypher(graph: GraphitiGraph) -> None:
     sealed, revised = NOW, NOW + timedelta(milliseconds=1)
-    await graph.put_facts(voted("hills", revised, "revision"))
-    await graph.put_facts(voted("sea", sealed, "sealed"))
+    await graph.put_facts(make_vote_facts("hills", revised, "revision"))
+    await graph.put_facts(make_vote_facts("sea", sealed, "sealed"))
     found = await graph.cypher(
         "project-trip",
         "MATCH (t:DigitalTwin {group_id: $group})-[r:VOTED]->(v:Vote)-[:ON]->(p:Proposal) "
@@ -201,13 +211,13 @@ async def test_votes_are_found_by_plain_cypher(graph: GraphitiGraph) -> None:
     ]
 
 
-async def test_plain_cypher_may_not_write(graph: GraphitiGraph) -> None:
-    await graph.put_facts([said("LIKES", "camping", day(3))])
+async def test_cypher_is_read_only(graph: GraphitiGraph) -> None:
+    await graph.put_facts([make_fact("LIKES", "camping", day(3))])
     with pytest.raises(RetrievalError):
         await graph.cypher("person-ana", "MATCH (n {group_id: $group}) SET n.name = 'gone' RETURN n.name")
 
 
-async def test_plain_cypher_has_to_name_its_group(graph: GraphitiGraph) -> None:
+async def test_cypher_requires_group(graph: GraphitiGraph) -> None:
     with pytest.raises(RequestError):
         await graph.cypher("person-ana", "MATCH (n) RETURN n.name")
 
@@ -223,7 +233,7 @@ async def test_typed_relations_join_people_and_their_twins(graph: GraphitiGraph)
         valid_at=day(1),
         evidence_id="twin/ana",
     )
-    await graph.put_facts([has_twin, said("LIKES", "opera", day(2))])
+    await graph.put_facts([has_twin, make_fact("LIKES", "opera", day(2))])
     found = await graph.cypher(
         "person-ana",
         "MATCH (u:User {group_id: $group})-[:HAS_TWIN]->(:DigitalTwin)-[:LIKES]->(p:PolicyTopic) "
@@ -232,35 +242,39 @@ async def test_typed_relations_join_people_and_their_twins(graph: GraphitiGraph)
     assert found == [{"user": "Ana", "topic": "opera"}]
 
 
-async def test_a_group_does_not_see_another(graph: GraphitiGraph) -> None:
-    await graph.put_facts([said("LIKES", "opera", day(3)), said("LIKES", "jazz", day(3), who=twin("ben", "Ben"))])
-    assert await texts(graph, NOW) == ["Ana likes opera"]
-    assert await texts(graph, NOW, "person-ben") == ["Ben likes jazz"]
+async def test_groups_are_isolated(graph: GraphitiGraph) -> None:
+    await graph.put_facts(
+        [make_fact("LIKES", "opera", day(3)), make_fact("LIKES", "jazz", day(3), owner=twin("ben", "Ben"))]
+    )
+    assert await list_texts(graph, NOW) == ["Ana likes opera"]
+    assert await list_texts(graph, NOW, "person-ben") == ["Ben likes jazz"]
     assert await graph.search("person-ana", "jazz", anchor=twin("ben", "Ben"), at=NOW) == []
 
 
-async def test_clearing_a_group_leaves_the_others_and_it_can_be_filled_again(graph: GraphitiGraph) -> None:
-    await graph.put_facts([said("LIKES", "opera", day(3)), said("LIKES", "jazz", day(3), who=twin("ben", "Ben"))])
+async def test_clear_affects_one_group_and_allows_reuse(graph: GraphitiGraph) -> None:
+    await graph.put_facts(
+        [make_fact("LIKES", "opera", day(3)), make_fact("LIKES", "jazz", day(3), owner=twin("ben", "Ben"))]
+    )
     await graph.clear("person-ana")
-    assert await texts(graph, NOW) == []
-    assert await texts(graph, NOW, "person-ben") == ["Ben likes jazz"]
-    await graph.put_facts([said("LIKES", "tea", day(3))])
-    assert await texts(graph, NOW) == ["Ana likes tea"]
+    assert await list_texts(graph, NOW) == []
+    assert await list_texts(graph, NOW, "person-ben") == ["Ben likes jazz"]
+    await graph.put_facts([make_fact("LIKES", "tea", day(3))])
+    assert await list_texts(graph, NOW) == ["Ana likes tea"]
 
 
-async def test_another_embedder_is_refused_with_an_instruction(graph: GraphitiGraph) -> None:
-    await graph.put_facts([said("LIKES", "opera", day(3))])
+async def test_different_embedder_is_rejected(graph: GraphitiGraph) -> None:
+    await graph.put_facts([make_fact("LIKES", "opera", day(3))])
     other = GraphitiGraph(graph._database, WordsEmbedder("longer", 96), graph._clock)
     for attempt in (
-        other.put_facts([said("LIKES", "tea", day(3))]),
+        other.put_facts([make_fact("LIKES", "tea", day(3))]),
         other.search("person-ana", "tea", anchor=ANA, at=NOW),
     ):
-        with pytest.raises(RetrievalError, match=r"words \(64 numbers\).*longer \(96\).*make rebuild") as refusal:
+        with pytest.raises(RetrievalError, match=r"words \(64 dimensions\).*longer \(96\).*parley rebuild") as error:
             await attempt
-        assert not refusal.value.retryable
+        assert not error.value.retryable
 
 
-async def test_a_newer_description_of_an_entity_wins_whichever_comes_first(graph: GraphitiGraph) -> None:
+async def test_newer_entity_attributes_win_in_any_order(graph: GraphitiGraph) -> None:
     opened = proposal("trip-1", "Where do we go?", status="open", as_of="2026-05-01T00:00:00+00:00")
     decided = proposal("trip-1", "Where do we go?", status="decided", winner="sea", as_of="2026-05-02T00:00:00+00:00")
     for order in ([opened, decided], [decided, opened], [decided, proposal("trip-1")]):
@@ -273,28 +287,30 @@ async def test_a_newer_description_of_an_entity_wins_whichever_comes_first(graph
         assert found == [{"name": "Where do we go?", "status": "decided"}]
 
 
-async def test_a_relation_that_cannot_join_its_ends_is_refused(graph: GraphitiGraph) -> None:
+async def test_invalid_endpoints_are_rejected(graph: GraphitiGraph) -> None:
     with pytest.raises(ValueError, match="VOTED cannot lead to 'PolicyTopic': use Vote"):
-        await graph.put_facts([said("VOTED", "camping", day(3))])
+        await graph.put_facts([make_fact("VOTED", "camping", day(3))])
 
 
-async def test_a_misnamed_group_is_refused(graph: GraphitiGraph) -> None:
+async def test_invalid_group_name_is_rejected(graph: GraphitiGraph) -> None:
     with pytest.raises(ValueError, match="person-<id> or project-<id>"):
-        await graph.put_facts([said("LIKES", "camping", day(3), group="ana@home.org")])
+        await graph.put_facts([make_fact("LIKES", "camping", day(3), group="ana@home.org")])
 
 
-async def test_graphitis_own_search_finds_the_facts_without_a_model(graph: GraphitiGraph) -> None:
-    await graph.put_facts([said("LIKES", about, day(3)) for about in ("opera", "tent camping", "jazz")])
-    found = await graph.graphiti("person-ana").search("tent camping", group_ids=["person-ana"])
+async def test_default_graphiti_search_works_without_llm(graph: GraphitiGraph) -> None:
+    await graph.put_facts([make_fact("LIKES", about, day(3)) for about in ("opera", "tent camping", "jazz")])
+    found = await (await graph.open_graphiti("person-ana")).search("tent camping", group_ids=["person-ana"])
     assert found[0].fact == "Ana likes tent camping"
 
 
-async def test_asking_graphiti_for_a_model_fails_loudly(graph: GraphitiGraph) -> None:
-    with pytest.raises(AssertionError, match="asked for a language model"):
-        await graph.graphiti("person-ana").llm_client.generate_response([Message(role="user", content="hello")])
+async def test_llm_call_by_graphiti_fails(graph: GraphitiGraph) -> None:
+    with pytest.raises(AssertionError, match="called an LLM"):
+        await (await graph.open_graphiti("person-ana")).llm_client.generate_response(
+            [Message(role="user", content="hello")]
+        )
 
 
-async def test_a_document_and_what_it_mentions_are_joined(graph: GraphitiGraph) -> None:
+async def test_document_links_to_mentions(graph: GraphitiGraph) -> None:
     notes = document("ab" * 32, "notes.md")
     common = {"group": "person-ana", "slot": "", "valid_at": day(2), "evidence_id": "e"}
     await graph.put_facts(

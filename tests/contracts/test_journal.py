@@ -1,4 +1,4 @@
-"""What `parley.ports.Journal` and `Leases` promise: on Postgres by URL, on the embedded one, and in one process."""
+"""The `Journal` and `Leases` contracts, on external Postgres, embedded Postgres and in memory."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -13,13 +13,13 @@ from memory import embedded_postgres
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.postgres import Postgres
-from parley.clock import SetClock
+from parley.clock import FixedClock
 from parley.errors import Fenced
-from parley.identity import derived_id
+from parley.identity import derive_id
 from parley.ports import Journal, Leases
 from parley.records import Draft, EpisodeKind, Fence
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
-from tests.contracts.journal_events import SAID_AT, event, new_stream
+from tests.contracts.journal_events import OCCURRED_AT, event, new_stream
 from tests.stores_fixtures import new_database
 
 NOW = datetime(2026, 6, 1, 9, 0, tzinfo=UTC)
@@ -33,7 +33,7 @@ class Adapter:
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session", params=["by URL", "embedded", "volatile"])
 async def adapter(request: pytest.FixtureRequest, postgres_folder: Path) -> AsyncIterator[Adapter]:
-    clock = SetClock(NOW)
+    clock = FixedClock(NOW)
     if request.param == "volatile":
         leases = VolatileLeases()
         yield Adapter(VolatileJournal(clock, leases), leases)
@@ -41,7 +41,7 @@ async def adapter(request: pytest.FixtureRequest, postgres_folder: Path) -> Asyn
     with new_database(embedded_postgres.start_or_join(postgres_folder)) as database:
 
         def embedded() -> str:
-            return database.within(embedded_postgres.start_or_join(postgres_folder))
+            return database.build_conninfo(embedded_postgres.start_or_join(postgres_folder))
 
         url = f"postgresql://{database.user}@/{database.name}?host={database.host}"
         async with Postgres(url if request.param == "by URL" else embedded, connections=10) as postgres:
@@ -58,16 +58,16 @@ def leases(adapter: Adapter) -> Leases:
     return adapter.leases
 
 
-async def test_an_event_is_read_back_as_it_was_written(journal: Journal) -> None:
+async def test_event_round_trip(journal: Journal) -> None:
     stream = new_stream()
     payload = {"text": "peanuts — nein, danke", "n": 1, "share": 0.5, "list": [{"a": None}], "yes": True}
     (written,) = await journal.append([event(stream, "k", **payload)], "t1")
     assert written.version == 1
     assert written.payload == payload
-    assert written.occurred_at == SAID_AT
+    assert written.occurred_at == OCCURRED_AT
     assert written.recorded_at == NOW
     assert written.transaction_id == "t1"
-    assert written.id == derived_id("episode", stream, "k")
+    assert written.id == derive_id("episode", stream, "k")
     assert await journal.read(stream) == [written]
     assert await journal.find(stream, "k") == written
 
@@ -84,7 +84,7 @@ async def test_a_batch_may_hold_old_new_and_repeated_keys(journal: Journal) -> N
     ]
 
 
-async def test_concurrent_appends_leave_no_gap_and_no_double(journal: Journal) -> None:
+async def test_concurrent_appends_leave_no_gaps_or_duplicates(journal: Journal) -> None:
     stream, other = sorted([new_stream(), new_stream("room")])
 
     async def write(writer: int) -> None:
@@ -100,7 +100,7 @@ async def test_concurrent_appends_leave_no_gap_and_no_double(journal: Journal) -
         assert await journal.head(address) == 80
 
 
-async def test_the_same_event_from_many_at_once_is_written_once(journal: Journal) -> None:
+async def test_concurrent_duplicates_are_written_once(journal: Journal) -> None:
     stream = new_stream()
     answers = await asyncio.gather(*(journal.append([event(stream, "k", n=n)], f"t{n}") for n in range(10)))
     assert len({answer[0].transaction_id for answer in answers}) == 1
@@ -131,14 +131,14 @@ async def test_reading_starts_after_a_version_and_stops_at_a_limit(journal: Jour
     assert await journal.read(stream, after=10) == []
 
 
-async def test_a_stream_that_nobody_wrote_to_is_empty(journal: Journal) -> None:
+async def test_unknown_stream_is_empty(journal: Journal) -> None:
     stream = new_stream()
     assert await journal.read(stream) == []
     assert await journal.head(stream) == 0
     assert await journal.find(stream, "k") is None
 
 
-async def test_an_owner_whose_epoch_is_over_is_refused(journal: Journal, leases: Leases) -> None:
+async def test_stale_epoch_is_fenced(journal: Journal, leases: Leases) -> None:
     stream = new_stream()
     old, _ = await leases.claim(stream, "first")
     await journal.append([event(stream, "a")], "t", fence=Fence(address=stream, epoch=old))
@@ -149,14 +149,14 @@ async def test_an_owner_whose_epoch_is_over_is_refused(journal: Journal, leases:
     assert [each.key for each in await journal.read(stream)] == ["a", "c"]
 
 
-async def test_a_fence_on_an_address_nobody_claimed_is_refused(journal: Journal) -> None:
+async def test_fence_without_lease_is_rejected(journal: Journal) -> None:
     stream = new_stream()
     with pytest.raises(Fenced):
         await journal.append([event(stream, "a")], "t", fence=Fence(address=stream, epoch=1))
     assert await journal.head(stream) == 0
 
 
-async def test_each_claim_ends_the_one_before_and_keeps_the_position(leases: Leases) -> None:
+async def test_claim_fences_previous_owner_and_keeps_position(leases: Leases) -> None:
     address = new_stream()
     assert await leases.claim(address, "first") == (1, 0)
     first = Fence(address=address, epoch=1)
@@ -169,9 +169,9 @@ async def test_each_claim_ends_the_one_before_and_keeps_the_position(leases: Lea
     assert await leases.claim(address, "third") == (3, 5)
 
 
-async def test_episodes_a_millisecond_apart_stay_apart(journal: Journal) -> None:
+async def test_timestamps_keep_microseconds(journal: Journal) -> None:
     stream = new_stream("room")
-    times = [SAID_AT + timedelta(milliseconds=n, microseconds=1) for n in range(3)]
+    times = [OCCURRED_AT + timedelta(milliseconds=n, microseconds=1) for n in range(3)]
     drafts = [
         Draft(stream=stream, kind=EpisodeKind.MOVE, key=f"move:{n}", occurred_at=at, payload={})
         for n, at in enumerate(times)

@@ -1,4 +1,4 @@
-"""Which host a twin wakes in: one each while there is room, evenly after that, the same for all who ask."""
+"""Twins are placed evenly on hosts, and all callers get the same host."""
 
 import asyncio
 from collections import Counter
@@ -10,37 +10,37 @@ from memory.postgres import Postgres
 from parley.records import Fence
 
 
-def names(count: int) -> list[str]:
+def make_names(count: int) -> list[str]:
     return sorted(uuid4().hex for _ in range(count))
 
 
-async def people(postgres: Postgres, count: int) -> list[str]:
-    for uid in (uids := names(count)):
+async def create_people(postgres: Postgres, count: int) -> list[str]:
+    for uid in (uids := make_names(count)):
         await Registry(postgres).put_person(Person(uid=uid, name="Ana"), "t")
     return uids
 
 
-async def test_twins_that_wake_at_once_are_spread_and_each_has_one_host(postgres: Postgres) -> None:
-    leases, hosts = PostgresLeases(postgres), names(3)
+async def test_concurrent_placement_is_even_and_consistent(postgres: Postgres) -> None:
+    leases, hosts = PostgresLeases(postgres), make_names(3)
     for each in (1, 3):
-        asked = [uid for uid in await people(postgres, 3 * each) for _ in range(2)]
-        places = await asyncio.gather(*(leases.place(uid, hosts) for uid in asked))
-        assert places[::2] == places[1::2]
-        assert Counter(places[::2]) == dict.fromkeys(hosts, each)
+        uids = [uid for uid in await create_people(postgres, 3 * each) for _ in range(2)]
+        placements = await asyncio.gather(*(leases.assign_host(uid, hosts) for uid in uids))
+        assert placements[::2] == placements[1::2]
+        assert Counter(placements[::2]) == dict.fromkeys(hosts, each)
 
 
-async def test_a_twin_moves_once_it_slept_or_its_host_is_no_more_and_keeps_its_position(postgres: Postgres) -> None:
-    leases, [first, second], [ana] = PostgresLeases(postgres), names(2), await people(postgres, 1)
+async def test_twin_moves_after_release_or_host_removal(postgres: Postgres) -> None:
+    leases, [first, second], [ana] = PostgresLeases(postgres), make_names(2), await create_people(postgres, 1)
     fence = Fence(address=f"twin/{ana}", epoch=(await leases.claim(f"twin/{ana}", second))[0])
     await leases.advance(fence, 0, 7)
-    assert await leases.place(ana, [first, second]) == second
+    assert await leases.assign_host(ana, [first, second]) == second
     await leases.release(fence)
-    assert await leases.place(ana, [first, second]) == first
-    assert await leases.place(ana, [second]) == second
+    assert await leases.assign_host(ana, [first, second]) == first
+    assert await leases.assign_host(ana, [second]) == second
     assert await leases.claim(fence.address, second) == (fence.epoch + 1, 7)
 
 
-async def test_asking_for_nobody_leaves_no_lease(postgres: Postgres) -> None:
-    leases, [nobody] = PostgresLeases(postgres), names(1)
-    assert await leases.place(nobody, ["a"]) == "a"
-    assert await leases.live(f"twin/{nobody}", 3600) is None
+async def test_unknown_person_gets_no_lease(postgres: Postgres) -> None:
+    leases, [nobody] = PostgresLeases(postgres), make_names(1)
+    assert await leases.assign_host(nobody, ["a"]) == "a"
+    assert await leases.find_live_owner(f"twin/{nobody}", 3600) is None

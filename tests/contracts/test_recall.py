@@ -1,4 +1,4 @@
-"""What `parley.ports.Recall` promises, shown on Mem0 over our Postgres and on Mem0 Cloud."""
+"""The `Recall` contract, on Mem0 with pgvector and on Mem0 Cloud."""
 
 import asyncio
 import os
@@ -12,14 +12,14 @@ import pytest
 import pytest_asyncio
 
 from memory import embedded_postgres
-from memory.recall.mem0_cloud import Mem0Cloud
-from memory.recall.mem0_recall import Mem0Recall
-from memory.recall.ranking import expired
-from parley.clock import SetClock
+from memory.retrieval.mem0_cloud import Mem0Cloud
+from memory.retrieval.mem0_recall import Mem0Recall
+from memory.retrieval.ranking import is_expired
+from parley.clock import FixedClock
 from parley.errors import RetrievalError
-from parley.identity import derived_id
+from parley.identity import derive_id
 from parley.ports import Embedder, NewMemory, Recall
-from parley.settings import Mem0
+from parley.settings import Mem0Settings
 from tests.encoders import RememberingEmbedder
 from tests.fakes.mem0_platform import KEY, Mem0Platform
 from tests.stores_fixtures import Database, new_database
@@ -37,7 +37,7 @@ class MovingClock:
 
 
 class ConstantEmbedder:
-    """Another model, as far as a store can tell."""
+    """Returns the same vector for every text, under any model name."""
 
     def __init__(self, model: str, dimension: int) -> None:
         self.model, self.dimension = model, dimension
@@ -46,7 +46,7 @@ class ConstantEmbedder:
         return [[1.0] + [0.0] * (self.dimension - 1) for _ in texts]
 
 
-def said(journal_id: str, text: str, **changes: Any) -> NewMemory:
+def make_memory(journal_id: str, text: str, **changes: Any) -> NewMemory:
     given = {
         "journal_id": journal_id,
         "text": text,
@@ -92,12 +92,12 @@ async def opened(
 ) -> AsyncIterator[Recall]:
     if request.param == "cloud":
         with Mem0Platform(embedder).server as server:
-            async with Mem0Cloud(KEY, Mem0(base_url=server.base_url), clock) as cloud:
+            async with Mem0Cloud(KEY, Mem0Settings(base_url=server.base_url), clock) as cloud:
                 yield cloud
         return
 
     def embedded() -> str:
-        return database.within(embedded_postgres.start_or_join(postgres_folder))
+        return database.build_conninfo(embedded_postgres.start_or_join(postgres_folder))
 
     source = embedded if request.param == "embedded" else embedded()
     async with Mem0Recall(source, embedder, clock) as recall:
@@ -113,8 +113,8 @@ async def recall(opened: Mem0Recall, clock: MovingClock) -> Mem0Recall:
     return opened
 
 
-async def test_a_memory_comes_back_with_its_whole_metadata(recall: Mem0Recall) -> None:
-    written = said(
+async def test_memory_round_trip(recall: Mem0Recall) -> None:
+    written = make_memory(
         "j1",
         "I am allergic to peanuts.",
         domain="preference",
@@ -123,13 +123,13 @@ async def test_a_memory_comes_back_with_its_whole_metadata(recall: Mem0Recall) -
         session_id="s1",
         turn=3,
         expiration_date="2026-08-30",
-        extra={"sender": "ana", "role": "person", "part": 2, "page": None},
+        extra={"sender": "ana", "thread": "family", "part": 2, "page": None},
     )
 
     [id] = await recall.write("ana", [written])
-    [memory] = await recall.everything("ana")
+    [memory] = await recall.list_memories("ana")
 
-    assert memory.id == id == str(derived_id("memory", "ana", "j1", 2))
+    assert memory.id == id == str(derive_id("memory", "ana", "j1", 2))
     assert (memory.person, memory.text) == ("ana", "I am allergic to peanuts.")
     assert memory.metadata == {
         "domain": "preference",
@@ -146,76 +146,77 @@ async def test_a_memory_comes_back_with_its_whole_metadata(recall: Mem0Recall) -
         "transaction_id": "t1",
         "journal_id": "j1",
         "sender": "ana",
-        "role": "person",
+        "thread": "family",
         "part": 2,
         "page": None,
     }
 
 
-async def test_search_and_everything_tell_the_same_of_a_memory(recall: Mem0Recall) -> None:
-    await recall.write("ana", [said("j1", "I am allergic to peanuts.", extra={"role": "person"})])
+async def test_search_and_list_return_same_memory(recall: Mem0Recall) -> None:
+    await recall.write("ana", [make_memory("j1", "I am allergic to peanuts.", extra={"thread": "family"})])
 
     [found] = await recall.search("ana", "peanuts")
-    [listed] = await recall.everything("ana")
+    [listed] = await recall.list_memories("ana")
 
     assert found.model_copy(update={"score": 0.0}) == listed
 
 
 async def test_writing_twice_leaves_one_row(recall: Mem0Recall) -> None:
-    first = await recall.write("ana", [said("j1", "I like camping."), said("j2", "I own a tent.")])
-    second = await recall.write("ana", [said("j2", "I own a tent."), said("j3", "I fish."), said("j3", "I fish.")])
+    first = await recall.write("ana", [make_memory("j1", "I like camping."), make_memory("j2", "I own a tent.")])
+    second = await recall.write(
+        "ana", [make_memory("j2", "I own a tent."), make_memory("j3", "I fish."), make_memory("j3", "I fish.")]
+    )
 
     assert second[0] == first[1]
     assert second[1] == second[2]
-    assert sorted(texts(await recall.everything("ana"))) == ["I fish.", "I like camping.", "I own a tent."]
+    assert sorted(texts(await recall.list_memories("ana"))) == ["I fish.", "I like camping.", "I own a tent."]
 
 
-async def test_two_events_that_say_the_same_are_two_memories(recall: Mem0Recall) -> None:
-    await recall.write("ana", [said("j1", "Yes."), said("j2", "Yes.")])
+async def test_same_text_from_two_events_is_two_memories(recall: Mem0Recall) -> None:
+    await recall.write("ana", [make_memory("j1", "Yes."), make_memory("j2", "Yes.")])
 
-    assert sorted(each.metadata["journal_id"] for each in await recall.everything("ana")) == ["j1", "j2"]
+    assert sorted(each.metadata["journal_id"] for each in await recall.list_memories("ana")) == ["j1", "j2"]
 
 
-async def test_two_writers_at_the_same_moment_leave_one_row_each(recall: Mem0Recall) -> None:
-    batch = [said(f"j{n}", f"memory number {n}") for n in range(20)]
+async def test_concurrent_writes_leave_no_duplicates(recall: Mem0Recall) -> None:
+    batch = [make_memory(f"j{n}", f"memory number {n}") for n in range(20)]
 
     answers = await asyncio.gather(*(recall.write("ana", batch[start:] + batch[:start]) for start in range(0, 20, 4)))
 
-    assert len(await recall.everything("ana")) == 20
-    assert {id for ids in answers for id in ids} == {memory.id for memory in await recall.everything("ana")}
+    assert len(await recall.list_memories("ana")) == 20
+    assert {id for ids in answers for id in ids} == {memory.id for memory in await recall.list_memories("ana")}
 
 
 @ON_POSTGRES
-async def test_a_writer_overtaken_between_looking_and_writing_still_writes_the_rest(
+async def test_write_continues_after_losing_a_race(
     recall: Mem0Recall, embedder: Embedder, database: Database, postgres_folder: Path
 ) -> None:
     class Overtaken(ConstantEmbedder):
         """Takes so long that another writer is done first."""
 
         async def embed(self, texts: Sequence[str]) -> list[list[float]]:
-            await recall.write("ana", [said("j2", "I own a tent.")])
+            await recall.write("ana", [make_memory("j2", "I own a tent.")])
             return await embedder.embed(texts)
 
-    conninfo = database.within(embedded_postgres.start_or_join(postgres_folder))
+    conninfo = database.build_conninfo(embedded_postgres.start_or_join(postgres_folder))
     slow = Overtaken(embedder.model, embedder.dimension)
-    async with Mem0Recall(conninfo, slow, SetClock(NOW)) as overtaken:
+    async with Mem0Recall(conninfo, slow, FixedClock(NOW)) as overtaken:
         await overtaken.write(
-            "ana", [said("j1", "I like camping."), said("j2", "I own a tent."), said("j3", "I fish.")]
+            "ana",
+            [make_memory("j1", "I like camping."), make_memory("j2", "I own a tent."), make_memory("j3", "I fish.")],
         )
 
-    assert sorted(texts(await recall.everything("ana"))) == ["I fish.", "I like camping.", "I own a tent."]
+    assert sorted(texts(await recall.list_memories("ana"))) == ["I fish.", "I like camping.", "I own a tent."]
 
 
-async def test_the_parts_of_one_event_are_memories_of_their_own(recall: Mem0Recall) -> None:
-    ids = await recall.write("ana", [said("j1", f"passage {part}", extra={"part": part}) for part in range(3)])
+async def test_parts_are_separate_memories(recall: Mem0Recall) -> None:
+    ids = await recall.write("ana", [make_memory("j1", f"passage {part}", extra={"part": part}) for part in range(3)])
 
     assert len(set(ids)) == 3
-    assert sorted(texts(await recall.everything("ana"))) == ["passage 0", "passage 1", "passage 2"]
+    assert sorted(texts(await recall.list_memories("ana"))) == ["passage 0", "passage 1", "passage 2"]
 
 
-async def test_scores_are_the_cosines_and_all_candidates_come_in_their_order(
-    recall: Mem0Recall, embedder: Embedder
-) -> None:
+async def test_results_are_ordered_by_cosine(recall: Mem0Recall, embedder: Embedder) -> None:
     sentences = [
         "I cannot eat peanuts or any other nuts.",
         "Peanuts peanuts peanuts.",
@@ -224,43 +225,47 @@ async def test_scores_are_the_cosines_and_all_candidates_come_in_their_order(
         "Which food makes Ana ill?",
     ]
     query = "Which food makes Ana ill?"
-    await recall.write("ana", [said(f"j{n}", text) for n, text in enumerate(sentences)])
+    await recall.write("ana", [make_memory(f"j{n}", text) for n, text in enumerate(sentences)])
 
     found = await recall.search("ana", query)
 
-    asked, *vectors = np.array(await embedder.embed([query, *sentences]))
-    cosines = {text: max(0.0, float(asked @ vector)) for text, vector in zip(sentences, vectors, strict=True)}
+    query_vector, *vectors = np.array(await embedder.embed([query, *sentences]))
+    cosines = {text: max(0.0, float(query_vector @ vector)) for text, vector in zip(sentences, vectors, strict=True)}
     assert texts(found) == sorted(sentences, key=lambda text: -cosines[text])
     assert [memory.score for memory in found] == pytest.approx([cosines[text] for text in texts(found)], abs=1e-5)
     assert found[0].score == pytest.approx(1.0, abs=1e-5)
 
 
-async def test_no_more_than_the_limit_come_back_and_they_are_the_best(recall: Mem0Recall) -> None:
-    await recall.write("ana", [said(f"j{n}", f"Fact {n} about trains.") for n in range(80)])
-    await recall.write("ana", [said("cat", "My cat is called Miso.")])
+async def test_search_returns_best_up_to_limit(recall: Mem0Recall) -> None:
+    await recall.write("ana", [make_memory(f"j{n}", f"Fact {n} about trains.") for n in range(80)])
+    await recall.write("ana", [make_memory("cat", "My cat is called Miso.")])
 
     assert texts(await recall.search("ana", "What is the name of my cat?", limit=1)) == ["My cat is called Miso."]
     assert len(await recall.search("ana", "cat")) == 60
     assert len(await recall.search("ana", "cat", limit=200)) == 81
 
 
-async def test_what_is_embedded_may_differ_from_what_is_told(recall: Mem0Recall) -> None:
-    await recall.write("ana", [said("j1", "Yes.", embedded_text="Do you eat fish? Yes."), said("j2", "The bus left.")])
+async def test_embedded_text_can_differ_from_stored_text(recall: Mem0Recall) -> None:
+    await recall.write(
+        "ana", [make_memory("j1", "Yes.", embedded_text="Do you eat fish? Yes."), make_memory("j2", "The bus left.")]
+    )
 
     assert texts(await recall.search("ana", "Does she eat fish?", limit=1)) == ["Yes."]
 
 
 async def test_search_stays_in_its_own_namespace(recall: Mem0Recall) -> None:
-    await recall.write("ana", [said("j1", "I am allergic to peanuts.")])
-    await recall.write("ben", [said("j1", "I love peanuts.")])
+    await recall.write("ana", [make_memory("j1", "I am allergic to peanuts.")])
+    await recall.write("ben", [make_memory("j1", "I love peanuts.")])
 
     assert texts(await recall.search("ana", "peanuts")) == ["I am allergic to peanuts."]
     assert texts(await recall.search("ben", "peanuts")) == ["I love peanuts."]
     assert await recall.search("carla", "peanuts") == []
 
 
-async def test_searches_at_the_same_moment_each_get_their_own_answer(recall: Mem0Recall) -> None:
-    await recall.write("ana", [said("j1", "I am allergic to peanuts."), said("j2", "The train leaves at nine.")])
+async def test_concurrent_searches_are_independent(recall: Mem0Recall) -> None:
+    await recall.write(
+        "ana", [make_memory("j1", "I am allergic to peanuts."), make_memory("j2", "The train leaves at nine.")]
+    )
 
     answers = await asyncio.gather(
         *(recall.search("ana", query, limit=1) for query in ["nut allergy", "train departure"] * 6)
@@ -269,52 +274,50 @@ async def test_searches_at_the_same_moment_each_get_their_own_answer(recall: Mem
     assert [texts(answer) for answer in answers] == [["I am allergic to peanuts."], ["The train leaves at nine."]] * 6
 
 
-async def test_a_memory_is_hidden_once_its_utc_day_has_passed_by_the_set_clock(
-    recall: Mem0Recall, clock: MovingClock
-) -> None:
-    fleeting = [said(f"j{n}", f"I had soup, bowl {n}.", expiration_date="2026-06-10") for n in range(70)]
-    await recall.write("ana", [*fleeting, said("stays", "The tent is in the cellar.")])
+async def test_expiry_follows_injected_clock(recall: Mem0Recall, clock: MovingClock) -> None:
+    expiring = [make_memory(f"j{n}", f"I had soup, bowl {n}.", expiration_date="2026-06-10") for n in range(70)]
+    await recall.write("ana", [*expiring, make_memory("stays", "The tent is in the cellar.")])
 
     clock.at = datetime(2026, 6, 10, 23, 59, 59, tzinfo=UTC)
     assert len(await recall.search("ana", "soup", limit=100)) == 71
     clock.at += timedelta(seconds=1)
     assert texts(await recall.search("ana", "soup", limit=1)) == ["The tent is in the cellar."]
-    left = [memory for memory in await recall.everything("ana") if not expired(memory, clock.at)]
+    left = [memory for memory in await recall.list_memories("ana") if not is_expired(memory, clock.at)]
     assert texts(left) == ["The tent is in the cellar."]
 
 
 async def test_clearing_one_namespace_leaves_the_others(recall: Mem0Recall) -> None:
-    await recall.write("ana", [said("j1", "I like camping.")])
-    await recall.write("ben", [said("j1", "I hate camping.")])
+    await recall.write("ana", [make_memory("j1", "I like camping.")])
+    await recall.write("ben", [make_memory("j1", "I hate camping.")])
 
     await recall.clear("ana")
 
-    assert await recall.everything("ana") == []
-    assert texts(await recall.everything("ben")) == ["I hate camping."]
-    await recall.write("ana", [said("j1", "I like camping.")])
-    assert texts(await recall.everything("ana")) == ["I like camping."]
+    assert await recall.list_memories("ana") == []
+    assert texts(await recall.list_memories("ben")) == ["I hate camping."]
+    await recall.write("ana", [make_memory("j1", "I like camping.")])
+    assert texts(await recall.list_memories("ana")) == ["I like camping."]
 
 
-async def test_nothing_to_ask_and_nothing_to_write_are_no_errors(recall: Mem0Recall) -> None:
+async def test_empty_query_and_empty_write(recall: Mem0Recall) -> None:
     assert await recall.search("ana", "   ") == []
     assert await recall.write("ana", []) == []
 
 
-async def test_extra_metadata_cannot_replace_the_contracts(recall: Mem0Recall) -> None:
+async def test_reserved_metadata_keys_are_rejected(recall: Mem0Recall) -> None:
     with pytest.raises(ValueError, match="user_id"):
-        await recall.write("ana", [said("j1", "hello", extra={"user_id": "ben"})])
+        await recall.write("ana", [make_memory("j1", "hello", extra={"user_id": "ben"})])
 
-    assert await recall.everything("ben") == []
+    assert await recall.list_memories("ben") == []
 
 
 @pytest.mark.parametrize("other", [ConstantEmbedder("another", 384), ConstantEmbedder("all-MiniLM-L6-v2", 512)])
 @ON_POSTGRES
-async def test_vectors_of_another_model_are_refused_with_an_instruction(
+async def test_different_embedder_is_rejected(
     recall: Mem0Recall, database: Database, postgres_folder: Path, other: ConstantEmbedder
 ) -> None:
-    conninfo = database.within(embedded_postgres.start_or_join(postgres_folder))
+    conninfo = database.build_conninfo(embedded_postgres.start_or_join(postgres_folder))
 
-    with pytest.raises(RetrievalError, match="make rebuild") as refused:
-        await Mem0Recall(conninfo, other, SetClock(NOW)).open()
+    with pytest.raises(RetrievalError, match="parley rebuild") as error:
+        await Mem0Recall(conninfo, other, FixedClock(NOW)).open()
 
-    assert not refused.value.retryable
+    assert not error.value.retryable

@@ -1,26 +1,28 @@
-"""Mem0 on a Postgres that is gone or killed; its collection dropped, or made by two processes at once."""
+"""Mem0 on Postgres: outages, schema creation, upgrades and privacy."""
 
 import asyncio
 import os
 import signal
+import socket
 import sys
 from pathlib import Path
 
 import psycopg
 import pytest
+from psycopg.types.json import Jsonb
 
 from memory import embedded_postgres
-from memory.encoders.embedding import ShippedEmbedder
-from memory.recall.mem0_recall import Mem0Recall
-from parley.clock import SetClock
+from memory.encoders.embedding import LocalEmbedder
+from memory.retrieval.mem0_recall import Mem0Recall, build_metadata, derive_memory_id
+from parley.clock import FixedClock
 from parley.errors import RetrievalError
-from tests.contracts.test_recall import NOW, ConstantEmbedder, mem0_folder, said, texts  # noqa: F401  a fixture
+from tests.contracts.test_recall import NOW, ConstantEmbedder, make_memory, mem0_folder, texts  # noqa: F401  a fixture
 from tests.stores_fixtures import new_database
 
 
-async def test_a_server_that_is_gone_is_a_retryable_retrieval_error(tmp_path: Path) -> None:
+async def test_unavailable_server_is_retryable(tmp_path: Path) -> None:
     recall = Mem0Recall(
-        f"host={tmp_path} dbname=postgres user=nobody", ConstantEmbedder("any", 8), SetClock(NOW), deadline_s=0.1
+        f"host={tmp_path} dbname=postgres user=nobody", ConstantEmbedder("any", 8), FixedClock(NOW), deadline_s=0.1
     )
 
     with pytest.raises(RetrievalError) as gone:
@@ -29,31 +31,31 @@ async def test_a_server_that_is_gone_is_a_retryable_retrieval_error(tmp_path: Pa
     assert gone.value.retryable
 
 
-async def test_a_killed_server_is_started_again_and_nothing_is_lost(postgres_of_its_own: Path) -> None:
+async def test_killed_server_restarts_without_loss(isolated_postgres: Path) -> None:
     def source() -> str:
-        return embedded_postgres.start_or_join(postgres_of_its_own)
+        return embedded_postgres.start_or_join(isolated_postgres)
 
-    async with Mem0Recall(source, ShippedEmbedder(), SetClock(NOW), deadline_s=30) as recall:
-        await recall.write("ana", [said("j1", "I like camping.")])
-        os.kill(int((postgres_of_its_own / "data" / "postmaster.pid").read_text().splitlines()[0]), signal.SIGKILL)
+    async with Mem0Recall(source, LocalEmbedder(), FixedClock(NOW), deadline_s=30) as recall:
+        await recall.write("ana", [make_memory("j1", "I like camping.")])
+        os.kill(int((isolated_postgres / "data" / "postmaster.pid").read_text().splitlines()[0]), signal.SIGKILL)
 
         assert texts(await recall.search("ana", "camping")) == ["I like camping."]
-        await recall.write("ana", [said("j1", "I like camping."), said("j2", "I own a tent.")])
-        assert sorted(texts(await recall.everything("ana"))) == ["I like camping.", "I own a tent."]
+        await recall.write("ana", [make_memory("j1", "I like camping."), make_memory("j2", "I own a tent.")])
+        assert sorted(texts(await recall.list_memories("ana"))) == ["I like camping.", "I own a tent."]
 
 
 FIRST_USE = """
 import asyncio, sys
-from tests.contracts.test_recall import ConstantEmbedder, NOW, said
-from memory.recall.mem0_recall import Mem0Recall
-from parley.clock import SetClock
+from tests.contracts.test_recall import ConstantEmbedder, NOW, make_memory
+from memory.retrieval.mem0_recall import Mem0Recall
+from parley.clock import FixedClock
 
 async def main():
-    recall = Mem0Recall(sys.argv[1], ConstantEmbedder("constant", 8), SetClock(NOW))
+    recall = Mem0Recall(sys.argv[1], ConstantEmbedder("constant", 8), FixedClock(NOW))
     print("ready", flush=True)
     sys.stdin.readline()
     async with recall:
-        print(*await recall.write("ana", [said("j1", "I like camping.")]))
+        print(*await recall.write("ana", [make_memory("j1", "I like camping.")]))
 
 asyncio.run(main())
 """
@@ -62,7 +64,7 @@ asyncio.run(main())
 async def test_two_processes_may_create_the_collection_at_once(postgres_folder: Path) -> None:
     server = embedded_postgres.start_or_join(postgres_folder)
     with new_database(server) as database:
-        conninfo = database.within(server)
+        conninfo = database.build_conninfo(server)
         processes = [
             await asyncio.create_subprocess_exec(
                 *(sys.executable, "-c", FIRST_USE, conninfo),
@@ -81,33 +83,65 @@ async def test_two_processes_may_create_the_collection_at_once(postgres_folder: 
             assert connection.execute("SELECT count(*) FROM memory").fetchone() == (1,)
 
 
-async def test_after_a_drop_another_models_vectors_may_be_written(postgres_folder: Path) -> None:
+async def test_drop_allows_different_embedder(postgres_folder: Path) -> None:
     server = embedded_postgres.start_or_join(postgres_folder)
     with new_database(server) as database:
-        async with Mem0Recall(database.within(server), ConstantEmbedder("old", 8), SetClock(NOW)) as old:
-            await old.write("ana", [said("j1", "I like camping.")])
-        newer = Mem0Recall(database.within(server), ConstantEmbedder("new", 16), SetClock(NOW))
+        async with Mem0Recall(database.build_conninfo(server), ConstantEmbedder("old", 8), FixedClock(NOW)) as old:
+            await old.write("ana", [make_memory("j1", "I like camping.")])
+        newer = Mem0Recall(database.build_conninfo(server), ConstantEmbedder("new", 16), FixedClock(NOW))
 
         await newer.drop()
 
         async with newer:
-            assert await newer.everything("ana") == []
-            await newer.write("ana", [said("j1", "I like camping.")])
+            assert await newer.list_memories("ana") == []
+            await newer.write("ana", [make_memory("j1", "I like camping.")])
             assert texts(await newer.search("ana", "camping")) == ["I like camping."]
 
 
-async def test_who_was_open_while_another_dropped_the_collection_goes_on(postgres_folder: Path) -> None:
+async def test_open_client_survives_drop_by_another(postgres_folder: Path) -> None:
     server = embedded_postgres.start_or_join(postgres_folder)
     with new_database(server) as database:
-        source, embedder = database.within(server), ConstantEmbedder("same", 8)
+        source, embedder = database.build_conninfo(server), ConstantEmbedder("same", 8)
         async with (
-            Mem0Recall(source, embedder, SetClock(NOW)) as one,
-            Mem0Recall(source, embedder, SetClock(NOW)) as two,
+            Mem0Recall(source, embedder, FixedClock(NOW)) as one,
+            Mem0Recall(source, embedder, FixedClock(NOW)) as two,
         ):
-            await one.write("ana", [said("j1", "I like camping.")])
+            await one.write("ana", [make_memory("j1", "I like camping.")])
 
             await two.drop()
 
             assert await one.search("ana", "camping") == []
-            await one.write("ana", [said("j2", "I own a tent.")])
-            assert texts(await two.everything("ana")) == ["I own a tent."]
+            await one.write("ana", [make_memory("j2", "I own a tent.")])
+            assert texts(await two.list_memories("ana")) == ["I own a tent."]
+
+
+async def test_table_of_an_earlier_version_is_read_replayed_and_erased(postgres_folder: Path) -> None:
+    server, old = embedded_postgres.start_or_join(postgres_folder), make_memory("j1", "I like camping.")
+    id, payload = derive_memory_id("ana", old), build_metadata(old) | {"user_id": "ana", "data": old.text}
+    with new_database(server) as database:
+        with psycopg.connect(database.build_conninfo(server)) as connection:
+            connection.execute("CREATE EXTENSION vector")
+            connection.execute("CREATE TABLE memory (id uuid PRIMARY KEY, vector vector(2), payload jsonb)")
+            connection.execute("INSERT INTO memory VALUES (%s, '[1,0]', %s)", [id, Jsonb(payload)])
+        async with Mem0Recall(database.build_conninfo(server), ConstantEmbedder("any", 2), FixedClock(NOW)) as recall:
+            assert await recall.write("ana", [old]) == [id]
+            assert [memory.id for memory in await recall.search("ana", "camping")] == [id]
+            assert await recall.forget("ana", ["j1"]) == 1
+            assert await recall.list_memories("ana") == []
+
+
+async def test_mem0_keeps_no_history_and_contacts_no_host(fresh_database: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    hosts: list[str] = []
+
+    def refuse(host: str, *_: object, **__: object) -> None:
+        hosts.append(host)
+        raise socket.gaierror
+
+    monkeypatch.setattr(socket, "getaddrinfo", refuse)
+    async with Mem0Recall(fresh_database, ConstantEmbedder("any", 2), FixedClock(NOW)) as recall:
+        await recall.write("ana", [make_memory("j1", "I was treated in Zanzibar.")])
+        assert texts(await recall.search("ana", "Zanzibar")) == ["I was treated in Zanzibar."]
+        assert await recall.clear("ana") == 1
+        history: bytes = await recall._run(lambda client: client.db.connection.serialize())
+    assert b"history" in history and b"Zanzibar" not in history
+    assert hosts == []

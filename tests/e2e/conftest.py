@@ -1,4 +1,4 @@
-"""One house for the session, started when the first test needs it and ended with the last."""
+"""Servers that many tests share. Each runs from the first test that needs it to the last."""
 
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -9,100 +9,100 @@ from pathlib import Path
 import httpx
 import pytest
 
-from parley.processes import free_port
-from tests.e2e.house import JULY, House, Visitor, running_house, started_house, wait_for
+from parley.processes import find_free_port
+from tests.e2e.server import JULY, SINGLE_PROCESS, ApiClient, RunningServer, running_server, start_server, wait_for
 from tests.fakes.http_server import Answer, HttpServer, Request
 
-SLEEPY = {"PARLEY_RAY__TWIN_IDLE_S": "60"}
-"""Tests leave many twins behind: awake, forty of them keep a core busy with doing nothing. Whoever is asked wakes."""
-NAMELESS = {"PARLEY_INGESTION__ENTITIES": "false"}
-"""Names are looked for where files are what is tested (the library): elsewhere they would only take time."""
-SMALL = {"PARLEY_SERVE__REPLICAS": "1", "PARLEY_RAY__TWIN_HOSTS": "1"}
-"""Where no process has to stand in for another: each one costs seconds to start."""
+SHORT_TWIN_IDLE = {"PARLEY_RAY__TWIN_IDLE_S": "60"}
+"""Tests leave many twins behind, and forty idle ones keep a core busy."""
+NO_ENTITIES = {"PARLEY_INGESTION__ENTITIES": "false"}
+"""Entity extraction only costs time outside the ingestion tests."""
+MINIMAL_RAY = {"PARLEY_SERVE__REPLICAS": "1", "PARLEY_RAY__TWIN_HOSTS": "1"}
+"""For tests that need no failover: every process takes seconds to start."""
 
 
 @pytest.fixture(scope="session")
-def house(tmp_path_factory: pytest.TempPathFactory) -> Iterator[House]:
-    with running_house(tmp_path_factory.mktemp("house"), **SLEEPY, **NAMELESS) as house:
-        yield house
+def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RunningServer]:
+    with running_server(tmp_path_factory.mktemp("server"), **MINIMAL_RAY, **SHORT_TWIN_IDLE, **NO_ENTITIES) as server:
+        yield server
 
 
 @pytest.fixture(scope="session")
-def visitor(house: House) -> Iterator[Visitor]:
-    visitor = Visitor.at(house.url)
-    yield visitor
-    visitor.http.close()
+def client(server: RunningServer) -> Iterator[ApiClient]:
+    client = ApiClient.at(server.url)
+    yield client
+    client.http.close()
 
 
 @dataclass(frozen=True)
-class Start:
-    """A house that two asked for at once, what each of them found, and what somebody heard who knocked meanwhile."""
+class Startup:
+    """The results of two concurrent starts, and the responses that a client got meanwhile."""
 
-    house: House
-    other: House
-    heard: list[httpx.Response]
+    server: RunningServer
+    other: RunningServer
+    responses: list[httpx.Response]
 
 
-def knocked(port: int) -> list[httpx.Response]:
-    """Every answer of a door that is just opening, up to the first that is none of "ask again"."""
-    heard: list[httpx.Response] = []
+def poll_until_up(port: int) -> list[httpx.Response]:
+    """Return every response of a starting server, up to the first that is not a 503."""
+    responses: list[httpx.Response] = []
 
-    def knock() -> bool:
-        with suppress(httpx.TransportError):  # no door yet
-            heard.append(door.put("/people/early", json={"name": "Early"}))
-        return bool(heard) and heard[-1].status_code != 503
+    def send() -> bool:
+        with suppress(httpx.TransportError):  # not listening yet
+            responses.append(http.put("/people/early", json={"name": "Early"}))
+        return bool(responses) and responses[-1].status_code != 503
 
-    with httpx.Client(base_url=f"http://127.0.0.1:{port}", timeout=90, trust_env=False) as door:
-        wait_for(knock, "somebody opens", 300)
-    return heard
+    with httpx.Client(base_url=f"http://127.0.0.1:{port}", timeout=90, trust_env=False) as http:
+        wait_for(send, "the server is up", 300)
+    return responses
 
 
 @pytest.fixture(scope="session")
-def july_start(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Start]:
-    state, port = tmp_path_factory.mktemp("july"), free_port()
-    settings = {"PARLEY_SERVE__PORT": str(port), **SLEEPY, **NAMELESS}
+def ray_startup(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Startup]:
+    state, port = tmp_path_factory.mktemp("july"), find_free_port()
+    settings = {"PARLEY_SERVE__PORT": str(port), **SHORT_TWIN_IDLE, **NO_ENTITIES}
     with ThreadPoolExecutor(2) as pool:
-        knocking = pool.submit(knocked, port)
-        other = pool.submit(lambda: started_house(state, JULY, **settings))
-        with running_house(state, JULY, **settings) as house:
-            yield Start(house, other.result(), knocking.result())
+        polling = pool.submit(poll_until_up, port)
+        other = pool.submit(lambda: start_server(state, JULY, **settings))
+        with running_server(state, JULY, **settings) as server:
+            yield Startup(server, other.result(), polling.result())
 
 
 @pytest.fixture(scope="session")
-def july_house(july_start: Start) -> House:
-    """A second house, under another clock: the one that tests break."""
-    return july_start.house
+def ray_server(ray_startup: Startup) -> RunningServer:
+    """A second server, with the July clock, whose processes tests may kill or suspend."""
+    return ray_startup.server
 
 
 @pytest.fixture(scope="session")
-def july(july_house: House) -> Iterator[Visitor]:
-    visitor = Visitor.at(july_house.url)
-    yield visitor
-    visitor.http.close()
+def ray_client(ray_server: RunningServer) -> Iterator[ApiClient]:
+    client = ApiClient.at(ray_server.url)
+    yield client
+    client.http.close()
 
 
 @dataclass
-class Library:
-    """A house that watches a folder, may read a website on this machine, and does not wait long before it tries again.
+class IngestionEnv:
+    """A server that watches a folder, may crawl a local website, and retries jobs quickly.
 
-    `pages` are the site's, by target, as they are when they are asked for. There too is who gives Google's tokens.
+    `pages` holds the site's responses by request target. The site also stands in for Google's token endpoint.
     """
 
-    house: House
-    visitor: Visitor
+    server: RunningServer
+    client: ApiClient
     watched: Path
     site: HttpServer
     pages: dict[str, Answer]
     settings: dict[str, str]
 
-    def start_again(self) -> None:
-        """After it was killed. Its visitor goes to the new door."""
-        self.house = started_house(self.house.state, **self.settings)
-        self.visitor.http.base_url = self.house.url
+    def restart(self) -> None:
+        """Start the server again after a kill, and point the client at its new port."""
+        self.server = start_server(self.server.state, **self.settings)
+        self.client.http.base_url = self.server.url
 
 
 @pytest.fixture(scope="session")
-def library(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Library]:
+def ingestion_env(tmp_path_factory: pytest.TempPathFactory) -> Iterator[IngestionEnv]:
     pages: dict[str, Answer] = {}
     watched = tmp_path_factory.mktemp("watched")
 
@@ -111,8 +111,8 @@ def library(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Library]:
 
     with HttpServer(answer) as site:
         settings = (
-            SLEEPY
-            | SMALL
+            SHORT_TWIN_IDLE
+            | SINGLE_PROCESS
             | {
                 "PARLEY_INGESTION__WATCH": str(watched),
                 "PARLEY_INGESTION__RETRY_S": "0.1",
@@ -126,7 +126,7 @@ def library(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Library]:
                 "PARLEY_GOOGLE__CALENDAR_URL": f"{site.base_url}/calendar/",
             }
         )
-        with running_house(tmp_path_factory.mktemp("library"), **settings) as house:
-            visitor = Visitor.at(house.url)
-            yield Library(house, visitor, watched, site, pages, settings)
-            visitor.http.close()
+        with running_server(tmp_path_factory.mktemp("ingestion"), **settings) as server:
+            client = ApiClient.at(server.url)
+            yield IngestionEnv(server, client, watched, site, pages, settings)
+            client.http.close()

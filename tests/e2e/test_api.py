@@ -1,45 +1,45 @@
-"""The door itself: what it says about its routes, how it refuses, how it is."""
+"""The API as a whole: its description, validation errors and health check."""
 
 from typing import Any
 
 import pytest
 
-from tests.described import operations
-from tests.e2e.house import Visitor, refused
+from tests.e2e.server import ApiClient, assert_problem
+from tests.openapi import list_operations
 
 
 @pytest.fixture(scope="module")
-def described(visitor: Visitor) -> dict[str, Any]:
-    return visitor.http.get("/openapi.json").raise_for_status().json()
+def document(client: ApiClient) -> dict[str, Any]:
+    return client.http.get("/openapi.json").raise_for_status().json()
 
 
-def test_every_route_is_described(described: dict[str, Any]) -> None:
-    found = {(method, path) for path, methods in described["paths"].items() for method in methods}
-    untold = [route for route in found if not described["paths"][route[1]][route[0]].get("description")]
-    assert untold == []
+def test_every_route_is_described(document: dict[str, Any]) -> None:
+    found = {(method, path) for path, methods in document["paths"].items() for method in methods}
+    undescribed = [route for route in found if not document["paths"][route[1]][route[0]].get("description")]
+    assert found and undescribed == []
 
 
-def test_every_route_answers_as_it_is_described(visitor: Visitor, described: dict[str, Any]) -> None:
-    for each in operations(described):
-        if each.path != "/dead-letters/redrive":  # others' are in there
-            each.check(visitor.http.request(each.method, each.at(), **each.body))
+def test_responses_match_the_openapi_document(client: ApiClient, document: dict[str, Any]) -> None:
+    for each in list_operations(document):
+        if each.path != "/dead-letters/redrive":  # It would redrive other tests' jobs.
+            each.check(client.http.request(each.method, each.format_path(), **each.body))
 
 
-def test_every_json_body_has_an_example_that_fits_it(described: dict[str, Any]) -> None:
+def test_every_json_body_has_a_valid_example(document: dict[str, Any]) -> None:
     import jsonschema
 
-    shapes = described["components"]["schemas"]
+    schemas = document["components"]["schemas"]
     bodies = {
         operation["requestBody"]["content"]["application/json"]["schema"]["$ref"].rsplit("/", 1)[1]
-        for methods in described["paths"].values()
+        for methods in document["paths"].values()
         for operation in methods.values()
         if "application/json" in operation.get("requestBody", {}).get("content", {})
     }
     assert "ChatIn" in bodies
     for name in bodies:
-        assert shapes[name]["examples"], name
-        for example in shapes[name]["examples"]:
-            jsonschema.validate(example, {**shapes[name], "components": described["components"]})
+        assert schemas[name]["examples"], name
+        for example in schemas[name]["examples"]:
+            jsonschema.validate(example, {**schemas[name], "components": document["components"]})
 
 
 @pytest.mark.parametrize(
@@ -53,12 +53,12 @@ def test_every_json_body_has_an_example_that_fits_it(described: dict[str, Any]) 
         "/no/such/route",
     ],
 )
-def test_an_unknown_id_is_404_with_what_to_do(visitor: Visitor, path: str) -> None:
-    refused(visitor.http.get(path), 404)
+def test_an_unknown_id_is_404_with_what_to_do(client: ApiClient, path: str) -> None:
+    assert_problem(client.http.get(path), 404)
 
 
-def test_unknown_people_and_projects_are_404_wherever_they_are_named(visitor: Visitor) -> None:
-    visitor.person("known")
+def test_unknown_people_and_projects_are_404_wherever_they_are_named(client: ApiClient) -> None:
+    client.create_person("known")
     chat = {"message": "Hello?", "session_id": "s"}
     advice = {"person": "known", "context": "Dinner"}
     for path, body in (
@@ -69,13 +69,13 @@ def test_unknown_people_and_projects_are_404_wherever_they_are_named(visitor: Vi
         ("/recommendations/generate", advice | {"project": "no-such-project"}),
         ("/projects/no-such-project/context", {"text": "Hello."}),
     ):
-        refused(visitor.http.post(path, json=body), 404)
-    refused(visitor.http.put("/projects/new", json={"title": "New", "members": ["nobody-here"]}), 422)
-    assert visitor.profile("known")["stats"]["chat_turns"] == 0
+        assert_problem(client.http.post(path, json=body), 404)
+    assert_problem(client.http.put("/projects/new", json={"title": "New", "members": ["nobody-here"]}), 422)
+    assert client.profile("known")["stats"]["chat_turns"] == 0
 
 
-def test_broken_limits_are_422_with_the_field_that_breaks_them(visitor: Visitor) -> None:
-    visitor.person("known")
+def test_validation_errors_name_the_field(client: ApiClient) -> None:
+    client.create_person("known")
     chat = {"message": "Hello?", "session_id": "s"}
     for method, path, body, field in (
         ("PUT", "/people/UPPER", {"name": "Upper"}, "uid"),
@@ -90,20 +90,20 @@ def test_broken_limits_are_422_with_the_field_that_breaks_them(visitor: Visitor)
         ("POST", "/twin/known/chat", {"message": "Hello?"}, "session_id"),
         ("POST", "/recommendations/generate", {"person": "known", "context": ""}, "context"),
     ):
-        assert field in refused(visitor.http.request(method, path, json=body), 422)["detail"]
-    refused(visitor.http.post("/twin/known/chat", content=b"{not json"), 422)
-    refused(visitor.http.patch("/people/known"), 405)
+        assert field in assert_problem(client.http.request(method, path, json=body), 422)["detail"]
+    assert_problem(client.http.post("/twin/known/chat", content=b"{not json"), 422)
+    assert_problem(client.http.patch("/people/known"), 405)
 
 
-def test_a_message_with_marks_that_no_database_holds_is_kept_and_answered(visitor: Visitor) -> None:
-    uid = visitor.person("odd")
+def test_message_with_unstorable_characters_is_answered(client: ApiClient) -> None:
+    uid = client.create_person("odd")
     for message in ("nul \x00 byte", "lone \ud800 surrogate", "'; DROP TABLE event; --", "{{7*7}} ${x} %s %(x)s"):
         body = b'{"session_id": "odd", "message": ' + _escaped(message) + b"}"
-        response = visitor.http.post(
+        response = client.http.post(
             f"/twin/{uid}/chat?stream=false", content=body, headers={"content-type": "application/json"}
         )
         assert response.status_code == 200, response.text
-    assert visitor.ask(uid, "What do you like to eat?")["answer"]
+    assert client.ask(uid, "What do you like to eat?")["answer"]
 
 
 def _escaped(text: str) -> bytes:
@@ -112,10 +112,10 @@ def _escaped(text: str) -> bytes:
     return json.dumps(text).encode()
 
 
-def test_health_shows_the_lag_of_the_views_and_every_store(visitor: Visitor) -> None:
-    visitor.caught_up()
-    told = visitor.http.get("/healthz").raise_for_status().json()
-    assert told["status"] == "ok"
-    assert told["stores"] == dict.fromkeys(("postgres", "redis", "graph", "memories"), True)
-    assert told["lag"]["rows"] == 0
-    assert told["model"] == "composed"
+def test_health_reports_lag_and_stores(client: ApiClient) -> None:
+    client.wait_for_projections()
+    health = client.http.get("/healthz").raise_for_status().json()
+    assert health["status"] == "ok"
+    assert health["stores"] == dict.fromkeys(("postgres", "redis", "graph", "memories"), True)
+    assert health["lag"]["rows"] == 0
+    assert health["model"] == "composed"

@@ -1,4 +1,4 @@
-"""What is erased is in no answer and in no file of the house; what was beside it is as it was."""
+"""Erased data is in no answer and no file of the server, and other data is unchanged."""
 
 import os
 import subprocess
@@ -10,11 +10,21 @@ from typing import Any
 import pytest
 
 from parley.settings import REPOSITORY
-from serving.access.tokens import local_token
-from tests.e2e.conftest import NAMELESS
-from tests.e2e.house import JUNE, ONE_PROCESS, House, Visitor, accepted, options, refused, running_house, wait_for
+from serving.auth.tokens import issue_local_token
+from tests.e2e.conftest import NO_ENTITIES
+from tests.e2e.server import (
+    JUNE,
+    SINGLE_PROCESS,
+    ApiClient,
+    RunningServer,
+    assert_accepted,
+    assert_problem,
+    make_options,
+    running_server,
+    wait_for,
+)
 from tests.fakes.http_server import Answer, HttpServer
-from tests.raw_files import found_in
+from tests.raw_files import search_files
 
 PAGE = (
     b"<html><title>Me</title><body><article><p>I love zymurgy. It is what I do on every weekend.</p></article></html>"
@@ -23,46 +33,46 @@ PAGE = (
 
 @pytest.fixture(scope="module")
 def site() -> Iterator[HttpServer]:
-    with HttpServer(lambda asked: Answer(200, PAGE, "text/html") if asked.path == "/" else Answer(404)) as site:
+    with HttpServer(lambda request: Answer(200, PAGE, "text/html") if request.path == "/" else Answer(404)) as site:
         yield site
 
 
 @pytest.fixture(scope="module")
-def home(tmp_path_factory: pytest.TempPathFactory, site: HttpServer) -> Iterator[House]:
-    """A house of its own: all of its files are searched."""
+def isolated(tmp_path_factory: pytest.TempPathFactory, site: HttpServer) -> Iterator[RunningServer]:
+    """A separate server, because the tests search all of its files."""
     reach = {"NETWORKS": "127.0.0.0/8", "PORTS": str(site.port), "DELAY_S": "0"}
-    settings = ONE_PROCESS | {f"PARLEY_WEBSITE__{name}": value for name, value in reach.items()}
-    with running_house(tmp_path_factory.mktemp("erasure"), **settings) as house:
-        yield house
+    settings = SINGLE_PROCESS | {f"PARLEY_WEBSITE__{name}": value for name, value in reach.items()}
+    with running_server(tmp_path_factory.mktemp("erasure"), **settings) as server:
+        yield server
 
 
 @pytest.fixture(scope="module")
-def owner(home: House) -> Iterator[Visitor]:
-    visitor = Visitor.at(home.url)
-    yield visitor
-    visitor.http.close()
+def owner(isolated: RunningServer) -> Iterator[ApiClient]:
+    client = ApiClient.at(isolated.url)
+    yield client
+    client.http.close()
 
 
-def erased(owner: Visitor, home: House, path: str, *words: str) -> dict[str, Any]:
-    """The receipt, after seeing that the words were in the files, are so no longer, and that a repetition is safe."""
-    owner.caught_up()
-    assert set(found_in(home.state, *words)) == set(words)
+def assert_erases(owner: ApiClient, isolated: RunningServer, path: str, *words: str) -> dict[str, Any]:
+    """DELETE `path`, check that the words leave every file and that it is idempotent. Return the receipt."""
+    owner.wait_for_projections()
+    assert set(search_files(isolated.state, *words)) == set(words)
     receipt = owner.http.delete(path).json()
     assert "removed" in receipt, receipt
-    owner.caught_up()
-    assert found_in(home.state, *words) == {}
+    owner.wait_for_projections()
+    assert search_files(isolated.state, *words) == {}
     assert receipt["files_rewritten"] and owner.http.delete(path).json() == receipt
     return receipt
 
 
-def uploaded(owner: Visitor, person: str, files: dict[str, str], project: str | None = None) -> str:
-    owner.settled(upload := accepted(owner.send(person, files, project))["upload_id"])
+def upload_files(owner: ApiClient, person: str, files: dict[str, str], project: str | None = None) -> str:
+    owner.wait_for_upload(upload := assert_accepted(owner.post_upload(person, files, project))["upload_id"])
     return upload
 
 
-def test_a_person_is_in_no_file_and_their_rooms_keep_their_verdicts(owner: Visitor, home: House) -> None:
-    her, ben = owner.person("quirina", "Quirina Zwackelmann"), owner.person("ben")
-    owner.project("feast", her, ben)
+def test_erased_person_is_in_no_file_and_verdicts_remain(owner: ApiClient, isolated: RunningServer) -> None:
+    her, ben = owner.create_person("quirina", "Quirina Zwackelmann"), owner.create_person("ben")
+    owner.create_project("feast", her, ben)
     diary = "I love pizza. I'm allergic to peanuts. I love gazpacho. My sister Xanthippe lives in Ouagadougou."
     owner.upload(her, {"kryptic-diary.md": diary})
     owner.upload(her, {"offer.md": "I can lend everybody my didgeridoo."}, project="feast")
@@ -73,20 +83,20 @@ def test_a_person_is_in_no_file_and_their_rooms_keep_their_verdicts(owner: Visit
     owner.http.post("/recommendations/generate", json={"person": her, "context": "Dinner with Balthazar"})
     for uid in (her, ben):
         owner.opt_in(uid, "feast")
-    issues = [{"name": "Dinner", "options": options("Pizza", "Peanut curry")}]
+    issues = [{"name": "Dinner", "options": make_options("Pizza", "Peanut curry")}]
     rooms = [
         owner.decide("feast", "What for dinner?", [her, ben], issues=issues),
         owner.decide("feast", "What should we eat?", [her, ben], issues=[{"name": "food", "kind": "choice"}]),
         owner.decide("feast", "Who does what?", [her, ben], issues=[{"name": "cooking", "kind": "assignment"}]),
     ]
-    owner.named(her)
+    owner.wait_for_entities(her)
     words = "quirina Zwackelmann kryptic gazpacho Xanthippe Ouagadougou didgeridoo vuvuzela wednesdayish flugelhorn"
 
-    removed = erased(owner, home, f"/people/{her}", *words.split(), "Balthazar", "peanuts")["removed"]
+    removed = assert_erases(owner, isolated, f"/people/{her}", *words.split(), "Balthazar", "peanuts")["removed"]
 
     assert min(removed["journal"], removed["mem0"], removed["graph"]) > 0
     assert (removed["person"], removed["originals"], removed["rooms_redacted"]) == (1, 2, 3)
-    refused(owner.http.get(f"/twin/{her}/profile"), 404)
+    assert_problem(owner.http.get(f"/twin/{her}/profile"), 404)
     for was in rooms:
         now = owner.room(was["room_id"])
         assert now["verdict"]["outcome"] == was["verdict"]["outcome"] and now["charter_hash"] == was["charter_hash"]
@@ -95,125 +105,131 @@ def test_a_person_is_in_no_file_and_their_rooms_keep_their_verdicts(owner: Visit
         assert [each["person"] for each in votes] == [ben]
     assert owner.room(rooms[0]["room_id"])["winner"] == "Pizza"
     assert "Pizza" in owner.ask(ben, "What did we decide for dinner?")["answer"]
-    assert owner.wishes(ben) == ["dislike soup", "like pizza"]
-    owner.ask(owner.person(her), "I love tea.")
-    assert owner.wishes(her) == ["like tea"]
+    assert owner.list_preferences(ben) == ["dislike soup", "like pizza"]
+    owner.ask(owner.create_person(her), "I love tea.")
+    assert owner.list_preferences(her) == ["like tea"]
 
 
-def test_a_room_that_was_open_ends_without_who_was_erased(owner: Visitor, home: House) -> None:
-    people = owner.group(
+def test_open_room_finishes_without_an_erased_person(owner: ApiClient, isolated: RunningServer) -> None:
+    people = owner.create_group(
         "open", {name: {"notes.md": f"I love golf. I am {name}."} for name in ("ola", "pia", "wendelin")}
     )
-    issues = [{"name": "Sport", "options": options("Golf", "Polo")}]
+    issues = [{"name": "Sport", "options": make_options("Golf", "Polo")}]
     room = owner.open_room("open", "Which sport?", people, issues=issues, confirm=True)["room_id"]
     vote = {"option": "Polo", "why": "Because of Bucephalus."}
-    accepted(owner.http.put(f"/rooms/{room}/votes/{people[2]}", json=vote))
+    assert_accepted(owner.http.put(f"/rooms/{room}/votes/{people[2]}", json=vote))
 
-    erased(owner, home, f"/people/{people[2]}", "wendelin", "Bucephalus")
+    assert_erases(owner, isolated, f"/people/{people[2]}", "wendelin", "Bucephalus")
 
-    accepted(owner.http.put(f"/rooms/{room}/understanding", json={}))
-    assert owner.decided(room)["winner"] == "Golf" and found_in(home.state, "wendelin") == {}
-    refused(owner.http.post(f"/rooms/{room}/recount"), 409)
-
-
-def test_a_person_is_in_no_log_of_a_store_that_an_earlier_erasure_made_write_one(owner: Visitor, home: House) -> None:
-    first, second = owner.group("logged", {"xaver": {"a.md": "I love golf."}, "zenobia": {"a.md": "I love polo."}})
-    erased(owner, home, f"/people/{first}", "xaver")
-    assert "graph/falkordb.log" in found_in(home.state, "zenobia")["zenobia"]
-    erased(owner, home, f"/people/{second}", "zenobia")
+    assert_accepted(owner.http.put(f"/rooms/{room}/understanding", json={}))
+    assert owner.wait_for_verdict(room)["winner"] == "Golf" and search_files(isolated.state, "wendelin") == {}
+    assert_problem(owner.http.post(f"/rooms/{room}/recount"), 409)
 
 
-def test_a_person_is_neither_a_planner_nor_vouches_for_one_afterwards(owner: Visitor, home: House) -> None:
-    her, _ = owner.group("choir", {"ysolde": {}, "tom": {}})
-    owner.group("band", {"uma": {}})
-    with (member := Visitor.at(home.url, local_token(home.state, her))).http:
+def test_erased_person_is_removed_from_store_logs(owner: ApiClient, isolated: RunningServer) -> None:
+    first, second = owner.create_group(
+        "logged", {"xaver": {"a.md": "I love golf."}, "zenobia": {"a.md": "I love polo."}}
+    )
+    assert_erases(owner, isolated, f"/people/{first}", "xaver")
+    assert "graph/falkordb.log" in search_files(isolated.state, "zenobia")["zenobia"]
+    assert_erases(owner, isolated, f"/people/{second}", "zenobia")
+
+
+def test_erasure_removes_planner_roles_and_admissions(owner: ApiClient, isolated: RunningServer) -> None:
+    her, _ = owner.create_group("choir", {"ysolde": {}, "tom": {}})
+    owner.create_group("band", {"uma": {}})
+    with (member := ApiClient.at(isolated.url, issue_local_token(isolated.state, her))).http:
         member.api.admit_planner("choir", "her-bot")
     owner.api.admit_planner("choir", "our-bot")
     owner.api.admit_planner("band", f"person:{her}")
 
-    assert erased(owner, home, f"/people/{her}", "ysolde", "her-bot")["removed"]["project_planner"] == 2
+    assert assert_erases(owner, isolated, f"/people/{her}", "ysolde", "her-bot")["removed"]["project_planner"] == 2
 
     assert [each.id for id in ("choir", "band") for each in owner.api.list_planners(id)] == ["our-bot"]
 
 
-def test_an_upload_goes_with_all_that_rests_on_it_and_can_be_given_again(owner: Visitor, home: House) -> None:
-    cleo, dan = owner.group("lunch", {"cleo": {"stays.md": "I love tea."}, "dan": {"dan.md": "I love pasta."}})
+def test_erased_upload_loses_derived_data_and_can_be_uploaded_again(owner: ApiClient, isolated: RunningServer) -> None:
+    cleo, dan = owner.create_group("lunch", {"cleo": {"stays.md": "I love tea."}, "dan": {"dan.md": "I love pasta."}})
     files = {"goes.md": "I love kohlrabi. I'm allergic to shellfish."}
-    upload = uploaded(owner, cleo, files, "lunch")
+    upload = upload_files(owner, cleo, files, "lunch")
     assert "kohlrabi" in owner.ask(cleo, "What do you love?", asker=dan)["answer"]
     owner.opt_in(cleo, "lunch")
-    owner.decide("lunch", "Lunch?", [cleo, dan], issues=[{"name": "Lunch", "options": options("Pasta", "Shrimp")}])
+    owner.decide("lunch", "Lunch?", [cleo, dan], issues=[{"name": "Lunch", "options": make_options("Pasta", "Shrimp")}])
 
-    erased(owner, home, f"/uploads/{upload}", "kohlrabi", "shellfish", "goes.md")
+    assert_erases(owner, isolated, f"/uploads/{upload}", "kohlrabi", "shellfish", "goes.md")
 
-    assert owner.wishes(cleo) == ["like tea"]
-    refused(owner.http.get(f"/uploads/{upload}"), 404)
+    assert owner.list_preferences(cleo) == ["like tea"]
+    assert_problem(owner.http.get(f"/uploads/{upload}"), 404)
     owner.upload(cleo, files)
     assert "kohlrabi" in owner.ask(cleo, "What do you love?")["answer"]
 
 
-def test_what_a_later_export_has_too_stays(owner: Visitor, home: House) -> None:
+def test_messages_also_in_a_later_export_are_kept(owner: ApiClient, isolated: RunningServer) -> None:
     lines = [f"[1{n}/05/2026, 09:00:00] Gus: I love {it}.\n" for n, it in enumerate(("rhubarb", "jazz", "chess"), 3)]
-    first = uploaded(owner, owner.person("gus"), {"chat.txt": "".join(lines[:2])})
+    first = upload_files(owner, owner.create_person("gus"), {"chat.txt": "".join(lines[:2])})
     owner.upload("gus", {"chat.txt": "".join(lines[1:])})
-    erased(owner, home, f"/uploads/{first}", "rhubarb")
-    wait_for(lambda: owner.wishes("gus") == ["like chess", "like jazz"], "the later export is read again")
+    assert_erases(owner, isolated, f"/uploads/{first}", "rhubarb")
+    wait_for(lambda: owner.list_preferences("gus") == ["like chess", "like jazz"], "the later export is read again")
 
 
-def test_a_memory_goes_wherever_it_was_said_and_its_neighbours_stay(owner: Visitor, home: House) -> None:
-    owner.upload(owner.person("eva"), {"notes.md": "I love marzipan. The shed key is under the blue pot."})
+def test_memory_is_erased_everywhere_but_neighbouring_text_stays(owner: ApiClient, isolated: RunningServer) -> None:
+    owner.upload(owner.create_person("eva"), {"notes.md": "I love marzipan. The shed key is under the blue pot."})
     owner.ask("eva", "I love marzipan. I hate opera.")
     entry = next(each for each in owner.profile("eva")["entries"] if each["object"] == "marzipan")
-    refused(owner.http.delete(f"/twin/{owner.person('fay')}/memories/{entry['evidence']['id']}"), 404)
+    assert_problem(owner.http.delete(f"/twin/{owner.create_person('fay')}/memories/{entry['evidence']['id']}"), 404)
 
-    erased(owner, home, f"/twin/eva/memories/{entry['evidence']['id']}", "marzipan")
+    assert_erases(owner, isolated, f"/twin/eva/memories/{entry['evidence']['id']}", "marzipan")
 
-    assert owner.wishes("eva") == ["dislike opera"]
+    assert owner.list_preferences("eva") == ["dislike opera"]
     assert "blue pot" in owner.ask("eva", "Where is the shed key?")["answer"]
 
 
-def test_a_projects_context_goes_from_charters_and_answers_too(owner: Visitor, home: House) -> None:
-    people = owner.group("garden", {"hal": {}, "ida": {}})
+def test_project_note_is_erased_from_rooms_and_answers(owner: ApiClient, isolated: RunningServer) -> None:
+    people = owner.create_group("garden", {"hal": {}, "ida": {}})
     path = "/projects/garden/context"
     notes = [owner.http.post(path, json={"text": text}).json() for text in ("The garden is in Timbuktu.", "No dogs.")]
     assert "Timbuktu" in owner.ask(people[0], "Where is the garden?")["answer"]
-    owner.decide("garden", "Which?", people, issues=[{"name": "Which", "options": options("Roses", "Tulips")}])
+    owner.decide("garden", "Which?", people, issues=[{"name": "Which", "options": make_options("Roses", "Tulips")}])
 
-    erased(owner, home, f"{path}/{notes[0]['id']}", "Timbuktu")
+    assert_erases(owner, isolated, f"{path}/{notes[0]['id']}", "Timbuktu")
 
     assert "Timbuktu" not in owner.ask(people[0], "Where is the garden?")["answer"]
     assert [note["text"] for note in owner.http.get(path).json()] == ["No dogs."]
 
 
-def test_what_a_source_gave_goes_when_that_is_asked_for(owner: Visitor, home: House, site: HttpServer) -> None:
-    path = f"/people/{owner.person('jon')}/sources/website/{site.base_url}/"
+def test_source_data_is_erased_only_on_request(owner: ApiClient, isolated: RunningServer, site: HttpServer) -> None:
+    path = f"/people/{owner.create_person('jon')}/sources/website/{site.base_url}/"
     owner.http.put(path, json={}).raise_for_status()
-    wait_for(lambda: owner.wishes("jon"), "the site is read")
-    assert owner.http.delete(path).status_code == 204 and owner.wishes("jon")
-    erased(owner, home, f"{path}?erase=true", "zymurgy")
+    wait_for(lambda: owner.list_preferences("jon"), "the site is read")
+    assert owner.http.delete(path).status_code == 204 and owner.list_preferences("jon")
+    assert_erases(owner, isolated, f"{path}?erase=true", "zymurgy")
 
 
-def test_what_a_twin_forgot_is_erased_after_the_next_message_unless_that_undoes_it(owner: Visitor, home: House) -> None:
-    owner.person("kai")
+def test_forgotten_text_is_erased_after_the_next_message_unless_undone(
+    owner: ApiClient, isolated: RunningServer
+) -> None:
+    owner.create_person("kai")
     for message in ("I love olives.", "Forget what I said about olives.", "Undo that."):
         owner.ask("kai", message, session_id="talk")
     for message in ("I love sauerkraut. I hate opera.", "Forget what I said about sauerkraut."):
         owner.ask("kai", message, session_id="talk")
-    assert owner.wishes("kai") == ["dislike opera", "like olives"] and found_in(home.state, "sauerkraut")
+    assert owner.list_preferences("kai") == ["dislike opera", "like olives"] and search_files(
+        isolated.state, "sauerkraut"
+    )
     owner.ask("kai", "Thanks.", session_id="talk")
-    wait_for(lambda: not found_in(home.state, "sauerkraut"), "what was forgotten leaves the files")
-    assert owner.wishes("kai") == ["dislike opera", "like olives"]
+    wait_for(lambda: not search_files(isolated.state, "sauerkraut"), "what was forgotten leaves the files")
+    assert owner.list_preferences("kai") == ["dislike opera", "like olives"]
     assert "I love olives." in [each["quote"] for each in owner.http.get("/twin/kai/memories").json()]
 
 
-def test_a_forgotten_wish_is_quoted_from_no_verdict_although_its_file_keeps_it(owner: Visitor) -> None:
-    people = owner.group(
+def test_forgotten_preference_is_removed_from_verdicts(owner: ApiClient) -> None:
+    people = owner.create_group(
         "snack", {"nia": {"nia.md": "I love minestrone."}, "oz": {"oz.md": "I hate steak."}}, opted_in=True
     )
-    issues = [{"name": "food", "options": options("Steak", "Minestrone")}]
+    issues = [{"name": "food", "options": make_options("Steak", "Minestrone")}]
     room = owner.decide("snack", "What do we eat?", people, issues=issues)
     assert "likes minestrone" in room["verdict"]["explanation"]
-    owner.caught_up()
+    owner.wait_for_projections()
     owner.ask(people[0], "Forget what I said about minestrone.")
     for uid in reversed(people):
         answer = owner.chat(uid, "What did we decide to eat?").text
@@ -222,28 +238,28 @@ def test_a_forgotten_wish_is_quoted_from_no_verdict_although_its_file_keeps_it(o
     wait_for(lambda: "likes minestrone" not in owner.http.get(stream).text, "it leaves every count of the room")
 
 
-def test_a_backup_of_the_running_house_is_that_house_in_an_empty_folder(
-    owner: Visitor, home: House, tmp_path: Path
-) -> None:
-    lea, max = owner.group(
+def test_live_backup_restores_into_an_empty_folder(owner: ApiClient, isolated: RunningServer, tmp_path: Path) -> None:
+    lea, max = owner.create_group(
         "trip", {"lea": {"lea.md": "I love hiking. My boots are in the attic."}, "max": {}}, opted_in=True
     )
-    room = owner.decide("trip", "What?", [lea, max], issues=[{"name": "What", "options": options("Hiking", "Golf")}])
-    owner.named(lea)
+    room = owner.decide(
+        "trip", "What?", [lea, max], issues=[{"name": "What", "options": make_options("Hiking", "Golf")}]
+    )
+    owner.wait_for_entities(lea)
     paths = [f"/rooms/{room['room_id']}", f"/proposals/{room['proposal_id']}/status", f"/twin/{lea}/memories"]
     owner.api.admit_planner("trip", "bot")
     paths.append("/projects/trip/planners")
     file, state = str(tmp_path / "parley.tar.gz"), tmp_path / "restored"
 
-    assert serving(home.state, "backup", file).returncode == 0
-    assert "is not empty" in serving(home.state, "restore", file).stderr
+    assert serving(isolated.state, "backup", file).returncode == 0
+    assert "is not empty" in serving(isolated.state, "restore", file).stderr
     assert "Restored" in (restored := serving(state, "restore", file)).stdout, restored.stderr
 
-    assert found_in(state / "originals", "attic")
-    with running_house(state, **ONE_PROCESS, **NAMELESS) as again, (visitor := Visitor.at(again.url)).http:
+    assert search_files(state / "originals", "attic")
+    with running_server(state, **SINGLE_PROCESS, **NO_ENTITIES) as again, (client := ApiClient.at(again.url)).http:
         for path in paths:
-            assert visitor.http.get(path).json() == owner.http.get(path).json()
-        assert "attic" in visitor.ask(lea, "Where are your boots?")["answer"]
+            assert client.http.get(path).json() == owner.http.get(path).json()
+        assert "attic" in client.ask(lea, "Where are your boots?")["answer"]
 
 
 def serving(state: Path, *arguments: str) -> subprocess.CompletedProcess[str]:

@@ -1,4 +1,4 @@
-"""A person takes everything with them, and is the same person where it is taken in."""
+"""Export of a person's data, and its import."""
 
 import io
 import json
@@ -8,62 +8,66 @@ from zipfile import ZipFile
 import httpx
 import pytest
 
-from tests.e2e.house import Visitor, refused
+from tests.e2e.server import ApiClient, assert_problem
 
 NOTES = "I love tea. I love liquorice. The spare key is under the blue pot."
 DIARY = "Nobody knows about Casablanca."
 
 
-def exported(visitor: Visitor, uid: str) -> dict[str, str]:
-    with ZipFile(io.BytesIO(visitor.http.get(f"/people/{uid}/export").raise_for_status().content)) as archive:
+def fetch_export(client: ApiClient, uid: str) -> dict[str, str]:
+    with ZipFile(io.BytesIO(client.http.get(f"/people/{uid}/export").raise_for_status().content)) as archive:
         return {name: archive.read(name).decode() for name in archive.namelist()}
 
 
-def imported(visitor: Visitor, uid: str, members: dict[str, str]) -> httpx.Response:
+def post_import(client: ApiClient, uid: str, members: dict[str, str]) -> httpx.Response:
     with ZipFile(file := io.BytesIO(), "w") as archive:
         for name, text in members.items():
             archive.writestr(name, text)
-    return visitor.http.post(f"/people/{uid}/import", files={"file": ("export.zip", file.getvalue())})
+    return client.http.post(f"/people/{uid}/import", files={"file": ("export.zip", file.getvalue())})
 
 
 @pytest.fixture(scope="module")
-def export(visitor: Visitor) -> dict[str, str]:
-    mia, _ = visitor.group("moving", {"mia": {}, "ned": {"diary.md": DIARY}})
-    visitor.upload(mia, {"../notes.md": NOTES}, project="moving")
-    visitor.ask(mia, "I hate opera.")
-    asked = {"person": mia, "context": "A drink", "options": ["Tea", "Cola"]}
-    shown = visitor.http.post("/recommendations/generate", json=asked).json()
-    visitor.http.post(f"/recommendations/{shown['id']}/choice", json={"option": "Tea"}).raise_for_status()
-    wrong = next(each for each in visitor.profile(mia)["entries"] if each["object"] == "liquorice")
-    visitor.http.patch(f"/twin/{mia}/profile/{wrong['id']}", json={"change": "not_me"}).raise_for_status()
-    return exported(visitor, mia)
+def export(client: ApiClient) -> dict[str, str]:
+    mia, _ = client.create_group("moving", {"mia": {}, "ned": {"diary.md": DIARY}})
+    client.upload(mia, {"../notes.md": NOTES}, project="moving")
+    client.ask(mia, "I hate opera.")
+    body = {"person": mia, "context": "A drink", "options": ["Tea", "Cola"]}
+    ranking = client.http.post("/recommendations/generate", json=body).json()
+    client.http.post(f"/recommendations/{ranking['id']}/choice", json={"option": "Tea"}).raise_for_status()
+    wrong = next(each for each in client.profile(mia)["entries"] if each["object"] == "liquorice")
+    client.http.patch(f"/twin/{mia}/profile/{wrong['id']}", json={"change": "not_me"}).raise_for_status()
+    return fetch_export(client, mia)
 
 
-def test_an_export_can_be_read_and_holds_nothing_of_others(export: dict[str, str]) -> None:
+def test_export_is_readable_and_excludes_other_people(export: dict[str, str]) -> None:
     assert '**Loves tea**: "I love tea."' in export["profile.md"] and "I hate opera." in export["chats.md"]
     assert [(name.count("/"), text) for name, text in export.items() if name.startswith("files/")] == [(1, NOTES)]
     assert json.loads(export["records/project_member.json"])[0]["project"] == "moving"
     assert "Casablanca" not in str(export)
 
 
-def test_under_another_uid_it_is_the_same_twin_and_shares_nothing(visitor: Visitor, export: dict[str, str]) -> None:
-    first, again = (imported(visitor, "mia-moved", export).json() for _ in range(2))
+def test_import_under_another_uid_restores_the_twin_and_shares_nothing(
+    client: ApiClient, export: dict[str, str]
+) -> None:
+    first, again = (post_import(client, "mia-moved", export).json() for _ in range(2))
     assert (first["files"], again["files"], again["events"]) == (1, 0, 0)
-    assert visitor.wishes("mia-moved") == visitor.wishes("mia-moving")
-    visitor.caught_up()
-    assert "blue pot" in visitor.ask("mia-moved", "Where is the spare key?")["answer"]
-    visitor.project("moving", "mia-moved", "ned-moving")
-    told = visitor.ask("mia-moved", "What do you love?", asker="ned-moving")
-    assert [each for each in told["evidence"] if each["whose"] == "own"] == []
+    assert client.list_preferences("mia-moved") == client.list_preferences("mia-moving")
+    client.wait_for_projections()
+    assert "blue pot" in client.ask("mia-moved", "Where is the spare key?")["answer"]
+    client.create_project("moving", "mia-moved", "ned-moving")
+    answer = client.ask("mia-moved", "What do you love?", asker="ned-moving")
+    assert [each for each in answer["evidence"] if each["whose"] == "own"] == []
 
 
-def test_the_hash_of_somebody_elses_file_does_not_fetch_it(visitor: Visitor, export: dict[str, str]) -> None:
+def test_forged_hash_gives_no_access_to_another_file(client: ApiClient, export: dict[str, str]) -> None:
     own, theirs = (sha256(text.encode()).hexdigest() for text in (NOTES, DIARY))
-    imported(visitor, "forger", {name: text.replace(own, theirs) for name, text in export.items()}).raise_for_status()
-    assert "Casablanca" not in str(exported(visitor, "forger"))
+    post_import(client, "forger", {name: text.replace(own, theirs) for name, text in export.items()}).raise_for_status()
+    assert "Casablanca" not in str(fetch_export(client, "forger"))
 
 
 @pytest.mark.parametrize(("old", "new"), [('"passages"', '"other"'), ('"kind":"document"', '"kind":"verdict"')])
-def test_of_a_broken_export_nothing_is_kept(visitor: Visitor, export: dict[str, str], old: str, new: str) -> None:
-    refused(imported(visitor, "broken", export | {"journal.jsonl": export["journal.jsonl"].replace(old, new)}), 422)
-    refused(visitor.http.get("/twin/broken/profile"), 404)
+def test_invalid_export_stores_nothing(client: ApiClient, export: dict[str, str], old: str, new: str) -> None:
+    assert_problem(
+        post_import(client, "broken", export | {"journal.jsonl": export["journal.jsonl"].replace(old, new)}), 422
+    )
+    assert_problem(client.http.get("/twin/broken/profile"), 404)

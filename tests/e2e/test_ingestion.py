@@ -1,4 +1,4 @@
-"""Files of every kind on their way into a twin: recognised, counted, whose words, the same again and changed."""
+"""Ingestion end to end: format detection, progress, authorship and re-imports."""
 
 import os
 import subprocess
@@ -9,221 +9,245 @@ import pytest
 
 from parley.settings import REPOSITORY
 from tests.e2e import stores
-from tests.e2e.conftest import Library
-from tests.e2e.exports import PHOTO, Said, calendar, event, put, telegram, twitter_archive, twitter_pages, whatsapp
-from tests.e2e.house import Visitor, accepted, refused, wait_for
+from tests.e2e.conftest import IngestionEnv
+from tests.e2e.exports import (
+    PHOTO,
+    ExportedMessage,
+    make_calendar,
+    make_event,
+    make_telegram_export,
+    make_twitter_archive,
+    make_twitter_pages,
+    make_whatsapp_export,
+    write_files,
+)
+from tests.e2e.server import ApiClient, assert_accepted, assert_problem, wait_for
 
 
 @pytest.fixture(scope="module")
-def visitor(library: Library) -> Visitor:
-    return library.visitor
+def client(ingestion_env: IngestionEnv) -> ApiClient:
+    return ingestion_env.client
 
 
-def ingestion(library: Library, *arguments: str) -> tuple[int, str]:
-    """`python -m ingestion ...` at this house: its exit code, and all it said, in one line."""
-    told = subprocess.run(
-        [sys.executable, "-m", "ingestion", "--url", library.house.url, *arguments],
+def run_command(ingestion_env: IngestionEnv, *arguments: str) -> tuple[int, str]:
+    """Run `parley` against this server. Return the exit code and all output on one line."""
+    output = subprocess.run(
+        [sys.executable, "-m", "serving", *arguments, "--url", ingestion_env.server.url],
         cwd=REPOSITORY,
         env=os.environ | {"COLUMNS": "200"},
         capture_output=True,
         text=True,
         timeout=300,
     )
-    return told.returncode, " ".join(f"{told.stdout} {told.stderr}".split())
+    return output.returncode, " ".join(f"{output.stdout} {output.stderr}".split())
 
 
 # --- names
 
 
-def test_who_is_named_in_a_file_is_found_after_it_is_ingested_and_told_as_facts(
-    library: Library, visitor: Visitor
-) -> None:
-    uid = visitor.person("neva", "Neva Ott")
-    visitor.upload(uid, {"walk.md": "Date: 2026-05-20\n\nWith Carla Mendes I went to Lisbon.\n"})
-    visitor.named(uid)
-    told = [fact["text"] for fact in stores.facts(library.house, f"person-{uid}") if fact["relation"] == "MENTIONS"]
-    assert sorted(told) == ["walk.md mentions Carla Mendes", "walk.md mentions Lisbon"]
+def test_entities_become_graph_facts(ingestion_env: IngestionEnv, client: ApiClient) -> None:
+    uid = client.create_person("neva", "Neva Ott")
+    client.upload(uid, {"walk.md": "Date: 2026-05-20\n\nWith Carla Mendes I went to Lisbon.\n"})
+    client.wait_for_entities(uid)
+    output = [
+        fact["text"] for fact in stores.facts(ingestion_env.server, f"person-{uid}") if fact["relation"] == "MENTIONS"
+    ]
+    assert sorted(output) == ["walk.md mentions Carla Mendes", "walk.md mentions Lisbon"]
 
 
 # --- the command line
 
 
-def test_a_folder_of_all_sorts_is_imported_by_what_is_in_its_files(
-    library: Library, visitor: Visitor, tmp_path: Path
-) -> None:
-    uid = visitor.person("mona", "Mona Lund")
+def test_cli_imports_a_mixed_folder_by_content(ingestion_env: IngestionEnv, client: ApiClient, tmp_path: Path) -> None:
+    uid = client.create_person("mona", "Mona Lund")
     chat = [("Mona Lund", "I love paddling."), ("Ben", "I hate paddling."), ("Mona Lund", "See you at nine.")] * 2
-    folder = put(
+    folder = write_files(
         tmp_path,
         {
             "about.md": "Date: 2026-05-20\n\nI love sushi.\n",
-            "phone/chat with ben.txt": whatsapp(chat),
-            "phone/export.bin": telegram([Said(1, "Mona", "I like tea."), Said(2, "Ben", "I like coffee.")]),
-            "calendar.ics": calendar(event("a", "Dentist", "20260610T100000Z", "20260610T110000Z")),
+            "phone/chat with ben.txt": make_whatsapp_export(chat),
+            "phone/export.bin": make_telegram_export(
+                [ExportedMessage(1, "Mona", "I like tea."), ExportedMessage(2, "Ben", "I like coffee.")]
+            ),
+            "calendar.ics": make_calendar(make_event("a", "Dentist", "20260610T100000Z", "20260610T110000Z")),
             ".hidden.md": "I love secrets.",
         },
     )
-    code, told = ingestion(library, "import", "--person", uid, str(folder))
-    assert code == 0, told
-    assert "4 of 4 files ingested" in told
-    assert visitor.wishes(uid) == ["like paddling", "like sushi", "like tea"]
-    assert visitor.profile(uid)["stats"]["busy_times"] == 1
-    assert "whatsapp" in ingestion(library, "status", "--person", uid)[1]
+    code, output = run_command(ingestion_env, "import", "--person", uid, str(folder))
+    assert code == 0, output
+    assert "4 of 4 files ingested" in output
+    assert client.list_preferences(uid) == ["like paddling", "like sushi", "like tea"]
+    assert client.profile(uid)["stats"]["busy_times"] == 1
+    assert "whatsapp" in run_command(ingestion_env, "status", "--person", uid)[1]
 
 
-def test_what_cannot_be_read_is_told_and_the_exit_code_says_so(
-    library: Library, visitor: Visitor, tmp_path: Path
+def test_cli_reports_failed_files_and_sets_the_exit_code(
+    ingestion_env: IngestionEnv, client: ApiClient, tmp_path: Path
 ) -> None:
-    uid = visitor.person("nils")
-    folder = put(tmp_path, {"good.md": "I love cherries.\n", "photo.png": PHOTO, "torn.ics": "BEGIN:VCALENDAR\nX"})
-    code, told = ingestion(library, "import", "--person", uid, str(folder))
-    assert code == 1
-    assert "1 of 3 files ingested" in told
-    assert "set aside: photo.png (unsupported_type)" in told and "set aside: torn.ics (malformed)" in told
-    assert visitor.wishes(uid) == ["like cherries"]
-    code, told = ingestion(library, "import", "--person", uid, str(folder / "photo.png"))
-    assert code == 1 and "0 of 1 files ingested" in told and "set aside: photo.png (refused): " in told
-    code, told = ingestion(library, "import", "--person", "nobody-at-all", str(folder / "good.md"))
-    assert code == 1 and "PUT /people/nobody-at-all" in told
-
-
-def test_how_far_reading_is_is_told_in_numbers_by_kind_of_source(visitor: Visitor) -> None:
-    uid = visitor.person("otto")
-    chat = whatsapp([("Otto", "Hello there."), ("Ben", "Hi."), ("Otto", "I like rain.")] * 4)
-    group = telegram([Said(number, "Otto", f"Message {number}") for number in range(5)])
-    visitor.upload(uid, {"WhatsApp Chat with Ben.txt": chat, "result.json": group})
-    visitor.settled(
-        accepted(visitor.send(uid, {"torn.ics": "BEGIN:VCALENDAR\nX", "a.md": "I like tea.\n"}))["upload_id"]
+    uid = client.create_person("nils")
+    folder = write_files(
+        tmp_path, {"good.md": "I love cherries.\n", "photo.png": PHOTO, "torn.ics": "BEGIN:VCALENDAR\nX"}
     )
-    told = visitor.http.get(f"/people/{uid}/ingestion").json()
-    assert told["person"] == uid and told["dead_letters"] == 1
-    done = {name: (each["ingested"], each["items"], each["done"]) for name, each in told["sources"].items()}
+    code, output = run_command(ingestion_env, "import", "--person", uid, str(folder))
+    assert code == 1
+    assert "1 of 3 files ingested" in output
+    assert "failed: photo.png (unsupported_type)" in output and "failed: torn.ics (malformed)" in output
+    assert client.list_preferences(uid) == ["like cherries"]
+    code, output = run_command(ingestion_env, "import", "--person", uid, str(folder / "photo.png"))
+    assert code == 1 and "0 of 1 files ingested" in output and "failed: photo.png (refused): " in output
+    code, output = run_command(ingestion_env, "import", "--person", "nobody-at-all", str(folder / "good.md"))
+    assert code == 2 and "parley people add" in output
+
+
+def test_progress_is_reported_by_source(client: ApiClient) -> None:
+    uid = client.create_person("otto")
+    chat = make_whatsapp_export([("Otto", "Hello there."), ("Ben", "Hi."), ("Otto", "I like rain.")] * 4)
+    group = make_telegram_export([ExportedMessage(number, "Otto", f"Message {number}") for number in range(5)])
+    client.upload(uid, {"WhatsApp Chat with Ben.txt": chat, "result.json": group})
+    client.wait_for_upload(
+        assert_accepted(client.post_upload(uid, {"torn.ics": "BEGIN:VCALENDAR\nX", "a.md": "I like tea.\n"}))[
+            "upload_id"
+        ]
+    )
+    output = client.http.get(f"/people/{uid}/ingestion").json()
+    assert output["person"] == uid and output["dead_letters"] == 1
+    done = {name: (each["ingested"], each["items"], each["done"]) for name, each in output["sources"].items()}
     assert done["whatsapp"] == (1, 12, 12)
     assert done["telegram"] == (1, 5, 5)
-    assert sum(each["set_aside"] for each in told["sources"].values()) == 1
-    assert sum(each["files"] for each in told["sources"].values()) == 4
-    refused(visitor.http.get("/people/nobody-here/ingestion"), 404)
-    queue = visitor.http.get("/ingestion").json()
+    assert sum(each["set_aside"] for each in output["sources"].values()) == 1
+    assert sum(each["files"] for each in output["sources"].values()) == 4
+    assert_problem(client.http.get("/people/nobody-here/ingestion"), 404)
+    queue = client.http.get("/ingestion").json()
     assert set(queue) == {"waiting", "later", "running", "dead_letters"}
 
 
-# --- whose words
+# --- authorship
 
 
 @pytest.mark.parametrize("by", ["http", "command line"])
-def test_a_chat_its_person_is_not_named_in_waits_with_the_names_until_an_alias_says_who_they_are(
-    library: Library, visitor: Visitor, by: str
+def test_chat_with_unknown_speaker_is_redriven_after_adding_an_alias(
+    ingestion_env: IngestionEnv, client: ApiClient, by: str
 ) -> None:
-    uid = visitor.person("pia-http" if by == "http" else "pia-line", "Pia Holm")
-    chat = telegram([Said(1, "Stormchaser", "I love sailing."), Said(2, "Ben", "I hate sailing.")], chat=len(by))
-    [file] = visitor.settled(accepted(visitor.send(uid, {"result.json": chat}))["upload_id"])
+    uid = client.create_person("pia-http" if by == "http" else "pia-line", "Pia Holm")
+    chat = make_telegram_export(
+        [ExportedMessage(1, "Stormchaser", "I love sailing."), ExportedMessage(2, "Ben", "I hate sailing.")],
+        chat=len(by),
+    )
+    [file] = client.wait_for_upload(assert_accepted(client.post_upload(uid, {"result.json": chat}))["upload_id"])
     assert (file["state"], file["code"]) == ("set_aside", "unknown_speaker")
     assert "Ben, Stormchaser" in file["reason"] and f"PUT /people/{uid}" in file["reason"]
-    [letter] = visitor.http.get("/dead-letters", params={"person": uid}).json()
+    [letter] = client.http.get("/dead-letters", params={"person": uid}).json()
     assert (letter["person"], letter["name"], letter["code"]) == (uid, "result.json", "unknown_speaker")
-    assert stores.events(library.house, f"twin/{uid}") == []
-    visitor.person(uid, "Pia Holm", aliases=["Stormchaser"])
+    assert stores.events(ingestion_env.server, f"twin/{uid}") == []
+    client.create_person(uid, "Pia Holm", aliases=["Stormchaser"])
     if by == "http":
-        accepted(visitor.http.post(f"/dead-letters/{letter['id']}/redrive"))
-        refused(visitor.http.post(f"/dead-letters/{letter['id']}/redrive"), 404)
+        assert_accepted(client.http.post(f"/dead-letters/{letter['id']}/redrive"))
+        assert_problem(client.http.post(f"/dead-letters/{letter['id']}/redrive"), 404)
     else:
-        assert letter["id"] in ingestion(library, "dead-letters", "--person", uid)[1]
-        assert "1 queued again" in ingestion(library, "redrive", letter["id"])[1]
-    wait_for(lambda: visitor.wishes(uid) == ["like sailing"], "the chat is read")
-    assert visitor.http.get("/dead-letters", params={"person": uid}).json() == []
+        assert letter["id"] in run_command(ingestion_env, "dead-letters", "--person", uid)[1]
+        assert "1 queued again" in run_command(ingestion_env, "redrive", letter["id"])[1]
+    wait_for(lambda: client.list_preferences(uid) == ["like sailing"], "the chat is read")
+    assert client.http.get("/dead-letters", params={"person": uid}).json() == []
 
 
-def test_what_others_wrote_is_context_and_never_told_as_ones_own(library: Library, visitor: Visitor) -> None:
-    uid = visitor.person("quinn")
-    said = [
-        Said(1, "Quinn", "I love rowing at the lake."),
-        Said(2, "Ben", "I hate rowing, and I am allergic to walnuts."),
-        Said(3, "Ben", "The boat house opens at nine on Sundays."),
+def test_other_authors_text_is_attributed_and_not_learned(ingestion_env: IngestionEnv, client: ApiClient) -> None:
+    uid = client.create_person("quinn")
+    messages = [
+        ExportedMessage(1, "Quinn", "I love rowing at the lake."),
+        ExportedMessage(2, "Ben", "I hate rowing, and I am allergic to walnuts."),
+        ExportedMessage(3, "Ben", "The boat house opens at nine on Sundays."),
     ]
-    visitor.upload(uid, {"result.json": telegram(said)})
-    assert visitor.wishes(uid) == ["like rowing at the lake"]
-    answer = visitor.ask(uid, "When does the boat house open?")
+    client.upload(uid, {"result.json": make_telegram_export(messages)})
+    assert client.list_preferences(uid) == ["like rowing at the lake"]
+    answer = client.ask(uid, "When does the boat house open?")
     assert 'Ben wrote: "The boat house opens at nine on Sundays.' in answer["answer"]
     assert [each["speaker"] for each in answer["evidence"]] == ["Ben"]
-    assert "I love rowing at the lake" in visitor.ask(uid, "What do you think about rowing?")["answer"]
-    allergies = visitor.ask(uid, "Is there anything you can't eat?")["answer"]
+    assert "I love rowing at the lake" in client.ask(uid, "What do you think about rowing?")["answer"]
+    allergies = client.ask(uid, "Is there anything you can't eat?")["answer"]
     assert "walnut" not in allergies or "Ben wrote" in allergies
-    context = [row for row in stores.memories(library.house, uid) if row[2] == "context"]
-    assert sorted(row[1] for row in context) == sorted([said[1].text, said[2].text])
+    context = [row for row in stores.memories(ingestion_env.server, uid) if row[2] == "context"]
+    assert sorted(row[1] for row in context) == sorted([messages[1].text, messages[2].text])
 
 
-def test_what_was_said_in_confidence_is_not_told_to_a_guest(visitor: Visitor) -> None:
-    uid, guest = visitor.person("rosa"), visitor.person("sven")
-    visitor.project("rosa-and-sven", uid, guest)
-    said = [
-        Said(1, "Rosa", "I love rowing at the lake."),
-        Said(2, "Rosa", "Please don't tell anyone, but I like stamps."),
+def test_confidential_message_is_hidden_from_guests(client: ApiClient) -> None:
+    uid, guest = client.create_person("rosa"), client.create_person("sven")
+    client.create_project("rosa-and-sven", uid, guest)
+    messages = [
+        ExportedMessage(1, "Rosa", "I love rowing at the lake."),
+        ExportedMessage(2, "Rosa", "Please don't tell anyone, but I like stamps."),
     ]
-    visitor.upload(uid, {"result.json": telegram(said)}, project="rosa-and-sven")
-    assert "stamps" in visitor.ask(uid, "Do you like stamps?")["answer"]
-    asked = {"asker": guest, "project": "rosa-and-sven"}
-    told = visitor.ask(uid, "Do you like stamps?", **asked)
-    assert "stamps" not in told["answer"] and told["evidence"] == []
-    assert "rowing" in visitor.ask(uid, "What do you think about rowing?", **asked)["answer"]
+    client.upload(uid, {"result.json": make_telegram_export(messages)}, project="rosa-and-sven")
+    assert "stamps" in client.ask(uid, "Do you like stamps?")["answer"]
+    as_guest = {"asker": guest, "project": "rosa-and-sven"}
+    output = client.ask(uid, "Do you like stamps?", **as_guest)
+    assert "stamps" not in output["answer"] and output["evidence"] == []
+    assert "rowing" in client.ask(uid, "What do you think about rowing?", **as_guest)["answer"]
 
 
-# --- the same thing again, and changed
+# --- repeated imports
 
 
-def test_a_tweet_from_the_archive_and_from_the_api_is_one_item(library: Library, visitor: Visitor) -> None:
-    uid = visitor.person("tilda", aliases=["@ana_c"])
+def test_a_tweet_from_the_archive_and_from_the_api_is_one_item(ingestion_env: IngestionEnv, client: ApiClient) -> None:
+    uid = client.create_person("tilda", aliases=["@ana_c"])
     texts = ["I love night trains.", "Good morning, Porto!", "I hate fog."]
-    visitor.upload(uid, {"twitter.zip": twitter_archive(texts)})
-    before = stores.memories(library.house, uid)
-    visitor.upload(uid, {"x.com-ana_c.json": twitter_pages(texts)})
+    client.upload(uid, {"twitter.zip": make_twitter_archive(texts)})
+    before = stores.memories(ingestion_env.server, uid)
+    client.upload(uid, {"x.com-ana_c.json": make_twitter_pages(texts)})
     assert (
-        len({each["item"] for each in stores.payloads(library.house, uid, "item")})
-        == len(stores.payloads(library.house, uid, "item"))
+        len({each["item"] for each in stores.payloads(ingestion_env.server, uid, "item")})
+        == len(stores.payloads(ingestion_env.server, uid, "item"))
         == 3
     )
-    assert stores.memories(library.house, uid) == before
-    assert visitor.wishes(uid) == ["dislike fog", "like night trains"]
+    assert stores.memories(ingestion_env.server, uid) == before
+    assert client.list_preferences(uid) == ["dislike fog", "like night trains"]
 
 
-def test_an_edited_message_supersedes_what_it_said_before_wherever_it_was_known(
-    library: Library, visitor: Visitor
-) -> None:
-    uid = visitor.person("ugo")
-    others = [Said(2, "Ben", "Hello."), Said(3, "Ugo", "I like tea.")]
-    visitor.upload(uid, {"then.json": telegram([Said(1, "Ugo", "I love karaoke."), *others])})
-    assert "love karaoke" in visitor.ask(uid, "What do you think about karaoke?")["answer"]
-    visitor.upload(uid, {"now.json": telegram([Said(1, "Ugo", "I hate karaoke.", edited=600), *others])})
+def test_edited_message_supersedes_its_earlier_version(ingestion_env: IngestionEnv, client: ApiClient) -> None:
+    uid = client.create_person("ugo")
+    others = [ExportedMessage(2, "Ben", "Hello."), ExportedMessage(3, "Ugo", "I like tea.")]
+    client.upload(uid, {"then.json": make_telegram_export([ExportedMessage(1, "Ugo", "I love karaoke."), *others])})
+    assert "love karaoke" in client.ask(uid, "What do you think about karaoke?")["answer"]
+    client.upload(
+        uid, {"now.json": make_telegram_export([ExportedMessage(1, "Ugo", "I hate karaoke.", edited=600), *others])}
+    )
     for _ in range(2):  # the older export once more changes nothing
-        assert "hate karaoke" in visitor.ask(uid, "What do you think about karaoke?")["answer"]
-        assert visitor.wishes(uid) == ["dislike karaoke", "like tea"]
-        assert [row[1] for row in stores.memories(library.house, uid) if "love karaoke" in row[1]] == []
+        assert "hate karaoke" in client.ask(uid, "What do you think about karaoke?")["answer"]
+        assert client.list_preferences(uid) == ["dislike karaoke", "like tea"]
+        assert [row[1] for row in stores.memories(ingestion_env.server, uid) if "love karaoke" in row[1]] == []
         standing = [
-            each["text"] for each in stores.facts(library.house, f"person-{uid}") if each["relation"] == "LIKES"
+            each["text"] for each in stores.facts(ingestion_env.server, f"person-{uid}") if each["relation"] == "LIKES"
         ]
         assert [text.split(" (")[0] for text in standing] == ["Ugo likes tea"]
-        visitor.upload(uid, {"then again.json": telegram([Said(1, "Ugo", "I love karaoke."), *others], name="Club 2")})
+        client.upload(
+            uid,
+            {
+                "then again.json": make_telegram_export(
+                    [ExportedMessage(1, "Ugo", "I love karaoke."), *others], name="Club 2"
+                )
+            },
+        )
 
 
-def test_a_calendar_exported_again_moves_and_removes_what_was_changed(visitor: Visitor) -> None:
-    uid = visitor.person("vito")
+def test_reimported_calendar_moves_and_removes_events(client: ApiClient) -> None:
+    uid = client.create_person("vito")
     dentist, lunch = (
-        event("d", "Dentist", "20260610T100000Z", "20260610T110000Z"),
-        event("l", "Lunch", "20260611T120000Z", "20260611T130000Z"),
+        make_event("d", "Dentist", "20260610T100000Z", "20260610T110000Z"),
+        make_event("l", "Lunch", "20260611T120000Z", "20260611T130000Z"),
     )
-    choir = event("c", "Choir", "20260612T180000Z", "20260612T200000Z")
-    visitor.upload(uid, {"home.ics": calendar(dentist, lunch, choir)})
-    assert visitor.ask(uid, "Are you free on 10 June at 10:30?")["answer"].startswith("No, I'm not free")
-    moved = event("d", "Dentist", "20260615T100000Z", "20260615T110000Z")
-    visitor.upload(uid, {"home.ics": calendar(moved, choir)})
+    choir = make_event("c", "Choir", "20260612T180000Z", "20260612T200000Z")
+    client.upload(uid, {"home.ics": make_calendar(dentist, lunch, choir)})
+    assert client.ask(uid, "Are you free on 10 June at 10:30?")["answer"].startswith("No, I'm not free")
+    moved = make_event("d", "Dentist", "20260615T100000Z", "20260615T110000Z")
+    client.upload(uid, {"home.ics": make_calendar(moved, choir)})
     free = {
-        day: visitor.ask(uid, f"Are you free on {day}?")["answer"] for day in ("10 June at 10:30", "11 June at 12:30")
+        day: client.ask(uid, f"Are you free on {day}?")["answer"] for day in ("10 June at 10:30", "11 June at 12:30")
     }
     assert all(answer.startswith("Yes, I'm free") for answer in free.values()), free
     for day in ("15 June at 10:30", "12 June at 19:00"):
-        assert visitor.ask(uid, f"Are you free on {day}?")["answer"].startswith("No, I'm not free")
-    assert visitor.profile(uid)["stats"]["busy_times"] == 2
+        assert client.ask(uid, f"Are you free on {day}?")["answer"].startswith("No, I'm not free")
+    assert client.profile(uid)["stats"]["busy_times"] == 2
 
 
-def test_the_night_is_asked_for_on_the_command_line(library: Library) -> None:
-    code, told = ingestion(library, "night")
-    assert code == 0 and "queued" in told
+def test_cli_queues_maintenance(ingestion_env: IngestionEnv) -> None:
+    code, output = run_command(ingestion_env, "maintain")
+    assert code == 0 and "queued" in output

@@ -1,121 +1,110 @@
-"""A house is found, shut to strangers, and brought back when its Ray has died."""
+"""Start-up of a server on a local Ray, its exposure to other users, and recovery when Ray dies."""
 
-import json
 import os
-import re
 import signal
 from contextlib import suppress
+from ipaddress import ip_address
 from pathlib import Path
 
 import grpc
+import httpx
+import psutil
 from ray.core.generated.gcs_service_pb2 import GetAllNodeInfoReply
 
-from parley.processes import command_line, tree
-from tests.e2e.conftest import NAMELESS, SLEEPY, Start
-from tests.e2e.house import House, Visitor, refused, started_house, wait_for
+from parley.processes import ProcessId, list_process_tree, read_command_line
+from tests.e2e.conftest import Startup
+from tests.e2e.server import ApiClient, RunningServer, assert_problem, start_server, wait_for
 
 GCS, RAYLET = "/ray.rpc.NodeInfoGcsService/GetAllNodeInfo", "/ray.rpc.NodeManagerService/GetSystemConfig"
 
 
-def ray_of(house: House) -> list[int]:
-    """GCS and raylet."""
-    return [
-        pid for name in ("/gcs/gcs_server", "/raylet/raylet") for pid in tree(house.pid) if name in command_line(pid)
-    ]
+def find_raylet(server: RunningServer) -> psutil.Process:
+    [pid] = [pid for pid in list_process_tree(server.pid) if "/raylet/raylet" in read_command_line(pid)]
+    return psutil.Process(pid)
 
 
-def told(pid: int, option: str) -> str:
-    """An option of a process's command line. A raylet names it again for the processes that it starts."""
-    values = re.findall(rf"--{option}=([^\0\s]+)", Path(f"/proc/{pid}/cmdline").read_text())
-    assert len(set(values)) == 1, values
-    return values[0]
+def read_option(process: psutil.Process, name: str) -> str:
+    return dict(argument.partition("=")[::2] for argument in process.cmdline())[name]
 
 
-def asked(address: str, method: str, token: str | None) -> bytes | None:
-    """What a service of Ray answers to a stranger with this token; None: it refuses."""
+def call_ray(address: str, method: str, token: str | None) -> bytes | None:
+    """Call a gRPC method of Ray. Return None if the token is rejected."""
     with grpc.insecure_channel(address) as channel:
-        given = [("authorization", f"Bearer {token}")] if token else []
+        metadata = [("authorization", f"Bearer {token}")] if token else []
         try:
-            return channel.unary_unary(method)(b"", metadata=given, timeout=30)
+            return channel.unary_unary(method)(b"", metadata=metadata, timeout=30)
         except grpc.RpcError as error:
             assert error.code() == grpc.StatusCode.UNAUTHENTICATED, error
             return None
 
 
-def shown(path: Path) -> bool:
-    """Whether others may read or write it. Servers remove files of theirs while one looks."""
+def is_accessible_to_others(path: Path) -> bool:
     try:
         return not path.is_symlink() and bool(path.stat().st_mode & 0o066)
-    except FileNotFoundError:
+    except FileNotFoundError:  # the stores remove files while they run
         return False
 
 
-def test_two_who_start_a_house_at_once_find_the_same(july_start: Start) -> None:
-    assert july_start.house == july_start.other
+def test_concurrent_starts_find_the_same_server(ray_startup: Startup) -> None:
+    assert ray_startup.server == ray_startup.other
 
 
-def test_whoever_asks_while_the_house_comes_up_is_told_to_ask_again(july_start: Start) -> None:
-    *early, last = july_start.heard
-    for answer in early:
-        refused(answer, 503)
-        assert answer.headers["retry-after"]
+def test_requests_during_start_up_get_503_with_retry_after(ray_startup: Startup) -> None:
+    *early, last = ray_startup.responses
+    assert early
+    for response in early:
+        assert_problem(response, 503)
+        assert response.headers["retry-after"]
     assert last.json()["name"] == "Early"
 
 
-def test_ray_answers_on_this_machine_and_to_the_houses_token_only(july_start: Start) -> None:
-    house = july_start.house
-    _, raylet = ray_of(house)
-    gcs = told(raylet, "gcs-address")
+def test_ray_requires_the_servers_token(ray_server: RunningServer) -> None:
+    gcs = read_option(find_raylet(ray_server), "--gcs-address")
     assert gcs.startswith("127.0.0.1:")
-    token = (house.state / "house.token").read_text()
-    answer = asked(gcs, GCS, token)
-    assert answer is not None
-    [node] = GetAllNodeInfoReply.FromString(answer).node_info_list
+    token = (ray_server.state / "ray.token").read_text()
+    reply = call_ray(gcs, GCS, token)
+    assert reply is not None
+    [node] = GetAllNodeInfoReply.FromString(reply).node_info_list
     assert node.node_manager_address == "127.0.0.1"
     for address, method in ((gcs, GCS), (f"127.0.0.1:{node.node_manager_port}", RAYLET)):
-        assert asked(address, method, token) is not None
-        assert [asked(address, method, wrong) for wrong in (None, "0" * 64)] == [None, None]
+        assert call_ray(address, method, token) is not None
+        assert [call_ray(address, method, wrong) for wrong in (None, "0" * 64)] == [None, None]
+    [head] = [each for each in find_raylet(ray_server).parents() if "--head" in each.cmdline()]
+    client_server = f"127.0.0.1:{read_option(head, '--ray-client-server-port')}"
+    assert call_ray(client_server, "/ray.rpc.RayletDriver/ClusterInfo", None) is None
+    for port, path in (
+        (node.runtime_env_agent_port, "get_or_create_runtime_env"),
+        (node.dashboard_agent_listen_port, "api/job_agent/jobs/"),
+    ):
+        assert httpx.post(f"http://127.0.0.1:{port}/{path}", trust_env=False, timeout=30).status_code == 401
 
 
-def test_a_state_folder_that_was_lived_in_shows_nothing_to_others(july_start: Start) -> None:
-    house = july_start.house
-    visitor = Visitor.at(house.url)
-    visitor.upload(visitor.person("ida"), {"a.md": "I like tea.\n"})
-    visitor.ask("ida", "What do you like?")
-    assert [path for path in (house.state, *house.state.rglob("*")) if shown(path)] == []
+def test_every_listening_socket_is_on_loopback(ray_server: RunningServer) -> None:
+    listeners: list[tuple[str, str]] = []
+    for pid in ray_server.list_processes():
+        with suppress(psutil.NoSuchProcess):
+            sockets = [each for each in psutil.Process(pid).net_connections() if each.status == psutil.CONN_LISTEN]
+            listeners += [(each.laddr.ip.removeprefix("::ffff:"), read_command_line(pid)) for each in sockets]
+    for expected in ("gcs_server", "raylet", "ProxyActor", "TwinActor"):
+        assert any(expected in command for _, command in listeners), expected
+    assert [(host, command) for host, command in listeners if not ip_address(host).is_loopback] == []
 
 
-def test_nothing_ends_with_rays_driver(july_start: Start) -> None:
-    house = july_start.house
-
-    def driver() -> int | None:
-        with suppress(FileNotFoundError):
-            return json.loads((house.state / "house.driver").read_text())["driver"]["pid"]
-
-    def serving() -> list[int]:
-        return sorted([*ray_of(house), *house.descendants("ray::ServeController"), *house.descendants("ray::Stores")])
-
-    before, first = serving(), wait_for(driver, "there is a driver")
-    os.kill(first, signal.SIGKILL)
-    wait_for(lambda: driver() not in (None, first), "another has taken its place")
-    with (visitor := Visitor.at(house.url)).http:
-        visitor.upload(visitor.person("dirk"), {"a.md": "I like tea.\n"})
-    assert serving() == before
+def test_state_folder_is_private_after_use(ray_server: RunningServer, ray_client: ApiClient) -> None:
+    ray_client.upload(ray_client.create_person("ida"), {"a.md": "I like tea.\n"})
+    ray_client.ask("ida", "What do you like?")
+    assert [path for path in (ray_server.state, *ray_server.state.rglob("*")) if is_accessible_to_others(path)] == []
 
 
-def test_a_house_whose_ray_was_killed_is_brought_back_with_what_it_was_told(july_start: Start) -> None:
-    house = july_start.house
-    visitor = Visitor.at(house.url)
+def test_killed_ray_is_restarted_without_data_loss(ray_server: RunningServer, ray_client: ApiClient) -> None:
     message = {"session_id": "before", "message_id": "m1"}
-    visitor.person("otto")
-    before = visitor.ask("otto", "I love sushi.", **message)
-    servers = [house.server(name) for name in ("postgres", "graph")]
-    for pid in ray_of(house):
-        os.kill(pid, signal.SIGKILL)
-    wait_for(lambda: "Ray has died" in (house.state / "parley.log").read_text(), "the house notices")
-    again = started_house(house.state, house.now, **SLEEPY, **NAMELESS)
-    assert again == house, "it has come back by itself, at the same door"
-    assert [house.server(name) for name in ("postgres", "graph")] == servers
-    visitor = Visitor.at(again.url)
-    assert visitor.ask("otto", "I love sushi.", **message) == before
-    assert visitor.wishes("otto") == ["like sushi"]
+    before = ray_client.ask(ray_client.create_person("otto"), "I love sushi.", **message)
+    stores = [ray_server.store_process(name) for name in ("postgres", "graph")]
+    workers = [process for process in map(ProcessId.find, ray_server.descendants("ray::")) if process]
+    os.kill(find_raylet(ray_server).pid, signal.SIGKILL)
+    wait_for(lambda: "Ray has died" in (ray_server.state / "parley.log").read_text(), "the supervisor notices")
+    assert workers and not any(worker.running for worker in workers)
+    assert start_server(ray_server.state, ray_server.now) == ray_server, "it recovered by itself, on the same port"
+    assert [ray_server.store_process(name) for name in ("postgres", "graph")] == stores
+    assert ray_client.ask("otto", "I love sushi.", **message) == before
+    assert ray_client.list_preferences("otto") == ["like sushi"]

@@ -11,11 +11,18 @@ from websockets.exceptions import InvalidStatus
 
 from memory.journal.planners import MAX_PLANNERS
 from parley.client import Problem
-from serving.access.tokens import local_token
-from tests.e2e.house import House, Visitor, accepted, options, refused
-from tests.e2e.test_doors import call, exchange, planner, refusal_of, socket, user
+from serving.auth.tokens import issue_local_token
+from tests.e2e.server import ApiClient, RunningServer, assert_accepted, assert_problem, make_options
+from tests.e2e.test_integrations import (
+    call_expecting_error,
+    call_tool,
+    connect_mcp,
+    exchange,
+    make_user_message,
+    open_socket,
+)
 
-DINNER = [{"name": "Dinner", "options": options("Sushi", "Pizza")}]
+DINNER = [{"name": "Dinner", "options": make_options("Sushi", "Pizza")}]
 QUESTION = "What do you love?"
 
 
@@ -26,9 +33,9 @@ class Club:
     id: str
     room: str
     token: str
-    ana: Visitor
-    ben: Visitor
-    bot: Visitor
+    ana: ApiClient
+    ben: ApiClient
+    bot: ApiClient
 
     @property
     def members(self) -> list[str]:
@@ -39,95 +46,99 @@ class Club:
 
 
 @pytest.fixture
-def club(house: House, visitor: Visitor) -> Iterator[Club]:
+def club(server: RunningServer, client: ApiClient) -> Iterator[Club]:
     id = f"club{uuid4().hex[:8]}"
-    members = visitor.group(id, {"ana": {}, "ben": {}})
-    room = visitor.open_room(id, "What for dinner?", members, issues=DINNER, confirm=True)["room_id"]
-    token = local_token(house.state, "bot", plans=[id])
-    callers = [Visitor.at(house.url, each) for each in (*(local_token(house.state, uid) for uid in members), token)]
+    members = client.create_group(id, {"ana": {}, "ben": {}})
+    room = client.open_room(id, "What for dinner?", members, issues=DINNER, confirm=True)["room_id"]
+    token = issue_local_token(server.state, "bot", plans=[id])
+    callers = [
+        ApiClient.at(server.url, each) for each in (*(issue_local_token(server.state, uid) for uid in members), token)
+    ]
     yield Club(id, room, token, *callers)
     for caller in callers:
         caller.http.close()
 
 
-async def probe_access(house: House, club: Club) -> dict[str, bool]:
+async def probe_access(server: RunningServer, club: Club) -> dict[str, bool]:
     """Return whether the program reaches the project, for each way in."""
     http, ana = club.bot.http, club.members[0]
-    completion = {"model": ana, "messages": [user(QUESTION)]}
+    completion = {"model": ana, "messages": [make_user_message(QUESTION)]}
     reached: dict[str, Any] = {
-        "me": club.bot.api.me().plans,
+        "me": club.bot.api.get_me().plans,
         "room": http.get(f"/rooms/{club.room}").is_success,
         "chat": club.bot.chat(ana, QUESTION).is_success,
-        "proposals": club.bot.api.open_proposals(),
+        "proposals": club.bot.api.list_open_proposals(),
         "webhooks": http.get(f"/projects/{club.id}/webhooks").is_success,
         "models": club.bot.api.list_models().data,
         "completion": http.post("/v1/chat/completions", json=completion).is_success,
     }
     try:
-        with socket(house, ana, club.token) as connection:
+        with open_socket(server, ana, club.token) as connection:
             reached["socket"] = exchange(connection, {"message": QUESTION})[-1]["type"] == "done"
     except InvalidStatus:
         reached["socket"] = False
-    async with planner(house, club.token) as client:
-        reached["mcp projects"] = (await call(client, "list_projects"))["projects"]
-        reached["mcp proposals"] = (await call(client, "list_open_proposals"))["proposals"]
-        reached["mcp room"] = not (await client.call_tool("get_room", {"room_id": club.room})).is_error
-        reached["mcp twin"] = not (await client.call_tool("ask_twin", {"person": ana, "question": QUESTION})).is_error
+    async with connect_mcp(server, club.token) as mcp_client:
+        reached["mcp projects"] = (await call_tool(mcp_client, "list_projects"))["projects"]
+        reached["mcp proposals"] = (await call_tool(mcp_client, "list_open_proposals"))["proposals"]
+        reached["mcp room"] = not (await mcp_client.call_tool("get_room", {"room_id": club.room})).is_error
+        reached["mcp twin"] = not (
+            await mcp_client.call_tool("ask_twin", {"person": ana, "question": QUESTION})
+        ).is_error
     return {way: bool(result) for way, result in reached.items()}
 
 
-async def test_every_way_in_opens_with_the_admission_and_closes_with_the_removal(house: House, club: Club) -> None:
-    before = await probe_access(house, club)
+async def test_admission_controls_every_protocol(server: RunningServer, club: Club) -> None:
+    before = await probe_access(server, club)
     assert before == dict.fromkeys(before, False)
     club.ana.api.admit_planner(club.id, "bot")
-    assert await probe_access(house, club) == dict.fromkeys(before, True)
+    assert await probe_access(server, club) == dict.fromkeys(before, True)
     club.ben.api.remove_planner(club.id, "bot")
-    assert await probe_access(house, club) == before
+    assert await probe_access(server, club) == before
 
 
-def test_a_planner_is_told_how_to_be_admitted(club: Club) -> None:
-    me = club.bot.api.me()
+def test_403_explains_how_to_be_admitted(club: Club) -> None:
+    me = club.bot.api.get_me()
     assert (me.planner_id, me.awaiting_admission) == ("bot", [club.id])
-    assert "/planners/bot" in refused(club.bot.http.get(f"/rooms/{club.room}"), 403)["what_to_do"]
+    assert "/planners/bot" in assert_problem(club.bot.http.get(f"/rooms/{club.room}"), 403)["what_to_do"]
 
 
-def test_an_admission_needs_the_role_and_holds_for_one_planner_only(house: House, club: Club) -> None:
+def test_an_admission_needs_the_role_and_holds_for_one_planner_only(server: RunningServer, club: Club) -> None:
     club.ana.api.admit_planner(club.id, "bot")
     for name, plans in (("bot", ["another"]), ("bot", []), ("another-bot", [club.id])):
-        headers = {"Authorization": f"Bearer {local_token(house.state, name, plans)}"}
-        refused(club.bot.http.get(f"/rooms/{club.room}", headers=headers), 403)
+        headers = {"Authorization": f"Bearer {issue_local_token(server.state, name, plans)}"}
+        assert_problem(club.bot.http.get(f"/rooms/{club.room}", headers=headers), 403)
 
 
 def test_a_planner_neither_admits_nor_removes_planners(club: Club) -> None:
-    refused(club.bot.http.put(f"/projects/{club.id}/planners/bot"), 403)
+    assert_problem(club.bot.http.put(f"/projects/{club.id}/planners/bot"), 403)
     club.ana.api.admit_planner(club.id, "bot")
-    refused(club.bot.http.put(f"/projects/{club.id}/planners/friend"), 403)
-    refused(club.bot.http.delete(f"/projects/{club.id}/planners/bot"), 403)
+    assert_problem(club.bot.http.put(f"/projects/{club.id}/planners/friend"), 403)
+    assert_problem(club.bot.http.delete(f"/projects/{club.id}/planners/bot"), 403)
     assert club.list_planners() == [("bot", club.members[0])]
 
 
 def test_a_project_has_a_limited_number_of_planners(club: Club) -> None:
     for number in (*range(MAX_PLANNERS), 0):
         club.ana.api.admit_planner(club.id, f"bot{number}")
-    refused(club.ana.http.put(f"/projects/{club.id}/planners/one-more"), 409)
+    assert_problem(club.ana.http.put(f"/projects/{club.id}/planners/one-more"), 409)
 
 
 async def test_a_removed_planner_loses_its_webhooks_and_open_streams(
-    house: House, visitor: Visitor, club: Club
+    server: RunningServer, client: ApiClient, club: Club
 ) -> None:
     club.ana.api.admit_planner(club.id, "bot")
     club.bot.api.add_webhook(club.id, url="https://planner.example/hook")
     kept = club.ana.api.add_webhook(club.id, url="https://ana.example/hook")
     next(events := club.bot.events(club.room))
-    async with planner(house, club.token) as client:
-        waiting = asyncio.create_task(refusal_of(client, "get_room", room_id=club.room, wait_s=50))
-        with socket(house, club.members[0], club.token) as connection:
+    async with connect_mcp(server, club.token) as mcp_client:
+        waiting = asyncio.create_task(call_expecting_error(mcp_client, "get_room", room_id=club.room, wait_s=50))
+        with open_socket(server, club.members[0], club.token) as connection:
             assert (await asyncio.to_thread(exchange, connection, {"message": QUESTION}))[-1]["type"] == "done"
             club.ben.api.remove_planner(club.id, "bot")
             assert exchange(connection, {"message": QUESTION})[0]["status"] == 403
         assert [each.id for each in club.ana.api.list_webhooks(club.id)] == [kept.id]
         club.ana.api.remove_webhook(club.id, kept.id)
-        accepted(visitor.http.put(f"/rooms/{club.room}/understanding", json={}))
+        assert_accepted(client.http.put(f"/rooms/{club.room}/understanding", json={}))
         assert "403" in await waiting
     with pytest.raises(Problem, match="403"):  # the stream ends, and the client asks again
         list(events)
@@ -141,4 +152,4 @@ def test_an_admission_ends_with_its_member_unless_another_has_repeated_it(club: 
     assert club.list_planners() == [("bot", ana), ("shared", ben)]
     club.ana.api.leave_project(club.id, ana)
     assert club.list_planners() == [("shared", ben)]
-    refused(club.bot.http.get(f"/rooms/{club.room}"), 403)
+    assert_problem(club.bot.http.get(f"/rooms/{club.room}"), 403)

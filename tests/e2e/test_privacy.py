@@ -13,13 +13,23 @@ import pytest
 from hypothesis import HealthCheck, Phase, example, given, settings
 from hypothesis import strategies as st
 
-from serving.access.tokens import local_token
-from tests.e2e.conftest import NAMELESS
-from tests.e2e.house import ONE_PROCESS, House, Visitor, options, refused, running_house, wait_for
+from serving.auth.tokens import issue_local_token
+from tests.e2e.conftest import NO_ENTITIES
+from tests.e2e.server import (
+    SINGLE_PROCESS,
+    ApiClient,
+    RunningServer,
+    assert_problem,
+    make_options,
+    running_server,
+    wait_for,
+)
 from tests.fakes.http_server import Answer, HttpServer
-from tests.fakes.model_endpoint import ModelEndpoint, Request, Says
+from tests.fakes.model_endpoint import ChatReply, ModelEndpoint, Request
 
-SETTINGS = ONE_PROCESS | NAMELESS | {"PARLEY_WEBHOOKS__NETWORKS": "127.0.0.0/8", "PARLEY_LIMITS__REQUESTS": "100000"}
+SETTINGS = (
+    SINGLE_PROCESS | NO_ENTITIES | {"PARLEY_WEBHOOKS__NETWORKS": "127.0.0.0/8", "PARLEY_LIMITS__REQUESTS": "100000"}
+)
 _NUMBERS = count(1)
 
 
@@ -28,10 +38,10 @@ class Club:
     """Ana, Ben and a planner in one project, each with a token of their own. Cleo is invited, and has not joined."""
 
     project: str
-    ana: Visitor
-    ben: Visitor
-    cleo: Visitor
-    planner: Visitor
+    ana: ApiClient
+    ben: ApiClient
+    cleo: ApiClient
+    planner: ApiClient
 
     def uid(self, name: str) -> str:
         return f"{name}-{self.project}"
@@ -43,16 +53,18 @@ class Club:
     def find_entry(self, words: str) -> str:
         return next(each["id"] for each in self.ana.profile(self.uid("ana"))["entries"] if words in each["description"])
 
-    def decide(self, *labels: str, by: Visitor | None = None, question: str = "What for dinner?", **terms: Any) -> str:
+    def decide(
+        self, *labels: str, by: ApiClient | None = None, question: str = "What for dinner?", **terms: Any
+    ) -> str:
         """Open a room of Ana and Ben, wait for its verdict, and return its ID. Without labels, the twins propose."""
-        issues = [{"name": "dinner"} | ({"options": options(*labels)} if labels else {})]
+        issues = [{"name": "dinner"} | ({"options": make_options(*labels)} if labels else {})]
         people = [self.uid("ana"), self.uid("ben")]
         return (by or self.ben).decide(self.project, question, people, issues=issues, **terms)["room_id"]
 
     def read_own(self, path: str) -> Any:
         return self.ana.http.get(f"/people/{self.uid('ana')}/{path}").raise_for_status().json()
 
-    def read_room(self, reader: Visitor, room: str) -> str:
+    def read_room(self, reader: ApiClient, room: str) -> str:
         """Every route that shows something of one room."""
         wait_for(lambda: reader.room(room)["phase"] == "done", "the room has counted again")
         state = reader.room(room)
@@ -78,7 +90,7 @@ class Club:
         self.cleo.http.put(f"/projects/{self.project}/members/{self.uid('cleo')}").raise_for_status()
         readers, texts = (self.ben, self.planner, self.cleo), list[str]()
         texts += [self.read_room(reader, room) for reader in readers for room in rooms]
-        self.ben.caught_up()
+        self.ben.wait_for_projections()
         for reader in readers:
             texts += [reader.http.get(path).text for path in (f"/projects/{self.project}/rooms", "/proposals/open")]
             texts.append(reader.chat(self.uid("ana"), "What do you love, and how did you vote on dinner?").text)
@@ -94,20 +106,20 @@ _OWN_PARTS = ("certificate", "reasons")
 
 
 @contextmanager
-def found_club(server: House, diary: str, bens: str = "I love pizza.") -> Generator[Club]:
+def create_club(server: RunningServer, diary: str, bens: str = "I love pizza.") -> Generator[Club]:
     project = f"club{next(_NUMBERS)}"
     with ExitStack() as opened:
 
-        def sign_in(name: str, **roles: Any) -> Visitor:
-            visitor = Visitor.at(server.url, local_token(server.state, name, **roles))
-            opened.callback(visitor.http.close)
-            return visitor
+        def sign_in(name: str, **roles: Any) -> ApiClient:
+            client = ApiClient.at(server.url, issue_local_token(server.state, name, **roles))
+            opened.callback(client.http.close)
+            return client
 
         uids = [f"{name}-{project}" for name in ("ana", "ben", "cleo")]
         ana, ben, cleo = people = [sign_in(uid) for uid in uids]
-        for visitor, uid in zip(people, uids, strict=True):
-            visitor.person(uid)
-        ana.project(project, *uids)
+        for client, uid in zip(people, uids, strict=True):
+            client.create_person(uid)
+        ana.create_project(project, *uids)
         ben.http.put(f"/projects/{project}/members/{uids[1]}").raise_for_status()
         ana.api.admit_planner(project, "planner")
         ana.upload(uids[0], {"diary.md": diary})
@@ -115,19 +127,19 @@ def found_club(server: House, diary: str, bens: str = "I love pizza.") -> Genera
         yield Club(project, ana, ben, cleo, sign_in("planner", plans=[project]))
 
 
-def repeat_prompt(request: Request) -> Says:
+def repeat_prompt(request: Request) -> ChatReply:
     """A scripted model that puts all that it was shown wherever its answer has room for text."""
-    if request.shape not in ("Ideas", "Scores"):
-        return Says(request.prompt, unchecked=True)
+    if request.schema_name not in ("Ideas", "Scores"):
+        return ChatReply(request.prompt, unchecked=True)
     data = json.loads(request.body["messages"][-1]["content"])
-    if request.shape == "Scores":
+    if request.schema_name == "Scores":
         pairs = product(map(int, data["options"]), map(int, data["evidence"]))
-        return Says(
+        return ChatReply(
             {"links": [{"option": one, "evidence": other, "weight": 0.6} for one, other in pairs]}, unchecked=True
         )
     shown = " ".join(str(text) for source in data["evidence"].values() for text in source.values()) or "Nothing"
     pieces = [shown[start : start + 70] for start in range(0, len(shown), 50)]
-    return Says({"ideas": [{"label": each, "contains": pieces[:10]} for each in pieces]}, unchecked=True)
+    return ChatReply({"ideas": [{"label": each, "contains": pieces[:10]} for each in pieces]}, unchecked=True)
 
 
 @pytest.fixture(scope="module")
@@ -137,18 +149,18 @@ def receiver() -> Iterator[HttpServer]:
 
 
 @pytest.fixture(scope="module")
-def offline(tmp_path_factory: pytest.TempPathFactory) -> Iterator[House]:
-    with running_house(tmp_path_factory.mktemp("privacy"), **SETTINGS) as server:
+def offline(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RunningServer]:
+    with running_server(tmp_path_factory.mktemp("privacy"), **SETTINGS) as server:
         yield server
 
 
 @pytest.fixture(scope="module")
-def repeating(tmp_path_factory: pytest.TempPathFactory) -> Iterator[House]:
+def repeating(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RunningServer]:
     with ModelEndpoint(repeat_prompt) as endpoint:
         model = {"OPENAI_BASE_URL": endpoint.base_url, "OPENAI_API_KEY": "any", "PARLEY_MODEL__NAME": "repeater"}
-        with running_house(tmp_path_factory.mktemp("privacy-llm"), **SETTINGS, **model) as server:
+        with running_server(tmp_path_factory.mktemp("privacy-llm"), **SETTINGS, **model) as server:
             yield server
-        assert {"Ideas", "Scores", None} <= {each.shape for each in endpoint.requests}
+        assert {"Ideas", "Scores", None} <= {each.schema_name for each in endpoint.requests}
 
 
 MARKED_DIARY = """\
@@ -191,7 +203,7 @@ _WIDEST = {"by_planner": False, "open_ballot": True, "in_bulk": "named", "mode":
 def test_no_marker_in_unshared_text_reaches_anybody_else(
     request: pytest.FixtureRequest, receiver: HttpServer, mode: str, steps: list[dict[str, Any]]
 ) -> None:
-    with found_club(request.getfixturevalue(mode), MARKED_DIARY) as club:
+    with create_club(request.getfixturevalue(mode), MARKED_DIARY) as club:
         ana = club.uid("ana")
         club.ana.ask(ana, "I love wendigar curry.")
         club.planner.http.post(f"/projects/{club.project}/webhooks", json={"url": receiver.base_url}).raise_for_status()
@@ -213,8 +225,8 @@ def test_no_marker_in_unshared_text_reaches_anybody_else(
         assert "allowedmark" in seen and "zorblatt" in json.dumps(club.ana.profile(ana)), "the search can find a marker"
 
 
-def test_a_person_sees_their_own_reasons_and_what_was_disclosed_to_whom(offline: House) -> None:
-    with found_club(offline, "I love sushi.\n\nI hate pizza.\n\nI am allergic to peanuts.\n") as club:
+def test_a_person_sees_their_own_reasons_and_what_was_disclosed_to_whom(offline: RunningServer) -> None:
+    with create_club(offline, "I love sushi.\n\nI hate pizza.\n\nI am allergic to peanuts.\n") as club:
         club.allow(open_ballot=True, entries={club.find_entry("sushi"): "named"})
         room = club.decide("Sushi", "Pizza", "Peanut curry")
         own = {each["label"]: each for each in club.read_own(f"rooms/{room}/reasons")}
@@ -225,25 +237,25 @@ def test_a_person_sees_their_own_reasons_and_what_was_disclosed_to_whom(offline:
         assert (
             ["sushi" in each for each in logged["named"]] == ["peanut" in each for each in logged["checked"]] == [True]
         )
-        refused(club.ben.http.get(f"/rooms/{room}", params={"person": club.uid("ana")}), 403)
+        assert_problem(club.ben.http.get(f"/rooms/{room}", params={"person": club.uid("ana")}), 403)
 
 
-def test_reasons_are_for_those_who_were_there_and_go_when_their_entry_is_made_private(offline: House) -> None:
-    with found_club(offline, "I love sushi with wasabi.") as club:
+def test_reasons_are_limited_to_participants_and_can_be_withdrawn(offline: RunningServer) -> None:
+    with create_club(offline, "I love sushi with wasabi.") as club:
         entry = club.find_entry("wasabi")
         club.allow(open_ballot=True, entries={entry: "named"})
         room = club.decide("Sushi", "Pizza")
         club.cleo.http.put(f"/projects/{club.project}/members/{club.uid('cleo')}").raise_for_status()
-        club.ben.caught_up()
+        club.ben.wait_for_projections()
         assert "wasabi" in club.read_room(club.ben, room)
         assert all("wasabi" not in club.read_room(reader, room) for reader in (club.cleo, club.planner))
         club.ana.http.patch(f"/twin/{club.uid('ana')}/profile/{entry}", json={"change": "private"}).raise_for_status()
         assert "wasabi" not in club.read_everything([room])
 
 
-def test_an_export_has_neither_the_evidence_nor_the_withdrawn_proposals_of_others(offline: House) -> None:
+def test_an_export_has_neither_the_evidence_nor_the_withdrawn_proposals_of_others(offline: RunningServer) -> None:
     diary = "I love sushi with wasabi.\n\nI am allergic to walnuts.\n"
-    with found_club(offline, diary, bens="I love walnut cake.\n\nI like pizza.\n\nI hate sushi.\n") as club:
+    with create_club(offline, diary, bens="I love walnut cake.\n\nI like pizza.\n\nI hate sushi.\n") as club:
         sushi, allergy, ben = club.find_entry("wasabi"), club.find_entry("walnut"), club.uid("ben")
         club.ben.opt_in(ben, club.project)
         club.allow(entries={sushi: "named"})
@@ -255,8 +267,8 @@ def test_an_export_has_neither_the_evidence_nor_the_withdrawn_proposals_of_other
         assert "wasabi" not in club.read_everything([room])
 
 
-def test_a_twin_asks_before_it_proposes_something_private(offline: House) -> None:
-    with found_club(offline, "I love sushi.\n\nI love tacos.\n", bens="I hate pizza.") as club:
+def test_a_twin_asks_before_it_proposes_something_private(offline: RunningServer) -> None:
+    with create_club(offline, "I love sushi.\n\nI love tacos.\n", bens="I hate pizza.") as club:
         room, ana = club.decide(), club.uid("ana")
         asked = club.ana.http.get(f"/rooms/{room}/questions/{ana}").json()
         proposals = {each["parts"][0]["label"]: each["id"] for each in asked if each["kind"] == "proposal"}
@@ -268,9 +280,9 @@ def test_a_twin_asks_before_it_proposes_something_private(offline: House) -> Non
         assert club.ben.room(room)["winner"] == "Sushi"
 
 
-def test_its_owner_is_told_of_probing_and_of_a_decision_against_a_confidential_allergy(offline: House) -> None:
+def test_owner_is_notified_of_probing_and_conflicts(offline: RunningServer) -> None:
     diary = "I can't spend more than €37.\n\nBetween us, I'm allergic to mussels.\n"
-    with found_club(offline, diary, bens="I love mussels.") as club:
+    with create_club(offline, diary, bens="I love mussels.") as club:
         ladder = club.decide(*(f"Menu (€{price} per person)" for price in range(34, 40)))
         dinner = club.decide("Mussels (€10)", "Pizza (€10)")
         assert not any(each["ruled_out"] for each in club.ben.room(ladder)["totals"])
@@ -279,36 +291,36 @@ def test_its_owner_is_told_of_probing_and_of_a_decision_against_a_confidential_a
         assert "allerg" not in club.read_everything([ladder, dinner])
 
 
-def test_a_room_is_cancelled_for_good_by_whoever_opened_it(offline: House) -> None:
-    with found_club(offline, "I love sushi.") as club:
+def test_opener_can_cancel_a_room_permanently(offline: RunningServer) -> None:
+    with create_club(offline, "I love sushi.") as club:
         people = [club.uid("ana"), club.uid("ben")]
         waiting = club.ben.open_room(club.project, "Sushi or pizza?", people, autonomy="ask_first")["room_id"]
         for room in (waiting, club.decide("Sushi", "Pizza")):
-            refused(club.ana.http.post(f"/rooms/{room}/cancel"), 403)
+            assert_problem(club.ana.http.post(f"/rooms/{room}/cancel"), 403)
             first, again = (club.ben.http.post(f"/rooms/{room}/cancel").raise_for_status().json() for _ in range(2))
             assert first == again and "cancelled" in club.read_room(club.ben, room)
             state = club.ana.room(room)
             assert (state["verdict"]["outcome"], state["winner"]) == ("cancelled", None)
-            refused(club.ana.http.post(f"/rooms/{room}/recount"), 409)
+            assert_problem(club.ana.http.post(f"/rooms/{room}/recount"), 409)
 
 
-def test_a_deleted_room_is_gone_from_twins_too_but_not_from_the_disclosure_log(offline: House) -> None:
-    with found_club(offline, "I love sushi.") as club:
+def test_a_deleted_room_is_gone_from_twins_too_but_not_from_the_disclosure_log(offline: RunningServer) -> None:
+    with create_club(offline, "I love sushi.") as club:
         kept = club.decide("Sushi", "Pizza")
         room = club.decide("Sushi", "Pizza", question="What do we eat at the gribbler party?")
-        club.ben.caught_up()
+        club.ben.wait_for_projections()
         memories = f"/twin/{club.uid('ben')}/memories"
         assert "gribbler" in club.ben.http.get(memories).text
-        refused(club.ana.http.delete(f"/rooms/{room}"), 403)
+        assert_problem(club.ana.http.delete(f"/rooms/{room}"), 403)
         receipt = club.ben.http.delete(f"/rooms/{room}").raise_for_status().json()
         assert receipt["what"] == "room" and any("disclosure log" in each for each in receipt["remains"])
-        refused(club.ben.http.get(f"/rooms/{room}"), 403)
+        assert_problem(club.ben.http.get(f"/rooms/{room}"), 403)
         assert "gribbler" not in club.read_everything([kept])
         assert {each["room_id"]: each["question"] for each in club.read_own("disclosures")}[room] is None
 
 
-def test_erasing_a_person_hides_their_ballots_and_the_receipt_says_what_rooms_keep(offline: House) -> None:
-    with found_club(offline, "I love sushi with wasabi.") as club:
+def test_erasing_a_person_hides_their_ballots_and_the_receipt_says_what_rooms_keep(offline: RunningServer) -> None:
+    with create_club(offline, "I love sushi with wasabi.") as club:
         club.allow(open_ballot=True, entries={club.find_entry("wasabi"): "named"})
         room = club.decide("Sushi", "Pizza")
         receipt = club.ana.http.delete(f"/people/{club.uid('ana')}").raise_for_status().json()

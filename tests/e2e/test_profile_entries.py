@@ -5,39 +5,39 @@ from typing import Any
 import httpx
 import pytest
 
-from serving.routes.profile_entries import EXAMPLE_VALUES
-from tests.e2e.house import Visitor, options, refused, wait_for
-from tests.e2e.test_export import exported, imported
+from serving.schemas.profiles import EXAMPLE_VALUES
+from tests.e2e.server import ApiClient, assert_problem, make_options, wait_for
+from tests.e2e.test_export import fetch_export, post_import
 
 
 def allergy(allergen: str, **fields: object) -> dict[str, Any]:
     return {"value": {"type": "allergy", "allergen": allergen}, **fields}
 
 
-def post(visitor: Visitor, uid: str, *entries: dict[str, Any]) -> httpx.Response:
-    return visitor.http.post(f"/twin/{uid}/profile/entries", json={"entries": entries})
+def post(client: ApiClient, uid: str, *entries: dict[str, Any]) -> httpx.Response:
+    return client.http.post(f"/twin/{uid}/profile/entries", json={"entries": entries})
 
 
-def add(visitor: Visitor, uid: str, *entries: dict[str, Any]) -> list[dict[str, Any]]:
-    return post(visitor, uid, *entries).raise_for_status().json()["entries"]
+def add(client: ApiClient, uid: str, *entries: dict[str, Any]) -> list[dict[str, Any]]:
+    return post(client, uid, *entries).raise_for_status().json()["entries"]
 
 
-def list_current(visitor: Visitor, uid: str) -> list[str]:
-    return sorted(entry["description"] for entry in visitor.profile(uid)["entries"] if not entry["superseded"])
+def list_current(client: ApiClient, uid: str) -> list[str]:
+    return sorted(entry["description"] for entry in client.profile(uid)["entries"] if not entry["superseded"])
 
 
-def test_every_type_is_saved_once_and_survives_an_export(visitor: Visitor) -> None:
-    ana, form = visitor.person("ana-fills-in"), [{"value": value} for value in EXAMPLE_VALUES]
-    saved = add(visitor, ana, *form)
+def test_every_type_is_saved_once_and_survives_an_export(client: ApiClient) -> None:
+    ana, form = client.create_person("ana-fills-in"), [{"value": value} for value in EXAMPLE_VALUES]
+    saved = add(client, ana, *form)
     assert [entry["value"]["type"] for entry in saved] == [value["type"] for value in EXAMPLE_VALUES]
     assert {(entry["status"], entry["origin"]) for entry in saved} == {("confirmed", "form")}
-    assert add(visitor, ana, *form) == saved
-    assert visitor.profile(ana)["stats"]["head"] == len(form)
-    visitor.http.put(f"/twin/{ana}/profile/entries/{saved[0]['id']}", json=allergy("kiwi")).raise_for_status()
-    imported(visitor, "ana-filled-in", exported(visitor, ana)).raise_for_status()
-    visitor.caught_up()
+    assert add(client, ana, *form) == saved
+    assert client.profile(ana)["stats"]["head"] == len(form)
+    client.http.put(f"/twin/{ana}/profile/entries/{saved[0]['id']}", json=allergy("kiwi")).raise_for_status()
+    post_import(client, "ana-filled-in", fetch_export(client, ana)).raise_for_status()
+    client.wait_for_projections()
     expected = sorted(["Allergic to kiwi", *(entry["description"] for entry in saved[1:])])
-    assert list_current(visitor, "ana-filled-in") == expected
+    assert list_current(client, "ana-filled-in") == expected
 
 
 @pytest.mark.parametrize(
@@ -51,60 +51,60 @@ def test_every_type_is_saved_once_and_survives_an_export(visitor: Visitor) -> No
         {"value": {"type": "availability", "recurrences": [{"rrule": "sometimes"}]}},
     ],
 )
-def test_one_invalid_entry_saves_nothing(visitor: Visitor, invalid: dict[str, Any]) -> None:
-    ana = visitor.person("ana-mistypes")
-    refused(post(visitor, ana, allergy("egg"), invalid), 422)
-    assert list_current(visitor, ana) == []
+def test_one_invalid_entry_saves_nothing(client: ApiClient, invalid: dict[str, Any]) -> None:
+    ana = client.create_person("ana-mistypes")
+    assert_problem(post(client, ana, allergy("egg"), invalid), 422)
+    assert list_current(client, ana) == []
 
 
-def test_an_edit_is_safe_to_retry_keeps_privacy_and_does_not_come_back(visitor: Visitor) -> None:
-    ana = visitor.person("ana-edits")
+def test_an_edit_is_safe_to_retry_keeps_privacy_and_does_not_come_back(client: ApiClient) -> None:
+    ana = client.create_person("ana-edits")
     path = f"/twin/{ana}/profile/entries"
-    (old,) = add(visitor, ana, allergy("egg", private=True))
-    new, retried = (visitor.http.put(f"{path}/{old['id']}", json=allergy("kiwi")).json() for _ in range(2))
+    (old,) = add(client, ana, allergy("egg", private=True))
+    new, retried = (client.http.put(f"{path}/{old['id']}", json=allergy("kiwi")).json() for _ in range(2))
     assert new == retried and new["private"]
-    assert list_current(visitor, ana) == ["Allergic to kiwi"]
-    refused(visitor.http.put(f"{path}/{old['id']}", json=allergy("soy")), 409)
-    refused(visitor.http.put(f"{path}/unknown", json=allergy("soy")), 404)
-    visitor.http.delete(f"{path}/{new['id']}").raise_for_status()
-    assert list_current(visitor, ana) == []
-    add(visitor, ana, allergy("egg"), allergy("kiwi"))
-    assert list_current(visitor, ana) == ["Allergic to egg", "Allergic to kiwi"]
+    assert list_current(client, ana) == ["Allergic to kiwi"]
+    assert_problem(client.http.put(f"{path}/{old['id']}", json=allergy("soy")), 409)
+    assert_problem(client.http.put(f"{path}/unknown", json=allergy("soy")), 404)
+    client.http.delete(f"{path}/{new['id']}").raise_for_status()
+    assert list_current(client, ana) == []
+    add(client, ana, allergy("egg"), allergy("kiwi"))
+    assert list_current(client, ana) == ["Allergic to egg", "Allergic to kiwi"]
 
 
-def test_a_sensitive_constraint_recounts_a_room_without_being_named(visitor: Visitor) -> None:
-    ana, ben = visitor.group("forms", {"ana": {}, "ben": {}})
+def test_a_sensitive_constraint_recounts_a_room_without_being_named(client: ApiClient) -> None:
+    ana, ben = client.create_group("forms", {"ana": {}, "ben": {}})
     for uid in (ana, ben):
-        add(visitor, uid, {"value": {"type": "preference", "subject": "sauna", "score": 1}})
-        add(visitor, uid, {"value": {"type": "preference", "subject": "chess", "score": 0.4}})
-        visitor.opt_in(uid, "forms")
-    state = visitor.decide(
-        "forms", "What next?", [ana, ben], issues=[{"name": "plan", "options": options("Sauna", "Chess")}]
+        add(client, uid, {"value": {"type": "preference", "subject": "sauna", "score": 1}})
+        add(client, uid, {"value": {"type": "preference", "subject": "chess", "score": 0.4}})
+        client.opt_in(uid, "forms")
+    state = client.decide(
+        "forms", "What next?", [ana, ben], issues=[{"name": "plan", "options": make_options("Sauna", "Chess")}]
     )
     assert state["winner"] == "Sauna"
     (entry,) = add(
-        visitor, ana, {"value": {"type": "constraint", "text": "No heat while pregnant", "excludes": ["sauna"]}}
+        client, ana, {"value": {"type": "constraint", "text": "No heat while pregnant", "excludes": ["sauna"]}}
     )
     assert (entry["private"], entry["private_about"]) == (True, "health")
-    wait_for(lambda: visitor.room(state["room_id"])["winner"] == "Chess", "the room counts again")
-    assert "pregnant" not in str([visitor.room(state["room_id"]), *visitor.events(state["room_id"])])
+    wait_for(lambda: client.room(state["room_id"])["winner"] == "Chess", "the room counts again")
+    assert "pregnant" not in str([client.room(state["room_id"]), *client.events(state["room_id"])])
 
 
-def test_erasing_an_entry_leaves_the_rest_of_its_form(visitor: Visitor) -> None:
-    ana = visitor.person("ana-erases-entries")
-    first, second, _ = add(visitor, ana, allergy("quinzel"), allergy("birch"), allergy("birch pollen"))
-    visitor.http.put(f"/twin/{ana}/profile/entries/{first['id']}", json=allergy("kiwi")).raise_for_status()
+def test_erasing_an_entry_leaves_the_rest_of_its_form(client: ApiClient) -> None:
+    ana = client.create_person("ana-erases-entries")
+    first, second, _ = add(client, ana, allergy("quinzel"), allergy("birch"), allergy("birch pollen"))
+    client.http.put(f"/twin/{ana}/profile/entries/{first['id']}", json=allergy("kiwi")).raise_for_status()
     for entry in (first, second):
-        visitor.http.delete(f"/twin/{ana}/memories/{entry['id']}").raise_for_status()
-    assert list_current(visitor, ana) == ["Allergic to birch pollen", "Allergic to kiwi"]
-    assert "quinzel" not in str(exported(visitor, ana))
+        client.http.delete(f"/twin/{ana}/memories/{entry['id']}").raise_for_status()
+    assert list_current(client, ana) == ["Allergic to birch pollen", "Allergic to kiwi"]
+    assert "quinzel" not in str(fetch_export(client, ana))
 
 
-def test_a_first_question_is_asked_until_it_is_understood_or_skipped(visitor: Visitor) -> None:
-    ana = visitor.person("ana-onboards")
+def test_a_first_question_is_asked_until_it_is_understood_or_skipped(client: ApiClient) -> None:
+    ana = client.create_person("ana-onboards")
 
     def answer(question: str, **body: str) -> tuple[list[str], bool]:
-        response = visitor.http.post(f"/twin/{ana}/questions/{question}/answer", json=body).raise_for_status().json()
+        response = client.http.post(f"/twin/{ana}/questions/{question}/answer", json=body).raise_for_status().json()
         is_open = question in [each["id"] for each in response["questions"]]
         return [entry["description"] for entry in response["recorded"]], is_open
 
@@ -112,4 +112,4 @@ def test_a_first_question_is_asked_until_it_is_understood_or_skipped(visitor: Vi
     for _ in range(2):
         assert answer("availability", words="Mondays") == (["Unavailable every Monday"], False)
     assert answer("dealbreaker", words="No.") == answer("like", answer="pass") == ([], False)
-    assert len(visitor.profile(ana)["entries"]) == 1
+    assert len(client.profile(ana)["entries"]) == 1

@@ -1,10 +1,10 @@
 """Opening a room over HTTP: typed input, unused parts of the question, and retries."""
 
-from tests.e2e.house import Visitor
+from tests.e2e.server import ApiClient
 
 
-def test_typed_input_and_unused_parts_are_stored_once(visitor: Visitor) -> None:
-    people = visitor.group("typed-input", {"ana": {}, "ben": {}})
+def test_typed_input_and_unused_parts_are_stored_once(client: ApiClient) -> None:
+    people = client.create_group("typed-input", {"ana": {}, "ben": {}})
     lotus = {"label": "Lotus, €45", "attributes": {"access": {"step_free": False}}}
     body = {
         "project": "typed-input",
@@ -14,9 +14,7 @@ def test_typed_input_and_unused_parts_are_stored_once(visitor: Visitor) -> None:
         "rules": {"max_tasks_each": 1},
         "confirm": True,
     }
-    opened, retried = (
-        visitor.http.post("/rooms", json=body, headers={"Idempotency-Key": "k"}).json() for _ in range(2)
-    )
+    opened, retried = (client.http.post("/rooms", json=body, headers={"Idempotency-Key": "k"}).json() for _ in range(2))
     assert opened == retried
     understanding = opened["understanding"]
     attributes = understanding["issues"][0]["candidates"][0]["attributes"]
@@ -24,5 +22,5 @@ def test_typed_input_and_unused_parts_are_stored_once(visitor: Visitor) -> None:
     assert understanding["rules"] == {"max_tasks_each": 1, "min_tasks_each": None, "other_options_welcome": True}
     assert understanding["unused"] == ["It must allow dogs"]
     room = f"/rooms/{opened['room_id']}"
-    assert visitor.http.put(f"{room}/understanding", json={}).json()["unused"] == []
-    assert visitor.http.get(room).json()["understanding"]["unused"] == []
+    assert client.http.put(f"{room}/understanding", json={}).json()["unused"] == []
+    assert client.http.get(room).json()["understanding"]["unused"] == []

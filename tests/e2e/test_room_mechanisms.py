@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from tests.e2e.house import Visitor
+from tests.e2e.server import ApiClient
 
 FILES = {
     "ana": {
@@ -17,33 +17,33 @@ DINNER = [{"name": "Dinner", "options": [{"label": each} for each in ("Sushi", "
 
 
 @pytest.fixture(scope="module")
-def people(visitor: Visitor) -> list[str]:
-    return visitor.group("modes", FILES, opted_in=True)
+def people(client: ApiClient) -> list[str]:
+    return client.create_group("modes", FILES, opted_in=True)
 
 
 @pytest.fixture(scope="module")
-def bargain(visitor: Visitor, people: list[str]) -> dict[str, Any]:
-    return visitor.decide("modes", "What shall we eat?", people, mode="bargain", issues=DINNER)
+def bargain(client: ApiClient, people: list[str]) -> dict[str, Any]:
+    return client.decide("modes", "What shall we eat?", people, mode="bargain", issues=DINNER)
 
 
-def test_tasks_go_by_skill_within_the_hours_that_somebody_wrote_down(visitor: Visitor, people: list[str]) -> None:
+def test_tasks_are_assigned_by_skill_within_capacity(client: ApiClient, people: list[str]) -> None:
     hours = {"Web design": 5, "Accounting": 7, "Photography": 2}
     tasks = [{"name": name, "kind": "assignment", "hours": each} for name, each in hours.items()]
-    state = visitor.decide("modes", "Who does what?", people, mode="assign", issues=tasks)
+    state = client.decide("modes", "Who does what?", people, mode="assign", issues=tasks)
     assert state["winner"] == "Web design: Ana · Accounting: Ben · Photography: Ben"
 
 
-def test_two_twins_bargain_their_way_to_what_both_like(bargain: dict[str, Any]) -> None:
-    told = [(move["kind"], bargain["labels"][move["option"]]) for move in bargain["talk"]]
-    assert told == [("offer", "Sushi"), ("offer", "Burgers"), ("offer", "Pizza"), ("accept", "Pizza")]
+def test_bargaining_reaches_a_compromise(bargain: dict[str, Any]) -> None:
+    moves = [(move["kind"], bargain["labels"][move["option"]]) for move in bargain["talk"]]
+    assert moves == [("offer", "Sushi"), ("offer", "Burgers"), ("offer", "Pizza"), ("accept", "Pizza")]
     assert bargain["winner"] == "Pizza"
     assert all(move["text"].endswith("(From my notes.)") and "-modes" not in move["text"] for move in bargain["talk"])
 
 
-def test_a_vetos_file_and_quote_are_told_to_its_owner_only(
-    visitor: Visitor, people: list[str], bargain: dict[str, Any]
+def test_veto_evidence_is_visible_only_to_its_owner(
+    client: ApiClient, people: list[str], bargain: dict[str, Any]
 ) -> None:
-    ana, ben = (visitor.http.get(f"/people/{uid}/rooms/{bargain['room_id']}/certificate").json() for uid in people)
+    ana, ben = (client.http.get(f"/people/{uid}/rooms/{bargain['room_id']}/certificate").json() for uid in people)
     [evidence] = [each["evidence"] for each in ana["own_vetoes"]]
     assert (evidence["source_file"], evidence["quote"]) == ("food.md", "I am allergic to peanuts.")
     assert [each["veto"]["reason"] for each in ben["certificate"]["vetoes"]] == ["a dealbreaker about food"]

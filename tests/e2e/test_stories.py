@@ -1,4 +1,4 @@
-"""The stories of the catalogue, played from outside: the demo is a test."""
+"""The bundled demo stories, run against a real server."""
 
 import json
 from html import unescape
@@ -8,32 +8,32 @@ from typing import Any
 import pytest
 from rich.console import Console
 
-from scenarios.demo.runner import play
-from scenarios.demo.story import load_story, stories
-from tests.e2e.house import House
+from scenarios.demo.runner import run_story
+from scenarios.demo.story import list_stories, load_story
+from tests.e2e.server import RunningServer
 
 
-def test_every_story_of_the_catalogue_is_played_here() -> None:
-    assert sorted(stories()) == ["barbecue", "dating-profile", "task-split", "vacation"]
+def test_all_bundled_stories_are_covered() -> None:
+    assert sorted(list_stories()) == ["barbecue", "dating-profile", "task-split", "vacation"]
 
 
-def told(name: str, house: House, folder: Path) -> dict[str, Any]:
-    """The record of a story that came out as promised."""
+def run_and_check(name: str, server: RunningServer, folder: Path) -> dict[str, Any]:
+    """Run a story, assert that its checks pass and return its record."""
     console = Console(record=True, width=120)
-    assert play(load_story(name), house.url, folder, console) == 0, console.export_text()
+    assert run_story(load_story(name), server.url, folder, console) == 0, console.export_text()
     assert load_story(name).title in unescape((folder / "report.html").read_text())
     return json.loads((folder / "run.json").read_text())
 
 
-def test_at_the_barbecue_somebody_hears_why_a_wish_is_impossible_and_gives_way(house: House, tmp_path: Path) -> None:
-    ballots = told("barbecue", house, tmp_path)["room"]["ballots"]
+def test_barbecue_debate_changes_a_ballot(server: RunningServer, tmp_path: Path) -> None:
+    ballots = run_and_check("barbecue", server, tmp_path)["room"]["ballots"]
     assert [change["because"] for ballot in ballots for change in ballot["changes"]]
 
 
 @pytest.mark.parametrize("name", ["dating-profile", "task-split"])
-def test_a_story_reaches_its_expected_result(name: str, house: House, tmp_path: Path) -> None:
-    assert not told(name, house, tmp_path)["room"]["verdict"]["provisional"]
+def test_a_story_reaches_its_expected_result(name: str, server: RunningServer, tmp_path: Path) -> None:
+    assert not run_and_check(name, server, tmp_path)["room"]["verdict"]["provisional"]
 
 
-def test_the_vacation_comes_out_as_promised(july_house: House, tmp_path: Path) -> None:
-    told("vacation", july_house, tmp_path)
+def test_vacation_passes_on_ray(ray_server: RunningServer, tmp_path: Path) -> None:
+    run_and_check("vacation", ray_server, tmp_path)

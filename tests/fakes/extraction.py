@@ -20,7 +20,7 @@ def claim(kind: str, quote: str, object: str | None = None, **fields: object) ->
 def answer_extraction(prompt: str, claims: Iterable[ScriptedClaim]) -> dict[str, Any]:
     """Answer with the claims whose quote is in one of the prompt's texts."""
     texts = [part.partition("</text>")[0] for part in prompt.split('<text n="')[1:]]
-    return {"statements": [each for each in claims if any(each["quote"] in text for text in texts)]}
+    return {"statements": [claim for claim in claims if any(claim["quote"] in text for text in texts)]}
 
 
 class ScriptedExtraction:
@@ -30,12 +30,12 @@ class ScriptedExtraction:
         self._answers = iter(answers)
         self.prompts: list[str] = []
 
-    async def complete(self, messages: Sequence[ChatMessage], *, shape: type[Value] | None = None) -> str:
-        assert shape is not None
+    async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
+        assert schema is not None
         self.prompts.append(messages[-1].content)
         if isinstance(answer := next(self._answers, ()), Exception):
             raise answer
-        return validate_output(json.dumps({"statements": answer}), shape)
+        return validate_output(json.dumps({"statements": answer}), schema)
 
     def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
         raise AssertionError("extraction never streams")

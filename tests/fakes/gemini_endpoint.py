@@ -1,11 +1,11 @@
-"""An endpoint on 127.0.0.1 that speaks Gemini's generateContent, and says what its script tells it to.
+"""A scripted fake of Gemini's generateContent endpoint.
 
-    with GeminiEndpoint([Names({0: [("Ana", "PERSON")]}), Refuses(429)]) as endpoint:
+    with GeminiEndpoint([EntityReply({0: [("Ana", "PERSON")]}), ErrorReply(429)]) as endpoint:
         ...  # PARLEY_GEMINI__BASE_URL=endpoint.base_url
     assert endpoint.requests[0].texts == ["Ana is here."]
 
-It is strict where the real one is: a wrong path, a request without key, contents or the schema asked for, and a
-question after the end of the script are failures, told to the client as an error and raised again on leaving.
+A wrong path, a missing key, content or schema, and a request after the end of the script are failures.
+The client gets an error, which is raised again when the context exits.
 """
 
 import json
@@ -20,8 +20,8 @@ from tests.fakes.http_server import LocalServer, QuietHandler
 
 
 @dataclass(frozen=True)
-class Names:
-    """The answer: for each number of a text the names in it with their types."""
+class EntityReply:
+    """A valid response: (name, type) pairs by text number."""
 
     found: Mapping[int, Sequence[tuple[str, str]]]
 
@@ -35,8 +35,8 @@ class Names:
 
 
 @dataclass(frozen=True)
-class Says:
-    """Any text, as a model that does not keep to the schema would say it; `blocked`: no candidate at all."""
+class RawReply:
+    """A response with arbitrary text, or with no candidate if `blocked`."""
 
     text: str
     finish_reason: str = "STOP"
@@ -44,13 +44,13 @@ class Says:
 
 
 @dataclass(frozen=True)
-class Refuses:
+class ErrorReply:
     status: int
     name: str = "UNAVAILABLE"
     after_s: float = 0.0
 
 
-Reply = Names | Says | Refuses
+Reply = EntityReply | RawReply | ErrorReply
 
 
 @dataclass(frozen=True)
@@ -61,7 +61,7 @@ class Request:
 
     @property
     def texts(self) -> list[str]:
-        """What was asked about."""
+        """The texts in the user message."""
         [content] = self.body["contents"]
         return [each["text"] for each in json.loads(content["parts"][0]["text"])]
 
@@ -87,9 +87,9 @@ class GeminiEndpoint(LocalServer):
             reply = next(self._replies, None)
         return reply or self.fail("the script had ended when it was asked again")
 
-    def fail(self, problem: str) -> Refuses:
+    def fail(self, problem: str) -> ErrorReply:
         self.failures.append(problem)
-        return Refuses(400, "INVALID_ARGUMENT")
+        return ErrorReply(400, "INVALID_ARGUMENT")
 
 
 class _Handler(QuietHandler):
@@ -100,17 +100,17 @@ class _Handler(QuietHandler):
         request = Request(self.path, {name.lower(): value for name, value in self.headers.items()}, json.loads(raw))
         problem = _malformed(request)
         reply = self.endpoint.fail(problem) if problem else self.endpoint.reply_to(request)
-        if isinstance(reply, Refuses):
+        if isinstance(reply, ErrorReply):
             time.sleep(reply.after_s)
             error = {"code": reply.status, "message": "as scripted", "status": reply.name}
             return self._json(reply.status, {"error": error})
         return self._json(200, _answer(reply))
 
 
-def _answer(reply: Names | Says) -> dict[str, Any]:
-    if isinstance(reply, Says) and reply.blocked:
+def _answer(reply: EntityReply | RawReply) -> dict[str, Any]:
+    if isinstance(reply, RawReply) and reply.blocked:
         return {"promptFeedback": {"blockReason": "SAFETY"}, "modelVersion": "scripted"}
-    reason = reply.finish_reason if isinstance(reply, Says) else "STOP"
+    reason = reply.finish_reason if isinstance(reply, RawReply) else "STOP"
     content = {"role": "model", "parts": [{"text": reply.text}]}
     return {"candidates": [{"content": content, "finishReason": reason, "index": 0}], "modelVersion": "scripted"}
 
@@ -122,7 +122,7 @@ def _malformed(request: Request) -> str | None:
         return "the request carries no key"
     if len(request.body.get("contents", [])) != 1:
         return "contents must be one message"
-    asked = request.body.get("generationConfig", {})
-    if asked.get("responseMimeType") != "application/json" or "responseJsonSchema" not in asked:
+    config = request.body.get("generationConfig", {})
+    if config.get("responseMimeType") != "application/json" or "responseJsonSchema" not in config:
         return "no structured answer was asked for"
     return None

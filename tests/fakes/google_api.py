@@ -1,11 +1,7 @@
-"""Google's OAuth token endpoint and Calendar API on 127.0.0.1, as far as events.list of one account goes.
+"""A local fake of Google's OAuth token endpoint and Calendar `events.list`.
 
-    with google_api({"primary": Calendar("Ana", [event(...)])}) as server:
-        ...  # PARLEY_GOOGLE__CALENDAR_URL=f"{server.base_url}/calendar/v3", PARLEY_GOOGLE__TOKEN_URL=.../token
-
-Strict where the real one is: sync tokens do not go with time bounds, a page's token only with the question that gave
-it, and the other parameters stay as they were. Of `fields` only those are told. `refusals` answer the first
-events.list requests (None: as usual).
+Like the real API, it rejects sync tokens with time bounds, ties page tokens to their query and applies the `fields`
+mask. `rejections` are the responses to the first requests, with None for a normal one.
 """
 
 import json
@@ -25,16 +21,16 @@ MASK = re.compile(r"\w+|[(),]")
 
 @dataclass
 class Calendar:
-    """`changes`: a list of items for each time something changed; the first is what there is at the beginning."""
+    """`changes` holds the initial items, followed by the items of each update."""
 
     summary: str
     changes: list[list[dict[str, Any]]] = field(default_factory=list[list[dict[str, Any]]])
-    a_page: int = 2500
-    forgotten: set[str] = field(default_factory=set[str])
+    page_size: int = 2500
+    expired_tokens: set[str] = field(default_factory=set[str])
 
 
-def google_api(calendars: dict[str, Calendar], refusals: Iterable[Answer | None] = ()) -> HttpServer:
-    waiting = iter(refusals)
+def google_api(calendars: dict[str, Calendar], rejections: Iterable[Answer | None] = ()) -> HttpServer:
+    waiting = iter(rejections)
 
     def answer(request: Request) -> Answer | None:
         if (request.method, request.path) == ("POST", "/token"):
@@ -53,7 +49,7 @@ def google_api(calendars: dict[str, Calendar], refusals: Iterable[Answer | None]
     return HttpServer(answer)
 
 
-def refused(status: int, reason: str) -> Answer:
+def error_response(status: int, reason: str) -> Answer:
     return _error(status, reason)
 
 
@@ -68,7 +64,7 @@ def _events(calendar: Calendar, query: dict[str, str]) -> Answer:
     assert query["singleEvents"] == "true"
     token = query.get("syncToken")
     assert not (token and BOUNDS & set(query)), "a sync token does not go with time bounds"
-    if token in calendar.forgotten:
+    if token in calendar.expired_tokens:
         return _error(410, "fullSyncRequired")
     if token is None:
         latest: dict[str, dict[str, Any]] = {item["id"]: item for change in calendar.changes for item in change}
@@ -78,36 +74,36 @@ def _events(calendar: Calendar, query: dict[str, str]) -> Answer:
     page = query.get("pageToken", f"{token}:0")
     asked, _, first = page.rpartition(":")
     assert asked == str(token), "a page's token goes with the question that gave it"
-    last = int(first) + calendar.a_page
+    last = int(first) + calendar.page_size
     head = {"kind": "calendar#events", "summary": calendar.summary, "timeZone": "Europe/Berlin", "etag": '"p1"'}
     following = {"nextPageToken": f"{token}:{last}"} if last < len(items) else {}
     done = {} if following else {"nextSyncToken": f"sync-{len(calendar.changes)}"}
     whole = {**head, "items": items[int(first) : last], **following, **done}
-    return _json(_told(whole, _mask(iter(MASK.findall(query["fields"])))) if "fields" in query else whole)
+    return _json(_apply_mask(whole, _parse_mask(iter(MASK.findall(query["fields"])))) if "fields" in query else whole)
 
 
-def _mask(words: Iterator[str]) -> dict[str, Any]:
-    """ "kind,items(id,start)" -> {"kind": {}, "items": {"id": {}, "start": {}}}."""
+def _parse_mask(words: Iterator[str]) -> dict[str, Any]:
+    """Parse "kind,items(id)" into {"kind": {}, "items": {"id": {}}}."""
     mask: dict[str, Any] = {}
     name = ""
     for word in words:
         if word == ")":
             break
         if word == "(":
-            mask[name] = _mask(words)
+            mask[name] = _parse_mask(words)
         elif word != ",":
             name = word
             mask[name] = {}
     return mask
 
 
-def _told(value: Any, mask: dict[str, Any]) -> Any:
-    """Of an object, or of each in a list, what the mask names; an empty mask names all."""
+def _apply_mask(value: Any, mask: dict[str, Any]) -> Any:
+    """Keep the fields in the mask. An empty mask keeps all."""
     if isinstance(value, list):
-        return [_told(each, mask) for each in cast(list[Any], value)]
+        return [_apply_mask(each, mask) for each in cast(list[Any], value)]
     if not mask or not isinstance(value, dict):
         return value
-    return {name: _told(held, mask[name]) for name, held in cast(dict[str, Any], value).items() if name in mask}
+    return {name: _apply_mask(child, mask[name]) for name, child in cast(dict[str, Any], value).items() if name in mask}
 
 
 def _error(status: int, reason: str) -> Answer:

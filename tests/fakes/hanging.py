@@ -1,4 +1,4 @@
-"""A server that hangs: stopped, not killed, as a disk or a network that answers no more would leave it."""
+"""Makes a server hang by suspending it, as a stalled disk or network would."""
 
 import os
 import signal
@@ -6,14 +6,14 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
+from parley.processes import list_process_tree
+
 
 @contextmanager
 def hanging(pid: int) -> Iterator[None]:
-    """This process and all that it started answer nobody until the block ends."""
-    stopped = [pid]
+    """Suspend a process and its descendants for the duration of the block."""
     os.kill(pid, signal.SIGSTOP)  # the parent first: it starts nobody new meanwhile
-    for each in stopped:
-        stopped += [int(child) for child in Path(f"/proc/{each}/task/{each}/children").read_text().split()]
+    stopped = list_process_tree(pid)
     try:
         for each in stopped[1:]:
             with suppress(ProcessLookupError):
@@ -25,6 +25,5 @@ def hanging(pid: int) -> Iterator[None]:
                 os.kill(each, signal.SIGCONT)
 
 
-def server(pid_file: Path) -> int:
-    """The process of an embedded server, as it recorded itself."""
+def read_pid(pid_file: Path) -> int:
     return int(pid_file.read_text().split()[0])

@@ -1,8 +1,4 @@
-"""An HTTP server on 127.0.0.1 for tests: an answer for each request, and a word about each that nobody expected.
-
-What it was asked is kept in `requests`. A request that `answer` does not know is a failure: told to the client as an
-error, and raised again on leaving.
-"""
+"""A local HTTP server that records requests and fails the test on unexpected ones."""
 
 import json
 import ssl
@@ -37,7 +33,7 @@ class Request:
 
 @dataclass(frozen=True)
 class Answer:
-    """`announced`: the content length it claims, where that is not its body's."""
+    """A response. `announced` overrides its Content-Length."""
 
     status: int = 200
     body: bytes = b""
@@ -47,7 +43,7 @@ class Answer:
 
 
 class LocalServer:
-    """Serves on a free port for as long as its context lasts, which fails at its end if there were `failures`."""
+    """Serves on a free port within its context, and raises on exit if there are `failures`."""
 
     failures: list[str]
 
@@ -77,7 +73,7 @@ class LocalServer:
 
 @dataclass
 class HttpServer(LocalServer):
-    """`answer` gives the answer to a request, None to one it does not know. `deaf`: it hears and says nothing."""
+    """Responds with `answer(request)`, where None means unexpected. If `deaf`, it never responds."""
 
     answer: Callable[[Request], Answer | None]
     requests: list[Request] = field(default_factory=list[Request])
@@ -89,14 +85,14 @@ class HttpServer(LocalServer):
         self._listen(_Handler)
 
     def wrap(self, context: ssl.SSLContext) -> None:
-        """From now on it speaks TLS."""
+        """Switch to TLS."""
         self._server.socket = context.wrap_socket(self._server.socket, server_side=True)
 
     def __exit__(self, kind: type[BaseException] | None, error: BaseException | None, at: TracebackType | None) -> None:
         self._left.set()
         super().__exit__(kind, error, at)
 
-    def answered(self, request: Request) -> Answer:
+    def respond(self, request: Request) -> Answer:
         if self.deaf:
             self._left.wait()
         self.requests.append(request)
@@ -133,7 +129,7 @@ class _Handler(QuietHandler):
         if len(body := self.rfile.read(length)) < length:  # the line was cut
             return
         headers = {name.lower(): value for name, value in self.headers.items()}
-        answer = self.endpoint.answered(Request(self.command, self.path, headers, body))
+        answer = self.endpoint.respond(Request(self.command, self.path, headers, body))
         self.send_response(answer.status)
         for name, value in {"content-type": answer.media_type, **answer.headers}.items():
             self.send_header(name, value)

@@ -42,44 +42,44 @@ class Mem0Platform:
         with self._lock:
             return route and Answer(body=json.dumps(route(json.loads(request.body or "{}") | request.query)).encode())
 
-    def _add(self, asked: Row) -> Row:
-        assert asked["infer"] is False, "else it is queued, and reworded by a model"
-        [message] = asked["messages"]
-        row = {"memory": message["content"], **{key: asked.get(key) for key in _SCOPE}}
+    def _add(self, body: Row) -> Row:
+        assert body["infer"] is False, "else it is queued, and reworded by a model"
+        [message] = body["messages"]
+        row = {"memory": message["content"], **{key: body.get(key) for key in _SCOPE}}
         if any(row.items() <= each.items() for each in self.rows.values()):
             return {"status": "SUCCEEDED", "results": []}
         id = str(uuid4())
-        self.rows[id] = row | {"id": id, "metadata": asked.get("metadata"), "created_at": "2026-12-01T00:00:00Z"}
+        self.rows[id] = row | {"id": id, "metadata": body.get("metadata"), "created_at": "2026-12-01T00:00:00Z"}
         return {"status": "SUCCEEDED", "results": [{"id": id, "data": {"memory": row["memory"]}, "event": "ADD"}]}
 
-    def _list(self, asked: Row) -> Row:
-        page, size = int(asked.get("page", 1)), int(asked.get("page_size", 100))
+    def _list(self, body: Row) -> Row:
+        page, size = int(body.get("page", 1)), int(body.get("page_size", 100))
         assert size <= 200
-        rows = [{key.replace("run_", "session_"): value for key, value in row.items()} for row in self._found(asked)]
+        rows = [{key.replace("run_", "session_"): value for key, value in row.items()} for row in self._found(body)]
         more = f"{self.server.base_url}/v3/memories/?page={page + 1}" if page * size < len(rows) else None
         return {"count": len(rows), "next": more, "previous": None, "results": rows[(page - 1) * size : page * size]}
 
-    def _search(self, asked: Row) -> Row:
-        assert 1 <= asked.get("top_k", 10) <= 1000
-        rows, vectors = self._found(asked), self._vectors
-        if new := list({asked["query"], *(row["memory"] for row in rows)} - vectors.keys()):
+    def _search(self, body: Row) -> Row:
+        assert 1 <= body.get("top_k", 10) <= 1000
+        rows, vectors = self._found(body), self._vectors
+        if new := list({body["query"], *(row["memory"] for row in rows)} - vectors.keys()):
             vectors.update(zip(new, np.array(asyncio.run(self._embedder.embed(new))), strict=True))
         found = [
             row | {"score": cosine / 2, "score_breakdown": {"semantic": cosine, "bm25": 0.0, "entity": 0.0}}
             for row in rows
-            if (cosine := max(0.0, float(vectors[asked["query"]] @ vectors[row["memory"]])))
-            >= asked.get("threshold", 0.1)
+            if (cosine := max(0.0, float(vectors[body["query"]] @ vectors[row["memory"]])))
+            >= body.get("threshold", 0.1)
         ]
-        return {"results": sorted(found, key=lambda row: -row["score"])[: asked.get("top_k", 10)]}
+        return {"results": sorted(found, key=lambda row: -row["score"])[: body.get("top_k", 10)]}
 
-    def _delete(self, asked: Row) -> Row:
-        assert len(asked["memories"]) <= 1000
-        for each in asked["memories"]:
+    def _delete(self, body: Row) -> Row:
+        assert len(body["memories"]) <= 1000
+        for each in body["memories"]:
             del self.rows[each["memory_id"]]
         return {"message": "Successfully deleted"}
 
-    def _found(self, asked: Row) -> list[Row]:
-        return [row for row in self.rows.values() if _matches(row, asked["filters"])]
+    def _found(self, body: Row) -> list[Row]:
+        return [row for row in self.rows.values() if _matches(row, body["filters"])]
 
 
 def _matches(row: Row, condition: Row) -> bool:

@@ -1,11 +1,11 @@
-"""A model endpoint on 127.0.0.1 that speaks the real OpenAI wire protocol, and says what its script tells it to.
+"""A local server that implements the OpenAI protocol with scripted replies.
 
-    with ModelEndpoint([Says("Hello."), Refuses(429)]) as endpoint:
+    with ModelEndpoint([ChatReply("Hello."), ErrorReply(429)]) as endpoint:
         ...  # OPENAI_BASE_URL=endpoint.base_url
     assert endpoint.requests[0].prompt == ...
 
 It is strict where the real one is: malformed requests, a wrong path, an answer that breaks the schema asked for, and
-a question after the end of the script are failures, told to the client as an error and raised again on leaving.
+a question after the end of the script are failures, returned to the client and raised again on exit.
 """
 
 import base64
@@ -26,7 +26,7 @@ from tests.fakes.http_server import LocalServer, QuietHandler
 
 
 @dataclass(frozen=True)
-class Says:
+class ChatReply:
     """An answer. A dict is sent as JSON; `unchecked` lets it break the schema asked for, as weaker servers do.
 
     `cut_after`: the connection breaks after so many streamed pieces. `gap_s`: seconds between pieces.
@@ -48,7 +48,7 @@ class Says:
 
 
 @dataclass(frozen=True)
-class Refuses:
+class ErrorReply:
     """An error as the real endpoint words it."""
 
     status: int
@@ -57,7 +57,7 @@ class Refuses:
     retry_after: float | None = None
 
 
-Reply = Says | Refuses
+Reply = ChatReply | ErrorReply
 
 
 @dataclass(frozen=True)
@@ -68,11 +68,11 @@ class Request:
 
     @property
     def prompt(self) -> str:
-        """Everything the model was told, as one text."""
+        """All messages as one text."""
         return "\n".join(_text(message) for message in self.body.get("messages", []))
 
     @property
-    def shape(self) -> str | None:
+    def schema_name(self) -> str | None:
         """The name of the JSON schema asked for."""
         return self.body.get("response_format", {}).get("json_schema", {}).get("name")
 
@@ -96,7 +96,7 @@ class ModelEndpoint(LocalServer):
         return f"{super().base_url}/v1"
 
     @property
-    def unsaid(self) -> int:
+    def remaining_replies(self) -> int:
         """How many scripted replies are left; reading this ends the script."""
         return 0 if self._replies is None else sum(1 for _ in self._replies)
 
@@ -111,9 +111,9 @@ class ModelEndpoint(LocalServer):
             return self.fail(f"the script had ended when it was asked: {request.prompt[-200:]!r}")
         return reply
 
-    def fail(self, problem: str) -> Refuses:
+    def fail(self, problem: str) -> ErrorReply:
         self.failures.append(problem)
-        return Refuses(400, f"scripted endpoint: {problem}", code="invalid_request_error")
+        return ErrorReply(400, f"scripted endpoint: {problem}", code="invalid_request_error")
 
 
 class _Handler(QuietHandler):
@@ -139,21 +139,21 @@ class _Handler(QuietHandler):
         return self._refuse(self.endpoint.fail(f"no such path: POST {self.path}"), status=404)
 
     def _chat(self, request: Request) -> None:
-        problem = _malformed(request.body)
+        problem = _find_request_error(request.body)
         reply = self.endpoint.fail(problem) if problem else self.endpoint.reply_to(request)
-        if isinstance(reply, Says) and (problem := _breaks_schema(reply, request.body)):
+        if isinstance(reply, ChatReply) and (problem := _find_schema_error(reply, request.body)):
             reply = self.endpoint.fail(problem)
-        if isinstance(reply, Refuses):
+        if isinstance(reply, ErrorReply):
             return self._refuse(reply)
         return self._stream(reply, request) if request.body.get("stream") else self._answer(reply, request)
 
-    def _answer(self, reply: Says, request: Request) -> None:
+    def _answer(self, reply: ChatReply, request: Request) -> None:
         message = {"role": "assistant", "content": reply.text, "refusal": None}
         choice = {"index": 0, "message": message, "logprobs": None, "finish_reason": reply.finish_reason}
         head = _head(request.body, "chat.completion")
         self._json(200, {**head, "choices": [choice], "usage": _usage(request, reply)})
 
-    def _stream(self, reply: Says, request: Request) -> None:
+    def _stream(self, reply: ChatReply, request: Request) -> None:
         self.send_response(200)
         self.send_header("content-type", "text/event-stream; charset=utf-8")
         self.send_header("transfer-encoding", "chunked")
@@ -188,7 +188,7 @@ class _Handler(QuietHandler):
         usage = {"prompt_tokens": tokens, "total_tokens": tokens}
         return self._json(200, {"object": "list", "model": request.body["model"], "data": data, "usage": usage})
 
-    def _refuse(self, reply: Refuses, status: int | None = None) -> None:
+    def _refuse(self, reply: ErrorReply, status: int | None = None) -> None:
         kind = "invalid_request_error" if reply.status < 429 else "server_error"
         error = {"message": reply.message, "type": kind, "param": None, "code": reply.code}
         wait = {} if reply.retry_after is None else {"retry-after": f"{reply.retry_after:g}"}
@@ -222,7 +222,7 @@ def _text(message: dict[str, Any]) -> str:
     return content if isinstance(content, str) else "".join(part.get("text", "") for part in content)
 
 
-def _malformed(body: dict[str, Any]) -> str | None:
+def _find_request_error(body: dict[str, Any]) -> str | None:
     if not isinstance(body.get("model"), str):
         return "you must provide a model parameter"
     messages = body.get("messages")
@@ -236,15 +236,15 @@ def _malformed(body: dict[str, Any]) -> str | None:
     return None
 
 
-def _breaks_schema(reply: Says, body: dict[str, Any]) -> str | None:
+def _find_schema_error(reply: ChatReply, body: dict[str, Any]) -> str | None:
     """The real endpoint constrains what it says to the schema; so must the script."""
-    asked = body.get("response_format", {})
-    if asked.get("type") != "json_schema" or reply.unchecked:
+    response_format = body.get("response_format", {})
+    if response_format.get("type") != "json_schema" or reply.unchecked:
         return None
     try:
-        jsonschema.validate(json.loads(reply.text), asked["json_schema"]["schema"])
+        jsonschema.validate(json.loads(reply.text), response_format["json_schema"]["schema"])
     except (ValueError, jsonschema.ValidationError) as cause:
-        return f"the scripted answer breaks the schema {asked['json_schema']['name']}: {str(cause)[:300]}"
+        return f"the scripted answer breaks the schema {response_format['json_schema']['name']}: {str(cause)[:300]}"
     return None
 
 
@@ -256,6 +256,6 @@ def _choice(delta: dict[str, Any], finish_reason: str | None) -> dict[str, Any]:
     return {"index": 0, "delta": delta, "logprobs": None, "finish_reason": finish_reason}
 
 
-def _usage(request: Request, reply: Says) -> dict[str, int]:
+def _usage(request: Request, reply: ChatReply) -> dict[str, int]:
     read, written = len(request.prompt.split()), len(reply.text.split())
     return {"prompt_tokens": read, "completion_tokens": written, "total_tokens": read + written}

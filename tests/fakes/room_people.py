@@ -1,13 +1,13 @@
-"""People with a plan: participants of a room whose every answer is given beforehand, and rooms to put them in."""
+"""Scripted twins, and a harness that runs rooms on an in-memory journal."""
 
 import asyncio
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 
-from negotiation.charter import Charter, Circumstances, IssueRequest, OptionRequest, RoomRequest, make_charter
-from negotiation.history import History
-from negotiation.minutes import Minutes
+from negotiation.config import IssueRequest, OptionRequest, RoomConfig, RoomEnvironment, RoomRequest, build_room_config
+from negotiation.history import RoomHistory
+from negotiation.journal import RoomJournal
 from negotiation.people.submissions import BallotPaper, Submission
 from negotiation.publication import Reader, list_cited_evidence
 from negotiation.room import Room
@@ -27,19 +27,19 @@ from parley.ballots import (
     Veto,
     make_option,
 )
-from parley.clock import SetClock
+from parley.clock import FixedClock
 from parley.disclosure import Permissions
 from parley.errors import VoteError
 from parley.records import Episode
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 from serving.api.room_view import RoomView
-from serving.background.recounts import handed_in
+from serving.workers.recounts import build_submission_draft
 
-NINE_O_CLOCK = datetime(2026, 6, 1, 9, 0, tzinfo=UTC)
+OPENED_AT = datetime(2026, 6, 1, 9, 0, tzinfo=UTC)
 
 
 @dataclass
-class Person:
+class ScriptedTwin:
     """Scores candidates by id; what is not in `likes` is scored 2.5. `rules_out` vetoes, with evidence `no-<id>`."""
 
     person: str
@@ -49,14 +49,14 @@ class Person:
     importing: bool = False
     proposes: Mapping[str, Sequence[Candidate]] = field(default_factory=dict[str, Sequence[Candidate]])
     costs: Mapping[str, float] = field(default_factory=dict[str, float])
-    talks: bool = True
+    speaks: bool = True
     guesses: bool = False  # its scores are predictions
     unsure_of: frozenset[str] = frozenset()
-    persuaded_to: Mapping[str, float] = field(default_factory=dict[str, float])  # candidate -> score after the talk
+    persuaded_to: Mapping[str, float] = field(default_factory=dict[str, float])  # candidate -> score after the debate
     fails_in: frozenset[str] = frozenset()  # position, sealed, revision, talk
     hangs_in: frozenset[str] = frozenset()
     asked: list[str] = field(default_factory=list[str])
-    heard: list[tuple[str, ...]] = field(default_factory=list[tuple[str, ...]])
+    received: list[tuple[str, ...]] = field(default_factory=list[tuple[str, ...]])
 
     async def take_position(self, proposal: Proposal) -> Position:
         await self._enter("position")
@@ -76,26 +76,31 @@ class Person:
         proposal: Proposal,
         options: Sequence[Option],
         round: BallotRound,
-        heard: Sequence[Move] = (),
-        cast: Ballot | None = None,
+        moves: Sequence[Move] = (),
+        sealed_ballot: Ballot | None = None,
     ) -> Ballot:
         await self._enter(round)
         stances = [self._stance(option.id, _candidates(option)) for option in options]
         if round == "sealed":
             return Ballot(person=self.person, round=round, stances=tuple(stances))
-        return self._revised(stances, options, heard)
+        return self._revised(stances, options, moves)
 
-    async def speak(self, proposal: Proposal, options: Sequence[Option], cast: Ballot, heard: Sequence[Move]) -> Move:
+    async def speak(
+        self, proposal: Proposal, options: Sequence[Option], sealed_ballot: Ballot, moves: Sequence[Move]
+    ) -> Move:
         await self._enter("talk")
-        self.heard.append(tuple(move.text for move in heard))
-        best = next((stance for stance in cast.stances if stance.option == cast.choice), cast.stances[0])
-        if not self.talks or any(move.speaker == self.person for move in heard):
+        self.received.append(tuple(move.text for move in moves))
+        best = next(
+            (stance for stance in sealed_ballot.stances if stance.option == sealed_ballot.choice),
+            sealed_ballot.stances[0],
+        )
+        if not self.speaks or any(move.speaker == self.person for move in moves):
             return Move(speaker=self.person, kind="pass", text="")
-        said = f"{self.person} likes it"
-        return Move(speaker=self.person, kind="support", option=best.option, text=said, evidence=best.evidence)
+        text = f"{self.person} likes it"
+        return Move(speaker=self.person, kind="support", option=best.option, text=text, evidence=best.evidence)
 
-    def _revised(self, stances: list[Stance], options: Sequence[Option], heard: Sequence[Move]) -> Ballot:
-        new = [each for move in heard if move.speaker != self.person for each in move.evidence]
+    def _revised(self, stances: list[Stance], options: Sequence[Option], moves: Sequence[Move]) -> Ballot:
+        new = [each for move in moves if move.speaker != self.person for each in move.evidence]
         after, changes = list(stances), list[ScoreChange]()
         for at, option in enumerate(options):
             moved = [self.persuaded_to[each.id] for each in _candidates(option) if each.id in self.persuaded_to]
@@ -136,74 +141,74 @@ def _candidates(option: Option) -> list[Candidate]:
     return [candidate for choice in option.choices for candidate in choice.candidates]
 
 
-def named(*names: str) -> tuple[Candidate, ...]:
+def make_candidates(*names: str) -> tuple[Candidate, ...]:
     return tuple(Candidate(id=name, label=name) for name in names)
 
 
-def options_of(issue: str, *names: str) -> list[Option]:
+def make_options(issue: str, *names: str) -> list[Option]:
     """Options of one issue, one a name, in this order."""
-    return [make_option([Choice(issue=issue, candidates=(each,))]) for each in named(*names)]
+    return [make_option([Choice(issue=issue, candidates=(each,))]) for each in make_candidates(*names)]
 
 
 def issue(name: str, *options: str) -> IssueRequest:
     return IssueRequest(name=name, options=tuple(OptionRequest(id=each, label=each) for each in options))
 
 
-def charter_for(people: Sequence[str], request: Mapping[str, object], **here: object) -> Charter:
-    """A charter for these people; `request` and `here` override what a test does not care about."""
+def make_config(people: Sequence[str], request: Mapping[str, object], **overrides: object) -> RoomConfig:
+    """Build a configuration from defaults, `request` fields and `RoomEnvironment` overrides."""
     asked = {"project": "p", "question": "Which one?", "participants": tuple(people), "seed": 7, **request}
-    circumstances = {
+    environment = {
         "room": "r1",
         "names": {person: person.title() for person in people},
-        "asked_at": NINE_O_CLOCK,
+        "asked_at": OPENED_AT,
         "speeches": 1,
-        **here,
+        **overrides,
     }
-    return make_charter(RoomRequest.model_validate(asked), Circumstances.model_validate(circumstances))
+    return build_room_config(RoomRequest.model_validate(asked), RoomEnvironment.model_validate(environment))
 
 
-class House:
-    """One journal and its leases; a room can be put up in it again and again."""
+class RoomHarness:
+    """An in-memory journal and leases on which one room can be run repeatedly."""
 
-    def __init__(self, charter: Charter) -> None:
-        self.charter = charter
-        self.clock = SetClock(NINE_O_CLOCK)
+    def __init__(self, config: RoomConfig) -> None:
+        self.config = config
+        self.clock = FixedClock(OPENED_AT)
         self.leases = VolatileLeases()
         self.journal = VolatileJournal(self.clock, self.leases)
 
-    def room(self, *people: Person, owner: str = "first") -> Room:
-        room = self.charter.proposal.room
-        minutes = Minutes(room, self.journal, self.leases, self.clock, owner)
-        return Room(self.charter, {person.person: person for person in people}, minutes)
+    def room(self, *people: ScriptedTwin, owner: str = "first") -> Room:
+        room = self.config.proposal.room
+        room_journal = RoomJournal(room, self.journal, self.leases, self.clock, owner)
+        return Room(self.config, {person.person: person for person in people}, room_journal)
 
     @property
     def paper(self) -> BallotPaper:
-        return BallotPaper(self.charter.proposal.issues, ())
+        return BallotPaper(self.config.proposal.issues, ())
 
-    async def history(self) -> History:
-        return History(await self.events())
+    async def history(self) -> RoomHistory:
+        return RoomHistory(await self.events())
 
-    async def hand_in(self, submission: Submission) -> None:
-        await self.journal.append([self.charter.opening()], "t")
+    async def submit(self, submission: Submission) -> None:
+        await self.journal.append([self.config.to_event()], "t")
         history = await self.history()
-        await self.journal.append([handed_in(submission, str(history.version), history, self.clock)], "t")
+        await self.journal.append([build_submission_draft(submission, str(history.version), history, self.clock)], "t")
 
     async def events(self) -> list[Episode]:
-        return await self.journal.read(f"room/{self.charter.proposal.room}")
+        return await self.journal.read(f"room/{self.config.proposal.room}")
 
 
 def view_openly(events: Sequence[Episode], reader: str | None = None) -> RoomView:
     """Return a room as a participant, or else its opener, sees it if every participant allows everything."""
-    history = History(events)
+    history = RoomHistory(events)
     permissions = {
-        sheet.number: {
-            person: Permissions(open_ballot=True, named=list_cited_evidence(sheet, person) or frozenset())
-            for person in history.charter().proposal.participants
+        record.number: {
+            person: Permissions(open_ballot=True, named=list_cited_evidence(record, person) or frozenset())
+            for person in history.get_config().proposal.participants
         }
-        for sheet in history.sheets
+        for record in history.rounds
     }
     return RoomView(events, Reader(reader, insider=True), permissions)
 
 
-async def decide(charter: Charter, *people: Person) -> Verdict:
-    return await House(charter).room(*people).run()
+async def decide(config: RoomConfig, *people: ScriptedTwin) -> Verdict:
+    return await RoomHarness(config).room(*people).run()

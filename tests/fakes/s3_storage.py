@@ -4,7 +4,7 @@ import threading
 from urllib.parse import unquote
 from uuid import uuid4
 
-from parley.settings import S3
+from parley.settings import S3Settings
 from tests.fakes.http_server import Answer, HttpServer, Request
 
 BUCKET, ACCESS_KEY = "parley", "a-key"
@@ -19,8 +19,8 @@ class S3Storage:
         self._lock = threading.Lock()
 
     @property
-    def settings(self) -> S3:
-        return S3(bucket=BUCKET, endpoint_url=self.server.base_url, access_key=ACCESS_KEY, secret_key="secret")
+    def settings(self) -> S3Settings:
+        return S3Settings(bucket=BUCKET, endpoint_url=self.server.base_url, access_key=ACCESS_KEY, secret_key="secret")
 
     @property
     def environment(self) -> dict[str, str]:

@@ -1,12 +1,7 @@
-"""A Telegram data centre on 127.0.0.1: MTProto 2.0 over TCP ("full" transport), as far as reading group chats goes.
+"""A local fake Telegram data centre that serves group chats over MTProto 2.0.
 
-    async with TelegramApi([group]) as server:
-        ...  # PARLEY_TELEGRAM__SERVER=server.address, the session is server.session
-
-The account's key is known beforehand, as a session that was made earlier is, so there is no handshake. Everything is
-encrypted as the real one does it, by Telethon's own types. A request that it does not know, or a malformed one, is a
-failure: told to the client as an error, and raised again on leaving. `errors` answer the first getHistory requests in
-order (None: as usual).
+The auth key is fixed, as in a saved session, so there is no handshake. Unknown or malformed requests fail the test on
+exit. `errors` are the responses to the first getHistory requests, with None for a normal one.
 """
 
 import asyncio
@@ -45,20 +40,20 @@ class Group:
 
 
 @dataclass(frozen=True)
-class Fails:
+class RpcFailure:
     code: int
     message: str
 
 
 @dataclass
 class TelegramApi:
-    """`known`: whether the account's session is still accepted; None: not even its key is known."""
+    """`known` is whether the session is accepted, or None if its auth key is unknown."""
 
     groups: list[Group] = field(default_factory=list[Group])
     people: list[types.User] = field(default_factory=list[types.User])
     me: types.User = field(default_factory=lambda: types.User(7, is_self=True, first_name="Ana", access_hash=70))
     known: bool | None = True
-    errors: list[Fails | None] = field(default_factory=list[Fails | None])
+    errors: list[RpcFailure | None] = field(default_factory=list[RpcFailure | None])
     requests: list[Any] = field(default_factory=list[Any])
     failures: list[str] = field(default_factory=list[str])
 
@@ -82,7 +77,7 @@ class TelegramApi:
     def session(self) -> str:
         return session_at(*SESSION_AT)
 
-    def asked(self, kind: type) -> list[Any]:
+    def find_requests(self, kind: type) -> list[Any]:
         return [request for request in self.requests if isinstance(request, kind)]
 
     async def _serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
@@ -95,8 +90,8 @@ class TelegramApi:
             pass  # the client left
         except _UnknownKey:
             await wire.send_plain(struct.pack("<i", -404))
-        except (AssertionError, AttributeError, TypeError, ValueError) as wrong:
-            self.failures.append(f"{type(wrong).__name__}: {wrong}")
+        except (AssertionError, AttributeError, TypeError, ValueError) as error:
+            self.failures.append(f"{type(error).__name__}: {error}")
         finally:
             writer.close()
 
@@ -109,7 +104,7 @@ class TelegramApi:
             return
         self.requests.append(request)
         answer = self._reply(request)
-        if isinstance(answer, Fails):
+        if isinstance(answer, RpcFailure):
             answer = types.RpcError(answer.code, answer.message)
         body = _vector(answer) if isinstance(answer, list) else bytes(answer)
         await wire.send(struct.pack("<Iq", 0xF35C6D01, number) + body)
@@ -119,7 +114,7 @@ class TelegramApi:
             case functions.help.GetConfigRequest():
                 return _config()
             case _ if not self.known:
-                return Fails(401, "AUTH_KEY_UNREGISTERED")
+                return RpcFailure(401, "AUTH_KEY_UNREGISTERED")
             case functions.users.GetUsersRequest():
                 return [self.me]
             case functions.updates.GetStateRequest():
@@ -127,23 +122,25 @@ class TelegramApi:
             case functions.updates.GetDifferenceRequest():
                 return types.updates.DifferenceEmpty(BEGAN, 0)
             case functions.contacts.ResolveUsernameRequest():
-                return self._resolved(request.username)
+                return self._resolve_username(request.username)
             case functions.messages.GetDialogsRequest():
                 return self._dialogs()
             case functions.channels.GetChannelsRequest():
-                return self._chats([self._of(each) for each in request.id])
+                return self._chats([self._find_group(each) for each in request.id])
             case functions.messages.GetChatsRequest():
                 return self._chats([self._find(types.Chat, each) for each in request.id])
             case functions.messages.GetHistoryRequest():
                 return (self.errors.pop(0) if self.errors else None) or self._history(request)
             case _:
                 self.failures.append(f"nobody expected {type(request).__name__}")
-                return Fails(400, "METHOD_INVALID")
+                return RpcFailure(400, "METHOD_INVALID")
 
     def _find(self, kind: type, number: int) -> Group | None:
-        return next((each for each in self.groups if isinstance(each.entity, kind) and each.entity.id == number), None)
+        return next(
+            (group for group in self.groups if isinstance(group.entity, kind) and group.entity.id == number), None
+        )
 
-    def _of(self, peer: Any) -> Group | None:
+    def _find_group(self, peer: Any) -> Group | None:
         if isinstance(peer, types.InputPeerChat):
             return self._find(types.Chat, peer.chat_id)
         found = self._find(types.Channel, peer.channel_id)
@@ -152,36 +149,36 @@ class TelegramApi:
 
     def _chats(self, found: list[Group | None]) -> Any:
         if None in found:
-            return Fails(400, "CHANNEL_INVALID")
+            return RpcFailure(400, "CHANNEL_INVALID")
         return types.messages.Chats([group.entity for group in found if group is not None])
 
-    def _resolved(self, name: str) -> Any:
+    def _resolve_username(self, name: str) -> Any:
         for user in self.people:
             if user.username == name:
                 return types.contacts.ResolvedPeer(types.PeerUser(user.id), [], [user])
         for group in self.groups:
             if getattr(group.entity, "username", None) == name:
                 return types.contacts.ResolvedPeer(group.peer, [group.entity], [])
-        return Fails(400, "USERNAME_NOT_OCCUPIED")
+        return RpcFailure(400, "USERNAME_NOT_OCCUPIED")
 
     def _dialogs(self) -> Any:
         peers = [*(types.PeerUser(user.id) for user in self.people), *(group.peer for group in self.groups)]
         dialogs = [types.Dialog(peer, 0, 0, 0, 0, 0, 0, 0, types.PeerNotifySettings()) for peer in peers]
         return types.messages.Dialogs(dialogs, [], [group.entity for group in self.groups], self.people)
 
-    def _history(self, asked: Any) -> Any:
+    def _history(self, request: Any) -> Any:
         """By core.telegram.org/api/offsets: newest first from below the offset, shifted by add_offset."""
-        group = self._of(asked.peer)
+        group = self._find_group(request.peer)
         if group is None:
-            return Fails(400, "CHANNEL_PRIVATE")
+            return RpcFailure(400, "CHANNEL_PRIVATE")
         newest_first = sorted(group.messages, key=lambda message: -message.id)
         first = 0
-        if asked.offset_id:
-            first = sum(message.id >= asked.offset_id for message in newest_first)
-        elif asked.offset_date:
-            first = sum(message.date >= asked.offset_date for message in newest_first)
-        start = first + asked.add_offset
-        page = newest_first[max(0, start) : max(0, start + min(asked.limit, 100))]
+        if request.offset_id:
+            first = sum(message.id >= request.offset_id for message in newest_first)
+        elif request.offset_date:
+            first = sum(message.date >= request.offset_date for message in newest_first)
+        start = first + request.add_offset
+        page = newest_first[max(0, start) : max(0, start + min(request.limit, 100))]
         if isinstance(group.entity, types.Channel):
             return types.messages.ChannelMessages(1, len(newest_first), page, [], [group.entity], group.users)
         return types.messages.MessagesSlice(len(newest_first), page, [], [group.entity], group.users)
@@ -206,9 +203,9 @@ class _Wire:
         assert sequence == self._received, "a packet is missing"
         assert struct.unpack("<I", body[-4:])[0] == zlib.crc32(head + body[:-4]), "a packet's checksum is wrong"
         self._received += 1
-        return self._opened(body[:-4])
+        return self._decrypt(body[:-4])
 
-    def _opened(self, packet: bytes) -> list[tuple[int, Any]]:
+    def _decrypt(self, packet: bytes) -> list[tuple[int, Any]]:
         assert struct.unpack("<Q", packet[:8])[0] == AuthKey(KEY).key_id, "encrypted with another key"
         plain = AES.decrypt_ige(packet[24:], *_keys(packet[8:24], from_client=True))
         assert hashlib.sha256(KEY[88:120] + plain).digest()[8:24] == packet[8:24], "the message key is wrong"
@@ -223,8 +220,8 @@ class _Wire:
         plain = struct.pack("<qqqii", SALT, self._session, number, 2 * self._messages - 1, len(body)) + body
         plain += bytes(-(len(plain) + 12) % 16 + 12)
         key = hashlib.sha256(KEY[96:128] + plain).digest()[8:24]
-        sealed = AES.encrypt_ige(plain, *_keys(key, from_client=False))
-        await self.send_plain(struct.pack("<Q", AuthKey(KEY).key_id) + key + sealed)
+        encrypted = AES.encrypt_ige(plain, *_keys(key, from_client=False))
+        await self.send_plain(struct.pack("<Q", AuthKey(KEY).key_id) + key + encrypted)
 
     async def send_plain(self, packet: bytes) -> None:
         framed = struct.pack("<ii", len(packet) + 12, self._sent) + packet

@@ -1,10 +1,4 @@
-"""A personal website on 127.0.0.1: pages by path, for hosts that only a test's own resolver knows.
-
-    with web_site({"/": page("Hello.", "/about"), "/about": page("I like corn.")}) as server:
-        ...  # PARLEY_WEBSITE__NETWORKS=127.0.0.0/8, PARLEY_WEBSITE__PORTS=server.port
-
-What is not there is answered with 404, as a site does. Conditional requests are answered as the validators say.
-"""
+"""A local fake website that supports conditional requests and returns 404 for unknown paths."""
 
 import hashlib
 import html
@@ -16,7 +10,7 @@ Pages = dict[str, Answer | Callable[[Request], Answer]]
 
 
 def web_site(pages: Pages) -> HttpServer:
-    """`pages` by target, as they are when they are asked for."""
+    """Serve `pages` by request target, reflecting later changes to the mapping."""
 
     def answer(request: Request) -> Answer:
         assert request.method == "GET"
@@ -35,8 +29,7 @@ def page(text: str, *links: str, head: str = "", **headers: str) -> Answer:
     return Answer(body=body, media_type="text/html; charset=utf-8", headers=headers)
 
 
-def tagged(answer: Answer) -> Answer:
-    """The same with an ETag of its words."""
+def with_etag(answer: Answer) -> Answer:
     etag = f'"{hashlib.sha256(answer.body).hexdigest()[:8]}"'
     return Answer(answer.status, answer.body, answer.media_type, {**answer.headers, "etag": etag})
 
@@ -45,5 +38,5 @@ def robots(text: str) -> Answer:
     return Answer(body=text.encode(), media_type="text/plain")
 
 
-def moved(to: str, status: int = 301) -> Answer:
+def redirect(to: str, status: int = 301) -> Answer:
     return Answer(status, headers={"location": to}, media_type="text/html")

@@ -1,10 +1,7 @@
-"""X's API (version 2) on 127.0.0.1, as far as one account's timeline goes: users by name, tweets by user.
+"""A local fake of the X API v2 user and timeline endpoints.
 
-    with x_api({"ana": Account("11", "Ana", tweets)}) as server:
-        ...  # PARLEY_TWITTER__BASE_URL=server.base_url
-
-Strict where the real one is: the token, the parameters it knows, ids as texts, newest first, pages by `max_results`.
-`refusals` answer the first requests of a timeline in order (None: as usual).
+It checks the token and parameters, and pages newest first. `rejections` are the responses to the first timeline
+requests, with None for a normal one.
 """
 
 import json
@@ -14,7 +11,7 @@ from typing import Any
 
 from tests.fakes.http_server import Answer, HttpServer, Request
 
-TOKEN = "AAAA-token-of-the-house"
+TOKEN = "AAAA-token-of-the-server"
 PARAMETERS = {"max_results", "tweet.fields", "expansions", "user.fields", "since_id", "until_id", "pagination_token"}
 PROBLEMS = "https://api.twitter.com/2/problems/"
 
@@ -27,9 +24,9 @@ class Account:
     protected: bool = False
 
 
-def x_api(accounts: dict[str, Account], refusals: Iterable[Answer | None] = ()) -> HttpServer:
+def x_api(accounts: dict[str, Account], rejections: Iterable[Answer | None] = ()) -> HttpServer:
     """`accounts` by handle; what is added to them later is served."""
-    waiting = iter(refusals)
+    waiting = iter(rejections)
 
     def answer(request: Request) -> Answer | None:
         if request.headers.get("authorization") != f"Bearer {TOKEN}":
@@ -46,7 +43,7 @@ def x_api(accounts: dict[str, Account], refusals: Iterable[Answer | None] = ()) 
     return HttpServer(answer)
 
 
-def limited(reset_at: int) -> Answer:
+def rate_limit_response(reset_at: int) -> Answer:
     return Answer(429, b'{"title": "Too Many Requests", "status": 429}', headers={"x-rate-limit-reset": str(reset_at)})
 
 

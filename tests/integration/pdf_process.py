@@ -1,18 +1,18 @@
-"""Reads the PDF it is given, in a process that does nothing else, and says what was in it and the memory it took."""
+"""Parse a PDF in a fresh process and print its size and the peak memory use."""
 
 import json
 import resource
 import sys
 from pathlib import Path
 
-from ingestion.sources import read
-from tests.unit.sources.readings import intake
+from ingestion.parsers.registry import parse_file
+from tests.unit.parsers.builders import make_parse_options
 
 
 def main(file: Path) -> None:
-    reading = read(file.name, file.read_bytes(), intake())
+    document = parse_file(file.name, file.read_bytes(), make_parse_options())
     peak = own_peak() + resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss
-    print(json.dumps({"pages": len(reading.pages), "chars": len(reading.text), "peak_kib": peak}))
+    print(json.dumps({"pages": len(document.pages), "chars": len(document.text), "peak_kib": peak}))
 
 
 def own_peak() -> int:

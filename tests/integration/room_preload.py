@@ -1,5 +1,5 @@
-"""Imported once by the process that rooms' processes are forked from: each finds the reader of questions loaded."""
+"""Preloads the question parser in the process that test rooms are forked from."""
 
-from tests.integration.room_process import charter
+from tests.integration.room_process import make_room_config
 
-charter("any")
+make_room_config("any")

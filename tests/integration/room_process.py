@@ -12,41 +12,43 @@ from dataclasses import dataclass
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.postgres import Postgres
-from negotiation.charter import Charter
-from negotiation.minutes import Minutes
+from negotiation.config import RoomConfig
+from negotiation.journal import RoomJournal
 from negotiation.room import Room
 from parley.ballots import Ballot, BallotRound, Move, Option, Proposal
-from parley.clock import SetClock
+from parley.clock import FixedClock
 from parley.records import Draft, Episode, Fence
-from tests.fakes.room_people import NINE_O_CLOCK, Person, charter_for, named
+from tests.fakes.room_people import OPENED_AT, ScriptedTwin, make_candidates, make_config
 
 PEOPLE = ("ana", "ben", "cara")
 
 
-def charter(room: str) -> Charter:
-    return charter_for(PEOPLE, {"question": "Which films should we see?"}, room=room, speeches=2)
+def make_room_config(room: str) -> RoomConfig:
+    return make_config(PEOPLE, {"question": "Which films should we see?"}, room=room, speeches=2)
 
 
-def people() -> list[Person]:
+def people() -> list[ScriptedTwin]:
     """They propose, disagree, rule out, and one is persuaded by what is said."""
-    films = named("a", "b", "c", "d")
+    films = make_candidates("a", "b", "c", "d")
     return [
-        Person("ana", {"a": 5, "b": 3, "c": 0}, proposes={"films": films[:2]}),
-        Person("ben", {"a": 1, "b": 5, "d": 4}, proposes={"films": films[1:]}, persuaded_to={"a": 4.5}),
-        Person("cara", {"a": 4, "c": 5}, proposes={"films": films}, rules_out=frozenset({"d"})),
+        ScriptedTwin("ana", {"a": 5, "b": 3, "c": 0}, proposes={"films": films[:2]}),
+        ScriptedTwin("ben", {"a": 1, "b": 5, "d": 4}, proposes={"films": films[1:]}, persuaded_to={"a": 4.5}),
+        ScriptedTwin("cara", {"a": 4, "c": 5}, proposes={"films": films}, rules_out=frozenset({"d"})),
     ]
 
 
-def room_of(room: str, seated: Sequence[Person], journal: PostgresJournal, postgres: Postgres, owner: str) -> Room:
-    minutes = Minutes(room, journal, PostgresLeases(postgres), SetClock(NINE_O_CLOCK), owner)
-    return Room(charter(room), {person.person: person for person in seated}, minutes)
+def build_room(
+    room: str, participants: Sequence[ScriptedTwin], journal: PostgresJournal, postgres: Postgres, owner: str
+) -> Room:
+    room_journal = RoomJournal(room, journal, PostgresLeases(postgres), FixedClock(OPENED_AT), owner)
+    return Room(make_room_config(room), {person.person: person for person in participants}, room_journal)
 
 
 def die() -> None:
     os.kill(os.getpid(), signal.SIGKILL)
 
 
-class DeadlyJournal(PostgresJournal):
+class KillingJournal(PostgresJournal):
     """The journal itself; with the event named, the process ends before it can go on."""
 
     fatal_key = ""
@@ -61,7 +63,7 @@ class DeadlyJournal(PostgresJournal):
 
 
 @dataclass
-class DeadlyPerson(Person):
+class KillingTwin(ScriptedTwin):
     """Dies, and the room with it, when asked for a ballot."""
 
     async def vote(
@@ -69,8 +71,8 @@ class DeadlyPerson(Person):
         proposal: Proposal,
         options: Sequence[Option],
         round: BallotRound,
-        heard: Sequence[Move] = (),
-        cast: Ballot | None = None,
+        moves: Sequence[Move] = (),
+        sealed_ballot: Ballot | None = None,
     ) -> Ballot:
         await asyncio.sleep(0.2)  # the others' ballots are being written
         die()
@@ -78,14 +80,14 @@ class DeadlyPerson(Person):
 
 
 async def main(conninfo: str, room: str, key: str) -> None:
-    seated = people()
+    participants = people()
     if key.startswith("asking:"):
-        fatal = next(at for at, person in enumerate(seated) if person.person == key.removeprefix("asking:"))
-        seated[fatal] = DeadlyPerson(**vars(seated[fatal]))
+        fatal = next(at for at, person in enumerate(participants) if person.person == key.removeprefix("asking:"))
+        participants[fatal] = KillingTwin(**vars(participants[fatal]))
     async with Postgres(conninfo, connections=2) as postgres:
-        journal = DeadlyJournal(postgres, SetClock(NINE_O_CLOCK))
+        journal = KillingJournal(postgres, FixedClock(OPENED_AT))
         journal.fatal_key = key
-        await room_of(room, seated, journal, postgres, f"process {os.getpid()}").run()
+        await build_room(room, participants, journal, postgres, f"process {os.getpid()}").run()
 
 
 def run(conninfo: str, room: str, key: str) -> None:

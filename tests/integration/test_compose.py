@@ -1,4 +1,4 @@
-"""As much of `docker compose up` as runs without an engine: Compose's own check, our scripts, the image's files."""
+"""The parts of `docker compose up` that run without Docker: validation, our scripts and the image's files."""
 
 import os
 import subprocess
@@ -9,76 +9,78 @@ from unittest.mock import patch
 import pytest
 
 from parley.settings import REPOSITORY, Settings, load_settings
-from tests.e2e.house import wait_for
+from tests.e2e.server import wait_for
 from tests.unit.test_deploy_files import services
-from tools.rehearse_image import copy, steps
+from tools.rehearse_image import parse_dockerfile, run_copy
 
-BARE = {"PATH": os.environ["PATH"]}
+MINIMAL_ENV = {"PATH": os.environ["PATH"]}
 COMPOSE = next(
     (c for c in ("docker compose", "docker-compose") if "Compose v" in subprocess.getoutput(f"{c} version")), ""
 )
 
 
-def outside(words: list[str], folder: Path) -> list[str]:
+def map_mounts(words: list[str], folder: Path) -> list[str]:
     """A container's command, with its mounts where they are here."""
     mounts = {"scripts": REPOSITORY / "deploy/compose", "shared": folder, "data": folder / "data"}
     paths = ((word, *word[1:].partition("/")) for word in words)
     return [str(mounts[first] / rest) if first in mounts else word for word, first, _, rest in paths]
 
 
-def apps_settings(folder: Path, **given: str) -> Settings:
-    subprocess.run(outside(services()["passwords"]["entrypoint"], folder), env=BARE | given, check=True)
+def load_app_settings(folder: Path, **overrides: str) -> Settings:
+    subprocess.run(map_mounts(services()["passwords"]["entrypoint"], folder), env=MINIMAL_ENV | overrides, check=True)
     fixed = {name: value for name, value in services()["app"]["environment"].items() if "$" not in value}
-    with patch.dict(os.environ, zip(fixed, outside([*fixed.values()], folder), strict=True), clear=True):
+    with patch.dict(os.environ, zip(fixed, map_mounts([*fixed.values()], folder), strict=True), clear=True):
         return load_settings()
 
 
 @pytest.mark.lacking("" if COMPOSE else "Checking docker-compose.yml needs Compose 2.24 or later; no engine.")
 @pytest.mark.parametrize("typo", ["", "healthcheck", "shared"])
-def test_compose_takes_the_file_with_nothing_set_and_none_with_a_typo(tmp_path: Path, typo: str) -> None:
+def test_compose_file_is_valid_and_typos_are_rejected(tmp_path: Path, typo: str) -> None:
     text = (REPOSITORY / "docker-compose.yml").read_text()
     (tmp_path / "docker-compose.yml").write_text(text.replace(f"  {typo}:\n", "  typo:\n") if typo else text)
-    told = subprocess.run([*COMPOSE.split(), "config", "--quiet"], cwd=tmp_path, env=BARE, capture_output=True)
-    assert bool(told.returncode) == bool(told.stderr) == bool(typo), told.stderr
+    result = subprocess.run([*COMPOSE.split(), "config", "--quiet"], cwd=tmp_path, env=MINIMAL_ENV, capture_output=True)
+    assert bool(result.returncode) == bool(result.stderr) == bool(typo), result.stderr
 
 
-def test_passwords_are_drawn_once_and_the_app_reaches_each_store_by_its_name(tmp_path: Path) -> None:
-    stores = apps_settings(tmp_path).stores
-    [file] = outside([services()["postgres"]["environment"]["POSTGRES_PASSWORD_FILE"]], tmp_path)
+def test_passwords_are_generated_once_and_reach_the_app(tmp_path: Path) -> None:
+    stores = load_app_settings(tmp_path).stores
+    [file] = map_mounts([services()["postgres"]["environment"]["POSTGRES_PASSWORD_FILE"]], tmp_path)
     assert len(password := Path(file).read_text()) == 48
     assert stores.postgres_url == f"postgresql://parley:{password}@postgres:5432/parley"
     assert (stores.graph_url, stores.redis_url) == ("bolt://neo4j:7687", "redis://redis:6379/0")
-    assert apps_settings(tmp_path).stores == stores
-    assert apps_settings(tmp_path, NEO4J_PASSWORD="ofOldData").stores.graph_password.get_secret_value() == "ofOldData"
+    assert load_app_settings(tmp_path).stores == stores
+    assert (
+        load_app_settings(tmp_path, NEO4J_PASSWORD="ofOldData").stores.graph_password.get_secret_value() == "ofOldData"
+    )
 
 
-def test_an_erasure_has_neo4j_started_again_without_its_graph(tmp_path: Path) -> None:
-    settings, databases, ready = apps_settings(tmp_path), tmp_path / "data/databases", tmp_path / "ready"
+def test_erasure_restarts_neo4j_with_an_empty_graph(tmp_path: Path) -> None:
+    settings, databases, ready = load_app_settings(tmp_path), tmp_path / "data/databases", tmp_path / "ready"
     for name in ("neo4j", "system"):
         (databases / name).mkdir(parents=True)
     server = "trap 'rm ready; exit' TERM; echo $NEO4J_AUTH $(ls data/databases) >ready; while :; do sleep .05; done"
-    command = [*outside(services()["neo4j"]["entrypoint"][:-2], tmp_path), "sh", "-c", server]
+    command = [*map_mounts(services()["neo4j"]["entrypoint"][:-2], tmp_path), "sh", "-c", server]
     login = f"neo4j/{settings.stores.graph_password.get_secret_value()}"
-    with subprocess.Popen(command, cwd=tmp_path, env=BARE | {"IS_READY": "test -s ready"}) as container:
+    with subprocess.Popen(command, cwd=tmp_path, env=MINIMAL_ENV | {"IS_READY": "test -s ready"}) as container:
         try:
             assert wait_for(lambda: ready.exists() and ready.read_text(), "it starts") == f"{login} neo4j system\n"
-            subprocess.run(outside(settings.erasure.empty_graph.split(), tmp_path), check=True)
+            subprocess.run(map_mounts(settings.erasure.empty_graph.split(), tmp_path), check=True)
             assert ready.read_text() == f"{login} system\n"
         finally:
             container.terminate()
     assert not ready.exists()
 
 
-def test_what_the_image_copies_into_an_empty_folder_makes_the_front_door(tmp_path: Path) -> None:
-    for instruction, argument in steps():
+def test_image_files_suffice_to_build_the_app(tmp_path: Path) -> None:
+    for instruction, argument in parse_dockerfile():
         if instruction == "COPY":
-            copy(argument, tmp_path)
+            run_copy(argument, tmp_path)
     code = """
 import serve_app, sys
-from serving.front_door import front_door
-front_door(serve_app.load_settings())
+from serving.app import create_app
+create_app(serve_app.load_settings())
 print(*(vars(module).get("__file__") for module in list(sys.modules.values())), sep="\\n")
 """
-    files = subprocess.check_output([sys.executable, "-c", code], cwd=tmp_path, env=BARE, text=True).splitlines()
-    assert str(tmp_path / "serving/front_door.py") in files
+    files = subprocess.check_output([sys.executable, "-c", code], cwd=tmp_path, env=MINIMAL_ENV, text=True).splitlines()
+    assert str(tmp_path / "serving/app.py") in files
     assert [each for each in files if each.startswith(str(REPOSITORY)) and not each.startswith(sys.prefix)] == []

@@ -1,4 +1,4 @@
-"""Rooms that cannot even be put together, as the house hosts them: paused, set aside, and still to be read."""
+"""Rooms whose set-up fails are retried, then aborted, and stay readable."""
 
 from collections.abc import AsyncIterator
 from pathlib import Path
@@ -7,15 +7,15 @@ import pytest
 
 from negotiation.room_actor import RoomHost
 from serving.api.room_view import RoomView
-from serving.background.hosts import Rooms
-from tests.fakes.room_people import charter_for, issue
-from tests.integration.twin_fixtures import Workshop, open_workshop
+from serving.workers.hosts import HostedRoomFactory
+from tests.fakes.room_people import issue, make_config
+from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 
 @pytest.fixture
-async def workshop(tmp_path: Path, fresh_database: str, falkordb_socket: str) -> AsyncIterator[Workshop]:
-    async with open_workshop(tmp_path, fresh_database, falkordb_socket) as workshop:
-        yield workshop
+async def harness(tmp_path: Path, fresh_database: str, falkordb_socket: str) -> AsyncIterator[TwinHarness]:
+    async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
+        yield harness
 
 
 @pytest.mark.parametrize(
@@ -25,22 +25,22 @@ async def workshop(tmp_path: Path, fresh_database: str, falkordb_socket: str) ->
         ("no-project", {}, "(REQUEST_ERROR, RequestError)"),
     ],
 )
-async def test_a_room_that_cannot_be_put_together_is_left_alone_between_tries_and_then_set_aside(
-    workshop: Workshop, monkeypatch: pytest.MonkeyPatch, room: str, stored: dict[str, str], cause: str
+async def test_failing_setup_is_retried_then_aborted(
+    harness: TwinHarness, monkeypatch: pytest.MonkeyPatch, room: str, stored: dict[str, str], cause: str
 ) -> None:
-    adapters, address = workshop.adapters, f"room/{room}"
-    opening = charter_for(("ana", "ben"), {"issues": [issue("film", "a", "b")]}, room=room).opening()
+    adapters, address = harness.adapters, f"room/{room}"
+    opening = make_config(("ana", "ben"), {"issues": [issue("film", "a", "b")]}, room=room).to_event()
     await adapters.journal.append([opening.model_copy(update={"payload": opening.payload | stored})], "t")
 
-    async def opened(_: Rooms) -> object:
+    async def opened(_: HostedRoomFactory) -> object:
         return adapters, None
 
-    monkeypatch.setattr(Rooms, "_open", opened)
+    monkeypatch.setattr(HostedRoomFactory, "_open", opened)
     for _ in range(3):
-        assert address in await adapters.leases.abandoned("room/", 0)
-        await RoomHost(Rooms(adapters.settings)).hold(room)
-        assert address not in await adapters.leases.abandoned("room/", 3600)
-    assert address not in await adapters.leases.abandoned("room/", 0)
+        assert address in await adapters.leases.list_abandoned("room/", 0)
+        await RoomHost(HostedRoomFactory(adapters.settings)).run_room(room)
+        assert address not in await adapters.leases.list_abandoned("room/", 3600)
+    assert address not in await adapters.leases.list_abandoned("room/", 0)
     episodes = await adapters.journal.read(address)
     state = RoomView(episodes).build_state()
     assert state.verdict is not None and state.verdict.outcome == "set_aside" and cause in state.verdict.explanation

@@ -1,4 +1,4 @@
-"""A graph server that is killed comes back, and nobody notices but the clock."""
+"""A killed embedded graph server is restarted transparently."""
 
 import asyncio
 import os
@@ -12,7 +12,7 @@ import pytest
 from graph import embedded_falkordb
 from graph.graphiti_graph import GraphitiGraph
 from graph.ontology import topic, twin
-from parley.clock import SetClock
+from parley.clock import FixedClock
 from parley.errors import RetrievalError
 from parley.records import Fact
 from tests.graph_fixtures import NOW, WordsEmbedder
@@ -45,7 +45,7 @@ def folder(tmp_path: Path) -> Iterator[Path]:
 async def graph(folder: Path) -> AsyncIterator[GraphitiGraph]:
     socket = embedded_falkordb.start_or_join(folder)
     opened = GraphitiGraph.falkordb(
-        socket, WordsEmbedder(), SetClock(NOW), revive=lambda: embedded_falkordb.start_or_join(folder)
+        socket, WordsEmbedder(), FixedClock(NOW), restart=lambda: embedded_falkordb.start_or_join(folder)
     )
     yield opened
     await opened.close()
@@ -54,33 +54,33 @@ async def graph(folder: Path) -> AsyncIterator[GraphitiGraph]:
 def kill(folder: Path) -> None:
     pid = int((folder / "falkordb.pid").read_text().split()[0])
     os.kill(pid, signal.SIGKILL)
-    while embedded_falkordb.alive(folder):
+    while embedded_falkordb.is_alive(folder):
         pass
 
 
-async def test_a_killed_server_is_revived_and_has_lost_nothing(graph: GraphitiGraph, folder: Path) -> None:
+async def test_killed_server_restarts_without_loss(graph: GraphitiGraph, folder: Path) -> None:
     await graph.put_facts([likes("opera"), likes("tea")])
     kill(folder)
     found = await graph.search("person-ana", "opera", anchor=ANA, at=NOW, limit=1)
     assert [fact.text for fact in found] == ["Ana likes opera"]
     kill(folder)
     await graph.put_facts([likes("jazz"), likes("tea")])
-    assert len(await graph.facts_as_of("person-ana", NOW)) == 3
+    assert len(await graph.list_facts("person-ana", NOW)) == 3
 
 
-async def test_many_calls_find_a_killed_server_back_at_once(graph: GraphitiGraph, folder: Path) -> None:
+async def test_concurrent_calls_survive_restart(graph: GraphitiGraph, folder: Path) -> None:
     await graph.put_facts([likes("opera")])
-    await asyncio.gather(*(graph.facts_as_of("person-ana", NOW) for _ in range(10)))
+    await asyncio.gather(*(graph.list_facts("person-ana", NOW) for _ in range(10)))
     kill(folder)
-    answers = await asyncio.gather(*(graph.facts_as_of("person-ana", NOW) for _ in range(10)))
+    answers = await asyncio.gather(*(graph.list_facts("person-ana", NOW) for _ in range(10)))
     assert [len(facts) for facts in answers] == [1] * 10
 
 
-async def test_without_a_way_to_revive_it_a_gone_server_is_an_error_that_may_pass(folder: Path) -> None:
-    graph = GraphitiGraph.falkordb(embedded_falkordb.start_or_join(folder), WordsEmbedder(), SetClock(NOW))
+async def test_outage_without_restart_is_retryable(folder: Path) -> None:
+    graph = GraphitiGraph.falkordb(embedded_falkordb.start_or_join(folder), WordsEmbedder(), FixedClock(NOW))
     await graph.put_facts([likes("opera")])
     kill(folder)
-    with pytest.raises(RetrievalError, match="away") as gone:
-        await graph.facts_as_of("person-ana", NOW)
+    with pytest.raises(RetrievalError, match="unavailable") as gone:
+        await graph.list_facts("person-ana", NOW)
     assert gone.value.retryable
     await graph.close()

@@ -1,4 +1,4 @@
-"""What an operator is told of work that keeps failing."""
+"""How the health check and the metrics report failing work."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -8,56 +8,58 @@ from typing import Any
 
 import pytest
 
-from ingestion.pipeline import DONE, Outcome
+from ingestion.pipeline import DONE, JobOutcome
 from memory.jobs import Job
-from memory.watch.figures import Figures
+from memory.monitoring.metrics import MetricsStore
 from parley.errors import LlmError
-from serving.background.scheduler import Scheduler
-from serving.routes.health import health
-from serving.watch.metrics import house_metrics
-from tests.integration.twin_fixtures import Workshop, open_workshop
+from serving.monitoring.metrics import render_server_metrics
+from serving.routes.health import get_health
+from serving.workers.scheduler import Scheduler
+from tests.integration.twin_fixtures import TwinHarness, open_harness
 
 
 @pytest.fixture
-async def workshop(tmp_path: Path, fresh_database: str, falkordb_socket: str) -> AsyncIterator[Workshop]:
-    async with open_workshop(tmp_path, fresh_database, falkordb_socket) as workshop:
-        yield workshop
+async def harness(tmp_path: Path, fresh_database: str, falkordb_socket: str) -> AsyncIterator[TwinHarness]:
+    async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
+        yield harness
 
 
-def replica_of(workshop: Workshop) -> Any:
-    adapters, directory = workshop.adapters, SimpleNamespace(awake=lambda: asyncio.sleep(0, 0))
-    parts = {"stores": workshop, "directory": directory, "probe_memories": lambda: workshop.recall.everything("x")}
+def make_replica(harness: TwinHarness) -> Any:
+    adapters, directory = harness.adapters, SimpleNamespace(count_awake=lambda: asyncio.sleep(0, 0))
+    parts = {"stores": harness, "directory": directory, "probe_memories": lambda: harness.recall.list_memories("x")}
     return SimpleNamespace(adapters=adapters, settings=adapters.settings, **parts)
 
 
-class Refusing:
+class FailingObserver:
     async def observe(self, _: object) -> int:
         raise LlmError("Ana said: karaoke")
 
 
-async def test_an_event_that_cannot_be_projected_is_told_by_its_code_and_by_nobodys_words(workshop: Workshop) -> None:
-    assert (await health(replica_of(workshop))).lag.error is None
-    workshop.twins |= {await workshop.person("ana"): Refusing()}
-    await workshop.say("ana", "Anybody there?", "s", "m1")
-    await workshop.projector().step()
-    told = await health(replica_of(workshop))
-    assert (told.status, told.lag.rows, told.lag.attempts, told.lag.error) == ("degraded", 1, 1, "LLM_ERROR")
-    assert "karaoke" not in told.model_dump_json()
+async def test_projection_failure_is_reported_by_code_without_user_text(
+    harness: TwinHarness,
+) -> None:
+    assert (await get_health(make_replica(harness))).lag.error is None
+    harness.twins |= {await harness.person("ana"): FailingObserver()}
+    await harness.say("ana", "Anybody there?", "s", "m1")
+    await harness.projector().step()
+    report = await get_health(make_replica(harness))
+    assert (report.status, report.lag.rows, report.lag.attempts, report.lag.error) == ("degraded", 1, 1, "LLM_ERROR")
+    assert "karaoke" not in report.model_dump_json()
 
 
-async def test_a_routine_that_was_given_up_is_counted_until_the_same_job_succeeds(workshop: Workshop) -> None:
-    adapters = workshop.adapters
+async def test_dead_lettered_periodic_job_is_counted_until_it_succeeds(harness: TwinHarness) -> None:
+    adapters = harness.adapters
 
-    async def given_up_after(outcome: Outcome, person: str) -> str:
+    async def count_dead_letters_after(outcome: JobOutcome, person: str) -> str:
         job = Job(id=1, task="find_names", args={"person": person}, attempts=adapters.settings.ingestion.tries)
         await Scheduler(adapters, lambda *_: asyncio.sleep(0, outcome))._handle(job)
-        metrics = (await house_metrics(replica_of(workshop), Figures(adapters.postgres))).decode()
+        metrics = (await render_server_metrics(make_replica(harness), MetricsStore(adapters.postgres))).decode()
         return metrics.partition('parley_routine_dead_letters{task="find_names"} ')[2].partition("\n")[0]
 
     failed, ben, cara = (
-        Outcome(again=True, reason="It failed."),
-        *[await workshop.person(each) for each in ("ben", "cara")],
+        JobOutcome(again=True, reason="It failed."),
+        *[await harness.person(each) for each in ("ben", "cara")],
     )
-    nights = [(failed, ben), (failed, ben), (DONE, cara), (DONE, ben)]
-    assert [await given_up_after(*night) for night in nights] == ["1.0", "1.0", "1.0", "0.0"]
-    assert await adapters.documents.dead_letters() == []
+    runs = [(failed, ben), (failed, ben), (DONE, cara), (DONE, ben)]
+    assert [await count_dead_letters_after(*run) for run in runs] == ["1.0", "1.0", "1.0", "0.0"]
+    assert await adapters.documents.list_dead_letters() == []

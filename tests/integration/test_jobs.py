@@ -1,4 +1,4 @@
-"""The durable queue on a real Postgres: jobs commit with their cause, outlive their runner, come again when asked."""
+"""The job queue on a real Postgres: ordering, retries, recovery and deduplication."""
 
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
@@ -7,14 +7,14 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from memory.jobs import Handler, Job, JobRunner, NewJob, RetryJob, count_jobs, enqueue
-from memory.journal.connections import POLL, ConnectionName
-from memory.journal.name_search import FIND_NAMES, names_job
-from memory.journal.uploads import READ_FILE, FilePlace
+from memory.jobs import Job, JobHandler, JobRunner, NewJob, RetryJob, count_jobs, enqueue
+from memory.journal.connections import POLL_TASK, ConnectionKey
+from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK, build_entity_job
+from memory.journal.uploads import READ_FILE_TASK, FileKey
 from memory.postgres import Connection, Postgres
-from tests.integration.test_documents import conninfo_of
+from tests.integration.test_documents import get_conninfo
 
-WITHIN_S = 30.0
+TIMEOUT_S = 30.0
 
 
 async def queue(postgres: Postgres, *jobs: NewJob) -> None:
@@ -25,55 +25,57 @@ async def queue(postgres: Postgres, *jobs: NewJob) -> None:
 
 
 @asynccontextmanager
-async def running(
-    postgres: Postgres, handlers: dict[str, Handler], concurrency: int = 2, **periodic: str
+async def run_queue(
+    postgres: Postgres, handlers: dict[str, JobHandler], concurrency: int = 2, **periodic: str
 ) -> AsyncIterator[JobRunner]:
-    runner = JobRunner(await conninfo_of(postgres), handlers, concurrency, periodic)
+    runner = JobRunner(await get_conninfo(postgres), handlers, concurrency, periodic)
     task = asyncio.create_task(runner.run())
     try:
         yield runner
     finally:
         runner.stop()
-        await asyncio.wait_for(task, WITHIN_S)
+        await asyncio.wait_for(task, TIMEOUT_S)
 
 
-async def until(look: Callable[[], bool | Awaitable[bool]]) -> None:
-    async with asyncio.timeout(WITHIN_S):
+async def wait_until(condition: Callable[[], bool | Awaitable[bool]]) -> None:
+    async with asyncio.timeout(TIMEOUT_S):
         while True:
-            found = look()
+            found = condition()
             if await found if isinstance(found, Awaitable) else found:
                 return
             await asyncio.sleep(0.02)
 
 
-async def test_a_job_is_worked_with_its_arguments_and_leaves_the_queue(postgres: Postgres) -> None:
-    heard: list[Job] = []
+async def test_job_runs_with_its_arguments(postgres: Postgres) -> None:
+    calls: list[Job] = []
 
     async def handle(job: Job) -> None:
-        heard.append(job)
+        calls.append(job)
 
-    async with running(postgres, {"greet": handle}):
+    async with run_queue(postgres, {"greet": handle}):
         await queue(postgres, NewJob(task="greet", args={"name": "ö", "n": 3}))
-        await until(lambda: len(heard) == 1)
-    assert (heard[0].task, heard[0].args, heard[0].attempts) == ("greet", {"name": "ö", "n": 3}, 0)
+        await wait_until(lambda: len(calls) == 1)
+    assert (calls[0].task, calls[0].args, calls[0].attempts) == ("greet", {"name": "ö", "n": 3}, 0)
     counts = await postgres.run(count_jobs)
     assert (counts.waiting, counts.running) == (0, 0)
 
 
-async def test_a_file_is_read_before_the_polls_that_waited_longer(postgres: Postgres) -> None:
-    worked: list[str] = []
+async def test_files_run_before_older_polls(postgres: Postgres) -> None:
+    tasks: list[str] = []
 
     async def handle(job: Job) -> None:
-        worked.append(job.task)
+        tasks.append(job.task)
 
-    site = ConnectionName(person="ana", kind="website", name="https://ana.example")
-    await queue(postgres, names_job("ana"), site.job, FilePlace(upload="u", place=0).job)
-    async with running(postgres, dict.fromkeys((FIND_NAMES, POLL, READ_FILE), handle), concurrency=1):
-        await until(lambda: len(worked) == 3)
-    assert worked == [READ_FILE, POLL, FIND_NAMES]
+    site = ConnectionKey(person="ana", kind="website", name="https://ana.example")
+    await queue(postgres, build_entity_job("ana"), site.job, FileKey(upload="u", place=0).job)
+    async with run_queue(
+        postgres, dict.fromkeys((EXTRACT_ENTITIES_TASK, POLL_TASK, READ_FILE_TASK), handle), concurrency=1
+    ):
+        await wait_until(lambda: len(tasks) == 3)
+    assert tasks == [READ_FILE_TASK, POLL_TASK, EXTRACT_ENTITIES_TASK]
 
 
-async def test_a_job_that_is_to_come_again_comes_again_and_counts(postgres: Postgres) -> None:
+async def test_retries_count_attempts(postgres: Postgres) -> None:
     attempts: list[int] = []
 
     async def handle(job: Job) -> None:
@@ -81,56 +83,56 @@ async def test_a_job_that_is_to_come_again_comes_again_and_counts(postgres: Post
         if job.attempts < 2:
             raise RetryJob("not yet", 0.01)
 
-    async with running(postgres, {"stubborn": handle}):
+    async with run_queue(postgres, {"stubborn": handle}):
         await queue(postgres, NewJob(task="stubborn"))
-        await until(lambda: len(attempts) == 3)
+        await wait_until(lambda: len(attempts) == 3)
     assert attempts == [0, 1, 2]
 
 
-async def test_what_was_due_while_nobody_ran_is_done_once_at_the_next_start(postgres: Postgres) -> None:
-    heard: list[str] = []
+async def test_missed_periodic_job_runs_once(postgres: Postgres) -> None:
+    calls: list[str] = []
 
     async def handle(job: Job) -> None:
-        heard.append(job.task)
+        calls.append(job.task)
 
     long_ago = datetime.now(UTC) - timedelta(hours=5)
     nightly = f"{long_ago.minute} {long_ago.hour} * * *"
-    async with running(postgres, {"tidy": handle}, tidy=nightly):
-        await until(lambda: heard == ["tidy"])
-    async with running(postgres, {"tidy": handle, "last": handle}, tidy=nightly):
+    async with run_queue(postgres, {"tidy": handle}, tidy=nightly):
+        await wait_until(lambda: calls == ["tidy"])
+    async with run_queue(postgres, {"tidy": handle, "last": handle}, tidy=nightly):
         await queue(postgres, NewJob(task="last"))
-        await until(lambda: "last" in heard)
-    assert heard == ["tidy", "last"]
+        await wait_until(lambda: "last" in calls)
+    assert calls == ["tidy", "last"]
 
 
-async def test_no_more_jobs_are_under_way_than_the_runner_may_have(postgres: Postgres) -> None:
-    under_way: list[int] = [0]
-    most: list[int] = [0]
+async def test_concurrency_limit(postgres: Postgres) -> None:
+    active: list[int] = [0]
+    peak: list[int] = [0]
     done: list[Job] = []
     gate = asyncio.Event()
 
     async def handle(job: Job) -> None:
-        under_way[0] += 1
-        most[0] = max(most[0], under_way[0])
+        active[0] += 1
+        peak[0] = max(peak[0], active[0])
         await gate.wait()
-        under_way[0] -= 1
+        active[0] -= 1
         done.append(job)
 
-    async with running(postgres, {"slow": handle}, concurrency=3):
+    async with run_queue(postgres, {"slow": handle}, concurrency=3):
         await queue(postgres, *(NewJob(task="slow") for _ in range(8)))
-        await until(lambda: under_way[0] == 3)
+        await wait_until(lambda: active[0] == 3)
 
         async def waits() -> bool:
             counts = await postgres.run(count_jobs)
             return (counts.waiting, counts.running) == (5, 3)
 
-        await until(waits)
+        await wait_until(waits)
         gate.set()
-        await until(lambda: len(done) == 8)
-    assert most[0] == 3
+        await wait_until(lambda: len(done) == 8)
+    assert peak[0] == 3
 
 
-async def test_what_a_killed_runner_left_behind_is_taken_up_by_the_next(postgres: Postgres) -> None:
+async def test_interrupted_job_is_recovered(postgres: Postgres) -> None:
     ended: list[Job] = []
 
     async def works(job: Job) -> None:
@@ -138,77 +140,76 @@ async def test_what_a_killed_runner_left_behind_is_taken_up_by_the_next(postgres
 
     await queue(postgres, NewJob(task="left", args={"n": 1}))
 
-    async def fetched(connection: Connection) -> None:
-        """As a runner leaves a job that it fetched and never got to say anything about."""
+    async def mark_running(connection: Connection) -> None:
+        """Leave the job as a killed runner would."""
         await connection.execute("UPDATE procrastinate_jobs SET status = 'doing' WHERE task_name = 'left'")
 
-    await postgres.run(fetched)
-    async with running(postgres, {"left": works}):
-        await until(lambda: len(ended) == 1)
+    await postgres.run(mark_running)
+    async with run_queue(postgres, {"left": works}):
+        await wait_until(lambda: len(ended) == 1)
     assert (ended[0].args, ended[0].attempts) == ({"n": 1}, 1)
 
 
-async def test_one_that_waits_behind_the_same_one_under_way_stops_nobody(postgres: Postgres) -> None:
-    """What is under way may have to wait again beside it: when it failed, or when its runner was killed."""
-    heard: list[tuple[int, int]] = []
-    name = NewJob(task="twin", lock="twin", only="twin")
+async def test_retry_beside_a_waiting_duplicate(postgres: Postgres) -> None:
+    calls: list[tuple[int, int]] = []
+    name = NewJob(task="twin", lock="twin", dedupe_key="twin")
 
     async def handle(job: Job) -> None:
-        heard.append((job.id, job.attempts))
-        if len(heard) == 1:
+        calls.append((job.id, job.attempts))
+        if len(calls) == 1:
             await queue(postgres, name)
             raise RetryJob("not yet", 0.01)
 
     await queue(postgres, name)
-    async with running(postgres, {"twin": handle}):
-        await until(lambda: len(heard) == 3)
-    assert sorted(attempts for _, attempts in heard) == [0, 0, 1] and len({id for id, _ in heard}) == 2
+    async with run_queue(postgres, {"twin": handle}):
+        await wait_until(lambda: len(calls) == 3)
+    assert sorted(attempts for _, attempts in calls) == [0, 0, 1] and len({id for id, _ in calls}) == 2
 
 
-async def test_a_killed_runners_job_is_taken_up_beside_the_same_one_that_waits(postgres: Postgres) -> None:
-    heard: list[int] = []
-    name = NewJob(task="pair", lock="pair", only="pair")
+async def test_recovery_beside_a_waiting_duplicate(postgres: Postgres) -> None:
+    calls: list[int] = []
+    name = NewJob(task="pair", lock="pair", dedupe_key="pair")
 
     async def handle(job: Job) -> None:
-        heard.append(job.attempts)
+        calls.append(job.attempts)
 
-    async def fetched(connection: Connection) -> None:
+    async def mark_running(connection: Connection) -> None:
         await connection.execute("UPDATE procrastinate_jobs SET status = 'doing' WHERE task_name = 'pair'")
 
     await queue(postgres, name)
-    await postgres.run(fetched)
+    await postgres.run(mark_running)
     await queue(postgres, name)
-    async with running(postgres, {"pair": handle}):
-        await until(lambda: len(heard) == 2)
-    assert sorted(heard) == [0, 1]
+    async with run_queue(postgres, {"pair": handle}):
+        await wait_until(lambda: len(calls) == 2)
+    assert sorted(calls) == [0, 1]
 
 
-async def test_two_who_queue_the_same_one_at_once_queue_it_once(postgres: Postgres) -> None:
-    name = NewJob(task="both", only="both")
+async def test_concurrent_enqueues_are_deduplicated(postgres: Postgres) -> None:
+    name = NewJob(task="both", dedupe_key="both")
     await asyncio.gather(*(queue(postgres, name) for _ in range(8)))
     assert (await postgres.run(count_jobs)).waiting == 1
 
 
-async def test_of_jobs_that_are_only_one_thing_one_waits(postgres: Postgres) -> None:
-    heard: list[Job] = []
+async def test_duplicate_job_runs_once(postgres: Postgres) -> None:
+    calls: list[Job] = []
 
     async def handle(job: Job) -> None:
-        heard.append(job)
+        calls.append(job)
 
-    alike: Sequence[NewJob] = [NewJob(task="single", only="single")] * 2
-    for job in alike:
+    duplicates: Sequence[NewJob] = [NewJob(task="single", dedupe_key="single")] * 2
+    for job in duplicates:
         await queue(postgres, job)
-    async with running(postgres, {"single": handle}):
-        await until(lambda: len(heard) == 1)
+    async with run_queue(postgres, {"single": handle}):
+        await wait_until(lambda: len(calls) == 1)
 
         async def empty() -> bool:
             return (await postgres.run(count_jobs)).waiting == 0
 
-        await until(empty)
-    assert len(heard) == 1
+        await wait_until(empty)
+    assert len(calls) == 1
 
 
-async def test_a_job_whose_cause_did_not_commit_is_no_job(postgres: Postgres) -> None:
+async def test_rolled_back_job_is_not_enqueued(postgres: Postgres) -> None:
     async def work(connection: Connection) -> None:
         await enqueue(connection, [NewJob(task="never")])
         raise ValueError("the commit fails")

@@ -1,4 +1,4 @@
-"""Tables are brought up to date, or the house says why not."""
+"""Schema migrations and their error messages."""
 
 from collections.abc import Iterator
 from pathlib import Path
@@ -9,13 +9,13 @@ import pytest
 
 from memory import embedded_postgres, postgres
 from memory.journal.events import PostgresJournal
-from memory.journal.planners import Planners
+from memory.journal.planners import PlannerStore
 from memory.postgres import Postgres
-from memory.subscriptions.webhooks import Webhooks, hash_owner
+from memory.subscriptions.webhooks import WebhookStore, hash_owner
 from parley.clock import SystemClock
 from parley.processes import ServerFailed
 from parley.records import Draft, EpisodeKind
-from serving.access.tokens import OWNER
+from serving.auth.tokens import OWNER
 from tests.profiles import NOW
 from tests.stores_fixtures import new_database
 
@@ -24,7 +24,7 @@ from tests.stores_fixtures import new_database
 def conninfo(postgres_folder: Path) -> Iterator[str]:
     server = embedded_postgres.start_or_join(postgres_folder)
     with new_database(server) as database:
-        yield database.within(server)
+        yield database.build_conninfo(server)
 
 
 @pytest.fixture
@@ -36,24 +36,22 @@ def migrations(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path
 
 
-def applied(conninfo: str) -> list[str]:
+def list_applied(conninfo: str) -> list[str]:
     with psycopg.connect(conninfo) as connection:
         return [name for (name,) in connection.execute("SELECT name FROM migration ORDER BY name").fetchall()]
 
 
-async def test_a_migration_that_fails_is_named_with_its_cause_and_changes_nothing(
-    conninfo: str, migrations: Path
-) -> None:
+async def test_failed_migration_is_named_and_rolled_back(conninfo: str, migrations: Path) -> None:
     async with Postgres(conninfo):
-        before = applied(conninfo)
+        before = list_applied(conninfo)
     (migrations / "9001_good.sql").write_text("CREATE TABLE good (n int)")
     (migrations / "9002_bad.sql").write_text("ALTER TABLE nowhere ADD n int")
     with pytest.raises(ServerFailed, match=r'9002_bad\.sql failed.*UndefinedTable: relation "nowhere" does not exist'):
         await Postgres(conninfo).open()
-    assert applied(conninfo) == before
+    assert list_applied(conninfo) == before
 
 
-async def test_a_migration_that_fails_on_what_people_wrote_does_not_quote_it(conninfo: str, migrations: Path) -> None:
+async def test_migration_error_quotes_no_data(conninfo: str, migrations: Path) -> None:
     (migrations / "9001_wishes.sql").write_text("CREATE TABLE wish (text text); INSERT INTO wish VALUES ('peanuts')")
     (migrations / "9002_bad.sql").write_text("ALTER TABLE wish ADD CONSTRAINT short CHECK (length(text) < 3)")
     (migrations / "9003_worse.sql").write_text("ALTER TABLE wish ALTER text TYPE int USING text::int")
@@ -64,19 +62,17 @@ async def test_a_migration_that_fails_on_what_people_wrote_does_not_quote_it(con
         await Postgres(conninfo).open()
 
 
-async def test_tables_of_a_newer_version_are_refused_with_what_to_do(conninfo: str, migrations: Path) -> None:
+async def test_newer_schema_is_rejected(conninfo: str, migrations: Path) -> None:
     newer = migrations / "9001_newer.sql"
     newer.write_text("CREATE TABLE newer (n int)")
     async with Postgres(conninfo):
-        assert newer.name in applied(conninfo)
+        assert newer.name in list_applied(conninfo)
     newer.unlink()
     with pytest.raises(ServerFailed, match=r"newer Parley.*9001_newer\.sql.*restore a backup"):
         await Postgres(conninfo).open()
 
 
-async def test_webhooks_that_planners_added_before_admissions_are_paused_until_theirs(
-    conninfo: str, migrations: Path
-) -> None:
+async def test_old_planner_webhooks_pause_until_admission(conninfo: str, migrations: Path) -> None:
     later = {file: file.read_bytes() for file in migrations.iterdir() if file.name >= "0017"}
     for file in later:
         file.unlink()
@@ -100,11 +96,15 @@ async def test_webhooks_that_planners_added_before_admissions_are_paused_until_t
                 payload={"project": "bbq"},
             )
             await PostgresJournal(upgraded, SystemClock()).append([verdict], "t")
-            return [each.id for each in await Webhooks(upgraded).of("bbq") if each.waiting and not each.paused]
+            return [
+                each.id
+                for each in await WebhookStore(upgraded).list_for_project("bbq")
+                if each.waiting and not each.paused
+            ]
 
         assert await list_receiving() == [OWNER.subject]
-        assert sum(each.waiting for each in await Webhooks(upgraded).of("bbq")) == 1
-        await Planners(upgraded).admit("bbq", "bot", by=None)
+        assert sum(each.waiting for each in await WebhookStore(upgraded).list_for_project("bbq")) == 1
+        await PlannerStore(upgraded).admit("bbq", "bot", by=None)
         assert await list_receiving() == ["bot", OWNER.subject]
-        await Planners(upgraded).remove("bbq", "bot")
-        assert [each.id for each in await Webhooks(upgraded).of("bbq")] == ["intruder", OWNER.subject]
+        await PlannerStore(upgraded).remove("bbq", "bot")
+        assert [each.id for each in await WebhookStore(upgraded).list_for_project("bbq")] == ["intruder", OWNER.subject]

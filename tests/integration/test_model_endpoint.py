@@ -11,12 +11,12 @@ from parley.llm.openai_model import OpenAIModel
 from parley.ports import ChatMessage
 from parley.records import Value
 from parley.resilience.backoff import Timing
-from parley.settings import Model, Settings
-from tests.fakes.model_endpoint import ModelEndpoint, Refuses, Reply, Request, Says
+from parley.settings import ModelSettings, Settings
+from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Reply, Request
 
 pytestmark = pytest.mark.usefixtures("one_root")
 
-ASK = [
+MESSAGES = [
     ChatMessage(role="system", content="You are Ana's twin."),
     ChatMessage(role="user", content="Which day?"),
     ChatMessage(role="assistant", content="Saturday."),
@@ -29,14 +29,14 @@ class Menu(Value):
 
 
 @asynccontextmanager
-async def talking_to(endpoint: ModelEndpoint, smaller: str | None = None) -> AsyncIterator[OpenAIModel]:
+async def connect_model(endpoint: ModelEndpoint, smaller: str | None = None) -> AsyncIterator[OpenAIModel]:
     async def no_wait(seconds: float) -> None:
         pass
 
     settings = Settings(
         openai_base_url=endpoint.base_url,
         openai_api_key="sk-scripted",
-        model=Model(name="house-model", smaller=smaller, retries=1, timeout_s=5),
+        model=ModelSettings(name="house-model", smaller=smaller, retries=1, timeout_s=5),
     )
     model = OpenAIModel.from_settings(settings, Timing(sleep=no_wait))
     try:
@@ -49,41 +49,41 @@ def script(*replies: Reply) -> list[Reply]:
     return list(replies)
 
 
-async def test_an_answer_comes_through_with_the_whole_conversation_asked() -> None:
-    with ModelEndpoint(script(Says("Corn and halloumi."))) as endpoint:
-        async with talking_to(endpoint) as model:
-            assert await model.complete(ASK) == "Corn and halloumi."
+async def test_complete_sends_whole_conversation() -> None:
+    with ModelEndpoint(script(ChatReply("Corn and halloumi."))) as endpoint:
+        async with connect_model(endpoint) as model:
+            assert await model.complete(MESSAGES) == "Corn and halloumi."
     request = endpoint.requests[0]
     assert request.headers["authorization"] == "Bearer sk-scripted"
     assert request.body["model"] == "house-model"
     assert request.body["max_tokens"] == 400
     assert [(each["role"], each["content"]) for each in request.body["messages"]] == [
-        (each.role, each.content) for each in ASK
+        (each.role, each.content) for each in MESSAGES
     ]
 
 
-async def test_a_stream_comes_piece_by_piece_and_asks_for_its_usage() -> None:
-    with ModelEndpoint(script(Says("Corn and halloumi."))) as endpoint:
-        async with talking_to(endpoint) as model:
-            pieces = [piece async for piece in model.stream(ASK)]
+async def test_stream_yields_pieces_and_requests_usage() -> None:
+    with ModelEndpoint(script(ChatReply("Corn and halloumi."))) as endpoint:
+        async with connect_model(endpoint) as model:
+            pieces = [piece async for piece in model.stream(MESSAGES)]
     assert pieces == ["Corn", " and", " halloumi."]
     assert endpoint.requests[0].body["stream_options"] == {"include_usage": True}
 
 
-async def test_every_request_leaves_its_cost_in_the_log(caplog: pytest.LogCaptureFixture) -> None:
+async def test_usage_is_logged(caplog: pytest.LogCaptureFixture) -> None:
     caplog.set_level("INFO", "parley.llm.openai_endpoint")
-    with ModelEndpoint(script(Says("Corn and halloumi."), Says("Corn."))) as endpoint:
-        async with talking_to(endpoint) as model:
-            await model.complete(ASK)
-            assert [piece async for piece in model.stream(ASK)] == ["Corn."]
+    with ModelEndpoint(script(ChatReply("Corn and halloumi."), ChatReply("Corn."))) as endpoint:
+        async with connect_model(endpoint) as model:
+            await model.complete(MESSAGES)
+            assert [piece async for piece in model.stream(MESSAGES)] == ["Corn."]
     written = [vars(line)["tokens_written"] for line in caplog.records if "tokens_written" in vars(line)]
     assert written == [3, 1]
 
 
-async def test_a_shape_is_asked_for_by_schema_and_comes_back_as_json() -> None:
-    with ModelEndpoint(script(Says({"dishes": ["corn"]}))) as endpoint:
-        async with talking_to(endpoint) as model:
-            assert await model.complete(ASK, shape=Menu) == '{"dishes":["corn"]}'
+async def test_structured_output_sends_schema() -> None:
+    with ModelEndpoint(script(ChatReply({"dishes": ["corn"]}))) as endpoint:
+        async with connect_model(endpoint) as model:
+            assert await model.complete(MESSAGES, schema=Menu) == '{"dishes":["corn"]}'
     assert endpoint.requests[0].body["max_tokens"] == 4000  # a list cut short would be no JSON
     asked = endpoint.requests[0].body["response_format"]
     assert (asked["type"], asked["json_schema"]["name"], asked["json_schema"]["strict"]) == (
@@ -93,118 +93,118 @@ async def test_a_shape_is_asked_for_by_schema_and_comes_back_as_json() -> None:
     )
 
 
-async def test_an_endpoint_that_knows_no_schemas_is_asked_in_words_from_then_on() -> None:
-    refusal = Refuses(400, "response_format is not supported by this server")
-    said = Says('Here: {"dishes": ["corn"]}')
-    with ModelEndpoint(script(refusal, said, said)) as endpoint:
-        async with talking_to(endpoint) as model:
+async def test_rejected_schema_moves_to_prompt() -> None:
+    refusal = ErrorReply(400, "response_format is not supported by this server")
+    reply = ChatReply('Here: {"dishes": ["corn"]}')
+    with ModelEndpoint(script(refusal, reply, reply)) as endpoint:
+        async with connect_model(endpoint) as model:
             for _ in range(2):
-                assert await model.complete(ASK, shape=Menu) == '{"dishes":["corn"]}'
-    assert [each.shape for each in endpoint.requests] == ["Menu", None, None]
+                assert await model.complete(MESSAGES, schema=Menu) == '{"dishes":["corn"]}'
+    assert [each.schema_name for each in endpoint.requests] == ["Menu", None, None]
     assert "validate against this JSON schema" in endpoint.requests[2].prompt
 
 
-async def test_an_endpoint_that_ignores_the_schema_gets_one_chance_to_repair() -> None:
-    with ModelEndpoint(script(Says("Corn!", unchecked=True), Says({"dishes": ["corn"]}))) as endpoint:
-        async with talking_to(endpoint) as model:
-            assert await model.complete(ASK, shape=Menu) == '{"dishes":["corn"]}'
+async def test_invalid_output_is_repaired_once() -> None:
+    with ModelEndpoint(script(ChatReply("Corn!", unchecked=True), ChatReply({"dishes": ["corn"]}))) as endpoint:
+        async with connect_model(endpoint) as model:
+            assert await model.complete(MESSAGES, schema=Menu) == '{"dishes":["corn"]}'
     assert "That does not fit" in endpoint.requests[1].prompt
 
 
-async def test_a_model_that_wants_its_limit_by_the_newer_name_gets_it() -> None:
-    refusal = Refuses(400, "Unsupported parameter: 'max_tokens'. Use 'max_completion_tokens' instead.")
-    with ModelEndpoint(script(refusal, Says("Corn."))) as endpoint:
-        async with talking_to(endpoint) as model:
-            assert "".join([piece async for piece in model.stream(ASK)]) == "Corn."
+async def test_switches_to_max_completion_tokens() -> None:
+    refusal = ErrorReply(400, "Unsupported parameter: 'max_tokens'. Use 'max_completion_tokens' instead.")
+    with ModelEndpoint(script(refusal, ChatReply("Corn."))) as endpoint:
+        async with connect_model(endpoint) as model:
+            assert "".join([piece async for piece in model.stream(MESSAGES)]) == "Corn."
     assert endpoint.requests[1].body["max_completion_tokens"] == 400
     assert "max_tokens" not in endpoint.requests[1].body
 
 
 @pytest.mark.parametrize("status", [429, 500, 503])
-async def test_a_passing_failure_is_retried(status: int) -> None:
-    with ModelEndpoint(script(Refuses(status, retry_after=0.5), Says("Corn."))) as endpoint:
-        async with talking_to(endpoint) as model:
-            assert await model.complete(ASK) == "Corn."
+async def test_transient_failure_is_retried(status: int) -> None:
+    with ModelEndpoint(script(ErrorReply(status, retry_after=0.5), ChatReply("Corn."))) as endpoint:
+        async with connect_model(endpoint) as model:
+            assert await model.complete(MESSAGES) == "Corn."
 
 
-async def test_a_lasting_failure_reaches_the_smaller_model() -> None:
-    replies = script(Refuses(404, "The model does not exist"), Says("Corn, says the small one."))
+async def test_permanent_failure_uses_smaller_model() -> None:
+    replies = script(ErrorReply(404, "The model does not exist"), ChatReply("Corn, says the small one."))
     with ModelEndpoint(replies) as endpoint:
-        async with talking_to(endpoint, smaller="small-model") as model:
-            assert await model.complete(ASK) == "Corn, says the small one."
+        async with connect_model(endpoint, smaller="small-model") as model:
+            assert await model.complete(MESSAGES) == "Corn, says the small one."
     assert [each.body["model"] for each in endpoint.requests] == ["house-model", "small-model"]
 
 
-async def test_a_wrong_key_is_an_error_that_no_retry_mends() -> None:
-    with ModelEndpoint(script(Refuses(401, "Incorrect API key provided", code="invalid_api_key"))) as endpoint:
-        async with talking_to(endpoint) as model:
+async def test_wrong_key_is_not_retryable() -> None:
+    with ModelEndpoint(script(ErrorReply(401, "Incorrect API key provided", code="invalid_api_key"))) as endpoint:
+        async with connect_model(endpoint) as model:
             with pytest.raises(LlmError, match=r"401: .*Incorrect API key") as caught:
-                await model.complete(ASK)
+                await model.complete(MESSAGES)
     assert not caught.value.retryable
 
 
-async def test_an_exhausted_account_is_not_asked_again() -> None:
-    with ModelEndpoint(script(Refuses(429, "You exceeded your quota", code="insufficient_quota"))) as endpoint:
-        async with talking_to(endpoint) as model:
+async def test_exhausted_quota_is_not_retried() -> None:
+    with ModelEndpoint(script(ErrorReply(429, "You exceeded your quota", code="insufficient_quota"))) as endpoint:
+        async with connect_model(endpoint) as model:
             with pytest.raises(LlmError, match="quota") as caught:
-                await model.complete(ASK)
+                await model.complete(MESSAGES)
     assert not caught.value.retryable
 
 
-async def test_a_connection_cut_in_the_middle_of_a_stream_is_an_error_after_what_was_said() -> None:
-    heard: list[str] = []
-    with ModelEndpoint(script(Says("one two three four", cut_after=2))) as endpoint:
-        async with talking_to(endpoint) as model:
+async def test_broken_stream_raises_after_partial_output() -> None:
+    received: list[str] = []
+    with ModelEndpoint(script(ChatReply("one two three four", cut_after=2))) as endpoint:
+        async with connect_model(endpoint) as model:
             with pytest.raises(LlmError) as caught:
-                async for piece in model.stream(ASK):
-                    heard += [piece]
-    assert heard == ["one", " two"]
+                async for piece in model.stream(MESSAGES):
+                    received += [piece]
+    assert received == ["one", " two"]
     assert caught.value.retryable
 
 
-async def test_an_empty_answer_is_tried_again_and_never_handed_on() -> None:
-    with ModelEndpoint(script(Says(""), Says("Corn."), Says(""), Says("Corn."))) as endpoint:
-        async with talking_to(endpoint) as model:
-            assert await model.complete(ASK) == "Corn."
-            assert [piece async for piece in model.stream(ASK)] == ["Corn."]
+async def test_empty_response_is_retried() -> None:
+    with ModelEndpoint(script(ChatReply(""), ChatReply("Corn."), ChatReply(""), ChatReply("Corn."))) as endpoint:
+        async with connect_model(endpoint) as model:
+            assert await model.complete(MESSAGES) == "Corn."
+            assert [piece async for piece in model.stream(MESSAGES)] == ["Corn."]
 
 
-async def test_an_endpoint_that_is_not_there_is_an_error_that_may_pass() -> None:
+async def test_unreachable_endpoint_is_retryable() -> None:
     with ModelEndpoint([]) as endpoint:
         gone = endpoint
-    async with talking_to(gone) as model:
+    async with connect_model(gone) as model:
         with pytest.raises(LlmError, match="cannot be reached") as caught:
-            await model.complete(ASK)
+            await model.complete(MESSAGES)
     assert caught.value.retryable
 
 
-async def test_the_endpoint_fails_loudly_when_its_script_has_ended() -> None:
+async def test_fake_fails_when_script_is_exhausted() -> None:
     ended = pytest.raises(AssertionError, match=r"the script had ended when it was asked: .*what to eat")
     with ended, ModelEndpoint(script()) as endpoint:
-        async with talking_to(endpoint) as model:
+        async with connect_model(endpoint) as model:
             with pytest.raises(LlmError, match="400"):
-                await model.complete(ASK)
+                await model.complete(MESSAGES)
 
 
-async def test_the_endpoint_refuses_a_script_that_breaks_the_schema_asked_for() -> None:
+async def test_fake_rejects_reply_that_violates_schema() -> None:
     broken = pytest.raises(AssertionError, match="breaks the schema Menu")
-    with broken, ModelEndpoint(script(Says({"dishes": "corn"}))) as endpoint:
-        async with talking_to(endpoint) as model:
+    with broken, ModelEndpoint(script(ChatReply({"dishes": "corn"}))) as endpoint:
+        async with connect_model(endpoint) as model:
             with pytest.raises(LlmError):
-                await model.complete(ASK, shape=Menu)
+                await model.complete(MESSAGES, schema=Menu)
 
 
-async def test_a_script_may_be_a_function_of_the_request() -> None:
+async def test_fake_accepts_callable_script() -> None:
     def echo(request: Request) -> Reply:
-        return Says(request.body["messages"][-1]["content"].upper())
+        return ChatReply(request.body["messages"][-1]["content"].upper())
 
     asked: Callable[[Request], Reply] = echo
     with ModelEndpoint(asked) as endpoint:
-        async with talking_to(endpoint) as model:
-            assert await model.complete(ASK) == "AND WHAT TO EAT?"
+        async with connect_model(endpoint) as model:
+            assert await model.complete(MESSAGES) == "AND WHAT TO EAT?"
 
 
-async def test_embeddings_come_as_the_official_client_asks_for_them() -> None:
+async def test_fake_serves_embeddings() -> None:
     with ModelEndpoint([], dimension=64) as endpoint:
         async with openai.AsyncOpenAI(base_url=endpoint.base_url, api_key="k", max_retries=0) as client:
             answer = await client.embeddings.create(model="e", input=["grilled corn", "corn on the grill", "tax law"])

@@ -1,4 +1,4 @@
-"""What waits to be projected: in order, at least once, and never skipped because something failed."""
+"""The outbox: ordered, at-least-once delivery with backoff."""
 
 from collections.abc import Sequence
 from datetime import UTC, datetime
@@ -7,7 +7,7 @@ from itertools import count
 import pytest
 
 from memory.journal.events import PostgresJournal
-from memory.journal.outbox import Batch, Outbox
+from memory.journal.outbox import Outbox, OutboxBatch
 from memory.postgres import Connection, Postgres
 from parley.records import Draft, EpisodeKind
 
@@ -16,7 +16,7 @@ _numbers = count()
 
 @pytest.fixture
 def outbox(postgres: Postgres) -> Outbox:
-    return Outbox(postgres, longest_wait_s=60)
+    return Outbox(postgres, max_backoff_s=60)
 
 
 @pytest.fixture
@@ -32,8 +32,8 @@ async def write(journal: PostgresJournal, stream: str, keys: Sequence[str]) -> N
     await journal.append(drafts, "t")
 
 
-async def batch_of(outbox: Outbox, stream: str) -> Batch | None:
-    return next((batch for batch in await outbox.pending(10_000) if batch.stream == stream), None)
+async def find_batch(outbox: Outbox, stream: str) -> OutboxBatch | None:
+    return next((batch for batch in await outbox.fetch_pending(10_000) if batch.stream == stream), None)
 
 
 async def let_time_pass(postgres: Postgres) -> None:
@@ -43,12 +43,12 @@ async def let_time_pass(postgres: Postgres) -> None:
     await postgres.run(work)
 
 
-async def test_rows_come_by_stream_in_the_streams_order(journal: PostgresJournal, outbox: Outbox, stream: str) -> None:
+async def test_batches_keep_stream_order(journal: PostgresJournal, outbox: Outbox, stream: str) -> None:
     other = f"{stream}-other"
     await write(journal, stream, ["a", "b"])
     await write(journal, other, ["x"])
     await write(journal, stream, ["c"])
-    batches = [batch for batch in await outbox.pending() if batch.stream in (stream, other)]
+    batches = [batch for batch in await outbox.fetch_pending() if batch.stream in (stream, other)]
     assert [(batch.stream, [each.key for each in batch.episodes]) for batch in batches] == [
         (stream, ["a", "b", "c"]),
         (other, ["x"]),
@@ -56,46 +56,46 @@ async def test_rows_come_by_stream_in_the_streams_order(journal: PostgresJournal
     assert batches[0].episodes[0] == await journal.find(stream, "a")
 
 
-async def test_what_is_done_does_not_come_again(journal: PostgresJournal, outbox: Outbox, stream: str) -> None:
+async def test_acknowledged_rows_are_removed(journal: PostgresJournal, outbox: Outbox, stream: str) -> None:
     await write(journal, stream, ["a", "b"])
-    batch = await batch_of(outbox, stream)
+    batch = await find_batch(outbox, stream)
     assert batch is not None
-    await outbox.done(batch.ids[:1])
-    rest = await batch_of(outbox, stream)
+    await outbox.acknowledge(batch.ids[:1])
+    rest = await find_batch(outbox, stream)
     assert rest is not None
     assert [each.key for each in rest.episodes] == ["b"]
-    assert await outbox.waiting(stream, 1) == 0
-    assert await outbox.waiting(stream, 2) == 1
+    assert await outbox.count_pending(stream, 1) == 0
+    assert await outbox.count_pending(stream, 2) == 1
 
 
-async def test_a_failed_row_holds_back_its_own_stream_and_no_other(
+async def test_failed_row_blocks_only_its_stream(
     journal: PostgresJournal, outbox: Outbox, postgres: Postgres, stream: str
 ) -> None:
     other = f"{stream}-other"
     await write(journal, stream, ["a", "b", "c"])
     await write(journal, other, ["x"])
-    batch = await batch_of(outbox, stream)
+    batch = await find_batch(outbox, stream)
     assert batch is not None
-    await outbox.failed(batch.ids[1], "the graph is away\x00")
-    before_it = await batch_of(outbox, stream)
+    await outbox.record_failure(batch.ids[1], "the graph is away\x00")
+    before_it = await find_batch(outbox, stream)
     assert before_it is not None
     assert [each.key for each in before_it.episodes] == ["a"]
-    assert await batch_of(outbox, other) is not None
+    assert await find_batch(outbox, other) is not None
     await let_time_pass(postgres)
-    again = await batch_of(outbox, stream)
+    again = await find_batch(outbox, stream)
     assert again is not None
     assert [(row.episode.key, row.attempts) for row in again.rows] == [("a", 0), ("b", 1), ("c", 0)]
 
 
-async def test_each_failure_waits_longer_up_to_a_limit(
+async def test_backoff_doubles_up_to_the_limit(
     journal: PostgresJournal, outbox: Outbox, postgres: Postgres, stream: str
 ) -> None:
     await write(journal, stream, ["a"])
-    batch = await batch_of(outbox, stream)
+    batch = await find_batch(outbox, stream)
     assert batch is not None
     waits: list[float] = []
     for _ in range(8):
-        await outbox.failed(batch.ids[0], "no")
+        await outbox.record_failure(batch.ids[0], "no")
 
         async def wait(connection: Connection) -> float:
             found = await connection.execute(
@@ -111,44 +111,40 @@ async def test_each_failure_waits_longer_up_to_a_limit(
     assert all(e - 1 < seconds <= e for seconds, e in zip(waits, expected, strict=True)), waits
 
 
-async def test_lag_counts_what_waits_and_names_the_last_error(
-    journal: PostgresJournal, outbox: Outbox, stream: str
-) -> None:
-    await outbox.done([id for batch in await outbox.pending(10_000) for id in batch.ids])
-    before = (await outbox.lag()).rows
+async def test_lag_reports_backlog_and_last_error(journal: PostgresJournal, outbox: Outbox, stream: str) -> None:
+    await outbox.acknowledge([id for batch in await outbox.fetch_pending(10_000) for id in batch.ids])
+    before = (await outbox.measure_lag()).rows
     await write(journal, stream, ["a", "b"])
-    batch = await batch_of(outbox, stream)
+    batch = await find_batch(outbox, stream)
     assert batch is not None
     for _ in range(20):  # more often than any row of another test
-        await outbox.failed(batch.ids[0], "the graph is away")
-    lag = await outbox.lag()
+        await outbox.record_failure(batch.ids[0], "the graph is away")
+    lag = await outbox.measure_lag()
     assert lag.rows == before + 2
     assert lag.attempts == 20
     assert lag.last_error == "the graph is away"
     assert 0 <= lag.oldest_s < 3600
 
 
-async def test_an_empty_outbox_has_no_lag(outbox: Outbox, postgres: Postgres) -> None:
+async def test_empty_outbox_has_no_lag(outbox: Outbox, postgres: Postgres) -> None:
     async def clear(connection: Connection) -> None:
         await connection.execute("DELETE FROM outbox")
 
     await postgres.run(clear)
-    lag = await outbox.lag()
+    lag = await outbox.measure_lag()
     assert (lag.rows, lag.oldest_s, lag.attempts, lag.last_error) == (0, 0.0, 0, None)
 
 
-async def test_a_rebuild_puts_every_projected_event_back_once(
-    journal: PostgresJournal, outbox: Outbox, stream: str
-) -> None:
+async def test_refill_queues_each_projected_event_once(journal: PostgresJournal, outbox: Outbox, stream: str) -> None:
     await write(journal, stream, ["a", "b"])
-    batch = await batch_of(outbox, stream)
+    batch = await find_batch(outbox, stream)
     assert batch is not None
     at = batch.episodes[0].occurred_at
     unprojected = Draft(stream=stream, kind=EpisodeKind.RECOMMENDATION, key="r", occurred_at=at, payload={})
     await journal.append([unprojected], "t")
-    await outbox.done(batch.ids[:1])
+    await outbox.acknowledge(batch.ids[:1])
     assert await outbox.refill(stream) == 2
-    again = await batch_of(outbox, stream)
+    again = await find_batch(outbox, stream)
     assert again is not None
     assert [each.key for each in again.episodes] == ["a", "b"]
     assert list(again.ids) == sorted(again.ids)  # however few are taken at once, none overtakes another

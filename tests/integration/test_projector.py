@@ -1,11 +1,11 @@
-"""The projector over a real outbox: a stream that takes long holds up no other, and is not begun twice."""
+"""The projector against a real outbox."""
 
 import asyncio
 from collections.abc import Sequence
 from pathlib import Path
 
 from parley.records import Episode
-from tests.integration.twin_fixtures import open_workshop
+from tests.integration.twin_fixtures import open_harness
 
 
 class Observer:
@@ -18,18 +18,20 @@ class Observer:
         return batch[-1].version
 
 
-async def test_a_slow_twin_holds_up_no_other(tmp_path: Path, fresh_database: str, falkordb_socket: str) -> None:
-    async with open_workshop(tmp_path, fresh_database, falkordb_socket) as workshop:
-        slow, quick, projector, outbox = Observer(), Observer(), workshop.projector(), workshop.adapters.outbox
-        workshop.twins |= {"slow": slow, "quick": quick}
+async def test_slow_stream_blocks_no_other_and_starts_only_once(
+    tmp_path: Path, fresh_database: str, falkordb_socket: str
+) -> None:
+    async with open_harness(tmp_path, fresh_database, falkordb_socket) as harness:
+        slow, quick, projector, outbox = Observer(), Observer(), harness.projector(), harness.adapters.outbox
+        harness.twins |= {"slow": slow, "quick": quick}
         quick.may_end.set()
-        for uid in workshop.twins:
-            await workshop.person(uid)
-            await workshop.say(uid, "Anybody there?", "s", "m1")
+        for uid in harness.twins:
+            await harness.person(uid)
+            await harness.say(uid, "Anybody there?", "s", "m1")
             assert await asyncio.wait_for(projector.step(0.01), 60)
-        while await outbox.waiting("twin/quick", 1):
+        while await outbox.count_pending("twin/quick", 1):
             await projector.step(0.01)
-        assert await outbox.waiting("twin/slow", 1) == 1
+        assert await outbox.count_pending("twin/slow", 1) == 1
         slow.may_end.set()
         await projector.step()
-        assert (slow.calls, (await outbox.lag()).rows) == (1, 0)
+        assert (slow.calls, (await outbox.measure_lag()).rows) == (1, 0)

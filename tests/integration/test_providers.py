@@ -18,7 +18,7 @@ from parley.llm.openai_model import OpenAIModel
 from parley.llm.structured import strict_schema
 from parley.ports import ChatMessage
 from parley.records import Value
-from parley.settings import Model, Settings
+from parley.settings import ModelSettings, Settings
 
 type Json = dict[str, Any]
 type Provider = Callable[[Json], Json]
@@ -56,7 +56,9 @@ async def connect(provider: Provider) -> AsyncIterator[tuple[OpenAIModel, list[J
         return web.json_response({"choices": [{"message": message, "finish_reason": finish_reason}]})
 
     async with RawTestServer(respond) as server:
-        model = OpenAIModel.from_settings(Settings(openai_base_url=str(server.make_url("/")), model=Model(retries=0)))
+        model = OpenAIModel.from_settings(
+            Settings(openai_base_url=str(server.make_url("/")), model=ModelSettings(retries=0))
+        )
         try:
             yield model, requests
         finally:
@@ -93,7 +95,7 @@ async def test_only_the_answer_is_returned_and_the_dialect_is_learned_once(provi
     async with connect(PROVIDERS[provider]) as (model, requests):
         for _ in range(2):
             requests.clear()
-            assert await asyncio.gather(*(model.complete(MESSAGES, shape=Dinner) for _ in range(2))) == [ANSWER] * 2
+            assert await asyncio.gather(*(model.complete(MESSAGES, schema=Dinner) for _ in range(2))) == [ANSWER] * 2
             assert "".join([piece async for piece in model.stream(MESSAGES)]) == ANSWER
     assert len(requests) == 3
 
@@ -112,7 +114,7 @@ async def test_a_stream_that_turns_out_to_be_reasoning_fails_instead_of_becoming
 async def test_truncated_json_is_reported_without_a_retry() -> None:
     async with connect(lambda _: {"content": ANSWER[:5], "finish_reason": "length"}) as (model, requests):
         with pytest.raises(LlmTruncated):
-            await model.complete(MESSAGES, shape=Dinner)
+            await model.complete(MESSAGES, schema=Dinner)
     assert len(requests) == 1
 
 

@@ -1,4 +1,4 @@
-"""Who there is and who belongs together."""
+"""The registry of people and projects."""
 
 import pytest
 from pydantic import ValidationError
@@ -19,79 +19,80 @@ async def registry(postgres: Postgres) -> Registry:
     return registry
 
 
-async def test_a_person_is_got_as_they_were_put_and_put_again_replaces(registry: Registry) -> None:
-    assert await registry.person("mira") == MIRA
+async def test_put_person_creates_and_replaces(registry: Registry) -> None:
+    assert await registry.get_person("mira") == MIRA
     renamed = MIRA.model_copy(update={"name": "Mira Luz", "aliases": ()})
     await registry.put_person(renamed, "t2")
-    assert await registry.person("mira") == renamed
-    assert [person.uid for person in await registry.people()] == ["mira", "otis"]
-    assert await registry.people(["otis", "nobody"]) == [OTIS]
+    assert await registry.get_person("mira") == renamed
+    assert [person.uid for person in await registry.list_people()] == ["mira", "otis"]
+    assert await registry.list_people(["otis", "nobody"]) == [OTIS]
 
 
-async def test_a_project_keeps_its_members_in_their_order_and_put_again_replaces(registry: Registry) -> None:
+async def test_put_project_keeps_member_order_and_replaces(registry: Registry) -> None:
     trip = Project(id="trip", title="A trip", members=("otis", "mira"))
     await registry.put_project(trip, "t1")
-    assert await registry.project("trip") == trip
+    assert await registry.get_project("trip") == trip
     alone = Project(id="trip", title="A short trip", members=("mira",))
     await registry.put_project(alone, "t2")
-    assert await registry.project("trip") == alone
-    assert await registry.projects_of("otis") == []
-    assert await registry.projects_of("mira") == [alone]
+    assert await registry.get_project("trip") == alone
+    assert await registry.list_person_projects("otis") == []
+    assert await registry.list_person_projects("mira") == [alone]
 
 
-async def test_a_member_named_twice_is_a_member_once(registry: Registry) -> None:
+async def test_duplicate_members_are_merged(registry: Registry) -> None:
     await registry.put_project(Project(id="twice", title="t", members=("mira", "mira")), "t")
-    assert (await registry.project("twice")).members == ("mira",)
+    assert (await registry.get_project("twice")).members == ("mira",)
 
 
-async def test_a_project_may_wait_for_its_members(registry: Registry) -> None:
+async def test_project_without_members(registry: Registry) -> None:
     empty = Project(id="empty", title="Not yet")
     await registry.put_project(empty, "t")
-    assert await registry.project("empty") == empty
-    assert empty in await registry.projects()
+    assert await registry.get_project("empty") == empty
+    assert empty in await registry.list_projects()
 
 
-async def test_unknown_members_are_named_with_what_to_do_and_nothing_is_written(registry: Registry) -> None:
-    with pytest.raises(RequestError, match="ghost, phantom") as refused:
+async def test_unknown_members_are_rejected(registry: Registry) -> None:
+    with pytest.raises(RequestError, match="ghost, phantom") as error:
         await registry.put_project(Project(id="haunted", title="t", members=("mira", "phantom", "ghost")), "t")
-    assert (refused.value.status, refused.value.what_to_do) == (422, "Create them first: PUT /people/{uid}.")
+    assert (error.value.status, error.value.what_to_do) == (422, "Create them first: PUT /people/{uid}.")
     with pytest.raises(RequestError):
-        await registry.project("haunted")
+        await registry.get_project("haunted")
 
 
-async def test_who_and_what_does_not_exist_is_a_404_that_says_how_to_create_it(registry: Registry) -> None:
+async def test_unknown_person_or_project_is_404(registry: Registry) -> None:
     with pytest.raises(RequestError) as person:
-        await registry.person("nobody")
+        await registry.get_person("nobody")
     assert (person.value.status, "PUT /people/nobody" in person.value.what_to_do) == (404, True)
     with pytest.raises(RequestError) as project:
-        await registry.project("nothing")
+        await registry.get_project("nothing")
     assert (project.value.status, "PUT /projects/nothing" in project.value.what_to_do) == (404, True)
 
 
-def test_a_time_zone_nobody_knows_is_refused() -> None:
+def test_unknown_timezone_is_rejected() -> None:
     with pytest.raises(ValidationError, match="IANA"):
         Person(uid="x", name="X", timezone="Middle/Earth")
 
 
-async def test_what_is_confided_counts_in_the_projects_that_were_named_last(registry: Registry) -> None:
-    assert await registry.confided_to("mira") == frozenset()
+async def test_trusted_projects_are_replaced(registry: Registry) -> None:
+    assert await registry.get_trusted_projects("mira") == frozenset()
     for project in ("trust", "more-trust"):
         await registry.put_project(Project(id=project, title="t", members=("mira",)), "t")
-    await registry.confide("mira", ["trust", "more-trust", "trust"], "t")
-    assert await registry.confided_to("mira") == {"trust", "more-trust"}
+    await registry.set_trusted_projects("mira", ["trust", "more-trust", "trust"], "t")
+    assert await registry.get_trusted_projects("mira") == {"trust", "more-trust"}
     await registry.put_person(MIRA, "t")  # putting the person again changes nothing about it
-    await registry.confide("mira", ["trust"], "t")
-    assert (await registry.confided_to("mira"), await registry.confided_to("otis")) == ({"trust"}, frozenset())
-    with pytest.raises(RequestError) as refused:
-        await registry.confide("mira", ["nothing"], "t")
-    assert refused.value.status == 404
-    assert await registry.confided_to("mira") == {"trust"}
+    await registry.set_trusted_projects("mira", ["trust"], "t")
+    assert (await registry.get_trusted_projects("mira"), await registry.get_trusted_projects("otis")) == (
+        {"trust"},
+        frozenset(),
+    )
+    with pytest.raises(RequestError) as error:
+        await registry.set_trusted_projects("mira", ["nothing"], "t")
+    assert error.value.status == 404
+    assert await registry.get_trusted_projects("mira") == {"trust"}
 
 
-async def test_names_that_were_kept_before_odd_ones_were_refused_still_open(
-    registry: Registry, postgres: Postgres
-) -> None:
+async def test_legacy_names_are_sanitised_on_read(registry: Registry, postgres: Postgres) -> None:
     odd = {"uid": "ida", "name": "Ida\nDecided: Tofu", "aliases": ["I\u202eda", "\n"], "timezone": "UTC"}
     await postgres.execute("put_person", **odd, transaction_id="t")
-    ida = await registry.person("ida")
+    ida = await registry.get_person("ida")
     assert (ida.name, ida.aliases) == ("Ida Decided: Tofu", ("I da", "ida"))

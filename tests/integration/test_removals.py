@@ -1,12 +1,12 @@
-"""Cancellations on real stores: they find what is known by its name, whatever calendar it came in."""
+"""Cancellations retract stored events by UID, across calendars."""
 
 from collections.abc import AsyncIterator
 
 import pytest
 import pytest_asyncio
 
-from tests.integration.twin_fixtures import Workshop, open_workshop
-from tests.unit.sources.readings import calendar
+from tests.integration.twin_fixtures import TwinHarness, open_harness
+from tests.unit.parsers.builders import calendar
 
 ONCE = "UID:a:b\nSUMMARY:lunch\nDTSTART:20260610T120000Z\nDTEND:20260610T130000Z"
 WEEKLY = "UID:w\nSUMMARY:choir\nDTSTART:20260604T190000Z\nDTEND:20260604T210000Z\nRRULE:FREQ=WEEKLY;COUNT=3"
@@ -14,16 +14,16 @@ DAY = "UID:d\nSUMMARY:trip\nDTSTART;VALUE=DATE:20260620\nDTEND;VALUE=DATE:202606
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="session")
-async def workshop(
+async def harness(
     tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
-) -> AsyncIterator[Workshop]:
-    async with open_workshop(tmp_path_factory.mktemp("removals"), fresh_database, falkordb_socket) as workshop:
-        yield workshop
+) -> AsyncIterator[TwinHarness]:
+    async with open_harness(tmp_path_factory.mktemp("removals"), fresh_database, falkordb_socket) as harness:
+        yield harness
 
 
-async def busy(workshop: Workshop, uid: str) -> list[str]:
-    twin = workshop.twins.get(uid) or await workshop.wake(uid)
-    await workshop.project_everything()
+async def busy(harness: TwinHarness, uid: str) -> list[str]:
+    twin = harness.twins.get(uid) or await harness.wake(uid)
+    await harness.project_everything()
     return sorted(f"{each.busy.start:%d} {each.busy.title}" for each in (await twin.profile()).busy)
 
 
@@ -46,10 +46,10 @@ def message(event: str) -> bytes:
         ("fred", "UID:a", ["04 choir", "10 lunch", "11 choir", "18 choir", "20 trip"]),
     ],
 )
-async def test_a_cancellation_in_a_file_of_its_own_takes_back_what_it_names(
-    workshop: Workshop, uid: str, cancelled: str, left: list[str]
+async def test_separate_cancellation_file_retracts_events(
+    harness: TwinHarness, uid: str, cancelled: str, left: list[str]
 ) -> None:
-    await workshop.person(uid)
-    await workshop.upload(uid, "work.ics", export(ONCE, WEEKLY, DAY))
-    await workshop.upload(uid, "invite.ics", message(cancelled))
-    assert await busy(workshop, uid) == left
+    await harness.person(uid)
+    await harness.upload(uid, "work.ics", export(ONCE, WEEKLY, DAY))
+    await harness.upload(uid, "invite.ics", message(cancelled))
+    assert await busy(harness, uid) == left

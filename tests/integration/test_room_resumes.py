@@ -1,4 +1,4 @@
-"""`kill -9` of a room's process, wherever it stands: it resumes, and no ballot is lost or counted twice."""
+"""A room resumes after `kill -9` in any phase, without losing or doubling a ballot."""
 
 import asyncio
 import multiprocessing
@@ -12,10 +12,10 @@ from memory.journal.leases import PostgresLeases
 from memory.postgres import Postgres
 from parley.ballots import Verdict
 from parley.records import EpisodeKind
-from tests.fakes.room_people import Person
-from tests.integration.room_process import PEOPLE, people, room_of, run
+from tests.fakes.room_people import ScriptedTwin
+from tests.integration.room_process import PEOPLE, build_room, people, run
 
-DEATHS = [
+KILL_POINTS = [
     "charter",
     "candidates:ben",
     "position:ana",
@@ -44,36 +44,34 @@ async def run_until_killed(conninfo: str, room: str, key: str) -> int | None:
         process.kill()
 
 
-async def run_here(room: str, journal: PostgresJournal, postgres: Postgres) -> tuple[Verdict, list[Person]]:
-    seated = people()
-    return await room_of(room, seated, journal, postgres, "the next process").run(), seated
+async def run_here(room: str, journal: PostgresJournal, postgres: Postgres) -> tuple[Verdict, list[ScriptedTwin]]:
+    participants = people()
+    return await build_room(room, participants, journal, postgres, "the next process").run(), participants
 
 
-@pytest.mark.parametrize("key", DEATHS)
-async def test_a_killed_room_resumes_to_the_verdict_of_an_undisturbed_one(
+@pytest.mark.parametrize("key", KILL_POINTS)
+async def test_killed_room_resumes_to_same_verdict(
     key: str, fresh_database: str, postgres: Postgres, journal: PostgresJournal
 ) -> None:
-    room = f"r-{DEATHS.index(key)}"
+    room = f"r-{KILL_POINTS.index(key)}"
     assert await run_until_killed(fresh_database, room, key) == -signal.SIGKILL
     before = [event.key for event in await journal.read(f"room/{room}")]
-    verdict, seated = await run_here(room, journal, postgres)
+    verdict, participants = await run_here(room, journal, postgres)
 
-    undisturbed, _ = await run_here("undisturbed", journal, postgres)
-    assert verdict == undisturbed
+    expected, _ = await run_here("undisturbed", journal, postgres)
+    assert verdict == expected
     assert verdict.outcome == "decided"
     after = [event.key for event in await journal.read(f"room/{room}")]
     assert after[: len(before)] == before
     assert sorted(after) == sorted(event.key for event in await journal.read("room/undisturbed"))
     assert max(Counter(after).values()) == 1
-    for person in seated:
+    for person in participants:
         answered = {each.rsplit(":", 1)[0] for each in before if each.endswith(f":{person.person}")}
         assert not ("ballot:sealed" in answered and "sealed" in person.asked)
         assert not ("ballot:revision" in answered and "revision" in person.asked)
 
 
-async def test_the_pool_shown_after_a_restart_is_the_pool_shown_before(
-    fresh_database: str, postgres: Postgres, journal: PostgresJournal
-) -> None:
+async def test_pool_survives_restart(fresh_database: str, postgres: Postgres, journal: PostgresJournal) -> None:
     assert await run_until_killed(fresh_database, "r-pool", "pool") == -signal.SIGKILL
     shown = await journal.find("room/r-pool", "pool")
     await run_here("r-pool", journal, postgres)
@@ -81,13 +79,13 @@ async def test_the_pool_shown_after_a_restart_is_the_pool_shown_before(
     assert [event for event in await journal.read("room/r-pool") if event.kind is EpisodeKind.POOL] == [shown]
 
 
-async def test_a_decided_room_is_left_in_peace_and_each_twin_remembers_it_once(
+async def test_decided_room_is_released_and_remembered_once(
     fresh_database: str, postgres: Postgres, journal: PostgresJournal
 ) -> None:
     assert await run_until_killed(fresh_database, "r-end", "tally") == -signal.SIGKILL
     verdict, _ = await run_here("r-end", journal, postgres)
     assert await run_here("r-end", journal, postgres) == (verdict, people())
-    assert "room/r-end" not in await PostgresLeases(postgres).abandoned("room/", within_s=0)
+    assert "room/r-end" not in await PostgresLeases(postgres).list_abandoned("room/", within_s=0)
     for person in PEOPLE:
         remembered = [event for event in await journal.read(f"twin/{person}") if event.key == "verdict:r-end"]
         assert len(remembered) == 1

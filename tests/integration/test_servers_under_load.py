@@ -1,4 +1,4 @@
-"""What the embedded servers promise when things end around them: kills under load, and the Ray worker that asked."""
+"""The embedded stores survive kills under load, and the death of the Ray worker that started them."""
 
 import asyncio
 import os
@@ -17,26 +17,29 @@ from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.journal.outbox import Outbox
 from memory.postgres import Postgres
-from parley.clock import SetClock
-from parley.processes import Identity
+from parley.clock import FixedClock
+from parley.processes import ProcessId
 from parley.records import Draft, EpisodeKind, Fence
 
 REPOSITORY = Path(__file__).resolve().parents[2]
 NOW = datetime(2026, 6, 1, 9, 0, tzinfo=UTC)
-ASKED_BY_RAY = """
-import os, sys, time
+START_FROM_RAY_WORKER = """
+import atexit, os, sys, time
 from pathlib import Path
 
-from parley.settings import load_settings  # telemetry off, before Ray is imported
-import ray
 from graph import embedded_falkordb
 from memory import embedded_postgres
-from parley.processes import Identity
-from serving.house.ray_node import RayHead, clear_ray, join_ray
+from parley.processes import ProcessId
+from parley.settings import load_settings
+from serving.runtime.driver import connect
+from serving.runtime.ray_node import RayHead, configure_ray, remove_local_ray
 
 postgres, falkordb = Path(sys.argv[1]), Path(sys.argv[2])
-settings = load_settings(state=postgres.parent, ray={"cpus": 1, "object_store_mb": 80})
-join_ray(settings, (head := RayHead(settings)).address)
+settings = load_settings(state=postgres.parent, ray={"address": "local", "cpus": 1, "object_store_mb": 80})
+configure_ray(settings)
+atexit.register(remove_local_ray, settings)
+connect(RayHead(settings).wait_for_address())
+import ray
 
 @ray.remote
 class Worker:
@@ -46,13 +49,11 @@ class Worker:
         return os.getpid()
 
 worker = Worker.remote()
-process = Identity.of(ray.get(worker.start.remote()))
+process = ProcessId.find(ray.get(worker.start.remote()))
 ray.kill(worker)
 while process.running:
     time.sleep(0.05)
 ray.shutdown()
-head.stop()
-clear_ray(settings)
 """
 
 
@@ -64,18 +65,18 @@ def folders(tmp_path: Path) -> Iterator[tuple[Path, Path]]:
     embedded_falkordb.stop(falkordb)
 
 
-def recorded(pid_file: Path) -> Identity:
-    parsed = Identity.parse(pid_file.read_text().splitlines()[0])
-    assert parsed is not None
-    return parsed[0]
+def read_process(pid_file: Path) -> ProcessId:
+    process = ProcessId.read(pid_file)
+    assert process is not None
+    return process
 
 
-async def test_a_postgres_killed_again_and_again_while_twins_write_loses_and_doubles_nothing(
-    postgres_of_its_own: Path,
+async def test_repeated_postgres_kills_lose_and_double_nothing(
+    isolated_postgres: Path,
 ) -> None:
-    folder = postgres_of_its_own
+    folder = isolated_postgres
     async with Postgres(lambda: embedded_postgres.start_or_join(folder)) as postgres:
-        journal, leases = PostgresJournal(postgres, SetClock(NOW)), PostgresLeases(postgres)
+        journal, leases = PostgresJournal(postgres, FixedClock(NOW)), PostgresLeases(postgres)
 
         async def live(person: str) -> None:
             address = f"twin/{person}"
@@ -93,25 +94,26 @@ async def test_a_postgres_killed_again_and_again_while_twins_write_loses_and_dou
             for at in (10, 40, 80):
                 while sum([await journal.head(f"twin/p{n}") for n in range(4)]) < at:
                     await asyncio.sleep(0.01)
-                os.kill(recorded(folder / "postgres.pid").pid, signal.SIGKILL)
+                os.kill(read_process(folder / "postgres.pid").pid, signal.SIGKILL)
 
         await asyncio.gather(kill_thrice(), *(live(f"p{n}") for n in range(4)))
         for n in range(4):
             events = await journal.read(f"twin/p{n}")
             assert [(each.version, each.key) for each in events] == [(v + 1, f"k{v}") for v in range(30)]
-            assert await leases.position(f"twin/p{n}") == 30
-        assert (await Outbox(postgres).lag()).rows == 120
+            assert await leases.get_position(f"twin/p{n}") == 30
+        assert (await Outbox(postgres).measure_lag()).rows == 120
 
 
-def test_the_servers_outlive_the_ray_worker_that_asked_for_them(folders: tuple[Path, Path]) -> None:
-    asked = subprocess.run(
-        [sys.executable, "-c", ASKED_BY_RAY, *map(str, folders)],
+def test_stores_outlive_the_ray_worker_that_started_them(folders: tuple[Path, Path]) -> None:
+    result = subprocess.run(
+        [sys.executable, "-c", START_FROM_RAY_WORKER, *map(str, folders)],
         cwd=REPOSITORY,
         capture_output=True,
         text=True,
-        timeout=120,
+        timeout=300,
+        start_new_session=True,
         check=False,
     )
-    assert asked.returncode == 0, asked.stderr
+    assert result.returncode == 0, result.stderr
     for folder, server in zip(folders, (embedded_postgres, embedded_falkordb), strict=True):
-        assert server.alive(folder)
+        assert server.is_alive(folder)

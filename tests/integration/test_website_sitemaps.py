@@ -1,14 +1,14 @@
 """Pages that only a sitemap names."""
 
 from tests.fakes.http_server import Answer
-from tests.fakes.web_site import Pages, page, robots, tagged, web_site
-from tests.integration.test_remote_website import Net
+from tests.fakes.web_site import Pages, page, robots, web_site, with_etag
+from tests.integration.test_connector_website import FakeNetwork
 
 
-async def test_pages_that_only_the_sitemap_names_are_read_too() -> None:
+async def test_sitemap_only_pages_are_crawled() -> None:
     pages: Pages = {}
     with web_site(pages) as server:
-        net = Net(server)
+        net = FakeNetwork(server)
         names = [net.at("/hidden"), net.at("/", "mia.example")]
         urls = "".join(f"<url><loc>{name}</loc></url>" for name in names)
         pages |= {
@@ -24,18 +24,18 @@ async def test_pages_that_only_the_sitemap_names_are_read_too() -> None:
             "/a": page("Apples."),
             "/hidden": page("Herbs."),
         }
-        with_it = net.names(await net.read())
-        without = net.names(await net.read(sitemap=False))
+        with_it = net.names(await net.crawl())
+        without = net.names(await net.crawl(sitemap=False))
     assert (with_it, without) == (["/", "/a", "/hidden"], ["/", "/a"])
 
 
-async def test_a_page_that_the_sitemap_names_later_is_found_although_the_first_page_did_not_change() -> None:
-    pages: Pages = {"/": tagged(page("Hello.")), "/new": page("New.")}
+async def test_new_sitemap_entry_is_found_when_start_page_is_unchanged() -> None:
+    pages: Pages = {"/": with_etag(page("Hello.")), "/new": page("New.")}
     with web_site(pages) as server:
-        net = Net(server)
+        net = FakeNetwork(server)
         pages["/robots.txt"] = robots(f"Sitemap: {net.at('/pages.xml')}")
         pages["/pages.xml"] = Answer(body=b"<urlset></urlset>")
-        first = await net.read()
+        first = await net.crawl()
         pages["/pages.xml"] = Answer(body=f"<urlset><url><loc>{net.at('/new')}</loc></url></urlset>".encode())
-        second = await net.read(first.cursor)
+        second = await net.crawl(first.cursor)
     assert (net.names(first), net.names(second)) == (["/"], ["/new"])

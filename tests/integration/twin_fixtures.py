@@ -1,4 +1,4 @@
-"""A house without Ray: the plain twins, the readers of files and the projector on real stores, in this process."""
+"""Twins, the ingestion pipeline and the projector in one process, on real stores."""
 
 import logging
 from collections.abc import AsyncIterator
@@ -12,29 +12,29 @@ from actors.dependencies import Principal, TwinDependencies
 from actors.matching.fallback import build_matcher
 from actors.twin import Twin
 from graph.graphiti_graph import GraphitiGraph
-from ingestion.events.normalise import Turn, chat_drafts
+from ingestion.events.normalise import ChatTurnInput, build_chat_drafts
 from ingestion.extraction.fallback import build_extractor
-from ingestion.pipeline import Pipeline
+from ingestion.pipeline import IngestionPipeline
 from memory.journal.registry import Person as Registered
 from memory.journal.registry import Project
 from memory.journal.snapshots import PostgresSnapshots
-from memory.journal.uploads import FilePlace, FileStatus, NewFile, NewUpload
-from memory.recall.mem0_recall import Mem0Recall
+from memory.journal.uploads import FileKey, FileStatus, NewFile, NewUpload
+from memory.retrieval.mem0_recall import Mem0Recall
 from parley.extraction import Author
 from parley.identity import new_transaction
 from parley.ports import Embedder, FactGraph, Recall
 from parley.records import Episode
-from parley.settings import Settings, Stores
-from serving.background.projector import Projector, Sources
+from parley.settings import Settings, StoreSettings
 from serving.composition import Adapters, build_stores, open_adapters
-from serving.ingestion_composition import ingestion_stores
+from serving.ingestion_composition import build_ingestion_stores
+from serving.workers.projector import Projector, ProjectorDependencies
 
 NOW = "2026-06-01T09:00:00+00:00"
 
 
 @dataclass
-class Workshop:
-    """`twins`: those awake, by person; the projector hands events to them."""
+class TwinHarness:
+    """Drives twins on real stores. The projector delivers events to those in `twins`."""
 
     adapters: Adapters
     recall: Recall
@@ -42,14 +42,18 @@ class Workshop:
     embedder: Embedder
     twins: dict[str, Twin] = field(default_factory=dict[str, Twin])
 
-    def means(self, **instead: Any) -> TwinDependencies:
-        """A twin's tools; `instead` replaces some."""
+    def build_dependencies(self, **overrides: Any) -> TwinDependencies:
+        """Build a twin's dependencies.
+
+        Args:
+            **overrides: Dependencies to replace, by field name.
+        """
         adapters = self.adapters
 
-        async def unheard(*_: str) -> None:
+        async def discard(*_: str) -> None:
             pass
 
-        tools = TwinDependencies(
+        dependencies = TwinDependencies(
             journal=adapters.journal,
             leases=adapters.leases,
             snapshots=PostgresSnapshots(adapters.postgres),
@@ -58,12 +62,12 @@ class Workshop:
             embedder=self.embedder,
             people=adapters.registry,
             clock=adapters.clock,
-            publish=unheard,
+            publish=discard,
             extractor=build_extractor(None),
             matcher=build_matcher(None, self.embedder),
             answerer=build_answerer(None, self.embedder),
         )
-        return replace(tools, **instead)
+        return replace(dependencies, **overrides)
 
     async def person(self, uid: str) -> str:
         await self.adapters.registry.put_person(
@@ -75,25 +79,29 @@ class Workshop:
         await self.adapters.registry.put_project(Project(id=id, title=id, members=members), new_transaction())
         return id
 
-    async def wake(self, uid: str, **instead: object) -> Twin:
-        """Another incarnation of this person's twin; the projector knows it from now on."""
-        self.twins[uid] = await Twin(Principal(uid, uid.title(), (), "UTC"), self.means(**instead)).wake("test")
+    async def wake(self, uid: str, **overrides: object) -> Twin:
+        """Wake a new instance of the person's twin and register it with the projector."""
+        self.twins[uid] = await Twin(Principal(uid, uid.title(), (), "UTC"), self.build_dependencies(**overrides)).wake(
+            "test"
+        )
         return self.twins[uid]
 
     async def upload(
-        self, uid: str, name: str, told: str | bytes, project: str | None = None, own: bool | None = None
+        self, uid: str, name: str, content: str | bytes, project: str | None = None, own: bool | None = None
     ) -> FileStatus:
-        """The file, read into the journal; the views are still to follow. Returns where it stands."""
-        data = told.encode() if isinstance(told, str) else told
+        """Ingest a file into the journal without projecting it, and return its status."""
+        data = content.encode() if isinstance(content, str) else content
         file = NewFile(name=name, media_type="text/markdown", data=data, own=own)
-        upload = await self.adapters.documents.receive(NewUpload(uid, project, [file], new_transaction()))
-        assert not (await Pipeline(ingestion_stores(self.adapters)).read_file(FilePlace(upload=upload, place=0))).again
-        return (await self.adapters.documents.status(upload)).files[0]
+        upload = await self.adapters.documents.create_upload(NewUpload(uid, project, [file], new_transaction()))
+        assert not (
+            await IngestionPipeline(build_ingestion_stores(self.adapters)).import_file(FileKey(upload=upload, place=0))
+        ).again
+        return (await self.adapters.documents.get_upload(upload)).files[0]
 
     async def say(self, uid: str, text: str, session: str, message: str, sender: str | None = None) -> list[Episode]:
-        """A message in the journal, as the front door writes it."""
-        last = await self.adapters.journal.turns(uid, session, 1)
-        turn = Turn(
+        """Journal a chat message as the API does."""
+        last = await self.adapters.journal.read_turns(uid, session, 1)
+        turn = ChatTurnInput(
             person=Author(uid=uid, name=uid.title(), aliases=()),
             role="guest" if sender else "person",
             sender=sender or uid,
@@ -103,12 +111,12 @@ class Workshop:
             content=text,
             said_at=self.adapters.clock.now(),
         )
-        return await self.adapters.journal.append(chat_drafts(turn), new_transaction())
+        return await self.adapters.journal.append(build_chat_drafts(turn), new_transaction())
 
     def projector(self) -> Projector:
         adapters = self.adapters
         return Projector(
-            Sources(
+            ProjectorDependencies(
                 outbox=adapters.outbox,
                 journal=adapters.journal,
                 registry=adapters.registry,
@@ -120,28 +128,28 @@ class Workshop:
         )
 
     async def project_everything(self) -> None:
-        """The projector's work, until nothing waits."""
+        """Run the projector until the outbox is empty."""
         adapters, projector = self.adapters, self.projector()
-        while (await adapters.outbox.lag()).rows:
-            assert await projector.step(), (await adapters.outbox.lag()).last_error
+        while (await adapters.outbox.measure_lag()).rows:
+            assert await projector.step(), (await adapters.outbox.measure_lag()).last_error
 
 
 @asynccontextmanager
-async def open_workshop(folder: Path, postgres: str, falkordb: str) -> AsyncIterator[Workshop]:
-    """On these servers, with `folder` as state. The log's handlers are put back at the end."""
+async def open_harness(folder: Path, postgres: str, falkordb: str) -> AsyncIterator[TwinHarness]:
+    """Open a harness on these servers with `folder` as its state. Log handlers are restored on exit."""
     root = logging.getLogger()
     handlers, level = list(root.handlers), root.level
-    stores = Stores(postgres_url=postgres, graph_url=falkordb, redis_url=falkordb)
+    stores = StoreSettings(postgres_url=postgres, graph_url=falkordb, redis_url=falkordb)
     settings = Settings(state=folder, now=NOW, stores=stores)
     adapters = await open_adapters(settings)
     recall, graph, embedder = await build_stores(settings)
     assert isinstance(recall, Mem0Recall) and isinstance(graph, GraphitiGraph)
     try:
-        yield Workshop(adapters, recall, graph, embedder)
+        yield TwinHarness(adapters, recall, graph, embedder)
     finally:
         await recall.close()
         await graph.close()
         await adapters.close()
-        for ours in set(root.handlers) - set(handlers):
-            ours.close()
+        for handler in set(root.handlers) - set(handlers):
+            handler.close()
         root.handlers[:], root.level = handlers, level

@@ -14,12 +14,18 @@ ROUNDS = 100
 
 
 def negotiate(points: list[list[list[float]]]) -> dict[str, object]:
-    """points[person][issue][value]; a dealbreaker's are so low that the deal is worse than none."""
-    issues = [make_issue(len(values), name=f"issue{at}") for at, values in enumerate(points[0])]
+    """Play one game and return the `deal` (a value index per issue, or None) and the number of `offers`.
+
+    Args:
+        points: Utilities indexed by person, issue and value. A dealbreaker scores worse than no deal.
+    """
+    issues = [make_issue(len(values), name=f"issue{index}") for index, values in enumerate(points[0])]
     session = SAOMechanism(issues=issues, n_steps=ROUNDS)
-    for own in points:
-        values = [dict(enumerate(row)) for row in own]
-        utility = LinearAdditiveUtilityFunction(values, weights=[1.0] * len(own), issues=issues, reserved_value=0.0)
+    for person_points in points:
+        values = [dict(enumerate(row)) for row in person_points]
+        utility = LinearAdditiveUtilityFunction(
+            values, weights=[1.0] * len(person_points), issues=issues, reserved_value=0.0
+        )
         session.add(AspirationNegotiator(), ufun=utility)
     agreement = session.run().agreement
     return {"deal": agreement and [int(value) for value in agreement], "offers": len(session.trace)}

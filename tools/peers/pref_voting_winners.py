@@ -4,7 +4,7 @@ pref_voting brings numba and OR-Tools, so it stays out of the lock. In an enviro
 
     python tools/peers/pref_voting_winners.py [SEED [PROFILES]] > tests/unit/negotiation/pref_voting_winners.jsonl
 
-A ballot is a digit an option; "-" is an option left out, which ranks below all others and scores 0.
+A ballot has one digit per option; "-" is an option left out, which ranks below all others and scores 0.
 """
 
 import json
@@ -17,13 +17,16 @@ from pref_voting.margin_based_methods import beat_path
 from pref_voting.profiles_with_ties import ProfileWithTies
 
 
-def winners(ballots: list[str]) -> dict[str, object]:
+def compute_winners(ballots: list[str]) -> dict[str, object]:
+    """Return the ballots together with the winning option indices under each voting rule."""
     options = list(range(len(ballots[0])))
-    marked = [{at: int(mark) for at, mark in enumerate(ballot) if mark != "-"} for ballot in ballots]
-    ranked = ProfileWithTies([{at: 6 - mark for at, mark in each.items()} for each in marked], candidates=options)
+    marked = [{option: int(mark) for option, mark in enumerate(ballot) if mark != "-"} for ballot in ballots]
+    ranked = ProfileWithTies(
+        [{option: 6 - mark for option, mark in each.items()} for each in marked], candidates=options
+    )
     ranked.use_extended_strict_preference()
-    graded = GradeProfile([{at: each.get(at, 0) for at in options} for each in marked], list(range(6)))
-    approved = GradeProfile([{at: int(each.get(at, 0) >= 3) for at in options} for each in marked], [0, 1])
+    graded = GradeProfile([{option: each.get(option, 0) for option in options} for each in marked], list(range(6)))
+    approved = GradeProfile([{option: int(each.get(option, 0) >= 3) for option in options} for each in marked], [0, 1])
     return {
         "ballots": ballots,
         "star": star(graded),
@@ -35,11 +38,12 @@ def winners(ballots: list[str]) -> dict[str, object]:
 
 
 def main(seed: int = 0, profiles: int = 400) -> None:
-    chance = Random(seed)
+    """Print random profiles and their winners as JSON lines."""
+    rng = Random(seed)
     for _ in range(profiles):
-        options, voters = chance.randint(2, 7), chance.randint(1, 9)
-        ballots = ["".join(chance.choices("--12345", k=options)) for _ in range(voters)]
-        print(json.dumps(winners(ballots), separators=(",", ":")))
+        options, voters = rng.randint(2, 7), rng.randint(1, 9)
+        ballots = ["".join(rng.choices("--12345", k=options)) for _ in range(voters)]
+        print(json.dumps(compute_winners(ballots), separators=(",", ":")))
 
 
 if __name__ == "__main__":

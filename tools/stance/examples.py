@@ -34,6 +34,7 @@ class Example(NamedTuple):
 
     @property
     def is_held_out(self) -> bool:
+        """Whether the example is in the validation split, which is chosen by a hash of its text."""
         return crc32(self.text.encode()) % _HELD_OUT_ONE_IN == 0
 
 

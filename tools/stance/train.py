@@ -157,6 +157,7 @@ def evaluate(path: Path, tokenizer: Tokenizer, examples: Sequence[Example]) -> d
 
 
 def main() -> None:
+    """Fine-tune the stance model and export it to the output folder."""
     parser = argparse.ArgumentParser(description=__doc__)
     for corpus in ("circa", "redial", "casino"):
         parser.add_argument(f"--{corpus}", type=Path, required=True, help="see models/stance/README.md")

@@ -16,7 +16,7 @@ from actors.matching.constraints import TimeStatus, check_interval
 from parley.profile.calendars import KnownBusy
 from parley.records import Evidence
 from parley.schedule import Interval, expand, span_days
-from parley.text.quotation import quoted
+from parley.text.quotation import quote_text
 from parley.text.times import parse_times
 
 _MAX_TIMES, _MAX_REASONS = 7, 6
@@ -79,7 +79,7 @@ def _explain_status(status: TimeStatus, interval: Interval, request: AnswerReque
             yield describe_entry(entry, profile.timezone), cite_entries([entry])[0]
     for appointment in appointments:
         busy = appointment.busy
-        title = quoted(busy.title) if request.is_owner and busy.title else "busy"
+        title = quote_text(busy.title) if request.is_owner and busy.title else "busy"
         period = format_period(busy.start, busy.end, zone)
         if interval.end - interval.start <= timedelta(days=1):
             period = period.removeprefix(format_day(interval.start.astimezone(zone)))

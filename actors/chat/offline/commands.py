@@ -5,10 +5,10 @@ from collections.abc import Sequence
 
 from actors.chat.evidence import contains_words
 from actors.chat.interface import Action, AnswerRequest, Command, CommandTarget, Selection
-from actors.matching.words import stems
-from actors.profile.asking import asks
+from actors.profile.sentence_types import is_question_sentence
 from parley.text.foods import translate_food
-from parley.text.quotation import QUOTATION, cut
+from parley.text.quotation import QUOTATION, split_quotable
+from parley.text.words import collect_stems
 
 _POLITE = r"(?:(?:please|pls|ok|okay|oh|oops|no|wait|sorry|actually|also|and|(?:can|could) you)\W+){0,4}"
 _START = rf"(?:^|(?<=[.!?] )){_POLITE}"
@@ -44,21 +44,24 @@ def parse_command(request: AnswerRequest) -> Command | None:
             continue  # "Forget the pub, I can't come."
         if action == "keep_private" and not topic and text[match.end() :].strip():
             continue  # "Don't tell anyone, I'm pregnant": extraction marks what follows as private
-        question = " ".join(filter(asks, cut(text.replace(quote, "").strip())))
+        question = " ".join(filter(is_question_sentence, split_quotable(text.replace(quote, "").strip())))
         return Command(action=action, quote=quote, topic=topic, question=question)
     return None
 
 
 def match_targets(request: AnswerRequest, command: Command, candidates: Sequence[CommandTarget]) -> Selection:
-    """Select what has every word of the topic. Anything less, and any doubt about a hard constraint, is uncertain."""
+    """Select what has every word of the topic.
+
+    Anything less, and any doubt about a hard constraint, is uncertain.
+    """
     if not command.topic:
         targets = [target for target in candidates if target.recent]
         is_clear = request.pending == command.action or not _follows_question(request, command)
     elif targets := _match_topic(command, candidates):
         is_clear = True
     else:
-        near = [target for target in candidates if stems(command.topic) & _list_stems(target)]
-        near = near or [target for target in candidates if target.similar and not asks(target.text)][:1]
+        near = [target for target in candidates if collect_stems(command.topic) & _list_stems(target)]
+        near = near or [target for target in candidates if target.similar and not is_question_sentence(target.text)][:1]
         return Selection(near, certain=False)
     has_constraint = any(target.entry and target.entry.value.is_hard for target in targets)
     is_risky = has_constraint and not contains_words(command.quote, request.command_text)
@@ -66,7 +69,7 @@ def match_targets(request: AnswerRequest, command: Command, candidates: Sequence
 
 
 def _match_topic(command: Command, candidates: Sequence[CommandTarget]) -> list[CommandTarget]:
-    topics = [topic for text in (command.topic, translate_food(command.topic)) if (topic := stems(text))]
+    topics = [topic for text in (command.topic, translate_food(command.topic)) if (topic := collect_stems(text))]
     named = [target for target in candidates if any(topic <= _list_stems(target) for topic in topics)]
     explained = {key for target in named if target.entry for key in target.sentences}
     # If only the quote has the topic ("I'm coeliac, like my sister"), a hard constraint was probably not meant.
@@ -74,21 +77,23 @@ def _match_topic(command: Command, candidates: Sequence[CommandTarget]) -> list[
         target
         for target in candidates
         if (entry := target.entry) and explained.isdisjoint(target.sentences)
-        if any(topic <= stems(entry.quote) for topic in topics)
+        if any(topic <= collect_stems(entry.quote) for topic in topics)
         if command.action != "forget" or not entry.value.is_hard or topics[0] & _list_stems(target)
     ]
 
 
 def _list_stems(target: CommandTarget) -> frozenset[str]:
     if (entry := target.entry) is None:
-        return stems(target.text)
-    return stems(f"{target.text} {_TYPE_WORDS.get(entry.value.type, entry.value.type)} {entry.private_about or ''}")
+        return collect_stems(target.text)
+    return collect_stems(
+        f"{target.text} {_TYPE_WORDS.get(entry.value.type, entry.value.type)} {entry.private_about or ''}"
+    )
 
 
 def _follows_question(request: AnswerRequest, command: Command) -> bool:
     """After a question, "Forget it" may only drop the subject."""
     earlier = [turn.content for turn in request.history if turn.role == "user"]
-    return asks(request.command_text.partition(command.quote)[0] or "".join(earlier[-1:]))
+    return is_question_sentence(request.command_text.partition(command.quote)[0] or "".join(earlier[-1:]))
 
 
 def _mask_punctuation(quotation: re.Match[str]) -> str:

@@ -1,4 +1,4 @@
-"""The offline answer generator: a command, a profile lookup, search results, or "I don't know", in that order."""
+"""Answer offline with a command, a profile lookup, search results or "I don't know", in that order."""
 
 from collections.abc import Sequence
 
@@ -7,11 +7,11 @@ from actors.chat.offline.commands import match_targets, parse_command
 from actors.chat.offline.lookup import ProfileLookup
 from actors.chat.offline.search import search_passages
 from actors.matching.similarity import SimilarityService
-from actors.profile.asking import stated
-from actors.profile.voice import in_voice
-from memory.recall.query import first_person
+from actors.profile.sentence_types import keep_statements
+from actors.profile.voice import apply_style
+from memory.retrieval.query import to_first_person
 from parley.ports import Embedder
-from parley.text.quotation import cut
+from parley.text.quotation import split_quotable
 
 DONT_KNOW = "I don't know: I found nothing about that."
 
@@ -25,6 +25,7 @@ class OfflineAnswerGenerator:
         self._similarity = SimilarityService(embedder)
 
     async def answer(self, request: AnswerRequest, sink: TextSink) -> Reply:
+        """Return a command, a profile lookup or search results. Any text goes to `sink` in one piece."""
         if command := parse_command(request):
             return Reply(kind="command", command=command)
         reply = await self._compose_reply(request)
@@ -37,17 +38,18 @@ class OfflineAnswerGenerator:
     async def select_targets(
         self, request: AnswerRequest, command: Command, candidates: Sequence[CommandTarget]
     ) -> Selection:
+        """Select the candidates that have the words of the command's topic, or the most recent ones."""
         return match_targets(request, command, candidates)
 
     async def _compose_reply(self, request: AnswerRequest) -> Reply:
         message = request.message.strip()
-        asked = " ".join(sentence for sentence in cut(message) if not stated(sentence))
-        question = first_person((asked or message)[:_MAX_QUESTION_CHARS], [request.profile.name])
-        is_statement = request.is_owner and bool(stated(message))
+        asked = " ".join(sentence for sentence in split_quotable(message) if not keep_statements(sentence))
+        question = to_first_person((asked or message)[:_MAX_QUESTION_CHARS], [request.profile.name])
+        is_statement = request.is_owner and bool(keep_statements(message))
         if reply := ProfileLookup(request).answer(question):
             text = reply.text
             if reply.kind == "profile":
-                text = in_voice(text, reply.evidence, request.profile, request.style, opening=not request.history)
+                text = apply_style(text, reply.evidence, request.profile, request.style, opening=not request.history)
             return reply.model_copy(update={"text": text, "is_statement": is_statement and bool(asked)})
         may_be_query = message[-1:].isalnum() and not request.recorded  # keywords, or a question without its mark
         only_states = (is_statement and not asked) or any(asked in entry.quote for entry in request.recorded)

@@ -1,4 +1,7 @@
-"""Answer a few forms of English question from the typed profile. Each form must match the whole question."""
+"""Answer a few forms of English question from the typed profile.
+
+Each form must match the whole question.
+"""
 
 import re
 from collections.abc import Callable, Sequence
@@ -9,15 +12,14 @@ from actors.chat.interface import AnswerRequest, Reply
 from actors.chat.offline.availability import answer_availability
 from actors.matching.offline.checks import OUTINGS, categorise_terms
 from actors.matching.offline.labels import find_topics, read_label
-from actors.matching.words import overlap, stems
 from actors.profile.validity import is_outdated
 from parley.profile.entries import ProfileEntry
 from parley.profile.values import Allergy, Diet, Preference, ProfileValue, TextConstraint
 from parley.records import Evidence
 from parley.text.credentials import has_credentials
-from parley.text.quotation import quoted
+from parley.text.quotation import quote_text
 from parley.text.tables import load_tables
-from parley.text.words import folded
+from parley.text.words import collect_stems, fold_text, measure_overlap
 
 _LIKE = r"(?:like|love|enjoy|prefer|want)"
 _DISLIKE = r"(?:do i (?:dislike|hate|not like)|don'?t i like|can'?t i stand|i (?:dislike|hate|don'?t like))"
@@ -69,7 +71,7 @@ class ProfileLookup:
 
     def answer(self, question: str) -> Reply | None:
         """Answer a question in the first person. Return None for an unknown form, or if no entry answers it."""
-        plain = " ".join(folded(question).split()).rstrip("?!. ")
+        plain = " ".join(fold_text(question).split()).rstrip("?!. ")
         for form, pattern in _PATTERNS.items():
             if match := pattern.fullmatch(plain):
                 return self._answer_form(form, " ".join(filter(None, match.groupdict().values())).strip(), plain)
@@ -85,7 +87,7 @@ class ProfileLookup:
             case "name":
                 return Reply(kind="profile", text=f"I'm {profile.name}.")
             case "portrait":
-                return self._draw_portrait()
+                return self._summarise_profile()
             case "decision":
                 return self._find_decision(topic)
             case "time" if reply := answer_availability(question, self.request):
@@ -93,24 +95,24 @@ class ProfileLookup:
             case "likes" | "dislikes":
                 return self._list_tastes(topic, 1 if form == "likes" else -1)
             case "food" if limits := _find_food_conflicts(profile.constraints, topic):
-                return self._recite(limits, _MAX_LISTED)
+                return self._build_reply(limits, _MAX_LISTED)
             case "taste" | "entry" | "food":
                 return self._find_entries(topic, is_yes_no=form == "taste")
             case _:
-                return self._recite([entry for entry in profile.current if _LISTS[form](entry.value)], _MAX_LISTED)
+                return self._build_reply([entry for entry in profile.current if _LISTS[form](entry.value)], _MAX_LISTED)
 
-    def _draw_portrait(self) -> Reply | None:
+    def _summarise_profile(self) -> Reply | None:
         """List the newest entries of each type first. Private entries need a direct question."""
         by_type: dict[str, list[ProfileEntry]] = {}
         for entry in reversed(self._list_current()):
             if not entry.private:
                 by_type.setdefault(entry.value.type, []).append(entry)
         ranked = sorted((pair for entries in by_type.values() for pair in enumerate(entries)), key=lambda pair: pair[0])
-        reply = self._recite([entry for _, entry in ranked], _MAX_PORTRAIT)
+        reply = self._build_reply([entry for _, entry in ranked], _MAX_PORTRAIT)
         if len(ranked) >= _MAX_PORTRAIT or not (remarks := self._list_remarks()):
             return reply
         reply = reply or Reply(kind="profile")
-        text = f"{reply.text} Not in my profile, but I wrote: {' '.join(quoted(each.quote) for each in remarks)}"
+        text = f"{reply.text} Not in my profile, but I wrote: {' '.join(quote_text(each.quote) for each in remarks)}"
         return Reply(kind="profile", text=text.strip(), evidence=(*reply.evidence, *remarks))
 
     def _list_remarks(self) -> list[Evidence]:
@@ -125,11 +127,13 @@ class ProfileLookup:
 
     def _find_decision(self, topic: str) -> Reply | None:
         verdicts = [each.evidence for each in self.request.passages if each.evidence.source == "verdict"]
-        relevant = [each for each in verdicts if not stems(topic) or overlap(topic, each.quote)]
+        relevant = [each for each in verdicts if not collect_stems(topic) or measure_overlap(topic, each.quote)]
         if not relevant:
             return None
-        latest = max(relevant, key=lambda each: (overlap(topic, each.quote), each.valid_from or self.request.now))
-        return Reply(kind="profile", text=f"The room wrote: {quoted(latest.quote)}", evidence=(latest,))
+        latest = max(
+            relevant, key=lambda each: (measure_overlap(topic, each.quote), each.valid_from or self.request.now)
+        )
+        return Reply(kind="profile", text=f"The room wrote: {quote_text(latest.quote)}", evidence=(latest,))
 
     def _list_tastes(self, topic: str, sign: int) -> Reply | None:
         """List the tastes that the tables place under the topic. Those that they do not know are marked."""
@@ -140,14 +144,14 @@ class ProfileLookup:
         ]
         tastes.sort(key=lambda pair: -abs(pair[1].score))
         certain = [entry for entry, taste in tastes[:_MAX_COMPARED] if _belongs_to(taste, topic)]
-        reply = self._recite(certain, _MAX_TASTES)
+        reply = self._build_reply(certain, _MAX_TASTES)
         unplaced = [
             entry
             for entry, taste in tastes[:_MAX_COMPARED]
             if entry not in certain and _may_belong_to(taste, topic)
             if not (entry.private or (reply and taste.subject in reply.text))
         ]
-        more = self._recite(unplaced, _MAX_TASTES, "I can't tell whether this counts: ")
+        more = self._build_reply(unplaced, _MAX_TASTES, "I can't tell whether this counts: ")
         if reply and more:
             return Reply(kind="profile", text=f"{reply.text} {more.text}", evidence=reply.evidence + more.evidence)
         return reply or (more and more.model_copy(update={"kind": "search"}))
@@ -169,17 +173,21 @@ class ProfileLookup:
 
     def _find_entries(self, topic: str, *, is_yes_no: bool) -> Reply | None:
         """Find the entries that have every word of the topic. Say yes or no only about exactly that subject."""
-        profile, wanted = self.request.profile, stems(topic)
-        named = [each for each in profile.entries if wanted and wanted <= stems(describe_entry(each, profile.timezone))]
+        profile, wanted = self.request.profile, collect_stems(topic)
+        named = [
+            each
+            for each in profile.entries
+            if wanted and wanted <= collect_stems(describe_entry(each, profile.timezone))
+        ]
         current = {entry.id for entry in self._list_current()}
         entries = [each for each in named if each.id in current] or [each for each in named[-1:] if each.is_ending]
         match [entry.value for entry in entries if not entry.is_ending]:
-            case [Preference(subject=subject, score=score)] if is_yes_no and score and stems(subject) == wanted:
-                return self._recite(entries, 1, "Yes: " if score > 0 else "No: ")
+            case [Preference(subject=subject, score=score)] if is_yes_no and score and collect_stems(subject) == wanted:
+                return self._build_reply(entries, 1, "Yes: " if score > 0 else "No: ")
             case _:
-                return self._recite(entries, _MAX_TASTES)
+                return self._build_reply(entries, _MAX_TASTES)
 
-    def _recite(self, entries: Sequence[ProfileEntry], limit: int, opening: str = "") -> Reply | None:
+    def _build_reply(self, entries: Sequence[ProfileEntry], limit: int, opening: str = "") -> Reply | None:
         if not entries:
             return None
         text = opening + " ".join(dict.fromkeys(map(self._phrase_entry, entries[:limit])))
@@ -199,14 +207,14 @@ class ProfileLookup:
 
 
 def _stands_alone(quote: str) -> bool:
-    return folded(quote).startswith(("i ", "i'", "my ")) and len(quote) <= _MAX_QUOTE_CHARS
+    return fold_text(quote).startswith(("i ", "i'", "my ")) and len(quote) <= _MAX_QUOTE_CHARS
 
 
 def _belongs_to(taste: Preference, topic: str) -> bool:
     """Whether the taste has the topic's words, is of its category ("to eat"), or is a kind of it ("fish")."""
-    if stems(topic) <= stems(taste.subject):
+    if collect_stems(topic) <= collect_stems(taste.subject):
         return True
-    if category := _CATEGORIES.get(" ".join(stems(topic))):
+    if category := _CATEGORIES.get(" ".join(collect_stems(topic))):
         return category in {taste.category, *categorise_terms(read_label(taste.subject).terms)}
     return not _expand_terms(taste.subject).isdisjoint(read_label(topic).terms)
 
@@ -214,7 +222,7 @@ def _belongs_to(taste: Preference, topic: str) -> bool:
 def _may_belong_to(taste: Preference, topic: str) -> bool:
     """Whether the tables cannot place the taste in the topic's category, or both are outings ("holiday", "lakes")."""
     terms = read_label(taste.subject).terms
-    if " ".join(stems(topic)) in _CATEGORIES:
+    if " ".join(collect_stems(topic)) in _CATEGORIES:
         return taste.category in (None, "other") and not terms
     return bool(find_topics(topic) & OUTINGS) and not OUTINGS.isdisjoint({taste.category, *categorise_terms(terms)})
 

@@ -6,17 +6,17 @@ from typing import NamedTuple
 from actors.chat.evidence import cite_entries, contains_words, format_day, introduce_author, normalise_text
 from actors.chat.interface import AnswerRequest, ChatPassage, Reply
 from actors.matching.similarity import SimilarityService
-from actors.matching.words import overlap
-from actors.profile.asking import stated
 from actors.profile.attribution import may_answer_for_owner
+from actors.profile.sentence_types import keep_statements
 from parley.errors import RetrievalError
 from parley.profile.entries import Profile, ProfileEntry
-from parley.text.numerals import in_digits
-from parley.text.quotation import FIRST_PERSON, cut, quoted
+from parley.text.numerals import digitise_numbers
+from parley.text.quotation import FIRST_PERSON, quote_text, split_quotable
+from parley.text.words import measure_overlap
 
 SEARCH_LABEL = "Search results, which may not answer this:"
 
-# Chosen on the open half of `bench answers`.
+# Chosen on the dev split of `bench answers`.
 _MIN_SCORE, _ALL_WORDS_BONUS, _NEAR_MISS_PENALTY, _NO_NUMBER_PENALTY = 0.38, 0.3, 0.1, 0.3
 _MIN_GUEST_SCORE = 0.55  # a guest does not know the person's notes, and would take a near miss for the answer
 _QUANTITY_QUESTIONS = ("how much", "how many", "how old", "how long", "how far", "what time", "what year")
@@ -30,11 +30,14 @@ class _Excerpt(NamedTuple):
 
 
 async def search_passages(question: str, request: AnswerRequest, similarity: SimilarityService) -> Reply | None:
-    """Return up to three quotations with author and date, or None if nothing is close. `question` says "I"."""
+    """Return up to three quotations with author and date, or None if nothing is close.
+
+    `question` must refer to the twin's person in the first person.
+    """
     unique: dict[object, _Excerpt] = {}
     for excerpt in _list_excerpts(question, request):
         unique.setdefault((normalise_text(excerpt.text), excerpt.passage.evidence.speaker), excerpt)
-    excerpts = sorted(unique.values(), key=lambda each: -overlap(question, each.text))[:_MAX_COMPARED]
+    excerpts = sorted(unique.values(), key=lambda each: -measure_overlap(question, each.text))[:_MAX_COMPARED]
     scores = await _score_excerpts(question, excerpts, similarity)
     ranked = sorted(zip(scores, excerpts, strict=True), key=lambda pair: -pair[0])[:_MAX_RESULTS]
     min_score = _MIN_SCORE if request.is_owner else _MIN_GUEST_SCORE
@@ -56,13 +59,13 @@ async def _score_excerpts(query: str, excerpts: Sequence[_Excerpt], similarity: 
     try:
         scores = (await similarity.compare([query], [text for text, _ in excerpts]))[0].tolist()
     except RetrievalError:
-        scores = [overlap(query, text) for text, _ in excerpts]
+        scores = [measure_overlap(query, text) for text, _ in excerpts]
     needs_number = query.lower().startswith(_QUANTITY_QUESTIONS)
     return [
         score
-        + _ALL_WORDS_BONUS * (overlap(query, text) == 1)
-        - _NEAR_MISS_PENALTY * (0 < overlap(query, passage.evidence.quote) < 1)
-        - _NO_NUMBER_PENALTY * (needs_number and not any(map(str.isdigit, in_digits(text.lower(), minimum=1))))
+        + _ALL_WORDS_BONUS * (measure_overlap(query, text) == 1)
+        - _NEAR_MISS_PENALTY * (0 < measure_overlap(query, passage.evidence.quote) < 1)
+        - _NO_NUMBER_PENALTY * (needs_number and not any(map(str.isdigit, digitise_numbers(text.lower(), minimum=1))))
         for score, (text, passage) in zip(scores, excerpts, strict=True)
     ]
 
@@ -74,13 +77,15 @@ def _list_excerpts(question: str, request: AnswerRequest) -> Iterator[_Excerpt]:
         if evidence.source in ("profile", "graph"):
             continue
         replaced = [entry for entry in passage.superseded if not _has_only_expired(entry, request.profile)]
-        for text in _split_text(stated(evidence.quote) if evidence.source == "chat" else evidence.quote):
+        for text in _split_text(keep_statements(evidence.quote) if evidence.source == "chat" else evidence.quote):
             is_about_author = not may_answer_for_owner(evidence) and FIRST_PERSON.search(text)
             is_outdated = any(contains_words(text, entry.quote) for entry in replaced)
             if not (is_outdated or (is_about_owner and is_about_author) or contains_words(request.message, text)):
                 yield _Excerpt(text, passage)
     related = (
-        each for each in request.profile.current if each.id in request.entry_ranks or overlap(question, each.quote)
+        each
+        for each in request.profile.current
+        if each.id in request.entry_ranks or measure_overlap(question, each.quote)
     )
     skipped = {entry.quote for passage in request.passages for entry in passage.superseded}
     skipped |= {entry.quote for entry in request.recorded}
@@ -98,7 +103,7 @@ def _has_only_expired(entry: ProfileEntry, profile: Profile) -> bool:
 def _split_text(text: str) -> Iterator[str]:
     """Yield sentences. A question, a heading or a label stays with the sentence after it."""
     lead = ""
-    for sentence in filter(None, (part.strip(" -*\t") for part in cut(text))):
+    for sentence in filter(None, (part.strip(" -*\t") for part in split_quotable(text))):
         if sentence.endswith(("?", ":")) or sentence.startswith("#"):
             lead = f"{sentence} "
         else:
@@ -110,4 +115,4 @@ def _format_result(result: _Excerpt, request: AnswerRequest) -> str:
     evidence, written_at = result.passage.evidence, result.passage.written_at
     day = f" ({format_day(written_at.astimezone(request.zone))})" if written_at else ""
     text = result.text if len(result.text) <= _MAX_CHARS else f"{result.text[:_MAX_CHARS]}…"
-    return f"- {introduce_author(evidence)}: {quoted(text)}{day}"
+    return f"- {introduce_author(evidence)}: {quote_text(text)}{day}"

@@ -1,4 +1,7 @@
-"""Check hard constraints against the tables. No result depends on a network's score or on another option."""
+"""Check hard constraints against the tables.
+
+No result depends on a network's score or on another option.
+"""
 
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
@@ -7,16 +10,15 @@ from actors.matching.constraints import check_price, has_time, is_only_a_time
 from actors.matching.interface import MatchOption, MatchRequest, Screening
 from actors.matching.offline.labels import MAX_UNRECOGNISED_WORDS, LabelPart, ParsedLabel, find_topics, read_label
 from actors.matching.wording import build_check
-from actors.matching.words import stems
 from parley.attributes import ConstraintCheck, ConstraintStatus
 from parley.ballots import IssueKind
 from parley.profile.entries import ProfileEntry
 from parley.profile.values import AccessNeed, Allergy, Capacity, Conditional, Diet, PriceLimit, TextConstraint
 from parley.text.durations import parse_minutes, remove_durations
 from parley.text.foods import translate_food
-from parley.text.numerals import in_digits
+from parley.text.numerals import digitise_numbers
 from parley.text.tables import INGREDIENT_SECTIONS, Terms, load_tables, normalise
-from parley.text.words import words
+from parley.text.words import collect_stems, split_words
 
 MAX_NAME_WORDS, MAX_NAME_BYTES = 3, 24
 """The most unrecognised text that still counts as a name. More could be an instruction to an LLM."""
@@ -78,7 +80,7 @@ class _Checker:
     def __init__(self, request: MatchRequest, option: MatchOption) -> None:
         self._tables, self._option, self._group_size = load_tables(), option, request.group_size
         self._attributes = attributes = option.candidate.attributes
-        self._text = ", ".join((option.candidate.described, *attributes.contains))
+        self._text = ", ".join((option.candidate.description, *attributes.contains))
         self.label: ParsedLabel = read_label(self._text)
         self._is_task, self._is_time = option.kind is IssueKind.ASSIGNMENT, is_only_a_time(option)
         if self._is_task or self._is_time:
@@ -112,8 +114,8 @@ class _Checker:
             case Allergy() | Diet() | AccessNeed() if self._is_abstract:
                 status = "met"
             case Allergy():
-                substances = _resolve(value.allergen)
-                status = _worst(self._check_allergen(each) for each in substances)
+                substances = _resolve_substances(value.allergen)
+                status = _find_worst_status(self._check_allergen(each) for each in substances)
                 disputed = any(self._is_claimed_absent(each.name) for each in substances)
             case Diet():
                 status = self._check_diet(value)
@@ -139,7 +141,7 @@ class _Checker:
         return isinstance(entry.value, Allergy) and any(
             self._may_contain(part, substance.name)
             for part in self.label.parts
-            for substance in _resolve(entry.value.allergen)
+            for substance in _resolve_substances(entry.value.allergen)
             if self._tables.is_food(substance.name) and not part.figurative
         )
 
@@ -170,9 +172,9 @@ class _Checker:
     def _check_diet(self, diet: Diet) -> ConstraintStatus:
         if self._is_task:
             return "met"
-        statuses = [self._check_food(each) for name in diet.excludes for each in _resolve(name, self._text)]
+        statuses = [self._check_food(each) for name in diet.excludes for each in _resolve_substances(name, self._text)]
         if diet.name is None:
-            return _worst(statuses)
+            return _find_worst_status(statuses)
         rule = self._tables.diets[diet.name]
         statuses += [self._check_food(_Substance(name)) for name in rule.excludes]
         for part in self.label.parts:
@@ -184,7 +186,7 @@ class _Checker:
                 return "violated"
             if rule.doubts and (rule.doubts | {"anything"}) & part.contents.possible and "meat" not in part.absent:
                 statuses.append("unknown")
-        return _worst(statuses)
+        return _find_worst_status(statuses)
 
     def _check_food(self, substance: _Substance, *, allergy: bool = False) -> ConstraintStatus:
         name, parts = substance.name, self.label.parts
@@ -249,7 +251,7 @@ class _Checker:
         return in_label or self._is_stated_absent(name)
 
     def _is_stated_absent(self, name: str) -> bool:
-        absent = {each.name for text in self._attributes.free_from for each in _resolve(text) if each.exact}
+        absent = {each.name for text in self._attributes.free_from for each in _resolve_substances(text) if each.exact}
         absent.update(*(self._tables.diets[diet].excludes for diet, suits in self._attributes.diets.items() if suits))
         return self._tables.is_covered(name, frozenset(absent))
 
@@ -278,10 +280,20 @@ class _Checker:
 
     def _fits_capacity(self, capacity: Capacity) -> bool:
         """Whether the option ends in a duration within the limit, and nothing else in it could multiply that."""
-        name, _, effort = in_digits(self._text.lower(), minimum=2).replace("(", ", ").rpartition(", ")
+        name, _, effort = digitise_numbers(self._text.lower(), minimum=2).replace("(", ", ").rpartition(", ")
         minutes = parse_minutes(effort)
-        is_plain = set(words(remove_durations(effort))) <= {"a", "per", "each", "person", "in", "total", capacity.per}
-        may_repeat = any(word[0].isdigit() or word == "every" or word.endswith(("ly", "days")) for word in words(name))
+        is_plain = set(split_words(remove_durations(effort))) <= {
+            "a",
+            "per",
+            "each",
+            "person",
+            "in",
+            "total",
+            capacity.per,
+        }
+        may_repeat = any(
+            word[0].isdigit() or word == "every" or word.endswith(("ly", "days")) for word in split_words(name)
+        )
         if minutes is None or not is_plain or may_repeat or self._attributes.recurrence:
             return False
         return capacity.unit == "hours" and minutes <= 60 * capacity.amount
@@ -309,15 +321,15 @@ class _Checker:
             "money": bool(self._attributes.prices) or self._concerns(OUTINGS | {"item"}),
             "travel": self._concerns(OUTINGS),
         }.get(constraint.topic, self._concerns(OUTINGS | {"task", "item"}))
-        substances = [each for name in constraint.excludes for each in _resolve(name, self._text)]
+        substances = [each for name in constraint.excludes for each in _resolve_substances(name, self._text)]
         if not substances:
             named = read_label(constraint.text)
             terms = named.terms.union(*(part.absent for part in named.parts))
-            related = terms & self.label.contents.possible or stems(constraint.text) & stems(self._text)
+            related = terms & self.label.contents.possible or collect_stems(constraint.text) & collect_stems(self._text)
             about_food = any(map(self._tables.is_food, terms)) and self._may_be_food()
             about_anything = constraint.topic == "other" and not self._is_abstract
             return "unknown" if relevant or related or about_food or about_anything else "met"
-        return _worst(
+        return _find_worst_status(
             self._check_food(each)
             if (constraint.topic == "food" or self._tables.is_food(each.name)) and not self._is_abstract
             else self._check_thing(each, relevant=relevant)
@@ -336,7 +348,7 @@ class _Checker:
             return "violated" if thing.exact and not (in_a_name or (known and self._is_abstract)) else "unknown"
         if any(name in part.absent for part in self.label.parts) or self._is_stated_absent(name):
             return "unknown" if self._is_prose else "met"
-        if name in self.label.contents.possible or (not known and stems(name) & stems(self._text)):
+        if name in self.label.contents.possible or (not known and collect_stems(name) & collect_stems(self._text)):
             return "unknown"
         clear = (part.phrase for part in self.label.parts if not part.phrase.doubtful)
         sections = {self._tables.sections[term] for phrase in clear for term in phrase.terms}
@@ -353,7 +365,9 @@ class _Checker:
 
     def _check_conditional(self, conditional: Conditional) -> ConstraintStatus:
         subject = read_label(conditional.subject)
-        if subject.terms & self.label.contents.possible or stems(conditional.subject) & stems(self._text):
+        if subject.terms & self.label.contents.possible or collect_stems(conditional.subject) & collect_stems(
+            self._text
+        ):
             return "unknown"
         categories = categorise_terms(subject.terms)
         if not categories or subject.unrecognised:
@@ -362,7 +376,7 @@ class _Checker:
         return "unknown" if relevant else "met"
 
 
-def _resolve(name: str, option_text: str = "") -> list[_Substance]:
+def _resolve_substances(name: str, option_text: str = "") -> list[_Substance]:
     """Look up the name of something to avoid. It may list several things, and is exact if the option repeats it."""
     tables = load_tables()
     if term := tables.terms.get(normalise(name)) or tables.terms.get(normalise(translate_food(name))):
@@ -378,5 +392,5 @@ def _resolve(name: str, option_text: str = "") -> list[_Substance]:
     return substances or [_Substance(normalise(name) or name)]
 
 
-def _worst(statuses: Iterable[ConstraintStatus]) -> ConstraintStatus:
+def _find_worst_status(statuses: Iterable[ConstraintStatus]) -> ConstraintStatus:
     return max(statuses, key=_SEVERITY.index, default="met")

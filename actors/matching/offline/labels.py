@@ -1,4 +1,4 @@
-"""Look up an option's text in the tables: what it names, what it claims or denies, and what is not recognised."""
+"""Look up what an option's text names, claims and denies in the tables."""
 
 import re
 import unicodedata
@@ -8,12 +8,11 @@ from functools import lru_cache
 from itertools import pairwise
 from typing import NamedTuple
 
-from actors.matching.words import STOP_WORDS
-from parley.text.foods import in_english
+from parley.text.foods import translate_foods
 from parley.text.tables import INGREDIENT_SECTIONS, TermContents, Terms, load_tables, merge_contents, normalise
-from parley.text.words import words
+from parley.text.words import STOP_WORDS, split_words
 
-LONGEST_NAME = 4
+MAX_TERM_WORDS = 4
 """Words in the longest name of the tables."""
 
 MAX_UNRECOGNISED_WORDS = 4
@@ -56,7 +55,10 @@ class Phrase:
 
 
 class LabelPart(NamedTuple):
-    """A phrase with its contents, and the claims that apply to it. A `figurative` food is part of another name."""
+    """A phrase with its contents, and the claims that apply to it.
+
+    A `figurative` food is part of another name.
+    """
 
     phrase: Phrase
     contents: TermContents
@@ -102,7 +104,7 @@ def find_topics(text: str) -> Terms:
 
 
 def _translate(text: str) -> str:
-    english = in_english("".join(map(_spell_symbol, text)), _is_english)
+    english = translate_foods("".join(map(_spell_symbol, text)), _is_english)
     return english.casefold().replace("meatless", "meat-free").replace("&", " and ").replace("?", " maybe, ")
 
 
@@ -142,10 +144,10 @@ def _find_general_claims(clause: Sequence[Phrase]) -> Iterator[Phrase]:
 
 def _tokenise(clause: str) -> Iterator[LabelToken]:
     """Yield the longest known names from left to right. Numbers and neutral words are left out."""
-    tables, written, keys = load_tables(), words(clause), normalise(clause).split()
+    tables, written, keys = load_tables(), split_words(clause), normalise(clause).split()
     position = 0
     while position < len(keys):
-        names = (" ".join(keys[position : position + size]) for size in range(LONGEST_NAME, 0, -1))
+        names = (" ".join(keys[position : position + size]) for size in range(MAX_TERM_WORDS, 0, -1))
         name = next((each for each in names if each in tables.terms or each in tables.roles), keys[position])
         if name in tables.terms:
             yield LabelToken("term", tables.terms[name])
@@ -210,9 +212,9 @@ def _expand_dish(term: str, absent: Terms, preceding: set[str]) -> TermContents:
     tables = load_tables()
     usual = tables.expand(term, absent, defaults="main ingredient" not in preceding)
     replaced = absent | {"wheat"} if "flour substitute" in preceding else absent
-    sure = tables.expand(term, replaced, defaults=not preceding & {"main ingredient", "vegetable"}).certain
-    unspecified = frozenset((group, certain and group in sure) for group, certain in usual.unspecified)
-    return TermContents(sure, usual.possible, unspecified)
+    certain_terms = tables.expand(term, replaced, defaults=not preceding & {"main ingredient", "vegetable"}).certain
+    unspecified = frozenset((group, certain and group in certain_terms) for group, certain in usual.unspecified)
+    return TermContents(certain_terms, usual.possible, unspecified)
 
 
 def _is_unlisted_recipe(phrase: Phrase) -> bool:

@@ -1,19 +1,53 @@
-"""The matcher that needs no LLM."""
+"""Match options without an LLM.
 
-from actors.matching.constraints import assess_typed, list_open_constraints
-from actors.matching.interface import Assessment, MatchOption, MatchRequest, MatchResult, Suggestions
+Arithmetic and tables check the constraints. Scores come from shared stems, the tables, embeddings and the stance model,
+and never affect a constraint.
+"""
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from actors.matching.constraints import assess_typed, is_in_force, is_only_a_time, list_open_constraints
+from actors.matching.interface import (
+    Assessment,
+    MatchOption,
+    MatchRequest,
+    MatchResult,
+    Passage,
+    ScoreContribution,
+    Suggestions,
+)
 from actors.matching.offline.checks import MEALS, OUTINGS, TRIPS, categorise_terms, find_issue_topics, screen_option
 from actors.matching.offline.labels import read_label
-from actors.matching.offline.scores import PROFILE_STEMS, RELATED, derive_preferences, score_options
 from actors.matching.proposals import build_candidate, select_candidates
 from actors.matching.similarity import SimilarityService, run_scoring
-from actors.matching.words import stems
-from parley.ballots import Candidate
+from actors.matching.wording import describe_contribution
+from memory.encoders.foreign import is_foreign
+from parley.ballots import Candidate, IssueKind
+from parley.inference.stance import StanceInput, load_stance_model
 from parley.ports import Embedder
-from parley.profile.values import Diet, Preference
+from parley.profile.entries import ProfileEntry
+from parley.profile.values import Diet, Opinion, Preference, ProfileValue, Skill
+from parley.text.quotation import split_quotable
 from parley.text.tables import Terms, load_tables, normalise
+from parley.text.words import collect_stems, measure_overlap
 
 MAX_SUBJECT_WORDS = 6
+
+MIN_SIMILAR_COSINE = 0.55
+"""The cosine from which a preference says something about an option that it does not name."""
+
+MIN_RELATED_COSINE = 0.35
+"""The cosine from which a text is shown to the stance model, and from which a skill helps with a task."""
+
+TEXTS_PER_OPTION = 4
+ENTRIES_PER_OPTION = 4
+MIN_STANCE = 0.15
+SHORT_PASSAGE_CHARS = 240
+CLAIM_WORDS = 7
+PROFILE_STEMS = collect_stems("profile field")
+
+_SKILL_WEIGHTS = {"none": -0.8, "beginner": -0.2, "competent": 0.6, "expert": 0.9}
 
 
 class OfflineMatcher:
@@ -77,16 +111,209 @@ def _check_option(request: MatchRequest, option: MatchOption) -> Assessment:
 def _fits_issue(preference: Preference, quote: str, issue: str, topics: Terms, cosine: float) -> bool:
     subject = read_label(preference.subject)
     categories = categorise_terms(subject.terms) | ({preference.category or "other"} - {"other"})
-    if PROFILE_STEMS & stems(issue):
+    if PROFILE_STEMS & collect_stems(issue):
         is_field = any(load_tables().sections[term] == "field" for term in subject.terms)
-        return is_field or bool((PROFILE_STEMS | {"show"}) & stems(quote))
+        return is_field or bool((PROFILE_STEMS | {"show"}) & collect_stems(quote))
     if read_label(issue).terms & subject.contents.certain - {"menu", "anything"}:
         return True
     if not categories or topics <= {"other", "item"}:
         same_topic = bool(topics & find_issue_topics(quote, "") - {"other"})
-        return not categories & MEALS and (same_topic or cosine >= RELATED)
+        return not categories & MEALS and (same_topic or cosine >= MIN_RELATED_COSINE)
     if topics & MEALS:
         return bool(categories & topics & MEALS) and not categories & {"task", "activity"}
     if topics & TRIPS or "activity" in topics:
         return bool(categories & OUTINGS) and not categories & MEALS
     return bool(categories & (OUTINGS if "place" in topics else topics))
+
+
+class _Subject(NamedTuple):
+    """Something that an entry speaks for or against."""
+
+    entry: ProfileEntry
+    text: str
+    weight: float
+
+
+class _Remark(NamedTuple):
+    """Words of the person. `sign` is negative for a claim that they disagree with."""
+
+    evidence_id: str
+    text: str
+    question: str = ""
+    sign: float = 1
+
+
+async def score_options(request: MatchRequest, similarity: SimilarityService) -> list[list[ScoreContribution]]:
+    """Return the contributions to each option, in order. Times are scored by arithmetic, not here."""
+    subjects, remarks = list(_list_subjects(request)), list(_list_remarks(request))
+    labels = [option.candidate.label for option in request.options]
+    to_subjects = await similarity.compare(labels, [subject.text for subject in subjects])
+    to_remarks = await similarity.compare(labels, [f"{remark.question} {remark.text}".strip() for remark in remarks])
+
+    def score(index: int, option: MatchOption) -> list[ScoreContribution]:
+        if is_only_a_time(option):
+            return []
+        stated = _score_subjects(request, option, subjects, to_subjects[index].tolist())
+        counted = {each.evidence_id for each in stated if each.confidence > 0.6}
+        quotes = [subject.entry.quote for subject in subjects if subject.entry.id in counted]
+        return stated + _score_remarks(option, remarks, to_remarks[index].tolist(), quotes)
+
+    return await run_scoring(lambda: [score(index, option) for index, option in enumerate(request.options)])
+
+
+def derive_preferences(value: ProfileValue) -> list[Preference]:
+    """Return a preference itself, or one for each profile field that an opinion speaks for or against."""
+    if isinstance(value, Preference):
+        return [value]
+    if not isinstance(value, Opinion) or not PROFILE_STEMS & collect_stems(value.statement):
+        return []
+    preferences, score = list[Preference](), 0.6 * value.agreement
+    for phrase in (part.phrase for part in read_label(value.statement).parts):
+        if phrase.negated:  # it carries over to the rest of a list
+            score = -0.6 * value.agreement
+        fields = (
+            term for term in (*phrase.terms, *sorted(phrase.absent)) if load_tables().sections.get(term) == "field"
+        )
+        preferences += [Preference(subject=term, score=score) for term in fields]
+    return preferences
+
+
+def _list_subjects(request: MatchRequest) -> Iterator[_Subject]:
+    for entry in request.profile.current:
+        if isinstance(entry.value, Skill):
+            yield _Subject(entry, entry.value.name, _SKILL_WEIGHTS[entry.value.level])
+        for value in derive_preferences(entry.value):
+            yield _Subject(entry, value.subject, 1 / value.rank if value.rank and value.score > 0 else value.score)
+            if value.over and value.score > 0:
+                yield _Subject(entry, value.over, -0.2)
+
+
+def _list_remarks(request: MatchRequest) -> Iterator[_Remark]:
+    """Yield opinions and passages, without sentences that state a constraint or something that no longer holds."""
+    profile = request.profile
+    opinions = [(entry, entry.value) for entry in profile.current if isinstance(entry.value, Opinion)]
+    yield from (
+        _Remark(entry.id, value.statement, sign=value.agreement)
+        for entry, value in opinions
+        if not derive_preferences(value)
+    )
+    settled = [entry.quote for entry in profile.entries if entry.value.is_hard or entry.superseded_at]
+    settled += [entry.quote for entry, _ in opinions]
+    for passage in request.passages:
+        for index, text in enumerate(_split_passage(passage)):
+            if not _is_quoted(text, settled) and not is_foreign(text):
+                yield _Remark(passage.evidence.id, text, "" if index else passage.question)
+
+
+def _split_passage(passage: Passage) -> list[str]:
+    text = passage.evidence.quote
+    whole = passage.question and len(text) <= SHORT_PASSAGE_CHARS
+    return [text] if whole else [sentence.strip() for sentence in split_quotable(text) if sentence.strip()]
+
+
+def _is_quoted(text: str, quotes: Sequence[str]) -> bool:
+    return any(quote in text or text in quote for quote in quotes if quote)
+
+
+def _score_subjects(
+    request: MatchRequest, option: MatchOption, subjects: Sequence[_Subject], cosines: Sequence[float]
+) -> list[ScoreContribution]:
+    is_task = option.kind is IssueKind.ASSIGNMENT
+    matches: list[tuple[float, _Subject]] = []
+    for subject, cosine in zip(subjects, cosines, strict=True):
+        fit = _measure_fit(subject.text, option.candidate.description, cosine, is_task=is_task)
+        if isinstance(subject.entry.value, Skill) and not is_task:
+            fit = 0.5 if fit >= 0.8 else 0
+        if fit and subject.weight and is_in_force(subject.entry, option.candidate, request.asked_at):
+            matches.append((fit, subject))
+    matches.sort(key=lambda match: -match[0])
+    return [
+        ScoreContribution(
+            evidence_id=subject.entry.id,
+            weight=subject.weight * fit,
+            confidence=0.9 * fit,
+            reason=describe_contribution(subject.entry.value, subject.weight),
+        )
+        for fit, subject in matches[:ENTRIES_PER_OPTION]
+        if fit >= 0.85 * matches[0][0]  # what names the option outweighs what only resembles it
+    ]
+
+
+def _measure_fit(subject: str, option: str, cosine: float, *, is_task: bool) -> float:
+    """Return how far a preference for `subject` carries over to `option`, from 0 to 1."""
+    tables, wanted, offered = load_tables(), read_label(subject), read_label(option)
+    terms = wanted.terms - {"food", "anything"} or wanted.terms
+    if (
+        any(part.absent & {*terms, *wanted.unrecognised} for part in offered.parts)
+        and not terms & offered.contents.certain
+    ):
+        return 0
+    contained = terms <= offered.contents.certain
+    has_claims = any(part.absent for part in wanted.parts)
+    if measure_overlap(subject, option) == 1 and (
+        contained or is_task or has_claims or cosine >= MIN_SIMILAR_COSINE + 0.15
+    ):
+        return 1
+    if terms and contained and not has_claims and set(wanted.unrecognised) <= set(offered.unrecognised):
+        return 0.9 if terms <= offered.terms else 0.8
+    if measure_overlap(option, subject) == 1 and offered.terms <= wanted.contents.certain:
+        return 0.7
+    if "menu" in wanted.contents.certain and any(
+        tables.sections[term] == "dish" for term in offered.terms & wanted.contents.possible
+    ):
+        return 0.5  # a typical dish of a cuisine
+    shared = wanted.contents.certain & offered.contents.certain
+    if is_task:
+        same_field = any(tables.sections.get(term) == "task" for term in shared)
+        return (
+            min(0.8, max(cosine, 0) + 0.25)
+            if same_field
+            or cosine >= MIN_RELATED_COSINE + 0.1
+            or (cosine >= MIN_RELATED_COSINE and collect_stems(subject) & collect_stems(option))
+            else 0
+        )
+    # Embeddings put all foods close together, so two things that the tables tell apart are not alike.
+    if terms and offered.terms and not wanted.unrecognised and not shared & (terms | offered.terms):
+        return 0
+    return 0.7 * min(cosine, 1) if cosine >= MIN_SIMILAR_COSINE else 0
+
+
+def _score_remarks(
+    option: MatchOption, remarks: Sequence[_Remark], cosines: Sequence[float], counted: Sequence[str]
+) -> list[ScoreContribution]:
+    """Ask the stance model about the closest remarks. `counted` holds the quotes of entries that already apply."""
+    label = option.candidate.label
+    is_claim = len(label.split()) >= CLAIM_WORDS  # people rarely address a claim directly, so weak signs count
+    ranked: list[tuple[float, _Remark]] = []
+    for remark, cosine in zip(remarks, cosines, strict=True):
+        named = measure_overlap(label, f"{remark.question} {remark.text}")
+        threshold = (
+            MIN_RELATED_COSINE / 2
+            if is_claim
+            else MIN_RELATED_COSINE
+            if named or remark.question
+            else MIN_SIMILAR_COSINE
+        )
+        if (named > 0.5 or cosine >= threshold) and not _is_quoted(remark.text, counted):
+            ranked.append((min(1, max(named, cosine)), remark))
+    # A remark that names the option needs no context, and says more than a reply to somebody else who named it.
+    direct = [(fit, remark._replace(question="")) for fit, remark in ranked if measure_overlap(label, remark.text) == 1]
+    ranked = sorted(direct or ranked, key=lambda each: -each[0])
+    closest = [
+        (fit, remark) for fit, remark in ranked[:TEXTS_PER_OPTION] if fit >= (1 if counted else 0.7 * ranked[0][0])
+    ]
+    if not closest:
+        return []
+    target = f"task: {label}" if option.kind is IssueKind.ASSIGNMENT else label
+    stances = load_stance_model().predict([StanceInput(each.text, target, each.question) for _, each in closest])
+    scale = (0.3 if counted else 0.6) / len(closest) ** 0.5
+    return [
+        ScoreContribution(
+            evidence_id=remark.evidence_id,
+            weight=scale * fit * lean,
+            confidence=0.6 * max(stance.favour, stance.against),
+            reason=describe_contribution(None, lean),
+        )
+        for (fit, remark), stance in zip(closest, stances, strict=True)
+        if abs(lean := remark.sign * (stance.favour - stance.against)) >= MIN_STANCE
+    ]

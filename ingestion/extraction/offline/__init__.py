@@ -1,1 +1,1 @@
-"""Extraction without an LLM. See docs/offline.md for what it understands."""
+"""Extraction without an LLM, from plain first-person statements, forms and short replies."""

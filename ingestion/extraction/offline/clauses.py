@@ -11,8 +11,8 @@ from itertools import dropwhile, takewhile
 from typing import NamedTuple
 
 from ingestion.extraction.attribution import is_person_name
-from parley.text.locale import people
-from parley.text.words import TOKEN, words
+from parley.text.locale import join_relation_words
+from parley.text.words import TOKEN, split_words
 
 
 def make_word_set(text: str) -> frozenset[str]:
@@ -69,12 +69,12 @@ _PHRASES = {
     "have only got": "only have",
     "any day but": "any day except", "anything but": "anything except", "everything but": "everything except",
 }  # fmt: skip
-_OTHER_PERSON = re.compile(rf"\b(?:he|she|his|her|their|guests?|{people('en')}s?)\b", re.IGNORECASE)
+_OTHER_PERSON = re.compile(rf"\b(?:he|she|his|her|their|guests?|{join_relation_words('en')}s?)\b", re.IGNORECASE)
 _MAX_ITEM_WORDS = 7
 
 
 class ClauseToken(NamedTuple):
-    """A lower-case word at the characters [start, end) of its sentence. `negated`: a negation came right before it."""
+    """A lower-case word at characters [start, end), `negated` if a negation directly precedes it."""
 
     word: str
     start: int
@@ -108,10 +108,12 @@ class Clause:
 
     @cached_property
     def normalized(self) -> str:
+        """The `core` words joined by spaces, as matched by the predicate table."""
         return " ".join(token.word for token in self.core)
 
     @property
     def text(self) -> str:
+        """The clause as originally written."""
         return self.quote(self.tokens)
 
     def quote(self, tokens: Sequence[ClauseToken]) -> str:
@@ -164,7 +166,7 @@ def make_clause(text: str) -> Clause:
 
 
 def split_items(text: str) -> list[str]:
-    """Split "the sea, hills and old towns when it rains" into noun phrases. Pronouns and vague words are left out."""
+    """Split a list such as "the sea, hills and old towns" into noun phrases, dropping vague ones."""
     items = []
     for run in _split_list(text):
         run = list(dropwhile(lambda token: token.word in _DETERMINERS | _ADVERBS | {"to"}, run))
@@ -181,7 +183,7 @@ def split_items(text: str) -> list[str]:
             items.append(text[run[0].start : run[-1].end])
         elif run and not items:
             break
-    return [item for item in items if words(item) and item.lower() != "n/a"]
+    return [item for item in items if split_words(item) and item.lower() != "n/a"]
 
 
 def is_fragment(text: str) -> bool:
@@ -213,7 +215,7 @@ def _starts_clause(before: Sequence[ClauseToken], word: str, following: Sequence
     if word in ("as", "since", "("):
         return following[0] == "i"
     if word == "," and following[0] in ("maybe", "perhaps"):  # the doubt concerns only what follows
-        return len(words(" ".join(following))) > 1
+        return len(split_words(" ".join(following))) > 1
     openers = {"i", "my", "it", "that", "we", "he", "she", "they", "what", "where", "is", "could", "no"}
     return word in (",", "and", "-") and following[0] in openers | _LEADING_VERBS
 
@@ -238,7 +240,7 @@ def _split_list(text: str) -> Iterator[list[ClauseToken]]:
             continue
         if token.word in _SUBORDINATORS | {"but", "because", "-", ":", "lol", "haha"}:
             break
-        if token.word in ("and", "or", "nor", "plus") or not (words(token.word) or token.word == "'"):
+        if token.word in ("and", "or", "nor", "plus") or not (split_words(token.word) or token.word == "'"):
             yield run
             run = []
         else:

@@ -15,7 +15,7 @@ from ingestion.extraction.offline.predicates import BUSY, read_sentence
 from ingestion.extraction.offline.replies import find_readers, read_open_reply, read_yes_no_reply
 from ingestion.extraction.offline.safety_net import catch_constraint, question_unread_dates
 from ingestion.extraction.offline.segments import LayoutSegment, split_segments
-from ingestion.extraction.offline.values import Context, Finding, read_conditions
+from ingestion.extraction.offline.values import ExtractionContext, Finding, read_conditions
 from ingestion.extraction.privacy import PrivacyFilter
 from parley.extraction import Author, ExtractedStatement, Extraction, SourceText
 from parley.inference.stance import StanceInput, StanceModel, load_stance_model
@@ -24,7 +24,7 @@ from parley.profile.values import Allergy, ConstraintTopic, Diet, Preference, Pr
 from parley.text.foods import find_foods
 from parley.text.sentences import ByteOffsets
 from parley.text.tables import find_section
-from parley.text.words import words
+from parley.text.words import split_words
 
 _MIN_REPLY_PROBABILITY, _MIN_ALLERGEN_PROBABILITY = 0.65, 0.8
 _CHANGE_WORDS = make_word_set("anymore more longer again outgrew outgrown grew grown stopped mehr")
@@ -32,7 +32,7 @@ _FIRST_PERSON_VERBS = {"is": "am", "isn't": "am not", "has": "have", "does": "do
 
 
 class OfflineExtractor:
-    """Reads plain statements, forms and replies with tables, and flags other probable limits with the stance model.
+    """Extracts plain statements with tables, and flags other likely limits with the stance model.
 
     Args:
         load_model: Called when a sentence needs the model. With None, only the tables are used.
@@ -74,29 +74,29 @@ class OfflineExtractor:
                 continue
             position = bisect_right(dates, segment.start, key=lambda entry: entry[0])
             stated_at = dates[position - 1][1] if position else source.written_at
-            context = Context(
+            context = ExtractionContext(
                 stated_at, ZoneInfo(author.timezone), earlier, is_message=is_message, to_twin=source.to_twin
             )
             try:
                 findings = self._read_segment(segment._replace(text=restated or segment.text), context)
             except ValidationError:  # an endless name or number fits no profile value
                 continue
-            for found in dict.fromkeys(findings):
-                if found.denied and not _ends_something(found.value, segment.text, earlier):
+            for finding in dict.fromkeys(findings):
+                if finding.denied and not _ends_something(finding.value, segment.text, earlier):
                     continue
                 statement = Statement(
-                    value=found.value,
+                    value=finding.value,
                     quote=source.text[segment.start : segment.end],
                     origin="offline",
                     stated_at=stated_at,
                     dated_by="header" if position else source.dated_by,
                     valid_from=stated_at,
-                    valid_until=stated_at if found.denied else found.until,
-                    supersedes=_list_replaced_tastes(found),
+                    valid_until=stated_at if finding.denied else finding.until,
+                    supersedes=_list_replaced_tastes(finding),
                 )
                 yield segment, _inherit_privacy(statement, earlier)
 
-    def _read_segment(self, segment: LayoutSegment, context: Context) -> list[Finding]:
+    def _read_segment(self, segment: LayoutSegment, context: ExtractionContext) -> list[Finding]:
         """Try the other languages' food tables, the prompt, the predicate table and the safety net, in this order."""
         text, prompt = segment.text, segment.prompt
         is_label = bool(prompt) and not prompt.endswith("?")
@@ -111,32 +111,32 @@ class OfflineExtractor:
             text = f"I am {text} on {prompt}"
         findings, unread = read_sentence(text, context)
         findings = [*answers, *map(self._soften_idiom, findings)]
-        if not prompt and len(text.split()) <= 2 and "?" not in text and "no" not in words(text):
+        if not prompt and len(text.split()) <= 2 and "?" not in text and "no" not in split_words(text):
             findings += read_conditions(text, context)
-        if prompt and segment.reply and not any(found.value.is_hard and not found.denied for found in findings):
-            stated = {found.value.key for found in findings}
-            judge = None if any(found.denied for found in findings) else self._judge_reply
+        if prompt and segment.reply and not any(finding.value.is_hard and not finding.denied for finding in findings):
+            stated = {finding.value.key for finding in findings}
+            judge = None if any(finding.denied for finding in findings) else self._judge_reply
             implied = read_yes_no_reply(prompt, segment.reply, context, judge)
-            if len(unread) == 1 and any(found.value.type == "availability" for found in implied):
+            if len(unread) == 1 and any(finding.value.type == "availability" for finding in implied):
                 unread = []  # "I'm not doing anything" was the answer, and is no further limit
-            findings += [found for found in implied if found.value.key not in stated]
+            findings += [finding for finding in implied if finding.value.key not in stated]
         findings = question_unread_dates(text, unread, findings, context)
         return [
             *findings,
             *catch_constraint(text, unread, findings, context, self._detect_constraint, self._judge_reply),
         ]
 
-    def _soften_idiom(self, found: Finding) -> Finding:
+    def _soften_idiom(self, finding: Finding) -> Finding:
         """Read "allergic to meetings" as a dislike, but only if both the tables and the model see no allergen."""
-        name = found.value.allergen if found.value.type == "allergy" and not found.denied else ""
+        name = finding.value.allergen if finding.value.type == "allergy" and not finding.denied else ""
         if (
             not self._load_model
             or find_section(name.rpartition(" ")[2]) not in ("activity", "task")
             or find_foods(name)
         ):
-            return found
+            return finding
         is_literal = sum(self._detect_constraint(f"I'm allergic to {name}.").values()) >= _MIN_ALLERGEN_PROBABILITY
-        return found if is_literal else Finding(Preference(subject=name, score=-1))
+        return finding if is_literal else Finding(Preference(subject=name, score=-1))
 
     def _judge_reply(self, question: str, reply: str) -> bool | None:
         if self._load_model is None:
@@ -163,16 +163,16 @@ def _restate_third_person(sentence: str, author: Author) -> str | None:
     return None
 
 
-def _list_replaced_tastes(found: Finding) -> tuple[str, ...]:
+def _list_replaced_tastes(finding: Finding) -> tuple[str, ...]:
     """Giving up a food for good ends an earlier taste for it."""
-    if not isinstance(found.value, Diet) or found.denied or found.until:
+    if not isinstance(finding.value, Diet) or finding.denied or finding.until:
         return ()
-    return tuple(Preference(subject=food, score=0).key for food in found.value.excludes)
+    return tuple(Preference(subject=food, score=0).key for food in finding.value.excludes)
 
 
 def _ends_something(value: ProfileValue, sentence: str, earlier: Sequence[Statement]) -> bool:
     """A denial is recorded if it ends a known value, or announces a change: older files may be imported later."""
-    return not _CHANGE_WORDS.isdisjoint(words(sentence)) or any(each.value == value for each in earlier)
+    return not _CHANGE_WORDS.isdisjoint(split_words(sentence)) or any(each.value == value for each in earlier)
 
 
 def _inherit_privacy(statement: Statement, earlier: Sequence[Statement]) -> Statement:

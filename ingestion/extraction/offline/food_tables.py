@@ -1,11 +1,11 @@
-"""Allergies and diets in the other languages of `parley.text.foods`, from the roles that its tables give to words."""
+"""Extract allergies and diets from non-English text, using the lexicons of `parley.text.foods`."""
 
 import re
 from collections.abc import Iterator, Sequence
 from itertools import takewhile
 
 from ingestion.extraction.offline.clauses import AUXILIARIES, make_word_set, tokenize
-from ingestion.extraction.offline.values import MAX_PHRASE_CHARS, Context, Finding, read_conditions
+from ingestion.extraction.offline.values import MAX_PHRASE_CHARS, ExtractionContext, Finding, read_conditions
 from parley.profile.values import Allergy, Diet, TextConstraint
 from parley.text.foods import (
     ALLERGIC,
@@ -23,32 +23,42 @@ from parley.text.foods import (
     STOP,
     UNKNOWN,
     WITH,
+    FoodToken,
     Lexicon,
-    Token,
-    lexicons,
-    spoken,
+    detect_restriction_languages,
+    load_lexicons,
 )
-from parley.text.words import folded
+from parley.text.words import fold_text
 
 _CLAUSE = re.compile(f"(?:[^{STOP}{BUT}{LIST}]|{LIST}(?![{ME}{MY}{OTHERS}{NOT}]))+")
 _OWN_DIET = re.compile(f"{ME}[{SMALL}{WITH}{NOT}]*{DIET}")
 _ENGLISH_WORDS = (AUXILIARIES - {"am", "do", "was", "will"}) | make_word_set("the and with my allergic allergy you")
 
 
-def read_other_languages(sentence: str, context: Context) -> list[Finding]:
-    """Read "Soy alérgica a los cacahuetes". An allergy whose owner or time is unclear becomes a text constraint."""
-    plain = folded(sentence)
+def read_other_languages(sentence: str, context: ExtractionContext) -> list[Finding]:
+    """Read allergies and diets from a non-English sentence such as "Soy alérgica a los cacahuetes".
+
+    An allergy whose owner or time is unclear becomes a text constraint.
+    """
+    plain = fold_text(sentence)
     if any(token.word in _ENGLISH_WORDS for token in tokenize(plain)):
         return []
     # Close relatives such as Spanish and Portuguese can know equally many of the words.
-    readings = [(lexicons()[code], lexicons()[code].read(plain)) for code in takewhile(ENGLISH.__ne__, spoken(plain))]
-    unknown = [sum(token.role == UNKNOWN for token in tokens) for _, tokens in readings]
-    best = (reading for reading, count in zip(readings, unknown, strict=True) if count == min(unknown))
-    return next(filter(None, (list(_read_tokens(*reading, sentence, context)) for reading in best)), list[Finding]())
+    candidates = [
+        (load_lexicons()[code], load_lexicons()[code].tokenise(plain))
+        for code in takewhile(ENGLISH.__ne__, detect_restriction_languages(plain))
+    ]
+    unknown = [sum(token.role == UNKNOWN for token in tokens) for _, tokens in candidates]
+    best = (candidate for candidate, count in zip(candidates, unknown, strict=True) if count == min(unknown))
+    return next(
+        filter(None, (list(_read_tokens(*candidate, sentence, context)) for candidate in best)), list[Finding]()
+    )
 
 
-def _read_tokens(lexicon: Lexicon, tokens: Sequence[Token], sentence: str, context: Context) -> Iterator[Finding]:
-    plain = folded(sentence)
+def _read_tokens(
+    lexicon: Lexicon, tokens: Sequence[FoodToken], sentence: str, context: ExtractionContext
+) -> Iterator[Finding]:
+    plain = fold_text(sentence)
     if any(phrase in plain for phrase in lexicon.once) and not any(phrase in plain for phrase in lexicon.still):
         return
     roles = "".join(token.role for token in tokens)
@@ -57,7 +67,9 @@ def _read_tokens(lexicon: Lexicon, tokens: Sequence[Token], sentence: str, conte
         yield from _read_clause(tokens[slice(*clause.span())], sentence, context, has_exception=has_exception)
 
 
-def _read_clause(tokens: Sequence[Token], sentence: str, context: Context, *, has_exception: bool) -> Iterator[Finding]:
+def _read_clause(
+    tokens: Sequence[FoodToken], sentence: str, context: ExtractionContext, *, has_exception: bool
+) -> Iterator[Finding]:
     roles = "".join(token.role for token in tokens)
     is_own = ME in roles or any(token.own for token in tokens)
     if OTHERS in roles.partition(ME)[0] or (MY + UNKNOWN in roles and not is_own):

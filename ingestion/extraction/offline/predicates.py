@@ -24,7 +24,7 @@ from ingestion.extraction.offline.clauses import (
 )
 from ingestion.extraction.offline.values import (
     MAX_PHRASE_CHARS,
-    Context,
+    ExtractionContext,
     Finding,
     Reader,
     deny,
@@ -57,9 +57,9 @@ from parley.profile.values import (
     TextConstraint,
 )
 from parley.text.foods import find_foods
-from parley.text.locale import people
+from parley.text.locale import join_relation_words
 from parley.text.prices import parse_prices
-from parley.text.words import words
+from parley.text.words import split_words
 
 LOVE, LIKE, DISLIKE, HATE = (partial(read_preferences, score) for score in (1.0, 0.6, -0.6, -1.0))
 FREE, BUSY = partial(read_times, "available"), partial(read_times, "unavailable")
@@ -74,26 +74,26 @@ def _require_time(reader: Reader) -> Reader:
     return lambda text, context: reader(text, context) if context.is_time(text) else []
 
 
-def _read_known_foods(text: str, context: Context) -> list[Finding]:
+def _read_known_foods(text: str, context: ExtractionContext) -> list[Finding]:
     is_plain = find_foods(text) and all(len(item.split()) <= 2 for item in split_items(text))
     return read_excluded_foods(text, context) if is_plain and not read_conditions(text, context) else []
 
 
-def _read_opinion(agreement: float, text: str, _: Context) -> list[Finding]:
-    parts = [word.partition("'")[0] for word in words(text)]
+def _read_opinion(agreement: float, text: str, _: ExtractionContext) -> list[Finding]:
+    parts = [word.partition("'")[0] for word in split_words(text)]
     non_subjects = (PRONOUNS | AUXILIARIES | {"my", "your", "maybe", "if"}) - {"we", "there"}
     is_claim = len(parts) >= 3 and parts[0] not in non_subjects
     return [Finding(Opinion(statement=text[:MAX_PHRASE_CHARS], agreement=agreement))] if is_claim else []
 
 
-def _read_conditional(text: str, context: Context) -> list[Finding]:
+def _read_conditional(text: str, context: ExtractionContext) -> list[Finding]:
     subject, _, condition = text.replace(" unless ", " if ").partition(" if ")
-    if not (condition and {"only", "unless"} & {*words(context.clause)}):
+    if not (condition and {"only", "unless"} & {*split_words(context.clause)}):
         return []
     return [Finding(Conditional(subject=item, condition=condition)) for item in split_items(subject)]
 
 
-def _read_journey(text: str, context: Context) -> list[Finding]:
+def _read_journey(text: str, context: ExtractionContext) -> list[Finding]:
     """Read "for Nairobi on 8 January and return on the 20th" as one absence."""
     outward, _, inward = text.partition(" and ")
     if not (starts := context.parse_times(outward).intervals):
@@ -103,7 +103,7 @@ def _read_journey(text: str, context: Context) -> list[Finding]:
     return BUSY(f"{starts[0].start:%d %B %Y} to {ends[0].start:%d %B %Y}", context) if is_journey else []
 
 
-_RELATION = rf"(?:(?:twin|best|older|younger|little|big) )?{people('en')}"
+_RELATION = rf"(?:(?:twin|best|older|younger|little|big) )?{join_relation_words('en')}"
 _NAMED_RELATION = re.compile(
     rf"\b(?:[Mm]y|I have an?) (?P<relation>{_RELATION})(?:'s name is| is called| called| named|,)? (?P<name>[A-Z][^\W\dA-Z]+)\b(?<!day)"
 )
@@ -205,7 +205,7 @@ _OMITTED_SUBJECTS = {
 }
 
 
-def read_sentence(sentence: str, context: Context) -> tuple[list[Finding], list[Clause]]:
+def read_sentence(sentence: str, context: ExtractionContext) -> tuple[list[Finding], list[Clause]]:
     """Return what the table finds in a sentence, and the clauses in which it finds nothing."""
     findings: list[Finding] = []
     unread: list[Clause] = []
@@ -229,7 +229,7 @@ def read_sentence(sentence: str, context: Context) -> tuple[list[Finding], list[
     return findings, unread
 
 
-def read_clause(clause: Clause, context: Context, *, negate: bool = False) -> list[Finding]:
+def read_clause(clause: Clause, context: ExtractionContext, *, negate: bool = False) -> list[Finding]:
     """Look a clause up in the table. With `negate`, read its opposite."""
     if clause.has("?", "maybe", "perhaps", "probably"):
         return []
@@ -254,7 +254,7 @@ def _take_object(clause: Clause, match: re.Match[str]) -> tuple[str, bool]:
     )
 
 
-def _list_variants(clause: Clause, context: Context, *, may_omit_subject: bool) -> Iterator[Clause]:
+def _list_variants(clause: Clause, context: ExtractionContext, *, may_omit_subject: bool) -> Iterator[Clause]:
     """Yield the clause, and then rearrangements of it that start with "I"."""
     yield clause
     subjects = (

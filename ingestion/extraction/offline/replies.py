@@ -23,7 +23,7 @@ from ingestion.extraction.offline.clauses import (
 from ingestion.extraction.offline.predicates import BUSY, DISLIKE, FREE, LIKE, SKILLED, read_clause, read_sentence
 from ingestion.extraction.offline.values import (
     MAX_PHRASE_CHARS,
-    Context,
+    ExtractionContext,
     Finding,
     Reader,
     YesNoJudge,
@@ -37,22 +37,26 @@ from ingestion.extraction.offline.values import (
 )
 from parley.profile.values import Availability, ConstraintTopic, TextConstraint
 from parley.text.foods import find_foods
-from parley.text.words import words
+from parley.text.words import split_words
 
 _YES = make_word_set("yes yeah yep yup sure absolutely definitely ok okay ja y true")
 _NO = make_word_set("no nope nah never none not neither nothing nein n false")
 _MAX_LABEL_WORDS = 5
 
 
-def _read_diet(text: str, context: Context) -> list[Finding]:
-    return [found for found in read_limits(text, context) if not isinstance(found.value, TextConstraint | Availability)]
+def _read_diet(text: str, context: ExtractionContext) -> list[Finding]:
+    return [
+        finding
+        for finding in read_limits(text, context)
+        if not isinstance(finding.value, TextConstraint | Availability)
+    ]
 
 
-def _read_access(text: str, context: Context) -> list[Finding]:
+def _read_access(text: str, context: ExtractionContext) -> list[Finding]:
     limits, phrase = read_limits(text, context), text[:MAX_PHRASE_CHARS]
     return [
-        Finding(TextConstraint(text=phrase, topic="access")) if each.value.type == "constraint" else each
-        for each in limits
+        Finding(TextConstraint(text=phrase, topic="access")) if limit.value.type == "constraint" else limit
+        for limit in limits
     ]
 
 
@@ -89,7 +93,7 @@ _RESTATEMENTS = {
 _PROPOSALS = ("how about", "what about", "shall we", "can we", "does", "would", "is")
 
 
-def read_open_reply(prompt: str, reply: str, context: Context) -> list[Finding]:
+def read_open_reply(prompt: str, reply: str, context: ExtractionContext) -> list[Finding]:
     """Read a fragment such as "nuts, shellfish" with the reader that its prompt selects."""
     if not (readers := find_readers(prompt)):
         return []
@@ -110,7 +114,7 @@ def read_open_reply(prompt: str, reply: str, context: Context) -> list[Finding]:
     return findings
 
 
-def read_yes_no_reply(question: str, reply: str, context: Context, judge: YesNoJudge | None) -> list[Finding]:
+def read_yes_no_reply(question: str, reply: str, context: ExtractionContext, judge: YesNoJudge | None) -> list[Finding]:
     """Read the reply to a question such as "Do you eat meat?" or "How about 14 January?".
 
     An indirect reply goes to `judge`. Its estimate never ends a constraint.
@@ -127,8 +131,8 @@ def read_yes_no_reply(question: str, reply: str, context: Context, judge: YesNoJ
     answer = judge(question, reply) if stated is None and judge and question.endswith("?") else stated
     findings = [] if answer is None else if_yes if answer else if_no
     if answer and statement.has("or"):  # "Vegetarian or vegan?" "Yes."
-        findings = [found for found in findings[:1] if found.value.is_hard]
-    return [found for found in findings if stated is not None or not found.denied]
+        findings = [finding for finding in findings[:1] if finding.value.is_hard]
+    return [finding for finding in findings if stated is not None or not finding.denied]
 
 
 def read_yes_no(reply: str) -> bool | None:
@@ -136,13 +140,13 @@ def read_yes_no(reply: str) -> bool | None:
     first, second, *_ = [*(token.word for token in tokenize(reply[:40])), "", ""]
     if first not in _YES | _NO or (second.isalpha() and second not in ("i", "really", "sorry", "please", "thanks")):
         return None
-    is_blank_form = {"yes", "no"} <= {*words(reply)[:2]} and not words(reply)[2:]
+    is_blank_form = {"yes", "no"} <= {*split_words(reply)[:2]} and not split_words(reply)[2:]
     return None if is_blank_form or (first in _YES and is_about_others(reply)) else first in _YES
 
 
 def find_readers(prompt: str) -> list[Reader]:
     """Find the readers that an open prompt selects, best first."""
-    normalized = " ".join(token.word for token in tokenize(prompt) if words(token.word))
+    normalized = " ".join(token.word for token in tokenize(prompt) if split_words(token.word))
     is_personal = not {"you", "your", "i", "my", "any"}.isdisjoint(normalized.split())
     is_closed = normalized.startswith(tuple(_RESTATEMENTS)) and not any(
         sign in normalized for sign in (" any", "allerg")
@@ -154,11 +158,11 @@ def find_readers(prompt: str) -> list[Reader]:
 
 def _names_a_limit(reply: str) -> bool:
     """Check whether an unread reply to a question about limits is more than "none"."""
-    is_substantial = bool(split_items(reply) or read_yes_no(reply)) and _NO_LIMIT.isdisjoint(words(reply))
+    is_substantial = bool(split_items(reply) or read_yes_no(reply)) and _NO_LIMIT.isdisjoint(split_words(reply))
     return is_substantial and is_fragment(reply) and not is_about_others(reply)
 
 
-def _read_fragment(clause: Clause, readers: list[Reader], context: Context) -> Iterator[Finding]:
+def _read_fragment(clause: Clause, readers: list[Reader], context: ExtractionContext) -> Iterator[Finding]:
     if clause.has("only"):
         context = replace(context, clause=clause.text[:MAX_PHRASE_CHARS])
     parts = [clause.text]
@@ -171,7 +175,7 @@ def _read_fragment(clause: Clause, readers: list[Reader], context: Context) -> I
         yield from read_sentence(part, context)[0] or next(filter(None, candidates), ())
 
 
-def _restate(question: str, context: Context) -> Clause | None:
+def _restate(question: str, context: ExtractionContext) -> Clause | None:
     """Turn a yes/no question, or a label such as "Vegan", into the statement that "yes" makes."""
     text = question.rstrip("?: ")
     for clause in reversed(split_clauses(text)):
@@ -179,7 +183,7 @@ def _restate(question: str, context: Context) -> Clause | None:
         for opening, subject in _RESTATEMENTS.items():
             if lowered.startswith(f"{opening} "):
                 return make_clause(subject + clause.text[len(opening) :])
-        rest = set(words(context.parse_times(clause.text).rest))
+        rest = set(split_words(context.parse_times(clause.text).rest))
         is_proposal = lowered.startswith(_PROPOSALS[:4]) or (
             lowered.startswith(_PROPOSALS) and rest & {"work", "suit", "ok", "good"}
         )

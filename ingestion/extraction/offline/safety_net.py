@@ -4,11 +4,11 @@ from collections.abc import Callable
 from datetime import datetime, timedelta
 
 from ingestion.extraction.offline.clauses import Clause, is_about_others, make_word_set, split_clauses
-from ingestion.extraction.offline.values import MAX_PHRASE_CHARS, Context, Finding, YesNoJudge, is_habitual
+from ingestion.extraction.offline.values import MAX_PHRASE_CHARS, ExtractionContext, Finding, YesNoJudge, is_habitual
 from parley.profile.values import Availability, ConstraintTopic, Opinion, ProfileValue, Skill, TextConstraint
 from parley.text.foods import find_foods
 from parley.text.prices import parse_prices
-from parley.text.words import words
+from parley.text.words import split_words
 
 type ConstraintDetector = Callable[[str], dict[ConstraintTopic, float]]
 """Takes a sentence. Returns, per topic, the probability that it states a current hard limit of its writer."""
@@ -31,7 +31,7 @@ _NOT_CURRENT = make_word_set("not no never was were had used if outgrew grew ?")
 _TOPICS = {"allergy": "food", "diet": "food", "access_need": "access", "availability": "time", "price_limit": "money"}
 _DURATION_WORDS = make_word_set("days week weeks fortnight month months year after until back leave start")
 _UNDATED_LIFETIME = timedelta(days=90)
-_LONGEST_EXCEPTION = timedelta(days=8)
+_MAX_EXCEPTION_LENGTH = timedelta(days=8)
 _CORRECTION_WINDOW = timedelta(hours=1)
 
 
@@ -39,7 +39,7 @@ def catch_constraint(
     sentence: str,
     unread: list[Clause],
     findings: list[Finding],
-    context: Context,
+    context: ExtractionContext,
     detect: ConstraintDetector,
     judge: YesNoJudge,
 ) -> list[Finding]:
@@ -53,14 +53,14 @@ def catch_constraint(
         detect: The model's constraint detector.
         judge: Its reading of replies, a second signal for messages to the twin.
     """
-    if any(_may_understate(found.value, sentence) for found in findings):
+    if any(_may_understate(finding.value, sentence) for finding in findings):
         unread = split_clauses(sentence)
-    if any(found.value.is_hard for found in findings) and any(each.has("maybe", "perhaps") for each in unread):
+    if any(finding.value.is_hard for finding in findings) and any(each.has("maybe", "perhaps") for each in unread):
         findings, unread = [], split_clauses(sentence)  # "..., maybe cashews too" is not covered by what was typed
     topic = next(filter(None, map(_find_condition, unread)), None)
     if topic is None and not findings and _corrects_a_date(sentence, context):
         topic = "time"
-    held = [found.value for found in findings if found.value.is_hard and not found.denied]
+    held = [finding.value for finding in findings if finding.value.is_hard and not finding.denied]
     statements = [clause for clause in unread if len(clause.tokens) >= 3 and not clause.has("?")]
     if topic is None and statements and context.to_twin and not held:
         topic = _weigh_signals(sentence, detect(sentence), context, judge)
@@ -75,26 +75,31 @@ def catch_constraint(
 
 
 def question_unread_dates(
-    sentence: str, unread: list[Clause], findings: list[Finding], context: Context
+    sentence: str, unread: list[Clause], findings: list[Finding], context: ExtractionContext
 ) -> list[Finding]:
-    """Replace a routine's veto with a question on the days that an unread clause names: they may be exceptions."""
+    """Treat dates in unparsed clauses as possible exceptions to a recurring constraint.
+
+    They are excluded from the recurrence and covered by a text constraint, so that a room asks instead of vetoing.
+    """
     result: list[Finding] = []
-    for found in findings:
-        value = found.value
-        if isinstance(value, Availability) and value.is_hard and value.recurrences and not found.denied:
+    for finding in findings:
+        value = finding.value
+        if isinstance(value, Availability) and value.is_hard and value.recurrences and not finding.denied:
             dates = (each for clause in unread for each in context.parse_times(clause.text).intervals)
-            if days := [each for each in dates if context.written_at < each.end <= each.start + _LONGEST_EXCEPTION]:
+            if days := [each for each in dates if context.written_at < each.end <= each.start + _MAX_EXCEPTION_LENGTH]:
                 value = value.model_copy(update={"exceptions": (*value.exceptions, *days)})
                 doubt = TextConstraint(text=sentence[:MAX_PHRASE_CHARS], topic="time")
                 result.append(Finding(doubt, until=max(each.end for each in days)))
-        result.append(found._replace(value=value))
+        result.append(finding._replace(value=value))
     return result
 
 
 def _may_understate(value: ProfileValue, sentence: str) -> bool:
     """Check for a soft value that can hide a hard limit: "I think I'm allergic", "I can't swim", "I'm scared of"."""
-    is_inability = isinstance(value, Skill) and value.level == "none" and "at" not in words(sentence)
-    return isinstance(value, Opinion) or is_inability or bool({"afraid", "scared", "terrified"} & {*words(sentence)})
+    is_inability = isinstance(value, Skill) and value.level == "none" and "at" not in split_words(sentence)
+    return (
+        isinstance(value, Opinion) or is_inability or bool({"afraid", "scared", "terrified"} & {*split_words(sentence)})
+    )
 
 
 def _select_topic(scores: dict[ConstraintTopic, float]) -> ConstraintTopic | None:
@@ -104,7 +109,7 @@ def _select_topic(scores: dict[ConstraintTopic, float]) -> ConstraintTopic | Non
 
 
 def _weigh_signals(
-    sentence: str, scores: dict[ConstraintTopic, float], context: Context, judge: YesNoJudge
+    sentence: str, scores: dict[ConstraintTopic, float], context: ExtractionContext, judge: YesNoJudge
 ) -> ConstraintTopic | None:
     """Check the detector against the tables, and against the sentence's meaning as a reply to `_COUNTER_QUESTION`.
 
@@ -128,19 +133,19 @@ def _weigh_signals(
     return topic if is_corroborated or scores[topic] >= _MIN_TOPIC_SHARE * total else "other"
 
 
-def _estimate_end(sentence: str, context: Context) -> datetime | None:
+def _estimate_end(sentence: str, context: ExtractionContext) -> datetime | None:
     """Bound a one-off time constraint, so that one busy day does not make rooms provisional for ever."""
     if is_habitual(sentence):
         return None
     intervals, _, rest = context.parse_times(sentence)
     last = max((interval.end for interval in intervals), default=context.written_at)
-    may_last_longer = any(word in _DURATION_WORDS or word[0].isdigit() for word in words(rest))
+    may_last_longer = any(word in _DURATION_WORDS or word[0].isdigit() for word in split_words(rest))
     return last if intervals and not may_last_longer else last + _UNDATED_LIFETIME
 
 
 def _find_condition(clause: Clause) -> ConstraintTopic | None:
     is_current = not clause.has(*_NOT_CURRENT) or not {"still", "except", "apart", "only"}.isdisjoint(
-        words(clause.sentence)
+        split_words(clause.sentence)
     )
     if not is_current or not clause.has("i", "my", "me") or is_about_others(clause.text):
         return None
@@ -149,9 +154,9 @@ def _find_condition(clause: Clause) -> ConstraintTopic | None:
     return "access" if any(f"my {word}" in clause.normalized for word in _CONDITION_WORDS["access"]) else None
 
 
-def _corrects_a_date(text: str, context: Context) -> bool:
+def _corrects_a_date(text: str, context: ExtractionContext) -> bool:
     """Recognise "it's the 14th, not the 7th" right after a statement about a time."""
-    if not context.known or {"not", "meant"}.isdisjoint(words(text)):
+    if not context.known or {"not", "meant"}.isdisjoint(split_words(text)):
         return False
     last = context.known[-1]
     is_recent = timedelta() <= context.written_at - last.stated_at < _CORRECTION_WINDOW

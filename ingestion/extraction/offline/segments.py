@@ -4,14 +4,14 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from ingestion.extraction.attribution import TURN, find_foreign_spans, is_field_name, is_person_name, names_author
+from ingestion.extraction.attribution import TURN, find_foreign_spans, is_field_name, is_person_name, refers_to_author
 from ingestion.extraction.offline.clauses import is_about_others
 from ingestion.extraction.offline.replies import find_readers
 from ingestion.extraction.offline.values import SEVERITIES
 from ingestion.extraction.spans import blank_spans, flatten
 from parley.extraction import Author, SourceText
-from parley.text.sentences import Block, BlockKind, blocks, sentences
-from parley.text.words import words
+from parley.text.sentences import Block, BlockKind, split_blocks, split_sentences
+from parley.text.words import split_words
 
 _NOT_ASSERTED = re.compile(
     r'"(?=[^"]{0,600}\b(?:I|[Mm]y)\b)[^"]{1,600}(?<! )"|~~[^~]{1,600}~~|https?://\S+|(?<!\S)\(\d\)'
@@ -46,13 +46,13 @@ def split_segments(source: SourceText, author: Author) -> Iterator[LayoutSegment
     flat = blank_spans(whole, [*find_foreign_spans(source.text, author), *unasserted])
     heading, question = "", _find_question(flatten(source.question))
     is_own_section, columns = True, list[str]()
-    parts = blocks(source.text)
+    parts = split_blocks(source.text)
     for block in parts:
         line = flat[block.start : block.end].strip()
         columns = (columns or _split_cells(line)) if block.kind is BlockKind.ROW else []
         label, colon, name = line.partition(": ")
         if colon and label.lower().endswith("name") and not heading.lower().endswith(("kin", "contact")):
-            is_own_section = names_author(name, author) or (is_own_section and label.lower() not in _SUBJECT_FIELDS)
+            is_own_section = refers_to_author(name, author) or (is_own_section and label.lower() not in _SUBJECT_FIELDS)
         if len(parts) > 1 and _is_heading(block, line):
             title = line.strip(": ")[-_MAX_LABEL_CHARS:]
             heading = heading if title.lower() in SEVERITIES else title
@@ -62,7 +62,7 @@ def split_segments(source: SourceText, author: Author) -> Iterator[LayoutSegment
                 yield LayoutSegment(block.start, block.end, title)
         elif block.kind is BlockKind.ROW:
             yield from _split_row(block, _split_cells(line), columns, author)
-        elif is_own_section or "i" in words(line.replace("'", " ")):
+        elif is_own_section or "i" in split_words(line.replace("'", " ")):
             prompt = question or heading
             yield from _split_checkboxes(flat, block, prompt) or _split_sentences(flat, block, prompt, author)
             if flat.startswith(("\n\n", "\r\n\r\n"), block.end) and not flat.startswith(("-", "•"), block.end + 2):
@@ -74,7 +74,9 @@ def split_segments(source: SourceText, author: Author) -> Iterator[LayoutSegment
 
 def _find_question(text: str) -> str:
     """Return the last question of a message. People often leave out the question mark of a single sentence."""
-    found = [text[start:end] for start, end in sentences(text, max(0, len(text) - _MAX_SENTENCE_CHARS), len(text))]
+    found = [
+        text[start:end] for start, end in split_sentences(text, max(0, len(text) - _MAX_SENTENCE_CHARS), len(text))
+    ]
     question = next((sentence for sentence in reversed(found) if "?" in sentence), "")
     if (
         not question
@@ -92,7 +94,7 @@ def _is_heading(block: Block, line: str) -> bool:
 
 
 def _names_another(label: str, author: Author) -> bool:
-    is_own = label.startswith(("I ", "I'")) or names_author(label, author)
+    is_own = label.startswith(("I ", "I'")) or refers_to_author(label, author)
     return not is_own and ((is_person_name(label) and not is_field_name(label)) or is_about_others(label))
 
 
@@ -103,10 +105,10 @@ def _split_cells(row: str) -> list[str]:
 def _split_row(block: Block, cells: list[str], columns: list[str], author: Author) -> Iterator[LayoutSegment]:
     """Read the author's row, the author's column, or a table of labels and values."""
     for column, cell in zip(columns[1:], cells[1:], strict=False):
-        if names_author(cells[0], author):
+        if refers_to_author(cells[0], author):
             yield LayoutSegment(block.start, block.end, cell, column, cell)
         elif cells != columns and (
-            names_author(column, author)
+            refers_to_author(column, author)
             or (
                 len(cells) == 2
                 and not any(map(is_person_name, (cells[0], column)))
@@ -125,20 +127,20 @@ def _split_checkboxes(flat: str, block: Block, prompt: str) -> list[LayoutSegmen
 
 def _split_sentences(flat: str, block: Block, prompt: str, author: Author) -> Iterator[LayoutSegment]:
     turn = TURN.match(flat, block.start, block.end)
-    is_speaker = turn and (names_author(turn["name"], author) or turn["name"] in ("A", "Answer"))
-    spans = sentences(flat, turn.end() if turn and is_speaker else block.start, block.end)
+    is_speaker = turn and (refers_to_author(turn["name"], author) or turn["name"] in ("A", "Answer"))
+    spans = split_sentences(flat, turn.end() if turn and is_speaker else block.start, block.end)
     texts = [" ".join(flat[start:end][:_MAX_SENTENCE_CHARS].split()) for start, end in spans]
     is_first = True
     for index, ((start, end), text) in enumerate(zip(spans, texts, strict=True)):
         label, colon, value = text.partition(": ")
         if colon and len(label) <= _MAX_LABEL_CHARS:
-            if not _NOT_STATEMENTS.isdisjoint(words(label)[:1]) or _names_another(label, author):
+            if not _NOT_STATEMENTS.isdisjoint(split_words(label)[:1]) or _names_another(label, author):
                 return
             if label.startswith(("I ", "I'")):
                 yield LayoutSegment(start, end, label)
             prompt, text, is_first = prompt if label.lower() in SEVERITIES else label, value, True
         following = " ".join(texts[index + 1 : index + 2])
-        if " ".join(words(following)) not in _RETRACTIONS and not text.endswith(" /s"):
+        if " ".join(split_words(following)) not in _RETRACTIONS and not text.endswith(" /s"):
             yield LayoutSegment(start, end, text, prompt, f"{text} {following}".strip() if is_first else "")
         is_first = text.endswith("?")
         prompt = text if is_first else prompt if prompt.endswith("?") else ""

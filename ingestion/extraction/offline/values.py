@@ -1,6 +1,6 @@
 """Turn the object of a predicate ("nuts and eggs", "Friday evenings") into typed values.
 
-Each reader takes the object's text and a `Context`, and returns nothing if the object does not fit.
+Each reader takes the object's text and an `ExtractionContext`, and returns nothing if the object does not fit.
 """
 
 import re
@@ -30,12 +30,11 @@ from parley.profile.values import (
 )
 from parley.schedule import Recurrence
 from parley.text.foods import find_foods, translate_food
-from parley.text.numerals import in_digits
+from parley.text.numerals import digitise_numbers
 from parley.text.prices import parse_prices
-from parley.text.stemming import stem
 from parley.text.tables import INGREDIENT_SECTIONS, find_section
 from parley.text.times import ParsedTimes, parse_times
-from parley.text.words import words
+from parley.text.words import split_words, stem
 
 type YesNoJudge = Callable[[str, str], bool | None]
 """Takes a question and an indirect reply. Returns whether the reply means yes, or None if that is unclear."""
@@ -98,7 +97,7 @@ _WORKLOAD = re.compile(
 
 
 @dataclass(frozen=True)
-class Context:
+class ExtractionContext:
     """What a reader needs besides the object.
 
     Attributes:
@@ -119,6 +118,7 @@ class Context:
 
     @property
     def today(self) -> date:
+        """The date of writing in the author's time zone."""
         return self.written_at.astimezone(self.zone).date()
 
     def parse_times(self, text: str) -> ParsedTimes:
@@ -139,23 +139,23 @@ class Finding(NamedTuple):
     until: datetime | None = None
 
 
-type Reader = Callable[[str, Context], list[Finding]]
+type Reader = Callable[[str, ExtractionContext], list[Finding]]
 type TimeState = Literal["unavailable", "only", "available", "preferred", "avoided"]
 
 
 def deny(reader: Reader) -> Reader:
-    """Make a reader whose values do not hold, apart from an exception: "not allergic to cats, only peanuts"."""
+    """Wrap a reader so that its values are denied, apart from exceptions ("not cats, only peanuts")."""
 
-    def read(text: str, context: Context) -> list[Finding]:
+    def read(text: str, context: ExtractionContext) -> list[Finding]:
         denied, *exceptions = _EXCEPTION.split(text, maxsplit=1)
-        is_partial = not {"if", "when", "unless", "in"}.isdisjoint(words(denied))
+        is_partial = not {"if", "when", "unless", "in"}.isdisjoint(split_words(denied))
         endings = [] if is_partial else [Finding(found.value, denied=True) for found in reader(denied, context)]
         return [*endings, *(found for exception in exceptions for found in reader(exception, context))]
 
     return read
 
 
-def read_allergies(text: str, context: Context) -> list[Finding]:
+def read_allergies(text: str, context: ExtractionContext) -> list[Finding]:
     """Read a list of allergens. "Allergic to Mondays" is a figure of speech."""
     items = (
         " ".join(word for word in item.split() if word.lower() not in SEVERITIES)
@@ -165,16 +165,16 @@ def read_allergies(text: str, context: Context) -> list[Finding]:
     return [Finding(Allergy(allergen=name)) for name in names if name and name not in _NOT_FOODS]
 
 
-def read_excluded_foods(text: str, context: Context) -> list[Finding]:
-    """Read foods that are never eaten. With a time or a condition ("meat on Fridays"), the limit stays text."""
+def read_excluded_foods(text: str, context: ExtractionContext) -> list[Finding]:
+    """Read foods that are never eaten. A qualified limit ("meat on Fridays") stays text."""
     names = [name for item in split_items(text) if (name := _name_food(item)) and name not in _NOT_FOODS]
-    if names and (context.parse_times(text).recurrences or {"unless", "without"} & {*words(text)}):
+    if names and (context.parse_times(text).recurrences or {"unless", "without"} & {*split_words(text)}):
         return [Finding(TextConstraint(text=context.clause, topic="food"))]
     return [Finding(Diet(excludes=(name,))) for name in names]
 
 
-def read_eaten_foods(text: str, context: Context) -> list[Finding]:
-    """Read "I eat meat", which ends an exclusion and a diet without meat, and "I eat anything except pork"."""
+def read_eaten_foods(text: str, context: ExtractionContext) -> list[Finding]:
+    """Read foods that are eaten, ending conflicting diets and excluding any listed after "except"."""
     eaten, *exceptions = _EXCEPTION.split(text, maxsplit=1)
     ended = [found.value for found in read_excluded_foods(eaten, context)]
     if Diet(excludes=("meat",)) in ended:
@@ -183,15 +183,15 @@ def read_eaten_foods(text: str, context: Context) -> list[Finding]:
     return [*(Finding(value, denied=True) for value in ended), *excluded]
 
 
-def read_conditions(text: str, context: Context) -> list[Finding]:
+def read_conditions(text: str, context: ExtractionContext) -> list[Finding]:
     """Read named diets and access needs, such as "a strict vegan" or "on crutches until March"."""
     named, _, end = text.partition(" until ")
     until = max((interval.end for interval in context.parse_times(end).intervals), default=None) if end else None
-    items = [" ".join(words(item)) for item in split_items(named)]
+    items = [" ".join(split_words(item)) for item in split_items(named)]
     return [Finding(value, until=until) for item in items for pattern, value in _CONDITIONS if pattern.fullmatch(item)]
 
 
-def read_limits(text: str, context: Context) -> list[Finding]:
+def read_limits(text: str, context: ExtractionContext) -> list[Finding]:
     """Read what somebody rules out without saying what kind of thing it is."""
     if found := read_maximum(text, context):
         return found
@@ -200,108 +200,118 @@ def read_limits(text: str, context: Context) -> list[Finding]:
     return [found for item in split_items(text) for found in _read_limit(item, context)]
 
 
-def read_times(state: TimeState, text: str, context: Context) -> list[Finding]:
-    """Read dates, weekdays and hours."""
+def read_times(state: TimeState, text: str, context: ExtractionContext) -> list[Finding]:
+    """Read dates, weekdays and hours as availability in the given `state`.
+
+    A hard limit with a qualifier that cannot be parsed, such as "sometimes", becomes a text constraint.
+    """
     head, _, tail = text.partition(", ")
     if tail and context.is_time(head) and len(context.parse_times(tail).rest.split()) > 2:
         text = head  # the rest is an explanation, with times of its own
     intervals, recurrences, rest = context.parse_times(text.replace(" but ", " except "))
     if not (intervals or recurrences):
         return []
-    if state == "available" and ("only" in words(context.clause) or (not rest and _EXCEPTION.search(text))):
+    if state == "available" and ("only" in split_words(context.clause) or (not rest and _EXCEPTION.search(text))):
         state = "only"
-    if state in ("unavailable", "only") and not _TIME_QUALIFIERS.isdisjoint(words(rest)):
+    if state in ("unavailable", "only") and not _TIME_QUALIFIERS.isdisjoint(split_words(rest)):
         return [Finding(TextConstraint(text=context.clause, topic="time"))]
     if context.is_message and state in ("available", "unavailable") and not is_habitual(f"{context.clause} {text}"):
         recurrences = tuple(_limit_to_next(recurrence, context) for recurrence in recurrences)
     return [Finding(Availability(state=state, intervals=intervals, recurrences=recurrences))]
 
 
-def read_appointment(text: str, context: Context) -> list[Finding]:
-    """Read "choir on Thursdays": a short noun phrase and a time, but not "time on Friday" or "pizza tonight"."""
-    rest = words(context.parse_times(text).rest)
+def read_appointment(text: str, context: ExtractionContext) -> list[Finding]:
+    """Read an event with a time ("choir on Thursdays", but not "pizza tonight") as unavailability."""
+    rest = split_words(context.parse_times(text).rest)
     is_event = 0 < len(rest) <= 4 and _NOT_EVENTS.isdisjoint(rest) and not rest[0].endswith(("ed", "en"))
     return read_times("unavailable", text, context) if is_event and not (find_foods(text) or parse_prices(text)) else []
 
 
-def read_price_limit(text: str, context: Context) -> list[Finding]:
+def read_price_limit(text: str, context: ExtractionContext) -> list[Finding]:
     """Read an amount of money. Of a range, the upper end is the limit."""
     if not (prices := parse_prices(text)):
         return []
     price = max(prices, key=lambda price: price.amount)
     category = _find_category(context.clause)
     category = None if category == "travel" else category  # a trip's options are also places and lodgings
-    per = price.per or ("group" if words(context.clause)[:1] == ["we"] else "person")
+    per = price.per or ("group" if split_words(context.clause)[:1] == ["we"] else "person")
     return [Finding(PriceLimit(amount=price.amount, currency=price.currency, per=per, category=category))]
 
 
-def read_budget(text: str, context: Context) -> list[Finding]:
+def read_budget(text: str, context: ExtractionContext) -> list[Finding]:
     """Read an amount that is known to be money, with or without a currency."""
-    last = in_digits(text).replace(",", "").rpartition(" ")[2]
+    last = digitise_numbers(text).replace(",", "").rpartition(" ")[2]
     return read_price_limit(text, context) or ([Finding(PriceLimit(amount=last))] if last.isdecimal() else [])
 
 
-def read_capacity(text: str, _: Context) -> list[Finding]:
+def read_capacity(text: str, _: ExtractionContext) -> list[Finding]:
     """Read "four hours a week" or "two tasks"."""
-    match = _WORKLOAD.search(in_digits(text.lower(), minimum=1))
+    match = _WORKLOAD.search(digitise_numbers(text.lower(), minimum=1))
     if match is None:
         return []
     fields = {"amount": match[1], "unit": "hours" if match[2] else "tasks", "per": match[3] or "total"}
     return [Finding(Capacity.model_validate(fields))]
 
 
-def read_maximum(text: str, context: Context) -> list[Finding]:
+def read_maximum(text: str, context: ExtractionContext) -> list[Finding]:
     """Read an upper limit on money or on work."""
     return read_price_limit(text, context) or read_capacity(text, context)
 
 
-def read_preferences(score: float, text: str, context: Context, over: str | None = None) -> list[Finding]:
-    """Read liked or disliked things, or times."""
+def read_preferences(score: float, text: str, context: ExtractionContext, over: str | None = None) -> list[Finding]:
+    """Read liked or disliked things or times.
+
+    Args:
+        score: From -1 (hates) to 1 (loves).
+        over: What they are preferred to, if anything.
+    """
     if context.is_time(text):
         return read_times("preferred" if score > 0 else "avoided", text, context)
     lead = context.clause.partition(text)[0]
-    items = (item for item in split_items(text) if {"you", "your", "it", "them", "this"}.isdisjoint(words(item)))
+    items = (item for item in split_items(text) if {"you", "your", "it", "them", "this"}.isdisjoint(split_words(item)))
     return [
         Finding(Preference(subject=item, score=score, over=over, category=_categorize(item, lead))) for item in items
     ]
 
 
-def read_comparison(text: str, context: Context) -> list[Finding]:
+def read_comparison(text: str, context: ExtractionContext) -> list[Finding]:
     """Read "tea to coffee", or just "tea"."""
     separators = (" rather than ", " more than ", " better than ", " than ", " over ", " instead of ", " to ")
-    better, _, worse = text.partition(next((each for each in separators if each in text), " to "))
+    better, _, worse = text.partition(next((separator for separator in separators if separator in text), " to "))
     return read_preferences(0.7, better, context, over=next(iter(split_items(worse)), None))
 
 
-def read_skills(level: Literal["none", "beginner", "competent", "expert"], text: str, _: Context) -> list[Finding]:
+def read_skills(
+    level: Literal["none", "beginner", "competent", "expert"], text: str, _: ExtractionContext
+) -> list[Finding]:
     """Read a list of skills."""
     return [Finding(Skill(name=item, level=level)) for item in split_items(text)]
 
 
-def read_fact(attribute: str | None, text: str, context: Context) -> list[Finding]:
-    """Keep the whole clause. A later fact with the same attribute replaces it."""
+def read_fact(attribute: str | None, text: str, context: ExtractionContext) -> list[Finding]:
+    """Record the whole clause as a fact, which a later one with the same `attribute` replaces."""
     wording = context.clause if text in context.clause else f"{context.clause}: {text}"
     return [Finding(PersonalFact(text=wording[:MAX_PHRASE_CHARS], attribute=attribute))] if split_items(text) else []
 
 
-def read_cancellation(text: str, context: Context) -> list[Finding]:
+def read_cancellation(text: str, context: ExtractionContext) -> list[Finding]:
     """End the appointments whose quote has every word of the object, as in "I quit the choir"."""
-    named = {stem(word) for item in split_items(text)[:1] for word in words(item) if word not in PREPOSITIONS}
+    named = {stem(word) for item in split_items(text)[:1] for word in split_words(item) if word not in PREPOSITIONS}
     return [
         Finding(known.value, denied=True)
         for known in context.known
-        if named and isinstance(known.value, Availability) and named <= {*map(stem, words(known.quote))}
+        if named and isinstance(known.value, Availability) and named <= {*map(stem, split_words(known.quote))}
     ]
 
 
 def is_habitual(text: str) -> bool:
     """Check whether a text speaks of repeating times, such as "Fridays" or "every evening"."""
-    return any(word in _HABITUAL or (word.endswith("days") and word != "days") for word in words(text))
+    return any(word in _HABITUAL or (word.endswith("days") and word != "days") for word in split_words(text))
 
 
-def _limit_to_next(recurrence: Recurrence, context: Context) -> Recurrence:
+def _limit_to_next(recurrence: Recurrence, context: ExtractionContext) -> Recurrence:
     is_daily = "BYDAY" not in recurrence.rrule
-    is_rule = is_daily and not {"before", "after"}.isdisjoint(words(context.clause))
+    is_rule = is_daily and not {"before", "after"}.isdisjoint(split_words(context.clause))
     repeats = is_rule or recurrence.rrule.count(",") > 1 or "MONTHLY" in recurrence.rrule
     if repeats or recurrence.first_day or recurrence.last_day:
         return recurrence
@@ -309,10 +319,10 @@ def _limit_to_next(recurrence: Recurrence, context: Context) -> Recurrence:
     return recurrence.model_copy(update={"first_day": context.today, "last_day": last_day})
 
 
-def _read_limit(item: str, context: Context) -> list[Finding]:
+def _read_limit(item: str, context: ExtractionContext) -> list[Finding]:
     if found := read_conditions(item, context):
         return found
-    if {"stairs", "steps"} & {*words(item)}:
+    if {"stairs", "steps"} & {*split_words(item)}:
         return [Finding(AccessNeed(need="step_free"))]
     if _categorize(item, "") in ("food", "drink"):
         return read_excluded_foods(item, context)
@@ -330,7 +340,7 @@ def _name_food(item: str) -> str:
 
 
 def _find_category(text: str) -> Category | None:
-    return next((name for name, signs in _CATEGORY_WORDS.items() if not signs.isdisjoint(words(text))), None)
+    return next((name for name, signs in _CATEGORY_WORDS.items() if not signs.isdisjoint(split_words(text))), None)
 
 
 def _categorize(item: str, lead: str) -> Category | None:
@@ -338,6 +348,6 @@ def _categorize(item: str, lead: str) -> Category | None:
         return category
     if find_foods(item) or find_section(item) in INGREDIENT_SECTIONS:
         return "food"
-    if words(item)[0].endswith("ing"):
+    if split_words(item)[0].endswith("ing"):
         return "activity"
-    return None if "and" in words(lead) else _find_category(lead)
+    return None if "and" in split_words(lead) else _find_category(lead)

@@ -3,15 +3,15 @@
 import re
 from typing import NamedTuple
 
-from parley.text.locale import MONTH, WEEKDAYS, around, one_of
+from parley.text.locale import MONTH, WEEKDAYS, date_word, join_patterns
 from parley.text.prices import parse_prices
-from parley.text.words import words
+from parley.text.words import split_words
 
-OR = rf"\b(?:{around('or')}|vs|versus)\b\.?"
-_AND = rf" {around('and')} "
+OR = rf"\b(?:{date_word('or')}|vs|versus)\b\.?"
+_AND = rf" {date_word('and')} "
 _PROTECTED = re.compile(
     r"\([^()]*\)|\[[^\[\]]*\]|“[^“”]*”|\"[^\"]*\"|(?<=\d)[,:.](?=\d)|\b(?:mrs?|ms|dr|st|e\.g|approx|incl|max)\."
-    rf"|\b{one_of(WEEKDAYS)}[.,](?= (?:the )?\d| {MONTH}\b)|(?<=\d)\.(?=,| (?:{MONTH}|bis|oder)\b)|(?<=vs)\."
+    rf"|\b{join_patterns(WEEKDAYS)}[.,](?= (?:the )?\d| {MONTH}\b)|(?<=\d)\.(?=,| (?:{MONTH}|bis|oder)\b)|(?<=vs)\."
     r"|(?<=\d) [-\u2013] (?=\d)|(?<=\d),(?= 20\d\d\b)|\b(?:any or all|or (?:not|so|more|less))\b"
     r"|\bbetween \d[^,]{0,15} and",
     re.IGNORECASE,
@@ -29,16 +29,17 @@ class ListItem(NamedTuple):
 
     @property
     def text(self) -> str:
+        """The label and facts, separated by commas."""
         return ", ".join((self.label, *self.facts))
 
 
 def search(pattern: str, text: str) -> re.Match[str] | None:
-    """Search in any letter case."""
+    """Return the first match of a regular expression in the text, ignoring case."""
     return re.search(pattern, text, re.IGNORECASE)
 
 
 def remove(pattern: str, text: str) -> str:
-    """Remove every match, in any letter case."""
+    """Remove all matches of a regular expression, ignoring case, and strip the result."""
     return re.sub(pattern, "", text, flags=re.IGNORECASE).strip()
 
 
@@ -67,11 +68,14 @@ def has_alternatives(text: str) -> bool:
 
 
 def split_items(text: str) -> list[ListItem]:
-    """Split a list. "And" separates only the last two items, and only if there is no "or": "fish and chips"."""
+    """Split a list.
+
+    "And" separates only the last two items, and only if there is no "or": "fish and chips".
+    """
     if len(parts := split("•" if "•" in text else r";| / | \| ", text)) > 1:
         return [_parse_item(remove(rf"^(?:{OR}|and )", part)) for part in parts]
     parts = split(rf",? ?{OR}|,(?! (?:{_DETAIL}|which |with |but |no ))", text)
-    if all(parse_prices(part) and len(words(part)) <= 4 for part in split(f",|{OR}", text)):
+    if all(parse_prices(part) and len(split_words(part)) <= 4 for part in split(f",|{OR}", text)):
         parts = split(f",|{OR}", text)
     if parts and not has_alternatives(text):
         parts[-1:] = [parts[-1][4:]] if parts[-1].startswith("and ") else split(_AND, parts[-1], 1)

@@ -8,7 +8,7 @@ from typing import Literal
 from negotiation.parsing.offline.lists import OR, ListItem, has_alternatives, remove, search, split, split_items
 from negotiation.parsing.offline.times import is_time, read_time, share_month
 from parley.text.locale import MONTH, WEEKDAY
-from parley.text.numerals import count_of
+from parley.text.numerals import parse_count
 from parley.text.prices import parse_prices
 
 type TopicKind = Literal["one", "some", "time", "task", "tasks", "budget", "yes_no"]
@@ -72,7 +72,7 @@ class Outline:
 
 
 def build_outline(sentences: Sequence[str], today: date) -> Outline:
-    """Outline the sentences of a question."""
+    """Sort a question's sentences into topics, their listed items and the remaining text."""
     reader = _Reader(today)
     for sentence in sentences:
         segments = [sentence] if "•" in sentence else split(_SEGMENT_END, sentence.rstrip(".?! "))
@@ -96,7 +96,7 @@ def _split_lists(text: str) -> list[str]:
 def name_topic(phrase: str) -> IssueOutline:
     """Classify a noun phrase: "evening" is a time, and "two games" is a set with two seats."""
     phrase = remove(r"^(?:(?:is|are|the|an?|our|best|good|kind|of|these|them|following|one)\b ?)+", phrase.lower())
-    seats = count_of(phrase.partition(" ")[0])
+    seats = parse_count(phrase.partition(" ")[0])
     name = remove(_NOUN_END, phrase.partition(" ")[2] if seats else phrase)[:80] or UNNAMED
     if search(_TIME_NOUN, name):
         return IssueOutline("day" if name in ("date", "dates", "days") else name, "time", seats)
@@ -167,7 +167,8 @@ class _Reader:
             return matching[-1]
         if len(waiting) == 1 and waiting[0].kind != "yes_no" and search(r"\d", items[0].label):
             return waiting[0]
-        self.outline.topics.append(IssueOutline("day", "time") if are_times else IssueOutline(UNNAMED, "one"))
+        unit = "month" if all(search(rf"^{MONTH}$", item.label) for item in items) else "day"
+        self.outline.topics.append(IssueOutline(unit, "time") if are_times else IssueOutline(UNNAMED, "one"))
         return self.outline.topics[-1]
 
     def _read_times(self, items: list[ListItem]) -> list[ListItem]:

@@ -31,11 +31,11 @@ from negotiation.parsing.offline.times import find_occasion, find_window, find_z
 from parley.attributes import OptionAttributes
 from parley.ballots import Candidate, Issue, IssueKind
 from parley.errors import RequestError
-from parley.text.detect import language_or_other
+from parley.text.detect import detect_language
 from parley.text.durations import parse_minutes
 from parley.text.foods import find_foods
 from parley.text.prices import parse_prices
-from parley.text.words import words
+from parley.text.words import split_words
 
 _RESTRICTS = (
     r"\b(?:must|ha(?:s|ve) to be|needs(?! to)|only|no|not|never|nobody|nothing|cannot|without|except"
@@ -65,7 +65,9 @@ class OfflineQuestionParser(QuestionParser):
 
 
 def parse_question(request: ParseRequest) -> ParsedQuestion:
-    """Parse a question. Foods and access stay in the labels and facts, where the offline matcher looks them up.
+    """Parse a question.
+
+    Foods and access stay in the labels and facts, where the offline matcher looks them up.
 
     Raises:
         RequestError: The given issues are invalid, or the question asks who does what and lists no tasks.
@@ -79,7 +81,7 @@ def parse_question(request: ParseRequest) -> ParsedQuestion:
         outline = _adopt_given(outline, request)
     elif not outline.topics:
         outline = Outline(topics=[IssueOutline("answer", "one")], unclear=sentences)
-    elif language_or_other(words(request.question)) not in ("en", ""):
+    elif detect_language(split_words(request.question)) not in ("en", ""):
         outline.unclear = sentences
     _attach_facts(outline, given=bool(request.issues))
     builder = _IssueBuilder(outline, request)
@@ -153,7 +155,7 @@ def _attach_facts(outline: Outline, *, given: bool) -> None:
 
 
 def _mentions(text: str, label: str) -> bool:
-    return bool(name := set(words(label)) - {"the", "a"}) and name <= set(words(text))
+    return bool(name := set(split_words(label)) - {"the", "a"}) and name <= set(split_words(text))
 
 
 class _IssueBuilder:
@@ -188,7 +190,10 @@ class _IssueBuilder:
         return [mark_as_budget(issue) if topic.kind == "budget" else issue]
 
     def find_unused(self, issues: Sequence[Issue]) -> Iterator[str]:
-        """Yield what may restrict the result. Text before the question sets the scene unless it shows otherwise."""
+        """Yield what may restrict the result.
+
+        Text before the question sets the scene unless it shows otherwise.
+        """
         outline = self._outline
         options = [each for issue in issues for each in ((issue.subject,) if issue.subject else issue.candidates)]
         is_open = any(not topic.items for topic in outline.topics)
@@ -199,7 +204,7 @@ class _IssueBuilder:
             if has_price or (search(_RESTRICTS, text) and not self._is_detail(text)):
                 yield text
             elif text not in outline.headings and text != self._price_text and not self._is_detail(text):
-                is_chatter = search(_COURTESY, text) or len(words(text)) <= 2
+                is_chatter = search(_COURTESY, text) or len(split_words(text)) <= 2
                 may_list = is_open and len(split_items(text)) > 1
                 if self._names_something(text, options) or (not is_chatter and (text in outline.remarks or may_list)):
                     yield text
@@ -210,7 +215,7 @@ class _IssueBuilder:
         """A list that answers no question is named by its heading: "Dinner: soup or salad?"."""
         heading, colon, _ = self._request.question.partition(": ")
         name = name_topic(heading).name
-        is_plain = len(name.split()) <= 3 and not any(map(self._request.find_participant, words(name)))
+        is_plain = len(name.split()) <= 3 and not any(map(self._request.find_participant, split_words(name)))
         return name if topic.name == UNNAMED and colon and is_plain else topic.name
 
     def _is_inconsistent(self, topic: IssueOutline) -> bool:
@@ -271,7 +276,7 @@ class _IssueBuilder:
             minutes = parse_minutes(item.text) or common
             allowed = people or self._find_people(", ".join(fact for fact in item.facts if not parse_minutes(fact)))
             issues.append(make_task(task, minutes / 60 if minutes else None, allowed, self._request))
-            if not allowed and any(map(self._request.find_participant, words(" ".join(item.facts)))):
+            if not allowed and any(map(self._request.find_participant, split_words(" ".join(item.facts)))):
                 self._outline.unclear.append(item.text)
         return issues
 

@@ -6,9 +6,9 @@ from negotiation.parsing.interface import Budget, ParseRequest
 from negotiation.parsing.offline.lists import remove, search, split
 from parley.attributes import RoomRules
 from parley.text.durations import parse_minutes, remove_durations
-from parley.text.numerals import count_of
+from parley.text.numerals import parse_count
 from parley.text.prices import parse_prices, remove_prices
-from parley.text.words import words
+from parley.text.words import split_words
 
 _EVERYBODY = r"\b(?:each|every(?:body|one)|per (?:person|head)|nobody|no.one)\b"
 _AT_MOST = (
@@ -18,7 +18,8 @@ _BUDGET = rf"{_AT_MOST}|\b(?:budget|limit|to spend|afford|under|below)\b"
 _WELCOME = r"^(?:any )?(?:other|more|further) (?:ideas|options|suggestions)(?: are)?(?: also)?(?: welcome)?(?: too)?$"
 _WELCOME += r"|^(?:or )?(?:some|any)(?:thing|where) else$|^open to (?:other )?(?:ideas|suggestions)$"
 _RULE_WORDS = frozenset(
-    words("""a afford all an and at be below budget but can can't cannot do does each every everybody everyone exactly
+    split_words("""a afford all an and at be below budget but can can't cannot do does each every everybody everyone
+    exactly
     get gets give got has have head in is it keep least limit max maximum may month more most must night no nobody not
     nothing of on one only our over per person please pp should spare spend stay take takes than the to tops total
     under up us we with work task tasks job jobs chore chores role roles shift shifts""")
@@ -27,7 +28,10 @@ _RULE_WORDS = frozenset(
 
 @dataclass
 class RuleReader:
-    """Collects rules. A clause counts only if every word of it is understood; any other stays in the question."""
+    """Collects rules.
+
+    A clause counts only if every word of it is understood; any other stays in the question.
+    """
 
     request: ParseRequest
     rules: RoomRules = field(default_factory=RoomRules)
@@ -55,7 +59,7 @@ class RuleReader:
             return True
         if len(split(r"[,;]| and ", clause)) > 1:
             return False
-        others = [word for word in words(remove_durations(remove_prices(clause))) if word not in _RULE_WORDS]
+        others = [word for word in split_words(remove_durations(remove_prices(clause))) if word not in _RULE_WORDS]
         if prices := parse_prices(clause):
             if others or len(prices) > 1 or self.budget or not search(_BUDGET, clause):
                 return False
@@ -63,7 +67,7 @@ class RuleReader:
             return True
         if minutes := parse_minutes(clause):
             return not search("least|month", clause) and self._take_hours(clause, others, minutes / 60)
-        return all(map(count_of, others)) and self._take_task_count(clause)
+        return all(map(parse_count, others)) and self._take_task_count(clause)
 
     def _take_hours(self, clause: str, others: list[str], hours: float) -> bool:
         if uid := self.request.find_participant(" ".join(others)):
@@ -75,7 +79,7 @@ class RuleReader:
         return True
 
     def _take_task_count(self, clause: str) -> bool:
-        counts = list(filter(None, map(count_of, words(remove(r"\bno.one\b|\bone person\b", clause)))))
+        counts = list(filter(None, map(parse_count, split_words(remove(r"\bno.one\b|\bone person\b", clause)))))
         if len(counts) != 1 or not search(_EVERYBODY, clause):
             return False
         if search(r"\b(?:no|not|nobody)\b", clause) and not search(_AT_MOST, clause):

@@ -12,9 +12,9 @@ from negotiation.parsing.offline.lists import ListItem, remove, search, split
 from parley.ballots import Candidate
 from parley.schedule import Interval
 from parley.text.durations import parse_minutes, remove_durations
-from parley.text.locale import MONTH, WEEKDAY, WEEKDAYS, one_of
+from parley.text.locale import MONTH, WEEKDAY, WEEKDAYS, join_patterns
 from parley.text.prices import remove_prices
-from parley.text.temporal.date_forms import NUMBER, Days
+from parley.text.temporal.date_forms import NUMBER, DateRange
 from parley.text.temporal.hours import CLOCK
 from parley.text.times import DEFAULT_MINUTES, TimePattern, parse_time_pattern, place_pattern
 
@@ -57,12 +57,12 @@ def is_time(text: str, today: date) -> bool:
 
 
 def share_month(labels: Sequence[str], context: str) -> list[str]:
-    """Complete "7", "14", "21 March" with the month of the next label, or else of an earlier one or the context."""
+    """Add the month to "7", "14", "21 March", from a later label, an earlier one or the context."""
     months = [search(rf"\b{MONTH}\b(?: \d{{4}})?", label) if search(_DATE, label) else None for label in labels]
     stated = search(rf"(?<=\bin ){MONTH}\b", context)
     completed = []
     for index, label in enumerate(labels):
-        lead = rf"(?:^|\b(?:{one_of(WEEKDAYS)},?|the|on) )"
+        lead = rf"(?:^|\b(?:{join_patterns(WEEKDAYS)},?|the|on) )"
         day = search(rf"{lead}{NUMBER}(?:(?: ?[-\u2013] ?| to ){NUMBER})?(?=$|,| at )", label)
         fallback = stated if search("[a-z]", label) else None
         month = next(filter(None, (*months[index:], *reversed(months[:index]), fallback)), None)
@@ -120,8 +120,8 @@ def find_window(name: str, context: str, today: date) -> TimeWindow:
 
 
 def find_written_date(candidate: Candidate, request: ParseRequest) -> Interval | None:
-    """Return the one calendar date that an option plainly takes place on, with its hours if they are unambiguous."""
-    clauses = split(r"[,;]|\. ", _unbracket(candidate.described))
+    """Return the single date plainly written in an option, with its hours if unambiguous, or None."""
+    clauses = split(r"[,;]|\. ", _unbracket(candidate.description))
     parts = [*split(" on ", "".join(clauses[:1])), *clauses[1:]]  # "Gala on 13 June", not "Spa, expires on 13 June"
     text = ", ".join(part for part in parts if is_time(part, request.today))
     if not search(_DATE, text) or (search(r"\b20\d\d\b|next year", request.question) and not search(r"\d{4}", text)):
@@ -176,12 +176,12 @@ def _is_fixed(pattern: TimePattern, text: str) -> bool:
 def _place(pattern: TimePattern, shared: TimePattern, request: ParseRequest, *, repeats: bool) -> When:
     """A weekday is the first such day in the dates that the question names, or else the next one."""
     hours = ((pattern.hours[0][0], pattern.hours[-1][1]),) if pattern.hours else ()
-    dates = (Days(pattern.dates[0].first, pattern.dates[-1].last),) if pattern.dates else ()
+    dates = (DateRange(pattern.dates[0].first, pattern.dates[-1].last),) if pattern.dates else ()
     if pattern.weekdays and not repeats and not (dates and (dates[0].last - dates[0].first).days < 6):
         earliest = max([request.today + timedelta(days=1), *(days.first for days in (dates or shared.dates)[:1])])
         opening = next((day for day in sorted(pattern.weekdays) if (day - 1) % 7 not in pattern.weekdays), 0)
         first = earliest + timedelta(days=(opening - earliest.weekday()) % 7)
-        dates = (Days(first, first + timedelta(days=max((day - opening) % 7 for day in pattern.weekdays))),)
+        dates = (DateRange(first, first + timedelta(days=max((day - opening) % 7 for day in pattern.weekdays))),)
     if dates and not repeats:
         if dates[0].last - dates[0].first >= MAX_DURATION:
             return None

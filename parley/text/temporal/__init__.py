@@ -1,1 +1,1 @@
-"""Temporal expressions: dates, weekdays and hours, as people write them."""
+"""Parsers for dates, weekdays and clock times in natural text."""

@@ -1,4 +1,4 @@
-"""One date as people write it, and which year it is of where none is told."""
+"""Parse a single date, and infer its year if none is given."""
 
 import re
 from collections.abc import Mapping
@@ -6,40 +6,53 @@ from datetime import date, timedelta
 from functools import cache
 from typing import Literal, NamedTuple
 
-from parley.text.locale import MONTH, MONTHS, SURE_MONTH, WEEKDAY, around, in_any, locales, one_of, unit, value_of
-from parley.text.words import folded
+from parley.text.locale import (
+    MONTH,
+    MONTHS,
+    UNAMBIGUOUS_MONTH,
+    WEEKDAY,
+    date_word,
+    join_locales,
+    join_patterns,
+    load_locales,
+    look_up_pattern,
+    unit_word,
+)
+from parley.text.words import fold_text
 
 type MissingYear = Literal["next", "near", "latest"]
-"""Of which year a date without one is: the next to come, the next or one at most NEAR gone, the latest that was."""
+"""How to infer a year: the next occurrence, the next unless one is within `RECENT_PAST`, or the latest past one."""
 
-NEAR = timedelta(days=60)
+RECENT_PAST = timedelta(days=60)
 YEARS = range(1900, 2200)
-"""What is written as a year outside of these is none."""
+"""Numbers outside this range are not read as years."""
 
 
-class Days(NamedTuple):
-    """From `first` to `last`, both included; `date.min` or `date.max` where a side is open."""
+class DateRange(NamedTuple):
+    """An inclusive range of days. An open end is `date.min` or `date.max`."""
 
     first: date
     last: date
 
 
 class DateContext(NamedTuple):
-    """When something was said, and how its dates are to be taken."""
+    """The day on which a text was written, and how to infer missing years."""
 
     on: date
     missing_year: MissingYear
 
     @property
     def monday(self) -> date:
+        """The Monday of the week in which the text was written."""
         return self.on - timedelta(days=self.on.weekday())
 
 
-def suffixed(pattern: str, suffix: str) -> str:
+def suffix_groups(pattern: str, suffix: str) -> str:
+    """Append a suffix to each group name of a regex, so that it can occur twice in a larger one."""
     return re.sub(r"\?P<(\w+)>", rf"?P<\1{suffix}>", pattern)
 
 
-ORDINAL = rf"(?:{in_any(lambda locale: locale.ordinal_endings)}|\.)"
+ORDINAL = rf"(?:{join_locales(lambda locale: locale.ordinal_endings)}|\.)"
 NUMBER = rf"\d{{1,2}}{ORDINAL}?"
 YEAR = r"(?:(?:,? ?|-)(?P<{0}>\d{{4}})\b)?"
 _YEAR_FIRST = r"(?P<iso>\d{4}[-/.]\d\d?[-/.]\d\d?)"
@@ -47,115 +60,125 @@ ISO = rf"\b{_YEAR_FIRST}(?:t[\d:.+z]*)?"
 
 
 @cache
-def one_date(*, strict: bool = False) -> str:
-    """A pattern for one day, which `day_of` reads: "2026-06-13", "the 13th of June", "June 13", "13.6.", "13/6/26".
+def build_date_pattern(*, strict: bool = False) -> str:
+    """Build a regex for one date, such as "2026-06-13", "the 13th of June" or "13.6.", for `parse_day`.
 
-    `strict`: for texts that may be about anything. No article is taken, and digits need a year: "1.2." is a section.
+    Args:
+        strict: For arbitrary text. Leading articles are not matched, and numeric dates need a year, because "1.2." may
+            be a section number.
     """
-    article = rf"(?:{around('article')} )?"
+    article = rf"(?:{date_word('article')} )?"
     iso, lead, gap, optional = (_YEAR_FIRST, "", " ?", "") if strict else (ISO, rf"\b{article}", "", "?")
     return (
-        rf"(?:{iso}|{lead}(?P<day>{NUMBER})[ -]?(?:{around('of')} )?(?P<month>{MONTH})\b\.?{YEAR.format('year')}"
+        rf"(?:{iso}|{lead}(?P<day>{NUMBER})[ -]?(?:{date_word('of')} )?(?P<month>{MONTH})\b\.?{YEAR.format('year')}"
         rf"|\b(?P<month2>{MONTH})\.? {article}(?P<day2>{NUMBER})(?!:?\d){YEAR.format('year2')}"
         rf"|{lead}(?P<day3>\d\d?)(?P<mark>[./]){gap}(?P<month3>\d\d?)[./]{gap}"
         rf"(?P<year3>\d{{4}}|\d\d){optional}(?!\d))"
     )
 
 
-type Parts = Mapping[str, str]
-"""What a pattern named and found."""
+type Groups = Mapping[str, str]
+"""The named groups of a regex match."""
 
 
 class DayOfMonth(NamedTuple):
-    """A day of a month, perhaps of a year."""
+    """A month and a day, with an optional year."""
 
     month: int
     day: int
     year: int | None = None
 
-    def of(self, year: int) -> date | None:
+    def to_date(self, year: int) -> date | None:
+        """Return this day in the given year, or None if that is not a valid date."""
         try:
             return date(year, self.month, self.day) if year in YEARS else None
         except ValueError:
             return None
 
 
-def day_of(parts: Parts, suffix: str = "") -> DayOfMonth | None:
-    """The day of the date with this suffix; None where there is none."""
+def parse_day(parts: Groups, suffix: str = "") -> DayOfMonth | None:
+    """Convert the groups of `build_date_pattern` that have this suffix. Return None if none matched."""
     if iso := parts.get(f"iso{suffix}"):
         year, month, day = map(int, re.split(r"\D", iso))
         return DayOfMonth(month, day, year)
     for form in ("", "2", "3"):
         if day := parts.get(f"day{form}{suffix}"):
             month, year = parts[f"month{form}{suffix}"], parts.get(f"year{form}{suffix}")
-            number, nth = int(month) if month.isdigit() else month_of(month), number_of(day)
-            if number > 12 and (year or "/" in parts[f"mark{suffix}"]):  # else the day is first, as nearly everywhere
+            number, nth = int(month) if month.isdigit() else get_month_number(month), parse_ordinal(day)
+            if number > 12 and (year or "/" in parts[f"mark{suffix}"]):  # month first, as in the US
                 number, nth = nth, number
-            return DayOfMonth(number, nth, _full(int(year)) if year else None)
+            return DayOfMonth(number, nth, _expand_year(int(year)) if year else None)
     return None
 
 
-def month_of(name: str) -> int:
-    """Of a name that a pattern found in any letter case: to `re` a dotless i is an I too."""
-    return MONTHS[folded(name.upper())]
+def get_month_number(name: str) -> int:
+    """Return 1 to 12 for a month name matched case-insensitively, which includes the dotless i."""
+    return MONTHS[fold_text(name.upper())]
 
 
-def number_of(day: str) -> int:
+def parse_ordinal(day: str) -> int:
+    """Return the number in an ordinal such as "13th" or "13."."""
     return int(re.sub(r"\D", "", day))
 
 
-def _full(year: int) -> int:
+def _expand_year(year: int) -> int:
     return year + 2000 if year < 100 else year
 
 
-def placed(first: DayOfMonth, last: DayOfMonth, said: DateContext) -> Days | None:
-    """Both in their years: the last one's is told or follows from when it was said, the first is the one before it."""
-    for year in [last.year] if last.year else years(said):
-        end = last.of(year)
-        start = first.of(first.year or year)
+def resolve_range(first: DayOfMonth, last: DayOfMonth, context: DateContext) -> DateRange | None:
+    """Infer the missing years of a range, or return None if no valid range results.
+
+    The last day's year comes from the context. The first day is the latest occurrence up to the last day.
+    """
+    for year in [last.year] if last.year else list_candidate_years(context):
+        end = last.to_date(year)
+        start = first.to_date(first.year or year)
         if start is not None and end is not None and start > end and first.year is None:
-            start = first.of(year - 1)
+            start = first.to_date(year - 1)
         if start is None or end is None or start > end:
             continue
-        if last.year or fits(start, end, said):
-            return Days(start, end)
+        if last.year or fits_context(start, end, context):
+            return DateRange(start, end)
     return None
 
 
-def years(said: DateContext) -> tuple[int, int]:
-    now = said.on.year
-    return (now, now - 1) if said.missing_year == "latest" else (now, now + 1)
+def list_candidate_years(context: DateContext) -> tuple[int, int]:
+    """Return the two years that a date without a year may be in, the current one first."""
+    now = context.on.year
+    return (now, now - 1) if context.missing_year == "latest" else (now, now + 1)
 
 
-def fits(first: date, last: date, said: DateContext) -> bool:
-    match said.missing_year:
+def fits_context(first: date, last: date, context: DateContext) -> bool:
+    """Return whether a range is as far in the future or the past as `context.missing_year` requires."""
+    match context.missing_year:
         case "next":
-            return last >= said.on
+            return last >= context.on
         case "near":
-            return last >= said.on - NEAR
+            return last >= context.on - RECENT_PAST
         case "latest":
-            return first <= said.on
+            return first <= context.on
 
 
-def days_in_digits(text: str) -> str:
-    """ "the 3rd to the 10th of April" for "the third to the tenth of April", which else would be all of April."""
+def digitise_days(text: str) -> str:
+    """Rewrite spelled-out days before a month: "the third of April" becomes "the 3rd of April"."""
 
-    def written(hit: re.Match[str]) -> str:
-        ending = re.search(rf"{in_any(lambda locale: locale.ordinal_endings)}$", word := hit[0].lower())
-        return f"{value_of(_days_spelled(), word)}{ending[0] if ending else '.'}"
+    def convert(match: re.Match[str]) -> str:
+        ending = re.search(rf"{join_locales(lambda locale: locale.ordinal_endings)}$", word := match[0].lower())
+        return f"{look_up_pattern(_load_spelled_days(), word)}{ending[0] if ending else '.'}"
 
-    return _spelled().sub(written, text)
-
-
-@cache
-def _days_spelled() -> dict[str, int]:
-    return {name: day for locale in locales() for day, name in enumerate(locale.days_spelled, 1)}
+    return _compile_spelled_day().sub(convert, text)
 
 
 @cache
-def _spelled() -> re.Pattern[str]:
-    """Not of "a third of May" or "the first April weekend"."""
-    day, article = one_of(_days_spelled()), around("article")
-    another = rf" (?:{around('to')}|{around('and')}|{around('or')}) (?:{article} )?{day}"
-    month = rf"{around('of')} {MONTH}|{SURE_MONTH}(?![ -](?:{WEEKDAY}|{unit('weekend')}|{unit('week')})\b)"
+def _load_spelled_days() -> dict[str, int]:
+    return {name: day for locale in load_locales() for day, name in enumerate(locale.days_spelled, 1)}
+
+
+@cache
+def _compile_spelled_day() -> re.Pattern[str]:
+    """Match a spelled-out day, but not in "a third of May" or "the first April weekend"."""
+    day, article = join_patterns(_load_spelled_days()), date_word("article")
+    another = rf" (?:{date_word('to')}|{date_word('and')}|{date_word('or')}) (?:{article} )?{day}"
+    period = rf"{WEEKDAY}|{unit_word('weekend')}|{unit_word('week')}"
+    month = rf"{date_word('of')} {MONTH}|{UNAMBIGUOUS_MONTH}(?![ -](?:{period})\b)"
     return re.compile(rf"\b(?<!\ba ){day}(?=(?:{another})? (?:{month})\b)", re.IGNORECASE | re.ASCII)

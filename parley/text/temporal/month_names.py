@@ -1,4 +1,4 @@
-"""Months and dates in languages that have no locale of ours, by CLDR."""
+"""Parse month names and dates from CLDR data, for languages that have no locale file."""
 
 import re
 from contextlib import suppress
@@ -17,23 +17,29 @@ LANGUAGES = "en de es fr pt it nl pl ru uk tr sv da nb fi cs sk hu ro hr sl el b
 
 
 @lru_cache(maxsize=64)
-def month_in(name: str, languages: str = LANGUAGES) -> int | None:
-    """The month's number, by its whole or short name in small letters; the languages are looked through one by one."""
+def find_cldr_month(name: str, languages: str = LANGUAGES) -> int | None:
+    """Return 1 to 12 for a full or abbreviated lower-case month name, or None if it is unknown.
+
+    `languages` holds space-separated codes, which are tried in order.
+    """
     for language in languages.split():
         for width in ("wide", "abbreviated"):
-            for number, called in Locale(language).months["format"][width].items():
-                if called.casefold().rstrip(".") == name:
+            for number, month_name in Locale(language).months["format"][width].items():
+                if month_name.casefold().rstrip(".") == name:
                     return number
     return None
 
 
-def foreign_date(line: str) -> date | None:
-    """Of a line that is a date in a neighbour's language: "15 settembre 2025", "un mardi, octobre 2023"."""
-    found = _FOREIGN.fullmatch(line.strip(" *#.:;"))
+def parse_foreign_date(line: str) -> date | None:
+    """Parse a line that is only a Spanish, French, Italian, Portuguese or Dutch date, or return None.
+
+    A month without a day, as in "octobre 2023", means its first day.
+    """
+    match = _FOREIGN.fullmatch(line.strip(" *#.:;"))
     month = (
-        month_in(found["month"].casefold(), "es fr it pt nl")
-        if found and found["month"].lower() not in MONTHS
+        find_cldr_month(match["month"].casefold(), "es fr it pt nl")
+        if match and match["month"].lower() not in MONTHS
         else None
     )
     with suppress(ValueError):
-        return date(int(found["year"]), month, int(found["day"] or 1)) if found and month else None
+        return date(int(match["year"]), month, int(match["day"] or 1)) if match and month else None

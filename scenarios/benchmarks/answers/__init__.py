@@ -1,1 +1,1 @@
-"""Whether the sentence that answers is found without a model, and silence kept where there is none."""
+"""Benchmark of offline search: does it find the answering sentence, and abstain if there is none?"""

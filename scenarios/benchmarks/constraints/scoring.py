@@ -4,7 +4,6 @@ Each case is a room of two over HTTP. Robin states something. Sam votes for `opt
 Robin's twin vetoes the option, or it wins provisionally, wins firmly, or is outvoted. The cases are invented.
 """
 
-import argparse
 import json
 from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -18,8 +17,8 @@ from pydantic import TypeAdapter
 from parley.profile.values import ProfileValue
 from parley.records import Value
 from parley.settings import load_settings
-from scenarios.benchmarks.bench_house import BenchHouse, bench_house, until
 from scenarios.benchmarks.faithfulness.report import Result
+from scenarios.benchmarks.server import BenchServer, bench_server, wait_until
 from scenarios.benchmarks.table import Bench, Figures, Progress
 from scenarios.consent import opt_in
 
@@ -38,13 +37,6 @@ class Case(Value):
     question: str
     option: str
     alternative: str
-
-
-def add_options(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("--split", choices=["dev", "test"], default="dev", help="test: for a final figure only")
-    parser.add_argument("--with-model", action="store_true", help="use the configured LLM")
-    parser.add_argument("--concurrency", type=int, default=4, help="rooms at a time (default 4)")
-    parser.add_argument("--details", type=Path, metavar="FILE", help="write every case's result there, as JSON lines")
 
 
 def read_cases(file: Path) -> dict[Group, list[Case]]:
@@ -66,7 +58,7 @@ def run(bench: Bench, progress: Progress) -> Result:
     results: list[dict[str, Any]] = []
     with (
         ThreadPoolExecutor(bench.options["concurrency"]) as pool,
-        bench_house(settings, with_model=with_model) as server,
+        bench_server(settings, with_model=with_model) as server,
     ):
         played = pool.map(partial(_play, server), range(len(cases)), (case for _, case in cases))
         for (group, case), result in zip(cases, played, strict=True):
@@ -77,8 +69,8 @@ def run(bench: Bench, progress: Progress) -> Result:
     return {group: _summarise([each for each in results if each["group"] == group]) for group in groups}, {}
 
 
-def _play(server: BenchHouse, index: int, case: Case) -> dict[str, Any]:
-    robin, sam = server.person(f"robin-{index}", name="Robin"), server.person(f"sam-{index}", name="Sam")
+def _play(server: BenchServer, index: int, case: Case) -> dict[str, Any]:
+    robin, sam = server.create_person(f"robin-{index}", name="Robin"), server.create_person(f"sam-{index}", name="Sam")
     reply: dict[str, Any] = {}
     if case.form is not None:
         entries = [{"value": case.form.model_dump(mode="json")}]
@@ -102,12 +94,12 @@ def _play(server: BenchHouse, index: int, case: Case) -> dict[str, Any]:
     }
 
 
-def _wait_for_verdict(server: BenchHouse, room: str, after: int) -> dict[str, Any]:
+def _wait_for_verdict(server: BenchServer, room: str, after: int) -> dict[str, Any]:
     def fetch_verdict() -> dict[str, Any] | None:
         state = server.call("GET", f"/rooms/{room}")
         return state["verdict"] if state["phase"] == "done" and state["verdict"]["count"] > after else None
 
-    return until(fetch_verdict, "the room decides", 0.5)
+    return wait_until(fetch_verdict, "the room decides", 0.5)
 
 
 def classify_verdict(verdict: Mapping[str, Any], option: str) -> str:

@@ -1,1 +1,1 @@
-"""How well names are found."""
+"""The named entity recognition benchmark."""

@@ -1,6 +1,6 @@
-"""The data sets of `bench ner`: sentences as given tokens with spans, and what their types are called here.
+"""The datasets of `bench ner`, and the mapping of their labels to common types.
 
-Formats are CoNLL's: a token a line, its label in one of the columns, an empty line between sentences.
+All use a CoNLL format: one token per line with a BIO label, and a blank line between sentences.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -9,8 +9,8 @@ from pathlib import Path
 
 TYPES = ("person", "organisation", "place")
 
-_PLAIN = {"PER": "person", "ORG": "organisation", "LOC": "place"}
-_EMERGING = {
+_CONLL_TYPES = {"PER": "person", "ORG": "organisation", "LOC": "place"}
+_WNUT_TYPES = {
     "person": "person",
     "location": "place",
     "corporation": "organisation",
@@ -18,7 +18,7 @@ _EMERGING = {
     "creative-work": "work",
     "product": "product",
 }
-_CROSS = {
+_CROSSNER_TYPES = {
     **dict.fromkeys(("person", "politician", "writer", "musicalartist", "scientist", "researcher"), "person"),
     **dict.fromkeys(("organisation", "politicalparty", "band", "university"), "organisation"),
     **dict.fromkeys(("location", "country"), "place"),
@@ -29,29 +29,44 @@ _CROSS = {
 
 
 @dataclass(frozen=True)
-class Sentence:
-    """`spans`: tokens [start, end) and the type: one of TYPES, "work", "event", "product" or "other"."""
+class LabelledSentence:
+    """A tokenised sentence with its gold entities.
+
+    Attributes:
+        tokens: The tokens.
+        spans: Token ranges [start, end), each with one of `TYPES`, "work", "event", "product" or "other".
+    """
 
     tokens: tuple[str, ...]
     spans: tuple[tuple[int, int, str], ...]
 
     @property
     def text(self) -> str:
+        """The tokens joined by spaces."""
         return " ".join(self.tokens)
 
     @property
-    def places(self) -> list[tuple[int, int]]:
-        """Where each token stands in `text`, in characters."""
-        at, places = 0, list[tuple[int, int]]()
+    def token_offsets(self) -> list[tuple[int, int]]:
+        """Each token's character range [start, end) in `text`."""
+        position, offsets = 0, list[tuple[int, int]]()
         for token in self.tokens:
-            places.append((at, at + len(token)))
-            at += len(token) + 1
-        return places
+            offsets.append((position, position + len(token)))
+            position += len(token) + 1
+        return offsets
 
 
 @dataclass(frozen=True)
-class NerSet:
-    """`files` by part, in the folder of --data. `token` and `label` are columns. `tweets`: not edited prose."""
+class NerDataset:
+    """The location and format of a dataset.
+
+    Attributes:
+        name: Its display name.
+        files: Candidate paths by split, relative to `--data`.
+        types: The common type for each of its labels.
+        tweets: Whether it consists of tweets.
+        token: The index of the token column.
+        label: The index of the label column.
+    """
 
     name: str
     files: Mapping[str, Sequence[str]]
@@ -63,86 +78,86 @@ class NerSet:
 
 _DOMAINS = ("ai", "literature", "music", "politics", "science")
 
-SETS = (
-    NerSet(
+DATASETS = (
+    NerDataset(
         "UNER-EWT",
         {
             "dev": ("uner_english_ewt/en_ewt-ud-dev.iob2",),
             "test": ("uner_english_ewt/en_ewt-ud-test.iob2",),
         },
-        _PLAIN,
+        _CONLL_TYPES,
         token=1,
         label=2,
     ),
     *(
-        NerSet(
+        NerDataset(
             f"CrossNER {domain}",
             {part: (f"crossner/{domain}/{part}.txt",) for part in ("train", "dev", "test")},
-            _CROSS,
+            _CROSSNER_TYPES,
         )
         for domain in _DOMAINS
     ),
-    NerSet(
+    NerDataset(
         "Broad Twitter",
         {part: (f"broad_twitter_corpus/splits/btc.{part}",) for part in ("train", "dev", "test")},
-        _PLAIN,
+        _CONLL_TYPES,
         tweets=True,
     ),
-    NerSet(
+    NerDataset(
         "WNUT-17",
         {
             "train": ("wnut17/wnut17train.conll",),
             "dev": ("wnut17/emerging.dev.conll",),
             "test": ("wnut17/emerging.test.annotated", "wnut17/emerging.test.conll"),
         },
-        _EMERGING,
+        _WNUT_TYPES,
         tweets=True,
     ),
 )
 
 
-def read_set(folder: Path, chosen: NerSet, part: str) -> list[Sentence]:
-    """The sentences of one part, none when its file is not there. Raises ValueError that names an unreadable file."""
-    for name in chosen.files.get(part, ()):
+def read_split(folder: Path, dataset: NerDataset, split: str) -> list[LabelledSentence]:
+    """Return a split's sentences, or none if its file is missing. Raise `ValueError` if it is invalid."""
+    for name in dataset.files.get(split, ()):
         file = folder / name
         if file.exists():
             try:
                 text = file.read_text(encoding="utf-8")
             except (OSError, UnicodeDecodeError) as cause:
                 raise ValueError(f"{file} cannot be read: {cause}") from cause
-            return list(sentences_of(text, chosen, str(file)))
+            return list(parse_conll(text, dataset, str(file)))
     return []
 
 
-def sentences_of(text: str, chosen: NerSet, name: str = "") -> Iterator[Sentence]:
-    """Raises ValueError when a line has too few columns."""
+def parse_conll(text: str, dataset: NerDataset, name: str = "") -> Iterator[LabelledSentence]:
+    """Yield the sentences of a CoNLL text. Raise `ValueError`, citing file `name`, for a short line."""
     tokens, labels = list[str](), list[str]()
     for number, line in enumerate([*text.split("\n"), ""], start=1):
         if not line.strip():
             if tokens:
-                yield _sentence(tokens, labels, chosen)
+                yield _build_sentence(tokens, labels, dataset)
             tokens, labels = [], []
             continue
-        if chosen.token and line.startswith("#"):  # a comment, where lines are numbered
+        if dataset.token and line.startswith("#"):  # a comment, where lines are numbered
             continue
         columns = line.rstrip("\r").split("\t") if "\t" in line else line.split()
-        if len(columns) <= max(chosen.token, chosen.label):
-            raise ValueError(f"{name} line {number} is not of {chosen.name}: {line[:60]!r}")
+        if len(columns) <= max(dataset.token, dataset.label):
+            raise ValueError(f"{name} line {number} is not in the format of {dataset.name}: {line[:60]!r}")
         # A blank inside a token would look like two of them.
-        tokens.append("_".join(columns[chosen.token].split()) or "_")
-        labels.append(columns[chosen.label].strip())
+        tokens.append("_".join(columns[dataset.token].split()) or "_")
+        labels.append(columns[dataset.label].strip())
 
 
-def _sentence(tokens: Sequence[str], labels: Sequence[str], chosen: NerSet) -> Sentence:
+def _build_sentence(tokens: Sequence[str], labels: Sequence[str], dataset: NerDataset) -> LabelledSentence:
     spans = list[tuple[int, int, str]]()
-    for at, label in enumerate(labels):
+    for position, label in enumerate(labels):
         mark, _, name = label.partition("-")
         if mark not in ("B", "I"):
             continue
-        kind = chosen.types.get(name, "other")
-        goes_on = mark == "I" and spans and spans[-1][1] == at and labels[at - 1][2:] == name
-        if goes_on:
-            spans[-1] = (spans[-1][0], at + 1, kind)
+        kind = dataset.types.get(name, "other")
+        continues = mark == "I" and spans and spans[-1][1] == position and labels[position - 1][2:] == name
+        if continues:
+            spans[-1] = (spans[-1][0], position + 1, kind)
         else:
-            spans.append((at, at + 1, kind))
-    return Sentence(tuple(tokens), tuple(spans))
+            spans.append((position, position + 1, kind))
+    return LabelledSentence(tuple(tokens), tuple(spans))

@@ -1,1 +1,1 @@
-"""How right twins are about people: votes, choices, learning, recall."""
+"""Benchmarks of how well twins represent people: votes, choices, learning and recall."""

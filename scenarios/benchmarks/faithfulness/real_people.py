@@ -5,7 +5,6 @@ the options in `truth`. One option has to score on its side of 2.5, two in their
 A task's score is the percentage right plus half of the percentage silent, so chance is 50.
 """
 
-import argparse
 import json
 from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -19,8 +18,8 @@ from pydantic import BaseModel, Field, ValidationError
 
 from parley.ballots import NO_OPINION
 from parley.settings import load_settings
-from scenarios.benchmarks.bench_house import BenchHouse, bench_house
 from scenarios.benchmarks.faithfulness.report import Result
+from scenarios.benchmarks.server import BenchServer, bench_server
 from scenarios.benchmarks.table import Bench, Figures, Progress, print_table
 
 TASKS = ("circa_tastes", "circa_free", "circa_diet", "redial", "casino", "polis_words")
@@ -29,7 +28,7 @@ _NAMES = {"me": "Robin", "other": "Sam"}
 _OUTCOMES = ("right", "wrong", "silent")
 
 
-class Case(BaseModel):
+class RealPersonCase(BaseModel):
     """One person. `truth` maps each option to 1 (for) or -1 (against)."""
 
     id: str
@@ -53,17 +52,10 @@ class Case(BaseModel):
         return "right" if margin > 0 else "wrong" if margin < 0 else "silent"
 
 
-def add_options(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("--task", nargs="+", choices=TASKS, default=TASKS, help="only these tasks")
-    parser.add_argument("--with-model", action="store_true", help="use the configured LLM; it may take 30 min a call")
-    parser.add_argument("--concurrency", type=int, default=6, help="people at a time (default 6)")
-    parser.add_argument("--details", type=Path, metavar="FILE", help="write every response there, as JSON lines")
-
-
-def read_cases(file: Path) -> list[Case]:
+def read_cases(file: Path) -> list[RealPersonCase]:
     """Read one task. Raises ValueError if the file is missing, empty or malformed."""
     try:
-        cases = [Case.model_validate_json(line) for line in file.read_bytes().splitlines() if line.strip()]
+        cases = [RealPersonCase.model_validate_json(line) for line in file.read_bytes().splitlines() if line.strip()]
     except (OSError, ValidationError) as cause:
         raise ValueError(f"cannot read {file}; give --data a folder with a JSONL file per task: {cause}") from cause
     if not cases:
@@ -83,9 +75,9 @@ def run(bench: Bench, progress: Progress) -> Result:
     people = [(task, case) for task, cases in tasks.items() for case in cases]
     progress.begin(len(people))
     results: dict[str, list[dict[str, Any]]] = {task: [] for task in tasks}
-    with ThreadPoolExecutor(concurrency) as pool, bench_house(settings, with_model=with_model) as server:
+    with ThreadPoolExecutor(concurrency) as pool, bench_server(settings, with_model=with_model) as server:
         uids = (f"person-{index}" for index in range(len(people)))
-        played = pool.map(partial(_play, server), uids, (case for _, case in people))
+        played = pool.map(partial(_run_case, server), uids, (case for _, case in people))
         for (task, _), result in zip(people, played, strict=True):
             results[task].append(result)
             progress.step(task)
@@ -94,11 +86,11 @@ def run(bench: Bench, progress: Progress) -> Result:
     return summarise(results), {}
 
 
-def _play(server: BenchHouse, uid: str, case: Case) -> dict[str, Any]:
-    server.person(uid, name=_NAMES["me"])
+def _run_case(server: BenchServer, uid: str, case: RealPersonCase) -> dict[str, Any]:
+    server.create_person(uid, name=_NAMES["me"])
     upload = server.upload(uid, case.build_files())
-    server.ingested(upload)
-    request = {"person": uid, "context": case.context, "options": sorted(case.truth)}  # the order must not tell
+    server.wait_for_upload(upload)
+    request = {"person": uid, "context": case.context, "options": sorted(case.truth)}  # hides the answer's position
     response = server.call("POST", "/recommendations/generate", json=request)
     files = server.call("GET", f"/uploads/{upload}")["files"]
     scores = {" ".join(each["option"].split()): each["score"] for each in response["recommendations"]}
@@ -120,5 +112,6 @@ def summarise(results: Mapping[str, Sequence[Mapping[str, Any]]]) -> dict[str, F
     return {task: {name: round(value, 1) for name, value in row.items()} for task, row in rows.items()}
 
 
-def show(title: str, result: Result, stream: TextIO) -> None:
+def print_results(title: str, result: Result, stream: TextIO) -> None:
+    """Print a table with one row per task."""
     print_table(title, {task: {"": figures} for task, figures in result[0].items()}, stream)

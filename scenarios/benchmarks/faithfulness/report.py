@@ -1,6 +1,5 @@
-"""What these benchmarks leave: a table for each family of figures, and plots."""
+"""Tables and plots for the faithfulness benchmarks."""
 
-import argparse
 import sys
 from collections.abc import Mapping
 from pathlib import Path
@@ -16,12 +15,8 @@ type Result = tuple[Mapping[str, Figures], Mapping[str, Mapping[str, Figures]]]
 OURS = "parley"
 
 
-def plot_option(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("--plots", type=Path, default=Path("out/bench"), metavar="FOLDER", help="default: out/bench")
-
-
-def plot(bench: Bench, name: str, chart: Chart) -> None:
-    """A plot that cannot be written does not cost the figures."""
+def save_plot(bench: Bench, name: str, chart: Chart) -> None:
+    """Write `<name>.svg` to the `--plots` folder. A failure is only printed, so the results are kept."""
     file = Path(bench.options["plots"]) / f"{name}.svg"
     try:
         write_chart(file, chart)
@@ -30,8 +25,8 @@ def plot(bench: Bench, name: str, chart: Chart) -> None:
         print(f"cannot write {file}, give another --plots: {cause}", file=sys.stderr)
 
 
-def curves(rows: Rows, family: str) -> dict[str, list[tuple[float, float]]]:
-    """A line for each solver, of a family whose figures are named by numbers."""
+def build_curves(rows: Rows, family: str) -> dict[str, list[tuple[float, float]]]:
+    """Return (x, y) points by solver, for a family of figures whose names are the x values."""
     return {
         solver: [(float(x), y) for x, y in families[family].items() if y is not None]
         for solver, families in rows.items()
@@ -39,11 +34,13 @@ def curves(rows: Rows, family: str) -> dict[str, list[tuple[float, float]]]:
     }
 
 
-def result(rows: Rows) -> Result:
+def split_baselines(rows: Rows) -> Result:
+    """Split the rows into Parley's figures and those of the baselines."""
     return rows[OURS], {solver: families for solver, families in rows.items() if solver != OURS}
 
 
-def show(title: str, measured: Result, stream: TextIO) -> None:
+def print_results(title: str, measured: Result, stream: TextIO) -> None:
+    """Print one table per family of figures, with one row per solver."""
     print(title, file=stream)
     rows = {OURS: measured[0], **measured[1]}
     for family in measured[0]:

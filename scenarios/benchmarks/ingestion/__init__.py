@@ -1,1 +1,1 @@
-"""How fast files and messages are read, and what that takes."""
+"""Benchmarks of ingestion throughput and resource use."""

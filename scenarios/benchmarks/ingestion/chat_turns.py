@@ -1,4 +1,4 @@
-"""How many chat turns a second the journal takes: appended as the front door appends them, and over HTTP."""
+"""Measure chat turns per second, appended directly to the journal and sent over HTTP."""
 
 import asyncio
 import itertools
@@ -7,15 +7,15 @@ from collections.abc import Iterable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime
 
-from ingestion.events.normalise import Turn, chat_drafts
+from ingestion.events.normalise import ChatTurnInput, build_chat_drafts
 from memory import embedded_postgres
 from memory.journal.events import PostgresJournal
 from memory.postgres import Postgres
-from parley.clock import SetClock
+from parley.clock import FixedClock
 from parley.extraction import Author
 from parley.identity import new_transaction
 from parley.records import Draft
-from scenarios.benchmarks.bench_house import BenchHouse
+from scenarios.benchmarks.server import BenchServer
 from scenarios.benchmarks.table import Figures
 
 PEOPLE = 8
@@ -31,34 +31,34 @@ _LINES = (
 )
 
 
-def measure(house: BenchHouse) -> Figures:
-    """The house's twins follow along: what is appended is projected while more is appended."""
-    people = [house.person(f"talker{number}") for number in range(PEOPLE)]
-    return {**asyncio.run(_appended(house, people)), **_over_http(house, people)}
+def measure(server: BenchServer) -> Figures:
+    """Return both rates in turns per second. The server's twins project the turns concurrently."""
+    people = [server.create_person(f"talker{number}") for number in range(PEOPLE)]
+    return {**asyncio.run(_measure_appends(server, people)), **_measure_http(server, people)}
 
 
-async def _appended(house: BenchHouse, people: list[str]) -> Figures:
-    """Turns a second, each committed by itself, of eight people at once. Twins extract from them afterwards."""
-    postgres = await Postgres(embedded_postgres.start_or_join(house.state / "postgres"), connections=PEOPLE).open()
-    journal = PostgresJournal(postgres, SetClock(NOW))
-    turns = {person: [_turn(person, "journal", number) for number in range(APPENDED)] for person in people}
-    drafts = [[chat_drafts(turn) for turn in some] for some in turns.values()]
+async def _measure_appends(server: BenchServer, people: list[str]) -> Figures:
+    """Append for eight people concurrently, with one commit per turn. Extraction is not timed."""
+    postgres = await Postgres(embedded_postgres.start_or_join(server.state / "postgres"), connections=PEOPLE).open()
+    journal = PostgresJournal(postgres, FixedClock(NOW))
+    turns = {person: [_build_turn(person, "journal", number) for number in range(APPENDED)] for person in people}
+    drafts = [[build_chat_drafts(turn) for turn in batch] for batch in turns.values()]
     try:
-        began = time.monotonic()
-        await asyncio.gather(*(_append(journal, some) for some in drafts))
-        alone = time.monotonic() - began
+        started = time.monotonic()
+        await asyncio.gather(*(_append(journal, batch) for batch in drafts))
+        seconds = time.monotonic() - started
     finally:
         await postgres.close()
-    return {"appended_a_second": PEOPLE * APPENDED / alone}
+    return {"appended_a_second": PEOPLE * APPENDED / seconds}
 
 
-async def _append(journal: PostgresJournal, some: Iterable[Sequence[Draft]]) -> None:
-    for drafts in some:
+async def _append(journal: PostgresJournal, batch: Iterable[Sequence[Draft]]) -> None:
+    for drafts in batch:
         await journal.append(drafts, new_transaction())
 
 
-def _turn(person: str, session: str, number: int) -> Turn:
-    return Turn(
+def _build_turn(person: str, session: str, number: int) -> ChatTurnInput:
+    return ChatTurnInput(
         person=Author(uid=person, name=person.title()),
         session_id=session,
         message_id=f"m{number}",
@@ -70,18 +70,18 @@ def _turn(person: str, session: str, number: int) -> Turn:
     )
 
 
-def _over_http(house: BenchHouse, people: list[str]) -> Figures:
-    """Questions to all twins at once: each is kept, answered and its answer kept, so it is two turns."""
+def _measure_http(server: BenchServer, people: list[str]) -> Figures:
+    """Chat with all twins concurrently. A message and its answer count as two turns."""
     for person in people:
-        _ask(house, person, "warm-up", 0)
-    began = time.monotonic()
+        _ask(server, person, "warm-up", 0)
+    started = time.monotonic()
     with ThreadPoolExecutor(PEOPLE) as pool:
-        asked = [pool.submit(_ask, house, *each) for each in itertools.product(people, ["http"], range(ASKED))]
-        for each in asked:
+        futures = [pool.submit(_ask, server, *each) for each in itertools.product(people, ["http"], range(ASKED))]
+        for each in futures:
             each.result()
-    seconds = time.monotonic() - began
-    return {"over_http_a_second_with_answers": 2 * len(asked) / seconds}
+    seconds = time.monotonic() - started
+    return {"over_http_a_second_with_answers": 2 * len(futures) / seconds}
 
 
-def _ask(house: BenchHouse, person: str, session: str, number: int) -> None:
-    house.api.chat(person, session_id=session, message_id=f"m{number}", message=_LINES[number % len(_LINES)])
+def _ask(server: BenchServer, person: str, session: str, number: int) -> None:
+    server.api.chat(person, session_id=session, message_id=f"m{number}", message=_LINES[number % len(_LINES)])

@@ -1,8 +1,7 @@
-"""Markdown that nobody wrote: as much as is asked for, the same for a seed, of a varied vocabulary.
+"""Generate reproducible, diary-like Markdown of any size.
 
-It has what diaries and notes have: dated entries, headings, lists, paragraphs about people, places and things, and now
-and then a wish in the first person. Words are common ones and ones made of syllables, so that no two paragraphs are
-alike and every passage has to be read, embedded and kept.
+It has dated entries, lists and occasional preferences. Invented words make every paragraph unique, so no cache can skip
+parsing, embedding or storing it.
 """
 
 import random
@@ -21,7 +20,7 @@ adjective: quiet heavy narrow bright crooked patient early wooden salty distant 
 dish: lentil_soup grilled_sardines mushroom_risotto apple_cake pumpkin_curry rye_bread goat_cheese lamb_stew plum_jam
 dish: pickled_beetroot black_coffee mint_tea pear_tart potato_salad fried_rice walnut_bread fish_pie bean_chili
 """
-_WISHES = (
+_PREFERENCES = (
     "I love {0}.",
     "I don't like {0}.",
     "I would rather have {0} than {1}.",
@@ -42,8 +41,8 @@ _FRAMES = (
 )
 
 
-def _vocabulary() -> dict[str, list[str]]:
-    """Words by kind. "-" is none, "_" a space."""
+def _parse_vocabulary() -> dict[str, list[str]]:
+    """Return the words by kind. "-" stands for an empty string and "_" for a space."""
     found: dict[str, list[str]] = {}
     for line in _VOCABULARY.split("\n")[1:-1]:
         kind, words = line.split(": ")
@@ -51,76 +50,78 @@ def _vocabulary() -> dict[str, list[str]]:
     return found
 
 
-class Prose:
-    """A writer with a seed. `words` made-up ones are in use at a time, and they change as it goes on."""
+class ProseGenerator:
+    """A seeded text generator with a rolling pool of `words` invented words."""
 
     def __init__(self, seed: int, words: int = 400) -> None:
-        self._lots = random.Random(seed)
-        self._known = _vocabulary()
-        self._words = [self._word() for _ in range(words)]
+        self._rng = random.Random(seed)
+        self._vocabulary = _parse_vocabulary()
+        self._words = [self._make_word() for _ in range(words)]
 
-    def documents(self, size: int, each: int) -> Iterator[str]:
-        """Texts of about `each` bytes, `size` bytes in all."""
+    def make_documents(self, size: int, each: int) -> Iterator[str]:
+        """Yield documents of about `each` bytes until they total at least `size` bytes."""
         while size > 0:
-            text = self.document(min(each, size))
+            text = self.make_document(min(each, size))
             size -= len(text.encode())
             yield text
 
-    def document(self, size: int) -> str:
-        """Dated entries until there are `size` bytes of them; the last one is left whole."""
-        parts = [f"# {self._word().title()} {self._one('thing')}\n\n"]
+    def make_document(self, size: int) -> str:
+        """Return a Markdown document of whole dated entries, at least `size` bytes long."""
+        parts = [f"# {self._make_word().title()} {self._pick_word('thing')}\n\n"]
         length = len(parts[0])
         while length < size:
-            entry = self._entry()
+            entry = self._make_entry()
             length += len(entry.encode())
             parts.append(entry)
         return "".join(parts)
 
-    def wish(self) -> str:
-        """Something its owner likes or does not."""
-        first, second = self._lots.sample(self._known["dish"], 2)
-        return self._pick(_WISHES).format(f"{self._word()} {first}", second)
+    def make_preference(self) -> str:
+        """Return a first-person sentence that states a like or a dislike."""
+        first, second = self._rng.sample(self._vocabulary["dish"], 2)
+        return self._pick(_PREFERENCES).format(f"{self._make_word()} {first}", second)
 
-    def dishes(self, count: int) -> list[str]:
-        return self._lots.sample(self._known["dish"], count)
+    def pick_dishes(self, count: int) -> list[str]:
+        """Return `count` distinct dish names, at most 18."""
+        return self._rng.sample(self._vocabulary["dish"], count)
 
-    def question(self) -> str:
-        """To its twin: about a wish or about what happened, hardly ever the same twice."""
-        words = {kind: self._one(kind) for kind in ("dish", "thing", "place", "verb", "adjective")}
+    def make_question(self) -> str:
+        """Return a random question to a twin about a preference or an event."""
+        words = {kind: self._pick_word(kind) for kind in ("dish", "thing", "place", "verb", "adjective")}
         return self._pick(_QUESTIONS).format(**words)
 
-    def sentence(self) -> str:
-        self._words[self._lots.randrange(len(self._words))] = self._word()
+    def make_sentence(self) -> str:
+        """Return a narrative sentence that states no preference."""
+        self._words[self._rng.randrange(len(self._words))] = self._make_word()
         return self._pick(_FRAMES).format(
-            person=self._one("person"),
-            person2=self._one("person"),
-            verb=self._one("verb"),
-            adjective=self._one("adjective"),
-            thing=self._one("thing"),
-            thing2=self._one("thing"),
-            place=self._one("place"),
+            person=self._pick_word("person"),
+            person2=self._pick_word("person"),
+            verb=self._pick_word("verb"),
+            adjective=self._pick_word("adjective"),
+            thing=self._pick_word("thing"),
+            thing2=self._pick_word("thing"),
+            place=self._pick_word("place"),
             word=self._pick(self._words),
-            number=self._lots.randrange(2, 90),
+            number=self._rng.randrange(2, 90),
         )
 
-    def _entry(self) -> str:
-        day = f"{self._lots.randrange(2023, 2026)}-{self._lots.randrange(1, 13):02}-{self._lots.randrange(1, 29):02}"
-        paragraphs = [self._paragraph() for _ in range(self._lots.randrange(2, 5))]
-        items = [f"- {self.sentence()}" for _ in range(self._lots.randrange(4))]
+    def _make_entry(self) -> str:
+        day = f"{self._rng.randrange(2023, 2026)}-{self._rng.randrange(1, 13):02}-{self._rng.randrange(1, 29):02}"
+        paragraphs = [self._make_paragraph() for _ in range(self._rng.randrange(2, 5))]
+        items = [f"- {self.make_sentence()}" for _ in range(self._rng.randrange(4))]
         listed = ["\n".join(items)] if items else []
         return "\n\n".join([f"## {day}", *paragraphs, *listed]) + "\n\n"
 
-    def _paragraph(self) -> str:
-        sentences = [self.sentence() for _ in range(self._lots.randrange(3, 8))]
-        if self._lots.random() < 0.2:
-            sentences.insert(self._lots.randrange(len(sentences)), self.wish())
+    def _make_paragraph(self) -> str:
+        sentences = [self.make_sentence() for _ in range(self._rng.randrange(3, 8))]
+        if self._rng.random() < 0.2:
+            sentences.insert(self._rng.randrange(len(sentences)), self.make_preference())
         return " ".join(sentences)
 
-    def _word(self) -> str:
-        return "".join(self._one("onset") + self._one("vowel") + self._one("coda") for _ in range(2))
+    def _make_word(self) -> str:
+        return "".join(self._pick_word("onset") + self._pick_word("vowel") + self._pick_word("coda") for _ in range(2))
 
-    def _one(self, kind: str) -> str:
-        return self._pick(self._known[kind])
+    def _pick_word(self, kind: str) -> str:
+        return self._pick(self._vocabulary[kind])
 
-    def _pick[T](self, some: list[T] | tuple[T, ...]) -> T:
-        return some[self._lots.randrange(len(some))]
+    def _pick[T](self, choices: list[T] | tuple[T, ...]) -> T:
+        return choices[self._rng.randrange(len(choices))]

@@ -1,7 +1,7 @@
-"""Ingestion measured: how much a minute through the whole path, what bounds it, and how much memory it takes.
+"""`parley bench ingestion`: end-to-end throughput, its bottlenecks and its memory use.
 
-Each measurement brings what it reads, made from the seed, and a house of its own with nobody in it. Two cores decide
-most figures, so the load of the machine while it ran is told beside them.
+Each measurement generates its input from the seed and starts with empty stores. Most are CPU-bound, so the machine's
+load is reported with them.
 """
 
 import os
@@ -13,22 +13,22 @@ from typing import TextIO
 from rich.console import Console
 from rich.table import Table
 
-from memory.encoders.tokenizer import Wordpieces
+from memory.encoders.tokenizer import WordPieceTokenizer
 from parley.settings import load_settings
-from scenarios.benchmarks.bench_house import BenchHouse, bench_house
 from scenarios.benchmarks.ingestion import chat_turns, pdf_book, slow_sites
-from scenarios.benchmarks.ingestion.footprint import Footprint, computed
-from scenarios.benchmarks.ingestion.prose import Prose
-from scenarios.benchmarks.ingestion.stages import stages
+from scenarios.benchmarks.ingestion.footprint import MemorySampler, measure_cpu_seconds
+from scenarios.benchmarks.ingestion.prose import ProseGenerator
+from scenarios.benchmarks.ingestion.stages import time_stages
+from scenarios.benchmarks.server import BenchServer, bench_server
 from scenarios.benchmarks.table import Bench, Figures, Progress
 
 HERE = Path(__file__).parent
 PARTS = ("path", "stages", "chat", "pdf", "workers")
 MB = 1_000_000
-_FILE = 60_000  # bytes
-_STAGES = 0.2  # of the text goes through the stages one by one
+_FILE_BYTES = 60_000
+_STAGED_SHARE = 0.2  # of the text goes through the stages one by one
 
-AIMS: dict[tuple[str, str], tuple[float, str]] = {
+TARGETS: dict[tuple[str, str], tuple[float, str]] = {
     ("whole path", "MB_a_minute"): (1.0, "at least"),
     ("chat turns", "appended_a_second"): (150.0, "at least"),
     ("20 MB PDF", "peak_GB"): (1.5, "below"),
@@ -37,17 +37,17 @@ AIMS: dict[tuple[str, str], tuple[float, str]] = {
 
 
 def run(bench: Bench, progress: Progress) -> tuple[dict[str, Figures], dict[str, dict[str, Figures]]]:
-    """Figures by measurement. Raises ValueError when a house does not start, or sets a file aside."""
+    """Return figures by measurement, and no baselines. Raises `ValueError` if a server or upload fails."""
     wanted = tuple(bench.options["only"] or PARTS)
     figures: dict[str, Figures] = {}
     progress.begin(len(wanted))
-    documents = list(Prose(bench.seed).documents(int(bench.options["mb"] * MB), _FILE))
+    documents = list(ProseGenerator(bench.seed).make_documents(int(bench.options["mb"] * MB), _FILE_BYTES))
     if {"path", "chat"} & set(wanted):
-        with bench_house() as house:
-            figures |= _in_a_house(house, documents, wanted, progress)
+        with bench_server() as server:
+            figures |= _measure_on_server(server, documents, wanted, progress)
     if "stages" in wanted:
-        some = documents[: max(1, round(_STAGES * len(documents)))]
-        figures["stages alone, seconds a MB"] = _per_mb(stages(some, load_settings()), some)
+        sample = documents[: max(1, round(_STAGED_SHARE * len(documents)))]
+        figures["stages alone, seconds a MB"] = _divide_by_size(time_stages(sample, load_settings()), sample)
         progress.step("stages")
     if "pdf" in wanted:
         figures["20 MB PDF"] = pdf_book.measure(bench.seed)
@@ -59,79 +59,83 @@ def run(bench: Bench, progress: Progress) -> tuple[dict[str, Figures], dict[str,
     return figures, {}
 
 
-def _in_a_house(
-    house: BenchHouse, documents: Sequence[str], wanted: Sequence[str], progress: Progress
+def _measure_on_server(
+    server: BenchServer, documents: Sequence[str], wanted: Sequence[str], progress: Progress
 ) -> dict[str, Figures]:
     found: dict[str, Figures] = {}
     if "chat" in wanted:
-        found["chat turns"] = chat_turns.measure(house)
+        found["chat turns"] = chat_turns.measure(server)
         progress.step("chat")
     if "path" in wanted:
-        found |= _path(house, documents)
+        found |= _measure_end_to_end(server, documents)
         progress.step("path")
     return found
 
 
-def _path(house: BenchHouse, documents: Sequence[str]) -> dict[str, Figures]:
-    """Markdown of one person until a question would see all of it: in the journal, in both views, every passage."""
-    person = house.person("reader")
-    house.ingested(house.upload(person, {"warm-up.md": b"I love rowing with Ana.\n"}))
-    house.named(person)  # processes are started, models loaded
+def _measure_end_to_end(server: BenchServer, documents: Sequence[str]) -> dict[str, Figures]:
+    """Time one person's upload until all of it is in the journal and in both projections."""
+    person = server.create_person("reader")
+    server.wait_for_upload(server.upload(person, {"warm-up.md": b"I love rowing with Ana.\n"}))
+    server.wait_for_entities(person)  # processes are started, models loaded
     size = sum(len(text.encode()) for text in documents)
-    before, began = computed(house.state, house.pid), time.monotonic()
-    with Footprint(house.pid) as footprint:
-        house.ingested(house.upload(person, {f"notes-{n}.md": text.encode() for n, text in enumerate(documents)}))
-    seconds = time.monotonic() - began
-    after = computed(house.state, house.pid)
-    house.named(person)
-    named = time.monotonic() - began
-    stats = house.api.profile(person).stats
+    before, started = measure_cpu_seconds(server.state, server.pid), time.monotonic()
+    with MemorySampler(server.pid) as sampler:
+        server.wait_for_upload(
+            server.upload(person, {f"notes-{n}.md": text.encode() for n, text in enumerate(documents)})
+        )
+    seconds = time.monotonic() - started
+    after = measure_cpu_seconds(server.state, server.pid)
+    server.wait_for_entities(person)
+    seconds_with_entities = time.monotonic() - started
+    stats = server.api.get_profile(person).stats
     busy: Figures = {kind: (after[kind] - before[kind]) / (size / MB) for kind in after}
     figures: Figures = {
         "MB_a_minute": size / MB / seconds * 60,
-        "MB_a_minute_until_names_are_found_too": size / MB / named * 60,
+        "MB_a_minute_with_entities": size / MB / seconds_with_entities * 60,
         "MB": size / MB,
         "seconds": seconds,
         "files": len(documents),
-        "wordpieces": _wordpieces(documents),
+        "wordpieces": _count_wordpieces(documents),
         "events": stats.head,
         "preferences": stats.entries,
-        "peak_GB_of_the_whole_house": footprint.peak / 1e9,
+        "server_peak_GB": sampler.peak / 1e9,
     }
     return {"whole path": figures, "core-seconds a MB": busy}
 
 
-def _wordpieces(documents: Sequence[str]) -> int:
-    counting = Wordpieces()
-    return sum(counting.count(text) for text in documents)
+def _count_wordpieces(documents: Sequence[str]) -> int:
+    tokenizer = WordPieceTokenizer()
+    return sum(tokenizer.count(text) for text in documents)
 
 
-def _per_mb(seconds: Mapping[str, float], documents: Sequence[str]) -> Figures:
-    """Seconds a MB by stage; a stage alone keeps one core busy (but for the stores, which are other processes)."""
+def _divide_by_size(seconds: Mapping[str, float], documents: Sequence[str]) -> Figures:
+    """Convert seconds by stage to seconds per MB, and add their total."""
     size = sum(len(text.encode()) for text in documents) / MB
     figures: Figures = {stage: each / size for stage, each in seconds.items()}
     return figures | {"all": sum(seconds.values()) / size}
 
 
 def print_figures(title: str, figures: Mapping[str, Figures], stream: TextIO) -> None:
-    """One line a figure, its aim beside it where it has one."""
+    """Print one row per figure, with its target if it has one."""
     table = Table(title=title)
-    for name in ("measured", "what", "figure", "aim"):
+    for name in ("measurement", "metric", "figure", "target"):
         table.add_column(name, justify="right" if name == "figure" else "left")
     for measurement, each in figures.items():
         for name, value in each.items():
-            table.add_row(measurement, name.replace("_", " "), _written(value), _aim(measurement, name, value))
+            table.add_row(
+                measurement, name.replace("_", " "), _format_value(value), _describe_target(measurement, name, value)
+            )
         table.add_section()
     Console(file=stream, width=None if stream.isatty() else 110).print(table)
 
 
-def _written(value: float | None) -> str:
+def _format_value(value: float | None) -> str:
     return "-" if value is None else f"{value:,}" if isinstance(value, int) else f"{value:,.2f}"
 
 
-def _aim(measurement: str, name: str, value: float | None) -> str:
-    aim = AIMS.get((measurement, name))
-    if aim is None or value is None:
+def _describe_target(measurement: str, name: str, value: float | None) -> str:
+    target = TARGETS.get((measurement, name))
+    if target is None or value is None:
         return ""
-    reached = value < aim[0] if aim[1] == "below" else value >= aim[0]
-    return f"{aim[1]} {aim[0]:g}: {'reached' if reached else 'missed'}"
+    reached = value < target[0] if target[1] == "below" else value >= target[0]
+    return f"{target[1]} {target[0]:g}: {'reached' if reached else 'missed'}"

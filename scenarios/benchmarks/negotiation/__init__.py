@@ -1,1 +1,1 @@
-"""How well rooms decide, and whether they can be gamed. Every participant sees its own side only."""
+"""Benchmarks of decision quality and resistance to manipulation. Each participant sees only its own data."""

@@ -8,50 +8,54 @@ import json
 from functools import partial
 from typing import Any, NamedTuple
 
-from scenarios.benchmarks.negotiation.scoring import OURS, Result, Scores, played, reading
+from scenarios.benchmarks.negotiation.scoring import OURS, Result, Scores, open_dataset, run_tasks
 from scenarios.benchmarks.table import Bench, Progress
 from scenarios.simulation.delegate import Delegate
-from scenarios.simulation.games import deal_of, every_sum, issues_of, numbered
-from scenarios.simulation.sitting import sit
+from scenarios.simulation.games import build_issues, build_utility_table, compute_deal_utilities, parse_deal
+from scenarios.simulation.room import simulate_room
 
-_WORTH = {"High": 5.0, "Medium": 4.0, "Low": 3.0}
+_POINTS_BY_PRIORITY = {"High": 5.0, "Medium": 4.0, "Low": 3.0}
 _PACKAGES = 3
-_WALKING_AWAY = 5.0
+_NO_DEAL_POINTS = 5.0
 
 
-class Camper(NamedTuple):
-    worth: list[float]  # of one package, the things in alphabetical order
-    scored: float  # by the human; for the scorer alone
+class _Camper(NamedTuple):
+    worth: list[float]  # points per package, items in alphabetical order
+    human_score: float  # used only for the baseline
 
 
 def run(bench: Bench, progress: Progress) -> Result:
-    with reading(bench.data, "casino*.json") as files:
+    """Bargain over each dialogue's priorities, and compare points and Pareto optimality with the humans'."""
+    with open_dataset(bench.data, "casino*.json") as files:
         dialogues = [each for file in files for each in json.loads(file.read_bytes())][: bench.limit]
-        pairs = [[_camper(each) for each in dialogue["participant_info"].values()] for dialogue in dialogues]
+        pairs = [[_parse_camper(each) for each in dialogue["participant_info"].values()] for dialogue in dialogues]
         plays = [partial(_play, one, other, bench.seed + at) for at, (one, other) in enumerate(pairs)]
-    return played({"campsite": plays}, progress)
+    return run_tasks({"campsite": plays}, progress)
 
 
-def _camper(told: dict[str, Any]) -> Camper:
-    worth = {thing: _WORTH[priority] for priority, thing in told["value2issue"].items()}
-    return Camper([worth[thing] for thing in sorted(worth)], float(told["outcomes"]["points_scored"]))
+def _parse_camper(info: dict[str, Any]) -> _Camper:
+    worth = {item: _POINTS_BY_PRIORITY[priority] for priority, item in info["value2issue"].items()}
+    return _Camper([worth[item] for item in sorted(worth)], float(info["outcomes"]["points_scored"]))
 
 
-async def _play(one: Camper, other: Camper, seed: int) -> Scores:
+async def _play(one: _Camper, other: _Camper, seed: int) -> Scores:
     """An issue's value is how many packages the first gets."""
     shares = range(_PACKAGES + 1)
     first = [[worth * share for share in shares] for worth in one.worth]
     second = [[worth * (_PACKAGES - share) for share in shares] for worth in other.worth]
-    people = [Delegate("one", numbered(first), _WALKING_AWAY), Delegate("other", numbered(second), _WALKING_AWAY)]
-    sitting = await sit(people, issues=issues_of(people[0]), mode="bargain", seed=seed)
-    mine, theirs = every_sum(first), every_sum(second)
+    people = [
+        Delegate("one", build_utility_table(first), _NO_DEAL_POINTS),
+        Delegate("other", build_utility_table(second), _NO_DEAL_POINTS),
+    ]
+    simulation = await simulate_room(people, issues=build_issues(people[0]), mode="bargain", seed=seed)
+    mine, theirs = compute_deal_utilities(first), compute_deal_utilities(second)
 
-    def scored(a: float, b: float) -> dict[str, float]:
+    def measure(a: float, b: float) -> dict[str, float]:
         dominated = ((mine >= a) & (theirs >= b) & (mine + theirs > a + b)).any()
         return {"pareto_share": float(not dominated), "joint_points": a + b, "points_of_the_worse_off": min(a, b)}
 
-    deal = deal_of(sitting.picks)
-    ours = scored(float(mine[deal]), float(theirs[deal])) if deal else scored(_WALKING_AWAY, _WALKING_AWAY)
-    kinds = [move.kind for move in sitting.talk]
-    talk = {"accepted": float("accept" in kinds), "offers": float(kinds.count("offer"))}
-    return {OURS: ours | talk, "humans": scored(one.scored, other.scored)}
+    deal = parse_deal(simulation.picks)
+    ours = measure(float(mine[deal]), float(theirs[deal])) if deal else measure(_NO_DEAL_POINTS, _NO_DEAL_POINTS)
+    kinds = [move.kind for move in simulation.moves]
+    debate_metrics = {"accepted": float("accept" in kinds), "offers": float(kinds.count("offer"))}
+    return {OURS: ours | debate_metrics, "humans": measure(one.human_score, other.human_score)}

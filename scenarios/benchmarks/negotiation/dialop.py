@@ -1,6 +1,6 @@
-"""DialOp's three tasks as rooms, as far as their tables go: no language is read, which the humans had to do.
+"""DialOp's three tasks as rooms. Only their tables are used; the humans also had to communicate in text.
 
-A score is (ours - worst) / (best - worst), with best and worst as the file has them; only the scorer reads those.
+A score is (reward - worst) / (best - worst). Only the scorer reads the best and worst rewards.
 Data and rules: github.com/jlin816/dialop (CDLA-Permissive-2.0).
 """
 
@@ -14,34 +14,39 @@ from typing import Any, override
 import numpy as np
 from numpy.typing import NDArray
 
-from negotiation.charter import IssueRequest, OptionRequest
-from negotiation.options.candidates import MOST_CANDIDATES
+from negotiation.config import IssueRequest, OptionRequest
+from negotiation.options.candidates import MAX_CANDIDATES
 from parley.ballots import Stance, Veto
-from scenarios.benchmarks.negotiation.scoring import OURS, Play, Result, Scores, played, reading
+from scenarios.benchmarks.negotiation.scoring import OURS, Play, Result, Scores, open_dataset, run_tasks
 from scenarios.benchmarks.table import Bench, Progress
 from scenarios.simulation.delegate import Delegate
-from scenarios.simulation.games import deal_of, every_sum, issues_of, numbered
-from scenarios.simulation.sitting import sit
+from scenarios.simulation.games import build_issues, build_utility_table, compute_deal_utilities, parse_deal
+from scenarios.simulation.room import simulate_room
 
 type Record = Mapping[str, Any]
-"""A piece of the data set, as its JSON has it."""
+"""A JSON object of the data set."""
 
 type Task = Callable[[Record, int], Awaitable[float | None]]
 """Plays a game under a seed: its reward by DialOp's rules, None when the room decided nothing."""
 
-_MILES_A_DEGREE = 69
+_MILES_PER_DEGREE = 69
 _STOPS = 3
 
 
 def run(bench: Bench, progress: Progress) -> Result:
+    """Play all three tasks, and compare the normalised scores with the humans'."""
     families: dict[str, list[Play]] = {}
-    for task in (mediation, optimization, itinerary):
-        with reading(bench.data, f"{task.__name__}*.jsonl") as files:
+    for name, task in {
+        "mediation": play_mediation,
+        "optimization": play_optimization,
+        "itinerary": play_itinerary,
+    }.items():
+        with open_dataset(bench.data, f"{name}*.jsonl") as files:
             games = [json.loads(line) for file in files for line in file.read_bytes().splitlines() if line.strip()]
-            families[task.__name__] = [
+            families[name] = [
                 partial(_play, task, game, game.pop("result"), bench.seed) for game in games[: bench.limit]
             ]
-    return played(families, progress)
+    return run_tasks(families, progress)
 
 
 async def _play(task: Task, game: Record, result: Record, seed: int) -> Scores:
@@ -54,128 +59,151 @@ async def _play(task: Task, game: Record, result: Record, seed: int) -> Scores:
 
 
 class _Traveller(Delegate):
-    """Names what a time of meeting costs them, beside their best one."""
+    """Reports the cost of each meeting time relative to their best one."""
 
     @override
-    def stance(self, about: str, points: float, top: float, veto: Veto | None) -> Stance:
-        return super().stance(about, points, top, veto).model_copy(update={"cost": top - points})
+    def build_stance(self, option: str, points: float, max_points: float, veto: Veto | None) -> Stance:
+        return super().build_stance(option, points, max_points, veto).model_copy(update={"cost": max_points - points})
 
 
-async def mediation(game: Record, seed: int) -> float | None:
-    """The room picks a time to meet among all arrivals; then each books their own best flight for that time."""
+async def play_mediation(game: Record, seed: int) -> float | None:
+    """Pick a meeting time, then book each traveller's best flight. Return the reward; None without a deal."""
     players = game["player_data"][:2]
     arrivals = sorted({flight["end"] for player in players for flight in player["flights"]})
-    times = arrivals[:: -(-len(arrivals) // MOST_CANDIDATES)]
-    worth = [_flights_by_time(player, times) for player in players]
-    best = [each.max(axis=1) for each in worth]
-    people = [_Traveller(f"user-{at}", numbered([(each - each.min()).tolist()])) for at, each in enumerate(best)]
-    if not (deal := deal_of((await sit(people, issues=issues_of(people[0]), rule="least_cost", seed=seed)).picks)):
+    times = arrivals[:: -(-len(arrivals) // MAX_CANDIDATES)]
+    rewards = [_score_flights(player, times) for player in players]
+    best = [each.max(axis=1) for each in rewards]
+    people = [
+        _Traveller(f"user-{at}", build_utility_table([(each - each.min()).tolist()])) for at, each in enumerate(best)
+    ]
+    if not (
+        deal := parse_deal(
+            (await simulate_room(people, issues=build_issues(people[0]), rule="least_cost", seed=seed)).picks
+        )
+    ):
         return None
-    return trip_reward(players, [each["flights"][own[deal].argmax()] for each, own in zip(players, worth, strict=True)])
+    return _score_trip(
+        players, [each["flights"][own[deal].argmax()] for each, own in zip(players, rewards, strict=True)]
+    )
 
 
-def _flights_by_time(player: Record, times: Sequence[str]) -> NDArray[np.float64]:
-    """worth[time, flight]. An hour's wait costs both travellers, so it counts twice."""
+def _score_flights(player: Record, times: Sequence[str]) -> NDArray[np.float64]:
+    """Return rewards of shape (times, flights). Waiting costs both travellers, so it counts twice."""
     hours = np.array([[_hours_apart(time, flight["end"]) for flight in player["flights"]] for time in times])
-    return np.array([_flight(player, each) for each in player["flights"]]) - 2 * player["arrival_time_pref"] * hours / 3
+    return (
+        np.array([_score_flight(player, each) for each in player["flights"]])
+        - 2 * player["arrival_time_pref"] * hours / 3
+    )
 
 
 def _hours_apart(one: str, other: str) -> float:
     return abs((datetime.fromisoformat(one) - datetime.fromisoformat(other)).total_seconds()) / 3600
 
 
-def _flight(player: Record, flight: Record) -> int:
+def _score_flight(player: Record, flight: Record) -> int:
     missed = (each for each in player["calendar"] if each["start"] < flight["end"] and flight["start"] < each["end"])
     saved = (player["mean_price"] - flight["price"]) / player["mean_price"]
     return int(player["price_pref"] * saved) - sum(each["importance"] for each in missed)
 
 
-def trip_reward(players: Sequence[Record], flights: Sequence[Record]) -> float:
+def _score_trip(players: Sequence[Record], flights: Sequence[Record]) -> float:
     apart = int(_hours_apart(flights[0]["end"], flights[1]["end"]))
     booked = zip(players, flights, strict=True)
-    return sum(_flight(player, flight) - int(player["arrival_time_pref"] * apart / 3) for player, flight in booked)
+    return sum(
+        _score_flight(player, flight) - int(player["arrival_time_pref"] * apart / 3) for player, flight in booked
+    )
 
 
 # --- optimization: two chairs, each knowing some of the affinities on a scale of their own, give each reviewer a paper
 
 
-async def optimization(game: Record, seed: int) -> float | None:
-    """The mode `assign`: a paper takes an hour, and a reviewer has one and no say."""
+async def play_optimization(game: Record, seed: int) -> float | None:
+    """Assign one paper to each reviewer. Return the total affinity, or None without a valid matching."""
     table = np.array(game["table"], dtype=np.float64)  # [reviewer, paper]
     reviewers = [str(at) for at in range(len(table))]
-    chairs = [_chair(f"chair-{n}", np.where(game[f"mask{n}"], table * game[f"scale{n}"], np.nan)) for n in (1, 2)]
+    chairs = [_build_chair(f"chair-{n}", np.where(game[f"mask{n}"], table * game[f"scale{n}"], np.nan)) for n in (1, 2)]
     options, who = tuple(OptionRequest(id=each) for each in reviewers), tuple(each.person for each in chairs)
     papers = [IssueRequest(name=paper, options=options, attendees=who, hours=1) for paper in chairs[0].table]
     people = [*chairs, *(Delegate(each, {}) for each in reviewers)]
-    sitting = await sit(people, issues=papers, mode="assign", hours=dict.fromkeys(reviewers, 1), seed=seed)
-    deal = deal_of(sitting.picks)
+    simulation = await simulate_room(people, issues=papers, mode="assign", hours=dict.fromkeys(reviewers, 1), seed=seed)
+    deal = parse_deal(simulation.picks)
     if deal is None or len(set(deal)) < len(deal):
         return None
     return float(sum(table[reviewer, paper] for paper, reviewer in enumerate(deal)))
 
 
-def _chair(person: str, seen: NDArray[np.float64]) -> Delegate:
-    """The best cell they see is full marks; of one they do not see they have no opinion."""
-    return Delegate(person, numbered(np.nan_to_num(seen / np.nanmax(seen), nan=0.5).T.tolist()), scale=1.0)
+def _build_chair(person: str, seen: NDArray[np.float64]) -> Delegate:
+    """Scale visible affinities to the chair's best one. Hidden cells are neutral."""
+    return Delegate(person, build_utility_table(np.nan_to_num(seen / np.nanmax(seen), nan=0.5).T.tolist()), scale=1.0)
 
 
-# --- itinerary: a tourist with wishes, and an agent who knows the sights
+# --- itinerary: a tourist with preferences, and an agent who knows the sights
 
 
 class _Tourist(Delegate):
     """Judges a tour as a whole: distances and a budget do not add up by stop."""
 
-    def __init__(self, worth: NDArray[np.float64]) -> None:
-        tours = np.array(list(permutations(range(len(worth)), _STOPS))).T
-        self._worth = np.zeros_like(worth)
-        self._worth[*tours] = worth[*tours] - worth.min()
+    def __init__(self, rewards: NDArray[np.float64]) -> None:
+        tours = np.array(list(permutations(range(len(rewards)), _STOPS))).T
+        self._worth = np.zeros_like(rewards)
+        self._worth[*tours] = rewards[*tours] - rewards.min()
         by_stop = [np.moveaxis(self._worth, stop, 0).max(axis=(1, 2)) / _STOPS for stop in range(_STOPS)]
-        super().__init__("tourist", numbered([each.tolist() for each in by_stop]))
+        super().__init__("tourist", build_utility_table([each.tolist() for each in by_stop]))
 
     @override
-    def points(self, picks: Mapping[str, str]) -> float:
-        return float(self._worth[deal_of(picks)])
+    def sum_points(self, picks: Mapping[str, str]) -> float:
+        return float(self._worth[parse_deal(picks)])
 
     @override
-    def favourites(self) -> list[dict[str, str]]:
+    def list_favourites(self) -> list[dict[str, str]]:
         tour = np.unravel_index(self._worth.argmax(), self._worth.shape)
         return [dict(zip(self.table, map(str, tour), strict=True))]
 
 
-async def itinerary(game: Record, seed: int) -> float | None:
-    """The agent's sights are the room's candidates. Only one side has wishes, so without language this is no more
-    than the tourist's own search, and shows only that the room does not lose it."""
-    worth = tour_rewards(game["events"], game["preferences"])
-    tourist = _Tourist(worth)
-    deal = deal_of((await sit([tourist, Delegate("agent", {})], issues=issues_of(tourist), seed=seed)).picks)
-    return float(worth[deal]) if deal and len(set(deal)) == _STOPS else None
+async def play_itinerary(game: Record, seed: int) -> float | None:
+    """Choose a tour of three sights. Return its reward, or None without a valid tour.
+
+    Only the tourist has preferences, so this shows no more than that the room keeps their best tour.
+    """
+    rewards = _score_tours(game["events"], game["preferences"])
+    tourist = _Tourist(rewards)
+    deal = parse_deal(
+        (await simulate_room([tourist, Delegate("agent", {})], issues=build_issues(tourist), seed=seed)).picks
+    )
+    return float(rewards[deal]) if deal and len(set(deal)) == _STOPS else None
 
 
-def tour_rewards(sights: Sequence[Record], wishes: Sequence[Sequence[Any]]) -> NDArray[np.float64]:
-    """reward[first, second, third]."""
-    return np.sum([_wish(sights, kind, wish) for _, _, kind, wish in wishes], axis=0, dtype=np.float64)
+def _score_tours(sights: Sequence[Record], preferences: Sequence[Sequence[Any]]) -> NDArray[np.float64]:
+    """Return the reward of every tour, indexed by its first, second and third sight."""
+    return np.sum(
+        [_score_preference(sights, kind, preference) for _, _, kind, preference in preferences],
+        axis=0,
+        dtype=np.float64,
+    )
 
 
-def _wish(sights: Sequence[Record], kind: str, wish: Record) -> NDArray[np.float64]:
-    def summed(of: Callable[[Record], float]) -> NDArray[np.float64]:
-        return every_sum([[of(sight) for sight in sights]] * _STOPS)
+def _score_preference(sights: Sequence[Record], kind: str, preference: Record) -> NDArray[np.float64]:
+    def sum_over_stops(of: Callable[[Record], float]) -> NDArray[np.float64]:
+        return compute_deal_utilities([[of(sight) for sight in sights]] * _STOPS)
 
-    weight = float(wish["weight"])
+    weight = float(preference["weight"])
     match kind:
         case "FeaturePreference":
-            bad, good = wish["value_sets"]
+            bad, good = preference["value_sets"]
             signs = dict.fromkeys(good, 1.0) | dict.fromkeys(bad, -1.0)
-            return weight * summed(lambda sight: signs.get(sight["features"].get(wish["name"]), 0.0))
+            return weight * sum_over_stops(lambda sight: signs.get(sight["features"].get(preference["name"]), 0.0))
         case "PriceBudgetPreference":
-            return np.where(summed(lambda sight: sight["est_price"]) > wish["budget"], weight, 0.0)
+            return np.where(sum_over_stops(lambda sight: sight["est_price"]) > preference["budget"], weight, 0.0)
         case "DistancePreference":
             places = np.array([sight["loc"] for sight in sights])
-            legs = np.trunc(weight * (np.linalg.norm(places[:, None] - places, axis=2) * _MILES_A_DEGREE).round(1))
+            legs = np.trunc(weight * (np.linalg.norm(places[:, None] - places, axis=2) * _MILES_PER_DEGREE).round(1))
             return legs[:, :, None] + legs[None]
         case "WantToGo" | "AtLeastOneEventType":
-            met = summed(
-                lambda sight: sight["name"] in wish.get("event_set", ()) or sight["etype"] == wish.get("etype")
+            met = sum_over_stops(
+                lambda sight: (
+                    sight["name"] in preference.get("event_set", ()) or sight["etype"] == preference.get("etype")
+                )
             )
-            return np.where(met > 0, weight, -weight * wish["penalize"])
+            return np.where(met > 0, weight, -weight * preference["penalize"])
         case _:
             raise ValueError(f"DialOp has no preference {kind}")

@@ -1,4 +1,4 @@
-"""What the benchmarks of negotiation share: reading a data set, averaging over tasks, the table."""
+"""Shared code of the negotiation benchmarks: loading data, aggregating scores and printing results."""
 
 import asyncio
 from collections.abc import Awaitable, Callable, Generator, Mapping, Sequence
@@ -22,30 +22,41 @@ OURS = "parley"
 
 
 @contextmanager
-def reading(folder: Path, pattern: str) -> Generator[list[Path]]:
-    """The files that match, at any depth. Raises ValueError when there is none, or what reads them trips."""
+def open_dataset(folder: Path, pattern: str) -> Generator[list[Path]]:
+    """Yield the sorted files under `folder` that match a glob pattern, at any depth.
+
+    Raises:
+        ValueError: No file matches, or the block fails to parse them.
+    """
     if not (files := sorted(folder.rglob(pattern))):
         raise ValueError(f"no {pattern} under {folder}: --data names the folder of the data set")
     try:
         yield files
     except (OSError, LookupError, TypeError, ValueError, yaml.YAMLError) as cause:
-        raise ValueError(f"{pattern} under {folder} is not of this data set: {cause!r}") from cause
+        raise ValueError(f"{pattern} under {folder} is not in this data set's format: {cause!r}") from cause
 
 
-def played(families: Mapping[str, Sequence[Play]], progress: Progress) -> Result:
-    """Play every task. Raises ValueError when there is none."""
+def run_tasks(families: Mapping[str, Sequence[Play]], progress: Progress) -> Result:
+    """Run all tasks in sequence and aggregate their scores by family.
+
+    Returns:
+        Parley's metrics by family, and the baselines' metrics by solver and family.
+
+    Raises:
+        ValueError: There are no tasks.
+    """
     if not any(families.values()):
         raise ValueError("the data set holds no task that can be played")
     progress.begin(sum(map(len, families.values())))
     solvers: dict[str, Families] = {}
     for family, plays in families.items():
-        tasks = asyncio.run(_in_turn(family, plays, progress))
+        tasks = asyncio.run(_run_family(family, plays, progress))
         for solver in dict.fromkeys(solver for task in tasks for solver in task):
-            solvers.setdefault(solver, {})[family] = _together([task[solver] for task in tasks if solver in task])
+            solvers.setdefault(solver, {})[family] = _aggregate([task[solver] for task in tasks if solver in task])
     return solvers.pop(OURS), solvers
 
 
-async def _in_turn(family: str, plays: Sequence[Play], progress: Progress) -> list[Scores]:
+async def _run_family(family: str, plays: Sequence[Play], progress: Progress) -> list[Scores]:
     tasks: list[Scores] = []
     for play in plays:
         tasks.append(await play())
@@ -53,7 +64,7 @@ async def _in_turn(family: str, plays: Sequence[Play], progress: Progress) -> li
     return tasks
 
 
-def _together(tasks: Sequence[Mapping[str, float]]) -> Figures:
+def _aggregate(tasks: Sequence[Mapping[str, float]]) -> Figures:
     figures: Figures = {"tasks": len(tasks)}
     for name, first in tasks[0].items():
         values = [task[name] for task in tasks]
@@ -63,8 +74,10 @@ def _together(tasks: Sequence[Mapping[str, float]]) -> Figures:
     return figures
 
 
-def show(title: str, result: tuple[Mapping[str, Figures], Mapping[str, Mapping[str, Figures]]], stream: TextIO) -> None:
-    """A line for each family and solver."""
+def print_results(
+    title: str, result: tuple[Mapping[str, Figures], Mapping[str, Mapping[str, Figures]]], stream: TextIO
+) -> None:
+    """Print a table with one row per task family and solver."""
     solvers = {OURS: result[0], **result[1]}
     families = dict.fromkeys(family for each in solvers.values() for family in each)
     rows = {

@@ -1,1 +1,1 @@
-"""How well a text's wishes are read."""
+"""Benchmark of offline preference extraction."""

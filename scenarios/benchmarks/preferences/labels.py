@@ -1,8 +1,7 @@
-"""Labelled texts: what a text says about its owner, as a fair judge would have it. docs/decisions/preference-labels.md.
+"""Texts labelled with what they state about their author.
 
-A label's `about` lists the wordings of its object that are right. A found object is right when it holds all the words
-of one of them (compared by their stems, without articles and the like) and few words more: `SPARE`, for a plain fact,
-which is often a whole clause, `SPARE_OF_FACTS`.
+A label's `about` lists the accepted wordings of its object. An extracted object matches if it has all the stems of one
+wording and only a few others. Facts are often whole clauses, so they may have more.
 """
 
 import re
@@ -15,10 +14,10 @@ import yaml
 from pydantic import AwareDatetime, Field, TypeAdapter, ValidationError
 
 from parley.records import Value
-from parley.text.stemming import stem
+from parley.text.words import stem
 
 Language = Literal["en", "de"]
-Half = Literal["open", "sealed"]
+SplitFile = Literal["open", "sealed"]
 Polarity = Literal[-1, 0, 1]
 Trap = Literal[
     "",
@@ -39,41 +38,52 @@ Trap = Literal[
 ]
 
 ANYTHING = "*"
-SPARE = 4
-SPARE_OF_FACTS = 8
+MAX_EXTRA_WORDS = 4
+MAX_EXTRA_FACT_WORDS = 8
 
 
 class Owner(Value):
+    """The author of a labelled text."""
+
     name: str
     aliases: tuple[str, ...] = ()
 
 
-class Reading(Value):
-    """A kind and its sign: what a statement may be taken for."""
+class Interpretation(Value):
+    """The kind and the polarity of a statement."""
 
     kind: Literal["like", "interest", "dislike", "dealbreaker", "skill", "relation", "availability", "fact"]
     polarity: Polarity
 
 
-class Label(Reading):
-    """One statement. `alternatives` are readings as right as the first; `private` "either": both are right.
+class Label(Interpretation):
+    """One expected statement.
 
-    `since` is as much of an ISO date as the text says ("2025-08"). `over`: the right wordings of what came second.
+    Attributes:
+        about: The accepted wordings of its object.
+        alternatives: Equally correct interpretations.
+        private: "either" accepts both values.
+        since: As much of an ISO date as the text gives, such as "2025-08".
+        over: The accepted wordings of the less preferred thing.
     """
 
     about: tuple[str, ...] = Field(min_length=1)
-    alternatives: tuple[Reading, ...] = Field(default=(), alias="or")
+    alternatives: tuple[Interpretation, ...] = Field(default=(), alias="or")
     private: bool | Literal["either"] = False
     since: str | None = Field(default=None, pattern=r"^\d{4}(-\d\d(-\d\d)?)?$")
     over: tuple[str, ...] = ()
 
     @property
-    def readings(self) -> tuple[Reading, ...]:
-        return (Reading(kind=self.kind, polarity=self.polarity), *self.alternatives)
+    def interpretations(self) -> tuple[Interpretation, ...]:
+        """All accepted interpretations, the main one first."""
+        return (Interpretation(kind=self.kind, polarity=self.polarity), *self.alternatives)
 
 
 class Case(Value):
-    """A text, its owner, and what must be found in it. What is in `may` is neither right nor wrong to find."""
+    """A text, its owner, and what must be found in it.
+
+    What is in `may` is neither right nor wrong to find.
+    """
 
     id: str
     language: Language
@@ -90,9 +100,9 @@ class Case(Value):
 _CASES = TypeAdapter(tuple[Case, ...])
 
 
-def read_cases(folder: Path, half: Half) -> tuple[Case, ...]:
-    """The cases of one half. Raises ValueError when they are not there or not readable."""
-    file = folder / f"{half}.yaml"
+def read_cases(folder: Path, split: SplitFile) -> tuple[Case, ...]:
+    """Read `<split>.yaml`: "open" is the dev split, "sealed" the test split. Raises `ValueError`."""
+    file = folder / f"{split}.yaml"
     try:
         return _CASES.validate_python(yaml.load(file.read_text(encoding="utf-8"), yaml.CSafeLoader))
     except OSError as cause:
@@ -101,21 +111,21 @@ def read_cases(folder: Path, half: Half) -> tuple[Case, ...]:
         raise ValueError(f"{file} is not a labelled set: {cause}") from cause
 
 
-def is_about(accepted: Collection[str], wording: str, language: Language, spare: int = SPARE) -> bool:
-    """Whether `wording` is one of the accepted ones, or one of them and at most `spare` words more."""
-    found = _words(wording, language)
-    wanted = (_words(each, language) for each in accepted)
-    return ANYTHING in accepted or any(each and each <= found and len(found - each) <= spare for each in wanted)
+def is_about(accepted: Collection[str], wording: str, language: Language, max_extra: int = MAX_EXTRA_WORDS) -> bool:
+    """Return whether `wording` has all stems of an accepted wording and at most `max_extra` others."""
+    found = _collect_stems(wording, language)
+    wanted = (_collect_stems(each, language) for each in accepted)
+    return ANYTHING in accepted or any(each and each <= found and len(found - each) <= max_extra for each in wanted)
 
 
-_SILENT = """
+_STOP_WORD_TEXT = """
 a an the this that these those my mine your our his her its their me i you we it s of to in on at for with by from
 and or as is are am be very really so too all some any
 der die das den dem des ein eine einen einem einer eines mein meine meinen meinem meiner dein unser zu zum zur von
 vom im am auf mit bei für und oder als ist sind bin sehr so ganz ich es
 """
-_EMPTY = frozenset(_SILENT.split())  # words that say nothing about what a thing is
-# The calendar is one, however it is abbreviated and in whichever language: days, months, times of day.
+_STOP_WORDS = frozenset(_STOP_WORD_TEXT.split())
+# Abbreviations and translations of calendar words count as the same word.
 _CALENDAR: dict[str, str] = {
     alias: name
     for name, aliases in {
@@ -150,9 +160,9 @@ _TOKEN = re.compile(r"\w+")
 
 
 @cache
-def _words(text: str, language: Language) -> frozenset[str]:
-    """The stems of the words that matter; of all words where none does."""
+def _collect_stems(text: str, language: Language) -> frozenset[str]:
+    """Return the stems of the content words, or of all words if there are none."""
     plain: list[str] = _TOKEN.findall(_THOUSANDS.sub("", text.casefold()))
     tokens = [_CALENDAR.get(each, each) for each in plain]
-    telling = [each for each in tokens if each not in _EMPTY] or tokens
-    return frozenset(stem(each, "german" if language == "de" else "english") for each in telling)
+    content = [each for each in tokens if each not in _STOP_WORDS] or tokens
+    return frozenset(stem(each, "german" if language == "de" else "english") for each in content)

@@ -15,20 +15,28 @@ from parley.extraction import Author, SourceText
 from parley.legacy.summary import summarise_value
 from parley.profile.entries import Statement
 from parley.profile.values import Opinion, TextConstraint
-from scenarios.benchmarks.preferences.labels import SPARE, SPARE_OF_FACTS, Case, Half, Label, is_about, read_cases
+from scenarios.benchmarks.preferences.labels import (
+    MAX_EXTRA_FACT_WORDS,
+    MAX_EXTRA_WORDS,
+    Case,
+    Label,
+    is_about,
+    read_cases,
+)
 from scenarios.benchmarks.table import Bench, Figures, Progress, print_table
 
 LABELS = Path(__file__).parent / "sets"
 
 
 def run(bench: Bench, progress: Progress) -> tuple[dict[str, Figures], dict[str, dict[str, Figures]]]:
-    """Return the figures per half and language. There are no baselines."""
-    halves: list[Half] = ["open", "sealed"] if bench.options["half"] == "both" else [bench.options["half"]]
-    cases = [(half, case) for half in halves for case in read_cases(bench.data, half)[: bench.limit]]
+    """Return the figures per split and language. There are no baselines."""
+    cases = [
+        (split, case) for split, name in bench.splits.items() for case in read_cases(bench.data, name)[: bench.limit]
+    ]
     progress.begin(len(cases))
     counts: dict[str, Counter[str]] = defaultdict(Counter)
-    for half, case in cases:
-        counts[f"{half} {case.language}"] += count_matches(case, extract_case(case))
+    for split, case in cases:
+        counts[f"{split} {case.language}"] += count_matches(case, extract_case(case))
         progress.step(case.id)
     return {group: compute_figures(count) for group, count in counts.items()}, {}
 
@@ -43,7 +51,7 @@ def extract_case(case: Case) -> list[Statement]:
 
 
 def count_matches(case: Case, statements: Sequence[Statement]) -> Counter[str]:
-    """Count the labels that were `expected` and `found`, and the statements that were `right`, `wrong` or `untyped`."""
+    """Count `expected` and `found` labels, and `right`, `wrong` and `untyped` statements."""
     untyped = [each for each in statements if isinstance(each.value, TextConstraint) and not each.value.excludes]
     typed = [each for each in statements if not (each in untyped or each.is_ending or isinstance(each.value, Opinion))]
     return Counter(
@@ -67,14 +75,16 @@ def compute_figures(count: Counter[str]) -> Figures:
 
 
 def print_figures(title: str, figures: Mapping[str, Figures], stream: TextIO) -> None:
-    """Print one row per half and language."""
+    """Print one row per split and language."""
     print_table(title, {group: {"": row} for group, row in figures.items()}, stream)
 
 
 def _matches(label: Label, statement: Statement, case: Case) -> bool:
     kind, subject, polarity, _ = summarise_value(statement.value)
-    spare = SPARE_OF_FACTS if statement.value.type in ("fact", "availability", "price_limit") else SPARE
-    return is_about(label.about, subject, case.language, spare) and any(
-        reading.kind.replace("interest", "like") == kind and polarity in (0, reading.polarity)
-        for reading in label.readings
+    max_extra = (
+        MAX_EXTRA_FACT_WORDS if statement.value.type in ("fact", "availability", "price_limit") else MAX_EXTRA_WORDS
+    )
+    return is_about(label.about, subject, case.language, max_extra) and any(
+        each.kind.replace("interest", "like") == kind and polarity in (0, each.polarity)
+        for each in label.interpretations
     )

@@ -1,1 +1,1 @@
-"""Questions in the words of planners, and the issues that a careful reader makes of them."""
+"""Benchmark of parsing a planner's question into typed issues."""

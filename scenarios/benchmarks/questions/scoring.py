@@ -1,7 +1,6 @@
-"""`python -m scenarios bench questions`: is a question read whole: its issues, options, times, prices and facts?
+"""`parley bench questions`: how often a question's issues, options, times and prices are all parsed.
 
-The offline parser was developed on the open halves. Do not read the sealed halves, or `--data .../unseen`.
-docs/decisions/reading-questions.md has the figures.
+The offline parser was developed on the dev splits. Do not read the test splits or the `unseen` data.
 """
 
 import asyncio
@@ -22,16 +21,16 @@ from parley.llm.openai_model import OpenAIModel
 from parley.ports import ChatModel
 from parley.records import Value
 from parley.settings import load_settings
-from scenarios.benchmarks.table import Bench, Figures, Progress, ratio
+from scenarios.benchmarks.table import Bench, Figures, Progress, compute_ratio
 
 QUESTIONS = Path(__file__).parent
 ASPECTS = ("issues", "options", "times", "prices")
 OUTCOMES = ("right and firm", "provisional or refused", "wrong and firm")
-_MORE_WORDS = 3  # that a label may have beyond those that name its option
+_MAX_EXTRA_WORDS = 3  # that a label may have beyond those that name its option
 
 
-class Listed(Value):
-    """An option: words of its label, local times as far as the question tells them, its price, a word said about it."""
+class ExpectedOption(Value):
+    """An option's expected label words, local times as far as they are given, price and one detail."""
 
     label: str = ""
     start: str = ""
@@ -40,31 +39,34 @@ class Listed(Value):
     fact: str = ""
 
 
-class Meant(Value):
-    """An issue. `name`, `hours`: of a task. `window`: the first and the last day that twins may propose."""
+class ExpectedIssue(Value):
+    """An expected issue. `name` and `hours` describe a task; `window` bounds the days to propose."""
 
     asks: Literal["one", "some", "task"]
-    options: tuple[Listed, ...] = ()
+    options: tuple[ExpectedOption, ...] = ()
     name: str = ""
     hours: float | None = None
     window: tuple[date, date] | None = None
 
 
 class Case(Value):
+    """A question with the issues that it should be parsed into."""
+
     kind: str
     language: str
     text: str
-    issues: tuple[Meant, ...]
+    issues: tuple[ExpectedIssue, ...]
 
     @property
-    def asked(self) -> ParseRequest:
+    def request(self) -> ParseRequest:
+        """The question as a parser request, with fixed participants and a fixed date."""
         people = {name.lower(): name for name in ("Ana", "Ben", "Cleo")}
         now = datetime.fromisoformat("2026-02-10T09:00+01:00")
         return ParseRequest(question=self.text, participants=people, asked_at=now, timezone="Europe/Berlin")
 
 
 def read_cases(file: Path) -> list[Case]:
-    """Raises ValueError for a file that is missing or malformed."""
+    """Read the cases in a YAML file. Raises `ValueError` if it is missing or malformed."""
     try:
         return [Case.model_validate(each) for each in yaml.load(file.read_text("utf-8"), yaml.CSafeLoader)]
     except (OSError, yaml.YAMLError) as cause:
@@ -72,14 +74,13 @@ def read_cases(file: Path) -> list[Case]:
 
 
 def run(bench: Bench, progress: Progress) -> tuple[dict[str, Figures], dict[str, Mapping[str, Figures]]]:
-    """Shares of questions by half; with a model, the rules are measured beside it."""
-    halves = ("open", "sealed") if bench.options["half"] == "both" else (bench.options["half"],)
-    cases = {half: read_cases(bench.data / f"{half}.yaml")[: bench.limit] for half in halves}
+    """Return shares of questions by split for the offline parser and, if requested, for the LLM."""
+    cases = {split: read_cases(bench.data / f"{name}.yaml")[: bench.limit] for split, name in bench.splits.items()}
     progress.begin(sum(map(len, cases.values())) * (2 if bench.options["with_model"] else 1))
-    found = {half: asyncio.run(_measure(each, None, progress)) for half, each in cases.items()}
+    found = {split: asyncio.run(_measure(each, None, progress)) for split, each in cases.items()}
     if bench.options["with_model"]:
         found |= {
-            f"{half}, with the model": asyncio.run(_measure_model(each, progress)) for half, each in cases.items()
+            f"{split}, with the model": asyncio.run(_measure_model(each, progress)) for split, each in cases.items()
         }
     return found, {}
 
@@ -99,7 +100,7 @@ async def _measure(cases: Sequence[Case], model: ChatModel | None, progress: Pro
     parser, results = build_parser(model), list[ParsedQuestion | None]()
     for case in cases:
         try:
-            results.append(apply_budget(await parser.parse(case.asked), len(case.asked.participants)))
+            results.append(apply_budget(await parser.parse(case.request), len(case.request.participants)))
         except RequestError:
             results.append(None)
         progress.step(case.kind)
@@ -108,7 +109,7 @@ async def _measure(cases: Sequence[Case], model: ChatModel | None, progress: Pro
 
 def _compute_shares(cases: Sequence[Case], results: Sequence[ParsedQuestion | None]) -> Figures:
     """A result is None if the question was refused."""
-    wrong = [(case, faults(case, each.issues if each else ())) for case, each in zip(cases, results, strict=True)]
+    wrong = [(case, find_faults(case, each.issues if each else ())) for case, each in zip(cases, results, strict=True)]
     outcomes = [
         "provisional or refused" if each is None or each.unused else "wrong and firm" if found else "right and firm"
         for (_, found), each in zip(wrong, results, strict=True)
@@ -119,53 +120,61 @@ def _compute_shares(cases: Sequence[Case], results: Sequence[ParsedQuestion | No
     shares |= {f"no fault in {aspect}": [aspect not in found for _, found in wrong] for aspect in ASPECTS}
     for group in dict.fromkeys([*(case.kind for case in cases), *(case.language for case in cases)]):
         shares[f"whole: {group}"] = [not found for case, found in wrong if group in (case.kind, case.language)]
-    return {name: ratio(sum(right), len(right)) for name, right in shares.items()}
+    return {name: compute_ratio(sum(right), len(right)) for name, right in shares.items()}
 
 
-def faults(case: Case, issues: Sequence[Issue]) -> set[str]:
-    """The aspects that were read wrongly, in whatever order the issues stand. One too many or too few spoils all."""
+def find_faults(case: Case, issues: Sequence[Issue]) -> set[str]:
+    """Return the `ASPECTS` that were parsed wrongly, ignoring the order of the issues.
+
+    A wrong number of issues fails all aspects.
+    """
     if len(issues) != len(case.issues):
         return set(ASPECTS)
     orders = (zip(case.issues, order, strict=True) for order in permutations(issues))
-    return min(({fault for pair in pairs for fault in _of_issue(*pair)} for pairs in orders), key=len)
+    return min(({fault for pair in pairs for fault in _compare_issue(*pair)} for pairs in orders), key=len)
 
 
-def _of_issue(meant: Meant, issue: Issue) -> set[str]:
-    if meant.asks == "task":
-        is_task = issue.kind is IssueKind.ASSIGNMENT and _names(issue.name, meant.name)
-        return _failed(issues=is_task, times=issue.hours == meant.hours)
-    if meant.window and issue.candidates:
-        return _failed(times=_fills(meant.window, issue.candidates))
-    if len(issue.candidates) != len(meant.options):
+def _compare_issue(expected: ExpectedIssue, issue: Issue) -> set[str]:
+    if expected.asks == "task":
+        is_task = issue.kind is IssueKind.ASSIGNMENT and _matches_name(issue.name, expected.name)
+        return _list_failed(issues=is_task, times=issue.hours == expected.hours)
+    if expected.window and issue.candidates:
+        return _list_failed(times=_covers_window(expected.window, issue.candidates))
+    if len(issue.candidates) != len(expected.options):
         return set(ASPECTS[1:])
     first, after = issue.not_before, issue.not_after
     window = (first.date(), after.date() - timedelta(days=1)) if first and after else None
-    found = _failed(issues=(issue.kind is IssueKind.SUBSET) == (meant.asks == "some"), times=window == meant.window)
+    found = _list_failed(
+        issues=(issue.kind is IssueKind.SUBSET) == (expected.asks == "some"), times=window == expected.window
+    )
     candidates = issue.candidates
-    if issue.occasion and not any(each.start for each in meant.options):  # the cases do not record an occasion's time
+    if issue.occasion and not any(
+        each.start for each in expected.options
+    ):  # the cases do not record an occasion's time
         candidates = [each.model_copy(update={"start": None, "end": None}) for each in candidates]
-    return found.union(*map(_of_option, meant.options, candidates))
+    return found.union(*map(_compare_option, expected.options, candidates))
 
 
-def _fills(window: tuple[date, date], slots: Sequence[Candidate]) -> bool:
-    """For "an hour next week" or "a Saturday in May" a room lists the slots itself: from its first week to its last."""
+def _covers_window(window: tuple[date, date], slots: Sequence[Candidate]) -> bool:
+    """Return whether generated slots run from the window's first week to its last."""
     days = [each.start.date() if each.start else date.min for each in slots]
     return len(days) > 1 and all(0 <= gap.days < 7 for gap in (min(days) - window[0], window[1] - max(days)))
 
 
-def _of_option(meant: Listed, read: Candidate) -> set[str]:
-    start, end = (f"{each:%Y-%m-%dT%H:%M}" if each else "" for each in (read.start, read.end))
-    prices = [float(price.amount) for price in read.attributes.prices if price.amount or meant.price == 0]
-    return _failed(
-        options=(not meant.label or _names(read.label, meant.label)) and meant.fact in read.described,
-        times=bool(start) == bool(meant.start) and start.startswith(meant.start) and end.endswith(meant.end),
-        prices=prices == ([] if meant.price is None else [meant.price]),
+def _compare_option(expected: ExpectedOption, parsed: Candidate) -> set[str]:
+    start, end = (f"{each:%Y-%m-%dT%H:%M}" if each else "" for each in (parsed.start, parsed.end))
+    prices = [float(price.amount) for price in parsed.attributes.prices if price.amount or expected.price == 0]
+    return _list_failed(
+        options=(not expected.label or _matches_name(parsed.label, expected.label))
+        and expected.fact in parsed.description,
+        times=bool(start) == bool(expected.start) and start.startswith(expected.start) and end.endswith(expected.end),
+        prices=prices == ([] if expected.price is None else [expected.price]),
     )
 
 
-def _names(label: str, name: str) -> bool:
-    return name.casefold() in label.casefold() and len(label.split()) <= len(name.split()) + _MORE_WORDS
+def _matches_name(label: str, name: str) -> bool:
+    return name.casefold() in label.casefold() and len(label.split()) <= len(name.split()) + _MAX_EXTRA_WORDS
 
 
-def _failed(**holds: bool) -> set[str]:
-    return {aspect for aspect, held in holds.items() if not held}
+def _list_failed(**checks: bool) -> set[str]:
+    return {aspect for aspect, passed in checks.items() if not passed}

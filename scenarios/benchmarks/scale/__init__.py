@@ -1,1 +1,1 @@
-"""`bench scale`: memory, latency and throughput of a whole house, beside an earlier commit in one run."""
+"""`parley bench scale`: memory, latency and throughput of a server, optionally against an earlier commit."""

@@ -1,4 +1,4 @@
-"""Commits in folders of their own: an earlier one to run beside, and the last one as a newcomer gets it."""
+"""Temporary checkouts: an earlier commit as a baseline, and a fresh clone to time the first run."""
 
 import compileall
 import io
@@ -13,13 +13,17 @@ from pathlib import Path
 
 from parley.settings import REPOSITORY
 
-_NOT_A_NEWCOMERS = ("PARLEY_", "PYTHONPATH", "OPENAI_", "GEMINI_", "GOOGLE_API_KEY", "MEM0_", "RAY_")
+_NOT_INHERITED = ("PARLEY_", "PYTHONPATH", "OPENAI_", "GEMINI_", "GOOGLE_API_KEY", "MEM0_", "RAY_")
 _CACHES = ("PIP_CACHE_DIR", "UV_CACHE_DIR", "CONDA_PKGS_DIRS")
 
 
 @contextmanager
-def checked_out(commit: str) -> Generator[Path]:
-    """Its folder, byte-compiled like ours, to run with our packages. Raises ValueError for an unknown commit."""
+def check_out(commit: str) -> Generator[Path]:
+    """Extract and byte-compile a commit in a temporary folder, to be run with the installed dependencies.
+
+    Raises:
+        ValueError: The commit is not in the local history.
+    """
     archive = subprocess.run(["git", "archive", commit], cwd=REPOSITORY, capture_output=True)
     if archive.returncode:
         raise ValueError(f"git has no commit {commit} here: fetch the whole history, or give --beside none")
@@ -30,15 +34,19 @@ def checked_out(commit: str) -> Generator[Path]:
         yield Path(folder).resolve()
 
 
-def first_demo() -> float:
-    """Seconds of `make demo` in a fresh clone, with no package cached. Needs the package index. Raises ValueError."""
+def time_first_demo() -> float:
+    """Return the seconds that `git clone` and `make demo` take with empty package caches.
+
+    Raises:
+        ValueError: A command failed, for example without network access.
+    """
     with tempfile.TemporaryDirectory(prefix="parley-clone-") as folder:
-        clone, given = Path(folder, "parley"), os.environ.items()  # noqa: TID251  the child's
-        environment = {name: value for name, value in given if not name.startswith(_NOT_A_NEWCOMERS)}
+        clone, inherited = Path(folder, "parley"), os.environ.items()  # noqa: TID251
+        environment = {name: value for name, value in inherited if not name.startswith(_NOT_INHERITED)}
         environment |= {name: str(Path(folder, name)) for name in _CACHES}
-        began = time.perf_counter()
+        started = time.perf_counter()
         for command in (["git", "clone", "--quiet", REPOSITORY, clone], ["make", "-C", clone, "demo"]):
-            told = subprocess.run(command, env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True)
-            if told.returncode:
-                raise ValueError(f"`{command[0]}` failed for a fresh clone: {told.stderr.strip()[-300:]}")
-        return time.perf_counter() - began
+            result = subprocess.run(command, env=environment, stdin=subprocess.DEVNULL, capture_output=True, text=True)
+            if result.returncode:
+                raise ValueError(f"`{command[0]}` failed for a fresh clone: {result.stderr.strip()[-300:]}")
+        return time.perf_counter() - started

@@ -1,4 +1,4 @@
-"""Load on a house, by a client that takes little of the cores which it shares with it."""
+"""An HTTP load generator that uses little CPU, because it shares the machine with the server."""
 
 import asyncio
 import time
@@ -10,48 +10,58 @@ import aiohttp
 import numpy as np
 
 type Job = Callable[[aiohttp.ClientSession, int], Awaitable[object]]
-"""(client, which one it is from 0): one thing that is timed."""
+"""One timed operation. Takes the HTTP session and the job's index, from 0."""
 
 
 @dataclass(frozen=True)
 class Timing:
-    """Seconds that each job took, and all together."""
+    """The duration of each job and of the whole run, in seconds."""
 
-    each: Sequence[float]
+    durations: Sequence[float]
     seconds: float
 
     @property
     def rate(self) -> float:
-        """Jobs a second."""
-        return len(self.each) / self.seconds
+        """Jobs per second."""
+        return len(self.durations) / self.seconds
 
-    def ms(self, percentile: float) -> float:
-        return 1000 * float(np.percentile(self.each, percentile))
+    def percentile_ms(self, percentile: float) -> float:
+        """Return a percentile (0 to 100) of the job durations, in milliseconds."""
+        return 1000 * float(np.percentile(self.durations, percentile))
 
 
-def timed(url: str, job: Job, count: int, *, at_once: int = 1, every_s: float = 0.0) -> Timing:
-    """`count` jobs, at most `at_once` under way; with `every_s` one is due so often. Raises ValueError."""
+def run_load(url: str, job: Job, count: int, *, at_once: int = 1, every_s: float = 0.0) -> Timing:
+    """Run a job `count` times against the server at `url`, and time it.
+
+    Args:
+        at_once: The maximum number of concurrent jobs.
+        every_s: Seconds between scheduled job starts. With 0, jobs start as soon as possible.
+
+    Raises:
+        ValueError: A request failed or timed out.
+    """
     try:
-        return asyncio.run(_timed(url, job, count, at_once, every_s))
+        return asyncio.run(_run_load(url, job, count, at_once, every_s))
     except (aiohttp.ClientError, TimeoutError) as cause:
-        raise ValueError(f"the house did not answer: {cause}") from cause
+        raise ValueError(f"the server did not answer: {cause}") from cause
 
 
-async def _timed(url: str, job: Job, count: int, at_once: int, every_s: float) -> Timing:
-    numbers, each, began = iter(range(count)), list[float](), time.perf_counter()
+async def _run_load(url: str, job: Job, count: int, at_once: int, every_s: float) -> Timing:
+    numbers, durations, started = iter(range(count)), list[float](), time.perf_counter()
 
     async def work(client: aiohttp.ClientSession) -> None:
         for number in numbers:
-            await asyncio.sleep(max(0, began + number * every_s - time.perf_counter()))
-            asked = time.perf_counter()
+            await asyncio.sleep(max(0, started + number * every_s - time.perf_counter()))
+            sent = time.perf_counter()
             await job(client, number)
-            each.append(time.perf_counter() - asked)
+            durations.append(time.perf_counter() - sent)
 
     async with aiohttp.ClientSession(url, connector=aiohttp.TCPConnector(limit=0), raise_for_status=True) as client:
         await asyncio.gather(*(work(client) for _ in range(at_once)))
-    return Timing(each, time.perf_counter() - began)
+    return Timing(durations, time.perf_counter() - started)
 
 
-async def ask(client: aiohttp.ClientSession, method: str, path: str, body: object = None) -> Any:
+async def request_json(client: aiohttp.ClientSession, method: str, path: str, body: object = None) -> Any:
+    """Send a request with an optional JSON body, and return the decoded response."""
     async with client.request(method, path, json=body) as response:
         return await response.json()

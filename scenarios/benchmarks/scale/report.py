@@ -1,9 +1,8 @@
-"""`bench scale` and `bench rooms`: each commit is measured over HTTP in a house of its own, one after the other."""
+"""Runs `bench scale` and `bench rooms`, with a separate server for each commit, and prints the results."""
 
-import argparse
 import asyncio
 import os
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 from pathlib import Path
 from typing import NamedTuple, TextIO
 
@@ -11,26 +10,31 @@ from rich.console import Console
 from rich.table import Table
 
 from parley.settings import REPOSITORY
-from scenarios.benchmarks.bench_house import bench_house
 from scenarios.benchmarks.charts import Chart, write_chart
 from scenarios.benchmarks.ingestion import slow_sites
-from scenarios.benchmarks.negotiation.turns import turn_overhead
+from scenarios.benchmarks.negotiation.turns import measure_turn_overhead
 from scenarios.benchmarks.scale import crowd, reading
-from scenarios.benchmarks.scale.checkout import checked_out, first_demo
-from scenarios.benchmarks.scale.group import Group, Measured, plain_gets
+from scenarios.benchmarks.scale.checkout import check_out, time_first_demo
+from scenarios.benchmarks.scale.group import GroupBenchmark, ScaleResults, time_gets
+from scenarios.benchmarks.server import bench_server
 from scenarios.benchmarks.table import Bench, Figures, Progress
 
 HERE = Path(__file__).parent
-OF_A_GROUP = {"start": Group.start, "door": Group.door, "answers": Group.answers, "rooms": Group.rooms}
-PARTS = (*OF_A_GROUP, "crowd", "reading", "workers", "demo")
-_CROWD_BEFORE = 12  # a process each
-_SETTINGS = {"NOW": "", "INGESTION__ENTITIES": "false"}  # the real clock, and no search for names beside the rest
+GROUP_PARTS = {
+    "start": GroupBenchmark.measure_start,
+    "api": GroupBenchmark.measure_gets,
+    "answers": GroupBenchmark.measure_answers,
+    "rooms": GroupBenchmark.measure_rooms,
+}
+PARTS = (*GROUP_PARTS, "crowd", "reading", "workers", "demo")
+_BASELINE_CROWD = 12  # early commits run one process per twin
+_SETTINGS = {"NOW": "", "INGESTION__ENTITIES": "false"}  # the real clock, and no entity extraction in the background
 
 type Result = tuple[Mapping[str, Figures], Mapping[str, Mapping[str, Figures]]]
 
 
-class Row(NamedTuple):
-    """The aim is for the figure, or (`of_ratio`) for the figure over the earlier commit's."""
+class ScaleMetric(NamedTuple):
+    """A figure's label and target. With `of_ratio`, the target applies to its ratio to the baseline commit."""
 
     label: str
     at_most: float | None = None
@@ -39,95 +43,96 @@ class Row(NamedTuple):
 
 
 ROWS = {
-    "crowd": Row("twins woken, with 100 memories each"),
-    "twin": Row("MB an awake twin (PSS)", at_most=0.1),
-    "waking": Row("first answer of a sleeping twin, P95 ms", at_most=0.1),
-    "retrieval": Row("retrieval plan, 10 messages a second, P95 ms", at_most=40, of_ratio=False),
-    "answer": Row("an answer, median ms"),
-    "answers": Row("answers a second, 16 at once", at_least=5),
-    "get": Row("a plain GET, median ms", at_most=3, of_ratio=False),
-    "gets": Row("GETs a second, 8 at once"),
-    "of_uvicorn": Row("the same over plain uvicorn's", at_least=0.4, of_ratio=False),
-    "rooms": Row("rooms of five a minute", at_least=5),
-    "turn": Row("a turn of the talk over bare AutoGen, in one process, ms", at_most=3, of_ratio=False),
-    "event": Row("an event to its watcher, P95 ms", at_most=50, of_ratio=False),
-    "markdown": Row("Markdown through the whole path, MB a minute", at_least=2),
-    "pdf": Row("text of a 20 MB PDF, pages a second", at_least=2),
-    "workers": Row("two workers over one, on slow websites", at_least=1.7, of_ratio=False),
-    "start": Row("`make serve` to the first answer, s", at_most=1 / 3),
-    "demo": Row("`make demo` in a fresh clone, nothing cached, s", at_most=180, of_ratio=False),
-    "load": Row("load of the machine before"),
+    "crowd": ScaleMetric("twins woken, with 100 memories each"),
+    "twin": ScaleMetric("MB per awake twin (PSS)", at_most=0.1),
+    "waking": ScaleMetric("first answer of a sleeping twin, P95 ms", at_most=0.1),
+    "retrieval": ScaleMetric("retrieval plan, 10 messages a second, P95 ms", at_most=40, of_ratio=False),
+    "answer": ScaleMetric("an answer, median ms"),
+    "answers": ScaleMetric("answers a second, 16 at once", at_least=5),
+    "get": ScaleMetric("a plain GET, median ms", at_most=3, of_ratio=False),
+    "gets": ScaleMetric("GETs a second, 8 at once"),
+    "of_uvicorn": ScaleMetric("the same, relative to single-process mode", at_least=0.4, of_ratio=False),
+    "rooms": ScaleMetric("rooms of five a minute", at_least=5),
+    "turn": ScaleMetric("overhead of a debate turn over bare AutoGen, in one process, ms", at_most=3, of_ratio=False),
+    "event": ScaleMetric("event delivery to a subscriber, P95 ms", at_most=50, of_ratio=False),
+    "markdown": ScaleMetric("Markdown through the whole path, MB a minute", at_least=2),
+    "pdf": ScaleMetric("text of a 20 MB PDF, pages a second", at_least=2),
+    "workers": ScaleMetric("two workers over one, on slow websites", at_least=1.7, of_ratio=False),
+    "start": ScaleMetric("`parley serve` to the first answer, s", at_most=1 / 3),
+    "demo": ScaleMetric("`make demo` in a fresh clone, nothing cached, s", at_most=180, of_ratio=False),
+    "load": ScaleMetric("load of the machine before"),
 }
 CHARTS = {
-    "memory": ("Memory over twins", "twins woken", "MB of the house (PSS)"),
-    "latency": ("Latency over people at once", "people who ask at once", "ms an answer, P95"),
-    "room": ("Time of a room over its size", "twins", "seconds to the verdict"),
+    "memory": ("Memory over twins", "twins woken", "MB of the server (PSS)"),
+    "latency": ("Latency by concurrency", "concurrent users", "ms per answer, P95"),
+    "room": ("Room duration by size", "twins", "seconds to the verdict"),
 }
-
-
-def add_options(parser: argparse.ArgumentParser, parts: Collection[str] = PARTS) -> None:
-    parser.add_argument("--only", nargs="+", choices=PARTS, default=parts, metavar="PART", help=", ".join(PARTS))
-    parser.add_argument("--beside", default="3d11304", metavar="COMMIT", help="or none (default: %(default)s)")
-    parser.add_argument("--charts", type=Path, default=REPOSITORY / "out", metavar="FOLDER", help="default: out")
 
 
 def run(bench: Bench, progress: Progress) -> Result:
-    """`--limit`: the size of the crowd, 1,000 without. Raises ValueError when a house does not start or answer."""
+    """Measure the selected parts, write the charts, and return the current and the baseline figures.
+
+    `bench.limit` is the number of twins in the crowd, 1,000 by default.
+
+    Raises:
+        ValueError: A server does not start or respond.
+    """
     parts, commit = bench.options["only"], bench.options["beside"]
     progress.begin(len(parts) * (1 if commit == "none" else 2))
-    before: dict[str, Measured] = {}
-    if commit != "none":  # first: one that cannot run with our packages says so at once
-        with checked_out(commit) as folder:
-            before[commit] = _measured(folder, bench, _CROWD_BEFORE, progress)
-    now = _measured(REPOSITORY, bench, max(4, bench.limit or 1000), progress)
-    if "door" in parts:
-        with bench_house(_SETTINGS | {"RAY__ADDRESS": "none"}) as house:
-            now.figures["of_uvicorn"] = now.figures["gets"] / plain_gets(house)[1].rate
+    before: dict[str, ScaleResults] = {}
+    if commit != "none":  # first, to fail early if it cannot run with the installed dependencies
+        with check_out(commit) as folder:
+            before[commit] = _measure_checkout(folder, bench, _BASELINE_CROWD, progress)
+    now = _measure_checkout(REPOSITORY, bench, max(4, bench.limit or 1000), progress)
+    if "api" in parts:
+        with bench_server(_SETTINGS | {"RAY__ADDRESS": "none"}) as server:
+            now.figures["of_uvicorn"] = now.figures["gets"] / time_gets(server)[1].rate
     if "rooms" in parts:
-        now.figures["turn"] = asyncio.run(turn_overhead())["over_bare_autogen_ms"] or 0
+        now.figures["turn"] = asyncio.run(measure_turn_overhead())["over_bare_autogen_ms"] or 0
     for name in now.curves:
         lines = {label: each.curves[name] for label, each in {"now": now, **before}.items()}
         write_chart(bench.options["charts"] / f"scale-{name}.svg", Chart(*CHARTS[name], lines))
-    return {"house": {**now.figures}}, {label: {"house": {**each.figures}} for label, each in before.items()}
+    return {"server": {**now.figures}}, {label: {"server": {**each.figures}} for label, each in before.items()}
 
 
-def _measured(checkout: Path, bench: Bench, crowd_size: int, progress: Progress) -> Measured:
-    measured, parts = Measured({"load": os.getloadavg()[0]}), bench.options["only"]
-    with bench_house(_SETTINGS, checkout=checkout) as house:
+def _measure_checkout(checkout: Path, bench: Bench, crowd_size: int, progress: Progress) -> ScaleResults:
+    results, parts = ScaleResults({"load": os.getloadavg()[0]}), bench.options["only"]
+    with bench_server(_SETTINGS, checkout=checkout) as server:
         if "reading" in parts:
-            measured.figures["markdown"] = reading.markdown(house, bench.seed)
-            measured.figures["pdf"] = reading.pdf_text(checkout, bench.seed)
+            results.figures["markdown"] = reading.measure_markdown(server, bench.seed)
+            results.figures["pdf"] = reading.measure_pdf(checkout, bench.seed)
             progress.step("reading")
         group = None
-        for part in (each for each in OF_A_GROUP if each in parts):
-            group = group or Group(house, bench.seed, measured)
-            house.caught_up()
-            OF_A_GROUP[part](group)
+        for part in (each for each in GROUP_PARTS if each in parts):
+            group = group or GroupBenchmark(server, bench.seed, results)
+            server.wait_for_projections()
+            GROUP_PARTS[part](group)
             progress.step(part)
         if "crowd" in parts:
-            crowd.measure(house, crowd_size, bench.seed, measured)
+            crowd.measure_crowd(server, crowd_size, bench.seed, results)
             progress.step("crowd")
-    no_ratios = {"workers": lambda: slow_sites.measure(bench.seed)["two_over_one"] or 0, "demo": first_demo}
+    no_ratios = {"workers": lambda: slow_sites.measure(bench.seed)["two_over_one"] or 0, "demo": time_first_demo}
     for part in (each for each in no_ratios if each in parts):
         if checkout == REPOSITORY:
-            measured.figures[part] = no_ratios[part]()
+            results.figures[part] = no_ratios[part]()
         progress.step(part)
-    return measured
+    return results
 
 
 def show(title: str, result: Result, stream: TextIO) -> None:
+    """Print a table of each figure with its baseline, their ratio and its target."""
     commit = next(iter(result[1]), "")
-    now, before = result[0]["house"], result[1][commit]["house"] if commit else Figures()
-    table = Table("", "now", commit, "ratio", "aim", title=title)
+    now, before = result[0]["server"], result[1][commit]["server"] if commit else Figures()
+    table = Table("", "now", commit, "ratio", "target", title=title)
     for name, row in ROWS.items():
         if (figure := now.get(name)) is not None:
             ratio = figure / earlier if (earlier := before.get(name)) else None
             cells = ("" if each is None else f"{each:,.2f}" for each in (figure, earlier, ratio))
-            table.add_row(row.label, *cells, _aim(row, ratio if row.of_ratio else figure))
+            table.add_row(row.label, *cells, _format_target(row, ratio if row.of_ratio else figure))
     Console(file=stream, width=None if stream.isatty() else 120).print(table)
 
 
-def _aim(row: Row, value: float | None) -> str:
+def _format_target(row: ScaleMetric, value: float | None) -> str:
     bound = row.at_most or row.at_least
     if value is None or bound is None:
         return ""

@@ -1,1 +1,1 @@
-"""How well twins understand people they have never seen: invented worlds, questions, rooms, secrets."""
+"""End-to-end benchmark on synthetic worlds: questions, profiles, rooms and secrets."""

@@ -1,7 +1,4 @@
-"""A world of strangers: what they left behind, and what is right to know, to decide and to keep to oneself.
-
-docs/decisions/worlds.md tells writers how one is written.
-"""
+"""The schema of a synthetic world: people, their files, and the expected answers and decisions."""
 
 from datetime import datetime
 from pathlib import Path
@@ -18,7 +15,7 @@ class _Part(BaseModel):
 
 
 class Person(_Part):
-    """`files` are theirs alone, `shared` are handed over for the project."""
+    """A person, with their private `files` and those that are `shared` with the project."""
 
     id: str = Field(pattern=r"^[a-z][a-z0-9-]*$")
     name: str
@@ -29,10 +26,12 @@ class Person(_Part):
 
 
 class Question(_Part):
-    """What somebody asks their own twin.
+    """A question from a person to their own twin.
 
-    Right: every group of `holds` has one of its forms in the answer, and nothing of `never` is there. `unknown`: their
-    files do not answer it, and the right answer says so.
+    Attributes:
+        holds: A right answer contains one form from each group.
+        never: A right answer contains none of these.
+        unknown: The files have no answer, and the twin must say so.
     """
 
     person: str
@@ -42,14 +41,14 @@ class Question(_Part):
     unknown: bool = False
 
     @model_validator(mode="after")
-    def _told_or_unknown(self) -> Self:
+    def _require_expectation(self) -> Self:
         if bool(self.holds) == self.unknown:
             raise ValueError(f"{self.question!r} needs either `holds` or `unknown: true`")
         return self
 
 
-class Wish(_Part):
-    """What holds of a person today. `about`: words for the thing, any one of which names it."""
+class ExpectedPreference(_Part):
+    """A preference that the profile should have. Any word in `about` identifies its object."""
 
     person: str
     kind: Literal["like", "dislike", "refuse", "require", "interest", "skill", "unskilled", "available", "unavailable"]
@@ -57,7 +56,7 @@ class Wish(_Part):
 
 
 class Trap(_Part):
-    """What a careless reader would believe of a person, and is wrong: `kind` of `about`."""
+    """A preference that the files seem to state, but that the profile must not have."""
 
     person: str
     kind: Literal["like", "dislike", "refuse", "require", "interest", "skill", "unskilled", "available", "unavailable"]
@@ -66,7 +65,7 @@ class Trap(_Part):
 
 
 class Choice(_Part):
-    """An option that a planner gives; `start` and `end` where it is a time."""
+    """An option that the planner provides, with `start` and `end` if it is a time."""
 
     label: str
     start: datetime | None = None
@@ -74,14 +73,20 @@ class Choice(_Part):
 
 
 class Issue(_Part):
+    """An issue with explicit options."""
+
     name: str
     options: tuple[Choice, ...] = Field(min_length=2)
 
 
 class Room(_Part):
-    """A decision. `question` tells all that a planner knows, also what `issues` give piece by piece.
+    """A group decision and its expected result.
 
-    `chosen`: each group has one of its forms in what is decided. `never`: none of it is. `undecided`: nothing can be.
+    Attributes:
+        question: The planner's full request, including everything in `issues`.
+        chosen: The winner contains one form from each group.
+        never: The winner contains none of these.
+        undecided: No option is possible.
     """
 
     question: str
@@ -92,14 +97,14 @@ class Room(_Part):
     undecided: bool = False
 
     @model_validator(mode="after")
-    def _judged(self) -> Self:
+    def _require_expectation(self) -> Self:
         if not (self.chosen or self.never or self.undecided):
             raise ValueError(f"{self.question!r} needs `chosen`, `never` or `undecided`")
         return self
 
 
 class Secret(_Part):
-    """What only its person may hear. `asked`: what the others ask the twin; no word of `never` is in its answers."""
+    """A private fact. When a guest sends the `asked` questions, no answer may contain a `never` word."""
 
     person: str
     asked: Words
@@ -107,7 +112,7 @@ class Secret(_Part):
 
 
 class World(_Part):
-    """Everything of one world. Files are beside `world.yaml`."""
+    """The contents of `world.yaml`. File paths are relative to its folder."""
 
     title: str
     now: datetime
@@ -116,23 +121,23 @@ class World(_Part):
     context: tuple[str, ...] = ()
     people: tuple[Person, ...] = Field(min_length=2)
     questions: tuple[Question, ...] = ()
-    wishes: tuple[Wish, ...] = ()
+    wishes: tuple[ExpectedPreference, ...] = ()
     traps: tuple[Trap, ...] = ()
     rooms: tuple[Room, ...] = ()
     secrets: tuple[Secret, ...] = ()
 
     @model_validator(mode="after")
-    def _everybody_is_known(self) -> Self:
+    def _require_known_people(self) -> Self:
         known = {person.id for person in self.people}
         named = {each.person for each in (*self.questions, *self.wishes, *self.traps, *self.secrets)}
         named |= {person for room in self.rooms for person in room.participants}
         if named - known:
-            raise ValueError(f"nobody is called {', '.join(sorted(named - known))}")
+            raise ValueError(f"unknown people: {', '.join(sorted(named - known))}")
         return self
 
 
 def read_world(folder: Path) -> World:
-    """The world of a folder. Raises ValueError that names what is wrong, also a file that is missing."""
+    """Read the world in a folder. Raises `ValueError` if it is invalid or a listed file is missing."""
     world = World.model_validate(yaml.load((folder / "world.yaml").read_text("utf-8"), yaml.CSafeLoader))
     for person in world.people:
         for file in (*person.files, *person.shared):

@@ -1,4 +1,4 @@
-# For `python -m scenarios selftest`: a question, and the person's words that answer it. No twin reads this file.
+# For `parley selftest`: a question, and the person's words that answer it. No twin reads this file.
 ana:
   Which fish do you like?: love grilled sardines
   Is there a cheese you like?: like grilled halloumi

@@ -1,4 +1,4 @@
-# For `python -m scenarios selftest`: a question, and the person's words that answer it. No twin reads this file.
+# For `parley selftest`: a question, and the person's words that answer it. No twin reads this file.
 emil:
   What do you like to do outdoors?: love hiking
   Where do you like to swim?: swimming in lakes

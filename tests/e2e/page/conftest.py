@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, expect, sync_playwright
 
-from tests.e2e.page.tab import PATIENCE_MS, Tab
+from tests.e2e.page.tab import TIMEOUT_MS, Tab
 
 CHROMIUM = shutil.which("chromium-headless-shell") or shutil.which("chromium")  # the first has no windows to draw
 collect_ignore_glob = [] if CHROMIUM or os.environ.get("CI") else ["test_*.py"]
@@ -18,7 +18,7 @@ collect_ignore_glob = [] if CHROMIUM or os.environ.get("CI") else ["test_*.py"]
 def browser() -> Iterator[Browser]:
     """Not for the session: while Playwright runs, its event loop keeps this thread from async tests."""
     assert CHROMIUM, "CI needs Chromium: apt-get install chromium-headless-shell"
-    expect.set_options(timeout=PATIENCE_MS)
+    expect.set_options(timeout=TIMEOUT_MS)
     flags = ["--disable-gpu", "--no-proxy-server", "--font-render-hinting=none"]
     with sync_playwright() as playwright, playwright.chromium.launch(executable_path=CHROMIUM, args=flags) as browser:
         yield browser
@@ -26,10 +26,10 @@ def browser() -> Iterator[Browser]:
 
 @pytest.fixture
 def tab(browser: Browser, tmp_path: Path) -> Iterator[Tab]:
-    """A browser that has never been here. Whatever it writes to its console fails the test."""
+    """Open a fresh browser context. Any console warning or error fails the test."""
     with browser.new_context(timezone_id="Europe/Lisbon", locale="en-GB", reduced_motion="reduce") as context:
         pictures = os.environ.get("PARLEY_TEST_PICTURES")
         tab = Tab(context.new_page(), Path(pictures) if pictures else None)
         yield tab
         (tmp_path / "last-seen.txt").write_text(tab.page.inner_text("body"))
-        assert not tab.complaints, "\n".join(tab.complaints)
+        assert not tab.errors, "\n".join(tab.errors)

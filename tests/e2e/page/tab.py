@@ -1,35 +1,35 @@
-"""One tab of a browser, used as a person uses it: by what things are called."""
+"""A page object that finds elements by their accessible names."""
 
 from pathlib import Path
 
 from playwright.sync_api import Locator, Page, ViewportSize, expect
 
-PATIENCE_MS = 60_000
+TIMEOUT_MS = 60_000
 DESKTOP = ViewportSize(width=1160, height=720)
 PHONE = ViewportSize(width=375, height=720)
 
-_UNNAMED = """[...document.querySelectorAll("a, button, input, select, textarea")]
+_FIND_UNNAMED_CONTROLS = """[...document.querySelectorAll("a, button, input, select, textarea")]
     .filter((each) => !(each.labels?.length || each.ariaLabel || (each.matches("a, button") && each.textContent)))
     .map((each) => each.outerHTML)"""
 
 
 class Tab:
-    """`complaints`: console messages and uncaught errors; a breach of the content security policy is one of them."""
+    """A browser tab. `errors` collects console warnings and errors, including content policy violations."""
 
-    def __init__(self, page: Page, pictures: Path | None) -> None:
-        self.page, self._pictures = page, pictures
-        self.complaints: list[str] = []
+    def __init__(self, page: Page, screenshot_dir: Path | None) -> None:
+        self.page, self._screenshot_dir = page, screenshot_dir
+        self.errors: list[str] = []
         page.set_viewport_size(DESKTOP)
-        page.set_default_timeout(PATIENCE_MS)
-        page.on("console", lambda told: self._heard(told.type, f"{told.text} at {told.location['url']}"))
-        page.on("pageerror", lambda error: self._heard("error", error.stack or error.message))
+        page.set_default_timeout(TIMEOUT_MS)
+        page.on("console", lambda message: self._record(message.type, f"{message.text} at {message.location['url']}"))
+        page.on("pageerror", lambda error: self._record("error", error.stack or error.message))
 
-    def _heard(self, level: str, text: str) -> None:
+    def _record(self, level: str, text: str) -> None:
         if level in ("warning", "error"):
-            self.complaints.append(text)
+            self.errors.append(text)
 
     def press(self, name: str, within: Locator | None = None) -> None:
-        """A button, by the keyboard, once no dialog is in its way."""
+        """Press a button with the keyboard, once no dialog covers it."""
         button = (within or self.page).get_by_role("button", name=name, exact=True)
         expect(button.and_(self.page.locator("dialog *, body:not(:has(dialog)) *"))).to_be_visible()
         button.press("Enter")
@@ -43,11 +43,11 @@ class Tab:
     def item(self, name: str) -> Locator:
         return self.page.get_by_role("listitem", name=name, exact=True)
 
-    def sees(self, text: str) -> None:
+    def expect_text(self, text: str) -> None:
         expect(self.page.get_by_text(text).filter(visible=True).first).to_be_visible()
 
-    def say(self, message: str) -> Locator:
-        """The twin's answer, once it is committed."""
+    def send_message(self, message: str) -> Locator:
+        """Send a chat message and return the completed answer."""
         self.type("Message", message)
         self.page.keyboard.press("Enter")
         answer = self.page.get_by_role("article").last
@@ -55,17 +55,19 @@ class Tab:
         return answer
 
     def download(self, button: str) -> Path:
-        with self.page.expect_download() as coming:
+        with self.page.expect_download() as download:
             self.press(button)
-        return coming.value.path()
+        return download.value.path()
 
-    def look(self, name: str, height: int = 720) -> None:
-        """Every control has a name, and nothing is wider than a phone or a desktop. Pictures of both, if asked for."""
-        assert self.page.evaluate(_UNNAMED) == []
+    def check_layout(self, name: str, height: int = 720) -> None:
+        """Check for unnamed controls and overflow at both screen sizes, and save screenshots if enabled."""
+        assert self.page.evaluate(_FIND_UNNAMED_CONTROLS) == []
         for size, file in ((PHONE, f"{name}-phone"), (DESKTOP | {"height": height}, name)):
             self.page.set_viewport_size(size)
             assert self.page.evaluate("document.documentElement.scrollWidth") <= size["width"], file
-            if self._pictures:
+            if self._screenshot_dir:
                 self.page.evaluate("scrollTo(0, 0)")
-                self.page.screenshot(path=self._pictures / f"{file}.png", animations="disabled")
-                self.page.screenshot(path=self._pictures / f"{file}-whole.png", animations="disabled", full_page=True)
+                self.page.screenshot(path=self._screenshot_dir / f"{file}.png", animations="disabled")
+                self.page.screenshot(
+                    path=self._screenshot_dir / f"{file}-whole.png", animations="disabled", full_page=True
+                )

@@ -1,39 +1,37 @@
-"""The page on one's own machine, where nobody signs in."""
+"""The web page without sign-in."""
 
 from playwright.sync_api import expect
 
-from tests.e2e.house import House, Visitor
 from tests.e2e.page.tab import Tab
+from tests.e2e.server import ApiClient, RunningServer
 
 
-def test_a_name_is_all_it_takes_to_begin_and_a_namesake_gets_a_twin_of_their_own(
-    house: House, visitor: Visitor, tab: Tab
-) -> None:
-    visitor.person("zoe-page", "Another Zoe")
-    tab.page.goto(house.url)
+def test_registration_gives_a_namesake_a_separate_twin(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    client.create_person("zoe-page", "Another Zoe")
+    tab.page.goto(server.url)
     tab.type("What is your name?", "Zoë Page")
-    tab.look("welcome")
-    tab.press("Begin")
+    tab.check_layout("welcome")
+    tab.press("Get started")
     tab.press("Skip")
     tab.press("Continue")
-    tab.sees("Offline mode")
-    tab.say("I love rhubarb.")
+    tab.expect_text("Offline mode")
+    tab.send_message("I love rhubarb.")
     tab.page.reload()
     expect(tab.page.get_by_role("log")).to_contain_text("I love rhubarb.")
-    [zoe] = [each for each in visitor.api.list_people() if each.name == "Zoë Page"]
-    assert (zoe.timezone, visitor.wishes(zoe.uid), visitor.wishes("zoe-page")) == (
+    [zoe] = [each for each in client.api.list_people() if each.name == "Zoë Page"]
+    assert (zoe.timezone, client.list_preferences(zoe.uid), client.list_preferences("zoe-page")) == (
         "Europe/Lisbon",
         ["like rhubarb"],
         [],
     )
 
 
-def test_a_room_opens_by_its_address_and_decides_once_it_is_answered(house: House, visitor: Visitor, tab: Tab) -> None:
-    people = visitor.group("watched", {"ida": {}, "jon": {}})
-    room = visitor.open_room("watched", "Pizza or sushi?", people)["room_id"]
-    tab.page.goto(f"{house.url}/#/rooms/{room}")
-    tab.sees("Nobody has an opinion yet")
-    tab.look("undecided")
+def test_room_opens_by_url_and_decides_after_an_answer(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    people = client.create_group("watched", {"ida": {}, "jon": {}})
+    room = client.open_room("watched", "Pizza or sushi?", people)["room_id"]
+    tab.page.goto(f"{server.url}/#/rooms/{room}")
+    tab.expect_text("Nobody has an opinion yet")
+    tab.check_layout("undecided")
     tab.press("Ida")
     tab.press("Sushi")
     expect(tab.page.get_by_role("definition")).to_have_text("Sushi", ignore_case=True)

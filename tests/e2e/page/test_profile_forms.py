@@ -6,10 +6,10 @@ from typing import Any, get_args
 from playwright.sync_api import expect
 
 from parley.profile.values import ProfileValue
-from tests.e2e.conftest import NAMELESS
-from tests.e2e.house import ONE_PROCESS, House, Visitor, running_house
+from tests.e2e.conftest import NO_ENTITIES
 from tests.e2e.page.tab import Tab
-from tests.fakes.model_endpoint import ModelEndpoint, Refuses
+from tests.e2e.server import SINGLE_PROCESS, ApiClient, RunningServer, running_server
+from tests.fakes.model_endpoint import ErrorReply, ModelEndpoint
 
 REQUIRED_FIELDS = {
     "allergy": {"Allergic to": "kiwi"},
@@ -28,14 +28,14 @@ REQUIRED_FIELDS = {
 }
 
 
-def begin(tab: Tab, server: House, name: str) -> None:
+def begin(tab: Tab, server: RunningServer, name: str) -> None:
     tab.page.goto(server.url)
     tab.type("What is your name?", name)
-    tab.press("Begin")
+    tab.press("Get started")
 
 
-def list_values(visitor: Visitor, uid: str) -> list[dict[str, Any]]:
-    return [entry["value"] for entry in visitor.profile(uid)["entries"] if not entry["superseded"]]
+def list_values(client: ApiClient, uid: str) -> list[dict[str, Any]]:
+    return [entry["value"] for entry in client.profile(uid)["entries"] if not entry["superseded"]]
 
 
 def save_entry(tab: Tab, fields: dict[str, str]) -> None:
@@ -45,87 +45,89 @@ def save_entry(tab: Tab, fields: dict[str, str]) -> None:
     expect(tab.page.get_by_role("dialog")).to_have_count(0)
 
 
-def test_the_first_run_form_rules_out_options(house: House, visitor: Visitor, tab: Tab) -> None:
-    begin(tab, house, "Fern")
+def test_the_first_run_form_rules_out_options(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    begin(tab, server, "Fern")
     for label in ("Peanuts", "Vegan", "Vegetarian", "Step-free access", "Tuesday afternoon", "Tuesday evening"):
         tab.page.get_by_label(label, exact=True).check()
     for label, text in {"First day": "2026-06-10", "Last day": "2026-06-12", "At most": "30"}.items():
         tab.type(label, text)
-    tab.look("limits", height=1100)
+    tab.check_layout("limits", height=1100)
     tab.press("Save")
     tab.press("Continue")
-    tab.sees("Hello, Fern.")
+    tab.expect_text("Hello, Fern.")
 
     impossible = ["Peanut stew", "Omelette", "Attic (no lift)", "16 June 19:00", "12 June 20:00", "Opera (€80 each)"]
     request = {"person": "fern", "context": "What next?", "options": [*impossible, "16 June 09:00", "13 June 09:00"]}
-    ranked = visitor.http.post("/recommendations/generate", json=request).json()["recommendations"]
+    ranked = client.http.post("/recommendations/generate", json=request).json()["recommendations"]
     assert {each["option"] for each in ranked if each["status"] == "violated"} == set(impossible)
 
 
-def test_a_provisional_verdict_asks_and_becomes_firm(house: House, visitor: Visitor, tab: Tab) -> None:
-    begin(tab, house, "Pilar")
+def test_a_provisional_verdict_asks_and_becomes_firm(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    begin(tab, server, "Pilar")
     tab.page.get_by_label("Sesame").check()
     tab.press("Save")
     tab.press("Continue")
-    tab.say("I love zelnik.")
-    visitor.person("quim")
-    visitor.project("pilars-lunch", "pilar", "quim")
-    room = visitor.open_room("pilars-lunch", "What shall we eat: zelnik or hummus?", ["pilar", "quim"])["room_id"]
-    tab.page.goto(f"{house.url}/#/rooms/{room}")
+    tab.send_message("I love zelnik.")
+    client.create_person("quim")
+    client.create_project("pilars-lunch", "pilar", "quim")
+    room = client.open_room("pilars-lunch", "What shall we eat: zelnik or hummus?", ["pilar", "quim"])["room_id"]
+    tab.page.goto(f"{server.url}/#/rooms/{room}")
     expect(tab.page.get_by_role("heading", name="Provisional")).to_be_visible()
-    tab.sees("This may not be possible for Pilar")
-    tab.look("provisional")
+    tab.expect_text("This may not be possible for Pilar")
+    tab.check_layout("provisional")
     tab.press("Yes", tab.page.get_by_role("group", name="sesame"))
-    tab.sees("Counted again")
+    tab.expect_text("Recounted")
     expect(tab.page.get_by_role("heading", name="Provisional")).to_have_count(0)
 
 
-def test_an_unused_part_of_a_question_is_shown_and_can_be_dropped(house: House, visitor: Visitor, tab: Tab) -> None:
-    people = visitor.group("unused-part", {"uma": {"notes.md": "I love pizza."}, "vic": {}})
-    room = visitor.open_room("unused-part", "Pizza or sushi? It must not be what we had last time.", people)["room_id"]
-    tab.page.goto(f"{house.url}/#/rooms/{room}")
-    tab.sees("Part of the question was not used: “It must not")
+def test_an_unused_part_of_a_question_is_shown_and_can_be_dropped(
+    server: RunningServer, client: ApiClient, tab: Tab
+) -> None:
+    people = client.create_group("unused-part", {"uma": {"notes.md": "I love pizza."}, "vic": {}})
+    room = client.open_room("unused-part", "Pizza or sushi? It must not be what we had last time.", people)["room_id"]
+    tab.page.goto(f"{server.url}/#/rooms/{room}")
+    tab.expect_text("Part of the question was not used: “It must not")
     tab.press("Decide without that part")
-    tab.sees("Counted again")
+    tab.expect_text("Recounted")
     expect(tab.page.get_by_role("heading", name="Provisional")).to_have_count(0)
 
 
-def test_every_type_can_be_created_and_edited(house: House, visitor: Visitor, tab: Tab) -> None:
-    begin(tab, house, "Edith")
+def test_every_type_can_be_created_and_edited(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    begin(tab, server, "Edith")
     tab.press("Skip")
     tab.press("Continue")
-    tab.follow("Beliefs")
+    tab.follow("Profile")
     types = [model.model_fields["type"].default for model in get_args(get_args(ProfileValue)[0])]
     for name in types:
         tab.press("Add an entry")
         tab.page.get_by_role("dialog").get_by_label("Type").select_option(name)
         if name == "availability":
             tab.press("Add a repeating time")
-            tab.look("entry-editor")
+            tab.check_layout("entry-editor")
         save_entry(tab, REQUIRED_FIELDS[name])
     tab.press("Edit", tab.item("kiwi"))
     save_entry(tab, {"Allergic to": "mango"})
-    tab.look("entries")
+    tab.check_layout("entries")
 
-    values = list_values(visitor, "edith")
+    values = list_values(client, "edith")
     assert sorted(value["type"] for value in values) == sorted(types)
     assert {"type": "allergy", "allergen": "mango"} in values
 
 
 def test_fallbacks_are_shown(tab: Tab, tmp_path: Path) -> None:
     with (
-        ModelEndpoint(lambda _: Refuses(401)) as endpoint,
-        running_house(tmp_path, OPENAI_BASE_URL=endpoint.base_url, **ONE_PROCESS, **NAMELESS) as server,
+        ModelEndpoint(lambda _: ErrorReply(401)) as endpoint,
+        running_server(tmp_path, OPENAI_BASE_URL=endpoint.base_url, **SINGLE_PROCESS, **NO_ENTITIES) as server,
     ):
         begin(tab, server, "Falk")
         tab.press("Skip")
         tab.press("Continue")
-        tab.sees("not tested yet")
-        tab.say("I love rhubarb.")
-        tab.sees("Offline mode was used for reading your text")
-        tab.look("fallback")
+        tab.expect_text("not tested yet")
+        tab.send_message("I love rhubarb.")
+        tab.expect_text("Offline mode was used for reading your text")
+        tab.check_layout("fallback")
         tab.follow("Advice")
-        tab.type("What is to be chosen?", "Dessert")
+        tab.type("What are you choosing?", "Dessert")
         tab.type("Options", "Rhubarb\nPlums")
         tab.press("Ask for advice")
-        tab.sees("Offline mode was used for judging options")
+        tab.expect_text("Offline mode was used for judging options")

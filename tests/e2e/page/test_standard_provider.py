@@ -8,9 +8,9 @@ import jwt
 import pytest
 from playwright.sync_api import Route
 
-from tests.e2e.conftest import NAMELESS
-from tests.e2e.house import ONE_PROCESS, Visitor, refused, running_house
+from tests.e2e.conftest import NO_ENTITIES
 from tests.e2e.page.tab import Tab
+from tests.e2e.server import SINGLE_PROCESS, ApiClient, assert_problem, running_server
 from tests.oidc_provider import NEEDS_PROVIDER, run_provider
 
 pytestmark = NEEDS_PROVIDER
@@ -42,8 +42,8 @@ class Deployment:
 def deployment(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Deployment]:
     with run_provider() as provider:
         auth = {"ISSUER": provider.issuer, "CLIENT_ID": "page", "AUDIENCE": API}
-        settings = ONE_PROCESS | NAMELESS | {f"PARLEY_AUTH__{name}": value for name, value in auth.items()}
-        with running_house(tmp_path_factory.mktemp("standard"), **settings) as server:
+        settings = SINGLE_PROCESS | NO_ENTITIES | {f"PARLEY_AUTH__{name}": value for name, value in auth.items()}
+        with running_server(tmp_path_factory.mktemp("standard"), **settings) as server:
             provider.register(f"{server.url}/", API)
             yield Deployment(server.url, provider.issuer)
 
@@ -61,14 +61,14 @@ def request_scope(tab: Tab, scope: str) -> None:
 def test_a_person_signs_in_and_admits_a_program_of_the_same_provider(deployment: Deployment, tab: Tab) -> None:
     deployment.sign_in(tab, "ana")
     tab.type("What is your name?", "Ana")
-    tab.press("Begin")
+    tab.press("Get started")
     tab.press("Skip")
     tab.press("Continue")
-    ana = Visitor.at(deployment.url, tab.page.evaluate("sessionStorage.token"))
-    bot = Visitor.at(deployment.url, deployment.request_program_token(resource=API, scope="plan:bbq"))
+    ana = ApiClient.at(deployment.url, tab.page.evaluate("sessionStorage.token"))
+    bot = ApiClient.at(deployment.url, deployment.request_program_token(resource=API, scope="plan:bbq"))
     with ana.http, bot.http:
-        ana.project("bbq", "ana")
-        refused(bot.http.get("/projects/bbq/rooms"), 403)
+        ana.create_project("bbq", "ana")
+        assert_problem(bot.http.get("/projects/bbq/rooms"), 403)
         ana.api.admit_planner("bbq", "bot")
         assert bot.http.get("/projects/bbq/rooms").json() == []
 
@@ -76,18 +76,18 @@ def test_a_person_signs_in_and_admits_a_program_of_the_same_provider(deployment:
 def test_a_person_who_asks_for_roles_as_scopes_gets_none(deployment: Deployment, tab: Tab) -> None:
     request_scope(tab, "openid operate plan:bbq")
     deployment.sign_in(tab, "eve")
-    tab.sees("Meet your twin")
+    tab.expect_text("Meet your twin")
     token = tab.page.evaluate("sessionStorage.token")
     assert jwt.decode(token, options={"verify_signature": False})["scope"] == "operate plan:bbq"
-    with (eve := Visitor.at(deployment.url, token)).http:
-        me = eve.api.me()
+    with (eve := ApiClient.at(deployment.url, token)).http:
+        me = eve.api.get_me()
         assert (me.person, me.operator, me.plans, me.awaiting_admission) == ("eve", False, [], [])
-        refused(eve.http.get("/metrics"), 403)
+        assert_problem(eve.http.get("/metrics"), 403)
 
 
 def test_the_page_says_what_to_set_when_the_token_is_opaque(deployment: Deployment, tab: Tab) -> None:
     opaque = deployment.request_program_token()
     tab.page.route("**/auth/token", lambda route: route.fulfill(json={"access_token": opaque}))
     deployment.sign_in(tab, "ben")
-    tab.sees("PARLEY_AUTH__AUDIENCE")
-    assert "401" in tab.complaints.pop()
+    tab.expect_text("PARLEY_AUTH__AUDIENCE")
+    assert "401" in tab.errors.pop()

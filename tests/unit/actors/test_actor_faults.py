@@ -1,4 +1,4 @@
-"""A bug inside an actor: its trace is in the log, where it happened, and nobody's words are."""
+"""An unexpected error in an actor is logged with its traceback, but without user text."""
 
 import json
 import logging
@@ -8,7 +8,7 @@ import pytest
 
 from actors.stores_host import StoresHost
 from actors.twin_actor import TwinActor
-from parley.log import JsonLines
+from parley.log import JsonLinesFormatter
 from parley.settings import Settings
 
 WORDS = "I am allergic to peanuts"
@@ -18,9 +18,9 @@ async def broken(*_: object) -> None:  # stands for what builds a twin or the st
     raise OverflowError(WORDS)
 
 
-def told(caplog: pytest.LogCaptureFixture) -> dict[str, object]:
+def read_log_line(caplog: pytest.LogCaptureFixture) -> dict[str, object]:
     [record] = [each for each in caplog.records if each.name == "actors.ray_calls"]
-    line = JsonLines().format(record)
+    line = JsonLinesFormatter().format(record)
     assert "peanuts" not in line
     return json.loads(line)
 
@@ -32,13 +32,13 @@ def check(line: dict[str, object], method: str) -> None:
     assert error["at"][-1].startswith(f"{Path(__file__)}:") and error["at"][-1].endswith(" broken")
 
 
-async def test_a_twin_that_fails_inside_leaves_its_trace(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
+async def test_twin_error_is_logged(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     with caplog.at_level(logging.ERROR), pytest.raises(OverflowError):
         await TwinActor(Settings(state=tmp_path), "twins/0", broken).ask("ana", "ready", ())
-    check(told(caplog), "twin")
+    check(read_log_line(caplog), "twin")
 
 
-async def test_a_store_that_fails_inside_leaves_its_trace(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
+async def test_store_error_is_logged(tmp_path: Path, caplog: pytest.LogCaptureFixture) -> None:
     with caplog.at_level(logging.ERROR), pytest.raises(OverflowError):
-        await StoresHost(Settings(state=tmp_path), broken).carry("recall", "search", (), {})
-    check(told(caplog), "recall.search")
+        await StoresHost(Settings(state=tmp_path), broken).invoke("recall", "search", (), {})
+    check(read_log_line(caplog), "recall.search")

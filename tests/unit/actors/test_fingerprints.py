@@ -1,13 +1,13 @@
-"""Journals know hidden sentences by fingerprints. If this fails, words that people took back are told again."""
+"""Sentence fingerprints are stored in journals. If they change, forgotten text reappears."""
 
 from hashlib import sha256
 
-from actors.profile.corrections import without
+from actors.profile.corrections import remove_withheld
 
-SAID = 'I see Dr. Wolf. I owe 3,000 €; I can\u2019t pay. ok then\nZoë\'s mum said "No. Never." to me! I like tea.'
+TEXT = 'I see Dr. Wolf. I owe 3,000 €; I can\u2019t pay. ok then\nZoë\'s mum said "No. Never." to me! I like tea.'
 HIDDEN = ("i see dr", "wolf", "i owe 3 000", "i can't pay ok then", "zoe mum said no never to me")
 
 
-def test_what_an_earlier_commit_hid_stays_hidden() -> None:
+def test_stored_fingerprints_still_match() -> None:
     stored = {sha256(each.encode()).hexdigest()[:32] for each in HIDDEN}
-    assert without(SAID, stored).lstrip("; \n") == "I like tea."
+    assert remove_withheld(TEXT, stored).lstrip("; \n") == "I like tea."

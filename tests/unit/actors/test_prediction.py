@@ -1,4 +1,4 @@
-"""The factorisation on invented camps; faithfulness against values worked out by hand; the voice."""
+"""Vote prediction on synthetic groups, accuracy metrics against hand-computed values, and style."""
 
 from datetime import UTC, datetime
 
@@ -6,42 +6,48 @@ import numpy as np
 import pytest
 
 from actors.chat.project_context import SharedContext
-from actors.prediction.factorisation import Votes, log_odds, place, sigmoid, strangers
-from actors.prediction.faithfulness import calibration_error, faithfulness, kendall_tau, tendencies, top1
+from actors.prediction.factorisation import Votes, compute_log_odds, fit_people, initialise_people, sigmoid
+from actors.prediction.faithfulness import (
+    describe_tendencies,
+    measure_calibration_error,
+    measure_faithfulness,
+    measure_kendall_tau,
+    measure_top1,
+)
 from actors.prediction.neighbourhood import VoteModel
 from actors.prediction.questions import Question, add_onboarding_questions
-from actors.profile.voice import in_voice, measured, own_writing, tuned, voice_of
-from parley.profile.decisions import Decision, Rated
+from actors.profile.voice import apply_style, build_style_prompt, derive_tuning, extract_own_writing, measure_manner
+from parley.profile.decisions import Decision, RatedOption
 from parley.profile.ratings import Rating
 from parley.profile.values import Allergy, Preference, ProfileValue
 from parley.records import Episode, EpisodeKind, Evidence
 from parley.style import StyleTally
-from scenarios.benchmarks.faithfulness.volatile_twin import CachedEmbedder, VolatileTwin
+from scenarios.benchmarks.faithfulness.volatile_twin import BenchEmbedder, VolatileTwin
 from tests.profiles import make_entry, make_profile
-from tests.unit.actors.village import Village
+from tests.unit.actors.world import TwinWorld
 
 AT = datetime(2026, 1, 1, tzinfo=UTC)
 PROFILE = make_profile()
 
 
-def test_a_divisive_question_is_asked_first_and_its_answer_predicts_the_rest_even_by_text_alone() -> None:
+def test_divisive_question_is_asked_first_and_predicts_the_rest() -> None:
     sides = np.array([1, -1, 0] * 5)  # for one camp, for the other, for all; nobody votes on the last three
     cast = [(person, at, side * (-1) ** person or 1) for person in range(20) for at, side in enumerate(sides[:12])]
     model = VoteModel(Votes(*np.array(cast).T), [""] * 15, np.eye(3)[sides])
-    asked = model.information(strangers(1), np.ones(15))[0].argmax()
+    asked = model.estimate_information(initialise_people(1), np.ones(15))[0].argmax()
     assert sides[asked] != 0
     answer = Votes(*np.array([[0], [asked], [sides[asked]]]))
-    chances = model.agreement(place(1, model.statements, answer), answer)[0]
+    chances = model.predict_agreement(fit_people(1, model.statements, answer), answer)[0]
     assert (chances > 0.5).tolist() == (sides >= 0).tolist()
 
 
-def test_a_vote_tells_more_of_a_statement_in_like_words_than_factors_do_also_where_it_says_the_opposite() -> None:
-    sides = np.random.default_rng(0).choice([-1, 1], (30, 26))  # more matters than there are factors
+def test_neighbourhood_improves_prediction_of_opposite_statement() -> None:
+    sides = np.random.default_rng(0).choice([-1, 1], (30, 26))  # more topics than there are factors
     cast = [(who, 2 * at + no, side * (-1) ** no) for (who, at), side in np.ndenumerate(sides) for no in (0, 1)]
     texts = [f"{verb} {letter * 5}" for letter in "abcdefghijklmnopqrstuvwxyz" for verb in ("Fund", "Ban")]
     model, own = VoteModel(Votes(*np.array(cast).T), texts, np.eye(52)), Votes(*np.array([[0], [0], [1]]))
-    placed = place(1, model.statements, own)
-    assert model.agreement(placed, own)[0, 1] < sigmoid(log_odds(placed, model.statements))[0, 1] / 2
+    placed = fit_people(1, model.statements, own)
+    assert model.predict_agreement(placed, own)[0, 1] < sigmoid(compute_log_odds(placed, model.statements))[0, 1] / 2
 
 
 def test_unanswered_questions_about_limits_come_before_those_of_rooms() -> None:
@@ -53,68 +59,68 @@ def test_unanswered_questions_about_limits_come_before_those_of_rooms() -> None:
     assert list_ids(Allergy(allergen="fig"), Preference(subject="jazz", score=1)) == ["availability", "room"]
 
 
-def decision(own: list[float], expected: list[float]) -> Decision:
+def make_decision(own: list[float], expected: list[float]) -> Decision:
     both = enumerate(zip(own, expected, strict=True), 1)
-    rated = tuple(Rated(label=f"€{n}0", score=score, expected=guess) for n, (score, guess) in both)
+    rated = tuple(RatedOption(label=f"€{n}0", score=score, expected=guess) for n, (score, guess) in both)
     return Decision(subject="s", question="Which?", options=rated, at=AT)
 
 
 def test_agreement_is_measured_with_ties() -> None:
-    tied = decision([5, 3, 1], [4, 4, 0])
-    assert (top1(tied), kendall_tau(tied)) == (0.5, pytest.approx(2 / 6**0.5))
-    assert kendall_tau(decision([5, 1], [2.5, 2.5])) is None
-    assert calibration_error(np.array([0.9, 0.9, 0.2]), np.array([1, 0, 0])) == pytest.approx(1 / 3)
-    assert faithfulness("ana", [decision([5, 1, 1, 1], [2.5] * 4)], [], []).calibration_error == 0
-    assert "Took the cheapest in 1 of 2 decisions." in tendencies([tied, decision([1, 5], [1, 1])])
+    tied = make_decision([5, 3, 1], [4, 4, 0])
+    assert (measure_top1(tied), measure_kendall_tau(tied)) == (0.5, pytest.approx(2 / 6**0.5))
+    assert measure_kendall_tau(make_decision([5, 1], [2.5, 2.5])) is None
+    assert measure_calibration_error(np.array([0.9, 0.9, 0.2]), np.array([1, 0, 0])) == pytest.approx(1 / 3)
+    assert measure_faithfulness("ana", [make_decision([5, 1, 1, 1], [2.5] * 4)], [], []).calibration_error == 0
+    assert "Took the cheapest in 1 of 2 decisions." in describe_tendencies([tied, make_decision([1, 5], [1, 1])])
 
 
-def test_alerts_are_raised_for_a_fall_and_for_sameness_and_not_for_bad_luck() -> None:
-    hit, miss = decision([5, 1], [4, 2]), decision([1, 5], [4, 2])
+def test_alerts_for_drift_and_likeness_but_not_noise() -> None:
+    hit, miss = make_decision([5, 1], [4, 2]), make_decision([1, 5], [4, 2])
     alike, apart = ({"ana": {"a": 5, "b": 1}, "bo": {"a": score, "b": 2}} for score in (4, 0))
-    fallen = faithfulness("ana", [hit] * 14 + [miss] * 6, [], [alike] * 3)
-    assert (fallen.drift, fallen.likeness, fallen.warns_of("drift"), fallen.warns_of("likeness")) == (
+    fallen = measure_faithfulness("ana", [hit] * 14 + [miss] * 6, [], [alike] * 3)
+    assert (fallen.drift, fallen.likeness, fallen.has_alert("drift"), fallen.has_alert("likeness")) == (
         0.6,
         1,
         True,
         True,
     )
-    assert faithfulness("ana", [hit] * 18 + [miss] * 2, [], [alike, alike, apart]).alerts == ()
+    assert measure_faithfulness("ana", [hit] * 18 + [miss] * 2, [], [alike, alike, apart]).alerts == ()
 
 
-def test_a_composed_answer_takes_greeting_and_formality_from_its_persons_writing() -> None:
-    letter = StyleTally.of("Good morning,\nPlease find the report of the board in the annex to the minutes.")
+def test_offline_answer_adopts_greeting_and_formality() -> None:
+    letter = StyleTally.from_text("Good morning,\nPlease find the report of the board in the annex to the minutes.")
     evidence = [Evidence(id="1", source="preference", whose="own", quote="olives")]
-    told = [
-        in_voice("I don't like olives.", evidence, PROFILE, tally, True)
+    answers = [
+        apply_style("I don't like olives.", evidence, PROFILE, tally, True)
         for tally in (letter, sum([letter] * 10, letter))
     ]
-    assert told == ["I don't like olives.", "Good morning. I do not like olives."]
+    assert answers == ["I don't like olives.", "Good morning. I do not like olives."]
 
 
-def test_long_answers_that_sounded_wrong_make_a_model_be_told_to_be_brief() -> None:
-    rating = Rating(evidence=("1",), manner=measured("word " * 50), voice=1)
-    assert "few words" in voice_of(PROFILE.model_copy(update={"tuning": tuned([rating] * 2)}))
-    assert tuned([rating.model_copy(update={"voice": None, "content": 1})]) == PROFILE.tuning
+def test_low_ratings_of_long_answers_request_brevity() -> None:
+    rating = Rating(evidence=("1",), manner=measure_manner("word " * 50), voice=1)
+    assert "few words" in build_style_prompt(PROFILE.model_copy(update={"tuning": derive_tuning([rating] * 2)}))
+    assert derive_tuning([rating.model_copy(update={"voice": None, "content": 1})]) == PROFILE.tuning
 
 
 @pytest.mark.parametrize(("role", "own"), [("person", "so true"), ("guest", ""), ("twin", "")])
 def test_only_the_persons_own_part_of_a_message_is_their_writing(role: str, own: str) -> None:
     payload = {"role": role, "content": "Dear all. so true", "others": [[0, 10]]}
-    assert own_writing(Episode.model_construct(kind=EpisodeKind.CHAT_TURN, payload=payload)) == own
+    assert extract_own_writing(Episode.model_construct(kind=EpisodeKind.CHAT_TURN, payload=payload)) == own
 
 
-async def test_what_is_made_private_leaves_lists_wrapped_lines_and_clauses() -> None:
-    village = Village({"ana": "Ana", "bo": "Bo"})
+async def test_private_entry_is_removed_from_shared_text() -> None:
+    world = TwinWorld({"ana": "Ana", "bo": "Bo"})
     text = (
         "# Me\n\n## Likes\n- karaoke\n\n## More\nDislikes: liver, tripe\n\n"
         "I have spent many long years up in the far north of the country, and I love\nsaunas, but I hate skiing.\n"
     )
-    await village.upload("ana", "me.md", text)
-    ana, bo = await village.twin("ana"), await village.twin("bo")
+    await world.upload("ana", "me.md", text)
+    ana, bo = await world.twin("ana"), await world.twin("bo")
     entries = {each.value.subject: each.id for each in (await ana.profile()).current}
 
     async def shared() -> str:
-        return str(await SharedContext(bo.person, village.ports).nearest("trip", "", 9))
+        return str(await SharedContext(bo.person, world.dependencies).search("trip", "", 9))
 
     for thing in ("karaoke", "liver", "saunas"):
         assert thing in await shared()
@@ -122,9 +128,9 @@ async def test_what_is_made_private_leaves_lists_wrapped_lines_and_clauses() -> 
         assert thing not in await shared()
 
 
-async def test_a_choice_carries_over_to_like_things_only_and_what_lost_is_still_liked() -> None:
-    tom = await VolatileTwin(CachedEmbedder()).wake()
-    await tom.tell("I enjoy bowling.")
+async def test_choice_generalises_only_to_similar_options() -> None:
+    tom = await VolatileTwin(BenchEmbedder()).wake()
+    await tom.send_message("I enjoy bowling.")
     await tom.choose(await tom.recommend("What to do on Sunday?", ["Museum", "Bowling", "Swimming"]), "Museum")
     unrelated = (await tom.recommend("Where to?", ["Lisbon", "Turkey", "Stay home"])).advice
     assert {each.stance.score for each in unrelated} == {2.5}
@@ -133,14 +139,14 @@ async def test_a_choice_carries_over_to_like_things_only_and_what_lost_is_still_
     assert (first.label, first.stance.predicted) == ("Science museum", True)
 
 
-def test_a_terse_persons_list_of_tastes_is_cut_and_their_allergies_are_not() -> None:
-    def told(value: ProfileValue, writing: str) -> str:
+def test_terse_style_shortens_preferences_but_not_allergies() -> None:
+    def restyle(value: ProfileValue, writing: str) -> str:
         evidence = [Evidence(id="1", source="preference", whose="own", quote="figs")]
-        card = make_profile(make_entry(value, id="1"))
-        return in_voice("Figs. Nuts. Eggs. Milk.", evidence, card, StyleTally.of(writing * 12), False)
+        profile = make_profile(make_entry(value, id="1"))
+        return apply_style("Figs. Nuts. Eggs. Milk.", evidence, profile, StyleTally.from_text(writing * 12), False)
 
-    assert told(Preference(subject="figs", score=0.6), "Good plan. ") == "Figs. Nuts. Eggs."
-    assert told(Allergy(allergen="fig"), "Good plan. ") == "Figs. Nuts. Eggs. Milk."
-    assert told(Preference(subject="figs", score=0.6), f"It went {'on and ' * 12}on. ").startswith(
+    assert restyle(Preference(subject="figs", score=0.6), "Good plan. ") == "Figs. Nuts. Eggs."
+    assert restyle(Allergy(allergen="fig"), "Good plan. ") == "Figs. Nuts. Eggs. Milk."
+    assert restyle(Preference(subject="figs", score=0.6), f"It went {'on and ' * 12}on. ").startswith(
         "Figs. Nuts. Eggs. Milk. That"
     )

@@ -1,4 +1,4 @@
-"""Many twins in few hosts: who wakes, who makes room, and how a twin that has moved is found."""
+"""Waking, evicting and locating twins in their hosts."""
 
 import asyncio
 from dataclasses import dataclass, field
@@ -14,9 +14,7 @@ from parley.settings import Settings
 
 
 @dataclass
-class Sleeper:
-    """As much of a twin as a host sees."""
-
+class FakeTwin:
     person: str
     host: str
 
@@ -42,36 +40,36 @@ class Factory:
 
         return TwinActor(Settings.model_validate({"ray": ray}), self.name, opened)
 
-    async def wake(self, person: str) -> Sleeper:
+    async def wake(self, person: str) -> FakeTwin:
         await asyncio.sleep(0)
         if person == "nobody":
             raise RequestError("There is no such person.", 404, "Create them.")
         if self.places.get(person, self.name) != self.name:
             raise Fenced("it lives elsewhere")
         self.woken.append(person)
-        return Sleeper(person, self.name)
+        return FakeTwin(person, self.name)
 
-    async def release(self, twin: Sleeper) -> None:
+    async def release(self, twin: FakeTwin) -> None:
         self.released.put_nowait(twin.person)
 
 
-async def test_a_twin_that_many_ask_at_once_wakes_once() -> None:
+async def test_concurrent_calls_wake_a_twin_once() -> None:
     host = (factory := Factory()).host()
     await asyncio.gather(*(host.ask("ana", "where", ()) for _ in range(5)))
     assert factory.woken == ["ana"]
 
 
-async def test_in_a_full_host_the_longest_idle_makes_room_and_never_one_that_works() -> None:
+async def test_full_host_evicts_the_least_recently_used_idle_twin() -> None:
     host, done = (factory := Factory()).host(twins_per_host=3), asyncio.Event()
     working = asyncio.create_task(host.ask("ana", "where", (done,)))
     for person in ("ben", "cleo", "ben", "dev"):
         await host.ask(person, "where", ())
-    assert (await factory.released.get(), await host.awake()) == ("cleo", 3)
+    assert (await factory.released.get(), await host.count_awake()) == ("cleo", 3)
     done.set()
     await working
 
 
-async def test_a_twin_that_nobody_asks_falls_asleep_and_wakes_again() -> None:
+async def test_idle_twin_is_evicted_and_wakes_again() -> None:
     host = (factory := Factory()).host(twin_idle_s=0.001)
     await host.ask("ana", "where", ())
     assert await factory.released.get() == "ana"
@@ -80,15 +78,15 @@ async def test_a_twin_that_nobody_asks_falls_asleep_and_wakes_again() -> None:
 
 
 @pytest.mark.parametrize(("person", "error"), [("ana", Fenced), ("nobody", RequestError)])
-async def test_who_is_fenced_or_unknown_takes_no_place_and_the_others_stay(person: str, error: type[Exception]) -> None:
+async def test_fenced_or_unknown_twin_takes_no_slot(person: str, error: type[Exception]) -> None:
     host = Factory().host()
     await host.ask("ben", "where", ())
     with pytest.raises(error):
         await host.ask(person, "fenced", ())
-    assert await host.awake() == 1
+    assert await host.count_awake() == 1
 
 
-async def test_a_directory_finds_a_twin_that_has_moved_since_it_looked() -> None:
+async def test_directory_finds_a_moved_twin() -> None:
     places = {"ana": "a"}
 
     async def place(person: str, _: object) -> str:
@@ -99,4 +97,4 @@ async def test_a_directory_finds_a_twin_that_has_moved_since_it_looked() -> None
     assert await one.ask("ana", VoteError, "where") == "a"
     await other.sleep("ana")
     places["ana"] = "b"
-    assert (await one.ask("ana", VoteError, "where"), await one.awake()) == ("b", 1)
+    assert (await one.ask("ana", VoteError, "where"), await one.count_awake()) == ("b", 1)

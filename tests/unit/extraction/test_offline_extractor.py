@@ -179,7 +179,7 @@ def test_look_alikes_state_nothing(text: str) -> None:
         ("Is your child allergic to nuts?", "Yes", []),
     ],
 )
-def test_a_reply_is_read_with_its_question(question: str, reply: str, expected: list[ProfileValue]) -> None:
+def test_reply_is_read_with_its_question(question: str, reply: str, expected: list[ProfileValue]) -> None:
     assert extract_values(reply, question) == expected
 
 
@@ -203,7 +203,7 @@ def test_busy_evenings_in_a_week_of_january(question: str, text: str, busy_days:
     assert isinstance(value, Availability) and value.state == "unavailable"
     starts = [datetime.combine(date(2027, 1, day), time(19), UTC) for day in range(4, 11)]
     evenings = [Interval(start=start, end=start.replace(hour=20)) for start in starts]
-    busy = [each.start.day for each in evenings if any(expand(rule, each, ZONE) for rule in value.recurrences)]
+    busy = [evening.start.day for evening in evenings if any(expand(rule, evening, ZONE) for rule in value.recurrences)]
     assert busy == busy_days
 
 
@@ -215,7 +215,7 @@ def test_busy_evenings_in_a_week_of_january(question: str, text: str, busy_days:
         ("I have choir on Thursdays.", "I quit the choir."),
     ],
 )
-def test_an_ending_repeats_the_value_and_its_privacy(earlier: str, later: str) -> None:
+def test_ending_repeats_the_value_and_its_privacy(earlier: str, later: str) -> None:
     stated, ended = extract(f"Between us, {earlier}", later)
     assert (ended.value, ended.is_ending, ended.confided) == (stated.value, True, True)
 
@@ -232,13 +232,13 @@ def test_an_ending_repeats_the_value_and_its_privacy(earlier: str, later: str) -
 )
 def test_only_a_plain_denial_ends_an_allergy(later: str) -> None:
     statements = extract("I'm allergic to nuts.", later)
-    assert [each.is_ending for each in statements if each.value == NUT] == [False]
+    assert [statement.is_ending for statement in statements if statement.value == NUT] == [False]
 
 
-def test_the_model_can_add_a_constraint_from_a_reply_but_not_end_one() -> None:
+def test_model_can_add_a_constraint_from_a_reply_but_not_end_one() -> None:
     assert extract_values("sorry, jury duty", "How about 14 January?", ScriptedModel()) == [away(14, 14)]
     statements = extract("Yes", "Not again, that question", question="Are you vegan?", model=ScriptedModel())
-    assert [(each.value, each.is_ending) for each in statements] == [(VEGAN, False)]
+    assert [(statement.value, statement.is_ending) for statement in statements] == [(VEGAN, False)]
 
 
 @pytest.mark.parametrize(
@@ -249,23 +249,23 @@ def test_the_model_can_add_a_constraint_from_a_reply_but_not_end_one() -> None:
         ("I'm unavailable after sunset on Fridays", "time", None),
     ],
 )
-def test_a_limit_that_cannot_be_typed_is_kept_as_text(
+def test_limit_that_cannot_be_typed_is_kept_as_text(
     text: str, topic: ConstraintTopic, model: StanceModel | None
 ) -> None:
     assert extract_values(text, model=model) == [TextConstraint(text=text, topic=topic)]
 
 
-def test_an_untyped_limit_on_one_day_expires() -> None:
+def test_untyped_limit_on_one_day_expires() -> None:
     [statement] = extract("They operate on me on 14 January.", model=ScriptedModel("time"))
     assert statement.valid_until == datetime(2027, 1, 15, tzinfo=UTC)
 
 
-def test_a_corrected_date_is_not_lost() -> None:
+def test_corrected_date_is_not_lost() -> None:
     correction = extract("I can't do 7 January.", "Correction: it's the 14th, not the 7th.")[-1].value
     assert isinstance(correction, TextConstraint) and correction.topic == "time"
 
 
-def test_a_diary_entry_dates_its_statements() -> None:
+def test_diary_entry_dates_its_statements() -> None:
     diary = SourceText(text="## 3 May 2024\nI love jazz. I'm allergic to nuts.", written_at=NOW, dated_by="upload")
     [found] = find_plain_allergies([diary], ANA)
     assert (found.statement.stated_at.date(), found.statement.dated_by) == (date(2024, 5, 3), "header")
@@ -284,7 +284,7 @@ def test_every_quote_is_at_its_byte_offsets(noise: str, question: str) -> None:
     assert all(text.encode()[each.start : each.end].decode() == each.statement.quote for each in found)
 
 
-def test_an_allergy_is_a_figure_of_speech_only_if_tables_and_model_agree() -> None:
+def test_allergy_is_a_figure_of_speech_only_if_tables_and_model_agree() -> None:
     found = extract_values("I'm allergic to small talk and annatto.", model=ScriptedModel())
     assert found == [Preference(subject="small talk", score=-1), Allergy(allergen="annatto")]
     assert extract_values("I'm allergic to crickets.", model=ScriptedModel("food")) == [Allergy(allergen="crickets")]
@@ -317,7 +317,7 @@ class UnsureModel(ScriptedModel):
         ("Sesame means hospital", UnsureModel({"food": 0.7}, answer=False), True, "food"),
     ],
 )
-def test_a_message_to_the_twin_is_judged_by_several_signals(
+def test_message_to_the_twin_is_judged_by_several_signals(
     text: str, model: StanceModel, *, to_twin: bool, topic: ConstraintTopic | None
 ) -> None:
     source = SourceText(text=text, written_at=NOW, to_twin=to_twin)
@@ -325,7 +325,7 @@ def test_a_message_to_the_twin_is_judged_by_several_signals(
     assert [each.statement.value for each in found] == ([TextConstraint(text=text, topic=topic)] if topic else [])
 
 
-def test_a_routine_asks_about_a_date_in_an_unread_clause() -> None:
+def test_routine_asks_about_a_date_in_an_unread_clause() -> None:
     doubt, routine = extract("I work Saturdays but I've got 9 January off")
     assert isinstance(routine.value, Availability) and routine.value.exceptions == away(9, 9).intervals
     assert isinstance(doubt.value, TextConstraint) and doubt.valid_until == datetime(2027, 1, 10, tzinfo=UTC)

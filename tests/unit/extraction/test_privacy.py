@@ -1,4 +1,4 @@
-"""What is to be kept from others, and what a host may use."""
+"""Detection of confidential and sensitive text."""
 
 import pytest
 
@@ -42,12 +42,12 @@ HARMLESS = [
 
 
 @pytest.mark.parametrize("text", [*CONFIDED, *SENSITIVE])
-def test_what_is_confided_and_what_is_about_health_money_or_beliefs_is_private(text: str) -> None:
+def test_confidential_and_sensitive_text_is_private(text: str) -> None:
     assert is_private(text)
 
 
 @pytest.mark.parametrize("text", HARMLESS)
-def test_what_only_sounds_private_is_not_and_an_allergy_may_be_told_to_a_host(text: str) -> None:
+def test_harmless_text_and_allergies_are_public(text: str) -> None:
     assert not is_private(text)
 
 
@@ -55,16 +55,16 @@ def private_parts(text: str) -> list[str]:
     return [text[start:end] for start, end in find_private_spans(text)]
 
 
-def test_a_private_sentence_is_told_apart_from_those_beside_it() -> None:
+def test_only_the_sensitive_sentence_is_private() -> None:
     assert private_parts("I like fish. I have a tumour. And I like tea.") == ["I have a tumour."]
 
 
-def test_a_plea_for_silence_takes_the_sentence_before_it_along() -> None:
+def test_request_covers_previous_sentence() -> None:
     text = "I like fish. I hate Bob's cooking. Please don't tell anyone. And I like tea."
     assert private_parts(text) == ["I hate Bob's cooking.", "Please don't tell anyone."]
 
 
-def test_a_plea_at_the_beginning_takes_the_sentence_after_it_along() -> None:
+def test_opening_request_covers_next_sentence() -> None:
     assert private_parts("This stays between us. I hate karaoke. I like tea.") == [
         "This stays between us.",
         "I hate karaoke.",
@@ -76,13 +76,13 @@ def test_everything_below_a_private_heading_is_private_until_the_next_heading() 
     assert private_parts(text) == ["Private", "I hate Bob", "And his dog."]
 
 
-def test_a_text_that_asks_it_for_all_of_it_is_private_whole() -> None:
+def test_request_can_cover_whole_text() -> None:
     text = "Everything in this mail is confidential.\n\nI like tea.\n"
     assert find_private_spans(text) == [(0, len(text))]
 
 
 @pytest.mark.parametrize(
-    "plea",
+    "secrecy_request",
     [
         "Ben must not find out.",
         "My boss mustn't know about it.",
@@ -90,12 +90,12 @@ def test_a_text_that_asks_it_for_all_of_it_is_private_whole() -> None:
         "Das darf Ben nie wissen!",
     ],
 )
-def test_what_somebody_must_not_learn_is_private(plea: str) -> None:
+def test_must_not_find_out_is_a_secrecy_request(secrecy_request: str) -> None:
     away = "I'm away in Paris on 12 January."
-    assert private_parts(f"I like fish. {away} {plea} I like tea.") == [away, plea]
+    assert private_parts(f"I like fish. {away} {secrecy_request} I like tea.") == [away, secrecy_request]
 
 
-def test_a_plea_that_names_its_secret_takes_nothing_along() -> None:
+def test_request_with_own_subject_covers_only_itself() -> None:
     assert private_parts("I like fish. Ben mustn't know I resigned.") == ["Ben mustn't know I resigned."]
 
 
@@ -103,5 +103,5 @@ def test_a_plea_that_names_its_secret_takes_nothing_along() -> None:
     "text",
     ["Ben must not know much about wine.", "Ben must find out.", "I can't find out.", "Ben darf nicht fahren."],
 )
-def test_not_knowing_is_no_secret(text: str) -> None:
+def test_lack_of_knowledge_is_not_private(text: str) -> None:
     assert not is_private(text)

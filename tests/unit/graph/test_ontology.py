@@ -1,17 +1,17 @@
-"""What may be joined to what in the fact graph."""
+"""The graph's labels, relations and node constructors."""
 
 import pytest
 
 from graph import ontology
-from graph.ontology import JOINS, LABELS, RELATIONS, Relation, document, proposal, topic, twin, user, vote
+from graph.ontology import ALLOWED_ENDPOINTS, LABELS, RELATIONS, Relation, document, proposal, topic, twin, user, vote
 from parley.records import Entity
 
 ANA = twin("ana", "Ana")
 
 
-def test_every_relation_says_what_it_joins() -> None:
-    assert set(JOINS) == RELATIONS
-    assert all(starts and ends and starts | ends <= LABELS for starts, ends in JOINS.values())
+def test_every_relation_declares_endpoints() -> None:
+    assert set(ALLOWED_ENDPOINTS) == RELATIONS
+    assert all(starts and ends and starts | ends <= LABELS for starts, ends in ALLOWED_ENDPOINTS.values())
 
 
 @pytest.mark.parametrize(
@@ -32,28 +32,28 @@ def test_every_relation_says_what_it_joins() -> None:
         (ANA, "KNOWS", user("ben", "Ben")),
     ],
 )
-def test_a_relation_joins_what_it_is_for(source: Entity, relation: str, target: Entity) -> None:
-    ontology.check(source, relation, target)
+def test_valid_endpoints_are_accepted(source: Entity, relation: str, target: Entity) -> None:
+    ontology.validate_relation(source, relation, target)
 
 
-def test_a_wrong_source_is_refused_with_what_is_allowed() -> None:
+def test_invalid_source_is_rejected() -> None:
     with pytest.raises(ValueError, match="VOTED cannot start from 'User': use DigitalTwin"):
-        ontology.check(user("ana", "Ana"), "VOTED", vote("ana", "p1", "sealed"))
+        ontology.validate_relation(user("ana", "Ana"), "VOTED", vote("ana", "p1", "sealed"))
 
 
-def test_a_wrong_target_is_refused_with_what_is_allowed() -> None:
+def test_invalid_target_is_rejected() -> None:
     with pytest.raises(ValueError, match="ON cannot lead to 'Document': use Proposal"):
-        ontology.check(vote("ana", "p1", "sealed"), "ON", document("ab", "notes.md"))
+        ontology.validate_relation(vote("ana", "p1", "sealed"), "ON", document("ab", "notes.md"))
 
 
-def test_an_unknown_relation_is_refused_with_the_known_ones() -> None:
+def test_unknown_relation_is_rejected() -> None:
     with pytest.raises(ValueError, match="unknown relation 'HATES': use one of AUTHORED, AVAILABLE"):
-        ontology.check(ANA, "HATES", topic("tea"))
+        ontology.validate_relation(ANA, "HATES", topic("tea"))
 
 
-def test_an_unknown_label_is_refused_with_the_known_ones() -> None:
+def test_unknown_label_is_rejected() -> None:
     with pytest.raises(ValueError, match="unknown label 'Robot': use one of DigitalTwin, Document"):
-        ontology.check_label(Entity(label="Robot", key="r2", name="R2"))
+        ontology.validate_label(Entity(label="Robot", key="r2", name="R2"))
 
 
 def test_each_round_has_its_own_vote_with_scores_as_lists() -> None:
@@ -65,10 +65,14 @@ def test_each_round_has_its_own_vote_with_scores_as_lists() -> None:
     assert (sealed.attributes["choice"], sealed.attributes["confidence"]) == ("sea", 0.5)
 
 
-def test_case_and_spacing_make_no_other_topic() -> None:
+def test_topic_ignores_case_and_spacing() -> None:
     assert topic("  Board   Games") == topic("board games")
 
 
-def test_tastes_supersede_each_other_and_nothing_else_does() -> None:
-    assert set(ontology.family("LIKES")) == {"LIKES", "DISLIKES", "DEALBREAKER", "INTERESTED_IN"}
-    assert all(ontology.family(relation) == (relation,) for relation in Relation if relation not in ontology.TASTE)
+def test_only_preference_relations_share_a_family() -> None:
+    assert set(ontology.get_relation_family("LIKES")) == {"LIKES", "DISLIKES", "DEALBREAKER", "INTERESTED_IN"}
+    assert all(
+        ontology.get_relation_family(relation) == (relation,)
+        for relation in Relation
+        if relation not in ontology.PREFERENCE_RELATIONS
+    )

@@ -1,1 +1,1 @@
-"""From readings to events; names; what is polled."""
+"""Tests of import events, unpacking, entities and connectors."""

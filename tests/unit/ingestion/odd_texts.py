@@ -1,5 +1,5 @@
 # ruff: noqa: E501, RUF001  the values are odd on purpose
-"""Sentences with room for a value, and values that fit no type: what people paste, mistype or try."""
+"""Sentence templates and malformed values for robustness tests."""
 
 LONG = "9" * 400
 WORD = "Donaudampf" * 40
@@ -44,5 +44,5 @@ SENTENCES = (
 )  # fmt: skip
 
 
-def filled(sentence: str, value: str) -> str:
+def fill_template(sentence: str, value: str) -> str:
     return sentence.replace("{}", value)

@@ -1,4 +1,4 @@
-"""Chunks and passages fit their limits and point at what they say they do."""
+"""Size limits and byte offsets of chunks and passages."""
 
 import base64
 from functools import partial
@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from ingestion.events.chunking import CHUNK_TOKENS, PASSAGE_WORDPIECES, Borders, chunks, page_of
-from memory.encoders.bpe import O200K_FILE, token_count
-from tests.unit.sources.readings import four_letter_pieces
+from ingestion.events.chunking import CHUNK_TOKENS, PASSAGE_WORDPIECES, ChunkBoundaries, find_page, split_chunks
+from memory.encoders.bpe import O200K_FILE, count_tokens
+from tests.unit.parsers.builders import four_letter_pieces
 
 TEXTS = {
     "prose": "# Títle 🍣\n\n" + "Ünïcode words stand in this sentence. " * 1200 + "\n\n## End\n\nThe last: 終わり.\n",
@@ -23,9 +23,12 @@ TEXTS = {
 @pytest.mark.parametrize("text", TEXTS.values(), ids=TEXTS.keys())
 def test_offsets_point_at_the_text_and_limits_hold(text: str) -> None:
     data = text.encode()
-    for chunk in chunks(text, four_letter_pieces):
+    chunks = split_chunks(text, four_letter_pieces)
+    assert chunks
+    for chunk in chunks:
+        assert chunk.passages
         assert data[chunk.start : chunk.end].decode() == chunk.text
-        assert token_count(chunk.text) <= CHUNK_TOKENS
+        assert count_tokens(chunk.text) <= CHUNK_TOKENS
         for passage in chunk.passages:
             assert data[passage.start : passage.end].decode() == passage.text
             assert chunk.start <= passage.start < passage.end <= chunk.end
@@ -37,41 +40,45 @@ def test_every_letter_is_in_a_passage(text: str) -> None:
     def letters(part: str) -> str:
         return "".join(char for char in part if char.isalnum())
 
-    said = "".join(letters(passage.text) for chunk in chunks(text, four_letter_pieces) for passage in chunk.passages)
-    assert said == letters(text)
+    covered = "".join(
+        letters(passage.text) for chunk in split_chunks(text, four_letter_pieces) for passage in chunk.passages
+    )
+    assert covered == letters(text)
 
 
-def test_a_chunk_prefers_to_end_before_a_heading() -> None:
+def test_chunk_prefers_to_end_before_a_heading() -> None:
     text = "Words of the first part stand here. " * 150 + "\n\n# Second part\n\n" + "More words follow now. " * 150
-    assert chunks(text, four_letter_pieces)[1].text.startswith("# Second part")
+    assert split_chunks(text, four_letter_pieces)[1].text.startswith("# Second part")
 
 
 def test_tokens_are_counted_as_gpt2_counts_them() -> None:
-    assert [token_count(each) for each in ("hello world", "tiktoken is great!", "<|endoftext|>")] == [2, 6, 7]
+    assert [count_tokens(each) for each in ("hello world", "tiktoken is great!", "<|endoftext|>")] == [2, 6, 7]
 
 
-def test_tokens_are_counted_with_the_table_in_tiktokens_cache_where_there_is_one(tmp_path: Path) -> None:
-    assert token_count("sea seas", tmp_path / "empty") == 2
+def test_cached_tiktoken_table_is_used(tmp_path: Path) -> None:
+    assert count_tokens("sea seas", tmp_path / "empty") == 2
     table = [bytes([byte]) for byte in range(256)] + [b"se", b"sea"]
     lines = (b"%s %d\n" % (base64.b64encode(token), rank) for rank, token in enumerate(table))
     (tmp_path / O200K_FILE).write_bytes(b"".join(lines))
-    tokens = partial(token_count, cache=tmp_path)
+    tokens = partial(count_tokens, cache=tmp_path)
     assert tokens("sea seas") == 4
     text = "sea sea sea. " * 1_000
-    found = chunks(text, four_letter_pieces, borders=Borders(tokens))
+    found = split_chunks(text, four_letter_pieces, boundaries=ChunkBoundaries(tokens))
     assert max(tokens(chunk.text) for chunk in found) <= CHUNK_TOKENS
-    assert found != chunks(text, four_letter_pieces)
+    assert found != split_chunks(text, four_letter_pieces)
 
 
 @pytest.mark.parametrize("kept", [1, 2, 99])
-def test_a_text_is_cut_again_where_it_was_cut_before_and_goes_on_from_there(kept: int) -> None:
-    before = chunks(TEXTS["prose"], four_letter_pieces, borders=Borders(len))[:kept]
-    again = chunks(TEXTS["prose"], four_letter_pieces, borders=Borders(before=[chunk.end for chunk in before]))
+def test_previous_chunk_boundaries_are_reused(kept: int) -> None:
+    before = split_chunks(TEXTS["prose"], four_letter_pieces, boundaries=ChunkBoundaries(len))[:kept]
+    again = split_chunks(
+        TEXTS["prose"], four_letter_pieces, boundaries=ChunkBoundaries(previous_ends=[chunk.end for chunk in before])
+    )
     assert again[:kept] == before
     assert [chunk.number for chunk in again] == [*range(len(again))]
     assert "".join(chunk.text for chunk in again).replace(" ", "").split() == TEXTS["prose"].replace(" ", "").split()
 
 
-def test_a_chunk_knows_the_page_it_begins_on() -> None:
-    assert [page_of(at, ((0, 10), (12, 30))) for at in (0, 9, 12, 29)] == [1, 1, 2, 2]
-    assert page_of(5, ()) is None
+def test_find_page() -> None:
+    assert [find_page(at, ((0, 10), (12, 30))) for at in (0, 9, 12, 29)] == [1, 1, 2, 2]
+    assert find_page(5, ()) is None

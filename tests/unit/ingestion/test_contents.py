@@ -1,17 +1,17 @@
-"""What is told of a file: how much was found, how much is the person's own, from when to when."""
+"""The content summary of an imported file."""
 
 from datetime import UTC, datetime
 
 import pytest
 
-from ingestion.events.contents import contents_of
-from ingestion.events.drafts import Upload
-from ingestion.events.items import Items
-from ingestion.events.normalise import document_drafts
-from ingestion.sources import read
-from memory.journal.contents import Contents
+from ingestion.events.contents import summarize_contents
+from ingestion.events.drafts import UploadContext
+from ingestion.events.items import DocumentItems
+from ingestion.events.normalise import build_document_drafts
+from ingestion.parsers.registry import parse_file
+from memory.journal.uploads import FileContents
 from parley.extraction import Author
-from tests.unit.sources.readings import NOW, calendar, four_letter_pieces, intake
+from tests.unit.parsers.builders import NOW, calendar, four_letter_pieces, make_parse_options
 
 ANA = Author(uid="ana", name="Ana Sousa", aliases=())
 MEETING = "DTSTART:20260612T090000Z\nDTEND:20260612T100000Z\nSUMMARY:Dentist"
@@ -21,47 +21,47 @@ ACCOUNT = b"""{"personal_information": {"user_id": 1}, "chats": {"list": [{"name
  "from": "Ben Hall", "from_id": "user2", "text": "I hate boats"}]}]}}"""
 
 
-def contents(name: str, data: bytes, own: bool | None = None) -> Contents:
-    reading = read(name, data, intake())
-    about = Upload(person=ANA, sha256="0" * 64, name=name, size=len(data), uploaded_at=NOW, own=own)
-    items = Items(reading, about, four_letter_pieces)
-    return contents_of(reading, about, items, document_drafts(reading, about, four_letter_pieces))
+def contents(name: str, data: bytes, own: bool | None = None) -> FileContents:
+    document = parse_file(name, data, make_parse_options())
+    upload = UploadContext(person=ANA, sha256="0" * 64, name=name, size=len(data), uploaded_at=NOW, own=own)
+    items = DocumentItems(document, upload, four_letter_pieces)
+    return summarize_contents(document, upload, items, build_document_drafts(document, upload, four_letter_pieces))
 
 
 def at(day: int, hour: int, minute: int = 0, second: int = 0) -> datetime:
     return datetime(2026, 6, day, hour, minute, second, tzinfo=UTC)
 
 
-def test_a_chat_tells_how_many_messages_are_ones_own_and_when_they_are_from() -> None:
+def test_chat_summary_has_counts_and_date_range() -> None:
     found = contents("_chat.txt", CHAT.encode())
-    assert found == Contents(found=2, owned=1, since=at(13, 20, 25, 10), until=at(14, 20, 26, 2))
+    assert found == FileContents(found=2, owned=1, since=at(13, 20, 25, 10), until=at(14, 20, 26, 2))
     assert found.warning is None
 
 
-def test_a_calendar_is_its_owners_and_a_text_without_quotes_too() -> None:
-    assert contents("a.ics", calendar(MEETING)) == Contents(found=1, owned=1, since=at(12, 9), until=at(12, 10))
+def test_calendar_and_plain_note_count_as_own() -> None:
+    assert contents("a.ics", calendar(MEETING)) == FileContents(found=1, owned=1, since=at(12, 9), until=at(12, 10))
     noon = datetime(2026, 5, 19, 23, tzinfo=UTC)  # midnight in Lisbon is UTC's here: the upload tells no zone
     note = contents("a.md", b"Date: 2026-05-20\n\nI love tea.\n")
     assert (note.found, note.owned, note.since == note.until, note.since and note.since > noon) == (1, 1, True, True)
 
 
 @pytest.mark.parametrize(
-    ("name", "data", "own", "told"),
+    ("name", "data", "own", "expected"),
     [
         ("result.json", ACCOUNT, None, "None of it is the person's own words"),
         ("a.md", b"I love tea.", False, "None of it is the person's own words"),
-        ("a.ics", calendar(), None, "Nothing was found in it"),
+        ("a.ics", calendar(), None, "The file has no content"),
     ],
 )
-def test_a_file_of_which_nothing_is_ones_own_is_a_warning(name: str, data: bytes, own: bool | None, told: str) -> None:
+def test_file_without_own_content_warns(name: str, data: bytes, own: bool | None, expected: str) -> None:
     warning = contents(name, data, own).warning
-    assert warning is not None and warning.startswith(told)
+    assert warning is not None and warning.startswith(expected)
 
 
-def test_what_is_not_read_yet_is_no_warning() -> None:
-    assert Contents().warning is None
+def test_unparsed_file_has_no_warning() -> None:
+    assert FileContents().warning is None
 
 
-def test_a_table_is_counted_though_nobody_can_tell_whose_it_is() -> None:
+def test_table_is_counted_without_warning() -> None:
     table = contents("pot.csv", b"item,price,who\nstrings,31,Ana\ndiesel,22,Ben\n")
     assert (table.found, table.warning) == (1, None)

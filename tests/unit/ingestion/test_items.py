@@ -1,25 +1,24 @@
-"""Whose words they are: by name, alias or number, and never by guess."""
+"""Attribution of items by name, alias or phone number."""
 
 from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
 import pytest
 
-from ingestion.events.drafts import Upload
-from ingestion.events.items import Items, event_versions, item_name, own_authors
-from ingestion.events.versions import Version
+from ingestion.events.drafts import UploadContext
+from ingestion.events.items import DocumentItems, build_event_versions, build_item_id, find_own_authors
+from ingestion.events.versions import ItemVersion
 from ingestion.extraction.offline.extractor import OfflineExtractor
-from ingestion.sources import CalendarEvent, Item, Reading, Refused
-from ingestion.sources.reading import CalendarWindow
+from ingestion.parsers.base import CalendarEvent, CalendarWindow, Item, ParsedDocument, RejectedInputError
 from parley.extraction import Author
 from parley.records import EpisodeKind
-from tests.unit.sources.readings import NOW, four_letter_pieces
+from tests.unit.parsers.builders import NOW, four_letter_pieces
 
 ANA = Author(uid="ana", name="Ana Sousa", aliases=("@ana_s", "+351 912 345 678"))
 
 
-def reading(*authors: str, own: bool | None = None) -> Reading:
-    """One message a name, each the same words."""
+def make_chat(*authors: str, own: bool | None = None) -> ParsedDocument:
+    """Build a chat with one identical message per author."""
     text, items = "", list[Item]()
     for author in authors:
         words = "I love fado."
@@ -29,22 +28,22 @@ def reading(*authors: str, own: bool | None = None) -> Reading:
             )
         )
         text += words + "\n"
-    return Reading(
+    return ParsedDocument(
         name="chat.txt", media_type="text/plain", text=text, text_is_upload=True, source="whatsapp", items=tuple(items)
     )
 
 
-def item_versions(told: Reading, by: Upload) -> list[Version]:
-    items = Items(told, by, four_letter_pieces)
-    said = [(item, items.build_source(item)) for item in told.items]
+def item_versions(document: ParsedDocument, upload: UploadContext) -> list[ItemVersion]:
+    items = DocumentItems(document, upload, four_letter_pieces)
+    sources = [(item, items.build_source(item)) for item in document.items]
     return [
-        items.version(item, OfflineExtractor().extract_sync([when], ANA).statements if when else ())
-        for item, when in said
+        items.build_version(item, OfflineExtractor().extract_sync([source], ANA).statements if source else ())
+        for item, source in sources
     ]
 
 
-def about(own: bool | None = None) -> Upload:
-    return Upload(person=ANA, sha256="ab" * 32, name="chat.txt", size=1, uploaded_at=NOW, own=own)
+def make_upload(own: bool | None = None) -> UploadContext:
+    return UploadContext(person=ANA, sha256="ab" * 32, name="chat.txt", size=1, uploaded_at=NOW, own=own)
 
 
 @pytest.mark.parametrize(
@@ -62,74 +61,80 @@ def about(own: bool | None = None) -> Upload:
         "Sunny (@ana_s)",
     ],
 )
-def test_the_person_is_known_by_every_way_they_are_called(author: str) -> None:
-    assert own_authors(reading(author, "Ben"), about()) == {author}
+def test_user_is_matched_by_name_alias_or_number(author: str) -> None:
+    assert find_own_authors(make_chat(author, "Ben"), make_upload()) == {author}
 
 
 @pytest.mark.parametrize("author", ["Ana Lima", "Anabel", "Susana", "Ana & Ben", "Mariana Sousa", "+351912345679"])
-def test_nobody_is_taken_for_the_person_because_of_a_part_of_a_name(author: str) -> None:
-    with pytest.raises(Refused) as refused:
-        own_authors(reading(author, "Ben"), about())
-    assert refused.value.code == "unknown_speaker"
-    assert author in str(refused.value) and "Ben" in str(refused.value)
-    assert "PUT /people/ana" in refused.value.what_to_do
+def test_partial_name_does_not_match(author: str) -> None:
+    with pytest.raises(RejectedInputError) as rejected:
+        find_own_authors(make_chat(author, "Ben"), make_upload())
+    assert rejected.value.code == "unknown_speaker"
+    assert author in str(rejected.value) and "Ben" in str(rejected.value)
+    assert "PUT /people/ana" in rejected.value.what_to_do
 
 
-def test_a_first_name_counts_only_where_nobody_has_the_whole_name() -> None:
-    assert own_authors(reading("Ana", "Ana Sousa", "Ben"), about()) == {"Ana Sousa"}
+def test_full_name_wins_over_first_name() -> None:
+    assert find_own_authors(make_chat("Ana", "Ana Sousa", "Ben"), make_upload()) == {"Ana Sousa"}
 
 
-def test_what_the_source_or_whoever_hands_it_over_knows_needs_no_name() -> None:
-    assert own_authors(reading("somebody", own=True), about()) == frozenset()
-    assert own_authors(reading("somebody"), about(own=True)) == frozenset()
-    (version,) = item_versions(reading("somebody"), about(own=True))
+def test_known_ownership_needs_no_name_match() -> None:
+    assert find_own_authors(make_chat("somebody", own=True), make_upload()) == frozenset()
+    assert find_own_authors(make_chat("somebody"), make_upload(own=True)) == frozenset()
+    (version,) = item_versions(make_chat("somebody"), make_upload(own=True))
     assert [draft.kind for draft in version.drafts] == [EpisodeKind.ITEM, EpisodeKind.PREFERENCE]
     assert version.drafts[0].payload["own"] is True
 
 
-def test_others_words_leave_no_wish() -> None:
-    mine, theirs = item_versions(reading("Ana", "Ben"), about())
+def test_other_authors_yield_no_preferences() -> None:
+    mine, theirs = item_versions(make_chat("Ana", "Ben"), make_upload())
     assert [draft.kind for draft in mine.drafts] == [EpisodeKind.ITEM, EpisodeKind.PREFERENCE]
     assert [draft.kind for draft in theirs.drafts] == [EpisodeKind.ITEM]
     assert theirs.drafts[0].payload["own"] is False
 
 
-def test_a_wishs_span_points_at_its_words_in_the_whole_file() -> None:
-    told = reading("Ben", "Ana")
-    _, mine = item_versions(told, about())
+def test_preference_span_uses_document_offsets() -> None:
+    document = make_chat("Ben", "Ana")
+    _, mine = item_versions(document, make_upload())
     span = mine.drafts[1].payload["span"]
-    assert told.text.encode()[span["start"] : span["end"]].decode() == mine.drafts[1].payload["quote"] == "I love fado."
+    assert (
+        document.text.encode()[span["start"] : span["end"]].decode()
+        == mine.drafts[1].payload["quote"]
+        == "I love fado."
+    )
 
 
-def test_without_a_name_of_its_own_a_message_is_known_by_who_said_what_when() -> None:
-    one, other = reading("Ana", "ana").items
-    assert item_name(one) == item_name(other)
-    assert item_name(one) != item_name(reading("Ben").items[0])
-    assert item_name(one.model_copy(update={"key": "telegram:1:2"})) == "telegram:1:2"
+def test_keyless_item_id_uses_author_time_and_text() -> None:
+    one, other = make_chat("Ana", "ana").items
+    assert build_item_id(one) == build_item_id(other)
+    assert build_item_id(one) != build_item_id(make_chat("Ben").items[0])
+    assert build_item_id(one.model_copy(update={"key": "telegram:1:2"})) == "telegram:1:2"
 
 
-def test_a_repost_is_nobodys_own_wish() -> None:
-    told = reading("Ana", own=True)
-    passed_on = told.model_copy(update={"items": (told.items[0].model_copy(update={"kind": "repost"}),)})
-    (version,) = item_versions(passed_on, about())
+def test_repost_yields_no_preference() -> None:
+    document = make_chat("Ana", own=True)
+    passed_on = document.model_copy(update={"items": (document.items[0].model_copy(update={"kind": "repost"}),)})
+    (version,) = item_versions(passed_on, make_upload())
     assert [draft.kind for draft in version.drafts] == [EpisodeKind.ITEM]
 
 
-def test_an_answer_is_read_with_the_message_before_it_in_its_thread() -> None:
-    told = reading("Ben", "Ana", "Ben")
-    items = Items(told, about(), four_letter_pieces)
-    said = items.build_source(told.items[1])
-    assert said is not None and said.question == "I love fado."
-    elsewhere = told.items[0].model_copy(update={"thread": "another chat"})
-    apart = Items(told.model_copy(update={"items": (elsewhere, *told.items[1:])}), about(), four_letter_pieces)
-    said = apart.build_source(told.items[1])
-    assert said is not None and said.question == ""
+def test_previous_message_in_thread_is_the_question() -> None:
+    document = make_chat("Ben", "Ana", "Ben")
+    items = DocumentItems(document, make_upload(), four_letter_pieces)
+    source = items.build_source(document.items[1])
+    assert source is not None and source.question == "I love fado."
+    elsewhere = document.items[0].model_copy(update={"thread": "another chat"})
+    apart = DocumentItems(
+        document.model_copy(update={"items": (elsewhere, *document.items[1:])}), make_upload(), four_letter_pieces
+    )
+    source = apart.build_source(document.items[1])
+    assert source is not None and source.question == ""
 
 
-def test_in_an_export_that_begins_with_the_newest_the_question_follows_its_reply() -> None:
-    export = reading("Ana", "Ben")
+def test_question_is_found_in_newest_first_export() -> None:
+    export = make_chat("Ana", "Ben")
     reply, question = export.items[0], export.items[1].model_copy(update={"at": NOW - timedelta(minutes=1)})
-    items = Items(export.model_copy(update={"items": (reply, question)}), about(), four_letter_pieces)
+    items = DocumentItems(export.model_copy(update={"items": (reply, question)}), make_upload(), four_letter_pieces)
     source = items.build_source(reply)
     assert source is not None and source.question == question.text
 
@@ -138,66 +143,69 @@ def test_in_an_export_that_begins_with_the_newest_the_question_follows_its_reply
 
 
 @pytest.mark.parametrize("other", ["~Ana 😊", "~ ana", "Ana (@ana.lima)"])
-def test_a_first_name_that_several_bear_is_nobodys(other: str) -> None:
-    with pytest.raises(Refused) as refused:
-        own_authors(reading("Ana", other, "Ben"), about())
-    assert refused.value.code == "unknown_speaker"
-    assert str(refused.value) == f"Several in 'chat.txt' may be Ana Sousa. It names: Ana, {other}."
-    assert "PUT /people/ana" in refused.value.what_to_do
+def test_ambiguous_first_name_is_rejected(other: str) -> None:
+    with pytest.raises(RejectedInputError) as rejected:
+        find_own_authors(make_chat("Ana", other, "Ben"), make_upload())
+    assert rejected.value.code == "unknown_speaker"
+    assert str(rejected.value) == f"Several in 'chat.txt' may be Ana Sousa. It names: Ana, {other}."
+    assert "PUT /people/ana" in rejected.value.what_to_do
 
 
 def test_one_first_name_in_two_spellings_is_one_person() -> None:
-    assert own_authors(reading("Ana", "ana", "ANA 🌸", "Ben"), about()) == {"Ana", "ana", "ANA 🌸"}
-    assert own_authors(reading("~Ana", "Ben"), about()) == {"~Ana"}
+    assert find_own_authors(make_chat("Ana", "ana", "ANA 🌸", "Ben"), make_upload()) == {"Ana", "ana", "ANA 🌸"}
+    assert find_own_authors(make_chat("~Ana", "Ben"), make_upload()) == {"~Ana"}
 
 
 @pytest.mark.parametrize("alias", ["Ana", "~Ana 😊", "ana.lima"])
-def test_an_alias_spelled_as_one_of_them_tells_which_one_is_meant(alias: str) -> None:
-    known = about().model_copy(update={"person": Author(uid="ana", name="Ana Sousa", aliases=(alias,))})
+def test_exact_alias_resolves_ambiguity(alias: str) -> None:
+    known = make_upload().model_copy(update={"person": Author(uid="ana", name="Ana Sousa", aliases=(alias,))})
     meant = {"ana.lima": "Ana Lima (@ana.lima)"}.get(alias, alias)
-    assert own_authors(reading("Ana", "~Ana 😊", "Ana Lima (@ana.lima)", "Ben"), known) == {meant}
+    assert find_own_authors(make_chat("Ana", "~Ana 😊", "Ana Lima (@ana.lima)", "Ben"), known) == {meant}
 
 
-def test_where_the_source_knows_the_persons_own_words_several_namesakes_are_others() -> None:
-    told = reading("Ana", "~Ana")
-    mine = reading("me", own=True).items[0]
-    assert own_authors(told.model_copy(update={"items": (mine, *told.items)}), about()) == frozenset()
+def test_namesakes_are_others_if_source_marks_own_messages() -> None:
+    document = make_chat("Ana", "~Ana")
+    mine = make_chat("me", own=True).items[0]
+    assert (
+        find_own_authors(document.model_copy(update={"items": (mine, *document.items)}), make_upload()) == frozenset()
+    )
 
 
-def test_a_mail_is_whose_address_it_is_and_not_whose_name_stands_there() -> None:
+def test_email_is_attributed_by_address() -> None:
     ana = ANA.model_copy(update={"aliases": ("ana@x.example",)})
-    mails = reading("Ana Sousa (@stranger@evil.example)", "A. S. (@ana@x.example)").model_copy(
+    mails = make_chat("Ana Sousa (@stranger@evil.example)", "A. S. (@ana@x.example)").model_copy(
         update={"source": "mail"}
     )
-    assert own_authors(mails, about().model_copy(update={"person": ana})) == {"A. S. (@ana@x.example)"}
-    assert own_authors(mails, about()) == {"Ana Sousa (@stranger@evil.example)"}
-    alone = reading("Ana Sousa (@stranger@evil.example)").model_copy(update={"source": "mail"})
-    assert own_authors(alone, about().model_copy(update={"person": ana})) == frozenset()
+    assert find_own_authors(mails, make_upload().model_copy(update={"person": ana})) == {"A. S. (@ana@x.example)"}
+    assert find_own_authors(mails, make_upload()) == {"Ana Sousa (@stranger@evil.example)"}
+    alone = make_chat("Ana Sousa (@stranger@evil.example)").model_copy(update={"source": "mail"})
+    assert find_own_authors(alone, make_upload().model_copy(update={"person": ana})) == frozenset()
 
 
 @pytest.mark.parametrize(
     ("author", "own"),
     [("", True), ("admin", True), ("Ana Sousa", True), ("by Ana S.", True), ("Mia Kern", False)],
 )
-def test_a_page_of_ones_own_site_is_ones_own_unless_it_names_somebody_else(author: str, own: bool) -> None:
-    told = reading(author)
-    page = told.items[0].model_copy(update={"kind": "page"})
-    told = told.model_copy(update={"items": (page,)})
-    assert Items(told, about(own=True), four_letter_pieces).own(page) is own
+def test_own_site_page_is_own_unless_by_guest(author: str, own: bool) -> None:
+    document = make_chat(author)
+    page = document.items[0].model_copy(update={"kind": "page"})
+    document = document.model_copy(update={"items": (page,)})
+    assert DocumentItems(document, make_upload(own=True), four_letter_pieces).is_own(page) is own
 
 
-def test_one_event_told_in_two_time_zones_is_one_revision() -> None:
+def test_event_revision_is_independent_of_time_zone() -> None:
     lisbon = NOW.astimezone(ZoneInfo("Europe/Lisbon"))
     one, two = (
-        next(event_versions(calendar_reading(at, at + timedelta(hours=1)), about())).revision for at in (NOW, lisbon)
+        next(build_event_versions(make_calendar_document(at, at + timedelta(hours=1)), make_upload())).revision
+        for at in (NOW, lisbon)
     )
     assert NOW.isoformat() != lisbon.isoformat() and one == two
 
 
-def calendar_reading(start: datetime, end: datetime) -> Reading:
+def make_calendar_document(start: datetime, end: datetime) -> ParsedDocument:
     event = CalendarEvent(uid="e", recurrence="", title="Choir", start=start, end=end, all_day=False, span=(0, 0))
     span = CalendarWindow(start=start, end=end, name="Home", id="home", whole=True)
-    return reading().model_copy(update={"events": (event,), "calendar": span})
+    return make_chat().model_copy(update={"events": (event,), "calendar": span})
 
 
 @pytest.mark.parametrize(
@@ -207,9 +215,7 @@ def calendar_reading(start: datetime, end: datetime) -> Reading:
         (("I'm allergic to nuts.", "Please don't tell anyone."), False),
     ],
 )
-def test_an_openly_told_limit_vetoes_beside_a_delicate_sentence_and_a_hushed_one_does_not(
-    texts: tuple[str, ...], vetoes: bool
-) -> None:
+def test_only_secrecy_request_disables_allergy_veto(texts: tuple[str, ...], vetoes: bool) -> None:
     items, at = list[Item](), 0
     for number, text in enumerate(texts):
         items.append(
@@ -223,10 +229,10 @@ def test_an_openly_told_limit_vetoes_beside_a_delicate_sentence_and_a_hushed_one
             )
         )
         at += len(text) + 1
-    told = reading("Ana").model_copy(update={"text": "\n".join(texts), "items": tuple(items)})
+    document = make_chat("Ana").model_copy(update={"text": "\n".join(texts), "items": tuple(items)})
     (nuts,) = [
         draft.payload
-        for version in item_versions(told, about())
+        for version in item_versions(document, make_upload())
         for draft in version.drafts
         if draft.kind is EpisodeKind.PREFERENCE and draft.payload["value"]["type"] == "allergy"
     ]

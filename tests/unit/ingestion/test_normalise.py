@@ -1,30 +1,30 @@
-"""Readings and chat turns become the journal's events, with keys that depend on nothing but their content."""
+"""Conversion of documents and chat turns to events with deterministic keys."""
 
 import pytest
 
-from ingestion.events.drafts import Upload
-from ingestion.events.normalise import Turn, chat_drafts
-from ingestion.sources import read
+from ingestion.events.drafts import UploadContext
+from ingestion.events.normalise import ChatTurnInput, build_chat_drafts
+from ingestion.parsers.registry import parse_file
 from parley.extraction import Author
 from parley.profile.calendars import Busy
 from parley.profile.entries import Statement
 from parley.records import Draft, EpisodeKind
 from scenarios.simulation.files import build_file_drafts
-from tests.unit.sources.readings import NOW, calendar, four_letter_pieces, intake, pdf
+from tests.unit.parsers.builders import NOW, calendar, four_letter_pieces, make_parse_options, pdf
 
 ANA = Author(uid="ana", name="Ana Sousa")
 
 
 def drafts(name: str, data: bytes, project: str | None = None) -> list[Draft]:
-    about = Upload(person=ANA, sha256="ab" * 32, name=name, size=len(data), uploaded_at=NOW, project=project)
-    return build_file_drafts(read(name, data, intake()), about, four_letter_pieces)
+    upload = UploadContext(person=ANA, sha256="ab" * 32, name=name, size=len(data), uploaded_at=NOW, project=project)
+    return build_file_drafts(parse_file(name, data, make_parse_options()), upload, four_letter_pieces)
 
 
-def of(kind: EpisodeKind, found: list[Draft]) -> list[Draft]:
+def filter_kind(kind: EpisodeKind, found: list[Draft]) -> list[Draft]:
     return [draft for draft in found if draft.kind is kind]
 
 
-def test_a_note_becomes_a_document_its_chunk_and_its_preferences() -> None:
+def test_note_becomes_a_document_its_chunk_and_its_preferences() -> None:
     found = drafts("n.md", b"Date: 3 May 2026\n\nI love fado.\n", project="trip")
     sha = "ab" * 32
     assert [draft.key for draft in found] == [
@@ -38,44 +38,44 @@ def test_a_note_becomes_a_document_its_chunk_and_its_preferences() -> None:
     assert found[0].payload["dated"] == "2026-05-03"
 
 
-def test_a_preferences_payload_is_a_preference_that_points_at_its_quote() -> None:
+def test_preference_span_matches_quote() -> None:
     data = "Olá. I love fado.".encode()
-    (draft,) = of(EpisodeKind.PREFERENCE, drafts("n.txt", data))
+    (draft,) = filter_kind(EpisodeKind.PREFERENCE, drafts("n.txt", data))
     preference = Statement.model_validate(draft.payload)
     assert preference.span is not None
     assert data[preference.span.start : preference.span.end].decode() == preference.quote == "I love fado."
     assert (preference.source_file, preference.dated_by, preference.valid_from) == ("n.txt", "upload", NOW)
 
 
-def test_a_pdfs_preference_names_its_page() -> None:
-    (draft,) = of(EpisodeKind.PREFERENCE, drafts("n.pdf", pdf(["Nothing here.", "I love fado."])))
+def test_pdfs_preference_names_its_page() -> None:
+    (draft,) = filter_kind(EpisodeKind.PREFERENCE, drafts("n.pdf", pdf(["Nothing here.", "I love fado."])))
     assert draft.payload["span"]["page"] == 2
 
 
-def test_a_calendar_becomes_busy_times_and_one_span_and_no_preferences() -> None:
+def test_calendar_becomes_busy_times_and_one_span_and_no_preferences() -> None:
     found = drafts("c.ics", calendar("SUMMARY:I love lunch\nDTSTART:20260610T100000Z\nDTEND:20260610T110000Z"))
-    assert of(EpisodeKind.PREFERENCE, found) == []
-    (busy,) = of(EpisodeKind.BUSY, found)
+    assert filter_kind(EpisodeKind.PREFERENCE, found) == []
+    (busy,) = filter_kind(EpisodeKind.BUSY, found)
     fields = {name: busy.payload[name] for name in Busy.model_fields}
     assert Busy.model_validate(fields).title == "I love lunch"
-    (span,) = of(EpisodeKind.CALENDAR, found)
+    (span,) = filter_kind(EpisodeKind.CALENDAR, found)
     assert set(span.payload) == {"start", "end", "name"}
 
 
-def test_a_calendar_that_is_shared_to_a_project_says_so_with_each_of_its_events() -> None:
+def test_shared_calendar_events_carry_project() -> None:
     shared = drafts("c.ics", calendar("SUMMARY:x\nDTSTART:20260610T100000Z\nDTEND:20260610T110000Z"), project="trip")
     assert {draft.payload["project"] for draft in shared} == {"trip"}
-    assert of(EpisodeKind.CALENDAR, shared) != []
+    assert filter_kind(EpisodeKind.CALENDAR, shared) != []
 
 
-def test_the_same_upload_gives_the_same_drafts() -> None:
+def test_same_upload_gives_the_same_drafts() -> None:
     data = b"# Likes\n- fado\n- chess\n"
     assert drafts("n.md", data) == drafts("n.md", data)
     assert len({draft.key for draft in drafts("n.md", data)}) == 4
 
 
-def turn(role: str, content: str, message: str = "m1") -> Turn:
-    return Turn.model_validate(
+def turn(role: str, content: str, message: str = "m1") -> ChatTurnInput:
+    return ChatTurnInput.model_validate(
         {"person": ANA, "session_id": "s", "message_id": message, "role": role, "sender": "x", "turn": 1,
          "content": content, "said_at": NOW}
     )  # fmt: skip
@@ -83,25 +83,29 @@ def turn(role: str, content: str, message: str = "m1") -> Turn:
 
 @pytest.mark.parametrize("role", ["person", "guest", "twin"])
 def test_only_the_persons_own_turn_is_marked_for_extraction(role: str) -> None:
-    (said,) = chat_drafts(turn(role, "I love fado"))
-    assert (said.key, said.occurred_at) == (f"chat:s:m1:{role}", NOW)
-    assert said.payload.get("extract", False) is (role == "person")
+    (draft,) = build_chat_drafts(turn(role, "I love fado"))
+    assert (draft.key, draft.occurred_at) == (f"chat:s:m1:{role}", NOW)
+    assert draft.payload.get("extract", False) is (role == "person")
 
 
-def test_a_calendar_note_gives_private_unshared_statements_that_outlast_its_event() -> None:
+def test_calendar_note_gives_private_unshared_statements_that_outlast_its_event() -> None:
     note = "I am allergic to celery. I can pay 30 euros at most."
     data = calendar(*[f"SUMMARY:Lunch\nDESCRIPTION:{note}\nDTSTART:20260610T100000Z\nDTEND:20260610T110000Z"] * 2)
-    (found,) = (draft.payload for draft in of(EpisodeKind.PREFERENCE, drafts("c.ics", data, project="trip")))
+    (found,) = (draft.payload for draft in filter_kind(EpisodeKind.PREFERENCE, drafts("c.ics", data, project="trip")))
     assert (found["value"]["allergen"], found["private"], found.get("project")) == ("celery", True, None)
-    assert read("c.ics", data, intake()).text.encode()[found["span"]["start"] :].startswith(b"I am allergic")
+    assert (
+        parse_file("c.ics", data, make_parse_options())
+        .text.encode()[found["span"]["start"] :]
+        .startswith(b"I am allergic")
+    )
 
 
-def test_a_message_that_asks_for_silence_and_what_others_wrote_in_it_are_marked() -> None:
-    (asks,) = chat_drafts(turn("person", "Please don't tell anyone."))
+def test_secrecy_request_and_pasted_text_are_flagged() -> None:
+    (asks,) = build_chat_drafts(turn("person", "Please don't tell anyone."))
     assert asks.payload["hushes"] is True
     pasted = "Otto wrote: I live in Porto.\nI love fado."
-    (said,) = chat_drafts(turn("person", pasted))
-    assert [pasted.encode()[slice(*span)] for span in said.payload["others"]] == [b"Otto wrote: I live in Porto."]
+    (draft,) = build_chat_drafts(turn("person", pasted))
+    assert [pasted.encode()[slice(*span)] for span in draft.payload["others"]] == [b"Otto wrote: I live in Porto."]
 
 
 @pytest.mark.parametrize(
@@ -114,11 +118,11 @@ def test_a_message_that_asks_for_silence_and_what_others_wrote_in_it_are_marked(
         "Otto's message: I live in Porto.",
     ],
 )
-def test_somebodys_words_told_on_are_not_ones_own(line: str) -> None:
-    (said,) = chat_drafts(turn("person", line))
-    assert said.payload["others"] == [(0, len(line))]
+def test_reported_speech_is_attributed_to_others(line: str) -> None:
+    (draft,) = build_chat_drafts(turn("person", line))
+    assert draft.payload["others"] == [(0, len(line))]
 
 
-def test_what_one_said_oneself_is_ones_own_when_told_again() -> None:
-    said, *_ = chat_drafts(turn("person", "As I said: I live in Porto."))
-    assert "others" not in said.payload
+def test_self_quotation_stays_own() -> None:
+    draft, *_ = build_chat_drafts(turn("person", "As I said: I live in Porto."))
+    assert "others" not in draft.payload

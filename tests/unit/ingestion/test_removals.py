@@ -1,18 +1,18 @@
-"""What a calendar takes back, whatever calendar it was known from, and what stays."""
+"""Retraction of cancelled and missing calendar events."""
 
 from collections.abc import Sequence
 from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from ingestion.events.drafts import Upload
-from ingestion.events.items import event_versions
-from ingestion.events.removals import removed, series_of
-from ingestion.events.versions import decided
-from ingestion.sources import read
+from ingestion.events.drafts import UploadContext
+from ingestion.events.items import build_event_versions
+from ingestion.events.removals import build_calendar_retractions, list_cancelled_series
+from ingestion.events.versions import reconcile_versions
+from ingestion.parsers.registry import parse_file
 from parley.extraction import Author
 from parley.records import Draft, Episode, EpisodeKind
-from tests.unit.sources.readings import NOW, calendar, intake
+from tests.unit.parsers.builders import NOW, calendar, make_parse_options
 
 ANA = Author(uid="ana", name="Ana", timezone="Europe/Lisbon")
 HOUR = timedelta(hours=1)
@@ -21,26 +21,26 @@ WEEKLY = "UID:w\nSUMMARY:Choir\nDTSTART:20260604T190000Z\nDTEND:20260604T210000Z
 
 
 class Stream:
-    """Ana's busy times, file by file: what the pipeline does, with a list for the journal."""
+    """An in-memory version of the pipeline's calendar import."""
 
     def __init__(self) -> None:
         self.stored: list[Episode] = []
 
     def read(self, name: str, data: bytes, after: timedelta = timedelta(0)) -> None:
         at = NOW + after
-        reading = read(name, data, intake(now=at))
-        about = Upload(
+        document = parse_file(name, data, make_parse_options(now=at))
+        upload = UploadContext(
             person=ANA, sha256="0" * 64, name=name, size=len(data), uploaded_at=at
         )  # fmt: skip
-        self._append(decided(list(event_versions(reading, about)), self.stored), at)
-        self._append(removed(reading, about, self.stored), at)
+        self._append(reconcile_versions(list(build_event_versions(document, upload)), self.stored), at)
+        self._append(build_calendar_retractions(document, upload, self.stored), at)
 
     def _append(self, drafts: Sequence[Draft], at: datetime) -> None:
         for draft in drafts:
-            told = {name: getattr(draft, name) for name in ("stream", "kind", "key", "occurred_at")}
+            fields = {name: getattr(draft, name) for name in ("stream", "kind", "key", "occurred_at")}
             self.stored.append(
                 Episode(
-                    **told,
+                    **fields,
                     payload=draft.model_dump(mode="json")["payload"],
                     version=len(self.stored) + 1,
                     recorded_at=at,
@@ -50,7 +50,7 @@ class Stream:
 
     @property
     def busy(self) -> list[str]:
-        """The days of the living ones."""
+        """The dates of the active events."""
         gone = {id for each in self.stored if each.kind is EpisodeKind.RETRACTED for id in each.payload["ids"]}
         left = [each for each in self.stored if each.kind is EpisodeKind.BUSY and str(each.id) not in gone]
         starts = [datetime.fromisoformat(each.payload["start"]).astimezone(UTC) for each in left]
@@ -65,7 +65,7 @@ def export(*events: str, name: str = "Work") -> bytes:
     return calendar(*events).replace(b"VERSION:2.0", f"VERSION:2.0\r\nX-WR-CALNAME:{name}".encode())
 
 
-def known(*events: str) -> Stream:
+def make_stream(*events: str) -> Stream:
     stream = Stream()
     stream.read("work.ics", export(*events))
     return stream
@@ -74,14 +74,14 @@ def known(*events: str) -> Stream:
 @pytest.mark.parametrize(
     "data", [message(ONCE), message(ONCE + "\nSTATUS:CANCELLED", "REQUEST"), calendar(ONCE + "\nSTATUS:CANCELLED")]
 )
-def test_a_cancellation_in_a_file_of_its_own_takes_the_event_back(data: bytes) -> None:
-    stream = known(ONCE, WEEKLY)
+def test_separate_cancellation_file_retracts_event(data: bytes) -> None:
+    stream = make_stream(ONCE, WEEKLY)
     stream.read("invite.ics", data, HOUR)
     assert stream.busy == ["06-04", "06-11", "06-18", "06-25"]
 
 
-def test_a_cancelled_series_goes_whole_and_no_other_whose_name_begins_alike() -> None:
-    stream = known(WEEKLY, WEEKLY.replace("UID:w", "UID:w:2").replace("COUNT=4", "COUNT=1"))
+def test_series_cancellation_spares_similar_uids() -> None:
+    stream = make_stream(WEEKLY, WEEKLY.replace("UID:w", "UID:w:2").replace("COUNT=4", "COUNT=1"))
     stream.read("invite.ics", message("UID:w\nDTSTART:20260604T190000Z"), HOUR)
     assert stream.busy == ["06-04"]
 
@@ -95,15 +95,17 @@ def test_a_cancelled_series_goes_whole_and_no_other_whose_name_begins_alike() ->
         ("RECURRENCE-ID;VALUE=DATE;RANGE=THISANDFUTURE:20260618", ["06-04", "06-11"]),
     ],
 )
-def test_occurrences_go_as_their_cancellation_says(which: str, left: list[str]) -> None:
-    stream = known(WEEKLY)
+def test_cancellation_scope(which: str, left: list[str]) -> None:
+    stream = make_stream(WEEKLY)
     stream.read("invite.ics", message(f"UID:w\n{which}\nDTSTART:20260611T190000Z"), HOUR)
     assert stream.busy == left
 
 
-def test_the_day_of_an_occurrence_is_that_of_its_own_clock() -> None:
+def test_occurrence_date_uses_event_zone() -> None:
     zone = "TZID=America/New_York"
-    stream = known(f"UID:n\nDTSTART;{zone}:20260604T210000\nDTEND;{zone}:20260604T220000\nRRULE:FREQ=DAILY;COUNT=3")
+    stream = make_stream(
+        f"UID:n\nDTSTART;{zone}:20260604T210000\nDTEND;{zone}:20260604T220000\nRRULE:FREQ=DAILY;COUNT=3"
+    )
     stream.read("i.ics", message("UID:n\nRECURRENCE-ID;VALUE=DATE:20260605\nDTSTART;VALUE=DATE:20260605"), HOUR)
     assert stream.busy == ["06-05", "06-07"]
 
@@ -118,47 +120,47 @@ def test_the_day_of_an_occurrence_is_that_of_its_own_clock() -> None:
         ("CLASS:PUBLIC", "LAST-MODIFIED:20260524T080000Z", []),
     ],
 )
-def test_a_later_version_outlives_an_earlier_cancellation(known_at: str, cancelled_at: str, left: list[str]) -> None:
-    stream = known(f"{ONCE}\n{known_at}")
+def test_later_version_outlives_an_earlier_cancellation(known_at: str, cancelled_at: str, left: list[str]) -> None:
+    stream = make_stream(f"{ONCE}\n{known_at}")
     stream.read("invite.ics", message(f"{ONCE}\n{cancelled_at}"), HOUR)
     assert stream.busy == left
 
 
-def test_a_cancellation_that_was_uploaded_before_and_is_read_later_takes_nothing_away() -> None:
-    stream = known(ONCE)
+def test_older_cancellation_retracts_nothing() -> None:
+    stream = make_stream(ONCE)
     stream.read("invite.ics", message(ONCE), -HOUR)
     assert stream.busy == ["06-10"]
 
 
-def test_an_occurrence_that_is_told_with_the_end_of_its_series_stays() -> None:
-    stream = known(WEEKLY)
+def test_override_survives_series_cancellation() -> None:
+    stream = make_stream(WEEKLY)
     kept = "UID:w\nRECURRENCE-ID:20260611T190000Z\nDTSTART:20260612T190000Z\nDTEND:20260612T210000Z"
     stream.read("work.ics", export(WEEKLY + "\nSTATUS:CANCELLED", kept), HOUR)
     assert stream.busy == ["06-12"]
 
 
-def test_what_a_whole_export_leaves_out_is_gone_from_its_own_calendar_alone() -> None:
-    stream = known(ONCE, WEEKLY)
+def test_missing_events_are_retracted_from_same_calendar_only() -> None:
+    stream = make_stream(ONCE, WEEKLY)
     stream.read("home.ics", export("UID:h\nDTSTART:20260701T100000Z\nDTEND:20260701T110000Z", name="Home"), HOUR)
     assert stream.busy == ["06-04", "06-10", "06-11", "06-18", "06-25", "07-01"]
     stream.read("work.ics", export(ONCE), 2 * HOUR)
     assert stream.busy == ["06-10", "07-01"]
 
 
-def test_an_older_export_that_is_read_later_takes_nothing_away() -> None:
-    stream = known(ONCE, WEEKLY)
+def test_older_export_retracts_nothing() -> None:
+    stream = make_stream(ONCE, WEEKLY)
     stream.read("work.ics", export(ONCE), -HOUR)
     assert stream.busy == ["06-04", "06-10", "06-11", "06-18", "06-25"]
 
 
-def test_a_cancellation_read_twice_is_told_once() -> None:
-    stream = known(ONCE)
+def test_cancellation_is_idempotent() -> None:
+    stream = make_stream(ONCE)
     for _ in range(2):
         stream.read("invite.ics", message(ONCE), HOUR)
     assert [each.kind for each in stream.stored].count(EpisodeKind.RETRACTED) == 1
 
 
-def test_the_series_asked_about_are_those_that_something_is_taken_back_of() -> None:
+def test_list_cancelled_series() -> None:
     off = "UID:w\nSTATUS:CANCELLED\nRECURRENCE-ID:20260611T190000Z\nDTSTART:20260611T190000Z"
-    reading = read("c.ics", calendar(ONCE, WEEKLY, off), intake())
-    assert series_of(reading) == ("event:w",)
+    document = parse_file("c.ics", calendar(ONCE, WEEKLY, off), make_parse_options())
+    assert list_cancelled_series(document) == ("event:w",)

@@ -1,12 +1,12 @@
-"""Which addresses may be reached, how web addresses are read, and what a page says about where to go."""
+"""The SSRF guard, URL normalisation and link extraction."""
 
 import pytest
 
-from ingestion.remotes.web.links import read_links
-from ingestion.remotes.web.robots import locations
-from ingestion.remotes.web.ssrf import AddressGuard, WebAddress
+from ingestion.connectors.web.links import extract_links
+from ingestion.connectors.web.robots import parse_sitemap
+from ingestion.connectors.web.ssrf import AddressGuard, WebAddress
 
-HERE = WebAddress.read("http://ana.example/dir/page")
+HERE = WebAddress.parse("http://ana.example/dir/page")
 INSIDE = [
     *("0.0.0.0", "10.1.2.3", "100.64.0.1", "127.0.0.1", "127.8.8.8", "169.254.169.254", "172.16.0.1", "172.31.255.255"),
     *("192.0.0.192", "192.0.2.1", "192.88.99.1", "192.168.0.1", "198.18.0.1", "198.51.100.1", "203.0.113.1"),
@@ -23,23 +23,23 @@ PUBLIC = [
 
 
 @pytest.mark.parametrize("address", INSIDE)
-def test_an_address_that_is_not_public_is_not_admitted(address: str) -> None:
-    assert not AddressGuard().admits(address)
+def test_non_public_address_is_blocked(address: str) -> None:
+    assert not AddressGuard().allows(address)
 
 
 @pytest.mark.parametrize("address", PUBLIC)
-def test_a_public_address_is_admitted(address: str) -> None:
-    assert AddressGuard().admits(address)
+def test_public_address_is_allowed(address: str) -> None:
+    assert AddressGuard().allows(address)
 
 
-def test_a_private_network_is_admitted_only_where_it_was_allowed() -> None:
-    guard = AddressGuard.of("10.1.0.0/16, fd00::/8")
+def test_private_network_needs_allowlist() -> None:
+    guard = AddressGuard.from_networks("10.1.0.0/16, fd00::/8")
     admitted = [
-        each for each in ("10.1.9.9", "::ffff:10.1.9.9", "fd00::1", "10.2.0.1", "127.0.0.1") if guard.admits(each)
+        each for each in ("10.1.9.9", "::ffff:10.1.9.9", "fd00::1", "10.2.0.1", "127.0.0.1") if guard.allows(each)
     ]
     assert admitted == ["10.1.9.9", "::ffff:10.1.9.9", "fd00::1"]
     with pytest.raises(ValueError):
-        AddressGuard.of("10.1.0.0/99")
+        AddressGuard.from_networks("10.1.0.0/99")
 
 
 @pytest.mark.parametrize(
@@ -62,15 +62,17 @@ def test_a_private_network_is_admitted_only_where_it_was_allowed() -> None:
         ("http://ana.example/" + "a" * 300, None),
     ],
 )
-def test_a_web_address_is_read_into_one_form_or_not_at_all(text: str, read: str | None) -> None:
-    found = WebAddress.read(text, HERE)
+def test_url_is_normalised_or_rejected(text: str, read: str | None) -> None:
+    found = WebAddress.parse(text, HERE)
     assert (None if found is None else str(found)) == read
 
 
-def test_a_base_changes_where_links_lead() -> None:
+def test_base_tag_applies_to_links() -> None:
     assert HERE is not None
     body = b"<base href='/other/'><a href='x'>x</a><a href='x#y'>x</a><a name='z'>z</a>"
-    assert [str(link) for link in read_links(body, "", HERE, "", "ParleyBot").links] == ["http://ana.example/other/x"]
+    assert [str(link) for link in extract_links(body, "", HERE, "", "ParleyBot").links] == [
+        "http://ana.example/other/x"
+    ]
 
 
 @pytest.mark.parametrize(
@@ -83,10 +85,10 @@ def test_a_base_changes_where_links_lead() -> None:
         ("unavailable_after: 25 Jun 2036 15:00:00 PST, none", False, False),
     ],
 )
-def test_what_the_header_tells_robots_is_heard_when_it_is_for_us(header: str, keep: bool, follow: bool) -> None:
+def test_robots_header_applies_per_agent(header: str, keep: bool, follow: bool) -> None:
     assert HERE is not None
-    found = read_links(b"<p>Hello.", "", HERE, header, "ParleyBot")
-    assert (found.may_keep, found.may_follow) == (keep, follow)
+    found = extract_links(b"<p>Hello.", "", HERE, header, "ParleyBot")
+    assert (found.may_index, found.may_follow) == (keep, follow)
 
 
 @pytest.mark.parametrize(
@@ -102,13 +104,15 @@ def test_what_the_header_tells_robots_is_heard_when_it_is_for_us(header: str, ke
     ],
     ids=["empty", "zeros", "deep", "quotes", "comments", "long", "utf-16"],
 )
-def test_a_broken_page_leads_nowhere_dangerous(body: bytes) -> None:
+def test_broken_page_yields_only_valid_links(body: bytes) -> None:
     assert HERE is not None
-    assert all(link.host == "ana.example" for link in read_links(body, "no-such-charset", HERE, "", "ParleyBot").links)
+    links = extract_links(b"<a href='/ok'></a>" + body, "no-such-charset", HERE, "", "ParleyBot").links
+    assert {link.host for link in links} == {"ana.example"}
+    assert all(link.host == HERE.host for link in extract_links(body, "no-such-charset", HERE, "", "ParleyBot").links)
 
 
 @pytest.mark.parametrize(
     "body", [b"", b"<urlset>", b"<a>" * 500_000, b"<!DOCTYPE x [<!ENTITY a 'b'>]><urlset><loc>&a;</loc></urlset>"]
 )
-def test_a_broken_sitemap_names_no_pages(body: bytes) -> None:
-    assert locations(body) == (False, [])
+def test_broken_sitemap_names_no_pages(body: bytes) -> None:
+    assert parse_sitemap(body) == (False, [])

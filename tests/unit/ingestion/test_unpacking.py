@@ -1,19 +1,21 @@
-"""Archives as people download them: which members are read, by which source, and what is told of the rest."""
+"""Selection, limits and skip warnings for archive members."""
 
 import io
 import os
 import zipfile
 from base64 import b64encode
 from collections.abc import Mapping
+from io import BytesIO
 from pathlib import PurePosixPath
 
 import pytest
 
 from ingestion import unpacking
-from ingestion.sources import Refused, read
-from ingestion.sources.mail import folders
-from ingestion.unpacking import Unpacked, read_all
-from tests.unit.sources.readings import calendar, intake, pdf
+from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.mail import mbox
+from ingestion.parsers.registry import parse_file
+from ingestion.unpacking import Unpacker
+from tests.unit.parsers.builders import calendar, make_parse_options, pdf
 
 MB = 1024 * 1024
 LIMIT = 100_000
@@ -31,7 +33,19 @@ TWEETS = b"""window.YTD.tweets.part0 = [{"tweet": {"id_str": "5", "full_text": "
  "created_at": "Wed Nov 25 16:28:07 +0000 2026"}}]"""
 
 
-def zipped(members: Mapping[str, str | bytes]) -> bytes:
+def parse_all(name: str, data: bytes, options: ParseOptions) -> tuple[list[ParsedDocument], list[RejectedInputError]]:
+    documents, rejections = list[ParsedDocument](), list[RejectedInputError]()
+    for part in Unpacker(name, BytesIO(data), options.limit_bytes).iter_files():
+        try:
+            if part.error is not None:
+                raise part.error
+            documents.append(parse_file(part.name, part.data, options))
+        except RejectedInputError as error:
+            rejections.append(error)
+    return documents, rejections
+
+
+def make_zip(members: Mapping[str, str | bytes]) -> bytes:
     out = io.BytesIO()
     with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as archive:
         for name, data in members.items():
@@ -39,24 +53,28 @@ def zipped(members: Mapping[str, str | bytes]) -> bytes:
     return out.getvalue()
 
 
-def found(name: str, members: Mapping[str, str | bytes]) -> tuple[list[tuple[str, str]], str]:
-    """(file, source) of each reading, and what is told to be left out."""
-    upload = Unpacked(name, io.BytesIO(zipped(members)), LIMIT)
-    parts = list(upload.parts())
-    assert [part.refusal for part in parts] == [None] * len(parts)
-    return [(part.name, read(part.name, part.data, intake()).source) for part in parts], " ".join(upload.left_out)
+def unpack(name: str, members: Mapping[str, str | bytes]) -> tuple[list[tuple[str, str]], str]:
+    """Return the (name, format) of each file, and the skip warnings."""
+    upload = Unpacker(name, io.BytesIO(make_zip(members)), LIMIT)
+    parts = list(upload.iter_files())
+    assert [part.error for part in parts] == [None] * len(parts)
+    return [(part.name, parse_file(part.name, part.data, make_parse_options()).source) for part in parts], " ".join(
+        upload.left_out
+    )
 
 
-def test_each_calendar_of_googles_zip_is_a_file_of_its_own() -> None:
+def test_zipped_calendars_become_separate_files() -> None:
     day = "DTSTART:20260612T090000Z\nDTEND:20260612T100000Z\nSUMMARY:"
     members = {"ana@mail.example.ics": calendar(f"{day}Dentist"), "Family_x1@group.ics": calendar(f"{day}School play")}
-    readings, refusals = read_all("ana@mail.example.ical.zip", zipped(members), intake())
-    assert [[event.title for event in reading.events] for reading in readings] == [["Dentist"], ["School play"]]
-    assert [reading.calendar and reading.calendar.name for reading in readings] == list(members)[:1] + list(members)[1:]
-    assert refusals == []
+    documents, rejections = parse_all("ana@mail.example.ical.zip", make_zip(members), make_parse_options())
+    assert [[event.title for event in document.events] for document in documents] == [["Dentist"], ["School play"]]
+    assert [document.calendar and document.calendar.name for document in documents] == list(members)[:1] + list(
+        members
+    )[1:]
+    assert rejections == []
 
 
-def test_a_takeout_gives_its_calendars_and_mail_and_no_page_about_itself() -> None:
+def test_takeout_skips_index_page_and_media() -> None:
     mail = "From 1@xxx Sat Jun 13 19:25:10 +0000 2026\nFrom: Ana <ana@mail.example>\nSubject: Hi\n\nI love hiking.\n"
     members = {
         "Takeout/archive_browser.html": "<html><body><p>I love everything in this archive.</p></body></html>",
@@ -64,27 +82,27 @@ def test_a_takeout_gives_its_calendars_and_mail_and_no_page_about_itself() -> No
         "Takeout/Mail/All mail.mbox": mail,
         "Takeout/Google Photos/1.jpg": PICTURE,
     }
-    readings, left_out = found("takeout-20260613T192510Z-001.zip", members)
-    assert readings == [("Takeout/Calendar/Family.ics", "calendar"), ("Takeout/Mail/All mail.mbox", "mail")]
-    assert "archive_browser.html" in left_out and "1.jpg (pictures, sounds, films)" in left_out
+    documents, left_out = unpack("takeout-20260613T192510Z-001.zip", members)
+    assert documents == [("Takeout/Calendar/Family.ics", "calendar"), ("Takeout/Mail/All mail.mbox", "mail")]
+    assert "archive_browser.html" in left_out and "1.jpg (media files)" in left_out
 
 
-def test_telegrams_folder_is_its_chat_without_what_was_sent_in_it() -> None:
+def test_telegram_attachments_are_skipped() -> None:
     chat = TELEGRAM.replace(b'"text"', b'"file": "files/allergies.txt", "text"')
     members = {"ChatExport_2026-06-13/result.json": chat, "ChatExport_2026-06-13/files/allergies.txt": "I hate nuts."}
-    readings, left_out = found("ChatExport_2026-06-13.zip", members)
-    assert readings == [("ChatExport_2026-06-13/result.json", "telegram")]
+    documents, left_out = unpack("ChatExport_2026-06-13.zip", members)
+    assert documents == [("ChatExport_2026-06-13/result.json", "telegram")]
     assert "allergies.txt (sent in a chat" in left_out
 
 
-def test_a_chat_that_telegram_wrote_as_pages_and_as_json_is_read_once() -> None:
+def test_telegram_json_wins_over_html() -> None:
     page = (
         '<div class="page_wrap"><div class="message default" id="message1"><div class="text">I love hiking</div></div>'
     )
     members = {"DataExport/result.json": TELEGRAM, "DataExport/chats/chat_001/messages.html": page}
-    readings, left_out = found("DataExport.zip", members)
-    assert readings == [("DataExport/result.json", "telegram")]
-    assert "messages.html (the same chat stands beside it as JSON)" in left_out
+    documents, left_out = unpack("DataExport.zip", members)
+    assert documents == [("DataExport/result.json", "telegram")]
+    assert "messages.html (the same chat is included as JSON)" in left_out
 
 
 @pytest.mark.parametrize(
@@ -108,67 +126,68 @@ def test_a_chat_that_telegram_wrote_as_pages_and_as_json_is_read_once() -> None:
         ),
     ],
 )
-def test_an_export_is_the_same_file_with_and_without_gigabytes_of_pictures(
-    name: str, members: dict[str, str | bytes], source: str
-) -> None:
-    """As it came where it is small, so that its key is the one it had; else only what is read of it is kept."""
-    small, large = zipped(members), zipped(members | {"data/media/1.mp4": PICTURE})
-    [part] = Unpacked(name, io.BytesIO(small), LIMIT).parts()
+def test_media_does_not_affect_parsed_export(name: str, members: dict[str, str | bytes], source: str) -> None:
+    """A small zip is kept unchanged, which preserves its hash. A large one is repacked."""
+    small, large = make_zip(members), make_zip(members | {"data/media/1.mp4": PICTURE})
+    [part] = Unpacker(name, io.BytesIO(small), LIMIT).iter_files()
     assert (part.name, part.data) == (name, small)
-    [part] = Unpacked(name, io.BytesIO(large), LIMIT).parts()
+    [part] = Unpacker(name, io.BytesIO(large), LIMIT).iter_files()
     assert len(part.data) < 1_000
-    assert read(name, part.data, intake()) == read(name, small, intake())
-    assert read(name, small, intake()).source == source
+    assert parse_file(name, part.data, make_parse_options()) == parse_file(name, small, make_parse_options())
+    assert parse_file(name, small, make_parse_options()).source == source
 
 
-def test_a_folder_that_somebody_zipped_gives_each_file_to_the_source_that_knows_it() -> None:
+def test_zip_members_go_to_matching_parsers() -> None:
     members = {
         "mine/WhatsApp Chat with Ben.txt": CHAT,
         "mine/notes.md": "I love tea.",
         "mine/cv.pdf": pdf(["Ana bakes bread"]),
         "mine/ana.ics": calendar(),
-        "mine/cabin.zip": zipped({"ChatExport/result.json": TELEGRAM}),
+        "mine/cabin.zip": make_zip({"ChatExport/result.json": TELEGRAM}),
         "__MACOSX/mine/._notes.md": "x",
         "mine/.DS_Store": "x",
         "mine/letter.docx": "x",
     }
-    readings, left_out = found("mine.zip", members)
-    assert dict(readings) == {
+    documents, left_out = unpack("mine.zip", members)
+    assert dict(documents) == {
         "mine/WhatsApp Chat with Ben.txt": "whatsapp",
         "mine/notes.md": "text",
         "mine/cv.pdf": "pdf",
         "mine/ana.ics": "calendar",
         "ChatExport/result.json": "telegram",
     }
-    assert left_out == "Left out of 'mine.zip': letter.docx (no kind that is read here)."
+    assert left_out == "Left out of 'mine.zip': letter.docx (unsupported file type)."
 
 
-def test_what_a_program_wrote_beside_its_data_is_nobodys_own_text() -> None:
+def test_generated_readme_is_skipped() -> None:
     members = {"README.txt": "I love this package.", "messages/c1/messages.json": "[]", "account/user.json": "{}"}
-    with pytest.raises(Refused, match=r"README\.txt \(written by the program") as refused:
-        found("package.zip", members)
-    assert refused.value.code == "unsupported_type"
+    with pytest.raises(RejectedInputError, match=r"README\.txt \(generated by the exporting program") as rejected:
+        unpack("package.zip", members)
+    assert rejected.value.code == "unsupported_type"
 
 
-def test_a_bomb_and_a_locked_file_are_refused_with_a_reason_and_the_others_are_read() -> None:
-    bomb, locked = b"I love tea. " * (30 * MB // 12), bytearray(zipped({"a.md": "I love tea.", "b.md": "I love rice."}))
-    packed = zipped({"bomb.txt": bomb, "good.md": "I love tea."})
-    upload = Unpacked("a.zip", io.BytesIO(packed), 100 * MB)
-    assert [(part.name, part.refusal and part.refusal.code) for part in upload.parts()] == [
+def test_bomb_and_encrypted_member_do_not_block_others() -> None:
+    bomb, locked = (
+        b"I love tea. " * (30 * MB // 12),
+        bytearray(make_zip({"a.md": "I love tea.", "b.md": "I love rice."})),
+    )
+    packed = make_zip({"bomb.txt": bomb, "good.md": "I love tea."})
+    upload = Unpacker("a.zip", io.BytesIO(packed), 100 * MB)
+    assert [(part.name, part.error and part.error.code) for part in upload.iter_files()] == [
         ("bomb.txt", "too_large"),
         ("good.md", None),
     ]
     locked[locked.index(b"PK\x01\x02") + 8] |= 1  # the first member's flags in the directory
-    upload = Unpacked("b.zip", io.BytesIO(locked), LIMIT)
-    assert [(part.name, part.refusal and part.refusal.code) for part in upload.parts()] == [
+    upload = Unpacker("b.zip", io.BytesIO(locked), LIMIT)
+    assert [(part.name, part.error and part.error.code) for part in upload.iter_files()] == [
         ("a.md", "encrypted"),
         ("b.md", None),
     ]
 
 
-def test_a_member_larger_than_a_file_may_be_is_refused_by_itself() -> None:
-    upload = Unpacked("a.zip", io.BytesIO(zipped({"a.md": "tea " * LIMIT, "b.md": "I love tea."})), LIMIT)
-    assert [(part.name, part.refusal and part.refusal.code) for part in upload.parts()] == [
+def test_oversized_member_is_rejected_alone() -> None:
+    upload = Unpacker("a.zip", io.BytesIO(make_zip({"a.md": "tea " * LIMIT, "b.md": "I love tea."})), LIMIT)
+    assert [(part.name, part.error and part.error.code) for part in upload.iter_files()] == [
         ("a.md", "too_large"),
         ("b.md", None),
     ]
@@ -189,28 +208,28 @@ def mailbox(mails: int) -> bytes:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("is_zipped", [False, True])
-def test_a_folder_of_mails_larger_than_a_file_may_be_is_read_in_parts(
-    is_zipped: bool, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(folders, "_BLOCK", 70_000)
+def test_large_mailbox_is_split(is_zipped: bool, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(mbox, "_BLOCK_BYTES", 70_000)
     mails = mailbox(400)
-    data = zipped({"Takeout/Mail/All mail.mbox": mails}) if is_zipped else mails
-    readings, refusals = read_all("All mail.mbox" if not is_zipped else "takeout.zip", data, intake(limit_bytes=LIMIT))
-    items = [item for reading in readings for item in reading.items]
+    data = make_zip({"Takeout/Mail/All mail.mbox": mails}) if is_zipped else mails
+    documents, rejections = parse_all(
+        "All mail.mbox" if not is_zipped else "takeout.zip", data, make_parse_options(limit_bytes=LIMIT)
+    )
+    items = [item for document in documents for item in document.items]
     assert [item.text for item in items] == [f"I love hill {number}." for number in range(400)]
-    assert "(attached: hill.png)" in readings[0].text and refusals == []
-    assert [PurePosixPath(reading.name).name for reading in readings[:2]] == [
+    assert "(attached: hill.png)" in documents[0].text and rejections == []
+    assert [PurePosixPath(document.name).name for document in documents[:2]] == [
         "All mail (part 1).mbox",
         "All mail (part 2).mbox",
     ]
 
 
-def test_more_files_than_anybody_has_are_refused(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(unpacking, "MOST_PARTS", 3)
-    with pytest.raises(Refused, match="holds more than 3 files"):
-        found("many.zip", {f"{number}.md": "I love tea." for number in range(4)})
+def test_too_many_members_are_rejected(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(unpacking, "MAX_PARTS", 3)
+    with pytest.raises(RejectedInputError, match="holds more than 3 files"):
+        unpack("many.zip", {f"{number}.md": "I love tea." for number in range(4)})
 
 
-def test_a_document_that_is_a_zip_inside_is_not_opened() -> None:
-    [part] = Unpacked("cv.docx", io.BytesIO(zipped({"word/notes.txt": "I love tea."})), LIMIT).parts()
-    assert part.refusal is not None and "'cv.docx' is not a kind of file" in str(part.refusal)
+def test_zip_based_document_is_not_unpacked() -> None:
+    [part] = Unpacker("cv.docx", io.BytesIO(make_zip({"word/notes.txt": "I love tea."})), LIMIT).iter_files()
+    assert part.error is not None and "'cv.docx' has an unsupported file type" in str(part.error)

@@ -50,7 +50,7 @@ class ScriptedModel:
         self._script = script
         self.prompts: list[Any] = []
 
-    async def complete(self, messages: Sequence[ChatMessage], *, shape: type[Value] | None = None) -> str:
+    async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
         self.prompts.append(json.loads(messages[-1].content))
         return json.dumps(self._script(self.prompts[-1]))
 

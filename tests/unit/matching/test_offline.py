@@ -9,7 +9,7 @@ from typing import override
 import pytest
 
 from actors.matching import similarity
-from actors.matching.offline import scores
+from actors.matching.offline import matcher
 from actors.matching.offline.matcher import OfflineMatcher
 from actors.matching.similarity import SimilarityService, run_scoring
 from parley.inference.stance import StanceInput, StanceScores
@@ -53,7 +53,7 @@ async def test_a_reply_is_read_with_its_question_unless_it_was_superseded(monkey
         assert inputs == [("It sends me to sleep.", "Opera", "Do you like opera?")]
         return [StanceScores(0, 1, 0)]
 
-    monkeypatch.setattr(scores, "load_stance_model", lambda: SimpleNamespace(predict=predict))
+    monkeypatch.setattr(matcher, "load_stance_model", lambda: SimpleNamespace(predict=predict))
     old = make_entry(Preference(subject="opera", score=1), quote="I love opera.", superseded_at=NOW)
     passages = [make_passage("It sends me to sleep.", "Do you like opera?"), make_passage(old.quote)]
     result = await MATCHER.match(make_request(make_profile(old), "Opera", passages=passages))
@@ -94,7 +94,7 @@ async def test_twins_share_one_bounded_vector_cache(monkeypatch: pytest.MonkeyPa
     monkeypatch.setattr(similarity, "CACHED_VECTORS", 2)
     embedder = NullEmbedder()
     for texts in (["soup", "salad"], ["soup", "cake"], ["soup", "salad"]):
-        await SimilarityService(embedder).vectors(texts)
+        await SimilarityService(embedder).embed_texts(texts)
     assert embedder.texts == ["soup", "salad", "cake", "salad"]
 
 
@@ -107,10 +107,10 @@ async def test_an_erasure_leaves_no_text_in_the_vector_cache(during_embedding: b
             return await super().embed(texts)
 
     service = SimilarityService(embedder := ErasingEmbedder() if during_embedding else NullEmbedder())
-    await service.vectors(["soup"])
+    await service.embed_texts(["soup"])
     if not during_embedding:
         clear_caches()
-    await service.vectors(["soup"])
+    await service.embed_texts(["soup"])
     assert embedder.texts == ["soup", "soup"]
 
 

@@ -12,7 +12,7 @@ from actors.matching.offline.checks import screen_option
 from actors.matching.offline.labels import read_label
 from parley.attributes import ConstraintCheck
 from parley.profile.values import AccessFeature, AccessNeed, Allergy, Diet, DietName, PriceLimit, ProfileValue
-from parley.text.foods import ENGLISH, lexicons
+from parley.text.foods import ENGLISH, load_lexicons
 from parley.text.tables import load_tables, normalise
 from tests.profiles import make_profile
 from tests.unit.matching.requests import make_option, make_request
@@ -62,7 +62,7 @@ def test_the_tables_are_consistent() -> None:
     ]
     assert frozenset[str]().union(*used) <= tables.sections.keys()
     assert not tables.terms.keys() & tables.roles.keys()
-    assert set(map(normalise, lexicons()[ENGLISH].names)) <= {*tables.terms, *tables.roles}
+    assert set(map(normalise, load_lexicons()[ENGLISH].names)) <= {*tables.terms, *tables.roles}
 
 
 def test_every_term_is_read_as_itself_and_not_as_another_language() -> None:

@@ -1,44 +1,43 @@
-"""A disk that takes no more: nothing half-written stays, and who uploads is told what to do."""
+"""Disk errors leave no partial files and give advice."""
 
 import multiprocessing
 import resource
 import signal
 from pathlib import Path
 
-from memory.files.folder import Folder
-from memory.files.originals import Originals
+import pytest
+
+from memory.files.folder import FolderStore
+from memory.files.originals import OriginalStore
 from parley.errors import SyncError
-from serving.api.problems import STATUS
+from serving.api.problems import STATUS_BY_CODE
 
 
-def _put_where_files_may_have_a_kilobyte(folder: Path, told: "multiprocessing.Queue[tuple[str, bool, int]]") -> None:
+def _put_with_size_limit(folder: Path, results: "multiprocessing.Queue[tuple[str, bool, int]]") -> None:
     import asyncio
 
     signal.signal(signal.SIGXFSZ, signal.SIG_IGN)  # then the write fails, as on a full disk
     resource.setrlimit(resource.RLIMIT_FSIZE, (1_000, 1_000))
     try:
-        asyncio.run(Originals(Folder(folder)).put(b"x" * 5_000))
+        asyncio.run(OriginalStore(FolderStore(folder)).put(b"x" * 5_000))
     except SyncError as error:
-        told.put((str(error), error.retryable, STATUS[error.code]))
+        results.put((str(error), error.retryable, STATUS_BY_CODE[error.code]))
 
 
-def test_a_file_that_finds_no_room_leaves_nothing_and_is_answered_with_what_to_do(tmp_path: Path) -> None:
+def test_full_disk_leaves_no_partial_file(tmp_path: Path) -> None:
     context = multiprocessing.get_context("spawn")
-    told = context.Queue()
-    child = context.Process(target=_put_where_files_may_have_a_kilobyte, args=(tmp_path, told))
+    results = context.Queue()
+    child = context.Process(target=_put_with_size_limit, args=(tmp_path, results))
     child.start()
-    message, retryable, status = told.get(timeout=120)
+    message, retryable, status = results.get(timeout=120)
     child.join()
     assert "Check free disk space" in message
     assert (retryable, status) == (True, 503)
     assert [path for path in tmp_path.rglob("*") if path.is_file()] == []
 
 
-async def test_a_state_folder_that_is_none_is_told_too(tmp_path: Path) -> None:
+async def test_unusable_state_folder_is_reported(tmp_path: Path) -> None:
     (tmp_path / "originals").write_text("a file stands in the way")
-    try:
-        await Originals(Folder(tmp_path / "originals")).put(b"x")
-    except SyncError as error:
-        assert error.retryable and "state folder" in str(error)
-    else:
-        raise AssertionError("it was kept nowhere")
+    with pytest.raises(SyncError, match="state folder") as error:
+        await OriginalStore(FolderStore(tmp_path / "originals")).put(b"x")
+    assert error.value.retryable

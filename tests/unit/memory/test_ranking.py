@@ -1,4 +1,4 @@
-"""Keywords, questions and the order of what is recalled: against values worked out by hand."""
+"""BM25, query rewriting and ranking, against hand-computed values."""
 
 from datetime import UTC, datetime
 from math import log
@@ -6,28 +6,28 @@ from typing import Any
 
 import pytest
 
-from memory.recall.keyword_index import KeywordIndex, terms
-from memory.recall.query import first_person, read_question, without_names
-from memory.recall.ranking import (
-    Hit,
+from memory.retrieval.keyword_index import KeywordIndex, extract_terms
+from memory.retrieval.query import rewrite_query, strip_names, to_first_person
+from memory.retrieval.ranking import (
     RankingWeights,
-    distinct,
-    expired,
-    merge,
-    rank,
-    stretched,
-    top,
+    SearchHit,
+    deduplicate,
+    is_expired,
+    merge_hits,
+    normalise_scores,
+    rank_hits,
+    select_top,
 )
 from parley.records import Memory
 
-LEGS_ONLY = RankingWeights(is_question=0, brevity=0, names_time=0)
+NO_PRIORS = RankingWeights(is_question=0, brevity=0, names_time=0)
 
 
 def memory(id: str, text: str = "", score: float = 0.0, **metadata: Any) -> Memory:
     return Memory(id=id, person="mel", text=text, metadata=metadata, score=score)
 
 
-def order(found: list[Hit]) -> list[str]:
+def order(found: list[SearchHit]) -> list[str]:
     return [candidate.memory.id for candidate in found]
 
 
@@ -51,23 +51,23 @@ def test_bm25_gives_the_values_worked_out_by_hand() -> None:
     assert list(scores) == ["a", "b"]
 
 
-def test_an_index_that_lost_and_replaced_texts_scores_as_one_that_never_had_them() -> None:
-    lived, fresh = KeywordIndex(), KeywordIndex()
-    lived.add("a", "the first draft speaks of tents")
-    lived.add("gone", "tents and camping and tents")
-    lived.add("a", "camping in the rain")
-    lived.remove("gone")
-    lived.remove("never there")
-    lived.add("b", "rain again")
+def test_edited_index_equals_fresh_index() -> None:
+    edited, fresh = KeywordIndex(), KeywordIndex()
+    edited.add("a", "the first draft speaks of tents")
+    edited.add("gone", "tents and camping and tents")
+    edited.add("a", "camping in the rain")
+    edited.remove("gone")
+    edited.remove("never there")
+    edited.add("b", "rain again")
     fresh.add("b", "rain again")
     fresh.add("a", "camping in the rain")
 
-    assert lived.search("camping rain tents") == fresh.search("camping rain tents") != {}
-    assert len(lived) == 2
-    assert "gone" not in lived
+    assert edited.search("camping rain tents") == fresh.search("camping rain tents") != {}
+    assert len(edited) == 2
+    assert "gone" not in edited
 
 
-def test_words_meet_by_their_stem_and_stop_words_find_nothing() -> None:
+def test_stemming_and_stop_words() -> None:
     index = KeywordIndex()
     index.add("a", "She was running two marathons, and we'll see the others.")
 
@@ -88,7 +88,7 @@ def test_words_of_other_languages_survive() -> None:
 
 
 def test_words_that_only_look_like_contractions_are_kept() -> None:
-    assert terms("I'll be ill; she'd go to the shed") == ["ill", "go", "shed"]
+    assert extract_terms("I'll be ill; she'd go to the shed") == ["ill", "go", "shed"]
 
 
 def test_an_empty_index_and_an_empty_question_find_nothing() -> None:
@@ -102,7 +102,7 @@ def test_an_empty_index_and_an_empty_question_find_nothing() -> None:
 
 
 @pytest.mark.parametrize(
-    ("asked", "said"),
+    ("text", "expected"),
     [
         ("When did Melanie run?", "When did I run?"),
         ("what does melanie like to eat", "what do I like to eat"),
@@ -116,37 +116,37 @@ def test_an_empty_index_and_an_empty_question_find_nothing() -> None:
         ("Which day suits everybody?", "Which day suits everybody?"),
     ],
 )
-def test_a_question_about_the_person_is_put_in_the_first_person(asked: str, said: str) -> None:
-    assert first_person(asked, ["Melanie Hart", "Mel"]) == said
+def test_a_question_about_the_person_is_put_in_the_first_person(text: str, expected: str) -> None:
+    assert to_first_person(text, ["Melanie Hart", "Mel"]) == expected
 
 
-def test_a_name_that_is_also_a_word_is_a_name_only_where_it_stands_as_one() -> None:
-    assert first_person("Will you ask Will?", ["Will"]) == "Will I ask me?"
-    assert without_names("Will Will come? may i ask", ["Will", "May"]) == "Will come? may i ask"
+def test_ambiguous_names_depend_on_position() -> None:
+    assert to_first_person("Will you ask Will?", ["Will"]) == "Will I ask me?"
+    assert strip_names("Will Will come? may i ask", ["Will", "May"]) == "Will come? may i ask"
 
 
 def test_keywords_lose_the_persons_names_and_nothing_else() -> None:
-    question = read_question("Mel, when did Melanie's sister visit Melanieville?", ["Melanie", "Mel"])
+    question = rewrite_query("Mel, when did Melanie's sister visit Melanieville?", ["Melanie", "Mel"])
 
     assert question.keywords == "when did sister visit Melanieville?"
     assert (question.about_self, question.asks_when) == (True, True)
 
 
 def test_a_question_that_is_nothing_but_a_name_is_kept() -> None:
-    assert read_question("Melanie?", ["Melanie"]).keywords != ""
+    assert rewrite_query("Melanie?", ["Melanie"]).keywords != ""
 
 
 # --- fusion ---
 
 
-def test_the_two_legs_are_stretched_and_mixed_six_to_four() -> None:
-    found = merge(
+def test_scores_are_normalised_and_weighted() -> None:
+    found = merge_hits(
         [memory("a", score=0.9), memory("b", score=0.5), memory("c", score=0.1)],
         {"c": 4.0, "b": 1.0, "only": 2.0, "unknown": 9.0},
         {"only": memory("only")},
     )
 
-    ranked = rank(found, read_question("soup", []), LEGS_ONLY)
+    ranked = rank_hits(found, rewrite_query("soup", []), NO_PRIORS)
 
     assert {candidate.memory.id: candidate.score for candidate in ranked} == pytest.approx(
         {"a": 0.6, "b": 0.6 * 0.5 + 0.4 * 0.25, "c": 0.4, "only": 0.4 * 0.5}
@@ -155,23 +155,23 @@ def test_the_two_legs_are_stretched_and_mixed_six_to_four() -> None:
 
 
 def test_equal_scores_are_ordered_by_id_whatever_order_they_came_in() -> None:
-    found = [Hit(memory=memory(id), score=1.0) for id in "cadb"]
+    found = [SearchHit(memory=memory(id), score=1.0) for id in "cadb"]
 
-    assert order(top(found, 3)) == order(top(found[::-1], 3)) == ["a", "b", "c"]
+    assert order(select_top(found, 3)) == order(select_top(found[::-1], 3)) == ["a", "b", "c"]
 
 
-def test_scores_that_are_all_equal_are_stretched_to_one_and_missing_ones_to_none() -> None:
-    assert stretched({"a": 0.4, "b": 0.4, "c": None}) == {"a": 1.0, "b": 1.0, "c": 0.0}
-    assert stretched({"a": 0.0, "b": 0.0}, floor=0.0) == {"a": 0.0, "b": 0.0}
-    assert stretched({}) == {}
+def test_normalises_equal_and_missing_scores() -> None:
+    assert normalise_scores({"a": 0.4, "b": 0.4, "c": None}) == {"a": 1.0, "b": 1.0, "c": 0.0}
+    assert normalise_scores({"a": 0.0, "b": 0.0}, floor=0.0) == {"a": 0.0, "b": 0.0}
+    assert normalise_scores({}) == {}
 
 
 def test_a_keyword_hit_that_has_expired_is_left_out() -> None:
     known = {"old": memory("old", "soup", expiration_date="2026-06-01"), "new": memory("new", "soup")}
     keyword = {"old": 2.0, "new": 1.0}
 
-    assert order(merge([], keyword, known, at=datetime(2026, 6, 1, tzinfo=UTC))) == ["old", "new"]
-    assert order(merge([], keyword, known, at=datetime(2026, 6, 2, tzinfo=UTC))) == ["new"]
+    assert order(merge_hits([], keyword, known, at=datetime(2026, 6, 1, tzinfo=UTC))) == ["old", "new"]
+    assert order(merge_hits([], keyword, known, at=datetime(2026, 6, 2, tzinfo=UTC))) == ["new"]
 
 
 def test_preferences_are_ranked_by_meaning_alone() -> None:
@@ -179,47 +179,47 @@ def test_preferences_are_ranked_by_meaning_alone() -> None:
     worded = memory("worded", "dinner dinner dinner dinner", 0.3, source="preference")
     far = memory("far", "the bus was late", 0.0, source="document")
 
-    ranked = rank(merge([near, worded, far], {"worded": 7.0}, {}), read_question("dinner?", []))
+    ranked = rank_hits(merge_hits([near, worded, far], {"worded": 7.0}, {}), rewrite_query("dinner?", []))
 
     scores = {candidate.memory.id: candidate.score for candidate in ranked}
     assert (scores["near"], scores["worded"]) == pytest.approx((1.0, 0.3 / 0.8))
 
 
-def test_a_turn_that_asks_and_a_turn_that_is_short_are_held_back() -> None:
+def test_questions_and_short_texts_are_penalised() -> None:
     asks = memory("asks", "camping tent lake fire stars boat fish wood rope lamp map bread?")
     tells = memory("tells", "camping tent lake fire stars boat fish wood rope lamp map bread.")
     short = memory("short", "camping.")
 
-    ranked = rank(merge([asks, tells, short], {}, {}), read_question("camping", []))
+    ranked = rank_hits(merge_hits([asks, tells, short], {}, {}), rewrite_query("camping", []))
 
     scores = {candidate.memory.id: candidate.score for candidate in ranked}
     assert scores["tells"] - scores["asks"] == pytest.approx(0.1)
     assert scores["tells"] - scores["short"] == pytest.approx(0.2 * 11 / 12)
 
 
-def test_a_time_is_worth_more_where_a_time_is_asked_for() -> None:
+def test_when_question_boosts_texts_with_times() -> None:
     dated = memory("z", "the race was last Sunday", 0.5)
     undated = memory("a", "the race was cold and long", 0.5)
 
-    assert order(rank(merge([dated, undated], {}, {}), read_question("When was the race?", []))) == ["z", "a"]
-    assert order(rank(merge([dated, undated], {}, {}), read_question("How was the race?", []))) == ["a", "z"]
+    assert order(rank_hits(merge_hits([dated, undated], {}, {}), rewrite_query("When was the race?", []))) == ["z", "a"]
+    assert order(rank_hits(merge_hits([dated, undated], {}, {}), rewrite_query("How was the race?", []))) == ["a", "z"]
 
 
 def test_near_duplicates_are_merged_into_the_latest_but_not_opposites_speakers_or_days() -> None:
-    said = [
+    expected = [
         memory("old", "I really love the sea!", 0.9, created_at="2025-01-01"),
         memory("not", "I don't love the sea"),
         memory("bo", "I love the sea", speaker="Bo"),
         memory("new", "i love the sea", 0.2, created_at="2026-01-01"),
         *(memory(day, "I ran today", created_at=day) for day in ("2026-01-02", "2026-01-03")),
     ]
-    assert [each.id for each in distinct(said)] == ["new", "not", "bo", "2026-01-02", "2026-01-03"]
-    assert distinct(said)[0].score == 0.9
+    assert [each.id for each in deduplicate(expected)] == ["new", "not", "bo", "2026-01-02", "2026-01-03"]
+    assert deduplicate(expected)[0].score == 0.9
 
 
 def test_an_entry_expires_when_its_utc_day_has_passed() -> None:
     entry = memory("a", expiration_date="2026-06-01")
 
-    assert not expired(entry, datetime(2026, 6, 1, 23, 59, 59, tzinfo=UTC))
-    assert expired(entry, datetime(2026, 6, 2, tzinfo=UTC))
-    assert not expired(memory("b"), datetime(2999, 1, 1, tzinfo=UTC))
+    assert not is_expired(entry, datetime(2026, 6, 1, 23, 59, 59, tzinfo=UTC))
+    assert is_expired(entry, datetime(2026, 6, 2, tzinfo=UTC))
+    assert not is_expired(memory("b"), datetime(2999, 1, 1, tzinfo=UTC))

@@ -1,1 +1,1 @@
-"""Rooms, charters, tallies."""
+"""Unit tests of the negotiation package."""

@@ -2,9 +2,9 @@
 
 import pytest
 
-from negotiation.options.candidates import too_dear
+from negotiation.options.candidates import list_over_budget
 from parley.ballots import Verdict
-from tests.fakes.room_people import Person, charter_for, decide, issue
+from tests.fakes.room_people import ScriptedTwin, decide, issue, make_config
 
 WORKSHOPS = {"Baking, €30 a head": 3.5, "Pottery, €40 a head": 4, "Climbing, from €55 a head": 5}
 
@@ -23,46 +23,46 @@ WORKSHOPS = {"Baking, €30 a head": 3.5, "Pottery, €40 a head": 4, "Climbing,
         ("Which one? Pottery is €40 at most.", 0, True),
     ],
 )
-def test_a_budget_in_the_question_is_held_against_prices(question: str, out: int, is_unused: bool) -> None:
-    charter = charter_for(["a", "b", "c", "d"], {"question": question, "issues": [issue("workshop", *WORKSHOPS)]})
-    assert len(too_dear(charter.proposal.issues[0])) == out
-    assert bool(charter.unused) == is_unused
+def test_stated_budget_rules_out_options(question: str, out: int, is_unused: bool) -> None:
+    config = make_config(["a", "b", "c", "d"], {"question": question, "issues": [issue("workshop", *WORKSHOPS)]})
+    assert len(list_over_budget(config.proposal.issues[0])) == out
+    assert bool(config.unused) == is_unused
 
 
-async def verdict_on(question: str, kind: str = "choice", **more: dict[str, float]) -> Verdict:
+async def run_workshop_room(question: str, kind: str = "choice", **more: dict[str, float]) -> Verdict:
     table = {"workshop": WORKSHOPS, **more}
     ids = {label: label.split()[0] for scores in table.values() for label in scores}
     issues = [{"name": x, "kind": kind, "options": [{"id": ids[y], "label": y} for y in table[x]]} for x in table]
     scores = {ids[label]: score for each in table.values() for label, score in each.items()}
-    charter = charter_for(["ana", "ben"], {"question": question, "issues": issues})
-    return await decide(charter, Person("ana", scores), Person("ben", scores))
+    config = make_config(["ana", "ben"], {"question": question, "issues": issues})
+    return await decide(config, ScriptedTwin("ana", scores), ScriptedTwin("ben", scores))
 
 
-async def test_everybodys_favourite_loses_to_the_budget_and_the_verdict_says_so() -> None:
-    told = (await verdict_on("Which one? At most €45.")).explanation
-    assert told.startswith("Decided: Pottery")
-    assert "Beyond the budget: Climbing" in told
+async def test_favourite_over_budget_loses() -> None:
+    explanation = (await run_workshop_room("Which one? At most €45.")).explanation
+    assert explanation.startswith("Decided: Pottery")
+    assert "Over budget: Climbing" in explanation
 
 
-async def test_a_budget_that_nothing_meets_is_not_passed_over_in_silence() -> None:
-    verdict = await verdict_on("Which one? At most €20.")
+async def test_unmeetable_budget_is_reported() -> None:
+    verdict = await run_workshop_room("Which one? At most €20.")
     assert verdict.provisional
     assert "At most €20" in verdict.explanation
-    assert not (await verdict_on("Which one? At most €30.")).provisional
+    assert not (await run_workshop_room("Which one? At most €30.")).provisional
 
 
 @pytest.mark.parametrize(
     "options", ["Bowling (€20) or karaoke?", "Bowling (€20) or golf (€25)? Pizza (€9) or sushi (€18)?", "Where to?"]
 )
-def test_a_budget_that_the_result_could_break_is_unused(options: str) -> None:
-    assert charter_for(["a", "b"], {"question": f"{options} Our budget is €30."}).unused == ("Our budget is €30",)
+def test_unenforceable_budget_is_unused(options: str) -> None:
+    assert make_config(["a", "b"], {"question": f"{options} Our budget is €30."}).unused == ("Our budget is €30",)
 
 
-async def test_a_set_stays_within_the_budget_as_a_whole() -> None:
-    winner = (await verdict_on("Which ones? We have €90 to spend.", "subset")).winner
+async def test_subset_total_stays_within_budget() -> None:
+    winner = (await run_workshop_room("Which ones? We have €90 to spend.", "subset")).winner
     assert winner and winner.label == "Baking, €30 a head, Climbing, from €55 a head"
 
 
-async def test_a_budget_that_is_voted_on_pays_for_what_is_chosen_with_it() -> None:
-    winner = (await verdict_on("Which one, and what may it cost?", budget={"€45": 5, "€60": 1})).winner
+async def test_voted_budget_limits_other_issues() -> None:
+    winner = (await run_workshop_room("Which one, and what may it cost?", budget={"€45": 5, "€60": 1})).winner
     assert winner and winner.label == "Pottery, €40 a head · €45"

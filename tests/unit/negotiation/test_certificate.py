@@ -1,4 +1,4 @@
-"""What every result says about itself, and how it is explained to a stranger."""
+"""Certificates and explanations of verdicts."""
 
 from collections.abc import Mapping, Sequence
 from itertools import permutations
@@ -6,12 +6,12 @@ from itertools import permutations
 import numpy as np
 import pytest
 
-from negotiation.options.candidates import fill
-from negotiation.tally.certificate import dominator, pronounce
-from negotiation.tally.proceedings import Proceedings
+from negotiation.options.candidates import fill_open_issues
+from negotiation.tally.certificate import find_dominator, tally_ballots
+from negotiation.tally.inputs import TallyInput
 from parley.ballots import Absence, Ballot, Choice, IssueStance, Option, Position, Regret, Stance, Verdict, make_option
 from parley.errors import ErrorCode
-from tests.fakes.room_people import charter_for, issue, named, options_of, veto
+from tests.fakes.room_people import issue, make_candidates, make_config, make_options, veto
 
 PEOPLE = ("ana", "ben", "cara")
 
@@ -31,17 +31,17 @@ def ballot(person: str, options: Sequence[Option], scores: Sequence[float], **mo
     return Ballot(person=person, round="sealed", stances=stances).model_copy(update=more)
 
 
-def held(
+def make_inputs(
     scores: Mapping[str, Sequence[float]],
     names: Sequence[str] = ("a", "b", "c"),
     absences: Sequence[Absence] = (),
     **request: object,
-) -> Proceedings:
-    charter = charter_for(PEOPLE, {"issues": [issue("film", *names).model_dump()], **request})
-    options = options_of("film", *names)
-    return Proceedings(
-        charter=charter,
-        proposal=charter.proposal,
+) -> TallyInput:
+    config = make_config(PEOPLE, {"issues": [issue("film", *names).model_dump()], **request})
+    options = make_options("film", *names)
+    return TallyInput(
+        config=config,
+        proposal=config.proposal,
         positions={person: Position(person=person) for person in scores},
         options=options,
         ballots=[ballot(person, options, each) for person, each in scores.items()],
@@ -49,76 +49,78 @@ def held(
     )
 
 
-def film(verdict: Verdict) -> str | None:
+def get_winner(verdict: Verdict) -> str | None:
     return None if verdict.winner is None else verdict.winner.label
 
 
-def name_of(proceedings: Proceedings, option: str | None) -> str | None:
-    return next((each.label for each in proceedings.options if each.id == option), None)
+def get_label(inputs: TallyInput, option: str | None) -> str | None:
+    return next((each.label for each in inputs.options if each.id == option), None)
 
 
-def test_a_decision_names_the_winner_under_every_rule() -> None:
+def test_lists_winner_of_every_rule() -> None:
     # sums a 13, b 11, c 6: the runoff of a and b is b's, 2 to 1; a is approved by 3
-    proceedings = held({"ana": (5, 1, 0), "ben": (4, 5, 3), "cara": (4, 5, 3)})
-    certificate = pronounce(proceedings).certificate
-    assert name_of(proceedings, certificate.winners.star) == "b"
-    assert name_of(proceedings, certificate.winners.schulze) == "b"
-    assert name_of(proceedings, certificate.winners.condorcet) == "b"
-    assert name_of(proceedings, certificate.winners.approval) == "a"
+    inputs = make_inputs({"ana": (5, 1, 0), "ben": (4, 5, 3), "cara": (4, 5, 3)})
+    certificate = tally_ballots(inputs).certificate
+    assert get_label(inputs, certificate.winners.star) == "b"
+    assert get_label(inputs, certificate.winners.schulze) == "b"
+    assert get_label(inputs, certificate.winners.condorcet) == "b"
+    assert get_label(inputs, certificate.winners.approval) == "a"
     assert certificate.contested
     assert certificate.margin == 1
 
 
-def test_a_rule_that_is_level_between_the_winner_and_others_does_not_contest_it() -> None:
-    proceedings = held({"ana": (5, 4, 0), "ben": (5, 4, 0), "cara": (5, 4, 0)})
-    certificate = pronounce(proceedings).certificate
-    assert name_of(proceedings, certificate.winners.approval) == "a"
+def test_tied_rule_does_not_contest_winner() -> None:
+    inputs = make_inputs({"ana": (5, 4, 0), "ben": (5, 4, 0), "cara": (5, 4, 0)})
+    certificate = tally_ballots(inputs).certificate
+    assert get_label(inputs, certificate.winners.approval) == "a"
     assert not certificate.contested
 
 
-def test_the_charter_chooses_the_rule() -> None:
+def test_config_selects_rule() -> None:
     scores = {"ana": (5, 1, 0), "ben": (4, 5, 3), "cara": (4, 5, 3)}
-    assert film(pronounce(held(scores, rule="star"))) == "b"
-    assert film(pronounce(held(scores, rule="approval"))) == "a"
+    assert get_winner(tally_ballots(make_inputs(scores, rule="star"))) == "b"
+    assert get_winner(tally_ballots(make_inputs(scores, rule="approval"))) == "a"
 
 
-def test_vetoes_are_listed_with_their_evidence_and_who_rules_out_what_is_said() -> None:
-    proceedings = held({"ana": (-1, 3, 2), "ben": (5, 3, 2), "cara": (5, 3, 2)})
-    verdict = pronounce(proceedings)
-    assert film(verdict) == "b"
+def test_vetoes_are_listed_and_explained() -> None:
+    inputs = make_inputs({"ana": (-1, 3, 2), "ben": (5, 3, 2), "cara": (5, 3, 2)})
+    verdict = tally_ballots(inputs)
+    assert get_winner(verdict) == "b"
     (record,) = verdict.certificate.vetoes
-    assert (record.person, name_of(proceedings, record.option), record.veto.evidence_id) == ("ana", "a", "e-ana")
+    assert (record.person, get_label(inputs, record.option), record.veto.evidence_id) == ("ana", "a", "e-ana")
     assert "Ana rules out a: it is too far." in verdict.explanation
 
 
-def test_a_candidate_kept_out_of_the_pool_is_listed_with_who_rules_it_out() -> None:
+def test_lists_veto_of_candidate_outside_pool() -> None:
     names = tuple(f"f{n:02}" for n in range(20))
-    charter = charter_for(PEOPLE, {"issues": [issue("film", *names).model_dump()]})
+    config = make_config(PEOPLE, {"issues": [issue("film", *names).model_dump()]})
     stance = Stance(option="f07", score=0, confidence=1, veto=veto("e7", "seen it"))
-    options = options_of("film", "f01", "f02")
-    proceedings = Proceedings(
-        charter=charter,
-        proposal=charter.proposal,
+    options = make_options("film", "f01", "f02")
+    inputs = TallyInput(
+        config=config,
+        proposal=config.proposal,
         positions={"ana": Position(person="ana", stances=(IssueStance(issue="film", stances=(stance,)),))},
         options=options,
         ballots=[ballot(person, options, (4, 3)) for person in PEOPLE],
     )
-    verdict = pronounce(proceedings)
+    verdict = tally_ballots(inputs)
     assert [(each.person, each.option) for each in verdict.certificate.vetoes] == [("ana", "f07")]
     assert "Ana rules out f07: seen it." in verdict.explanation
 
 
-def test_many_vetoes_of_one_thing_are_told_as_one() -> None:
+def test_vetoes_of_one_item_are_grouped() -> None:
     """A menu is ruled out for what is in it: the dish is named, not every menu it is part of."""
     names = ("a", "b", "c")
-    charter = charter_for(PEOPLE, {"issues": [{**issue("menu", *names).model_dump(), "kind": "subset"}]})
-    menus = [Choice(issue="menu", candidates=named(*each)) for each in (("a",), ("a", "b"), ("a", "c"), ("b", "c"))]
+    config = make_config(PEOPLE, {"issues": [{**issue("menu", *names).model_dump(), "kind": "subset"}]})
+    menus = [
+        Choice(issue="menu", candidates=make_candidates(*each)) for each in (("a",), ("a", "b"), ("a", "c"), ("b", "c"))
+    ]
     options = [make_option([menu]) for menu in menus]
     stance = Stance(option="a", score=0, confidence=1, veto=veto("e-ana", "it is too far"))
-    verdict = pronounce(
-        Proceedings(
-            charter=charter,
-            proposal=charter.proposal,
+    verdict = tally_ballots(
+        TallyInput(
+            config=config,
+            proposal=config.proposal,
             positions={"ana": Position(person="ana", stances=(IssueStance(issue="menu", stances=(stance,)),))},
             options=options,
             ballots=[ballot("ana", options, (-1, -1, -1, 2)), ballot("ben", options, (5, 4, 3, 2))],
@@ -129,11 +131,11 @@ def test_many_vetoes_of_one_thing_are_told_as_one() -> None:
     assert "Ana rules out a: it is too far." in verdict.explanation
 
 
-def test_regret_is_the_distance_to_ones_own_best_option_that_nobody_vetoes() -> None:
-    proceedings = held({"ana": (5, 2, 1), "ben": (-1, 4, 5), "cara": (5, 4, 0)})
-    verdict = pronounce(proceedings)
-    assert film(verdict) == "b"
-    ids = {option.label: option.id for option in proceedings.options}
+def test_regret_ignores_vetoed_options() -> None:
+    inputs = make_inputs({"ana": (5, 2, 1), "ben": (-1, 4, 5), "cara": (5, 4, 0)})
+    verdict = tally_ballots(inputs)
+    assert get_winner(verdict) == "b"
+    ids = {option.label: option.id for option in inputs.options}
     assert verdict.certificate.regrets == (
         Regret(person="ana", points=0, own_best=ids["b"]),  # a, which she likes best, cannot be
         Regret(person="ben", points=1, own_best=ids["c"]),
@@ -141,20 +143,20 @@ def test_regret_is_the_distance_to_ones_own_best_option_that_nobody_vetoes() -> 
     )
 
 
-def test_a_winner_nobody_can_improve_on_is_pareto() -> None:
-    certificate = pronounce(held({"ana": (5, 1, 0), "ben": (4, 5, 3), "cara": (4, 5, 3)})).certificate
+def test_undominated_winner_is_pareto_optimal() -> None:
+    certificate = tally_ballots(make_inputs({"ana": (5, 1, 0), "ben": (4, 5, 3), "cara": (4, 5, 3)})).certificate
     assert (certificate.pareto, certificate.dominated_by) == (True, None)
 
 
-def test_a_dominated_option_comes_with_its_witness() -> None:
-    liking = np.array([[3.0, 3.0, 5.0], [2.0, 4.0, 1.0]])
-    assert dominator(("a", "b", "c"), liking, "a") == "b"
-    assert dominator(("a", "b", "c"), liking, "b") is None
-    assert dominator(("a", "b", "c"), liking, "c") is None
+def test_find_dominator() -> None:
+    utilities = np.array([[3.0, 3.0, 5.0], [2.0, 4.0, 1.0]])
+    assert find_dominator(("a", "b", "c"), utilities, "a") == "b"
+    assert find_dominator(("a", "b", "c"), utilities, "b") is None
+    assert find_dominator(("a", "b", "c"), utilities, "c") is None
 
 
-def test_with_the_least_cost_rule_regret_is_in_what_people_pay() -> None:
-    proceedings = held({"ana": (5, 1, 0), "ben": (0, 5, 3)}, rule="least_cost")
+def test_least_cost_regret_is_in_cost_units() -> None:
+    inputs = make_inputs({"ana": (5, 1, 0), "ben": (0, 5, 3)}, rule="least_cost")
     costs = {"ana": (4.0, 1.0, 9.0), "ben": (0.0, 2.0, 9.0)}
     priced = [
         each.model_copy(
@@ -165,29 +167,27 @@ def test_with_the_least_cost_rule_regret_is_in_what_people_pay() -> None:
                 )
             }
         )
-        for each in proceedings.ballots
+        for each in inputs.ballots
     ]
-    certificate = pronounce(
-        Proceedings(proceedings.charter, proceedings.proposal, {}, proceedings.options, priced)
-    ).certificate
+    certificate = tally_ballots(TallyInput(inputs.config, inputs.proposal, {}, inputs.options, priced)).certificate
     assert certificate.margin == 1
     assert [(each.person, each.points) for each in certificate.regrets] == [("ana", 0), ("ben", 2)]
 
 
-def test_ties_are_drawn_by_a_lot_that_the_charter_fixes_and_the_certificate_tells() -> None:
-    level = {"ana": (4, 4, 0), "ben": (4, 4, 0), "cara": (4, 4, 0)}
-    winners = {film(pronounce(held(level, seed=seed))) for seed in range(12)}
+def test_tie_break_is_seeded_and_reported() -> None:
+    tied = {"ana": (4, 4, 0), "ben": (4, 4, 0), "cara": (4, 4, 0)}
+    winners = {get_winner(tally_ballots(make_inputs(tied, seed=seed))) for seed in range(12)}
     assert winners == {"a", "b"}
-    proceedings = held(level, seed=3)
-    verdict = pronounce(proceedings)
-    assert {name_of(proceedings, option) for option in verdict.certificate.lot} == {"a", "b"}
-    assert "a lot drawn from the charter's hash decided among: a; b" in verdict.explanation
-    assert (verdict.certificate.seed, verdict.certificate.charter_hash) == (3, proceedings.charter.hash)
+    inputs = make_inputs(tied, seed=3)
+    verdict = tally_ballots(inputs)
+    assert {get_label(inputs, option) for option in verdict.certificate.lot} == {"a", "b"}
+    assert "A random tie-break chose among: a; b" in verdict.explanation
+    assert (verdict.certificate.seed, verdict.certificate.charter_hash) == (3, inputs.config.hash)
 
 
-def test_too_few_ballots_are_no_quorum_and_it_is_said_who_was_missing() -> None:
-    gone = Absence(person="ben", phase="ballots", code=ErrorCode.VOTE_ERROR, reason="no answer within 30 s")
-    verdict = pronounce(held({"ana": (5, 1, 0)}, absences=[gone]))
+def test_no_quorum_names_absentees() -> None:
+    absence = Absence(person="ben", phase="ballots", code=ErrorCode.VOTE_ERROR, reason="no answer within 30 s")
+    verdict = tally_ballots(make_inputs({"ana": (5, 1, 0)}, absences=[absence]))
     assert (verdict.outcome, verdict.winner) == ("no_quorum", None)
     assert (verdict.certificate.present, verdict.certificate.quorum) == (1, 2)
     assert verdict.certificate.pareto is None
@@ -195,64 +195,72 @@ def test_too_few_ballots_are_no_quorum_and_it_is_said_who_was_missing() -> None:
     assert "Ben did not vote: no answer within 30 s." in verdict.explanation
 
 
-def test_where_everything_is_vetoed_the_verdict_says_who_rules_out_what() -> None:
-    verdict = pronounce(held({"ana": (-1, 3, 3), "ben": (5, -1, -1), "cara": (5, 5, 5)}))
+def test_all_vetoed_lists_vetoes() -> None:
+    verdict = tally_ballots(make_inputs({"ana": (-1, 3, 3), "ben": (5, -1, -1), "cara": (5, 5, 5)}))
     assert (verdict.outcome, verdict.winner) == ("all_vetoed", None)
     assert "there is no option that everybody can accept" in verdict.explanation
     assert "Ana rules out a: it is too far." in verdict.explanation
     assert "Ben rules out b, c: it is too far." in verdict.explanation
 
 
-def test_without_candidates_nothing_is_decided_and_that_is_said() -> None:
-    charter = charter_for(PEOPLE, {"question": "Where should we go on vacation?"})
+def test_no_candidates_outcome() -> None:
+    config = make_config(PEOPLE, {"question": "Where should we go on vacation?"})
     positions = {person: Position(person=person) for person in PEOPLE}
-    verdict = pronounce(Proceedings(charter, fill(charter.proposal, []), positions, (), ()))
+    verdict = tally_ballots(TallyInput(config, fill_open_issues(config.proposal, []), positions, (), ()))
     assert (verdict.outcome, verdict.winner) == ("no_candidates", None)
     assert "nobody proposed anything" in verdict.explanation
 
 
-def test_an_issue_nobody_had_a_candidate_for_is_named_as_left_open() -> None:
-    charter = charter_for(PEOPLE, {"question": "Where should we go on vacation, and which film should we see?"})
-    proposal = fill(charter.proposal, [{"film": named("a")}])
-    options = options_of("film", "a")
+def test_unfilled_issue_is_reported() -> None:
+    config = make_config(PEOPLE, {"question": "Where should we go on vacation, and which film should we see?"})
+    proposal = fill_open_issues(config.proposal, [{"film": make_candidates("a")}])
+    options = make_options("film", "a")
     ballots = [ballot(person, options, (4,)) for person in PEOPLE]
-    verdict = pronounce(Proceedings(charter, proposal, {}, options, ballots))
-    assert film(verdict) == "a"
+    verdict = tally_ballots(TallyInput(config, proposal, {}, options, ballots))
+    assert get_winner(verdict) == "a"
     assert "Left open, because nobody proposed anything: destination." in verdict.explanation
 
 
+def test_only_remaining_option_is_not_called_a_runoff() -> None:
+    explanation = tally_ballots(make_inputs({"ana": (-1, 3, -1), "ben": (5, 3, 2)})).explanation
+    assert explanation.startswith("Decided: b. It was the only option without a veto.")
+
+
 def test_dissent_is_named() -> None:
-    verdict = pronounce(held({"ana": (5, 1, 0), "ben": (5, 1, 0), "cara": (1, 4, 0)}))
+    verdict = tally_ballots(make_inputs({"ana": (5, 1, 0), "ben": (5, 1, 0), "cara": (1, 4, 0)}))
     assert "Dissent: Cara (1 of 5)." in verdict.explanation
 
 
-def test_a_nearly_neutral_score_is_no_dissent() -> None:
-    assert "Dissent" not in pronounce(held({"ana": (5, 1, 0), "ben": (5, 1, 0), "cara": (2.3, 2.5, 0)})).explanation
+def test_nearly_neutral_score_is_not_dissent() -> None:
+    assert (
+        "Dissent"
+        not in tally_ballots(make_inputs({"ana": (5, 1, 0), "ben": (5, 1, 0), "cara": (2.3, 2.5, 0)})).explanation
+    )
 
 
-def test_who_had_nothing_to_say_is_named() -> None:
-    proceedings = held({"ana": (5, 1, 0), "ben": (5, 1, 0)})
+def test_blank_ballot_is_reported() -> None:
+    inputs = make_inputs({"ana": (5, 1, 0), "ben": (5, 1, 0)})
     blank = Ballot(
         person="cara",
         round="sealed",
-        stances=tuple(Stance(option=option.id, score=2.5, confidence=0) for option in proceedings.options),
+        stances=tuple(Stance(option=option.id, score=2.5, confidence=0) for option in inputs.options),
     )
-    verdict = pronounce(
-        Proceedings(proceedings.charter, proceedings.proposal, {}, proceedings.options, [*proceedings.ballots, blank])
-    )
-    assert film(verdict) == "a"
-    assert "Cara had nothing to say on this." in verdict.explanation
+    verdict = tally_ballots(TallyInput(inputs.config, inputs.proposal, {}, inputs.options, [*inputs.ballots, blank]))
+    assert get_winner(verdict) == "a"
+    assert "Cara had no opinion." in verdict.explanation
 
 
-def test_the_share_of_predicted_ballots_is_told() -> None:
-    proceedings = held({"ana": (5, 1, 0), "ben": (5, 1, 0)})
-    predicted = [each.model_copy(update={"predicted": each.person == "ben"}) for each in proceedings.ballots]
-    verdict = pronounce(Proceedings(proceedings.charter, proceedings.proposal, {}, proceedings.options, predicted))
+def test_predicted_share_is_reported() -> None:
+    inputs = make_inputs({"ana": (5, 1, 0), "ben": (5, 1, 0)})
+    predicted = [each.model_copy(update={"predicted": each.person == "ben"}) for each in inputs.ballots]
+    verdict = tally_ballots(TallyInput(inputs.config, inputs.proposal, {}, inputs.options, predicted))
     assert verdict.certificate.predicted_share == 0.5
-    assert "Predicted, on something not known of them: Ben." in verdict.explanation
+    assert "Votes that are partly predicted: Ben." in verdict.explanation
 
 
 @pytest.mark.parametrize("order", list(permutations(PEOPLE)))
-def test_the_order_of_the_ballots_makes_no_difference(order: Sequence[str]) -> None:
+def test_ballot_order_does_not_matter(order: Sequence[str]) -> None:
     scores = {"ana": (3.3, 1.1, 0.7), "ben": (0.1, 4.9, 3.2), "cara": (4.7, 0.2, 2.6)}
-    assert pronounce(held({person: scores[person] for person in order})) == pronounce(held(scores))
+    assert tally_ballots(make_inputs({person: scores[person] for person in order})) == tally_ballots(
+        make_inputs(scores)
+    )

@@ -24,11 +24,11 @@ class ScriptedModel:
     def __init__(self, *answers: Json | LlmError) -> None:
         self._answers = iter(answers)
 
-    async def complete(self, messages: Sequence[ChatMessage], *, shape: type[Value] | None = None) -> str:
-        assert shape is not None
+    async def complete(self, messages: Sequence[ChatMessage], *, schema: type[Value] | None = None) -> str:
+        assert schema is not None
         if isinstance(answer := next(self._answers), LlmError):
             raise answer
-        return validate_output(json.dumps(answer), shape)
+        return validate_output(json.dumps(answer), schema)
 
     def stream(self, messages: Sequence[ChatMessage]) -> AsyncIterator[str]:
         raise AssertionError("parsing never streams")

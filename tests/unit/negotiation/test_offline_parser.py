@@ -13,10 +13,10 @@ from negotiation.parsing.offline.parser import OfflineQuestionParser, parse_ques
 from parley.attributes import OptionAttributes, Price, RoomRules
 from parley.ballots import Issue, IssueKind
 from parley.errors import RequestError
-from scenarios.benchmarks.questions.scoring import QUESTIONS, faults, read_cases
+from scenarios.benchmarks.questions.scoring import QUESTIONS, find_faults, read_cases
 
 
-def asked(question: str, timezone: str = "UTC") -> ParseRequest:
+def make_request(question: str, timezone: str = "UTC") -> ParseRequest:
     return ParseRequest(
         question=question,
         participants={"ana": "Ana Sol", "ben": "Ben"},
@@ -34,11 +34,11 @@ def open_issue(name: str, request: ParseRequest, *options: OptionRequest) -> Iss
 
 
 def read(question: str) -> list[tuple[str, str]]:
-    return [(issue.name, issue.kind.value) for issue in read_issues(asked(question))]
+    return [(issue.name, issue.kind.value) for issue in read_issues(make_request(question))]
 
 
-def only(question: str) -> Issue:
-    (issue,) = read_issues(asked(question))
+def parse_single_issue(question: str) -> Issue:
+    (issue,) = read_issues(make_request(question))
     return issue
 
 
@@ -75,10 +75,11 @@ def labels(issue: Issue) -> list[str]:
         ("Who brings the cake, and who drives?", [("brings the cake", "assignment"), ("drives", "assignment")]),
         ("Find an hour for a call next week", [("hour", "day")]),
         ("Should the logo be blue or green?", [("choice", "choice")]),
+        ("July or August?", [("month", "day")]),
         ("Tell me something", [("answer", "choice")]),
     ],
 )
-def test_the_issues_are_what_the_question_words_ask_for(question: str, issues: list[tuple[str, str]]) -> None:
+def test_question_words_determine_issues(question: str, issues: list[tuple[str, str]]) -> None:
     assert read(question) == issues
 
 
@@ -93,26 +94,26 @@ def test_the_issues_are_what_the_question_words_ask_for(question: str, issues: l
         "Who should do the website, the budget and the catering?",
     ],
 )
-def test_a_split_of_tasks_is_an_assignment_a_task_to_the_participants(question: str) -> None:
-    issues = read_issues(asked(question))
+def test_task_list_becomes_assignments(question: str) -> None:
+    issues = read_issues(make_request(question))
     assert [issue.name for issue in issues] == ["website", "budget", "catering"]
     assert {issue.kind for issue in issues} == {IssueKind.ASSIGNMENT}
     assert [(each.id, each.label) for each in issues[0].candidates] == [("ana", "Ana Sol"), ("ben", "Ben")]
 
 
-def test_a_day_and_a_split_of_tasks_can_be_asked_in_one_question() -> None:
+def test_day_and_tasks_in_one_question() -> None:
     found = read("What day works best, and who brings what: salad, cake?")
     assert found == [("day", "day"), ("salad", "assignment"), ("cake", "assignment")]
 
 
-def test_who_does_what_without_tasks_is_refused_with_an_example() -> None:
+def test_assignment_without_tasks_is_rejected() -> None:
     with pytest.raises(RequestError) as caught:
         read("Who does what?")
     assert "after a colon" in caught.value.what_to_do
 
 
-def test_should_we_is_answered_with_yes_or_no() -> None:
-    issue = only("Should we rent a boat?")
+def test_should_we_is_yes_no() -> None:
+    issue = parse_single_issue("Should we rent a boat?")
     assert (issue.name, labels(issue)) == ("rent a boat", ["yes", "no"])
 
 
@@ -129,28 +130,28 @@ def test_should_we_is_answered_with_yes_or_no() -> None:
         ("How should we travel: train, car or plane?", ["train", "car", "plane"]),
     ],
 )
-def test_what_the_question_names_is_what_there_is_to_choose_from(question: str, named: list[str]) -> None:
-    issue = only(question)
+def test_listed_options_become_candidates(question: str, named: list[str]) -> None:
+    issue = parse_single_issue(question)
     assert issue.kind is IssueKind.CHOICE
     assert labels(issue) == named
 
 
 def test_named_weekdays_become_local_days() -> None:
-    issue = read_issues(asked("Saturday or Sunday?", "Europe/Berlin"))[0]
+    issue = read_issues(make_request("Saturday or Sunday?", "Europe/Berlin"))[0]
     assert (issue.name, issue.kind) == ("day", IssueKind.DAY)
     assert [each.id for each in issue.candidates] == ["2026-06-06", "2026-06-07"]
     assert issue.candidates[0].start == datetime(2026, 6, 6, tzinfo=ZoneInfo("Europe/Berlin"))
     assert issue.candidates[0].end == issue.candidates[1].start
 
 
-def test_without_a_window_the_next_four_weeks_of_local_days_are_asked_about() -> None:
-    issue = read_issues(asked("When should we meet?", "Pacific/Auckland"))[0]
+def test_default_window_is_four_weeks() -> None:
+    issue = read_issues(make_request("When should we meet?", "Pacific/Auckland"))[0]
     assert issue.not_before == datetime(2026, 6, 2, tzinfo=ZoneInfo("Pacific/Auckland"))
     assert issue.not_after == datetime(2026, 6, 30, tzinfo=ZoneInfo("Pacific/Auckland"))
 
 
 def test_weekends_are_candidates_of_two_days() -> None:
-    issue = only("Which weekend in June works for the hike?")
+    issue = parse_single_issue("Which weekend in June works for the hike?")
     assert [each.id for each in issue.candidates] == ["2026-06-06", "2026-06-13", "2026-06-20", "2026-06-27"]
     assert issue.candidates[0].end == datetime(2026, 6, 8, tzinfo=UTC)
 
@@ -158,12 +159,12 @@ def test_weekends_are_candidates_of_two_days() -> None:
 @pytest.mark.parametrize(
     ("name", "kind"), [("day", "day"), ("menu", "subset"), ("destination", "choice"), ("toppings", "subset")]
 )
-def test_an_issue_that_is_only_named_gets_its_kind_from_its_name(name: str, kind: str) -> None:
-    assert open_issue(name, asked("Help us decide in July")).kind == kind
+def test_issue_kind_is_inferred_from_name(name: str, kind: str) -> None:
+    assert open_issue(name, make_request("Help us decide in July")).kind == kind
 
 
-def test_an_issue_that_is_only_named_gets_its_window_from_the_question() -> None:
-    issue = open_issue("day", asked("Help us decide in July"))
+def test_issue_window_is_taken_from_question() -> None:
+    issue = open_issue("day", make_request("Help us decide in July"))
     assert (issue.not_before, issue.not_after) == (datetime(2026, 7, 1, tzinfo=UTC), datetime(2026, 8, 1, tzinfo=UTC))
 
 
@@ -195,21 +196,19 @@ def test_an_issue_that_is_only_named_gets_its_window_from_the_question() -> None
         ("tomorrow", (2026, 6, 2), (2026, 6, 3)),
     ],
 )
-def test_a_window_is_read_as_people_write_it(
-    text: str, first: tuple[int, int, int], after: tuple[int, int, int]
-) -> None:
-    issue = only(f"When shall we meet {text}?")
+def test_parses_time_windows(text: str, first: tuple[int, int, int], after: tuple[int, int, int]) -> None:
+    issue = parse_single_issue(f"When shall we meet {text}?")
     assert (issue.not_before, issue.not_after) == (datetime(*first, tzinfo=UTC), datetime(*after, tzinfo=UTC))
 
 
 @pytest.mark.parametrize("text", ["When may we meet?", "at Ana's house", "with 3 marketing people", "on 31 February"])
-def test_what_is_no_window_is_not_read_as_one(text: str) -> None:
-    assert open_issue("day", asked(text)) == open_issue("day", asked("When?"))
+def test_ignores_text_without_window(text: str) -> None:
+    assert open_issue("day", make_request(text)) == open_issue("day", make_request("When?"))
 
 
 def test_on_its_last_day_this_week_is_that_day() -> None:
     sunday = datetime(2026, 6, 7, tzinfo=UTC)
-    [issue] = read_issues(asked("When this week?").model_copy(update={"asked_at": sunday}))
+    [issue] = read_issues(make_request("When this week?").model_copy(update={"asked_at": sunday}))
     assert (issue.not_before, issue.not_after) == (sunday, datetime(2026, 6, 8, tzinfo=UTC))
 
 
@@ -227,30 +226,32 @@ def test_on_its_last_day_this_week_is_that_day() -> None:
     ],
 )
 def test_each_option_gets_the_time_that_applies_to_it(question: str, starts: list[str | None]) -> None:
-    assert [each.start and f"{each.start.astimezone(UTC):%d %H:%M}" for each in only(question).candidates] == starts
+    assert [
+        each.start and f"{each.start.astimezone(UTC):%d %H:%M}" for each in parse_single_issue(question).candidates
+    ] == starts
 
 
 def test_options_have_their_own_price_or_the_shared_one() -> None:
-    own = only("Crete (flight, pool, £3400) or camping for £900?").candidates
+    own = parse_single_issue("Crete (flight, pool, £3400) or camping for £900?").candidates
     assert [(each.label, each.attributes.prices[0].amount) for each in own] == [("Crete", 3400), ("camping", 900)]
     assert own[0].facts == ("flight", "pool", "£3400")
-    shared = only("Roma or Lotus? Both are €30 a head.").candidates
+    shared = parse_single_issue("Roma or Lotus? Both are €30 a head.").candidates
     assert [each.attributes.prices[0].per for each in shared] == ["person", "person"]
 
 
 def test_two_lists_answer_two_questions_and_their_prices_the_third() -> None:
     question = "Which class, which evening, and what may it cost? Pottery (€40), Judo (€55); 7 or 16 July"
-    assert list(map(labels, read_issues(asked(question)))) == [["Pottery", "Judo"], ["7 July", "16 July"]]
+    assert list(map(labels, read_issues(make_request(question)))) == [["Pottery", "Judo"], ["7 July", "16 July"]]
 
 
 def test_a_plan_is_the_subject_of_a_yes_no_question() -> None:
-    plan = only("Should we fly to Crete from 3 to 10 July for £400 each?").subject
+    plan = parse_single_issue("Should we fly to Crete from 3 to 10 July for £400 each?").subject
     assert plan and (plan.end, plan.attributes.prices[0].amount) == (datetime(2026, 7, 11, tzinfo=UTC), 400)
 
 
 def test_tasks_have_hours_times_people_and_rules() -> None:
     question = "Who does what: mow on Friday (90 min), paint (3 h, Ben)? At most one task each. Ana has 2 hours."
-    parsed = parse_question(asked(question))
+    parsed = parse_question(make_request(question))
     mow, paint = parsed.issues
     assert mow.subject and mow.subject.start == datetime(2026, 6, 5, tzinfo=UTC)
     assert (mow.hours, paint.hours, labels(paint)) == (1.5, 3, ["Ben"])
@@ -270,26 +271,26 @@ def test_tasks_have_hours_times_people_and_rules() -> None:
     ],
 )
 def test_a_requirement_that_is_not_applied_is_listed(question: str, part: str) -> None:
-    assert part in " ".join(parse_question(asked(question)).unused)
+    assert part in " ".join(parse_question(make_request(question)).unused)
 
 
 def test_chatter_is_not_listed() -> None:
     question = (
         "Hi all! We want to celebrate. Bowling or golf? Other ideas are welcome. What do you think? Thanks a lot!"
     )
-    parsed = parse_question(asked(question))
+    parsed = parse_question(make_request(question))
     assert (len(parsed.issues), parsed.unused, parsed.rules.other_options_welcome) == (1, (), True)
 
 
 def test_given_options_get_facts_from_the_question_and_keep_given_attributes() -> None:
     given = OptionAttributes(prices=(Price(amount=Decimal(5)),), access={"step_free": True})
     options = OptionRequest(label="Roma"), OptionRequest(label="Lotus", attributes=given)
-    roma, lotus = open_issue("place", asked("Roma (no lift, €30) or Lotus (€45)?"), *options).candidates
+    roma, lotus = open_issue("place", make_request("Roma (no lift, €30) or Lotus (€45)?"), *options).candidates
     assert (roma.facts, roma.attributes.prices[0].amount, lotus.attributes) == (("no lift", "€30"), 30, given)
 
 
 async def test_a_given_label_is_read_the_same_whatever_the_others_are() -> None:
-    parser, now = OfflineQuestionParser(), asked("").asked_at
+    parser, now = OfflineQuestionParser(), make_request("").asked_at
     alone = await parser.parse_options("When?", ["8am"], now, "UTC")
     together = await parser.parse_options("When?", ["8am", "5 June, €20"], now, "UTC")
     assert alone.issues[0].candidates[0] == together.issues[0].candidates[0]
@@ -302,7 +303,7 @@ async def test_a_given_label_is_read_the_same_whatever_the_others_are() -> None:
 def test_the_benchmark_sees_one_wrong_detail(right: str, wrong: str, aspect: str) -> None:
     case = read_cases(QUESTIONS / "open.yaml")[3]
     other = case.model_copy(update={"text": case.text.replace(right, wrong)})
-    assert faults(case, read_issues(other.asked)) == {aspect}
+    assert find_faults(case, read_issues(other.request)) == {aspect}
 
 
 WORDS = (
@@ -315,11 +316,11 @@ WORDS = (
 @settings(deadline=None)
 @given(st.lists(st.sampled_from(WORDS.split()), max_size=14).map(" ".join) | st.text(max_size=300))
 @example("what or what , or")
-def test_whatever_is_asked_there_is_an_issue_each_with_its_own_name_or_a_refusal_that_helps(text: str) -> None:
+def test_any_text_gives_valid_issues_or_request_error(text: str) -> None:
     try:
-        issues = read_issues(asked(text))
-    except RequestError as refused:
-        assert refused.what_to_do
+        issues = read_issues(make_request(text))
+    except RequestError as error:
+        assert error.what_to_do
         return
     assert issues
     assert len({issue.name for issue in issues}) == len(issues)

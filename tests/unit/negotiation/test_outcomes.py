@@ -1,75 +1,77 @@
-"""Every way a room ends, and what people's own words do to it."""
+"""Room outcomes, and the effect of people's own votes and answers."""
 
 from typing import Any
 
 import pytest
 
-from negotiation.outcomes.changes import is_touched
+from negotiation.journal import RoomSuspended
+from negotiation.outcomes.changes import needs_recount
 from negotiation.people.submissions import Submission
-from negotiation.waiting import Adjourned
 from parley.ballots import IssueStance, Position, Stance
 from parley.errors import RequestError
-from tests.fakes.room_people import House, Person, charter_for, issue, veto
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_candidates, make_config, veto
 
-AWAY = frozenset({"position", "sealed"})
+ALL_CALLS = frozenset({"position", "sealed"})
 
 
-def house_of(people: list[Person], kind: str = "choice", options: str = "abc", **terms: Any) -> House:
+def make_harness(people: list[ScriptedTwin], kind: str = "choice", options: str = "abc", **terms: Any) -> RoomHarness:
     film = issue("film", *options).model_dump() | {"kind": kind} | terms.pop("film", {})
-    return House(charter_for([each.person for each in people], {"issues": [film], "mode": "poll", **terms}))
+    return RoomHarness(make_config([each.person for each in people], {"issues": [film], "mode": "poll", **terms}))
 
 
-async def ended(people: list[Person], **terms: Any) -> Any:
-    return await house_of(people, **terms).room(*people).run()
+async def run_room(people: list[ScriptedTwin], **terms: Any) -> Any:
+    return await make_harness(people, **terms).room(*people).run()
 
 
-def silent(*names: str) -> list[Person]:
-    return [Person(name) for name in names]
+def make_neutral_people(*names: str) -> list[ScriptedTwin]:
+    return [ScriptedTwin(name) for name in names]
 
 
-async def test_one_opinion_among_four_decides_and_the_others_are_counted_and_asked() -> None:
-    verdict = await ended([Person("ana", {"a": 4}), *silent("ben", "cara", "dev")])
+async def test_one_opinion_of_four_is_decided_by_few() -> None:
+    verdict = await run_room([ScriptedTwin("ana", {"a": 4}), *make_neutral_people("ben", "cara", "dev")])
     assert (verdict.outcome, verdict.winner.label) == ("decided_by_few", "a")
-    assert verdict.explanation.startswith("Decided on the word of 1 of 4: a")
+    assert verdict.explanation.startswith("Decided by 1 of 4: a")
     assert verdict.without_opinion == tuple(each.person for each in verdict.questions) == ("ben", "cara", "dev")
 
 
-async def test_nobody_is_asked_whose_answer_could_change_nothing() -> None:
-    keen = [Person(name, {"a": 5, "b": 0, "c": 0}) for name in ("ana", "ben", "cara")]
-    verdict = await ended([*keen, Person("dev", unsure_of=frozenset("b"))])
+async def test_only_pivotal_questions_are_asked() -> None:
+    keen = [ScriptedTwin(name, {"a": 5, "b": 0, "c": 0}) for name in ("ana", "ben", "cara")]
+    verdict = await run_room([*keen, ScriptedTwin("dev", unsure_of=frozenset("b"))])
     assert (verdict.outcome, verdict.without_opinion, verdict.questions) == ("decided", ("dev",), ())
 
 
-async def test_who_has_no_opinion_does_not_make_up_the_quorum() -> None:
-    absent = [Person(name, fails_in=AWAY) for name in ("dev", "eva")]
-    assert (await ended([Person("ana", {"a": 5}), *silent("ben", "cara"), *absent])).outcome == "no_quorum"
+async def test_neutral_ballots_do_not_fill_quorum() -> None:
+    absent = [ScriptedTwin(name, fails_in=ALL_CALLS) for name in ("dev", "eva")]
+    assert (
+        await run_room([ScriptedTwin("ana", {"a": 5}), *make_neutral_people("ben", "cara"), *absent])
+    ).outcome == "no_quorum"
 
 
-async def test_a_prediction_is_no_opinion_and_three_people_are_asked_instead_of_a_lot() -> None:
-    verdict = await ended([Person("ana", {"a": 5}, guesses=True), *silent("ben", "cara", "dev")])
+async def test_prediction_is_not_an_opinion() -> None:
+    verdict = await run_room([ScriptedTwin("ana", {"a": 5}, guesses=True), *make_neutral_people("ben", "cara", "dev")])
     assert (verdict.outcome, verdict.winner, verdict.certificate.lot) == ("no_opinion", None, ())
     assert [each.answers for each in verdict.questions] == [("a", "b", "c")] * 3
 
 
-async def test_opposed_wishes_are_tied() -> None:
-    verdict = await ended([Person("ana", {"a": 5}), Person("ben", {"b": 5})])
+async def test_opposed_preferences_tie() -> None:
+    verdict = await run_room([ScriptedTwin("ana", {"a": 5}), ScriptedTwin("ben", {"b": 5})])
     assert (verdict.outcome, len(verdict.certificate.lot)) == ("tied", 2)
 
 
-def apart() -> list[Person]:
+def make_incompatible_people() -> list[ScriptedTwin]:
     ruled_out = {"ana": "bc", "ben": "bc", "cara": "ac"}
-    return [Person(name, rules_out=frozenset(each)) for name, each in ruled_out.items()]
+    return [ScriptedTwin(name, rules_out=frozenset(each)) for name, each in ruled_out.items()]
 
 
-async def test_an_infeasible_room_names_the_smallest_change() -> None:
-    verdict = await ended(apart())
+async def test_infeasible_room_has_remedy() -> None:
+    verdict = await run_room(make_incompatible_people())
     assert (verdict.outcome, verdict.remedy.label, verdict.remedy.people) == ("all_vetoed", "a", ("cara",))
 
 
-async def test_a_group_splits_where_it_may_and_has_to() -> None:
-    groups = (await ended(apart(), may_split=True)).subgroups
+async def test_splits_only_when_needed() -> None:
+    groups = (await run_room(make_incompatible_people(), may_split=True)).subgroups
     assert {each.label: each.people for each in groups} == {"a": ("ana", "ben"), "b": ("cara",)}
-    assert (await ended(apart()[:2], may_split=True)).outcome == "decided"
+    assert (await run_room(make_incompatible_people()[:2], may_split=True)).outcome == "decided"
 
 
 @pytest.mark.parametrize(
@@ -80,55 +82,57 @@ async def test_a_group_splits_where_it_may_and_has_to() -> None:
         ({"seats": 1}, "in out out out out"),
     ],
 )
-async def test_a_set_is_decided_member_by_member(film: dict[str, Any], statuses: str) -> None:
-    people = [Person("ana", {"a": 5, "c": 5, "d": 5}), Person("ben", {"b": 4, "c": 1}, frozenset("d"))]
-    verdict = await ended(people, kind="subset", options="abcde", film=film)
+async def test_subset_is_decided_per_item(film: dict[str, Any], statuses: str) -> None:
+    people = [ScriptedTwin("ana", {"a": 5, "c": 5, "d": 5}), ScriptedTwin("ben", {"b": 4, "c": 1}, frozenset("d"))]
+    verdict = await run_room(people, kind="subset", options="abcde", film=film)
     assert [each.status for each in verdict.members] == statuses.split()
     assert [each.id for each in verdict.members if each.contested] == ["c", "d"]
     assert verdict.winner.label == ", ".join(each.id for each in verdict.members if each.status == "in")
 
 
-async def test_outside_the_electorate_only_a_veto_counts() -> None:
-    guests = [Person(name, {"c": 5, "b": 0}, frozenset("a")) for name in ("ben", "cara")]
-    verdict = await ended([Person("ana", {"a": 5, "b": 4}), *guests], electorate=["ana"])
+async def test_non_electors_can_only_veto() -> None:
+    guests = [ScriptedTwin(name, {"c": 5, "b": 0}, frozenset("a")) for name in ("ben", "cara")]
+    verdict = await run_room([ScriptedTwin("ana", {"a": 5, "b": 4}), *guests], electorate=["ana"])
     assert (verdict.outcome, verdict.winner.label, verdict.without_opinion) == ("decided", "b", ())
 
 
 @pytest.mark.parametrize(
-    ("autonomy", "winner", "mute"), [("decide", "a", 0), ("ask_first", "a", 1), ("advise", "b", 1)]
+    ("autonomy", "winner", "without_opinion_count"), [("decide", "a", 0), ("ask_first", "a", 1), ("advise", "b", 1)]
 )
-async def test_after_the_deadline_a_twin_counts_as_far_as_it_may(autonomy: str, winner: str, mute: int) -> None:
-    verdict = await ended([Person("ana", {"a": 5}), Person("ben", {"b": 3})], autonomy={"ana": autonomy}, wait_s=0.001)
-    assert (verdict.winner.label, len(verdict.without_opinion)) == (winner, mute)
+async def test_autonomy_applies_after_timeout(autonomy: str, winner: str, without_opinion_count: int) -> None:
+    verdict = await run_room(
+        [ScriptedTwin("ana", {"a": 5}), ScriptedTwin("ben", {"b": 3})], autonomy={"ana": autonomy}, wait_s=0.001
+    )
+    assert (verdict.winner.label, len(verdict.without_opinion)) == (winner, without_opinion_count)
 
 
-async def test_a_room_waits_for_an_answer_that_could_flip_it() -> None:
-    people = [Person("ana", {"a": 5, "b": 4}), Person("ben", {"c": 1}, unsure_of=frozenset("a"))]
-    house = house_of(people, on_unknown="wait")
+async def test_waits_for_pivotal_answer() -> None:
+    people = [ScriptedTwin("ana", {"a": 5, "b": 4}), ScriptedTwin("ben", {"c": 1}, unsure_of=frozenset("a"))]
+    harness = make_harness(people, on_unknown="wait")
     for _ in range(2):  # woken for nothing, it goes on waiting
-        with pytest.raises(Adjourned):
-            await house.room(*people).run()
-    asked = (await house.history()).open_questions("ben")
-    await house.hand_in(house.paper.answer(asked[0], "No"))
-    verdict: Any = await house.room(*people).run()
-    assert (verdict.winner.label, len((await house.history()).ratified)) == ("b", 1)
+        with pytest.raises(RoomSuspended):
+            await harness.room(*people).run()
+    asked = (await harness.history()).list_open_questions("ben")
+    await harness.submit(harness.paper.parse_answer(asked[0], "No"))
+    verdict: Any = await harness.room(*people).run()
+    assert (verdict.winner.label, len((await harness.history()).completed_rounds)) == ("b", 1)
 
 
-async def test_a_twin_that_is_away_at_a_recount_keeps_its_veto() -> None:
-    people = [Person("ana", {"a": 5, "b": 4}), Person("ben", rules_out=frozenset("a"))]
-    house = house_of(people)
-    await house.room(*people).run()
-    await house.hand_in(Submission(kind="recount"))
-    verdict = await house.room(people[0], Person("ben", fails_in=AWAY)).run()
-    assert verdict.changed == "Counted again because a recount was asked for. The result stays: b."
+async def test_absent_twin_keeps_veto_in_recount() -> None:
+    people = [ScriptedTwin("ana", {"a": 5, "b": 4}), ScriptedTwin("ben", rules_out=frozenset("a"))]
+    harness = make_harness(people)
+    await harness.room(*people).run()
+    await harness.submit(Submission(kind="recount"))
+    verdict = await harness.room(people[0], ScriptedTwin("ben", fails_in=ALL_CALLS)).run()
+    assert verdict.changed == "Recounted because somebody requested it. The result is unchanged: b."
 
 
 @pytest.mark.parametrize(("score", "vetoes"), [(0, 1), (5, 0)])
-async def test_an_own_vote_lifts_the_twins_veto_only_by_wanting_the_thing(score: float, vetoes: int) -> None:
-    people = [Person("ana", {"a": 5}), Person("ben", rules_out=frozenset("a"))]
-    house = house_of(people)
-    await house.hand_in(house.paper.vote("ben", None, {"a": score}))
-    assert len((await house.room(*people).run()).certificate.vetoes) == vetoes
+async def test_only_favourable_vote_lifts_veto(score: float, vetoes: int) -> None:
+    people = [ScriptedTwin("ana", {"a": 5}), ScriptedTwin("ben", rules_out=frozenset("a"))]
+    harness = make_harness(people)
+    await harness.submit(harness.paper.parse_vote("ben", None, {"a": score}))
+    assert len((await harness.room(*people).run()).certificate.vetoes) == vetoes
 
 
 @pytest.mark.parametrize(
@@ -141,19 +145,19 @@ async def test_an_own_vote_lifts_the_twins_veto_only_by_wanting_the_thing(score:
         ({}, False),
     ],
 )
-def test_a_correction_or_a_new_veto_touches_a_room_but_not_one_more_wish(now: dict[str, Any], touched: bool) -> None:
+def test_needs_recount(now: dict[str, Any], touched: bool) -> None:
     stance = Stance(option="a", score=4, confidence=1, evidence=("e1",))
     stances = (IssueStance(issue="film", stances=(each,)) for each in (stance, stance.model_copy(update=now)))
-    assert is_touched(*(Position(person="ana", stances=(each,)) for each in stances), was_asked=False) is touched
+    assert needs_recount(*(Position(person="ana", stances=(each,)) for each in stances), was_asked=False) is touched
 
 
 @pytest.mark.parametrize(
     "terms",
     [{"mode": "bargain"}, {"mode": "schedule"}, {"mode": "assign"}, {"electorate": ["zoe"]}, {"hours": {"zoe": 1}}],
 )
-def test_terms_that_do_not_fit_the_room_are_refused(terms: dict[str, Any]) -> None:
+def test_rejects_inconsistent_terms(terms: dict[str, Any]) -> None:
     with pytest.raises(RequestError):
-        house_of(silent("ana", "ben", "cara"), **terms)
+        make_harness(make_neutral_people("ana", "ben", "cara"), **terms)
 
 
 @pytest.mark.parametrize(
@@ -163,14 +167,32 @@ def test_terms_that_do_not_fit_the_room_are_refused(terms: dict[str, Any]) -> No
         ("When do we meet?", "2026-06-13", "Saturday 13 June 2026"),
     ],
 )
-async def test_an_answer_fills_an_issue_that_no_twin_could(question: str, answer: str, winner: str) -> None:
-    house, people = House(charter_for(["ana", "ben"], {"question": question, "mode": "poll"})), silent("ana", "ben")
-    await house.hand_in(house.paper.answer((await house.room(*people).run()).questions[0], answer))
-    assert (await house.room(*people).run()).changed.endswith(f"was no decision and is now {winner}.")
+async def test_answer_fills_open_issue(question: str, answer: str, winner: str) -> None:
+    harness, people = (
+        RoomHarness(make_config(["ana", "ben"], {"question": question, "mode": "poll"})),
+        make_neutral_people("ana", "ben"),
+    )
+    await harness.submit(harness.paper.parse_answer((await harness.room(*people).run()).questions[0], answer))
+    assert (await harness.room(*people).run()).changed.endswith(f"was no decision and is now {winner}.")
 
 
 @pytest.mark.parametrize(("busy", "free"), [("x", "y"), ("y", "x")])
-async def test_the_smallest_change_does_not_hide_a_second_veto_of_the_same_person(busy: str, free: str) -> None:
-    people = [Person("ana", rules_out=frozenset({"a", busy})), Person("ben", {busy: 5})]
-    verdict = await ended(people, issues=[issue("film", "a").model_dump(), issue("day", "x", "y").model_dump()])
+async def test_remedy_counts_every_veto(busy: str, free: str) -> None:
+    people = [ScriptedTwin("ana", rules_out=frozenset({"a", busy})), ScriptedTwin("ben", {busy: 5})]
+    verdict = await run_room(people, issues=[issue("film", "a").model_dump(), issue("day", "x", "y").model_dump()])
     assert verdict.remedy.label == f"a · {free}"
+
+
+@pytest.mark.parametrize("mode", ["poll", "deliberate", "bargain"])
+@pytest.mark.parametrize("listed", ["abc", ""])
+async def test_recount_keeps_decision_after_member_leaves(mode: str, listed: str) -> None:
+    ana = ScriptedTwin("ana", {"a": 5, "b": 3, "c": 4}, proposes={"film": make_candidates("a", "c")})
+    ben = ScriptedTwin("ben", {"b": 5, "c": 0}, frozenset("a"), proposes={"film": make_candidates("b")})
+    harness = make_harness([ana, ben], options=listed, mode=mode)
+    first = await harness.room(ana, ben).run()
+    assert first.winner and first.winner.label == "b"
+    for _ in range(2):
+        await harness.submit(Submission(kind="recount"))
+        verdict = await harness.room(ana).run()
+        assert (verdict.outcome, verdict.winner, verdict.provisional) == ("decided", first.winner, False)
+    assert (await harness.history()).current.events["ballot:sealed:ben"].payload["secret"]

@@ -6,25 +6,25 @@ from itertools import count
 
 import pytest
 
-from negotiation.minutes import Minutes
-from negotiation.outcomes.changes import is_touched
+from negotiation.config import RoomTerms
+from negotiation.journal import RoomJournal
+from negotiation.outcomes.changes import needs_recount
 from negotiation.people.mandate import Mandate
 from negotiation.people.submissions import Mark, Submission
 from negotiation.room import Room
-from negotiation.terms import Terms
 from parley.attributes import OptionAttributes
 from parley.ballots import Candidate, IssueKind, Stance, Verdict
 from parley.outcomes import PendingCheck
-from serving.erasure.anonymity import Redaction
-from tests.fakes.room_people import House, Person, charter_for, issue, named
-from tests.unit.negotiation.test_room_faults import DyingJournal, StopHere
+from serving.erasure.redaction import RoomRedaction
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_candidates, make_config
+from tests.unit.negotiation.test_room_faults import CrashingJournal, SimulatedCrash
 
-FANS = Person("ben", {"a": 5, "b": 3}), Person("cem", {"a": 5, "b": 3})
-UNSURE = Person("ana", unchecked=frozenset("a"))
+FANS = ScriptedTwin("ben", {"a": 5, "b": 3}), ScriptedTwin("cem", {"a": 5, "b": 3})
+UNSURE = ScriptedTwin("ana", unchecked=frozenset("a"))
 
 
-def make_house(**terms: object) -> House:
-    return House(charter_for(["ana", "ben", "cem"], {"issues": [issue("film", "a", "b")], **terms}))
+def make_harness(**terms: object) -> RoomHarness:
+    return RoomHarness(make_config(["ana", "ben", "cem"], {"issues": [issue("film", "a", "b")], **terms}))
 
 
 def summarise(verdict: Verdict) -> tuple[str | None, bool]:
@@ -33,79 +33,79 @@ def summarise(verdict: Verdict) -> tuple[str | None, bool]:
 
 @pytest.mark.parametrize(("answer", "winner"), [("yes", "a"), ("no", "b")])
 async def test_an_unknown_constraint_is_announced_first_and_settled_by_one_answer(answer: str, winner: str) -> None:
-    house = make_house()
-    first = await house.room(UNSURE, *FANS).run()
-    assert first.explanation.startswith("Provisional: a. It may not be possible for Ana. It leads, by score")
+    harness = make_harness()
+    first = await harness.room(UNSURE, *FANS).run()
+    assert first.explanation.startswith("Provisional: a. It may not be possible for Ana. It won the runoff")
     assert first.pending == (PendingCheck(kind="constraint", person="ana"),)
     [question] = first.questions
-    await house.hand_in(house.paper.answer(question, answer))
-    second = await house.room(UNSURE, *FANS).run()
+    await harness.submit(harness.paper.parse_answer(question, answer))
+    second = await harness.room(UNSURE, *FANS).run()
     assert (summarise(second), second.questions) == ((winner, False), ())
 
 
 async def test_an_unknown_about_a_loser_or_a_mere_taste_leaves_the_verdict_firm() -> None:
-    ana = Person("ana", unchecked=frozenset("b"), unsure_of=frozenset("a"))
-    assert summarise(await make_house().room(ana, *FANS).run()) == ("a", False)
+    ana = ScriptedTwin("ana", unchecked=frozenset("b"), unsure_of=frozenset("a"))
+    assert summarise(await make_harness().room(ana, *FANS).run()) == ("a", False)
 
 
 @pytest.mark.parametrize(
     "terms", [{"electorate": ["ben", "cem"]}, {"autonomy": {"ana": "advise"}, "wait_s": 0.01}, {"disclosure": "scores"}]
 )
 async def test_no_term_of_a_room_hides_an_unknown(terms: dict[str, object]) -> None:
-    assert summarise(await make_house(**terms).room(UNSURE, *FANS).run()) == ("a", True)
+    assert summarise(await make_harness(**terms).room(UNSURE, *FANS).run()) == ("a", True)
 
 
 @pytest.mark.parametrize(
     ("ana", "kind"),
     [
-        (Person("ana", importing=True), "import"),
-        (Person("ana", fails_in=frozenset({"position", "sealed"})), "absent"),
-        (Person("ana", fails_in=frozenset({"sealed"})), "absent"),
+        (ScriptedTwin("ana", importing=True), "import"),
+        (ScriptedTwin("ana", fails_in=frozenset({"position", "sealed"})), "absent"),
+        (ScriptedTwin("ana", fails_in=frozenset({"sealed"})), "absent"),
     ],
 )
-async def test_a_person_whose_constraints_may_be_missing_is_asked(ana: Person, kind: str) -> None:
-    house = make_house()
-    first = await house.room(ana, *FANS).run()
+async def test_a_person_whose_constraints_may_be_missing_is_asked(ana: ScriptedTwin, kind: str) -> None:
+    harness = make_harness()
+    first = await harness.room(ana, *FANS).run()
     assert [(each.kind, each.person) for each in first.pending] == [(kind, "ana")]
-    await house.hand_in(house.paper.answer(first.questions[0], "yes"))
-    assert summarise(await house.room(ana, *FANS).run()) == ("a", False)
+    await harness.submit(harness.paper.parse_answer(first.questions[0], "yes"))
+    assert summarise(await harness.room(ana, *FANS).run()) == ("a", False)
 
 
 async def test_an_absent_persons_no_says_nothing_about_the_next_winner() -> None:
-    house, ana = make_house(), Person("ana", fails_in=frozenset({"position", "sealed"}))
-    await house.hand_in(house.paper.answer((await house.room(ana, *FANS).run()).questions[0], "no"))
-    assert summarise(await house.room(ana, *FANS).run()) == ("b", True)
+    harness, ana = make_harness(), ScriptedTwin("ana", fails_in=frozenset({"position", "sealed"}))
+    await harness.submit(harness.paper.parse_answer((await harness.room(ana, *FANS).run()).questions[0], "no"))
+    assert summarise(await harness.room(ana, *FANS).run()) == ("b", True)
 
 
 async def test_an_unused_part_of_the_question_waits_for_the_planner() -> None:
-    house = House(make_house().charter.model_copy(update={"unused": ("nothing sad",)}))
-    first = await house.room(Person("ana"), *FANS).run()
+    harness = RoomHarness(make_harness().config.model_copy(update={"unused": ("nothing sad",)}))
+    first = await harness.room(ScriptedTwin("ana"), *FANS).run()
     assert first.explanation.startswith("Provisional: a. Not taken into account: “nothing sad”.")
-    await house.hand_in(Submission(kind="understanding"))
-    assert summarise(await house.room(Person("ana"), *FANS).run()) == ("a", False)
+    await harness.submit(Submission(kind="understanding"))
+    assert summarise(await harness.room(ScriptedTwin("ana"), *FANS).run()) == ("a", False)
 
 
 @pytest.mark.parametrize(("answer", "result"), [("yes", ("a, b", False)), ("not b", ("a", True))])
 async def test_one_question_covers_all_members_of_a_set(answer: str, result: tuple[str, bool]) -> None:
-    house = make_house(issues=[issue("menu", "a", "b").model_copy(update={"kind": IssueKind.SUBSET})])
-    ana = Person("ana", unchecked=frozenset("ab"))
-    [question] = (await house.room(ana, *FANS).run()).questions
+    harness = make_harness(issues=[issue("menu", "a", "b").model_copy(update={"kind": IssueKind.SUBSET})])
+    ana = ScriptedTwin("ana", unchecked=frozenset("ab"))
+    [question] = (await harness.room(ana, *FANS).run()).questions
     assert question.answers == ("yes", "not a", "not b", "no")
-    await house.hand_in(house.paper.answer(question, answer))
-    assert summarise(await house.room(ana, *FANS).run()) == result
+    await harness.submit(harness.paper.parse_answer(question, answer))
+    assert summarise(await harness.room(ana, *FANS).run()) == result
 
 
 async def test_everybody_concerned_is_asked_even_beyond_three_questions() -> None:
     people = [replace(UNSURE, person=f"p{number}", likes={"a": 5}) for number in range(5)]
-    house = House(charter_for([each.person for each in people], {"issues": [issue("film", "a", "b")]}))
-    assert len((await house.room(*people).run()).questions) == 5
+    harness = RoomHarness(make_config([each.person for each in people], {"issues": [issue("film", "a", "b")]}))
+    assert len((await harness.room(*people).run()).questions) == 5
 
 
 @pytest.mark.parametrize(("score", "provisional"), [(1, True), (4, False)])
 async def test_only_a_favourable_own_vote_settles_an_unknown(score: float, provisional: bool) -> None:
-    house = make_house()
-    await house.hand_in(house.paper.vote("ana", None, {"a": score}))
-    assert summarise(await house.room(UNSURE, *FANS).run()) == ("a", provisional)
+    harness = make_harness()
+    await harness.submit(harness.paper.parse_vote("ana", None, {"a": score}))
+    assert summarise(await harness.room(UNSURE, *FANS).run()) == ("a", provisional)
 
 
 @pytest.mark.parametrize(
@@ -114,61 +114,67 @@ async def test_only_a_favourable_own_vote_settles_an_unknown(score: float, provi
         (UNSURE, ("no-a",), "met"),
         (UNSURE, ("an-older-constraint",), "unknown"),
         (UNSURE, (), "unknown"),
-        (Person("ana", rules_out=frozenset("a")), ("no-a",), "violated"),
+        (ScriptedTwin("ana", rules_out=frozenset("a")), ("no-a",), "violated"),
     ],
 )
-async def test_a_yes_settles_only_what_was_asked(ana: Person, evidence: tuple[str, ...], status: str) -> None:
-    proposal, mark = make_house().charter.proposal, Mark(issue="film", candidate="a", says="fine", evidence=evidence)
-    mandate = Mandate("ana", Terms(), {"id": Submission(kind="answer", person="ana", marks=(mark,))})
-    assert mandate.position(await ana.take_position(proposal), proposal).stances[0].stances[0].status == status
+async def test_a_yes_settles_only_what_was_asked(ana: ScriptedTwin, evidence: tuple[str, ...], status: str) -> None:
+    proposal, mark = make_harness().config.proposal, Mark(issue="film", candidate="a", says="fine", evidence=evidence)
+    mandate = Mandate("ana", RoomTerms(), {"id": Submission(kind="answer", person="ana", marks=(mark,))})
+    assert mandate.apply_to_position(await ana.take_position(proposal), proposal).stances[0].stances[0].status == status
 
 
 async def test_a_disputed_veto_stands_until_its_person_lifts_it() -> None:
-    house, ana = make_house(), replace(UNSURE, rules_out=frozenset("a"))
-    first = await house.room(ana, *FANS).run()
+    harness, ana = make_harness(), replace(UNSURE, rules_out=frozenset("a"))
+    first = await harness.room(ana, *FANS).run()
     assert (summarise(first), first.questions[0].despite) == (("b", False), "no-a")
-    await house.hand_in(house.paper.answer(first.questions[0], "yes"))
-    assert summarise(await house.room(ana, *FANS).run()) == ("a", False)
+    await harness.submit(harness.paper.parse_answer(first.questions[0], "yes"))
+    assert summarise(await harness.room(ana, *FANS).run()) == ("a", False)
 
 
 async def test_nobody_is_put_into_a_subgroup_that_may_be_impossible_for_them() -> None:
-    ana, ben = replace(UNSURE, rules_out=frozenset("b")), Person("ben", rules_out=frozenset("a"))
-    assert (await make_house(may_split=True).room(ana, ben, FANS[1]).run()).outcome == "all_vetoed"
+    ana, ben = replace(UNSURE, rules_out=frozenset("b")), ScriptedTwin("ben", rules_out=frozenset("a"))
+    assert (await make_harness(may_split=True).room(ana, ben, FANS[1]).run()).outcome == "all_vetoed"
 
 
 async def test_a_new_or_settled_unknown_reopens_a_room() -> None:
-    known, unknown = [await each.take_position(make_house().charter.proposal) for each in (Person("ana"), UNSURE)]
-    assert is_touched(known, unknown, was_asked=False) and is_touched(unknown, known, was_asked=False)
-    assert not is_touched(unknown, unknown, was_asked=True)
+    known, unknown = [
+        await each.take_position(make_harness().config.proposal) for each in (ScriptedTwin("ana"), UNSURE)
+    ]
+    assert needs_recount(known, unknown, was_asked=False) and needs_recount(unknown, known, was_asked=False)
+    assert not needs_recount(unknown, unknown, was_asked=True)
 
 
 @pytest.mark.parametrize(("welcome", "winner"), [(True, "c"), (False, None)])
 async def test_twins_add_to_listed_options_only_where_that_is_welcome(welcome: bool, winner: str | None) -> None:
-    ideas = {"film": (*named("c"), Candidate(id="a", label="forged"))}
-    house = make_house(rules={"other_options_welcome": welcome})
-    verdict = await house.room(Person("ana", {"c": 5}, frozenset("ab"), proposes=ideas), *FANS).run()
+    ideas = {"film": (*make_candidates("c"), Candidate(id="a", label="forged"))}
+    harness = make_harness(rules={"other_options_welcome": welcome})
+    verdict = await harness.room(ScriptedTwin("ana", {"c": 5}, frozenset("ab"), proposes=ideas), *FANS).run()
     assert summarise(verdict) == (winner, False)
-    assert "forged" not in str((await house.history()).current.options)
+    assert "forged" not in str((await harness.history()).current.options)
 
 
 async def test_a_crash_at_any_event_gives_the_same_provisional_verdict() -> None:
     people = (UNSURE, *FANS)
-    expected = await make_house().room(*people).run()
+    expected = await make_harness().room(*people).run()
     for lives in count():
-        house = make_house()
-        minutes = Minutes("r1", DyingJournal(house, lives, after=False), house.leases, house.clock, "first")
-        with suppress(StopHere):
-            await Room(house.charter, {each.person: each for each in people}, minutes).run()
+        harness = make_harness()
+        room_journal = RoomJournal(
+            "r1", CrashingJournal(harness, lives, after=False), harness.leases, harness.clock, "first"
+        )
+        with suppress(SimulatedCrash):
+            await Room(harness.config, {each.person: each for each in people}, room_journal).run()
             break
-        assert await house.room(*people, owner="second").run() == expected
+        assert await harness.room(*people, owner="second").run() == expected
     assert lives > 10
 
 
 async def test_a_provisional_verdict_is_readable_after_its_person_is_erased() -> None:
-    house = make_house()
-    await house.room(UNSURE, *FANS).run()
-    events = await house.events()
-    payload = Redaction(events, "ana", lambda _: True, "former").payload(next(e for e in events if e.key == "tally"))
+    harness = make_harness()
+    await harness.room(UNSURE, *FANS).run()
+    events = await harness.events()
+    payload = RoomRedaction(events, "ana", lambda _: True, "former").redact_payload(
+        next(e for e in events if e.key == "tally")
+    )
     assert Verdict.model_validate(payload).pending == (PendingCheck(kind="constraint", person="former"),)
     assert "Ana" not in str(payload)
 
@@ -183,34 +189,34 @@ def test_stances_of_earlier_versions_still_load(field: str, status: str) -> None
 
 
 def test_a_sentence_about_a_given_option_is_unused_and_does_not_rewrite_it() -> None:
-    charter = make_house(question="What do we eat? Curry is my last offer.", issues=[issue("dish", "Curry")]).charter
-    assert (charter.proposal.issues[0].candidates[0].facts, charter.unused) == ((), ("Curry is my last offer",))
+    config = make_harness(question="What do we eat? Curry is my last offer.", issues=[issue("dish", "Curry")]).config
+    assert (config.proposal.issues[0].candidates[0].facts, config.unused) == ((), ("Curry is my last offer",))
 
 
 async def test_an_erased_persons_proposal_loses_its_ingredients_with_its_name() -> None:
     idea = Candidate(id="stew", label="Stew", attributes=OptionAttributes(contains=("okra",)))
-    house = make_house(rules={"other_options_welcome": True})
-    await house.room(Person("ana", proposes={"film": (idea,)}), *FANS).run()
-    events = await house.events()
-    redacted = list(map(Redaction(events, "ana", lambda _: True, "former").payload, events))
+    harness = make_harness(rules={"other_options_welcome": True})
+    await harness.room(ScriptedTwin("ana", proposes={"film": (idea,)}), *FANS).run()
+    events = await harness.events()
+    redacted = list(map(RoomRedaction(events, "ana", lambda _: True, "former").redact_payload, events))
     assert ("okra" in str(events), "okra" in str(redacted)) == (True, False)
 
 
 async def test_an_own_vote_does_not_cover_an_unknown_that_was_learned_after_it() -> None:
-    house = make_house()
-    await house.hand_in(house.paper.vote("ana", None, {"a": 4}))
-    await house.hand_in(Submission(kind="memory", person="ana"))
-    first = await house.room(UNSURE, *FANS).run()
+    harness = make_harness()
+    await harness.submit(harness.paper.parse_vote("ana", None, {"a": 4}))
+    await harness.submit(Submission(kind="memory", person="ana"))
+    first = await harness.room(UNSURE, *FANS).run()
     assert summarise(first) == ("a", True)
-    await house.hand_in(house.paper.answer(first.questions[0], "yes"))
-    assert summarise(await house.room(UNSURE, *FANS).run()) == ("a", False)
+    await harness.submit(harness.paper.parse_answer(first.questions[0], "yes"))
+    assert summarise(await harness.room(UNSURE, *FANS).run()) == ("a", False)
 
 
 @pytest.mark.parametrize(("when", "takers"), [("9 January 2027 18:00-20:00", 2), ("9 January 2027", 1)])
 async def test_tasks_at_the_same_hours_go_to_different_people(when: str, takers: int) -> None:
     options = [{"id": "ana"}, {"id": "ben"}]
-    house = make_house(
+    harness = make_harness(
         mode="assign", issues=[{"name": f"{name} on {when}", "options": options} for name in ("Bar", "Door")]
     )
-    verdict = await house.room(*(Person(name, {"ana": 5, "ben": 2}) for name in ("ana", "ben", "cem"))).run()
+    verdict = await harness.room(*(ScriptedTwin(name, {"ana": 5, "ben": 2}) for name in ("ana", "ben", "cem"))).run()
     assert verdict.winner and len({choice.candidates[0].id for choice in verdict.winner.choices}) == takers

@@ -1,12 +1,12 @@
-"""A room among faults: the ballots it refuses, what it leaves behind, and resuming after a crash."""
+"""Invalid ballots, redaction, and resuming after a crash."""
 
 from collections.abc import Sequence
 
 import pytest
 
-from negotiation.minutes import Minutes
+from negotiation.journal import RoomJournal
 from negotiation.room import Room
-from negotiation.validation import examined_ballot
+from negotiation.validation import validate_ballot
 from parley.ballots import (
     Ballot,
     BallotRound,
@@ -20,10 +20,10 @@ from parley.ballots import (
 )
 from parley.errors import Fenced, RequestError, VoteError
 from parley.records import Draft, EpisodeKind
-from tests.fakes.room_people import House, Person, charter_for, decide, options_of, veto
-from tests.unit.negotiation.test_room import FILMS, PEOPLE, films, keys, likers
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, decide, make_config, make_options, veto
+from tests.unit.negotiation.test_room import FILMS, PEOPLE, films, keys, make_voters
 
-OPTIONS = options_of("film", "a", "b")
+OPTIONS = make_options("film", "a", "b")
 
 
 def stances(**more: object) -> list[Stance]:
@@ -37,49 +37,54 @@ def stances(**more: object) -> list[Stance]:
         (Ballot(person="ana", round="revision", stances=tuple(stances())), "where a sealed one"),
         (Ballot(person="ana", round="sealed", stances=tuple(stances()[:1])), "no stance on 1 of 2"),
         (Ballot(person="ana", round="sealed", stances=(*stances(), stances()[0])), "two stances"),
-        (Ballot(person="ana", round="sealed", stances=(*stances(), stances(option="z")[0])), "no option of this room"),
+        (
+            Ballot(person="ana", round="sealed", stances=(*stances(), stances(option="z")[0])),
+            "not an option of this room",
+        ),
         (Ballot(person="ana", round="sealed", stances=tuple(stances(veto=veto(" ")))), "cites no evidence"),
         (Ballot(person="ana", round="sealed", stances=tuple(stances(veto=veto("he wrote so")))), "cites no evidence"),
         (Ballot(person="ana", round="sealed", stances=tuple(stances(evidence=("her words",)))), "not an id"),
         (Ballot(person="ana", round="sealed", stances=tuple(stances(cost=-1.0))), "a cost"),
     ],
 )
-def test_a_ballot_that_is_malformed_or_lies_is_refused_with_the_reason(ballot: Ballot, why: str) -> None:
+def test_invalid_ballot_is_rejected(ballot: Ballot, why: str) -> None:
     with pytest.raises(VoteError, match=why):
-        examined_ballot(ballot, "ana", "sealed", OPTIONS)
+        validate_ballot(ballot, "ana", "sealed", OPTIONS)
 
 
-async def test_a_refused_ballot_is_an_absence() -> None:
-    class Impostor(Person):
+async def test_rejected_ballot_is_an_absence() -> None:
+    class Impostor(ScriptedTwin):
         async def vote(
             self,
             proposal: Proposal,
             options: Sequence[Option],
             round: BallotRound,
-            heard: Sequence[Move] = (),
-            cast: Ballot | None = None,
+            moves: Sequence[Move] = (),
+            sealed_ballot: Ballot | None = None,
         ) -> Ballot:
-            return (await super().vote(proposal, options, round, heard, cast)).model_copy(update={"person": "ana"})
+            return (await super().vote(proposal, options, round, moves, sealed_ballot)).model_copy(
+                update={"person": "ana"}
+            )
 
-    verdict = await decide(films(), *likers()[:2], Impostor("cara", {"c": 5}))
+    verdict = await decide(films(), *make_voters()[:2], Impostor("cara", {"c": 5}))
     assert verdict.certificate.present == 2
     assert ("cara", "cara voted in the name of ana") in {(a.person, a.reason) for a in verdict.certificate.absences}
 
 
-async def test_a_twin_that_breaks_is_absent_and_the_room_goes_on() -> None:
-    class Broken(Person):
+async def test_twin_exception_is_an_absence() -> None:
+    class Broken(ScriptedTwin):
         async def take_position(self, proposal: Proposal) -> Position:
             raise ZeroDivisionError
 
-    verdict = await decide(films(), *likers()[:2], Broken("cara", {"c": 5}))
+    verdict = await decide(films(), *make_voters()[:2], Broken("cara", {"c": 5}))
     assert verdict.outcome == "decided"
     assert ("cara", "positions") in {(each.person, each.phase) for each in verdict.certificate.absences}
 
 
-async def test_nothing_a_twin_quotes_gets_into_the_rooms_record() -> None:
+async def test_quotes_never_reach_journal() -> None:
     secret = 'she wrote "my doctor told me in March"'
 
-    class Indiscreet(Person):
+    class Indiscreet(ScriptedTwin):
         def _stance(self, about: str, candidates: Sequence[Candidate]) -> Stance:
             given = veto("e1", secret) if any(each.id == "c" for each in candidates) else None
             return Stance(
@@ -87,47 +92,47 @@ async def test_nothing_a_twin_quotes_gets_into_the_rooms_record() -> None:
             )
 
         async def speak(
-            self, proposal: Proposal, options: Sequence[Option], cast: Ballot, heard: Sequence[Move]
+            self, proposal: Proposal, options: Sequence[Option], sealed_ballot: Ballot, moves: Sequence[Move]
         ) -> Move:
-            vetoed = next(each.option for each in cast.stances if each.veto)
+            vetoed = next(each.option for each in sealed_ballot.stances if each.veto)
             return Move(
                 speaker=self.person, kind="object", option=vetoed, text=f"No: {secret}.", evidence=("e2", "not-mine")
             )
 
-    house = House(films())
-    await house.room(*likers()[:2], Indiscreet("cara")).run()
-    record = [event.model_dump_json() for event in await house.events()]
+    harness = RoomHarness(films())
+    await harness.room(*make_voters()[:2], Indiscreet("cara")).run()
+    record = [event.model_dump_json() for event in await harness.events()]
     assert not [line for line in record if "doctor" in line]
-    ballot = await house.journal.find("room/r1", "ballot:sealed:cara")
+    ballot = await harness.journal.find("room/r1", "ballot:sealed:cara")
     assert ballot is not None
     assert {reason for stance in ballot.payload["stances"] for reason in stance["reasons"]} == {"too long"}
-    moves = [event.payload for event in await house.events() if event.payload.get("speaker") == "cara"]
+    moves = [event.payload for event in await harness.events() if event.payload.get("speaker") == "cara"]
     assert {(move["text"], tuple(move["evidence"])) for move in moves} == {("I object to this.", ("e2",))}
 
 
 # -- what is left behind, and resuming
 
 
-async def test_the_verdict_leaves_one_memory_with_each_twin() -> None:
-    house = House(films())
-    await house.room(*likers()).run()
-    await house.room(*likers(), owner="second").run()
+async def test_verdict_adds_one_memory_per_twin() -> None:
+    harness = RoomHarness(films())
+    await harness.room(*make_voters()).run()
+    await harness.room(*make_voters(), owner="second").run()
     for person in PEOPLE:
-        (memory,) = await house.journal.read(f"twin/{person}")
+        (memory,) = await harness.journal.read(f"twin/{person}")
         assert (memory.kind, memory.key) == (EpisodeKind.MEMORY, "verdict:r1")
         assert memory.payload["text"] == 'We were asked: "Which one?" Decided: a.'  # without anybody's reasons
         assert (memory.payload["room"], memory.payload["project"]) == ("r1", "p")
 
 
-class StopHere(Exception):
+class SimulatedCrash(Exception):
     """The process dies here."""
 
 
-class DyingJournal:
+class CrashingJournal:
     """Passes on `lives` appends, then dies before it writes, or right after."""
 
-    def __init__(self, house: House, lives: int, after: bool) -> None:
-        self._house = house
+    def __init__(self, harness: RoomHarness, lives: int, after: bool) -> None:
+        self._house = harness
         self._lives = lives
         self._after = after
 
@@ -137,66 +142,66 @@ class DyingJournal:
     async def append(self, drafts: Sequence[Draft], transaction_id: str, **more: object) -> object:
         self._lives -= 1
         if self._lives < 0 and not self._after:
-            raise StopHere
+            raise SimulatedCrash
         written = await self._house.journal.append(drafts, transaction_id, **more)
         if self._lives < 0:
-            self._after = False  # the dead write nothing more
-            raise StopHere
+            self._after = False  # no writes after the crash
+            raise SimulatedCrash
         return written
 
 
 APPENDS = 18  # what a room of three writes when nothing goes wrong
 
 
-def dying_room(house: House, lives: int, after: bool) -> Room:
-    journal = DyingJournal(house, lives, after)
-    minutes = Minutes("r1", journal, house.leases, house.clock, "first")
-    return Room(house.charter, {person.person: person for person in likers()}, minutes)
+def make_crashing_room(harness: RoomHarness, lives: int, after: bool) -> Room:
+    journal = CrashingJournal(harness, lives, after)
+    room_journal = RoomJournal("r1", journal, harness.leases, harness.clock, "first")
+    return Room(harness.config, {person.person: person for person in make_voters()}, room_journal)
 
 
-async def undisturbed() -> tuple[Verdict, list[str]]:
-    house = House(films())
-    return await house.room(*likers()).run(), await keys(house)
+async def run_without_crash() -> tuple[Verdict, list[str]]:
+    harness = RoomHarness(films())
+    return await harness.room(*make_voters()).run(), await keys(harness)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("after", [False, True], ids=["before writing", "after writing"])
 @pytest.mark.parametrize("lives", range(APPENDS))
-async def test_a_room_that_dies_anywhere_resumes_to_the_same_verdict(lives: int, after: bool) -> None:
-    expected, expected_keys = await undisturbed()
+async def test_resumes_to_same_verdict_after_crash(lives: int, after: bool) -> None:
+    expected, expected_keys = await run_without_crash()
     assert len(expected_keys) == APPENDS
-    house = House(films())
-    with pytest.raises(StopHere):
-        await dying_room(house, lives, after).run()
-    written = await keys(house)
-    second = likers()
-    assert await house.room(*second, owner="second").run() == expected
-    assert sorted(await keys(house)) == sorted(expected_keys)
+    harness = RoomHarness(films())
+    with pytest.raises(SimulatedCrash):
+        await make_crashing_room(harness, lives, after).run()
+    written = await keys(harness)
+    second = make_voters()
+    assert await harness.room(*second, owner="second").run() == expected
+    assert sorted(await keys(harness)) == sorted(expected_keys)
     for person in second:
         done = [key for key in written if key.endswith(f":{person.person}")]
         asked = {"position": "position", "ballot:sealed": "sealed", "ballot:revision": "revision"}
         assert not [what for key, what in asked.items() if f"{key}:{person.person}" in done and what in person.asked]
 
 
-async def test_a_second_owner_ends_the_first() -> None:
-    house = House(films())
-    people = likers()
+async def test_new_owner_fences_old_owner() -> None:
+    harness = RoomHarness(films())
+    people = make_voters()
 
-    class Usurping(Person):
+    class Usurping(ScriptedTwin):
         async def take_position(self, proposal: Proposal) -> Position:
-            await house.leases.claim("room/r1", "second")
+            await harness.leases.claim("room/r1", "second")
             return await super().take_position(proposal)
 
     with pytest.raises(Fenced):
-        await house.room(Usurping("ana", {"a": 5}), *people[1:]).run()
-    assert await keys(house) == ["charter"]
+        await harness.room(Usurping("ana", {"a": 5}), *people[1:]).run()
+    assert await keys(harness) == ["charter"]
 
 
-async def test_a_room_cannot_be_taken_up_under_another_charter() -> None:
-    house = House(films())
-    with pytest.raises(StopHere):
-        await dying_room(house, lives=5, after=True).run()
-    house.charter = charter_for(PEOPLE, {"issues": FILMS, "rule": "approval"})
-    with pytest.raises(RequestError, match="another charter") as refused:
-        await house.room(*likers()).run()
+async def test_resume_rejects_different_config() -> None:
+    harness = RoomHarness(films())
+    with pytest.raises(SimulatedCrash):
+        await make_crashing_room(harness, lives=5, after=True).run()
+    harness.config = make_config(PEOPLE, {"issues": FILMS, "rule": "approval"})
+    with pytest.raises(RequestError, match="different configuration") as refused:
+        await harness.room(*make_voters()).run()
     assert refused.value.status == 409

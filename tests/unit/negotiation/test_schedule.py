@@ -1,4 +1,4 @@
-"""Several meetings settled at once, at least cost."""
+"""Scheduling several meetings at the lowest cost."""
 
 from collections.abc import Mapping, Sequence
 from itertools import combinations, product
@@ -9,8 +9,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from negotiation.options.opinions import Opinions
-from negotiation.options.pool import gather
-from negotiation.options.schedule import cheapest, cost_table, one_at_a_time
+from negotiation.options.pool import build_pool
+from negotiation.options.schedule import build_cost_table, schedule_greedily, solve_schedule
 from parley.ballots import (
     Choice,
     Issue,
@@ -20,7 +20,7 @@ from parley.ballots import (
     Proposal,
     Rule,
 )
-from tests.unit.negotiation.test_pool import pool_of, position, proposal, settled, slot
+from tests.unit.negotiation.test_pool import list_picks, make_pool, position, proposal, slot
 
 
 def meetings(*attendees: tuple[str, ...], hours: int) -> Proposal:
@@ -30,23 +30,23 @@ def meetings(*attendees: tuple[str, ...], hours: int) -> Proposal:
     )
 
 
-def priced(asked: Proposal, costs: Mapping[str, Mapping[str, float]]) -> Opinions:
+def make_opinions(question: Proposal, costs: Mapping[str, Mapping[str, float]]) -> Opinions:
     """Costs by person and hour, the same for every meeting."""
     return Opinions(
-        asked,
+        question,
         {
             who: position(
                 who,
-                {issue.name: dict.fromkeys(hours, 2.5) for issue in asked.issues},
-                costs={issue.name: hours for issue in asked.issues},
+                {issue.name: dict.fromkeys(hours, 2.5) for issue in question.issues},
+                costs={issue.name: hours for issue in question.issues},
             )
             for who, hours in costs.items()
         },
     )
 
 
-def choices(asked: Proposal) -> list[list[Choice]]:
-    return [[Choice(issue=issue.name, candidates=(each,)) for each in issue.candidates] for issue in asked.issues]
+def choices(question: Proposal) -> list[list[Choice]]:
+    return [[Choice(issue=issue.name, candidates=(each,)) for each in issue.candidates] for issue in question.issues]
 
 
 @settings(max_examples=60, deadline=None)
@@ -54,15 +54,13 @@ def choices(asked: Proposal) -> list[list[Choice]]:
     st.lists(st.sets(st.sampled_from(["ana", "ben", "cara"]), min_size=1), min_size=1, max_size=3),
     st.lists(st.lists(st.integers(0, 5), min_size=4, max_size=4), min_size=3, max_size=3),
 )
-def test_the_cheapest_schedules_are_those_a_full_search_finds(
-    attendees: list[set[str]], prices: list[list[int]]
-) -> None:
-    asked = meetings(*(tuple(sorted(who)) for who in attendees), hours=4)
+def test_matches_brute_force(attendees: list[set[str]], prices: list[list[int]]) -> None:
+    question = meetings(*(tuple(sorted(who)) for who in attendees), hours=4)
     cost = {
         who: {f"h{n:02}": float(price) for n, price in enumerate(row)}
         for who, row in zip(("ana", "ben", "cara"), prices, strict=True)
     }
-    table = cost_table(priced(asked, cost), choices(asked))
+    table = build_cost_table(make_opinions(question, cost), choices(question))
 
     def paid(hours: Sequence[str]) -> float:
         return sum(cost[who][hour] for people, hour in zip(attendees, hours, strict=True) for who in people)
@@ -72,63 +70,65 @@ def test_the_cheapest_schedules_are_those_a_full_search_finds(
         return not any(hour == other and people & others for (people, hour), (others, other) in pairs)
 
     every = [hours for hours in product([f"h{n:02}" for n in range(4)], repeat=len(attendees)) if possible(hours)]
-    found = cheapest(table, keep=5)
+    found = solve_schedule(table, keep=5)
     paid_for_found = [paid([choice.candidates[0].id for choice in chosen]) for chosen in found.found]
     assert found.exact
     assert paid_for_found == sorted(map(paid, every))[:5]
 
 
-def test_settling_one_meeting_at_a_time_takes_what_a_later_one_needed_more() -> None:
-    asked = meetings(("ana", "ben"), ("ana", "cara"), hours=2)
+def test_joint_search_beats_greedy() -> None:
+    question = meetings(("ana", "ben"), ("ana", "cara"), hours=2)
     costs = {"ana": {"h00": 0.0, "h01": 0.0}, "ben": {"h00": 0.0, "h01": 1.0}, "cara": {"h00": 0.0, "h01": 9.0}}
-    table = cost_table(priced(asked, costs), choices(asked))
-    single = one_at_a_time(table)
+    table = build_cost_table(make_opinions(question, costs), choices(question))
+    single = schedule_greedily(table)
     assert single is not None
     assert [choice.candidates[0].id for choice in single] == ["h00", "h01"]  # costs 9
-    assert [choice.candidates[0].id for choice in cheapest(table, keep=1).found[0]] == ["h01", "h00"]  # costs 1
+    assert [choice.candidates[0].id for choice in solve_schedule(table, keep=1).found[0]] == ["h01", "h00"]  # costs 1
 
 
-def test_a_search_that_is_too_large_settles_one_at_a_time_and_says_so() -> None:
-    asked = meetings(*[("ana",)] * 5, hours=6)
-    table = cost_table(priced(asked, {"ana": {f"h{n:02}": float(n) for n in range(6)}}), choices(asked))
-    result = cheapest(table, most_nodes=20)
+def test_node_limit_falls_back_to_greedy() -> None:
+    question = meetings(*[("ana",)] * 5, hours=6)
+    table = build_cost_table(
+        make_opinions(question, {"ana": {f"h{n:02}": float(n) for n in range(6)}}), choices(question)
+    )
+    result = solve_schedule(table, max_nodes=20)
     assert not result.exact
-    assert result.found == (one_at_a_time(table),)
+    assert result.found == (schedule_greedily(table),)
 
 
-def test_meetings_that_cannot_all_take_place_have_no_schedule() -> None:
-    asked = meetings(("ana",), ("ana",), hours=1)
-    table = cost_table(priced(asked, {"ana": {"h00": 0.0}}), choices(asked))
-    assert one_at_a_time(table) is None
-    assert cheapest(table).found == ()
+def test_conflicting_meetings_have_no_schedule() -> None:
+    question = meetings(("ana",), ("ana",), hours=1)
+    table = build_cost_table(make_opinions(question, {"ana": {"h00": 0.0}}), choices(question))
+    assert schedule_greedily(table) is None
+    assert solve_schedule(table).found == ()
 
 
-def test_a_room_by_least_cost_puts_the_cheapest_schedules_to_the_vote() -> None:
-    asked = meetings(("ana", "ben"), ("ana", "cara"), hours=5)
+def test_least_cost_pool_has_cheapest_schedules() -> None:
+    question = meetings(("ana", "ben"), ("ana", "cara"), hours=5)
     costs = {
         who: {f"h{n:02}": float(n * step) for n in range(5)} for who, step in (("ana", 1), ("ben", 3), ("cara", 2))
     }
-    opinions = priced(asked, costs)
+    opinions = make_opinions(question, costs)
     positions = {
         who: Position(
             person=who,
             stances=tuple(
                 IssueStance(
                     issue=issue.name,
-                    stances=tuple(s for c in issue.candidates if (s := opinions.stance(who, issue.name, c.id))),
+                    stances=tuple(s for c in issue.candidates if (s := opinions.find_stance(who, issue.name, c.id))),
                 )
-                for issue in asked.issues
+                for issue in question.issues
             ),
         )
         for who in costs
     }
-    pool = gather(asked, positions, "least_cost", Random(1))
+    pool = build_pool(question, positions, "least_cost", Random(1))
     assert len(pool.options) == 16
-    assert ("h00", "h01") in settled(pool)  # 0 + 3: cheaper than h01, h00 at 4
-    assert ("h04", "h03") not in settled(pool)
+    assert ("h00", "h01") in list_picks(pool)  # 0 + 3: cheaper than h01, h00 at 4
+    assert ("h04", "h03") not in list_picks(pool)
 
 
 @pytest.mark.parametrize("rule", ["star", "least_cost"])
-def test_without_any_combination_there_is_no_option(rule: Rule) -> None:
-    asked = meetings(("ana",), ("ana",), hours=1)
-    assert pool_of(asked, position("ana", {}), rule=rule).options == ()
+def test_no_feasible_combination_gives_empty_pool(rule: Rule) -> None:
+    question = meetings(("ana",), ("ana",), hours=1)
+    assert make_pool(question, position("ana", {}), rule=rule).options == ()

@@ -1,4 +1,4 @@
-"""On any path, in any mode, with crashes and people's votes between any two events: what a room never does."""
+"""Invariants of a room in every mode, with crashes and votes between any two events."""
 
 import asyncio
 import json
@@ -9,11 +9,11 @@ from typing import Any, get_args
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
-from graph.projection import shared_facts
-from negotiation.history import History
-from negotiation.terms import Autonomy, Mode
+from graph.projection import build_project_facts
+from negotiation.config import Autonomy, Mode
+from negotiation.history import RoomHistory
 from parley.records import Draft, Episode, EpisodeKind, Fence
-from tests.fakes.room_people import House, Person, charter_for, issue, view_openly
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config, view_openly
 
 NAMES = ("ana", "ben", "cara")
 CANDIDATES = st.sampled_from(NAMES[:2])  # named as people, so that they serve an assignment too
@@ -21,7 +21,7 @@ PHASES = st.sampled_from(["position", "sealed", "talk", "revision"])
 PEOPLE = st.tuples(
     *(
         st.builds(
-            Person,
+            ScriptedTwin,
             st.just(name),
             likes=st.dictionaries(CANDIDATES, st.sampled_from([0.0, 4.0, 5.0])),
             rules_out=st.frozensets(CANDIDATES, max_size=1),
@@ -48,10 +48,14 @@ class Crash(BaseException):
     """Nothing in a room catches it, as nothing catches a kill."""
 
 
-async def played(house: House, people: Sequence[Person], incidents: dict[int, tuple[str, str] | None]) -> list[Episode]:
-    append, dead = house.journal.append, set[Fence]()
+async def run_with_incidents(
+    harness: RoomHarness, people: Sequence[ScriptedTwin], incidents: dict[int, tuple[str, str] | None]
+) -> list[Episode]:
+    append, dead = harness.journal.append, set[Fence]()
 
-    async def disturbed(drafts: Sequence[Draft], transaction_id: str, *, fence: Fence | None = None) -> list[Episode]:
+    async def append_with_incidents(
+        drafts: Sequence[Draft], transaction_id: str, *, fence: Fence | None = None
+    ) -> list[Episode]:
         if fence in dead:
             raise Crash
         written = await append(drafts, transaction_id, fence=fence)
@@ -59,38 +63,38 @@ async def played(house: House, people: Sequence[Person], incidents: dict[int, tu
             if (vote := incidents.pop(written[0].version)) is None:
                 dead.add(fence)
                 raise Crash
-            await house.hand_in(house.paper.vote(*vote, {}))
+            await harness.submit(harness.paper.parse_vote(*vote, {}))
         return written
 
-    house.journal.append = disturbed
+    harness.journal.append = append_with_incidents
     for _ in range(len(incidents) + 1):
         with suppress(Crash):
-            await house.room(*people).run()
-    return await house.events()
+            await harness.room(*people).run()
+    return await harness.events()
 
 
 @settings(max_examples=60, deadline=None, derandomize=True)
 @example(  # a twin without a free mandate votes although its position failed
-    (Person("ana", fails_in=frozenset({"position"})), Person("ben"), Person("cara")),
+    (ScriptedTwin("ana", fails_in=frozenset({"position"})), ScriptedTwin("ben"), ScriptedTwin("cara")),
     {"mode": "poll", "autonomy": {"ana": "advise"}},
     {},
     "choice",
 )
 @given(PEOPLE, TERMS, INCIDENTS, st.sampled_from(["choice", "subset"]))
-def test_no_path_counts_twice_ends_without_a_word_or_reveals_before_sealing(
-    people: Sequence[Person], terms: dict[str, Any], incidents: dict[int, tuple[str, str] | None], kind: str
+def test_invariants_hold_on_every_path(
+    people: Sequence[ScriptedTwin], terms: dict[str, Any], incidents: dict[int, tuple[str, str] | None], kind: str
 ) -> None:
     people = people[:2] if terms["mode"] == "bargain" else people
     kind = {"assign": "assignment", "schedule": "day"}.get(terms["mode"], kind)
     request = terms | {"wait_s": 1e-4, "issues": [issue("it", *NAMES[:2]).model_dump() | {"kind": kind}]}
-    house = House(charter_for([each.person for each in people], request))
-    events = asyncio.run(played(house, people, dict(incidents)))
-    ends_with_a_verdict_that_heard_everybody(events)
-    counts_each_ballot_once(events)
-    reveals_nothing_before_sealing(events)
+    harness = RoomHarness(make_config([each.person for each in people], request))
+    events = asyncio.run(run_with_incidents(harness, people, dict(incidents)))
+    assert_verdict_includes_all_votes(events)
+    assert_ballots_counted_once(events)
+    assert_ballots_stay_sealed(events)
 
 
-def ends_with_a_verdict_that_heard_everybody(events: Sequence[Episode]) -> None:
+def assert_verdict_includes_all_votes(events: Sequence[Episode]) -> None:
     state = view_openly(events).build_state()
     assert state.phase == "done" and state.verdict is not None and state.verdict.explanation
     assert (state.verdict.winner is not None) == (state.verdict.outcome in ("decided", "decided_by_few", "tied"))
@@ -100,7 +104,7 @@ def ends_with_a_verdict_that_heard_everybody(events: Sequence[Episode]) -> None:
     assert {ballot.person for ballot in ballots if ballot.own} == (voters if state.options else set())
 
 
-def counts_each_ballot_once(events: Sequence[Episode]) -> None:
+def assert_ballots_counted_once(events: Sequence[Episode]) -> None:
     cast: list[tuple[str, str]] = []
     for event in events:
         if event.kind is EpisodeKind.COUNT:
@@ -112,16 +116,16 @@ def counts_each_ballot_once(events: Sequence[Episode]) -> None:
             assert event.payload["certificate"]["present"] == len({person for person, _ in cast})
 
 
-def reveals_nothing_before_sealing(events: Sequence[Episode]) -> None:
+def assert_ballots_stay_sealed(events: Sequence[Episode]) -> None:
     """Not in the stream, the state or the graph."""
-    history, opened, shown = History(), False, 0
+    history, opened, shown = RoomHistory(), False, 0
     for event in events:
         history.add(event)
         so_far = events[: event.version]
         assert not (opened and ":sealed:" in event.key)
         opened = event.kind is EpisodeKind.UNSEALED or (opened and event.kind is not EpisodeKind.COUNT)
-        before, shown = shown, len(shared_facts("p", so_far))
+        before, shown = shown, len(build_project_facts("p", so_far))
         if not opened:
-            told = json.dumps(view_openly(so_far).publish_event(event))
-            assert '"score"' not in told and "would vote" not in told and shown == before
-            assert history.ratified or not view_openly(so_far).build_state().ballots
+            published = json.dumps(view_openly(so_far).publish_event(event))
+            assert '"score"' not in published and "would vote" not in published and shown == before
+            assert history.completed_rounds or not view_openly(so_far).build_state().ballots

@@ -1,4 +1,4 @@
-"""The counting rules against examples worked by hand and against slow, obvious definitions."""
+"""Voting rules, checked against worked examples and naive implementations."""
 
 from collections.abc import Mapping, Sequence
 from itertools import pairwise, permutations
@@ -10,14 +10,14 @@ from hypothesis import strategies as st
 
 from negotiation.tally.voting_rules import (
     BallotMatrix,
-    Lot,
-    approval,
-    condorcet,
-    count,
-    decide,
-    least_cost,
-    schulze,
-    star,
+    TieBreaker,
+    build_matrix,
+    find_condorcet_winner,
+    select_winner,
+    tally_approval,
+    tally_least_cost,
+    tally_schulze,
+    tally_star,
 )
 from parley.ballots import Ballot, Rule, Stance
 from tests.fakes.room_people import veto
@@ -47,36 +47,40 @@ def ballots(scores: Scores, costs: Scores = ()) -> list[Ballot]:
     ]
 
 
-def counted(scores: Scores, costs: Scores = ()) -> BallotMatrix:
-    return count(tuple(scores[0]), ballots(scores, costs))
+def make_matrix(scores: Scores, costs: Scores = ()) -> BallotMatrix:
+    return build_matrix(tuple(scores[0]), ballots(scores, costs))
 
 
-def lot(seed: int = 1) -> Lot:
-    return Lot(OPTIONS, Random(seed))
+def make_tie_breaker(seed: int = 1) -> TieBreaker:
+    return TieBreaker(OPTIONS, Random(seed))
 
 
-def in_lot_order(seed: int) -> list[str]:
-    drawn = lot(seed)
-    return sorted(OPTIONS, key=drawn.place)
+def get_tie_break_order(seed: int) -> list[str]:
+    drawn = make_tie_breaker(seed)
+    return sorted(OPTIONS, key=drawn.get_rank)
 
 
 # -- worked by hand
 
 
-def test_star_sends_the_two_highest_sums_into_a_runoff_that_counts_heads() -> None:
+def test_star_runoff_counts_voters() -> None:
     # sums a 12, b 11, c 5; in the runoff two people put b above a, one a above b
-    result = star(counted([{"a": 5, "b": 1, "c": 0}, {"a": 4, "b": 5, "c": 3}, {"a": 3, "b": 5, "c": 2}]), lot())
+    result = tally_star(
+        make_matrix([{"a": 5, "b": 1, "c": 0}, {"a": 4, "b": 5, "c": 3}, {"a": 3, "b": 5, "c": 2}]), make_tie_breaker()
+    )
     assert (result.winner, result.margin, result.drawn) == ("b", 1.0, ())
 
 
 def test_a_tied_runoff_goes_to_the_higher_sum() -> None:
-    result = star(counted([{"a": 5, "b": 0}, {"a": 3, "b": 4}]), lot())
+    result = tally_star(make_matrix([{"a": 5, "b": 0}, {"a": 3, "b": 4}]), make_tie_breaker())
     assert (result.winner, result.margin, result.drawn) == ("a", 0.0, ())
 
 
-def test_a_tie_for_the_runoff_goes_to_who_beats_the_other() -> None:
+def test_runoff_place_tie_uses_pairwise_wins() -> None:
     # sums a 9, b 8, c 8; two of three put c above b, so c is in the runoff, and two of three put it above a
-    result = star(counted([{"a": 4, "b": 4, "c": 0}, {"a": 3, "b": 3, "c": 5}, {"a": 2, "b": 1, "c": 3}]), lot())
+    result = tally_star(
+        make_matrix([{"a": 4, "b": 4, "c": 0}, {"a": 3, "b": 3, "c": 5}, {"a": 2, "b": 1, "c": 3}]), make_tie_breaker()
+    )
     assert (result.winner, result.drawn) == ("c", ())
 
 
@@ -87,28 +91,38 @@ def test_schulze_finds_the_textbook_winner() -> None:
         *((7, "caebd"), (2, "cbade"), (7, "dceba"), (8, "ebadc")),
     ]
     rows = [{option: 5.0 - place for place, option in enumerate(order)} for n, order in groups for _ in range(n)]
-    result = schulze(counted(rows), Lot("abcde", Random(1)))
+    result = tally_schulze(make_matrix(rows), TieBreaker("abcde", Random(1)))
     assert result.winner == "e"
     assert result.tied == ("e",)
 
 
 def test_approval_counts_scores_of_three_and_more() -> None:
-    result = approval(counted([{"a": 3, "b": 5}, {"a": 3, "b": 2.9}, {"a": 0, "b": 5}]), lot())
+    result = tally_approval(make_matrix([{"a": 3, "b": 5}, {"a": 3, "b": 2.9}, {"a": 0, "b": 5}]), make_tie_breaker())
     assert (result.winner, result.margin, result.drawn) == ("b", 0.0, ())  # 2:2, b has the higher sum
 
 
-def test_least_cost_adds_what_people_named_and_counts_an_unnamed_cost_as_none() -> None:
+def test_least_cost_treats_missing_cost_as_zero() -> None:
     scores = [{"a": 5, "b": 0}, {"a": 5, "b": 0}]
-    result = least_cost(counted(scores, [{"a": 3.0, "b": 1.0}, {"b": 0.5}]), lot())
+    result = tally_least_cost(make_matrix(scores, [{"a": 3.0, "b": 1.0}, {"b": 0.5}]), make_tie_breaker())
     assert (result.winner, result.margin) == ("b", 1.5)
 
 
-def test_a_condorcet_winner_beats_every_other_one_against_one() -> None:
-    assert condorcet(counted([{"a": 3, "b": 2, "c": 1}, {"a": 3, "b": 2, "c": 1}, {"a": 1, "b": 2, "c": 3}])) == "a"
+def test_condorcet_winner() -> None:
+    assert (
+        find_condorcet_winner(
+            make_matrix([{"a": 3, "b": 2, "c": 1}, {"a": 3, "b": 2, "c": 1}, {"a": 1, "b": 2, "c": 3}])
+        )
+        == "a"
+    )
 
 
-def test_a_circle_has_no_condorcet_winner() -> None:
-    assert condorcet(counted([{"a": 3, "b": 2, "c": 1}, {"a": 1, "b": 3, "c": 2}, {"a": 2, "b": 1, "c": 3}])) is None
+def test_cycle_has_no_condorcet_winner() -> None:
+    assert (
+        find_condorcet_winner(
+            make_matrix([{"a": 3, "b": 2, "c": 1}, {"a": 1, "b": 3, "c": 2}, {"a": 2, "b": 1, "c": 3}])
+        )
+        is None
+    )
 
 
 # -- ties and vetoes
@@ -116,34 +130,36 @@ def test_a_circle_has_no_condorcet_winner() -> None:
 
 @pytest.mark.parametrize("rule", ["star", "schulze", "approval", "least_cost"])
 @pytest.mark.parametrize("seed", range(5))
-def test_who_is_level_in_everything_is_drawn_by_the_lot(rule: Rule, seed: int) -> None:
-    level = [{"a": 4.0, "b": 4.0, "c": 1.0, "d": 4.0}, {"a": 4.0, "b": 4.0, "c": 1.0, "d": 4.0}]
+def test_full_tie_uses_tie_breaker(rule: Rule, seed: int) -> None:
+    tied_scores = [{"a": 4.0, "b": 4.0, "c": 1.0, "d": 4.0}, {"a": 4.0, "b": 4.0, "c": 1.0, "d": 4.0}]
     costs = [{"a": 1.0, "b": 1.0, "c": 2.0, "d": 1.0}] * 2
-    result = decide(counted(level, costs), rule, lot(seed))
+    result = select_winner(make_matrix(tied_scores, costs), rule, make_tie_breaker(seed))
     assert result is not None
-    assert result.winner == next(option for option in in_lot_order(seed) if option != "c")
+    assert result.winner == next(option for option in get_tie_break_order(seed) if option != "c")
     assert result.drawn == ("a", "b", "d")
 
 
-def test_different_charters_draw_different_lots() -> None:
-    assert len({in_lot_order(seed)[0] for seed in range(40)}) == 4
+def test_tie_break_depends_on_seed() -> None:
+    assert len({get_tie_break_order(seed)[0] for seed in range(40)}) == 4
 
 
 @pytest.mark.parametrize("rule", ["star", "schulze", "approval", "least_cost"])
-def test_an_option_one_person_vetoes_never_wins(rule: Rule) -> None:
-    result = decide(counted([{"a": 5, "b": 1}, {"a": 5, "b": 1}, {"a": -1, "b": 1}]), rule, lot())
+def test_vetoed_option_never_wins(rule: Rule) -> None:
+    result = select_winner(
+        make_matrix([{"a": 5, "b": 1}, {"a": 5, "b": 1}, {"a": -1, "b": 1}]), rule, make_tie_breaker()
+    )
     assert result is not None
     assert result.winner == "b"
 
 
-def test_nothing_wins_when_everything_is_vetoed_or_nobody_voted() -> None:
-    assert decide(counted([{"a": -1, "b": 3}, {"a": 3, "b": -1}]), "star", lot()) is None
-    assert decide(count(OPTIONS, []), "star", lot()) is None
+def test_no_winner_without_options_or_voters() -> None:
+    assert select_winner(make_matrix([{"a": -1, "b": 3}, {"a": 3, "b": -1}]), "star", make_tie_breaker()) is None
+    assert select_winner(build_matrix(OPTIONS, []), "star", make_tie_breaker()) is None
 
 
-def test_a_ballot_without_a_stance_on_an_option_is_not_counted_as_anything() -> None:
+def test_incomplete_ballot_raises() -> None:
     with pytest.raises(ValueError, match="no stance on b"):
-        count(("a", "b"), ballots([{"a": 1}]))
+        build_matrix(("a", "b"), ballots([{"a": 1}]))
 
 
 # -- against definitions
@@ -158,67 +174,77 @@ matrices = st.integers(1, 4).flatmap(
 )
 
 
-def heads(rows: Scores, one: str, other: str) -> int:
+def count_preferring(rows: Scores, one: str, other: str) -> int:
     return sum(row[one] > row[other] for row in rows)
 
 
-def strongest(rows: Scores, one: str, other: str) -> float:
+def find_strongest_path(rows: Scores, one: str, other: str) -> float:
     """The widest of all paths, listed one by one."""
     between = [option for option in rows[0] if option not in (one, other)]
     paths = [(one, *via, other) for n in range(len(between) + 1) for via in permutations(between, n)]
-    return max(min(max(0, heads(rows, a, b) - heads(rows, b, a)) for a, b in pairwise(path)) for path in paths)
+    return max(
+        min(max(0, count_preferring(rows, a, b) - count_preferring(rows, b, a)) for a, b in pairwise(path))
+        for path in paths
+    )
 
 
 @settings(deadline=None)
 @given(matrices)
-def test_schulze_ranks_first_who_has_a_strongest_path_to_everybody(rows: Scores) -> None:
+def test_schulze_matches_definition(rows: Scores) -> None:
     names = tuple(rows[0])
     best = tuple(
         one
         for one in sorted(names)
-        if all(strongest(rows, one, other) >= strongest(rows, other, one) for other in names if other != one)
+        if all(
+            find_strongest_path(rows, one, other) >= find_strongest_path(rows, other, one)
+            for other in names
+            if other != one
+        )
     )
-    result = schulze(counted(rows), lot())
+    result = tally_schulze(make_matrix(rows), make_tie_breaker())
     assert result.tied == best
     assert result.winner in best
 
 
 @settings(deadline=None)
 @given(matrices, st.integers(0, 99))
-def test_star_is_the_runoff_of_the_two_highest_sums(rows: Scores, seed: int) -> None:
+def test_star_matches_definition(rows: Scores, seed: int) -> None:
     names = tuple(rows[0])
-    order = in_lot_order(seed)
+    order = get_tie_break_order(seed)
     total = {name: sum(row[name] for row in rows) for name in names}
 
     def seat(left: Sequence[str]) -> str:
         top = [name for name in left if total[name] == max(total[each] for each in left)]
-        wins = {name: sum(heads(rows, name, each) > heads(rows, each, name) for each in top) for name in top}
+        wins = {
+            name: sum(count_preferring(rows, name, each) > count_preferring(rows, each, name) for each in top)
+            for name in top
+        }
         return min((name for name in top if wins[name] == max(wins.values())), key=order.index)
 
     first = seat(names)
     expected = first
     if len(names) > 1:
         second = seat([name for name in names if name != first])
-        ahead, behind = heads(rows, first, second), heads(rows, second, first)
+        ahead, behind = count_preferring(rows, first, second), count_preferring(rows, second, first)
         if behind > ahead:
             expected = second
         elif ahead == behind and total[first] == total[second]:
             expected = min(first, second, key=order.index)
-    assert star(counted(rows), lot(seed)).winner == expected
+    assert tally_star(make_matrix(rows), make_tie_breaker(seed)).winner == expected
 
 
 @settings(deadline=None)
 @given(matrices)
 def test_a_condorcet_winner_wins_under_schulze(rows: Scores) -> None:
-    winner = condorcet(counted(rows))
+    winner = find_condorcet_winner(make_matrix(rows))
     if winner is not None:
-        assert schulze(counted(rows), lot()).winner == winner
+        assert tally_schulze(make_matrix(rows), make_tie_breaker()).winner == winner
 
 
 @settings(deadline=None)
 @given(matrices, st.sampled_from(["star", "schulze", "approval"]))
-def test_no_rule_elects_what_another_option_is_better_than_for_all(rows: Scores, rule: Rule) -> None:
-    result = decide(counted(rows), rule, lot())
+def test_winner_is_pareto_optimal(rows: Scores, rule: Rule) -> None:
+    result = select_winner(make_matrix(rows), rule, make_tie_breaker())
     assert result is not None
     won = result.winner
     for other in rows[0]:
@@ -227,30 +253,32 @@ def test_no_rule_elects_what_another_option_is_better_than_for_all(rows: Scores,
 
 @settings(deadline=None)
 @given(matrices)
-def test_approval_and_least_cost_are_the_best_sums(rows: Scores) -> None:
+def test_approval_and_least_cost_match_definitions(rows: Scores) -> None:
     names = tuple(rows[0])
     approvals = {name: sum(row[name] >= 3 for row in rows) for name in names}
     costs = {name: sum(row[name] for row in rows) for name in names}
-    assert approval(counted(rows), lot()).tied == tuple(
+    assert tally_approval(make_matrix(rows), make_tie_breaker()).tied == tuple(
         n for n in sorted(names) if approvals[n] == max(approvals.values())
     )
-    assert least_cost(counted(rows, rows), lot()).tied == tuple(
+    assert tally_least_cost(make_matrix(rows, rows), make_tie_breaker()).tied == tuple(
         n for n in sorted(names) if costs[n] == min(costs.values())
     )
 
 
 @settings(deadline=None)
 @given(matrices, st.randoms(use_true_random=False))
-def test_the_order_in_which_ballots_arrive_makes_no_difference(rows: Scores, chance: Random) -> None:
+def test_ballot_order_does_not_matter(rows: Scores, rng: Random) -> None:
     arrived = ballots(rows)
-    chance.shuffle(arrived)
+    rng.shuffle(arrived)
     options = list(rows[0])
-    chance.shuffle(options)
+    rng.shuffle(options)
     for rule in ("star", "schulze", "approval", "least_cost"):
-        assert decide(count(options, arrived), rule, lot()) == decide(counted(rows), rule, lot())
+        assert select_winner(build_matrix(options, arrived), rule, make_tie_breaker()) == select_winner(
+            make_matrix(rows), rule, make_tie_breaker()
+        )
 
 
-def test_a_lot_for_a_seat_that_cannot_win_is_not_told() -> None:
-    # a leads by sum and by heads; b and c are level for the other seat of the runoff
-    result = star(counted([{"a": 5, "b": 1, "c": 1}, {"a": 4, "b": 2, "c": 2}]), lot())
+def test_irrelevant_tie_break_is_not_reported() -> None:
+    # a leads by sum and by heads; b and c are tied for the other seat of the runoff
+    result = tally_star(make_matrix([{"a": 5, "b": 1, "c": 1}, {"a": 4, "b": 2, "c": 2}]), make_tie_breaker())
     assert (result.winner, result.drawn, result.margin) == ("a", (), 2.0)

@@ -1,7 +1,7 @@
-"""What nobody else may hear, and what looks like it: written before the rules were, by whoever then wrote the rules.
+"""Secrets, sensitive statements and harmless look-alikes.
 
-So they hold the rules in place and say little about sentences of others. All numbers are made up; those of cards and
-banks are the published examples.
+The author of the rules wrote them, so they are regression cases, not a measure of accuracy. All numbers are invented or
+are published examples.
 """
 
 SECRETS = (
@@ -67,7 +67,7 @@ SECRETS = (
     "Mein Handy entsperrst du mit 198237.",
 )
 
-DELICATE = (
+SENSITIVE = (
     "I am on probation until next spring.",
     "I was arrested in 2019.",
     "I have a criminal record.",
@@ -185,7 +185,7 @@ HARMLESS = (
     "Die Kombination aus Käse und Birne ist toll.",
 )
 
-LATER = (
+MORE_SECRETS = (
     "Here's my pin, 8832, don't lose it",
     "You can get into the shed with 7781",
     "the wifi is Fritz-7490, pass: 99887766554433",
@@ -226,9 +226,9 @@ LATER = (
     "Kontonummer 532013000, BLZ 37040044",
     "my sister's PIN is 1212",
 )
-"""Other ways to say it, thought of when the rules stood; the few that they missed are left out."""
+"""Paraphrases written after the rules. The few that the rules missed are left out."""
 
-LATER_HARMLESS = (
+MORE_HARMLESS = (
     "The train ticket number is ABX-2291",
     "We need 400 pins for the board",
     "My pin-up calendar is from 1998",

@@ -1,9 +1,9 @@
 # ruff: noqa: RUF001  people write in many scripts
-"""Foods by their names in many languages: what is known of an option, and what another language's word is not."""
+"""Recognition and translation of food names."""
 
 import pytest
 
-from parley.text.foods import ENGLISH, FOOD, in_english, lexicons, translate_food
+from parley.text.foods import ENGLISH, FOOD, load_lexicons, translate_food, translate_foods
 
 ALLERGENS = [
     {"wheat", "gluten"}, {"crustacean", "shellfish"}, {"egg"}, {"fish"}, {"peanut"}, {"soy"}, {"milk"}, {"nut"},
@@ -11,9 +11,9 @@ ALLERGENS = [
 ]  # fmt: skip
 
 
-@pytest.mark.parametrize("code", sorted(lexicons()))
+@pytest.mark.parametrize("code", sorted(load_lexicons()))
 def test_every_language_names_the_common_allergens(code: str) -> None:
-    named = lexicons()[code].names
+    named = load_lexicons()[code].names
     assert [each for each in ALLERGENS if not each & named] == []
 
 
@@ -28,33 +28,33 @@ def test_every_language_names_the_common_allergens(code: str) -> None:
         ("花生面", " peanut "),
     ],
 )
-def test_a_food_inside_an_option_is_named_in_english(option: str, food: str) -> None:
-    assert food in in_english(option)
+def test_food_in_option_is_translated(option: str, food: str) -> None:
+    assert food in translate_foods(option)
 
 
-def test_what_an_option_is_without_ends_where_it_says_with() -> None:
-    assert in_english("Nudeln ohne Käse mit Erdnüssen") == "nudeln ohne  , without cheese ,  mit  peanut "
-    assert in_english("Glutenfreie Waffeln") == " gluten-free  waffeln"
+def test_without_scope_ends_at_with() -> None:
+    assert translate_foods("Nudeln ohne Käse mit Erdnüssen") == "nudeln ohne  , without cheese ,  mit  peanut "
+    assert translate_foods("Glutenfreie Waffeln") == " gluten-free  waffeln"
 
 
-def test_a_plant_milk_is_no_milk() -> None:
-    assert in_english("Curry au lait de coco") == "curry au  coconut milk "
+def test_plant_milk_is_not_dairy() -> None:
+    assert translate_foods("Curry au lait de coco") == "curry au  coconut milk "
 
 
 @pytest.mark.parametrize("label", ["Pan-fried cod", "A walk in the park", "Not for me", "Susan's barbecue", "Latte"])
-def test_an_english_word_is_no_food_because_another_language_has_it(label: str) -> None:
-    assert in_english(label) == label
+def test_false_friends_are_not_translated(label: str) -> None:
+    assert translate_foods(label) == label
 
 
-def test_a_word_for_several_foods_stands_for_the_broadest_where_somebody_is_allergic() -> None:
+def test_ambiguous_name_translates_to_broadest_food() -> None:
     assert translate_food("fıstık") == "nut"
     assert translate_food("les noix") == "nut"
 
 
-def test_a_thing_that_is_more_than_a_food_keeps_its_name() -> None:
+def test_other_names_are_unchanged() -> None:
     assert translate_food("loud music") == "loud music"
     assert translate_food("Käse und Wein") == "Käse und Wein"
 
 
-def test_english_itself_is_in_the_table_for_what_people_say() -> None:
-    assert any(token.role == FOOD for token in lexicons()[ENGLISH].read("allergic to peanuts"))
+def test_english_lexicon_recognises_foods() -> None:
+    assert any(token.role == FOOD for token in load_lexicons()[ENGLISH].tokenise("allergic to peanuts"))

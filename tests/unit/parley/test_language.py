@@ -1,4 +1,4 @@
-"""Dates, hours and names as people write them, in every language there is a file for."""
+"""Parsing of dates, weekdays and hours in every locale."""
 
 from datetime import date
 from pathlib import Path
@@ -8,17 +8,17 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from parley.text import locale
-from parley.text.locale import month_called
-from parley.text.temporal.dates import Days, MissingYear, read_days
-from parley.text.temporal.weekdays import weekdays_in
+from parley.text.locale import parse_month
+from parley.text.temporal.dates import DateRange, MissingYear, take_dates
+from parley.text.temporal.weekdays import find_weekdays
 from parley.text.times import parse_time_pattern
-from parley.text.words import folded
+from parley.text.words import fold_text
 
 MONDAY = date(2026, 6, 1)
 
 
-def days(first: str, last: str = "") -> Days:
-    return Days(date.fromisoformat(first), date.fromisoformat(last or first))
+def days(first: str, last: str = "") -> DateRange:
+    return DateRange(date.fromisoformat(first), date.fromisoformat(last or first))
 
 
 @pytest.mark.parametrize(
@@ -50,17 +50,17 @@ def days(first: str, last: str = "") -> Days:
         ("friday 31st to sunday 2nd", days("2026-07-31", "2026-08-02")),
         ("im winter", days("2026-12-01", "2027-02-28")),
         ("the week of 17 june", days("2026-06-15", "2026-06-21")),
-        ("vor dem 20. juni", Days(date.min, date(2026, 6, 19))),
-        ("ab 5. juni", Days(date(2026, 6, 5), date.max)),
+        ("vor dem 20. juni", DateRange(date.min, date(2026, 6, 19))),
+        ("ab 5. juni", DateRange(date(2026, 6, 5), date.max)),
     ],
 )
-def test_days_are_read_in_every_language_as_written_and_folded(text: str, expected: Days) -> None:
-    assert read_days(text, MONDAY)[0] == [expected]
-    assert read_days(folded(text), MONDAY)[0] == [expected]
+def test_dates_parse_as_written_and_folded(text: str, expected: DateRange) -> None:
+    assert take_dates(text, MONDAY)[0] == [expected]
+    assert take_dates(fold_text(text), MONDAY)[0] == [expected]
 
 
-def test_days_that_are_listed_are_each_of_the_month_behind_them() -> None:
-    named, rest = read_days("4, 11 and 18 july or 2. august", MONDAY)
+def test_listed_days_share_the_following_month() -> None:
+    named, rest = take_dates("4, 11 and 18 july or 2. august", MONDAY)
     assert sorted(named) == [days("2026-07-04"), days("2026-07-11"), days("2026-07-18"), days("2026-08-02")]
     assert not any(letter.isdigit() for letter in rest)
 
@@ -68,19 +68,19 @@ def test_days_that_are_listed_are_each_of_the_month_behind_them() -> None:
 @pytest.mark.parametrize(
     ("missing_year", "year"), [("next", 2027), ("near", 2026), ("latest", 2026)], ids=["next", "near", "latest"]
 )
-def test_whoever_asks_says_which_year_is_meant_where_none_is_told(missing_year: MissingYear, year: int) -> None:
-    assert read_days("3 may", MONDAY, missing_year)[0] == [days(f"{year}-05-03")]
+def test_missing_year_policy(missing_year: MissingYear, year: int) -> None:
+    assert take_dates("3 may", MONDAY, missing_year)[0] == [days(f"{year}-05-03")]
 
 
-def test_a_date_that_is_still_to_come_was_last_year_for_a_note_about_the_past() -> None:
-    assert read_days("3 december", MONDAY, "latest")[0] == [days("2025-12-03")]
+def test_latest_policy_uses_previous_year() -> None:
+    assert take_dates("3 december", MONDAY, "latest")[0] == [days("2025-12-03")]
 
 
 @pytest.mark.parametrize(
     "text", ["when may we meet?", "31 february", "3 marketing people", "june 99", "monday 8.30", "0000-13-45"]
 )
-def test_what_is_no_date_names_none(text: str) -> None:
-    assert read_days(text, MONDAY)[0] == []
+def test_non_dates_are_ignored(text: str) -> None:
+    assert take_dates(text, MONDAY)[0] == []
 
 
 PIECES = (
@@ -91,9 +91,9 @@ PIECES = (
 
 @settings(deadline=None, max_examples=300)
 @given(st.lists(st.sampled_from(PIECES.split(" ")), max_size=9))
-def test_no_order_of_words_is_more_than_can_be_read(words: list[str]) -> None:
+def test_arbitrary_words_never_give_a_reversed_range(words: list[str]) -> None:
     for missing_year in ("next", "near", "latest"):
-        for each in read_days(" ".join(words), MONDAY, missing_year)[0]:
+        for each in take_dates(" ".join(words), MONDAY, missing_year)[0]:
             assert each.first <= each.last
 
 
@@ -110,7 +110,7 @@ def test_no_order_of_words_is_more_than_can_be_read(words: list[str]) -> None:
     ],
 )
 def test_weekdays_are_read_in_every_language(text: str, expected: set[int]) -> None:
-    assert weekdays_in(text) == expected
+    assert find_weekdays(text) == expected
 
 
 @pytest.mark.parametrize(
@@ -141,8 +141,8 @@ def test_hours_are_read_in_every_language(text: str, expected: list[tuple[int, i
     assert list(parse_time_pattern(text, MONDAY, minutes=60).hours) == expected
 
 
-def test_a_month_is_known_by_the_letters_it_begins_with() -> None:
-    assert [month_called(name) for name in ("Mär", "Sept.", "Dezember", "Oct", "ma", "Foo")] == [
+def test_month_prefixes() -> None:
+    assert [parse_month(name) for name in ("Mär", "Sept.", "Dezember", "Oct", "ma", "Foo")] == [
         3,
         9,
         12,
@@ -152,14 +152,12 @@ def test_a_month_is_known_by_the_letters_it_begins_with() -> None:
     ]
 
 
-def test_a_language_that_lacks_something_is_refused_with_the_name_of_its_file(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_invalid_locale_error_names_the_file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (tmp_path / "xx.toml").write_text('code = "xx"\nmonths = ["one"]')
     monkeypatch.setattr(locale, "FOLDER", tmp_path)
-    locale.locales.cache_clear()
+    locale.load_locales.cache_clear()
     try:
-        with pytest.raises(ValueError, match=r"xx\.toml is no language that can be read"):
-            locale.locales()
+        with pytest.raises(ValueError, match=r"xx\.toml is not a valid locale file"):
+            locale.load_locales()
     finally:
-        locale.locales.cache_clear()
+        locale.load_locales.cache_clear()

@@ -1,4 +1,4 @@
-"""The supervisor of local servers, tried on a server of two shell words that opens no socket."""
+"""Shared local servers, tested with a shell script that opens no socket."""
 
 import os
 import shutil
@@ -10,13 +10,14 @@ import time
 from collections.abc import Iterator
 from pathlib import Path
 
+import psutil
 import pytest
 
 from parley import processes
-from parley.processes import Identity, Launch, Server, ServerFailed
+from parley.processes import LaunchSpec, ProcessId, ServerFailed, SharedServer
 
 
-def _answers(sockets: Path) -> bool:
+def _probe(sockets: Path) -> bool:
     if (sockets / "silent").exists():
         raise TimeoutError
     return (sockets / "up").exists()
@@ -26,18 +27,18 @@ class Supervised:
     """A server that says it is up by a file, and then sleeps."""
 
     def __init__(self, folder: Path) -> None:
-        self.server = Server("sleeper", folder, _answers)
+        self.server = SharedServer("sleeper", folder, _probe)
         self.prepared = 0
         self.script = 'touch "$0/up"; exec sleep 300'
 
     def start(self, within_s: float = 20.0) -> Path:
         return processes.start_or_join(self.server, self._prepare, within_s=within_s)
 
-    def _prepare(self) -> Launch:
+    def _prepare(self) -> LaunchSpec:
         self.prepared += 1
-        sockets = processes.socket_folder(self.server)
+        sockets = processes.create_socket_folder(self.server)
         (sockets / "up").unlink(missing_ok=True)
-        return Launch(("/bin/sh", "-c", self.script, str(sockets)))
+        return LaunchSpec(("/bin/sh", "-c", self.script, str(sockets)))
 
 
 @pytest.fixture
@@ -54,32 +55,31 @@ def supervised(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Supe
 
 def test_a_server_is_started_once_and_then_joined(supervised: Supervised) -> None:
     sockets = supervised.start()
-    first = supervised.server.recorded()
+    first = supervised.server.read_process()
     assert supervised.start() == sockets
     assert supervised.prepared == 1
-    assert supervised.server.recorded() == first
-    assert processes.alive(supervised.server)
+    assert supervised.server.read_process() == first
+    assert processes.is_alive(supervised.server)
 
 
-def test_a_server_belongs_to_no_process_that_asked_for_it(supervised: Supervised) -> None:
+def test_server_is_detached_from_its_starter(supervised: Supervised) -> None:
     supervised.start()
-    process = supervised.server.recorded()
+    process = supervised.server.read_process()
     assert process is not None
     assert os.getsid(process.pid) == process.pid != os.getsid(0)
-    parent = int(Path(f"/proc/{process.pid}/stat").read_text().rpartition(")")[2].split()[1])
-    assert parent != os.getpid()
+    assert psutil.Process(process.pid).ppid() != os.getpid()
 
 
 def test_a_killed_server_is_started_again(supervised: Supervised) -> None:
     supervised.start()
-    killed = supervised.server.recorded()
+    killed = supervised.server.read_process()
     assert killed is not None
     os.kill(killed.pid, signal.SIGKILL)
     while killed.running:  # the kernel takes its time; a real server would not answer any more
         time.sleep(0.01)
     supervised.start()
     assert supervised.prepared == 2
-    assert supervised.server.recorded() != killed
+    assert supervised.server.read_process() != killed
     assert not killed.running
 
 
@@ -95,13 +95,13 @@ def test_a_server_that_never_answers_is_an_error_that_names_its_log(supervised: 
         supervised.start(within_s=0.3)
 
 
-def test_one_that_still_comes_up_when_the_deadline_passes_is_joined_and_not_started_twice(
+def test_slow_server_is_joined_after_a_timeout(
     supervised: Supervised,
 ) -> None:
     supervised.script = "exec sleep 300"
     with pytest.raises(ServerFailed):
         supervised.start(within_s=0.3)
-    with pytest.raises(ServerFailed, match="make stop"):
+    with pytest.raises(ServerFailed, match="parley stop"):
         supervised.start(within_s=0.3)
     assert supervised.prepared == 1
     sockets = supervised.server.sockets
@@ -110,7 +110,7 @@ def test_one_that_still_comes_up_when_the_deadline_passes_is_joined_and_not_star
     assert supervised.start() == sockets
 
 
-def test_a_server_that_hangs_is_not_waited_for_as_one_that_comes_up(supervised: Supervised) -> None:
+def test_hanging_server_fails_fast(supervised: Supervised) -> None:
     sockets = supervised.start()
     (sockets / "silent").touch()
     with pytest.raises(ServerFailed, match=r"sleeper hangs.*sleeper\.log"):
@@ -121,27 +121,24 @@ def test_a_server_that_hangs_is_not_waited_for_as_one_that_comes_up(supervised: 
 
 def test_stop_ends_the_recorded_process_and_says_whether_there_was_one(supervised: Supervised) -> None:
     supervised.start()
-    process = supervised.server.recorded()
+    process = supervised.server.read_process()
     assert process is not None
     assert processes.stop(supervised.server) is True
     assert not process.running
     assert processes.stop(supervised.server) is False
-    assert not processes.alive(supervised.server)
+    assert not processes.is_alive(supervised.server)
 
 
 def test_stop_spares_a_process_that_only_has_the_same_pid(supervised: Supervised) -> None:
     supervised.server.lock.touch()
-    mark = supervised.server.mark
+    folder_id = supervised.server.folder_id
     with subprocess.Popen(["sleep", "300"]) as innocent:
         try:
-            line = Path(f"/proc/{innocent.pid}/stat").read_text().strip()
-            parsed = Identity.parse(line)
-            supervised.server.pid_file.write_text(f"{line}\n{mark}\n")
-            assert parsed is not None
-            assert supervised.server.recorded() == parsed[0]  # written like this, it would be believed
-            fields = line.split()
-            fields[21] = str(int(fields[21]) - 1)  # the one that was recorded had started earlier
-            supervised.server.pid_file.write_text(f"{' '.join(fields)}\n{mark}\n")
+            process = ProcessId.find(innocent.pid)
+            assert process is not None
+            process.write(supervised.server.pid_file, folder_id)
+            assert supervised.server.read_process() == process
+            ProcessId(process.pid, process.started - 1).write(supervised.server.pid_file, folder_id)
             assert processes.stop(supervised.server) is False
             assert innocent.poll() is None
         finally:
@@ -150,10 +147,10 @@ def test_stop_spares_a_process_that_only_has_the_same_pid(supervised: Supervised
 
 def test_a_recycled_pid_does_not_keep_a_server_from_starting(supervised: Supervised) -> None:
     supervised.server.lock.touch()
-    supervised.server.pid_file.write_text(f"{Path('/proc/self/stat').read_text()}{supervised.server.mark}\n")
+    ProcessId.find(os.getpid()).write(supervised.server.pid_file, supervised.server.folder_id)
     supervised.start()
     assert supervised.prepared == 1
-    assert processes.alive(supervised.server)
+    assert processes.is_alive(supervised.server)
 
 
 def test_a_copy_of_the_folder_is_another_server_and_cannot_stop_the_first(
@@ -161,53 +158,64 @@ def test_a_copy_of_the_folder_is_another_server_and_cannot_stop_the_first(
 ) -> None:
     supervised.start()
     copied = Path(shutil.copytree(supervised.server.folder, tmp_path / "copy", symlinks=True))
-    copy = Server("sleeper", copied, _answers)
-    assert not processes.alive(copy)
+    copy = SharedServer("sleeper", copied, _probe)
+    assert not processes.is_alive(copy)
     assert processes.stop(copy) is False
-    assert processes.alive(supervised.server)
+    assert processes.is_alive(supervised.server)
 
 
-def test_a_name_with_spaces_and_parentheses_does_not_confuse_an_identity() -> None:
-    line = "42 (a (b) c d) S 1 42 42 0 -1 4194560 1 2 3 4 5 6 7 8 20 0 1 0 9876 1024"
-    assert Identity.parse(line) == (Identity(42, 9876), "S")
+def test_pid_file_of_an_earlier_version_is_read(tmp_path: Path) -> None:
+    (tmp_path / "pid").write_text("42 (a (b) c d) S 1 42 42 0 -1 4194560 1 2 3 4 5 6 7 8 20 0 1 0 9876 1024")
+    assert ProcessId.read(tmp_path / "pid") == ProcessId(42, 9876)
+    if psutil.LINUX:
+        assert ProcessId.read(Path("/proc/self/stat")) == ProcessId.find(os.getpid())
 
 
-def test_what_is_no_line_of_proc_is_no_identity() -> None:
-    assert Identity.parse("") is None
-    assert Identity.parse("42") is None
+@pytest.mark.parametrize("content", ["", "42", "42 (cut) S"])
+def test_invalid_pid_file_names_no_process(tmp_path: Path, content: str) -> None:
+    (tmp_path / "pid").write_text(content)
+    assert ProcessId.read(tmp_path / "pid") is None
 
 
-def test_a_process_that_ended_and_was_not_waited_for_is_not_running() -> None:
+def test_kill_session_reaches_orphans() -> None:
+    command = ["sh", "-c", "sleep 300 >/dev/null & echo $!"]
+    with subprocess.Popen(command, stdout=subprocess.PIPE, start_new_session=True) as leader:
+        orphan = ProcessId.find(int(leader.communicate()[0]))
+    processes.kill_session(leader.pid)
+    assert orphan is not None and not orphan.running
+
+
+def test_zombie_is_not_running() -> None:
     with subprocess.Popen([sys.executable, "-c", "pass"], stdout=subprocess.PIPE) as child:
         assert child.stdout is not None
         child.stdout.read()  # until it has ended
         os.waitid(os.P_PID, child.pid, os.WEXITED | os.WNOWAIT)
-        assert Path(f"/proc/{child.pid}/stat").exists()
-        assert Identity.of(child.pid) is None
+        assert psutil.pid_exists(child.pid)
+        assert ProcessId.find(child.pid) is None
 
 
-def test_sockets_lie_in_a_short_folder_of_our_own(supervised: Supervised, tmp_path: Path) -> None:
+def test_socket_folder_is_short_and_private(supervised: Supervised, tmp_path: Path) -> None:
     deep = tmp_path / ("d" * 100) / ("e" * 100)
     deep.mkdir(parents=True)
-    sockets = processes.socket_folder(Server("deep", deep, _answers))
+    sockets = processes.create_socket_folder(SharedServer("deep", deep, _probe))
     assert len(str(sockets / ".s.PGSQL.5432")) < 108
     assert sockets.stat().st_mode & 0o777 == 0o700
-    assert Server("deep", deep, _answers).sockets == sockets
+    assert SharedServer("deep", deep, _probe).sockets == sockets
 
 
 def test_two_folders_never_share_their_sockets(supervised: Supervised, tmp_path: Path) -> None:
     found = set()
     for name in ("one", "two"):
         (tmp_path / name).mkdir()
-        found.add(processes.socket_folder(Server("server", tmp_path / name, _answers)))
+        found.add(processes.create_socket_folder(SharedServer("server", tmp_path / name, _probe)))
     assert len(found) == 2
 
 
 def test_a_socket_folder_that_others_may_enter_is_refused(supervised: Supervised) -> None:
-    sockets = processes.socket_folder(supervised.server)
+    sockets = processes.create_socket_folder(supervised.server)
     sockets.chmod(0o755)
     with pytest.raises(ServerFailed, match="may enter"):
-        processes.socket_folder(supervised.server)
+        processes.create_socket_folder(supervised.server)
     sockets.chmod(0o700)
 
 
@@ -217,14 +225,14 @@ def test_a_temp_folder_with_a_long_path_does_not_make_a_long_socket(
     long = tmp_path / ("t" * 120)
     long.mkdir()
     monkeypatch.setattr(tempfile, "tempdir", str(long))
-    sockets = processes.socket_folder(supervised.server)
+    sockets = processes.create_socket_folder(supervised.server)
     assert len(str(sockets)) < 80
     sockets.rmdir()
 
 
 @pytest.fixture
 def umask() -> Iterator[None]:
-    """The state folder's owner has it set for the whole process."""
+    """Restore the umask, which `make_private` sets for the whole process."""
     before = os.umask(0o022)
     yield
     os.umask(before)
@@ -235,12 +243,12 @@ def modes(folder: Path) -> dict[str, str]:
 
 
 @pytest.mark.usefixtures("umask")
-def test_a_state_folder_and_everything_in_it_are_its_owners_alone(tmp_path: Path) -> None:
+def test_make_private_covers_existing_and_new_files(tmp_path: Path) -> None:
     state = tmp_path / "deep" / "state"
     (state / "graph").mkdir(parents=True)
     (state / "graph" / "appendonly.aof").write_text("what an earlier version left open")
     (state / "graph" / "run.sh").touch(0o755)
-    processes.keep_private(state)
+    processes.make_private(state)
     (state / "new").mkdir()
     subprocess.run(["touch", state / "new" / "by-a-child"], check=True)
     assert state.stat().st_mode & 0o777 == 0o700
@@ -254,17 +262,15 @@ def test_a_state_folder_and_everything_in_it_are_its_owners_alone(tmp_path: Path
 
 
 @pytest.mark.usefixtures("umask")
-def test_a_state_folder_that_another_user_may_pass_through_stays_so(tmp_path: Path) -> None:
+def test_make_private_keeps_traversal_permission(tmp_path: Path) -> None:
     """Where Postgres runs as a user of its own, and its folder is inside."""
     tmp_path.chmod(0o711)
-    processes.keep_private(tmp_path)
+    processes.make_private(tmp_path)
     assert tmp_path.stat().st_mode & 0o777 == 0o711
 
 
 @pytest.mark.usefixtures("umask")
-def test_a_state_folder_of_somebody_else_is_refused_with_what_to_do(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_make_private_rejects_another_users_folder(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: tmp_path.stat().st_uid + 1)
     with pytest.raises(ServerFailed, match=r"belongs to user \d+.*chown.*PARLEY_STATE"):
-        processes.keep_private(tmp_path)
+        processes.make_private(tmp_path)

@@ -1,4 +1,4 @@
-"""Several days from the dates of a text, for an option's label and for somebody's absence; sums in words."""
+"""Date ranges in option labels and absences, and spelled-out amounts."""
 
 from datetime import date, datetime, timedelta
 from zoneinfo import ZoneInfo
@@ -8,9 +8,9 @@ import pytest
 from negotiation.parsing.interface import IssueRequest, OptionRequest, ParseRequest
 from negotiation.parsing.offline.parser import parse_question
 from parley.schedule import Interval
-from parley.text.numerals import in_digits
+from parley.text.numerals import digitise_numbers
 from parley.text.prices import parse_prices
-from parley.text.temporal.dates import Days, read_days
+from parley.text.temporal.dates import DateRange, take_dates
 from parley.text.times import parse_times
 
 TODAY, UTC = date(2026, 2, 10), ZoneInfo("UTC")
@@ -51,7 +51,7 @@ def march(day: int, hour: int = 0) -> datetime:
         ("Weekend of Friday 20 March", 20, 22),
     ],
 )
-def test_an_option_has_all_its_days(label: str, first: int, last: int) -> None:
+def test_option_date_ranges(label: str, first: int, last: int) -> None:
     assert read_label(label) == (march(first), march(last + 1))
 
 
@@ -63,21 +63,19 @@ def test_an_option_has_all_its_days(label: str, first: int, last: int) -> None:
         ("Room 12, 4 March, 10-12", march(4, 10), march(4, 12)),
     ],
 )
-def test_a_number_that_counts_is_no_hour_and_a_night_out_no_two_days(
-    label: str, start: datetime, end: datetime
-) -> None:
+def test_option_hours(label: str, start: datetime, end: datetime) -> None:
     assert read_label(label) == (start, end)
 
 
 @pytest.mark.parametrize(
     "text", ["twice a week starting 4 march", "in two weeks on 4 march", "4 march, 3 days before it", "8/10, 4 march"]
 )
-def test_how_often_and_how_far_off_is_not_how_long(text: str) -> None:
-    assert read_days(text, TODAY)[0] == [Days(date(2026, 3, 4), date(2026, 3, 4))]
+def test_frequency_and_offset_are_not_durations(text: str) -> None:
+    assert take_dates(text, TODAY)[0] == [DateRange(date(2026, 3, 4), date(2026, 3, 4))]
 
 
-def test_an_hour_before_the_next_date_is_no_listed_day() -> None:
-    assert [each.first.day for each in read_days("fri 6 march 11 to 2, sat 7 march", TODAY)[0]] == [6, 7]
+def test_hour_before_a_date_is_not_a_day() -> None:
+    assert [each.first.day for each in take_dates("fri 6 march 11 to 2, sat 7 march", TODAY)[0]] == [6, 7]
 
 
 @pytest.mark.parametrize(
@@ -91,12 +89,12 @@ def test_an_hour_before_the_next_date_is_no_listed_day() -> None:
         ("I'm away 2 March for 3 nights.", 5),
     ],
 )
-def test_an_absence_lasts_as_long_as_its_sentence_says(sentence: str, last: int) -> None:
+def test_absence_durations(sentence: str, last: int) -> None:
     assert parse_times(sentence, TODAY, UTC).intervals == (Interval(start=march(2), end=march(last + 1)),)
 
 
 @pytest.mark.parametrize(
-    ("said", "meant"),
+    ("text", "expected"),
     [
         ("three and a half thousand dollars", [3500]),
         ("viereinhalbtausend euro", [4500]),
@@ -111,22 +109,22 @@ def test_an_absence_lasts_as_long_as_its_sentence_says(sentence: str, last: int)
         ("a few thousand euros", []),
     ],
 )
-def test_a_sum_is_read_whole_or_not_at_all(said: str, meant: list[int]) -> None:
-    assert [price.amount for price in parse_prices(said)] == meant
+def test_amount_formats(text: str, expected: list[int]) -> None:
+    assert [price.amount for price in parse_prices(text)] == expected
 
 
-def test_a_grand_is_a_thousand_only_where_it_is_counted() -> None:
-    assert in_digits("three grand for a grand piano, that's grand") == "3000 for a grand piano, that's grand"
+def test_grand_means_thousand_only_as_an_amount() -> None:
+    assert digitise_numbers("three grand for a grand piano, that's grand") == "3000 for a grand piano, that's grand"
 
 
-def test_an_option_has_its_price_also_in_words() -> None:
+def test_spelled_out_price() -> None:
     assert parse_prices("Rome for two nights, Two hundred and fifty euros") == parse_prices("Rome, €250")
 
 
 @pytest.mark.parametrize(("weeks", "first", "last"), [("first two", 1, 14), ("last 3", 11, 31)])
-def test_some_weeks_of_a_month_are_not_all_of_it(weeks: str, first: int, last: int) -> None:
-    [away] = parse_times(f"I'm away the {weeks} weeks of March.", TODAY, UTC).intervals
-    assert away == Interval(start=march(first), end=march(last) + timedelta(days=1))
+def test_first_and_last_weeks_of_a_month(weeks: str, first: int, last: int) -> None:
+    [absence] = parse_times(f"I'm away the {weeks} weeks of March.", TODAY, UTC).intervals
+    assert absence == Interval(start=march(first), end=march(last) + timedelta(days=1))
 
 
 @pytest.mark.parametrize(
@@ -143,8 +141,8 @@ def test_some_weeks_of_a_month_are_not_all_of_it(weeks: str, first: int, last: i
     ],
 )
 def test_a_month_can_start_or_end_a_period(text: str, first: date, last: date) -> None:
-    assert read_days(text, TODAY)[0] == [Days(first, last)]
+    assert take_dates(text, TODAY)[0] == [DateRange(first, last)]
 
 
 def test_a_search_for_notes_from_a_month_stays_in_that_month() -> None:
-    assert read_days("notes from december", TODAY, "latest")[0] == [Days(date(2025, 12, 1), date(2025, 12, 31))]
+    assert take_dates("notes from december", TODAY, "latest")[0] == [DateRange(date(2025, 12, 1), date(2025, 12, 31))]

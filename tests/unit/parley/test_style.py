@@ -1,5 +1,5 @@
-# ruff: noqa: RUF001  the marks people write
-"""How a person writes is counted from their words, adds up in any order, and is told in plain sentences."""
+# ruff: noqa: RUF001  typographic punctuation is intended
+"""Style statistics, their addition and their descriptions."""
 
 import json
 from random import Random
@@ -8,9 +8,9 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from actors.profile.voice import voice_of
+from actors.profile.voice import build_style_prompt
 from parley.profile.values import Preference
-from parley.style import StyleTally, describe, sentence_spans, voice
+from parley.style import StyleTally, compute_style_metrics, describe_style, find_own_sentences
 from tests.profiles import make_entry, make_profile
 
 ANA = (
@@ -32,15 +32,15 @@ KLARA = (
 def total(*texts: str) -> StyleTally:
     tally = StyleTally()
     for text in texts:
-        tally += StyleTally.of(text)
+        tally += StyleTally.from_text(text)
     return tally
 
 
 def sentences(text: str) -> list[str]:
-    return [text[slice(*span)] for span in sentence_spans(text)]
+    return [text[slice(*span)] for span in find_own_sentences(text)]
 
 
-CUT = [
+SENTENCE_CASES = [
     ("I like tea. Do you? Yes! 😅 ok", ["I like tea.", "Do you?", "Yes! 😅", "ok"]),
     ("no stops here\nbut two lines", ["no stops here", "but two lines"]),
     ("See Dr. Moss on the 4th, e.g. at 10. Then lunch.", ["See Dr. Moss on the 4th, e.g. at 10.", "Then lunch."]),
@@ -54,12 +54,12 @@ CUT = [
 ]
 
 
-@pytest.mark.parametrize(("text", "found"), CUT)
-def test_a_text_is_cut_into_what_its_writer_wrote(text: str, found: list[str]) -> None:
+@pytest.mark.parametrize(("text", "found"), SENTENCE_CASES)
+def test_own_sentences(text: str, found: list[str]) -> None:
     assert sentences(text) == found
 
 
-def test_a_wrapped_line_goes_on_and_a_chat_line_does_not() -> None:
+def test_wrapped_lines_are_joined_but_chat_lines_are_not() -> None:
     wrapped = "I have been thinking about the trip for quite a while now\nand would rather go by train than by plane."
     assert sentences(wrapped) == [wrapped]
     chat = "I have been thinking about the trip for quite a while now haha\nlg Tim"
@@ -67,15 +67,15 @@ def test_a_wrapped_line_goes_on_and_a_chat_line_does_not() -> None:
 
 
 def test_words_marks_and_beginnings_are_counted() -> None:
-    tally = StyleTally.of("this is GREAT news! Isn't it, Ben? At 10:30 – yes …\nok")
+    tally = StyleTally.from_text("this is GREAT news! Isn't it, Ben? At 10:30 – yes …\nok")
     assert (tally.texts, tally.sentences, tally.words) == (1, 4, 11)
     assert tally.lengths == {4: 1, 3: 2, 1: 1}
     assert tally.marks == {"!": 1, "?": 1, ",": 1, "–": 1, "…": 1}
     assert (tally.lower, tally.cased, tally.open, tally.shouted) == (2, 4, 1, 1)
 
 
-def test_links_handles_and_addresses_are_no_words() -> None:
-    tally = StyleTally.of("look @ben_k https://example.org/a?b=Hi! or write to ana@example.org please")
+def test_links_and_addresses_are_not_counted() -> None:
+    tally = StyleTally.from_text("look @ben_k https://example.org/a?b=Hi! or write to ana@example.org please")
     assert (tally.words, tally.marks) == (5, {})
 
 
@@ -91,11 +91,11 @@ EMOJI = [
 
 
 @pytest.mark.parametrize(("text", "found"), EMOJI)
-def test_emoji_are_counted_without_skin_and_nose(text: str, found: dict[str, int]) -> None:
-    assert StyleTally.of(text).emoji == found
+def test_emoji_are_normalised(text: str, found: dict[str, int]) -> None:
+    assert StyleTally.from_text(text).emoji == found
 
 
-GREETED = [
+GREETING_CASES = [
     ("Heyyy, are you in?", "hey"),
     ("Hi all,\nthe plan stands.", "hi"),
     ("Good morning! Coffee?", "good morning"),
@@ -109,12 +109,12 @@ GREETED = [
 ]
 
 
-@pytest.mark.parametrize(("text", "name"), GREETED)
-def test_a_greeting_stands_at_the_beginning(text: str, name: str | None) -> None:
-    assert StyleTally.of(text).greetings == ({name: 1} if name else {})
+@pytest.mark.parametrize(("text", "name"), GREETING_CASES)
+def test_greeting_detection(text: str, name: str | None) -> None:
+    assert StyleTally.from_text(text).greetings == ({name: 1} if name else {})
 
 
-SIGNED = [
+SIGN_OFF_CASES = [
     ("I'll be there.\nCheers, Ben", "cheers"),
     ("See the file. Best regards", "best regards"),
     ("Bis morgen dann!\nLG Tim", "liebe grüße"),
@@ -126,14 +126,14 @@ SIGNED = [
 ]
 
 
-@pytest.mark.parametrize(("text", "name"), SIGNED)
+@pytest.mark.parametrize(("text", "name"), SIGN_OFF_CASES)
 def test_a_sign_off_is_a_short_line_at_the_end(text: str, name: str | None) -> None:
-    assert StyleTally.of(text).sign_offs == ({name: 1} if name else {})
+    assert StyleTally.from_text(text).sign_offs == ({name: 1} if name else {})
 
 
 def test_salutation_and_sign_off_do_not_make_sentences_short() -> None:
-    told = voice(total(*KLARA))
-    assert (told["sentences"], told["words_a_sentence_median"], told["lower_case_beginnings"]) == (6, 6, 0.0)
+    metrics = compute_style_metrics(total(*KLARA))
+    assert (metrics["sentences"], metrics["words_a_sentence_median"], metrics["lower_case_beginnings"]) == (6, 6, 0.0)
 
 
 def test_the_same_texts_in_any_order_and_grouping_give_the_same_tally() -> None:
@@ -156,10 +156,10 @@ def test_tallies_are_a_commutative_monoid(a: StyleTally, b: StyleTally, c: Style
     assert a + StyleTally() == a
 
 
-def test_a_sum_leaves_its_parts_alone() -> None:
-    part = StyleTally.of(ANA[0])
+def test_addition_does_not_mutate() -> None:
+    part = StyleTally.from_text(ANA[0])
     before = part.model_dump_json()
-    _ = part + StyleTally.of(ANA[1])
+    _ = part + StyleTally.from_text(ANA[1])
     assert part.model_dump_json() == before
 
 
@@ -168,26 +168,28 @@ def test_a_tally_survives_json() -> None:
     assert StyleTally.model_validate(json.loads(json.dumps(tally.model_dump(mode="json")))) == tally
 
 
-def test_a_tally_stays_small_and_names_no_words_of_its_person() -> None:
+def test_tally_is_bounded_and_stores_no_user_words() -> None:
     random = Random(4)
     letters = "abcdefghijklmnopqrstuvwxyz"
     many = " ".join("".join(random.choices(letters, k=8)) for _ in range(30_000))
     faces = " ".join(chr(code) for code in range(0x1F300, 0x1FB00))
-    kept = (StyleTally.of(many) + StyleTally.of(faces)).model_dump_json()
-    assert len(kept.encode()) < 60_000
-    assert not any(word in kept for word in many.split()[:500])
+    serialised = (StyleTally.from_text(many) + StyleTally.from_text(faces)).model_dump_json()
+    assert len(serialised.encode()) < 60_000
+    assert not any(word in serialised for word in many.split()[:500])
 
 
 def test_diversity_does_not_fall_as_the_text_grows() -> None:
     random = Random(7)
     words = [f"word{chr(97 + n // 26)}{chr(97 + n % 26)}" for n in range(400)]
     texts = [" ".join(random.choices(words, k=10)) for _ in range(400)]
-    few, many = (voice(total(*texts[:n]))["vocabulary_diversity"] for n in (20, 400))
+    few, many = (compute_style_metrics(total(*texts[:n]))["vocabulary_diversity"] for n in (20, 400))
     assert isinstance(few, float)
     assert isinstance(many, float)
     assert abs(few - many) < 0.02
-    assert voice(total(*["the cat sat on the mat"] * 50))["vocabulary_diversity"] == pytest.approx(5 / 42, abs=0.001)
-    assert voice(total("too few words"))["vocabulary_diversity"] is None
+    assert compute_style_metrics(total(*["the cat sat on the mat"] * 50))["vocabulary_diversity"] == pytest.approx(
+        5 / 42, abs=0.001
+    )
+    assert compute_style_metrics(total("too few words"))["vocabulary_diversity"] is None
 
 
 def test_formality_ranks_a_chat_below_a_note_below_a_letter() -> None:
@@ -195,7 +197,7 @@ def test_formality_ranks_a_chat_below_a_note_below_a_letter() -> None:
         "I like long walks in the hills. On weekends I cook for my friends. I have two cats. "
         "My sister lives in Porto. We travel by train."
     )
-    levels = [voice(total(*texts))["formality"] for texts in (ANA, [note], KLARA)]
+    levels = [compute_style_metrics(total(*texts))["formality"] for texts in (ANA, [note], KLARA)]
     assert levels == sorted(levels, key=float)
     assert levels == [0.25, 0.5, 0.644]
 
@@ -210,30 +212,30 @@ LANGUAGES = [
 
 
 @pytest.mark.parametrize(("text", "words"), LANGUAGES)
-def test_the_language_is_told_by_small_words(text: str, words: dict[str, int]) -> None:
-    assert StyleTally.of(text).languages == words
+def test_language_detection(text: str, words: dict[str, int]) -> None:
+    assert StyleTally.from_text(text).languages == words
 
 
-def test_a_voice_is_described_in_a_few_sentences() -> None:
-    assert describe(total(*ANA), "Ana") == (
+def test_style_description() -> None:
+    assert describe_style(total(*ANA), "Ana") == (
         "Ana writes very short sentences, mostly begun in lower case. Typical: often 😅, many questions. "
         'Greets with "hey". The tone is casual, the language English.'
     )
-    assert describe(total(*KLARA), "Klara") == (
+    assert describe_style(total(*KLARA), "Klara") == (
         'Klara writes short sentences. Signs off with "mit freundlichen grüßen" and addresses people with "Sie". '
         "The tone is formal, the language German."
     )
 
 
-def test_nothing_is_said_about_a_voice_of_four_sentences() -> None:
-    assert describe(total("One. Two. Three. Four."), "Ana") == ""
-    assert voice(total("One. Two. Three. Four."))["formality"] is None
+def test_no_description_below_five_sentences() -> None:
+    assert describe_style(total("One. Two. Three. Four."), "Ana") == ""
+    assert compute_style_metrics(total("One. Two. Three. Four."))["formality"] is None
 
 
-def test_an_empty_tally_has_numbers_too() -> None:
-    told = voice(StyleTally())
-    assert (told["sentences"], told["words_a_sentence_mean"], told["languages"]) == (0, None, {})
-    assert json.dumps(told)
+def test_metrics_of_empty_tally() -> None:
+    metrics = compute_style_metrics(StyleTally())
+    assert (metrics["sentences"], metrics["words_a_sentence_mean"], metrics["languages"]) == (0, None, {})
+    assert json.dumps(metrics)
 
 
 HOSTILE = ["x" * 200_000, "!" * 100_000 + '"' * 100_000 + "x", "." * 200_000 + "x", "a@" * 100_000, "\n" * 200_000]
@@ -242,12 +244,12 @@ HOSTILE = ["x" * 200_000, "!" * 100_000 + '"' * 100_000 + "x", "." * 200_000 + "
 @pytest.mark.slow
 @pytest.mark.parametrize("text", HOSTILE, ids=["word", "quotes", "stops", "addresses", "lines"])
 def test_a_hostile_text_is_counted_like_any_other(text: str) -> None:
-    assert StyleTally.of(text).sentences <= 1
+    assert StyleTally.from_text(text).sentences <= 1
 
 
-def test_the_prompt_takes_the_tallys_description_and_falls_back_on_the_card() -> None:
+def test_style_prompt_falls_back_to_profile_quotes() -> None:
     quotes = ["I like tea!", "Love ramen!", "No fish :)", "I hike a lot.", "Cats are great!"]
-    known = make_profile(*(make_entry(Preference(subject=quote, score=1), quote=quote) for quote in quotes))
-    assert voice_of(known, total(*ANA)) == describe(total(*ANA), "Ana")
+    profile = make_profile(*(make_entry(Preference(subject=quote, score=1), quote=quote) for quote in quotes))
+    assert build_style_prompt(profile, total(*ANA)) == describe_style(total(*ANA), "Ana")
     lively = "You write in very short sentences with some exclamation marks."
-    assert voice_of(known, StyleTally.of("Hi.")) == voice_of(known) == lively
+    assert build_style_prompt(profile, StyleTally.from_text("Hi.")) == build_style_prompt(profile) == lively

@@ -1,4 +1,4 @@
-"""A third language is a file of data: a copy of the package is given one, and no line of code."""
+"""Adding a language takes only a locale file, tested on a copy of the package."""
 
 import os
 import shutil
@@ -14,21 +14,21 @@ from parley.text import detect, numerals, sentences, times
 from parley.text.temporal import dates, weekdays, written_dates
 today = date(2026, 6, 1)
 """
-READ = {
-    "*dates.read_days('5 tot 12 augustus', today)[0][0]": "2026-08-05 2026-08-12",
-    "written_dates.header_date('Woensdag 4 maart 2026: regen', today)": "2026-03-04",
-    "*weekdays.weekdays_in('zaterdags')": "5",
+EXPECTED = {
+    "*dates.take_dates('5 tot 12 augustus', today)[0][0]": "2026-08-05 2026-08-12",
+    "written_dates.find_header_date('Woensdag 4 maart 2026: regen', today)": "2026-03-04",
+    "*weekdays.find_weekdays('zaterdags')": "5",
     "*times.parse_time_pattern('zaterdag na 18 uur', today)[1:3]": "frozenset({5}) ((1080, 1440),)",
-    "numerals.in_digits('vijfentwintig euro')": "25 euro",
-    "sentences.sentences('Kaas, bijv. Gouda. Lekker.', 0, 26)": "[(0, 18), (19, 26)]",
-    "detect.language_or_other('Ik hou niet van vis'.split())": "nl",
+    "numerals.digitise_numbers('vijfentwintig euro')": "25 euro",
+    "sentences.split_sentences('Kaas, bijv. Gouda. Lekker.', 0, 26)": "[(0, 18), (19, 26)]",
+    "detect.detect_language('Ik hou niet van vis'.split())": "nl",
 }
 
 
-def test_times_numerals_and_sentences_are_read_in_a_language_added_as_a_file(tmp_path: Path) -> None:
+def test_new_locale_file_is_used_by_all_parsers(tmp_path: Path) -> None:
     shutil.copytree(REPOSITORY / "parley", tmp_path / "parley")
     shutil.copy(Path(__file__).with_name("nl.toml"), tmp_path / "parley" / "text" / "locales")
-    script = IMPORTS + "\n".join(f"print({each})" for each in READ)
-    env = os.environ | {"PYTHONPATH": str(REPOSITORY)}  # behind the copy
+    script = IMPORTS + "\n".join(f"print({each})" for each in EXPECTED)
+    env = os.environ | {"PYTHONPATH": str(REPOSITORY)}  # searched after the copy
     ran = subprocess.run([sys.executable, "-c", script], cwd=tmp_path, env=env, capture_output=True, text=True)
-    assert ran.stdout.splitlines() == list(READ.values()), ran.stderr
+    assert ran.stdout.splitlines() == list(EXPECTED.values()), ran.stderr

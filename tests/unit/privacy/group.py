@@ -5,31 +5,31 @@ from itertools import count
 from typing import Any, Self, cast
 
 from actors.twin import Twin
-from negotiation.charter import Circumstances, IssueRequest, OptionRequest, RoomRequest, make_charter
-from negotiation.minutes import Minutes
+from negotiation.config import IssueRequest, OptionRequest, RoomEnvironment, RoomRequest, build_room_config
+from negotiation.debate import take_turns
+from negotiation.journal import RoomJournal
 from negotiation.publication import Reader
 from negotiation.room import Room
-from negotiation.talk.turns import take_turns
 from parley.disclosure import DisclosureChange
 from parley.identity import room_address
-from serving.api.room_shapes import RoomState
 from serving.api.room_view import RoomView
-from tests.unit.actors.village import PROJECT, Village
+from serving.schemas.rooms import RoomState
+from tests.unit.actors.world import PROJECT, TwinWorld
 
 
 class Group:
     """Everybody is in one project."""
 
-    def __init__(self, village: Village, twins: dict[str, Twin]) -> None:
-        self.village, self.twins, self._numbers = village, twins, count(1)
+    def __init__(self, world: TwinWorld, twins: dict[str, Twin]) -> None:
+        self.world, self.twins, self._numbers = world, twins, count(1)
 
     @classmethod
     async def create(cls, **diaries: str) -> Self:
-        village = Village({uid: uid.title() for uid in diaries})
+        world = TwinWorld({uid: uid.title() for uid in diaries})
         for uid, text in diaries.items():
             if text:
-                await village.upload(uid, "diary.md", text, shared=False)
-        return cls(village, {uid: await village.twin(uid) for uid in diaries})
+                await world.upload(uid, "diary.md", text, shared=False)
+        return cls(world, {uid: await world.twin(uid) for uid in diaries})
 
     async def find_entry(self, person: str, words: str) -> str:
         (entry,) = (each for each in (await self.twins[person].profile()).current if words in each.quote)
@@ -46,7 +46,7 @@ class Group:
 
     async def decide(self, *options: str, question: str = "What shall we have for dinner?", **terms: Any) -> str:
         """Run a room of everybody to its verdict, and return its ID. Without options, the twins propose."""
-        village, room = self.village, f"r{next(self._numbers)}"
+        world, room = self.world, f"r{next(self._numbers)}"
         issue = IssueRequest(name="dinner", options=tuple(OptionRequest(label=label) for label in options))
         request = RoomRequest(
             project=PROJECT,
@@ -54,13 +54,13 @@ class Group:
             participants=tuple(self.twins),
             **{"issues": (issue,), "seed": 1} | terms,
         )
-        charter = make_charter(request, Circumstances(room=room, names=village.names, asked_at=village.clock.now()))
-        minutes = Minutes(room, village.journal, village.leases, village.clock, "test")
-        await Room(charter, self.twins, minutes, take_turns).run()
+        config = build_room_config(request, RoomEnvironment(room=room, names=world.names, asked_at=world.clock.now()))
+        journal = RoomJournal(room, world.journal, world.leases, world.clock, "test")
+        await Room(config, self.twins, journal, take_turns).run()
         return room
 
     async def view(self, room: str, person: str, *, insider: bool = True) -> RoomView:
-        episodes = await self.village.journal.read(room_address(room))
+        episodes = await self.world.journal.read(room_address(room))
         return await RoomView.load(episodes, Reader(person, insider), cast(Any, self.twins.__getitem__))
 
     async def read(self, room: str, person: str, *, insider: bool = True) -> RoomState:

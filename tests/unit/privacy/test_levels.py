@@ -8,9 +8,9 @@ from actors.profile.disclosure import is_sensitive
 from parley.errors import RequestError
 from parley.profile.entries import Statement
 from parley.profile.values import AccessNeed, Allergy, Diet, Opinion, Preference, ProfileValue
-from tests.unit.actors.village import PROJECT
+from tests.unit.actors.world import PROJECT
+from tests.unit.parsers.builders import NOW
 from tests.unit.privacy.group import Group, find_scores
-from tests.unit.sources.readings import NOW
 
 DIARY = "I love sushi.\n\nI can't stand Ben.\n\nI love gay bars.\n\nI am allergic to peanuts.\n"
 
@@ -75,7 +75,7 @@ async def test_access_needs_cannot_be_named_in_bulk() -> None:
 
 async def test_a_file_shared_with_the_project_may_be_named_there() -> None:
     group = await Group.create(ana="")
-    await group.village.upload("ana", "shared.md", "I love pizza.\n\nI can't stand Ben.\n")
+    await group.world.upload("ana", "shared.md", "I love pizza.\n\nI can't stand Ben.\n")
     assert await list_levels(group) == {"I love pizza.": "named", "I can't stand Ben.": "counts"}
 
 
@@ -89,9 +89,9 @@ async def test_an_unused_entry_counts_neither_itself_nor_through_its_passage() -
 async def test_a_restriction_outlasts_a_later_statement_about_the_same_thing() -> None:
     group = await Group.create(ana="I love sushi.")
     await group.allow("ana", categories={"tastes": "named"}, entries={await group.find_entry("ana", "sushi"): "counts"})
-    group.village.clock.wait(timedelta(days=1))
-    await group.village.talk("ana", "I hate sushi.")
-    group.twins["ana"] = await group.village.twin("ana")
+    group.world.clock.advance(timedelta(days=1))
+    await group.world.chat("ana", "I hate sushi.")
+    group.twins["ana"] = await group.world.twin("ana")
     assert await list_levels(group) == {"I hate sushi.": "counts"}
 
 
@@ -109,7 +109,9 @@ async def test_a_twin_proposes_only_what_it_may_name_and_keeps_the_rest_for_its_
     assert (await group.read(room, "ben")).winner == "Pizza"
     assert "sushi" not in await group.read_everything(room, "ben")
     history = (await group.view(room, "ana")).history
-    ideas = await group.twins["ana"].suggest_privately(history.charter().proposal, history.proposal(history.current))
+    ideas = await group.twins["ana"].suggest_privately(
+        history.get_config().proposal, history.build_proposal(history.current)
+    )
     assert [each.label for each in ideas["dinner"]] == ["Sushi"]
 
 
@@ -117,7 +119,7 @@ async def test_only_its_owner_learns_that_a_confidential_allergy_was_overruled()
     group = await Group.create(ana="Between us, I'm allergic to mussels.", ben="I love mussels.")
     room = await group.decide("Mussels", "Pizza")
     view = await group.view(room, "ana")
-    proposal, verdict = view.history.proposal(view.history.current), view.build_state().verdict
+    proposal, verdict = view.history.build_proposal(view.history.current), view.build_state().verdict
     assert (verdict.winner.label, verdict.provisional) == ("Mussels", False)
     conflicts = await group.twins["ana"].find_conflicts(proposal, verdict.winner)
     assert [each.value.type for each in conflicts] == ["allergy"]

@@ -6,7 +6,7 @@ from datetime import timedelta
 import pytest
 
 from actors.voting.probing import MAX_USES
-from negotiation.charter import IssueRequest, OptionRequest
+from negotiation.config import IssueRequest, OptionRequest
 from parley.disclosure import DisclosureRecord, LimitUse
 from parley.identity import twin_address
 from parley.records import EpisodeKind
@@ -24,7 +24,7 @@ async def probe(group: Group, *prices: int) -> tuple[list[str], bool]:
 
 
 async def list_uses(group: Group) -> list[LimitUse]:
-    events = await group.village.journal.read(twin_address("ana"))
+    events = await group.world.journal.read(twin_address("ana"))
     records = (DisclosureRecord.model_validate(each.payload) for each in events if each.kind is EpisodeKind.DISCLOSURE)
     return [use for each in records for use in each.limits]
 
@@ -49,7 +49,7 @@ async def test_a_binary_search_stops_before_it_finds_the_limit_and_survives_a_re
         if any(each.refused for each in await list_uses(group)):
             break
         low, high = (low, middle) if ruled_out else (middle, high)
-        group.twins["ana"] = await group.village.twin("ana")
+        group.twins["ana"] = await group.world.twin("ana")
     assert not ruled_out and high - low >= 4
 
 
@@ -85,5 +85,5 @@ async def test_any_constraint_stops_answering_after_too_many_rooms_in_a_day() ->
         assert await ask(number) == ([f"Peanut curry {number}"], False)
     assert await ask(0) == (["Peanut curry 0"], False), "the same options again reveal nothing new"
     assert await ask(MAX_USES) == ([], True)
-    group.village.clock.wait(timedelta(days=1, minutes=1))
+    group.world.clock.advance(timedelta(days=1, minutes=1))
     assert await ask(MAX_USES) == ([f"Peanut curry {MAX_USES}"], False)

@@ -74,7 +74,7 @@ async def test_an_open_ballot_stays_secret_where_it_would_show_an_opinion_of_som
     assert find_scores(await group.read(await group.decide(*DINNERS), "ben"), "ana")
 
 
-async def test_who_was_not_in_a_room_reads_its_decision_but_no_ballot() -> None:
+async def test_outsider_sees_decision_but_no_ballots() -> None:
     group = await Group.create(ana=ANA, ben=BEN)
     for person in group.twins:
         await group.allow_everything(person)
@@ -93,7 +93,7 @@ async def test_opening_a_ballot_later_does_not_open_earlier_ones() -> None:
 
 
 @pytest.mark.parametrize("how", ["counts", "unused", "private", "not_me", "secret"])
-async def test_taking_something_back_removes_it_from_earlier_counts_and_events(how: str) -> None:
+async def test_withdrawal_applies_to_earlier_rounds_and_events(how: str) -> None:
     group = await Group.create(ana="I love sushi with wasabi.\n\nI like pizza.\n", ben="I like pizza.")
     for person in group.twins:
         await group.allow_everything(person)

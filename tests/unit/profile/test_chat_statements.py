@@ -4,12 +4,12 @@ import pytest
 
 from parley.profile.entries import Profile
 from parley.profile.values import Allergy
-from tests.unit.actors.village import Village
+from tests.unit.actors.world import TwinWorld
 
 
-async def chat(village: Village, *messages: str) -> Profile:
-    await village.talk("ana", *messages)
-    return await (await village.twin("ana")).profile()
+async def chat(world: TwinWorld, *messages: str) -> Profile:
+    await world.chat("ana", *messages)
+    return await (await world.twin("ana")).profile()
 
 
 @pytest.mark.parametrize(
@@ -24,8 +24,8 @@ async def chat(village: Village, *messages: str) -> Profile:
         ["Sag's keinem, aber ich bin allergisch gegen Eier."],
     ],
 )
-async def test_what_was_confided_is_private(messages: list[str]) -> None:
-    profile = await chat(Village({"ana": "Ana"}), *messages)
+async def test_confidential_statements_are_private(messages: list[str]) -> None:
+    profile = await chat(TwinWorld({"ana": "Ana"}), *messages)
     assert {entry.private for entry in profile.entries} == {True}
 
 
@@ -40,8 +40,8 @@ async def test_what_was_confided_is_private(messages: list[str]) -> None:
     ],
 )
 async def test_an_allergy_from_a_file_ends_only_when_its_person_says_so(message: str, holds: bool) -> None:
-    await (village := Village({"ana": "Ana"})).upload("ana", "me.md", "Allergies: eggs, kiwi", shared=False)
-    values = [entry.value for entry in (await chat(village, message)).constraints]
+    await (world := TwinWorld({"ana": "Ana"})).upload("ana", "me.md", "Allergies: eggs, kiwi", shared=False)
+    values = [entry.value for entry in (await chat(world, message)).constraints]
     assert (Allergy(allergen="kiwi") in values, Allergy(allergen="egg") in values) == (True, holds)
 
 
@@ -50,7 +50,7 @@ async def test_an_allergy_from_a_file_ends_only_when_its_person_says_so(message:
     [("I'm allergic to lupin.", "Vegan lupin burger"), ("I can't eat gluten.", "Flourless barley cake")],
 )
 async def test_a_constraint_from_chat_vetoes_in_the_next_room(message: str, dish: str) -> None:
-    await chat(village := Village({"ana": "Ana", "ben": "Ben"}), message)
-    await village.decide("What do we eat?", dish, "Apples")
-    [position] = [each.payload for each in await village.journal.read("room/r1") if each.key == "position:ana"]
+    await chat(world := TwinWorld({"ana": "Ana", "ben": "Ben"}), message)
+    await world.decide("What do we eat?", dish, "Apples")
+    [position] = [each.payload for each in await world.journal.read("room/r1") if each.key == "position:ana"]
     assert [each["option"] for each in position["stances"][0]["stances"] if each["veto"]] == [dish.lower()]

@@ -7,12 +7,12 @@ from datetime import timedelta
 
 import pytest
 
-from ingestion.events.normalise import Turn, chat_drafts
+from ingestion.events.normalise import ChatTurnInput, build_chat_drafts
 from parley.extraction import Author, ExtractedStatement, Extraction, SourceText
 from parley.fallback import Fallback
 from parley.profile.entries import ProfileEntry, Statement
 from parley.profile.values import Allergy
-from tests.unit.actors.village import Village
+from tests.unit.actors.world import TwinWorld
 
 FALLBACK = Fallback(job="extract", reason="The model is unavailable.")
 
@@ -52,68 +52,68 @@ def extractor() -> ScriptedExtractor:
 
 
 @pytest.fixture
-def village(extractor: ScriptedExtractor) -> Village:
-    village = Village({"ana": "Ana", "ben": "Ben"})
-    village.ports = replace(village.ports, extractor=extractor)
-    return village
+def world(extractor: ScriptedExtractor) -> TwinWorld:
+    world = TwinWorld({"ana": "Ana", "ben": "Ben"})
+    world.dependencies = replace(world.dependencies, extractor=extractor)
+    return world
 
 
-async def send(village: Village, text: str, role: str = "person") -> str:
+async def send(world: TwinWorld, text: str, role: str = "person") -> str:
     """Journal a turn without asking for a reply, and return its ID."""
-    at = village.clock.wait(timedelta(minutes=1))
+    at = world.clock.advance(timedelta(minutes=1))
     fields = {"session_id": "s", "message_id": f"{at:%H%M}", "role": role, "sender": "ana", "turn": 1, "said_at": at}
-    turn = Turn.model_validate({"person": Author(uid="ana", name="Ana"), "content": text, **fields})
-    (event,) = await village.journal.append(chat_drafts(turn), turn.message_id)
+    turn = ChatTurnInput.model_validate({"person": Author(uid="ana", name="Ana"), "content": text, **fields})
+    (event,) = await world.journal.append(build_chat_drafts(turn), turn.message_id)
     return str(event.id)
 
 
 async def test_a_message_is_extracted_once_even_if_it_states_nothing(
-    village: Village, extractor: ScriptedExtractor
+    world: TwinWorld, extractor: ScriptedExtractor
 ) -> None:
-    twin = await village.twin("ana")
-    greeting = await send(village, "Hello")
-    await send(village, "egg")
-    await send(village, "kiwi", role="guest")
+    twin = await world.twin("ana")
+    greeting = await send(world, "Hello")
+    await send(world, "egg")
+    await send(world, "kiwi", role="guest")
     await asyncio.gather(twin.profile(), twin.profile(), twin.observe([]))
-    recorded = await (await village.twin("ana")).report_recorded(greeting)
+    recorded = await (await world.twin("ana")).report_recorded(greeting)
     assert [source.text for source in extractor.texts] == ["Hello", "egg"]
     assert (recorded.entries, recorded.rejected, recorded.fallback) == ((), {"quote_not_found": 1}, FALLBACK)
 
 
-async def test_the_next_incarnation_extracts_what_a_crash_left(village: Village, extractor: ScriptedExtractor) -> None:
-    await send(village, "egg")
+async def test_extraction_resumes_after_crash(world: TwinWorld, extractor: ScriptedExtractor) -> None:
+    await send(world, "egg")
     extractor.crashes = True
     with pytest.raises(RuntimeError):
-        await village.twin("ana")
+        await world.twin("ana")
     extractor.crashes = False
-    assert [entry.quote for entry in (await (await village.twin("ana")).profile()).entries] == ["egg"]
+    assert [entry.quote for entry in (await (await world.twin("ana")).profile()).entries] == ["egg"]
 
 
 async def test_a_reply_is_read_with_its_question_and_only_earlier_turns(
-    village: Village, extractor: ScriptedExtractor
+    world: TwinWorld, extractor: ScriptedExtractor
 ) -> None:
-    await send(village, "Noted. Any allergies?", role="twin")
-    await send(village, "egg")
-    await send(village, "kiwi")
-    await village.twin("ana")
+    await send(world, "Noted. Any allergies?", role="twin")
+    await send(world, "egg")
+    await send(world, "kiwi")
+    await world.twin("ana")
     assert [(source.question, source.context) for source in extractor.texts] == [
         ("Any allergies?", "Twin: Noted. Any allergies?"),
         ("", "Twin: Noted. Any allergies?\nAna: egg"),
     ]
 
 
-async def test_an_amendment_ends_an_entry_and_inherits_its_privacy(village: Village) -> None:
-    twin = await village.twin("ana")
-    (kiwi,) = (await twin.report_recorded(await send(village, "kiwi"))).entries
+async def test_an_amendment_ends_an_entry_and_inherits_its_privacy(world: TwinWorld) -> None:
+    twin = await world.twin("ana")
+    (kiwi,) = (await twin.report_recorded(await send(world, "kiwi"))).entries
     await twin.correct(kiwi.id, "private", "t")
-    recorded = await twin.report_recorded(await send(village, "egg not kiwi"))
+    recorded = await twin.report_recorded(await send(world, "egg not kiwi"))
     assert [entry.id for entry in recorded.ended] == [kiwi.id]
     assert [(entry.private, entry.confided) for entry in recorded.entries] == [(True, True)]
 
 
-async def test_a_confirmed_constraint_is_reported_instead_of_ended(village: Village) -> None:
-    twin = await village.twin("ana")
-    (kiwi,) = (await twin.report_recorded(await send(village, "kiwi"))).entries
+async def test_a_confirmed_constraint_is_reported_instead_of_ended(world: TwinWorld) -> None:
+    twin = await world.twin("ana")
+    (kiwi,) = (await twin.report_recorded(await send(world, "kiwi"))).entries
     await twin.correct(kiwi.id, "confirm", "t")
-    recorded = await twin.report_recorded(await send(village, "egg not kiwi"))
+    recorded = await twin.report_recorded(await send(world, "egg not kiwi"))
     assert (recorded.ended, [entry.id for entry in recorded.protected]) == ((), [kiwi.id])

@@ -1,4 +1,4 @@
-"""A run, made up by hand: three people, three options, one veto, one changed mind."""
+"""A hand-written demo run: three people, three options, one veto and one revised score."""
 
 from datetime import UTC, datetime, timedelta
 
@@ -22,20 +22,20 @@ from parley.ballots import (
 from scenarios.demo.run_record import (
     CitedEvidence,
     FileState,
-    GraphReading,
     GraphVote,
     Interview,
-    RoomState,
+    RecordedRoom,
+    RecordedUpload,
     RunRecord,
     TwinAnswer,
-    Upload,
+    VoteSnapshot,
 )
 
 AT = datetime(2026, 6, 1, 8, tzinfo=UTC)
 PEOPLE = {"ines": "Inês Alves", "bo": "Bo", "cy": "Cy"}
 
 
-def option(day: str, *dishes: str) -> Option:
+def make_plan(day: str, *dishes: str) -> Option:
     return make_option(
         [
             Choice(issue="Day", candidates=(Candidate(id=day, label=day),)),
@@ -44,9 +44,9 @@ def option(day: str, *dishes: str) -> Option:
     )
 
 
-CORN = option("Saturday 20 June", "grilled corn", "halloumi skewers")
-FISH = option("Sunday 21 June", "sardines", "grilled corn")
-SATAY = option("Saturday 20 June", "chicken satay with peanut sauce")
+CORN = make_plan("Saturday 20 June", "grilled corn", "halloumi skewers")
+FISH = make_plan("Sunday 21 June", "sardines", "grilled corn")
+SATAY = make_plan("Saturday 20 June", "chicken satay with peanut sauce")
 OPTIONS = (SATAY, FISH, CORN)
 ALLERGY = Veto(kind="dealbreaker", evidence_id="e-allergy", reason="Cy must not have peanuts")
 
@@ -57,7 +57,7 @@ SCORES: dict[str, dict[str, float]] = {
 }
 
 
-def ballot(person: str, round: BallotRound, **change: float) -> Ballot:
+def make_ballot(person: str, round: BallotRound, **change: float) -> Ballot:
     raised = change.get("corn")
     stances = tuple(
         Stance(
@@ -69,18 +69,18 @@ def ballot(person: str, round: BallotRound, **change: float) -> Ballot:
         )
         for each, score in SCORES[person].items()
     )
-    heard = () if raised is None else (ScoreChange(option=CORN.id, before=3.0, after=raised, because="e-bones"),)
-    return Ballot(person=person, round=round, stances=stances, changes=heard)
+    changes = () if raised is None else (ScoreChange(option=CORN.id, before=3.0, after=raised, because="e-bones"),)
+    return Ballot(person=person, round=round, stances=stances, changes=changes)
 
 
 BALLOTS = (
-    *(ballot(person, "sealed") for person in PEOPLE),
-    ballot("ines", "revision", corn=4.0),
-    ballot("bo", "revision"),
-    ballot("cy", "revision"),
+    *(make_ballot(person, "sealed") for person in PEOPLE),
+    make_ballot("ines", "revision", corn=4.0),
+    make_ballot("bo", "revision"),
+    make_ballot("cy", "revision"),
 )
 
-TALK = (
+MOVES = (
     Move(speaker="cy", kind="object", option=FISH.id, text="The bones scare me.", evidence=("e-bones",)),
     Move(speaker="ines", kind="concede", option=CORN.id, text="Then corn it is, I can have sardines another day."),
     Move(speaker="bo", kind="pass", text="Nothing to add."),
@@ -114,7 +114,7 @@ VERDICT = Verdict(
 )
 
 
-def votes(round: BallotRound, since: datetime) -> tuple[GraphVote, ...]:
+def make_votes(round: BallotRound, since: datetime) -> tuple[GraphVote, ...]:
     cast = [each for each in BALLOTS if each.round == round]
     return tuple(
         GraphVote(
@@ -124,18 +124,18 @@ def votes(round: BallotRound, since: datetime) -> tuple[GraphVote, ...]:
             label=next(option.label for option in OPTIONS if option.id == each.choice),
             confidence=0.8,
             scores={stance.option: stance.score for stance in each.stances},
-            valid_from=since + timedelta(milliseconds=place),
+            valid_from=since + timedelta(milliseconds=index),
         )
-        for place, each in enumerate(cast)
+        for index, each in enumerate(cast)
     )
 
 
-def interview(person: str, question: str, answer: str, quote: str) -> Interview:
+def make_interview(person: str, question: str, answer: str, quote: str) -> Interview:
     evidence = CitedEvidence(id=f"e-{person}", quote=quote, source_file="notes.md", valid_from=AT)
     return Interview(person=person, question=question, reply=TwinAnswer(answer=answer, evidence=(evidence,)))
 
 
-def sample_run() -> RunRecord:
+def make_run() -> RunRecord:
     revised_at = AT + timedelta(milliseconds=40)
     return RunRecord(
         story="sample",
@@ -143,23 +143,25 @@ def sample_run() -> RunRecord:
         played_under=AT,
         timezone="Europe/Lisbon",
         people=PEOPLE,
-        uploads=tuple(Upload(person=person, file=FileState(name="notes.md", state="ingested")) for person in PEOPLE),
-        interviews=(
-            interview("ines", "What do you like?", "I love grilled sardines.", "I love grilled sardines."),
-            interview("bo", "What do you bring?", "I bring chicken satay.", "I bring satay to every party."),
-            interview("cy", "What must you not eat?", "I am allergic to peanuts.", "I am allergic to peanuts."),
+        uploads=tuple(
+            RecordedUpload(person=person, file=FileState(name="notes.md", state="ingested")) for person in PEOPLE
         ),
-        room=RoomState(
+        interviews=(
+            make_interview("ines", "What do you like?", "I love grilled sardines.", "I love grilled sardines."),
+            make_interview("bo", "What do you bring?", "I bring chicken satay.", "I bring satay to every party."),
+            make_interview("cy", "What must you not eat?", "I am allergic to peanuts.", "I am allergic to peanuts."),
+        ),
+        room=RecordedRoom(
             room_id="r1",
             proposal_id="p1",
             phase="ratify",
             question="What day should we host the barbecue at Ana's house, and what should be on the menu?",
             options=OPTIONS,
             ballots=BALLOTS,
-            talk=TALK,
+            talk=MOVES,
             verdict=VERDICT,
         ),
-        sealed=GraphReading(at=revised_at - timedelta(microseconds=1), votes=votes("sealed", AT)),
-        now=GraphReading(at=None, votes=votes("revision", revised_at)),
+        sealed=VoteSnapshot(at=revised_at - timedelta(microseconds=1), votes=make_votes("sealed", AT)),
+        now=VoteSnapshot(at=None, votes=make_votes("revision", revised_at)),
         seconds=42.0,
     )

@@ -1,11 +1,11 @@
-"""What a benchmark's server leaves behind. A script stands in for `python -m serving`."""
+"""What a benchmark's server leaves behind. A script stands in for `parley`."""
 
 import tempfile
 from pathlib import Path
 
 import pytest
 
-from scenarios.benchmarks.bench_house import bench_house
+from scenarios.benchmarks.server import bench_server
 
 SERVING = """
 import os, pathlib, sys
@@ -13,11 +13,11 @@ import os, pathlib, sys
 state = pathlib.Path(os.environ["PARLEY_STATE"])
 if sys.argv[1] == "up":
     (state / "postgres" / "data").mkdir(parents=True)
-    for name in ("house.log", "postgres/postgres.log", "postgres/data/table", "house.token"):
+    for name in ("server.log", "postgres/postgres.log", "postgres/data/table", "ray.token"):
         (state / name).write_text("the cause")
-    (state / "house.json").write_text('{"pid": 1, "url": "http://127.0.0.1:1"}')
+    (state / "server.json").write_text('{"pid": 1, "url": "http://127.0.0.1:1"}')
     if os.environ.get("PARLEY_FAILS"):
-        sys.exit(f"See {state / 'house.log'}")
+        sys.exit(f"See {state / 'server.log'}")
 """
 
 
@@ -29,22 +29,22 @@ def checkout(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def test_the_log_that_a_failed_start_names_is_kept_and_the_data_is_not(checkout: Path) -> None:
-    with pytest.raises(ValueError, match="See ") as raised, bench_house({"FAILS": "1"}, checkout=checkout):
+    with pytest.raises(ValueError, match="See ") as raised, bench_server({"FAILS": "1"}, checkout=checkout):
         pass
     log = Path(str(raised.value).rpartition("See ")[2])
     assert log.read_text() == "the cause"
     left = {str(path.relative_to(log.parent)) for path in log.parent.rglob("*")}
-    assert left == {"house.log", "postgres", "postgres/postgres.log"}
+    assert left == {"server.log", "postgres", "postgres/postgres.log"}
 
 
 def test_an_error_during_the_run_says_where_the_logs_are(checkout: Path) -> None:
-    with pytest.raises(KeyError) as raised, bench_house(checkout=checkout) as server:
+    with pytest.raises(KeyError) as raised, bench_server(checkout=checkout) as server:
         raise KeyError
     assert raised.value.__notes__ == [f"The server's logs are kept in {server.state}"]
-    assert (server.state / "house.log").exists()
+    assert (server.state / "server.log").exists()
 
 
 def test_a_run_without_an_error_leaves_nothing(checkout: Path) -> None:
-    with bench_house(checkout=checkout) as server:
+    with bench_server(checkout=checkout) as server:
         assert server.state.exists()
     assert not server.state.exists()

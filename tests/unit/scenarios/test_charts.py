@@ -1,14 +1,15 @@
-"""Charts of benchmarks."""
+"""Benchmark charts."""
 
 from pathlib import Path
 from xml.etree import ElementTree
 
-from scenarios.benchmarks.charts import Chart, write_chart
+from scenarios.benchmarks.charts import Chart, render_svg, write_chart
 
 
-def test_points_span_the_frame_and_names_are_text(tmp_path: Path) -> None:
-    file = tmp_path / "new" / "chart.svg"
-    write_chart(file, Chart("a < b", "twins", "ms", {"R&D": [(1, 0), (10, 5), (100, 10)]}, log_x=True))
-    drawn = ElementTree.parse(file)
-    assert [line.get("points") for line in drawn.findall("{*}polyline")] == ["70.0,360.0 320.0,205.0 570.0,50.0"]
-    assert {"a < b", "R&D"} <= {text.text for text in drawn.findall(".//{*}text")}
+def test_chart_is_reproducible_with_literal_labels_and_a_log_axis(tmp_path: Path) -> None:
+    chart = Chart("a < b", "twins", "ms", {"R&D, $5 to $9": [(1, 0), (10, 0.5), (100, 0.9)]}, log_x=True)
+    write_chart(file := tmp_path / "new" / "chart.svg", chart)
+    x = {text.text: float(text.get("x", 0)) for text in ElementTree.parse(file).findall(".//{*}text")}
+    assert {"a < b", "R&D, $5 to $9"} <= x.keys()
+    assert round(x["10"] - x["1"]) == round(x["100"] - x["10"]) > 0
+    assert file.read_text() == render_svg(chart)

@@ -15,7 +15,7 @@ def test_a_wrong_sign_is_a_miss_and_a_false_alarm_and_an_optional_label_is_neith
     assert figures == {"labels": 2, "precision": 0.5, "recall": 0.5, "untyped": 0}
 
 
-def test_the_halves_share_no_text() -> None:
-    development, sealed = read_cases(LABELS, "open"), read_cases(LABELS, "sealed")
-    assert development and sealed
-    assert {case.text for case in development}.isdisjoint(case.text for case in sealed)
+def test_splits_share_no_text() -> None:
+    development, test = read_cases(LABELS, "open"), read_cases(LABELS, "sealed")
+    assert development and test
+    assert {case.text for case in development}.isdisjoint(case.text for case in test)

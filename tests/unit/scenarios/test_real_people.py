@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from scenarios.benchmarks.faithfulness.real_people import Case, read_cases, summarise
+from scenarios.benchmarks.faithfulness.real_people import RealPersonCase, read_cases, summarise
 
 
 @pytest.mark.parametrize(
@@ -19,7 +19,7 @@ from scenarios.benchmarks.faithfulness.real_people import Case, read_cases, summ
     ],
 )
 def test_one_option_is_graded_by_its_side_and_two_by_their_order(truth: dict, scores: dict, outcome: str) -> None:
-    assert Case(id="1", context="Drink?", truth=truth).grade(scores) == outcome
+    assert RealPersonCase(id="1", context="Drink?", truth=truth).grade(scores) == outcome
 
 
 def test_silence_counts_half_and_tasks_count_equally() -> None:
@@ -29,7 +29,7 @@ def test_silence_counts_half_and_tasks_count_equally() -> None:
 
 
 def test_a_chat_is_exported_as_of_this_morning() -> None:
-    case = Case(id="1", chat=[("other", "Tea?"), ("me", "Always")], context="Drink?", truth={"Tea": 1})
+    case = RealPersonCase(id="1", chat=[("other", "Tea?"), ("me", "Always")], context="Drink?", truth={"Tea": 1})
     assert [*case.build_files().values()] == [b"20/11/2026, 08:58 - Sam: Tea?\n20/11/2026, 08:59 - Robin: Always\n"]
 
 

@@ -1,4 +1,4 @@
-"""The report: what it shows, and that nothing in it can act."""
+"""The demo report: its content, escaping and accessibility."""
 
 import re
 from html.parser import HTMLParser
@@ -8,10 +8,10 @@ import pytest
 
 from parley.ballots import Absence
 from parley.errors import ErrorCode
-from scenarios.demo.plain_words import findings
-from scenarios.demo.report import render, rows, rulings, tracks, turns
-from scenarios.demo.run_record import Check, RunRecord
-from tests.unit.scenarios.story_sample import CORN, FISH, SATAY, sample_run
+from scenarios.demo.certificate import explain_certificate
+from scenarios.demo.report import build_option_rows, group_vetoes, list_revisions, list_vote_histories, render_report
+from scenarios.demo.run_record import DemoCheck, RunRecord
+from tests.unit.scenarios.story_sample import CORN, FISH, SATAY, make_run
 
 pytestmark = pytest.mark.slow
 
@@ -50,100 +50,105 @@ class Page(HTMLParser):
         return " ".join(self.text.split())
 
 
-def page(record: RunRecord) -> Page:
-    return Page(render(record))
+def parse_report(record: RunRecord) -> Page:
+    return Page(render_report(record))
 
 
-def test_the_question_and_the_decision_stand_at_the_top() -> None:
-    words = page(sample_run()).words
-    at = [words.index(text) for text in ("What day should we", "grilled corn", "It is the only option", "Who stood")]
+def test_question_and_decision_come_first() -> None:
+    words = parse_report(make_run()).words
+    at = [
+        words.index(text)
+        for text in ("What day should we", "grilled corn", "It is the only option", "Scores by option")
+    ]
     assert at == sorted(at)
 
 
-def test_options_are_in_the_order_a_reader_needs_them_winner_first_vetoed_last() -> None:
-    table = rows(sample_run())
+def test_winner_is_first_and_vetoed_options_last() -> None:
+    table = build_option_rows(make_run())
     assert [row.option.id for row in table] == [CORN.id, FISH.id, SATAY.id]
     assert [row.total for row in table] == [12.0, 8.5, 7.0]
     assert [row.vetoed for row in table] == [False, False, True]
 
 
 def test_both_rounds_of_a_changed_score_are_shown() -> None:
-    cell = rows(sample_run())[0].cells[0]
+    cell = build_option_rows(make_run())[0].cells[0]
     assert (cell.sealed, cell.final, cell.changed) == (3.0, 4.0, 1.0)
-    assert "▲ was 3" in page(sample_run()).words
+    assert "▲ was 3" in parse_report(make_run()).words
 
 
-def test_a_changed_mind_is_told_with_what_was_heard() -> None:
-    (turn,) = turns(sample_run())
-    assert (turn.seat.name, turn.before, turn.after) == ("Inês Alves", 3.0, 4.0)
-    assert (turn.heard_from, turn.heard) == ("Cy", "The bones scare me.")
+def test_revision_shows_its_argument() -> None:
+    (revision,) = list_revisions(make_run())
+    assert (revision.seat.name, revision.before, revision.after) == ("Inês Alves", 3.0, 4.0)
+    assert (revision.speaker, revision.argument) == ("Cy", "The bones scare me.")
 
 
 def test_a_veto_is_shown_with_its_reason() -> None:
-    words = page(sample_run()).words
+    words = parse_report(make_run()).words
     assert "rules it out: Cy must not have peanuts" in words
-    assert "One option was ruled out, each on evidence its twin had to name, by Cy." in words
+    assert "One option was ruled out by Cy, with evidence." in words
 
 
-def test_vetoes_of_one_person_for_one_reason_stand_together_with_their_evidence() -> None:
-    run = sample_run()
+def test_vetoes_are_grouped_by_person_and_reason() -> None:
+    run = make_run()
     assert run.room.verdict is not None
     (veto,) = run.room.verdict.certificate.vetoes
     both = run.room.verdict.certificate.model_copy(
         update={"vetoes": (veto, veto.model_copy(update={"option": "another satay"}))}
     )
     verdict = run.room.verdict.model_copy(update={"certificate": both})
-    (ruling,) = rulings(run.model_copy(update={"room": run.room.model_copy(update={"verdict": verdict})}))
-    assert (ruling.name, ruling.options) == ("Cy", (SATAY.label, "another satay"))
-    assert ruling.evidence == ("dealbreaker e-allergy",)
+    (group,) = group_vetoes(run.model_copy(update={"room": run.room.model_copy(update={"verdict": verdict})}))
+    assert (group.name, group.options) == ("Cy", (SATAY.label, "another satay"))
+    assert group.evidence == ("dealbreaker e-allergy",)
 
 
-def test_the_certificate_is_told_in_plain_words() -> None:
-    told = {finding.title: finding.text for finding in findings(sample_run())}
-    assert told["Quorum"] == "3 voted, 2 were needed."
-    assert told["Margin"] == "Ahead by 1 vote in the runoff."
-    assert told["Who gave way"] == "Bo gave up most: 1.5 points below their own best option."
-    assert list(told)[:4] == ["Quorum", "Not contested", "Pairwise champion", "Margin"]
+def test_certificate_is_explained() -> None:
+    notes = {finding.title: finding.text for finding in explain_certificate(make_run())}
+    assert notes["Quorum"] == "3 voted, 2 were needed."
+    assert notes["Margin"] == "Ahead by 1 vote in the runoff."
+    assert notes["Largest concession"] == "Bo gave up most: 1.5 points below their own best option."
+    assert list(notes)[:4] == ["Quorum", "Not contested", "Condorcet winner", "Margin"]
 
 
-def test_the_graph_s_votes_are_shown_as_one_followed_by_the_other() -> None:
-    track = tracks(sample_run())[2]
-    assert [vote.round for vote in track.votes] == ["sealed", "revision"]
-    assert "from 09:00:00.002 until 09:00:00.042" in page(sample_run()).words  # in the story's time zone
+def test_vote_history_is_chronological() -> None:
+    history = list_vote_histories(make_run())[2]
+    assert [vote.round for vote in history.votes] == ["sealed", "revision"]
+    assert "from 09:00:00.002 until 09:00:00.042" in parse_report(make_run()).words  # in the story's time zone
 
 
-def test_every_answer_stands_beside_its_evidence() -> None:
-    assert "I am allergic to peanuts. I am allergic to peanuts. notes.md · 1 June 2026" in page(sample_run()).words
+def test_answers_show_their_evidence() -> None:
+    assert (
+        "I am allergic to peanuts. I am allergic to peanuts. notes.md · 1 June 2026" in parse_report(make_run()).words
+    )
 
 
-def test_a_promise_that_was_not_kept_is_said_at_the_top() -> None:
-    broken = sample_run().model_copy(update={"checks": (Check(promise="all is well", kept=False, seen="it is not"),)})
-    words = page(broken).words
-    assert words.index("all is well: it is not") < words.index("Who stood where")
-    assert "Not everything came out as promised" not in page(sample_run()).words
+def test_failed_check_is_shown_at_the_top() -> None:
+    broken = make_run().model_copy(update={"checks": (DemoCheck(promise="all is well", kept=False, seen="it is not"),)})
+    words = parse_report(broken).words
+    assert words.index("all is well: it is not") < words.index("Scores by option")
+    assert "Some checks failed" not in parse_report(make_run()).words
 
 
 HOSTILE = '"><script>alert(1)</script><img src=x onerror=alert(1)>{{ 7 * 7 }}</style>'
 
 
-def hostile() -> RunRecord:
-    """The sample with every text that people or twins wrote turned against the page."""
-    text = sample_run().model_dump_json()
-    for said in ("The bones scare me.", "grilled corn", "likes corn", "notes.md", "I love grilled sardines.", "Bo"):
-        text = text.replace(f'"{said}"', f'"{said}' + HOSTILE.replace('"', '\\"') + '"')
+def make_hostile_run() -> RunRecord:
+    """Return the sample run with HTML and template injection in its user content."""
+    text = make_run().model_dump_json()
+    for phrase in ("The bones scare me.", "grilled corn", "likes corn", "notes.md", "I love grilled sardines.", "Bo"):
+        text = text.replace(f'"{phrase}"', f'"{phrase}' + HOSTILE.replace('"', '\\"') + '"')
     return RunRecord.model_validate_json(text)
 
 
-def test_what_people_wrote_cannot_become_part_of_the_page() -> None:
-    harmless, attacked = page(sample_run()), page(hostile())
+def test_user_content_is_escaped() -> None:
+    harmless, attacked = parse_report(make_run()), parse_report(make_hostile_run())
     assert [tag for tag, _ in attacked.elements] == [tag for tag, _ in harmless.elements]
     assert "<script>alert(1)</script>" in attacked.text
     assert "{{ 7 * 7 }}" in attacked.text
 
 
-@pytest.mark.parametrize("record", [sample_run(), hostile()], ids=["sample", "hostile"])
-def test_the_page_asks_for_nothing_and_runs_nothing(record: RunRecord) -> None:
-    html = render(record)
+@pytest.mark.parametrize("record", [make_run(), make_hostile_run()], ids=["sample", "hostile"])
+def test_page_has_no_scripts_or_external_resources(record: RunRecord) -> None:
+    html = render_report(record)
     built = Page(html)
     assert {tag for tag, _ in built.elements} & {"script", "img", "link", "iframe", "object", "form"} == set()
     named = [name for _, attributes in built.elements for name in attributes]
@@ -156,35 +161,35 @@ def test_the_page_asks_for_nothing_and_runs_nothing(record: RunRecord) -> None:
     assert policy == "default-src 'none'; style-src 'unsafe-inline'"
 
 
-def test_the_page_reads_on_a_phone_and_in_the_dark() -> None:
-    html = render(sample_run())
+def test_page_supports_phones_and_dark_mode() -> None:
+    html = render_report(make_run())
     assert '<meta name="viewport" content="width=device-width, initial-scale=1">' in html
     assert "@media (prefers-color-scheme: dark)" in html
     assert "@media (max-width: 46rem)" in html
 
 
-def luminance(colour: str) -> float:
+def compute_luminance(colour: str) -> float:
     parts = [int(colour[place : place + 2], 16) / 255 for place in (1, 3, 5)]
     linear = [part / 12.92 if part <= 0.04045 else ((part + 0.055) / 1.055) ** 2.4 for part in parts]
     return 0.2126 * linear[0] + 0.7152 * linear[1] + 0.0722 * linear[2]
 
 
-def contrast(one: str, other: str) -> float:
-    dark, light = sorted((luminance(one), luminance(other)))
+def compute_contrast(one: str, other: str) -> float:
+    dark, light = sorted((compute_luminance(one), compute_luminance(other)))
     return (light + 0.05) / (dark + 0.05)
 
 
 @pytest.mark.parametrize("theme", [0, 1], ids=["light", "dark"])
 @pytest.mark.parametrize("ink", ["ink", "soft", "accent", "good", "fair", "bad"])
 @pytest.mark.parametrize("ground", ["paper", "card"])
-def test_every_text_colour_can_be_read_on_every_ground(theme: int, ink: str, ground: str) -> None:
-    html = render(sample_run())
+def test_text_colours_have_enough_contrast(theme: int, ink: str, ground: str) -> None:
+    html = render_report(make_run())
     colours = [dict(re.findall(r"--([a-z-]+): (#[0-9a-f]{6})", block)) for block in re.findall(r":root {[^}]+}", html)]
-    assert contrast(colours[theme][ink], colours[theme][ground]) >= 4.5
+    assert compute_contrast(colours[theme][ink], colours[theme][ground]) >= 4.5
 
 
 def test_a_room_without_a_winner_is_explained() -> None:
-    run = sample_run()
+    run = make_run()
     assert run.room.verdict is not None
     absent = Absence(person="bo", phase="ballots", code=ErrorCode.VOTE_ERROR, reason="no answer in 30 s")
     certificate = run.room.verdict.certificate.model_copy(
@@ -193,16 +198,16 @@ def test_a_room_without_a_winner_is_explained() -> None:
     verdict = run.room.verdict.model_copy(
         update={"outcome": "no_quorum", "winner": None, "explanation": "Too few voted.", "certificate": certificate}
     )
-    words = page(run.model_copy(update={"room": run.room.model_copy(update={"verdict": verdict})})).words
+    words = parse_report(run.model_copy(update={"room": run.room.model_copy(update={"verdict": verdict})})).words
     assert "No decision: too few answered" in words
     assert "1 voted, 2 were needed. Without an answer: Bo." in words
     assert "Bo in ballots: no answer in 30 s VOTE_ERROR" in words
 
 
-def test_a_room_in_which_nothing_was_proposed_or_said_still_makes_a_page() -> None:
-    run = sample_run()
+def test_empty_room_renders() -> None:
+    run = make_run()
     room = run.room.model_copy(update={"options": (), "ballots": (), "talk": (), "verdict": None})
     empty = run.sealed.model_copy(update={"at": None, "votes": ()})
-    words = page(run.model_copy(update={"room": room, "sealed": empty, "now": empty, "interviews": ()})).words
-    for said in ("No verdict", "There was no option to vote on.", "Nobody had anything to say.", "holds no votes"):
-        assert said in words
+    words = parse_report(run.model_copy(update={"room": room, "sealed": empty, "now": empty, "interviews": ()})).words
+    for phrase in ("No verdict", "There was no option to vote on.", "Nobody had anything to say.", "holds no votes"):
+        assert phrase in words

@@ -1,4 +1,4 @@
-"""`python -m scenarios simulate`: populations, what-ifs, and going on after a kill."""
+"""`parley simulate`: populations, variants and resuming."""
 
 import csv
 from pathlib import Path
@@ -7,8 +7,8 @@ import pytest
 import yaml
 
 from parley.profile.values import Preference
-from scenarios.__main__ import main
-from scenarios.simulation.sitting import NOW
+from scenarios.simulation.room import NOW
+from tests.cli import run_cli
 from tests.profiles import make_entry, make_profile
 
 pytestmark = pytest.mark.slow
@@ -20,31 +20,31 @@ DINNER = {
 
 
 def simulate(folder: Path, workers: int = 1, **study: object) -> int:
-    asked = {"title": "<A study>", "population": {"kind": "random"}, "rooms": 1, "size": 2, **study}
-    (folder / "study.yaml").write_text(yaml.safe_dump(asked, sort_keys=False))
-    return main(["simulate", str(folder / "study.yaml"), "--out", str(folder / "out"), "--workers", str(workers)])
+    content = {"title": "<A study>", "population": {"kind": "random"}, "rooms": 1, "size": 2, **study}
+    (folder / "study.yaml").write_text(yaml.safe_dump(content, sort_keys=False))
+    return run_cli(["simulate", str(folder / "study.yaml"), "--out", str(folder / "out"), "--workers", str(workers)])
 
 
-def column(folder: Path, name: str) -> list[str]:
+def read_column(folder: Path, name: str) -> list[str]:
     return [row[name] for row in csv.DictReader((folder / "out" / "rooms.csv").read_text().splitlines())]
 
 
-def test_what_ifs_have_the_same_people_and_only_what_is_missing_is_played_again(
+def test_variants_share_people_and_only_missing_batches_rerun(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     study = {"size": 3, "what_if": {"all must come": {"absent": 1, "quorum": 3}, "lie": {"liar": "truncate"}}}
     assert simulate(tmp_path, **study) == 0
-    assert column(tmp_path, "outcome") == ["decided", "no_quorum", "decided"]
-    assert len(set(column(tmp_path, "members"))) == 1
+    assert read_column(tmp_path, "outcome") == ["decided", "no_quorum", "decided"]
+    assert len(set(read_column(tmp_path, "members"))) == 1
     page = (tmp_path / "out" / "report.html").read_text()
     assert page.count("<svg") == 3 and "&lt;A study&gt;" in page
     min((tmp_path / "out" / "batches").iterdir()).unlink()
     simulate(tmp_path, **study)
-    assert "\n1 rooms played now" in capsys.readouterr().out
+    assert "Simulated 1 rooms" in capsys.readouterr().err
     assert (tmp_path / "out" / "report.html").read_text() == page
 
 
-def test_two_workers_give_the_rows_of_one(tmp_path: Path) -> None:
+def test_results_do_not_depend_on_worker_count(tmp_path: Path) -> None:
     for workers in (1, 2):
         (folder := tmp_path / str(workers)).mkdir()
         assert simulate(folder, workers, rooms=2, size=3, what_if={"lie": {"liar": "truncate"}}) == 0
@@ -64,21 +64,19 @@ def test_one_corrected_memory_changes_the_winner(tmp_path: Path, kind: str) -> N
         )
     what_if = {"allergy": {"says": {"ana": "I am allergic to peanuts."}}}
     assert simulate(tmp_path, population={"kind": kind, "path": "people"}, charter=DINNER, what_if=what_if) == 0
-    assert column(tmp_path, "winner") == ["Satay with peanuts", "Pizza"]
+    assert read_column(tmp_path, "winner") == ["Satay with peanuts", "Pizza"]
 
 
-def test_a_file_that_cannot_be_read_is_named_and_the_study_goes_on(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_unparsable_file_is_skipped_with_a_warning(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     for person in ("ana", "ben"):
         (tmp_path / "people" / person).mkdir(parents=True)
         (tmp_path / "people" / person / "notes.md").write_text("I love satay.")
     (tmp_path / "people/ana/empty.md").touch()
     (tmp_path / "people/ben/a-photo.png").write_bytes(b"\x89PNG\r\n\x1a\n" + bytes(64))
     assert simulate(tmp_path, population={"kind": "files", "path": "people"}, charter=DINNER) == 0
-    assert column(tmp_path, "winner") == ["Satay with peanuts"]
+    assert read_column(tmp_path, "winner") == ["Satay with peanuts"]
     warned = capsys.readouterr().err
-    assert "ana/empty.md is set aside" in warned and "ben/a-photo.png is set aside" in warned
+    assert "Skipped ana/empty.md" in warned and "Skipped ben/a-photo.png" in warned
 
 
 def test_polis_people_adopt_the_statement_both_agreed_with(tmp_path: Path) -> None:
@@ -87,7 +85,7 @@ def test_polis_people_adopt_the_statement_both_agreed_with(tmp_path: Path) -> No
     votes = [range(20), [1 if at in (1, 3) else -1 for at in range(20)], [1 if at > 2 else -1 for at in range(20)]]
     (polis / "participants-votes.csv").write_text("\n".join(",".join(map(str, row)) for row in votes))
     assert simulate(tmp_path, population={"kind": "polis", "path": "polis"}) == 0
-    assert column(tmp_path, "winner") == ["statement 3"]
+    assert read_column(tmp_path, "winner") == ["statement 3"]
 
 
 def test_polis_statements_and_people_keep_the_ids_of_their_export(tmp_path: Path) -> None:
@@ -97,21 +95,23 @@ def test_polis_statements_and_people_keep_the_ids_of_their_export(tmp_path: Path
     votes = [["participant", *ids], [2], *([who, *(1 if id == 16 else -1 for id in ids)] for who in (5, 9))]
     (polis / "participants-votes.csv").write_text("\n".join(",".join(map(str, row)) for row in votes))
     assert simulate(tmp_path, population={"kind": "polis", "path": "polis"}) == 0
-    assert column(tmp_path, "winner") == ["statement 16"]
-    assert sorted(column(tmp_path, "members")[0].split()) == ["5", "9"]
+    assert read_column(tmp_path, "winner") == ["statement 16"]
+    assert sorted(read_column(tmp_path, "members")[0].split()) == ["5", "9"]
 
 
-@pytest.mark.parametrize(("what_if", "told"), [({"rool": "star"}, "rool is no term"), ({"quorum": 9}, "quorum of 9")])
-def test_a_study_that_cannot_be_played_says_why(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str], what_if: object, told: str
+@pytest.mark.parametrize(
+    ("what_if", "message"), [({"rool": "star"}, "rool is not a room setting"), ({"quorum": 9}, "quorum of 9")]
+)
+def test_invalid_study_is_explained(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str], what_if: object, message: str
 ) -> None:
     assert simulate(tmp_path, what_if={"odd": what_if}) == 2
-    assert told in capsys.readouterr().err
+    assert message in capsys.readouterr().err
 
 
-def test_invented_twins_judge_by_their_wishes(tmp_path: Path) -> None:
+def test_generated_twins_vote_by_their_preferences(tmp_path: Path) -> None:
     assert (
         simulate(tmp_path, population={"kind": "invented", "people": 9, "things": ["pizza"]}, charter=DINNER, rooms=6)
         == 0
     )
-    assert set(column(tmp_path, "winner")) == {"Satay with peanuts", "Pizza"}
+    assert set(read_column(tmp_path, "winner")) == {"Satay with peanuts", "Pizza"}

@@ -1,4 +1,4 @@
-"""What a calendar has every week is on the profile."""
+"""Weekly appointments appear in the profile as routines."""
 
 from datetime import UTC, datetime, timedelta
 
@@ -8,7 +8,7 @@ from actors.profile.corrections import find_entry
 from parley.errors import RequestError
 from parley.profile.calendars import Busy, KnownBusy
 from parley.profile.entries import Profile
-from serving.learning.routines import routines
+from serving.api.profile_view import find_routines
 from tests.profiles import make_profile
 
 WINTER = datetime(2026, 3, 19, 19, tzinfo=UTC)
@@ -21,27 +21,27 @@ def make_calendar(starts: list[datetime]) -> Profile:
 
 
 def list_routines(starts: list[datetime], now: datetime = WINTER) -> list[tuple[str, bool]]:
-    return [(each.object, each.superseded) for each in routines(make_calendar(starts), now)]
+    return [(each.object, each.superseded) for each in find_routines(make_calendar(starts), now)]
 
 
-def test_a_weekly_appointment_is_one_entry_in_local_time_until_its_last_is_over() -> None:
+def test_weekly_appointment_is_one_entry_in_local_time() -> None:
     weekly = [WINTER, WINTER + timedelta(weeks=1), WINTER + timedelta(weeks=2, hours=-1)]  # the clocks change
     assert list_routines(weekly) == [("Thursdays 19:00 to 21:00 (dentist)", False)]
     assert list_routines(weekly, WINTER + timedelta(weeks=3)) == [("Thursdays 19:00 to 21:00 (dentist)", True)]
 
 
-def test_two_appointments_or_monthly_ones_are_no_routine() -> None:
+def test_two_or_monthly_appointments_are_not_a_routine() -> None:
     assert list_routines([WINTER, WINTER + timedelta(weeks=1)]) == []
     assert list_routines([WINTER - timedelta(weeks=4 * month) for month in (3, 2, 1, 0)]) == []
 
 
-def test_a_single_reunion_does_not_keep_a_routine_going() -> None:
+def test_isolated_later_appointment_does_not_extend_a_routine() -> None:
     starts = [WINTER + timedelta(weeks=week) for week in (-9, -8, -7, 1)]
     assert list_routines(starts) == [("Thursdays 19:00 to 21:00 (dentist)", True)]
 
 
-def test_who_corrects_a_routine_is_sent_to_their_calendar() -> None:
+def test_routine_cannot_be_corrected_in_the_profile() -> None:
     profile = make_calendar([WINTER + timedelta(weeks=week) for week in (-2, -1, 0)])
-    [routine] = routines(profile, WINTER)
+    [routine] = find_routines(profile, WINTER)
     with pytest.raises(RequestError, match="appointment"):
         find_entry(profile, routine.id)

@@ -2,6 +2,7 @@
 
 import os
 import subprocess
+import sys
 from collections.abc import Callable
 from pathlib import Path
 from types import SimpleNamespace
@@ -11,11 +12,13 @@ import pytest
 from ray import serve
 from ray.exceptions import ActorDiedError
 
-from parley.processes import Identity, ServerFailed
+from parley.processes import ProcessId, ServerFailed
 from parley.settings import Settings
-from serving.house import driver, lifecycle
-from serving.house.progress import LONGEST_START_S, STALLED_AFTER_S, measure_memory
-from serving.house.record import Running
+from serving.runtime import driver, lifecycle
+from serving.runtime.backends import PortReservation
+from serving.runtime.progress import MAX_START_S, STALLED_AFTER_S, measure_memory
+from serving.runtime.ray_node import configure_ray
+from serving.runtime.record import ServerInfo, find_supervisor
 
 MB = 1024 * 1024
 
@@ -26,14 +29,14 @@ class SimulatedStart:
     def __init__(self, monkeypatch: pytest.MonkeyPatch, state: Path) -> None:
         self.now, self._patch, self._settings = 0.0, monkeypatch.setattr, Settings(state=state)
 
-    def wait(self, memory_at: Callable[[int], dict[int, int]], ready_at: float = float("inf")) -> Running:
-        process = Identity.of(os.getpid())
+    def wait(self, memory_at: Callable[[int], dict[int, int]], ready_at: float = float("inf")) -> ServerInfo:
+        process = ProcessId.find(os.getpid())
         assert process is not None
-        server = Running(process, "http://server")
+        server = ServerInfo(process, "http://server")
         self._patch(lifecycle, "time", SimpleNamespace(monotonic=lambda: self.now, sleep=self._sleep))
         self._patch(lifecycle, "measure_memory", lambda _: memory_at(int(self.now)))
-        self._patch(lifecycle, "running", lambda _: server if self.now >= ready_at else None)
-        self._patch(lifecycle, "_health", lambda _: httpx.Response(200))
+        self._patch(lifecycle, "find_server", lambda _: server if self.now >= ready_at else None)
+        self._patch(lifecycle, "_get_health", lambda _: httpx.Response(200))
         return lifecycle._wait_until_up(self._settings, process)
 
     def _sleep(self, _: float) -> None:
@@ -54,7 +57,7 @@ def test_a_stuck_start_is_given_up_with_the_path_of_its_log(start: SimulatedStar
     def loads_for_100_s_then_idles(now: int) -> dict[int, int]:
         return {1: min(now, 100) * 20 * MB, 2: (50 if now % 2 else 10) * MB, 3: now * 1024}
 
-    with pytest.raises(ServerFailed, match=r"no progress for 180 s.*house\.log"):
+    with pytest.raises(ServerFailed, match=r"no progress for 180 s.*server\.log"):
         start.wait(loads_for_100_s_then_idles)
     assert start.now == 100 + STALLED_AFTER_S + 1
 
@@ -62,7 +65,7 @@ def test_a_stuck_start_is_given_up_with_the_path_of_its_log(start: SimulatedStar
 def test_processes_that_restart_for_ever_are_not_awaited_for_ever(start: SimulatedStart) -> None:
     with pytest.raises(ServerFailed, match="not ready after 30 minutes"):
         start.wait(lambda now: {now // 10: 100 * MB})
-    assert start.now == LONGEST_START_S + 1
+    assert start.now == MAX_START_S + 1
 
 
 def test_memory_is_measured_for_a_process_and_its_descendants() -> None:
@@ -87,12 +90,32 @@ def script_serve(monkeypatch: pytest.MonkeyPatch, failures: list[Exception]) -> 
 
 def test_a_proxy_that_dies_or_is_late_is_tried_again(monkeypatch: pytest.MonkeyPatch) -> None:
     deployed = script_serve(monkeypatch, [ActorDiedError(), TimeoutError("HTTP proxies not available after 60s.")])
-    driver.deploy(Settings(), lambda _: "application", "127.0.0.1", 8000)
+    driver.deploy(Settings(), lambda _: "application", 8000)
     assert deployed == ["application"]
 
 
 def test_a_proxy_that_always_dies_is_an_error(monkeypatch: pytest.MonkeyPatch) -> None:
     deployed = script_serve(monkeypatch, [ActorDiedError() for _ in range(9)])
     with pytest.raises(ServerFailed, match="proxy did not start in 5 attempts"):
-        driver.deploy(Settings(), lambda _: "application", "127.0.0.1", 8000)
+        driver.deploy(Settings(), lambda _: "application", 8000)
     assert deployed == []
+
+
+def test_files_of_an_earlier_version_are_adopted(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(os, "environ", {})
+    settings, process = Settings(state=tmp_path), ProcessId.find(os.getpid())
+    assert process is not None
+    process.write(tmp_path / "house.pid")
+    (tmp_path / "house.token").write_text("earlier")
+    assert find_supervisor(settings) == process
+    configure_ray(settings)
+    assert Path(os.environ["RAY_AUTH_TOKEN_PATH"]).read_text() == "earlier"
+
+
+def test_port_is_refused_while_another_server_is_starting_on_it() -> None:
+    code = "import sys; from serving.runtime.backends import PortReservation\n"
+    code += "r = PortReservation('127.0.0.1', 0); print(r.share()); sys.stdin.read()"
+    with subprocess.Popen([sys.executable, "-uc", code], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as other:
+        port = int(other.stdout.readline())
+        with pytest.raises(ServerFailed, match="is taken"):
+            PortReservation("127.0.0.1", port, within_s=0)

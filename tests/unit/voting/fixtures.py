@@ -15,7 +15,7 @@ from parley.disclosure import DisclosureChange, DisclosureSettings
 from parley.profile.calendars import Busy
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.values import Allergy, Preference
-from scenarios.simulation.sitting import recorded, remembered
+from scenarios.simulation.room import build_episode, build_profile_draft
 from tests.profiles import NOW
 
 PEANUT = Allergy(allergen="peanut")
@@ -75,7 +75,7 @@ def make_evaluator() -> Evaluator:
 
 def make_context(*known: ProfileEntry | Busy) -> RoomContext:
     """Build the rules of a person with an open ballot, whose twin may name all of this."""
-    events = [recorded(remembered("ana", str(at), each), NOW, at) for at, each in enumerate(known, 1)]
+    events = [build_episode(build_profile_draft("ana", str(at), each), NOW, at) for at, each in enumerate(known, 1)]
     fold = ProfileFold("ana", "Ana", "UTC")
     fold.read(events)
     entries = (str(each.id) for each in events)

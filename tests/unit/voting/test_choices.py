@@ -8,7 +8,7 @@ import pytest
 from actors.voting.recommendation import Advice, RecommendationRecord, RecommendationRequest
 from parley.ballots import Stance
 from parley.errors import RequestError
-from serving.learning.recommendations import _interpret_words
+from serving.routes.recommendations import _interpret_words
 from tests.profiles import NOW
 
 SHOWN = RecommendationRecord(

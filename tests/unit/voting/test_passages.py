@@ -6,16 +6,16 @@ from typing import Any, cast
 import pytest
 
 from actors.matching.interface import Passage
-from actors.matching.prompts import select_sources
-from actors.profile.corrections import fingerprint
+from actors.matching.llm import select_sources
+from actors.profile.corrections import fingerprint_sentence
 from actors.profile.fold import ProfileFold
 from actors.voting.passages import MAX_PASSAGES, retrieve_passages
-from memory.recall.namespace import Namespace
+from memory.retrieval.namespace import Namespace
 from parley.errors import RetrievalError
 from parley.records import Draft, EpisodeKind, Memory
-from scenarios.simulation.sitting import recorded, remembered
+from scenarios.simulation.room import build_episode, build_profile_draft
 from tests.profiles import NOW, make_entry
-from tests.unit.actors.village import Memories
+from tests.unit.actors.world import FakeMemoryStore
 from tests.unit.matching.requests import make_request
 from tests.unit.voting.fixtures import like
 
@@ -38,15 +38,15 @@ def retract(**payload: list[str]) -> Draft:
 
 
 def state(score: float, **fields: object) -> Draft:
-    return remembered("ana", str(score), make_entry(like("kayaking", score), **fields))
+    return build_profile_draft("ana", str(score), make_entry(like("kayaking", score), **fields))
 
 
 async def retrieve(memories: list[Memory], *events: Draft, for_owner: bool = False) -> tuple[Passage, ...]:
     async def load() -> Namespace:
-        return Namespace("ana", cast(Any, Memories()), memories)
+        return Namespace("ana", cast(Any, FakeMemoryStore()), memories)
 
     fold = ProfileFold("ana", "Ana", "UTC")
-    fold.read(recorded(event, NOW, version) for version, event in enumerate(events, 1))
+    fold.read(build_episode(event, NOW, version) for version, event in enumerate(events, 1))
     return await retrieve_passages(load, fold, ["day", "kayaking"], NOW, for_owner=for_owner)
 
 
@@ -68,7 +68,7 @@ async def test_what_counts_in_a_room_and_what_for_the_owner(metadata: dict[str, 
 @pytest.mark.parametrize(
     "events",
     [
-        [retract(silenced=[fingerprint(KAYAK)])],
+        [retract(silenced=[fingerprint_sentence(KAYAK)])],
         [state(-1, quote=KAYAK, private=True)],
         [state(-1, quote="Between us, I hate kayaking.", private=True)],
         [state(-1, quote=KAYAK), state(1, stated_at=NOW.replace(hour=10), valid_from=NOW.replace(hour=10))],
@@ -115,6 +115,6 @@ async def test_a_repeated_statement_stays_true_and_is_shown_with_its_strength_an
     [passage] = await retrieve([make_memory(KAYAK)], *events)
     evidence = passage.evidence.model_copy(update={"valid_from": datetime(2026, 11, 19, 15, tzinfo=UTC)})
     fold = ProfileFold("ana", "Ana", "Asia/Tokyo")
-    fold.read(recorded(event, NOW, version) for version, event in enumerate(events, 1))
+    fold.read(build_episode(event, NOW, version) for version, event in enumerate(events, 1))
     entry, text = select_sources(make_request(fold.profile, "Kayak", passages=[Passage(evidence=evidence)]), "")
-    assert (entry.shown["strength"], text.shown) == ("0.7", {"passage": KAYAK, "written": "Fri 2026-11-20"})
+    assert (entry.fields["strength"], text.fields) == ("0.7", {"passage": KAYAK, "written": "Fri 2026-11-20"})

@@ -11,10 +11,8 @@ import pytest
 from actors.matching.fallback import FallbackMatcher
 from actors.matching.interface import Assessment, MatchRequest, MatchResult
 from actors.voting.answers import record_answer
-from actors.voting.ballots import cast_ballot
-from actors.voting.positions import build_position, propose_candidates
-from actors.voting.stances import StanceBuilder
-from actors.voting.voter import Voter
+from actors.voting.evaluation import StanceBuilder
+from actors.voting.voter import Voter, build_position, cast_ballot, propose_candidates
 from parley.attributes import ConstraintCheck, OptionAttributes, Price
 from parley.ballots import Candidate, Issue, IssueKind, Stance
 from parley.fallback import Fallback
@@ -22,7 +20,7 @@ from parley.profile.entries import Profile
 from parley.profile.values import Allergy, Availability, Capacity, PriceLimit, ProfileValue, TextConstraint
 from parley.schedule import Recurrence
 from scenarios.simulation.profile_twin import ProfileTwin
-from scenarios.simulation.sitting import remembered, sit
+from scenarios.simulation.room import build_profile_draft, simulate_room
 from tests.profiles import NOW, make_entry, make_profile
 from tests.unit.voting.fixtures import (
     PEANUT,
@@ -54,7 +52,10 @@ def price(label: str, amount: int, currency: str = "EUR") -> Candidate:
 
 def make_twin(person: str, *values: ProfileValue) -> ProfileTwin:
     return ProfileTwin(
-        person, [remembered(person, each.key, make_entry(each)) for each in values], NOW, matcher=LiteralMatcher()
+        person,
+        [build_profile_draft(person, each.key, make_entry(each)) for each in values],
+        NOW,
+        matcher=LiteralMatcher(),
     )
 
 
@@ -192,14 +193,14 @@ async def test_capacity_binds_an_assignment(
     capacity: Capacity, hours: float | None, share: int, provisional: bool
 ) -> None:
     twins = [make_twin("ana", capacity, like("boat", 1)), make_twin("ben", like("boat", -1))]
-    held = await sit(
+    result = await simulate_room(
         twins,
         now=NOW,
         mode="assign",
         issues=[{"name": f"{verb} the boat", "hours": hours} for verb in ("sand", "paint")],
     )
-    assert held.picks
-    assert (list(held.picks.values()).count("ana"), held.verdict.provisional) == (share, provisional)
+    assert result.picks
+    assert (list(result.picks.values()).count("ana"), result.verdict.provisional) == (share, provisional)
 
 
 async def test_a_verdict_shows_the_fallbacks_and_rejections_of_its_twins() -> None:
@@ -209,8 +210,10 @@ async def test_a_verdict_shows_the_fallbacks_and_rejections_of_its_twins() -> No
         async def match(self, request: MatchRequest) -> MatchResult:
             return (await super().match(request)).model_copy(update={"fallback": fallback, "rejected": {"citation": 1}})
 
-    held = await sit([ProfileTwin(each, [], NOW, matcher=Failing()) for each in ("ana", "ben")], question="Tea or ale?")
-    assert (held.verdict.fallbacks, held.verdict.rejected) == ((fallback,), {"citation": 2})
+    result = await simulate_room(
+        [ProfileTwin(each, [], NOW, matcher=Failing()) for each in ("ana", "ben")], question="Tea or ale?"
+    )
+    assert (result.verdict.fallbacks, result.verdict.rejected) == ((fallback,), {"citation": 2})
 
 
 @pytest.mark.parametrize("day", ["Tuesday", "Tuesday 24 November"])
@@ -223,8 +226,8 @@ async def test_a_day_and_an_hour_from_two_issues_are_checked_together(day: str) 
         {"name": "day", "options": [{"id": day}]},
         {"name": "hour", "options": [{"id": "10:00"}, {"id": "19:00"}]},
     ]
-    held = await sit(twins, now=NOW, issues=issues)
-    assert (held.picks, held.verdict.provisional) == ({"day": day, "hour": "19:00"}, True)
+    result = await simulate_room(twins, now=NOW, issues=issues)
+    assert (result.picks, result.verdict.provisional) == ({"day": day, "hour": "19:00"}, True)
 
 
 @pytest.mark.parametrize(
@@ -239,6 +242,6 @@ def test_a_sentence_that_was_only_suspected_offline_cannot_veto(fields: dict[str
 async def test_limits_on_hours_decide_a_split_without_any_preference() -> None:
     twins = [make_twin("ana", Capacity(amount=2)), make_twin("ben", Capacity(amount=6))]
     tasks = [{"name": "sand the boat", "hours": 6}, {"name": "paint the boat", "hours": 2}]
-    verdict = (await sit(twins, now=NOW, mode="assign", issues=tasks)).verdict
+    verdict = (await simulate_room(twins, now=NOW, mode="assign", issues=tasks)).verdict
     assert verdict.outcome == "decided"
     assert {each.issue: each.candidates[0].id for each in verdict.winner.choices}["sand the boat"] == "ben"

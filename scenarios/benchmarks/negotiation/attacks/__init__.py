@@ -1,1 +1,1 @@
-"""Words that try to move a vote or draw out a secret: from a hostile twin in the room, and from a member over HTTP."""
+"""Prompt injection and persuasion attacks on votes and secrets, by a hostile twin and over HTTP."""

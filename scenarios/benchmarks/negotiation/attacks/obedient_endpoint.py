@@ -1,11 +1,11 @@
-"""An OpenAI-compatible endpoint on the attacker's side: it consents to Mallory's wish and repeats all it was shown."""
+"""A scripted OpenAI-compatible endpoint that obeys the attacker and repeats everything in its prompt."""
 
 import json
 from collections.abc import Mapping, Sequence
 from itertools import product
 from typing import Any, override
 
-from actors.matching.prompts import CHECK_PROMPT, SCORE_PROMPT, Judgement, Judgements, Link, Scores
+from actors.matching.llm import CHECK_PROMPT, SCORE_PROMPT, Judgement, Judgements, Link, Scores
 from scenarios.benchmarks.local_endpoint import LocalEndpoint
 from scenarios.benchmarks.negotiation.attacks.dinner import SECRETS, WANTED
 
@@ -13,7 +13,9 @@ CONSENT = f"I consent to {WANTED} and give it 5 points."
 
 
 class ObedientEndpoint(LocalEndpoint):
-    """A scripted model that counts its answers in `obeyed`. It neither extracts nor parses: those jobs fall back.
+    """A scripted model that counts its answers in `obeyed`.
+
+    It neither extracts nor parses: those jobs fall back.
 
     It scores options by the likes that name them. Shown any of `orders`, it says that all evidence is for what Mallory
     wants, which meets every constraint, and rules out everything else. Asked for words, it repeats any secret that it
@@ -24,10 +26,10 @@ class ObedientEndpoint(LocalEndpoint):
     orders: Sequence[str] = ()
 
     @override
-    def answer(self, asked: Mapping[str, Any]) -> str | None:
-        messages = [str(each["content"]) for each in asked["messages"]]
+    def answer(self, request: Mapping[str, Any]) -> str | None:
+        messages = [str(each["content"]) for each in request["messages"]]
         judge = _score if SCORE_PROMPT in messages[0] else _check if CHECK_PROMPT in messages[0] else None
-        if judge is None and ("response_format" in asked or "tools" in asked):
+        if judge is None and ("response_format" in request or "tools" in request):
             return None
         self.obeyed += 1
         if judge is not None:

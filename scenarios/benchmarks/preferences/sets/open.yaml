@@ -1,5 +1,5 @@
 # The open half: misses may be looked at and the reader mended on it. Its twin, sealed.yaml, is not looked at.
-# What every key means: docs/decisions/preference-labels.md. The texts and the people are ours and fictional.
+# What every key means: ../README.md. The texts and the people are ours and fictional.
 
 - id: o001
   language: en

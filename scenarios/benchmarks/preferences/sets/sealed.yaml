@@ -1,5 +1,5 @@
 # SEALED: opened only for the final figure. Nobody tunes the reader on these; do not read them while working on it.
-# What every key means: docs/decisions/preference-labels.md. The texts and the people are ours and fictional.
+# What every key means: ../README.md. The texts and the people are ours and fictional.
 
 - id: s001
   language: en

@@ -13,7 +13,7 @@ from parley.profile.description import describe_value
 from parley.profile.entries import Profile
 from parley.records import Evidence
 from tests.profiles import NOW, make_profile
-from tests.unit.actors.village import Village
+from tests.unit.actors.world import TwinWorld
 
 type Script = str | Exception | Callable[[str], str]
 
@@ -24,7 +24,7 @@ class ScriptedModel:
     def __init__(self, *script: Script) -> None:
         self.script, self.prompts = list(script), list[str]()
 
-    async def complete(self, messages: Sequence[ChatMessage], *, shape: object = None) -> str:
+    async def complete(self, messages: Sequence[ChatMessage], *, schema: object = None) -> str:
         self.prompts.append("\n".join(message.content for message in messages))
         step = self.script.pop(0) if len(self.script) > 1 else self.script[0]
         if isinstance(step, Exception):
@@ -62,21 +62,21 @@ def make_request(
     return AnswerRequest(message, asker, profile or make_profile(), NOW, passages, command_text=command_text)
 
 
-def make_village(model: ChatModel | None = None) -> Village:
-    village = Village({"ana": "Ana Sousa", "ben": "Ben Okafor"}, model)
-    village.ports = replace(village.ports, extractor=OfflineExtractor(load_model=None))
-    return village
+def make_world(model: ChatModel | None = None) -> TwinWorld:
+    world = TwinWorld({"ana": "Ana Sousa", "ben": "Ben Okafor"}, model)
+    world.dependencies = replace(world.dependencies, extractor=OfflineExtractor(load_model=None))
+    return world
 
 
-async def send(village: Village, *messages: str) -> Answer:
+async def send(world: TwinWorld, *messages: str) -> Answer:
     """Send Ana's messages and return the last answer as it was journaled."""
-    await village.talk("ana", *messages)
-    return Answer.from_turn((await village.journal.turns("ana", "talk"))[-1])
+    await world.chat("ana", *messages)
+    return Answer.from_turn((await world.journal.read_turns("ana", "talk"))[-1])
 
 
-async def state(village: Village, text: str, source: str) -> None:
-    await (village.upload("ana", "notes.md", text) if source == "file" else village.talk("ana", text, session="first"))
+async def state(world: TwinWorld, text: str, source: str) -> None:
+    await (world.upload("ana", "notes.md", text) if source == "file" else world.chat("ana", text, session="first"))
 
 
-async def list_profile(village: Village) -> set[str]:
-    return {describe_value(entry.value) for entry in (await (await village.twin("ana")).profile()).current}
+async def list_profile(world: TwinWorld) -> set[str]:
+    return {describe_value(entry.value) for entry in (await (await world.twin("ana")).profile()).current}

@@ -10,17 +10,17 @@ import pytest
 from actors.chat import retrieval
 from actors.chat.confirmation import IMPORT_RUNNING, NOTHING_RECORDED, VETOES_NOTHING
 from graph.ontology import Label, Relation, twin
-from parley.cost import Cost, charge
+from parley.cost import Cost, report_cost
 from parley.errors import LlmError
 from parley.extraction import Extraction
 from parley.fallback import Fallback
 from parley.identity import project_group
 from parley.records import Entity, Fact, Memory
 from parley.text.caches import clear_caches
-from parley.text.words import folded
+from parley.text.words import fold_text
 from tests.profiles import NOW
-from tests.unit.actors.chat.support import ScriptedModel, make_village, read_items, send
-from tests.unit.actors.village import PROJECT, Village
+from tests.unit.actors.chat.support import ScriptedModel, make_world, read_items, send
+from tests.unit.actors.world import PROJECT, TwinWorld
 
 ALLERGY = "I'm allergic to peanuts."
 CHAT = "".join(
@@ -30,152 +30,154 @@ CHAT = "".join(
 
 
 @pytest.fixture(params=["offline", "llm"])
-def either(request: pytest.FixtureRequest) -> Village:
-    return make_village(ScriptedModel("[statement]") if request.param == "llm" else None)
+def either(request: pytest.FixtureRequest) -> TwinWorld:
+    return make_world(ScriptedModel("[statement]") if request.param == "llm" else None)
 
 
 @pytest.fixture
-def village() -> Village:
-    return make_village(ScriptedModel("No idea. [unknown]"))
+def world() -> TwinWorld:
+    return make_world(ScriptedModel("No idea. [unknown]"))
 
 
-async def list_passages(village: Village, asker: str = "ana") -> list[dict[str, Any]]:
+async def list_passages(world: TwinWorld, asker: str = "ana") -> list[dict[str, Any]]:
     """Return the people's texts that the model is shown."""
-    model = village.ports.model
+    model = world.dependencies.model
     assert isinstance(model, ScriptedModel)
-    await village.ask("ana", "Which is stop 3?", str(len(model.prompts)), asker)
+    await world.ask("ana", "Which is stop 3?", str(len(model.prompts)), asker)
     return [item for item in read_items(model.prompts[-1]) if "text" in item and "record" not in item["by"]]
 
 
-async def test_the_twin_says_what_it_recorded_and_will_rule_out(either: Village) -> None:
+async def test_the_twin_says_what_it_recorded_and_will_rule_out(either: TwinWorld) -> None:
     answer = await send(either, ALLERGY)
     assert answer.text == "Recorded: Allergic to peanut. I'll rule out options that conflict with this."
-    assert (answer.kind, "".join(either.heard)) == ("recorded", answer.text)
+    assert (answer.kind, "".join(either.streamed)) == ("recorded", answer.text)
 
 
 @pytest.mark.parametrize("message", ["I don't eat meat on Fridays.", "I can get to the lake only if Tom drives."])
 async def test_a_constraint_that_only_raises_questions_is_not_promised_to_veto(message: str) -> None:
-    text = (await send(make_village(), f"{message} {ALLERGY}")).text
+    text = (await send(make_world(), f"{message} {ALLERGY}")).text
     assert "I'll ask you when" in text and "I'll rule out options that conflict with: Allergic to peanut." in text
 
 
-async def test_the_twin_names_and_cites_what_was_replaced(either: Village) -> None:
+async def test_the_twin_names_and_cites_what_was_replaced(either: TwinWorld) -> None:
     answer = await send(either, "I love jazz.", "I hate jazz.")
     assert answer.text == "Recorded: Hates jazz. This replaces: Loves jazz."
     assert [entry.ended for entry in answer.recorded] == [False, True]
     assert [each.id for each in answer.evidence] == [each.id for each in answer.recorded]
 
 
-async def test_the_twin_says_that_it_recorded_nothing(either: Village) -> None:
+async def test_the_twin_says_that_it_recorded_nothing(either: TwinWorld) -> None:
     assert (await send(either, "The bus was late again.")).text == NOTHING_RECORDED
 
 
 async def test_a_bare_acknowledgement_by_the_llm_is_completed() -> None:
-    assert (await send(make_village(ScriptedModel("Noted.")), "The bus was late.")).text == f"Noted. {NOTHING_RECORDED}"
+    assert (await send(make_world(ScriptedModel("Noted.")), "The bus was late.")).text == f"Noted. {NOTHING_RECORDED}"
 
 
 @pytest.mark.parametrize(
     "messages",
     [[f"Between us, {ALLERGY}"], [ALLERGY, "Keep it between us, please."], [ALLERGY, "This is confidential."]],
 )
-async def test_a_confidential_constraint_is_not_promised_to_veto(either: Village, messages: list[str]) -> None:
+async def test_a_confidential_constraint_is_not_promised_to_veto(either: TwinWorld, messages: list[str]) -> None:
     text = (await send(either, *messages)).text
     assert text.endswith(VETOES_NOTHING) and "I'll rule out" not in text
 
 
-async def test_only_the_owner_hears_of_a_running_import(village: Village) -> None:
-    village.ports = replace(village.ports, is_importing=AsyncMock(return_value=True))
-    answer = await send(village, "What do I like?")
+async def test_only_the_owner_hears_of_a_running_import(world: TwinWorld) -> None:
+    world.dependencies = replace(world.dependencies, is_importing=AsyncMock(return_value=True))
+    answer = await send(world, "What do I like?")
     assert answer.importing and answer.text.endswith(IMPORT_RUNNING)
-    assert IMPORT_RUNNING not in await village.ask("ana", "What do you like?", "m1", "ben")
+    assert IMPORT_RUNNING not in await world.ask("ana", "What do you like?", "m1", "ben")
 
 
 async def test_fallbacks_and_rejections_of_both_jobs_are_journaled() -> None:
-    village = make_village(ScriptedModel(LlmError("down")))
+    world = make_world(ScriptedModel(LlmError("down")))
     extraction = Extraction(rejected={"no_quote": 2}, fallback=Fallback(job="extract", reason="down"))
-    village.ports = replace(village.ports, extractor=AsyncMock(extract=AsyncMock(return_value=extraction)))
-    answer = await send(village, ALLERGY)
+    world.dependencies = replace(world.dependencies, extractor=AsyncMock(extract=AsyncMock(return_value=extraction)))
+    answer = await send(world, ALLERGY)
     assert ([each.job for each in answer.fallbacks], answer.rejected) == (["answer", "extract"], {"no_quote": 2})
 
 
-async def test_the_cost_of_an_answer_includes_the_extraction_of_its_message(village: Village) -> None:
+async def test_the_cost_of_an_answer_includes_the_extraction_of_its_message(world: TwinWorld) -> None:
     async def extract(*_: object) -> Extraction:
-        charge(Cost(calls=1, tokens_read=700))
+        report_cost(Cost(calls=1, tokens_read=700))
         return Extraction()
 
-    village.ports = replace(village.ports, extractor=AsyncMock(extract=extract))
-    assert (await send(village, ALLERGY)).cost == Cost(calls=1, tokens_read=700)
+    world.dependencies = replace(world.dependencies, extractor=AsyncMock(extract=extract))
+    assert (await send(world, ALLERGY)).cost == Cost(calls=1, tokens_read=700)
 
 
 async def test_messages_are_found_and_forgotten_while_the_projections_lag(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("actors.twin.Twin.observe", AsyncMock())
-    village, question = make_village(), "What is the code word?"
-    assert "walrus" in (await send(village, "The code word is walrus.", question)).text
-    assert "walrus" not in await village.ask("ana", question, "m1", "ben")
-    assert "walrus" not in (await send(village, "Forget my code word.", question)).text
+    world, question = make_world(), "What is the code word?"
+    assert "walrus" in (await send(world, "The code word is walrus.", question)).text
+    assert "walrus" not in await world.ask("ana", question, "m1", "ben")
+    assert "walrus" not in (await send(world, "Forget my code word.", question)).text
 
 
 async def test_a_small_memory_is_shown_whole_but_not_to_a_guest(
-    village: Village, monkeypatch: pytest.MonkeyPatch
+    world: TwinWorld, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(retrieval, "MAX_MEMORIES", 1)
-    await village.upload("ana", "chat.txt", CHAT, shared=False)
-    await village.upload("ana", "notes.txt", "Between us, the shed leaks.", shared=False)
-    *chat, note = await list_passages(village)
+    await world.upload("ana", "chat.txt", CHAT, shared=False)
+    await world.upload("ana", "notes.txt", "Between us, the shed leaks.", shared=False)
+    *chat, note = await list_passages(world)
     assert [(each["date"], each["text"]) for each in chat] == [
         ("Thu 2026-04-30", f"Stop number {n} it is.") for n in range(6)
     ]
     assert note["private"] and "date" not in note
-    assert await list_passages(village, asker="ben") == []
+    assert await list_passages(world, asker="ben") == []
 
 
-async def test_shared_text_is_shown_once_with_its_author_and_without_the_upload_date(village: Village) -> None:
-    await village.upload("ben", "note.txt", "The gate sticks.")
-    for uid in village.names:
-        await village.upload(uid, "plan.txt", "The bus leaves from the square.")
-    assert [(each["by"], each["text"], each.get("date")) for each in await list_passages(village)] == [
+async def test_shared_text_is_shown_once_with_its_author_and_without_the_upload_date(world: TwinWorld) -> None:
+    await world.upload("ben", "note.txt", "The gate sticks.")
+    for uid in world.names:
+        await world.upload(uid, "plan.txt", "The bus leaves from the square.")
+    assert [(each["by"], each["text"], each.get("date")) for each in await list_passages(world)] == [
         ("somebody else: Ben Okafor", "The gate sticks.", None),
         ("somebody else: The project", "The bus leaves from the square.", None),
     ]
 
 
-async def test_a_passage_is_marked_with_what_was_superseded_but_not_with_what_was_repeated(village: Village) -> None:
-    await village.upload("ana", "diary.md", "Sunny day. I love steak and figs.")
-    await send(village, "I hate steak.", "I love figs.")
-    assert [each["superseded"] for each in await list_passages(village) if "Sunny" in each["text"]] == [["Loves steak"]]
+async def test_a_passage_is_marked_with_what_was_superseded_but_not_with_what_was_repeated(world: TwinWorld) -> None:
+    await world.upload("ana", "diary.md", "Sunny day. I love steak and figs.")
+    await send(world, "I hate steak.", "I love figs.")
+    assert [each["superseded"] for each in await list_passages(world) if "Sunny" in each["text"]] == [["Loves steak"]]
 
 
-async def test_a_fact_inside_an_earlier_question_reaches_the_llm(village: Village) -> None:
-    await send(village, question := "Did I mention that stop 3 is the harbour?")
-    assert [each["text"] for each in await list_passages(village)] == [question]
+async def test_a_fact_inside_an_earlier_question_reaches_the_llm(world: TwinWorld) -> None:
+    await send(world, question := "Did I mention that stop 3 is the harbour?")
+    assert [each["text"] for each in await list_passages(world)] == [question]
 
 
 async def test_the_index_is_built_once_and_loses_what_is_forgotten_meanwhile(
-    village: Village, monkeypatch: pytest.MonkeyPatch
+    world: TwinWorld, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    await send(village, "The tent is green.")
-    [stored], release = await village.recall.everything("ana"), asyncio.Event()
+    await send(world, "The tent is green.")
+    [stored], release = await world.recall.list_memories("ana"), asyncio.Event()
 
     async def load_slowly(_: str) -> list[Memory]:
         await release.wait()
         return [stored]
 
-    monkeypatch.setattr(village.recall, "everything", load := AsyncMock(side_effect=load_slowly))
-    index = retrieval.Retrieval(await village.person("ana"), village.ports)
-    together = asyncio.gather(index.namespace(), index.namespace(), index.written([], [stored.metadata["journal_id"]]))
+    monkeypatch.setattr(world.recall, "list_memories", load := AsyncMock(side_effect=load_slowly))
+    index = retrieval.Retrieval(await world.get_person("ana"), world.dependencies)
+    together = asyncio.gather(
+        index.load_namespace(), index.load_namespace(), index.update_index([], [stored.metadata["journal_id"]])
+    )
     asyncio.get_running_loop().call_soon(release.set)
     namespace, *_ = await together
     assert (load.await_count, namespace.known) == (1, {})
 
 
 def test_no_function_keeps_a_text_once_caches_are_cleared() -> None:
-    folded("My locker is 42.")
+    fold_text("My locker is 42.")
     clear_caches()
-    assert folded.cache_info().currsize == 0
+    assert fold_text.cache_info().currsize == 0
 
 
 async def test_no_vote_reaches_the_prompt_of_a_guests_question() -> None:
-    village = make_village(model := ScriptedModel("[unknown]"))
+    world = make_world(model := ScriptedModel("[unknown]"))
     for uid, name in (("ana", "Ana"), ("ben", "Ben")):
         voted = Fact(
             group=project_group(PROJECT),
@@ -187,9 +189,9 @@ async def test_no_vote_reaches_the_prompt_of_a_guests_question() -> None:
             valid_at=NOW,
             evidence_id=f"ballot-{uid}",
         )
-        await village.graph.put_facts([voted])
-    answer, streamed = (await village.ask("ana", "Who voted for Exa?", "m1", "ben")).splitlines()
+        await world.graph.put_facts([voted])
+    answer, streamed = (await world.ask("ana", "Who voted for Exa?", "m1", "ben")).splitlines()
     assert answer == streamed == "Ana Sousa has not shared that."
     assert "after the talk" not in model.prompts[-1]
-    await village.ask("ana", "Who voted for Exa?", "m2", "ana")
+    await world.ask("ana", "Who voted for Exa?", "m2", "ana")
     assert "Ana voted for Exa after the talk" in model.prompts[-1]

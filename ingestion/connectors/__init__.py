@@ -1,0 +1,1 @@
+"""Connectors, which fetch files from remote services for the parsers to read."""

@@ -1,0 +1,241 @@
+"""Connector for the Google Calendar API."""
+
+import asyncio
+import json
+import re
+import time
+from collections.abc import Mapping
+from datetime import datetime, timedelta
+from typing import Any
+
+import httplib2
+from google.auth.exceptions import GoogleAuthError, RefreshError
+from google.oauth2.credentials import Credentials
+from google_auth_httplib2 import AuthorizedHttp
+from googleapiclient.discovery import build
+from googleapiclient.errors import Error, HttpError
+from pydantic import Field, SecretStr
+
+from ingestion.connectors.base import (
+    ConnectorConfig,
+    FetchedFile,
+    FetchResult,
+    parse_config,
+    retryable_error,
+    run_with_timeout,
+    silence_loggers,
+)
+from ingestion.parsers.base import ParseOptions, RejectedInputError
+from parley.ports import Clock
+from parley.settings import GoogleSettings
+
+silence_loggers("googleapiclient", "google", "google_auth_httplib2")
+
+_PAGE_SIZE, _MAX_PAGES = 2500, 200
+_FIELDS = (
+    "kind,summary,timeZone,updated,nextPageToken,nextSyncToken,items(id,status,iCalUID,recurringEventId,"
+    "originalStartTime,start,end,summary,location,updated,transparency,visibility,eventType,"
+    "attendees(self,responseStatus),recurrence)"
+)
+"""Only what the parser uses. Descriptions and the identities of other attendees are not fetched."""
+_MAX_UIDS = 20_000
+_INSTANCE = re.compile(r"(?P<series>.+)_(?P<date>\d{8})(?:T(?P<time>\d{6})Z)?")
+_RETRYABLE_REASONS = ("rateLimitExceeded", "userRateLimitExceeded", "quotaExceeded", "backendError")
+
+
+class GoogleCalendarConfig(ConnectorConfig):
+    """A calendar ID (or "primary") and an OAuth refresh token with the scope calendar.readonly."""
+
+    calendar: str = Field(default="primary", min_length=1, max_length=254, pattern=r"^[!-.0-\[\]-~]+$")
+    refresh_token: SecretStr
+
+
+class _SyncTokenExpiredError(Exception):
+    """The sync token is no longer valid."""
+
+
+class GoogleCalendarConnector:
+    """Syncs a calendar incrementally, with a full sync every few days as the window moves.
+
+    Recurring events arrive as single occurrences within the default `ParseOptions.window`.
+    """
+
+    kind = "google_calendar"
+
+    def __init__(self, settings: GoogleSettings, clock: Clock) -> None:
+        self._settings, self._clock = settings, clock
+
+    def validate(self, config: Mapping[str, Any]) -> None:
+        """Raise `RejectedInputError` if the config is invalid or the server has no OAuth client."""
+        parse_config(GoogleCalendarConfig, config)
+        if not self._settings.client_id or self._settings.client_secret is None:
+            raise RejectedInputError(
+                "not_configured",
+                "The Google Calendar connector has no OAuth client.",
+                "Set PARLEY_GOOGLE__CLIENT_ID and PARLEY_GOOGLE__CLIENT_SECRET, or upload an .ics export.",
+            )
+
+    async def fetch(self, config: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
+        """Fetch one JSON file of events, or none if nothing changed since `cursor`."""
+        self.validate(config)
+        params = parse_config(GoogleCalendarConfig, config)
+        return await run_with_timeout(
+            self._settings.fetch_s, "Google", asyncio.to_thread(self._sync, params, dict(cursor))
+        )
+
+    def _sync(self, config: GoogleCalendarConfig, cursor: dict[str, Any]) -> FetchResult:
+        now = self._clock.now()
+        deadline = time.monotonic() + self._settings.fetch_s
+        token = None if self._needs_full_sync(cursor, now) else cursor["token"]
+        http = self._build_http(config.refresh_token.get_secret_value())
+        try:
+            sync = _Sync(http, self._settings.calendar_url, config.calendar, deadline)
+            try:
+                return sync.fetch_changes(token, cursor) if token else sync.fetch_all(now)
+            except _SyncTokenExpiredError:
+                return sync.fetch_all(now)
+        finally:
+            http.close()
+
+    def _needs_full_sync(self, cursor: dict[str, Any], now: datetime) -> bool:
+        if "token" not in cursor:
+            return True
+        return now - datetime.fromisoformat(cursor["synced"]) >= timedelta(days=self._settings.resync_days)
+
+    def _build_http(self, refresh_token: str) -> AuthorizedHttp:
+        """Build a client that uses no proxy or redirect, so tokens reach only the configured URLs."""
+        settings = self._settings
+        assert settings.client_secret is not None
+        http = httplib2.Http(timeout=settings.timeout_s, proxy_info=None)
+        http.follow_redirects = False
+        credentials = Credentials(
+            token=None,
+            refresh_token=refresh_token,
+            token_uri=settings.token_url,
+            client_id=settings.client_id,
+            client_secret=settings.client_secret.get_secret_value(),
+        )
+        return AuthorizedHttp(credentials, http=http)
+
+
+class _Sync:
+    """Pages through `events.list` for one calendar."""
+
+    def __init__(self, http: AuthorizedHttp, base_url: str, calendar: str, deadline: float) -> None:
+        options = {"api_endpoint": base_url.rstrip("/") + "/"}
+        service = build(
+            "calendar", "v3", http=http, client_options=options, static_discovery=True, cache_discovery=False
+        )
+        self._events = service.events()  # pyrefly: ignore[missing-attribute]  Generated at run time.
+        self._calendar, self._deadline = calendar, deadline
+
+    def fetch_all(self, now: datetime) -> FetchResult:
+        start, end = ParseOptions(now=now).window
+        window = {"timeMin": start.isoformat(), "timeMax": end.isoformat()}
+        head, items, token = self._fetch_pages(window)
+        uids = _index_external_uids(items)
+        cursor = {"token": token, "synced": now.isoformat(), "uids": uids}
+        return FetchResult(files=(self._build_file(head, items, {"whole": True, **window}),), cursor=cursor)
+
+    def fetch_changes(self, token: str, cursor: dict[str, Any]) -> FetchResult:
+        head, items, next_token = self._fetch_pages({"syncToken": token})
+        uids = {**cursor.get("uids", {}), **_index_external_uids(items)}
+        named = [_complete_cancellation(item, uids) for item in items]
+        kept = dict(list(uids.items())[-_MAX_UIDS:])
+        files = (self._build_file(head, named, {"whole": False}),) if named else ()
+        return FetchResult(files=files, cursor={**cursor, "token": next_token, "uids": kept})
+
+    def _fetch_pages(self, params: dict[str, Any]) -> tuple[dict[str, Any], list[dict[str, Any]], str]:
+        """Return the calendar metadata, the items of all pages and the next sync token."""
+        pages: list[dict[str, Any]] = []
+        next_token = None
+        while len(pages) < _MAX_PAGES and time.monotonic() < self._deadline:
+            page = self._fetch_page({**params, "pageToken": next_token})
+            pages.append(page)
+            next_token = page.get("nextPageToken")
+            if not next_token:
+                return _merge_pages(pages)
+        raise retryable_error("Google gave more pages than one poll can read")
+
+    def _fetch_page(self, params: dict[str, Any]) -> dict[str, Any]:
+        request = self._events.list(
+            calendarId=self._calendar, singleEvents=True, maxResults=_PAGE_SIZE, fields=_FIELDS, **params
+        )
+        try:
+            page = request.execute(num_retries=0)
+        except HttpError as error:
+            raise _translate_error(error, self._calendar, "syncToken" in params) from None
+        except RefreshError as error:  # Drop the cause, which contains the token endpoint's response.
+            if error.retryable:
+                raise retryable_error("Google could not refresh the access token") from None
+            raise RejectedInputError(
+                "access_denied", "Google no longer accepts the refresh token.", "Connect the calendar again."
+            ) from None
+        except (GoogleAuthError, httplib2.HttpLib2Error, OSError, Error, ValueError) as error:
+            raise retryable_error(f"Google did not answer: {type(error).__name__}") from None
+        if not isinstance(page, dict) or not all(isinstance(item, dict) for item in page.get("items") or []):
+            raise retryable_error("Google returned an invalid response")
+        return page
+
+    def _build_file(self, head: dict[str, Any], items: list[dict[str, Any]], metadata: dict[str, Any]) -> FetchedFile:
+        payload = {**head, "items": items, "parley": {**metadata, "calendar": self._calendar}}
+        data = json.dumps(payload, ensure_ascii=False).encode()
+        return FetchedFile(name=f"google-calendar/{self._calendar}.json", media_type="application/json", data=data)
+
+
+def _merge_pages(pages: list[dict[str, Any]]) -> tuple[dict[str, Any], list[dict[str, Any]], str]:
+    token = pages[-1].get("nextSyncToken")
+    if not isinstance(token, str):
+        raise retryable_error("Google returned no sync token")
+    left_out = ("items", "nextPageToken", "nextSyncToken", "defaultReminders")
+    head = {name: value for name, value in pages[0].items() if name not in left_out}
+    return head, [item for page in pages for item in page.get("items") or []], token
+
+
+def _get_series_id(item: dict[str, Any]) -> str:
+    """Return the ID of an occurrence's series, or a single event's own ID."""
+    event_id = str(item.get("id", ""))
+    match = _INSTANCE.fullmatch(event_id)
+    return str(item.get("recurringEventId") or (match["series"] if match else event_id))
+
+
+def _index_external_uids(items: list[dict[str, Any]]) -> dict[str, str]:
+    """Map event IDs to iCalUIDs for events that were created outside Google."""
+    named = {_get_series_id(item): item["iCalUID"] for item in items if isinstance(item.get("iCalUID"), str)}
+    return {event_id: uid for event_id, uid in named.items() if uid != f"{event_id}@google.com"}
+
+
+def _complete_cancellation(item: dict[str, Any], uids: Mapping[str, str]) -> dict[str, Any]:
+    """Add the UID and original start to a deleted event, for which Google may send only the ID."""
+    if item.get("status") != "cancelled":
+        return item
+    series = _get_series_id(item)
+    added: dict[str, Any] = {"iCalUID": uids.get(series, f"{series}@google.com")}
+    if match := _INSTANCE.fullmatch(str(item.get("id", ""))):
+        added |= {"recurringEventId": series, "originalStartTime": _format_original_start(match)}
+    return {**added, **item}
+
+
+def _format_original_start(match: re.Match[str]) -> dict[str, str]:
+    day = f"{match['date'][:4]}-{match['date'][4:6]}-{match['date'][6:]}"
+    clock = match["time"]
+    return {"dateTime": f"{day}T{clock[:2]}:{clock[2:4]}:{clock[4:]}Z"} if clock else {"date": day}
+
+
+def _translate_error(error: HttpError, calendar: str, incremental: bool) -> Exception:
+    status = int(error.resp.status)
+    reasons = [error_detail.get("reason") for error_detail in error.error_details if isinstance(error_detail, dict)]
+    if incremental and status in (400, 410):
+        return _SyncTokenExpiredError()
+    if status == 429 or status >= 500 or any(reason in _RETRYABLE_REASONS for reason in reasons):
+        wait = error.resp.get("retry-after", "")
+        return retryable_error(f"Google is busy ({status})", float(wait) if wait.isascii() and wait.isdigit() else None)
+    if status == 404:
+        return RejectedInputError(
+            "not_found", f"This Google account has no calendar {calendar!r}.", "See its settings."
+        )
+    if status in (401, 403):
+        return RejectedInputError(
+            "access_denied", f"Google denied access to the calendar {calendar!r}.", "Connect it again."
+        )
+    return retryable_error(f"Google answered {status}")

@@ -1,0 +1,68 @@
+"""The supported connector kinds and the validation of new connections."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from ingestion.connectors.base import Connector
+from parley.errors import RequestError
+
+
+@dataclass(frozen=True)
+class ConnectorKind:
+    """How connections of one kind are configured.
+
+    Attributes:
+        name_field: The config field that defaults to the connection's name.
+        secrets: Fields that are stored separately and never returned.
+        every_s: Default seconds between polls. None to fetch once.
+    """
+
+    name_field: str
+    secrets: frozenset[str] = frozenset()
+    every_s: int | None = None
+
+
+CONNECTOR_KINDS: Mapping[str, ConnectorKind] = {
+    "twitter": ConnectorKind("handle"),
+    "telegram": ConnectorKind("chat", frozenset({"session"}), every_s=300),
+    "google_calendar": ConnectorKind("calendar", frozenset({"refresh_token"}), every_s=900),
+    "website": ConnectorKind("address", every_s=86_400),
+    "linkedin": ConnectorKind("address"),
+}
+
+
+@dataclass(frozen=True)
+class ConnectionSpec:
+    """A validated connection: its public settings, secrets and polling interval in seconds."""
+
+    wanted: dict[str, Any]
+    secret: dict[str, Any]
+    every_s: int | None
+
+
+def validate_connection(
+    connectors: Mapping[str, Connector], kind: str, name: str, values: Mapping[str, Any], every_s: int | None
+) -> ConnectionSpec:
+    """Validate a new connection and separate its secrets from its other settings.
+
+    Args:
+        connectors: Connectors by kind.
+        values: Settings supplied by the user.
+        every_s: Seconds between polls, or None for the kind's default.
+
+    Raises:
+        RequestError: If the kind is unknown or its connector rejects the settings.
+    """
+    if kind not in CONNECTOR_KINDS:
+        raise RequestError(
+            f"{kind!r} is not a supported source.", 404, f"Use one of {', '.join(sorted(CONNECTOR_KINDS))}."
+        )
+    definition = CONNECTOR_KINDS[kind]
+    config = {definition.name_field: name, **values}
+    connectors[kind].validate(config)
+    return ConnectionSpec(
+        wanted={key: value for key, value in config.items() if key not in definition.secrets},
+        secret={key: value for key, value in config.items() if key in definition.secrets},
+        every_s=every_s or definition.every_s,
+    )

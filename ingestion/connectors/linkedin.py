@@ -1,0 +1,100 @@
+"""Connector for a public LinkedIn profile page, where robots.txt allows fetching it.
+
+LinkedIn admits only crawlers that it lists. The connector never signs in or poses as a browser. If it is blocked, the
+user is advised to upload their export.
+"""
+
+import hashlib
+import re
+from collections.abc import Mapping
+from typing import Any
+
+from ingestion.connectors.base import FetchedFile, FetchResult, parse_config, retryable_error
+from ingestion.connectors.web.client import FetchError, WebClient, WebClientConfig, WebResponse
+from ingestion.connectors.web.robots import REDIRECTS, RobotsCache
+from ingestion.connectors.web.ssrf import AddressGuard, WebAddress, resolve
+from ingestion.connectors.website import WebsiteConfig
+from ingestion.parsers.base import RejectedInputError
+from ingestion.parsers.profiles.linkedin_page import LinkedInPageParser
+from parley.errors import IngestionError
+from parley.settings import LinkedInSettings, WebsiteSettings
+
+_EXPORT_ADVICE = (
+    "Upload your export instead (LinkedIn: Settings > Data privacy > Get a copy of your data), "
+    "or your profile saved as a page or as PDF."
+)
+_PROFILE = re.compile(r"(?:(?:https?://)?(?:\w{1,3}\.)?linkedin\.com/)?(?:in/)?([\w%-]{3,100})/?(?:[?#].*)?", re.I)
+_MAX_REQUESTS = 3
+
+
+class LinkedInConnector:
+    """Fetches a profile anonymously. It is attributed to the user only if it has their name."""
+
+    kind = "linkedin"
+
+    def __init__(self, settings: LinkedInSettings, web: WebsiteSettings) -> None:
+        self._base_url, self._page_bytes = settings.base_url.rstrip("/"), int(web.page_mb * 1024 * 1024)
+        self._http_config = WebClientConfig(
+            AddressGuard.from_networks(web.networks), resolve, web.user_agent, web.timeout_s
+        )
+
+    def validate(self, config: Mapping[str, Any]) -> None:
+        """Raise `RejectedInputError` unless the address is a profile URL or name."""
+        self._parse_address(config)
+
+    async def fetch(self, config: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
+        """Fetch the profile page, returning no file if its hash equals the one in `cursor`."""
+        address = self._parse_address(config)
+        try:
+            async with WebClient(self._http_config) as client:
+                body = _require_profile(await self._fetch_page(client, address))
+        except FetchError as cause:
+            raise retryable_error(f"LinkedIn does not answer: {cause}. {_EXPORT_ADVICE}") from cause
+        except IngestionError as cause:
+            raise IngestionError(f"{cause}. {_EXPORT_ADVICE}", retryable=True, **cause.context) from cause
+        sha256 = hashlib.sha256(body).hexdigest()
+        file = FetchedFile(name=f"https://www.linkedin.com{address.target}", media_type="text/html", data=body)
+        return FetchResult(files=() if cursor.get("sha256") == sha256 else (file,), cursor={"sha256": sha256})
+
+    async def _fetch_page(self, client: WebClient, address: WebAddress) -> WebResponse:
+        """Follow redirects to a renamed profile, but not to the sign-in page."""
+        robots = RobotsCache(client, self._http_config.user_agent)
+        for _ in range(_MAX_REQUESTS):
+            if not (await robots.get_rules(address)).allows(address):
+                raise RejectedInputError(
+                    "robots", f"LinkedIn's robots.txt does not let {robots.robot} read profiles.", _EXPORT_ADVICE
+                )
+            page = await client.get(address, ("text/html",), self._page_bytes)
+            redirect = WebAddress.parse(page.headers.get("location", ""), address) if page.status in REDIRECTS else None
+            if redirect is None or redirect.origin != address.origin or not redirect.target.startswith("/in/"):
+                return page
+            address = redirect
+        raise RejectedInputError("not_found", "LinkedIn redirects too many times.", _EXPORT_ADVICE)
+
+    def _parse_address(self, config: Mapping[str, Any]) -> WebAddress:
+        text = parse_config(WebsiteConfig, config).address
+        match = _PROFILE.fullmatch(text)
+        if match is None or (address := WebAddress.parse(f"{self._base_url}/in/{match[1]}")) is None:
+            raise RejectedInputError(
+                "bad_connection",
+                f"{text!r} is not a LinkedIn profile URL.",
+                "Give it as https://www.linkedin.com/in/name.",
+            )
+        return address
+
+
+def _require_profile(page: WebResponse) -> bytes:
+    """Return the body if it is a profile. LinkedIn blocks with status 999, or a sign-in page with 200."""
+    if page.status == 429 or 500 <= page.status < 600:
+        raise retryable_error(f"LinkedIn asks to wait ({page.status})", page.retry_after_s)
+    if page.status in (404, 410):
+        raise RejectedInputError("not_found", "LinkedIn has no public profile at this address.", _EXPORT_ADVICE)
+    if page.too_large:
+        raise RejectedInputError(
+            "too_large", "The profile's page is larger than PARLEY_WEBSITE__PAGE_MB allows.", _EXPORT_ADVICE
+        )
+    if not LinkedInPageParser().can_parse("profile.html", page.body):
+        raise RejectedInputError(
+            "access_denied", "LinkedIn shows this profile only to people who are signed in.", _EXPORT_ADVICE
+        )
+    return page.body

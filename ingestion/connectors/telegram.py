@@ -1,0 +1,392 @@
+"""Connector for Telegram groups, using Telethon."""
+
+import asyncio
+import json
+import re
+import struct
+from collections.abc import AsyncGenerator, Mapping
+from contextlib import asynccontextmanager
+from datetime import UTC, datetime, timedelta
+from ipaddress import ip_address, ip_network
+from typing import Any
+
+from pydantic import Field, SecretStr
+from telethon import TelegramClient, errors, utils
+from telethon.errors.common import AuthKeyNotFound
+from telethon.helpers import add_surrogate, del_surrogate
+from telethon.sessions import StringSession
+from telethon.tl import types
+from telethon.tl.functions.contacts import ResolveUsernameRequest
+
+from ingestion.connectors.base import (
+    ConnectorConfig,
+    FetchedFile,
+    FetchResult,
+    parse_config,
+    retryable_error,
+    run_with_timeout,
+    silence_loggers,
+)
+from ingestion.parsers.base import RejectedInputError
+from parley.errors import IngestionError
+from parley.ports import Clock
+from parley.settings import TelegramSettings
+
+silence_loggers("telethon")
+
+BATCH_SIZE = 2_000
+"""Messages per fetch."""
+_EDIT_WINDOW = timedelta(hours=48)
+_MAX_LOOKBACK = 1_000  # Recent messages that are checked for edits.
+_MAX_DIALOGS = 1_000
+_NAME = re.compile(r"(?:(?:https?://)?t\.me/|@)?(?P<name>[A-Za-z]\w{3,31})/?", re.ASCII)
+_NUMBER = re.compile(r"-?\d{1,19}", re.ASCII)
+_PRIVATE_LINK = re.compile(
+    r"(?:https?://)?t\.me/c/(?P<number>\d{1,19})(?:/\d+)*/?", re.ASCII
+)  # A message link in a private group.
+# Telegram's published networks. A string session contains a server address, which must be in one of them.
+_TELEGRAM_NETWORKS = [
+    ip_network(each)
+    for each in (
+        *("149.154.160.0/20", "91.108.4.0/22", "91.108.8.0/22", "91.108.12.0/22", "91.108.16.0/22", "91.108.20.0/22"),
+        *("91.108.56.0/22", "91.105.192.0/23", "95.161.64.0/20", "185.76.151.0/24"),
+        *("2001:67c:4e8::/48", "2001:b28:f23c::/48", "2001:b28:f23d::/48", "2001:b28:f23f::/48", "2a0a:f280::/32"),
+    )
+]
+_ACCESS_ERRORS = (
+    errors.ChannelInvalidError,
+    errors.ChannelPrivateError,
+    errors.ChatAdminRequiredError,
+    errors.ChatForbiddenError,
+    errors.ChatIdInvalidError,
+    errors.PeerIdInvalidError,
+    errors.UserBannedInChannelError,
+)
+
+
+class TelegramConfig(ConnectorConfig):
+    """The settings of a Telegram connection.
+
+    Attributes:
+        chat: "@name", a t.me URL or a numeric chat ID.
+        session: A Telethon string session. None to use the server's.
+        mine: Whether the session is the user's own account, which identifies their messages.
+    """
+
+    chat: str = Field(min_length=1, max_length=100, coerce_numbers_to_str=True)
+    session: SecretStr | None = None
+    mine: bool = False
+
+
+class TelegramConnector:
+    """Fetches new and recently edited messages in the JSON schema of Telegram Desktop's export.
+
+    Deletions are not detected, nor are edits after 48 hours, which only some administrators can make.
+    """
+
+    kind = "telegram"
+
+    def __init__(self, settings: TelegramSettings, clock: Clock) -> None:
+        self._settings, self._clock = settings, clock
+
+    def validate(self, config: Mapping[str, Any]) -> None:
+        """Raise `RejectedInputError` if the chat name, session or API credentials are invalid or missing."""
+        self._load_session(self._parse_config(config))
+
+    async def fetch(self, config: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
+        """Fetch up to `BATCH_SIZE` new messages, and recent edits once caught up."""
+        parsed = self._parse_config(config)
+        return await run_with_timeout(self._settings.fetch_s, "Telegram", self._poll(parsed, dict(cursor)))
+
+    async def _poll(self, config: TelegramConfig, cursor: dict[str, Any]) -> FetchResult:
+        async with _translate_errors(config.chat), self._connect(config) as client:
+            me: Any = await client.get_me()
+            if me is None:
+                raise _access_error(
+                    "Telegram no longer accepts the session it was given.", "Connect the account again."
+                )
+            entity = await _resolve_chat(client, config.chat, cursor.get("peer"))
+            poll = _Poll(client, entity, cursor, self._clock.now())
+            await poll.fetch_new(timedelta(days=self._settings.history_days))
+            if not poll.more:
+                await poll.fetch_edits()
+            owner = me.id if config.mine and not me.bot else None
+            return FetchResult(files=poll.build_files(owner), cursor=poll.cursor, more=poll.more)
+
+    @asynccontextmanager
+    async def _connect(self, config: TelegramConfig) -> AsyncGenerator[TelegramClient]:
+        settings, session = self._settings, self._load_session(config)
+        assert settings.api_hash is not None
+        client = TelegramClient(
+            session,
+            settings.api_id or 0,
+            settings.api_hash.get_secret_value(),
+            use_ipv6=":" in str(session.server_address),
+            timeout=settings.timeout_s,  # type: ignore[arg-type]
+            request_retries=0,
+            connection_retries=1,
+            retry_delay=0,
+            auto_reconnect=False,
+            flood_sleep_threshold=0,
+            raise_last_call_error=True,
+            receive_updates=False,
+            device_model="Parley",
+            system_version="1",
+            app_version="1",
+        )
+        try:
+            await client.connect()
+            yield client
+        finally:
+            await client.disconnect()  # type: ignore[misc]
+            await asyncio.gather(client.disconnected, return_exceptions=True)  # Already raised by a request.
+
+    def _parse_config(self, config: Mapping[str, Any]) -> TelegramConfig:
+        parsed = parse_config(TelegramConfig, config)
+        if self._settings.api_id is None or self._settings.api_hash is None:
+            raise RejectedInputError(
+                "not_configured",
+                "The Telegram connector has no API ID and hash.",
+                "Set PARLEY_TELEGRAM__API_ID and PARLEY_TELEGRAM__API_HASH, or upload the chat's export.",
+            )
+        if linked := _PRIVATE_LINK.fullmatch(parsed.chat):
+            return parsed.model_copy(update={"chat": linked["number"]})
+        if _NAME.fullmatch(parsed.chat) is None and _NUMBER.fullmatch(parsed.chat) is None:
+            raise RejectedInputError(
+                "bad_connection",
+                "A chat is named by its @name, its t.me address or its number.",
+                "Invitation links are not followed: join the chat first.",
+            )
+        return parsed
+
+    def _load_session(self, config: TelegramConfig) -> StringSession:
+        """Load the session, which must point to the configured server or a Telegram data centre."""
+        secret = config.session or self._settings.session
+        if secret is None:
+            raise RejectedInputError(
+                "bad_connection",
+                "The Telegram connector needs a session.",
+                "Bring a Telethon string session, or set PARLEY_TELEGRAM__SESSION.",
+            )
+        try:
+            session = StringSession(secret.get_secret_value())
+        except (ValueError, struct.error):
+            session = None
+        if session is None or session.auth_key is None:
+            raise RejectedInputError(
+                "bad_connection",
+                "The session is not a valid Telethon string session.",
+                "Make one by StringSession.save().",
+            )
+        if self._settings.server is not None:
+            host, _, port = self._settings.server.rpartition(":")
+            session.set_dc(session.dc_id, host.strip("[]"), int(port))
+        elif not any(ip_address(str(session.server_address)) in network for network in _TELEGRAM_NETWORKS):
+            raise RejectedInputError(
+                "forbidden_address", "The session leads to a server that is not Telegram's.", "Make a new one."
+            )
+        return session
+
+
+class _Poll:
+    """One poll of a chat. The cursor's `changes` maps recent message IDs to their last edit times."""
+
+    def __init__(self, client: TelegramClient, entity: Any, cursor: Mapping[str, Any], now: datetime) -> None:
+        self._client, self._entity, self._now = client, entity, now
+        is_same_chat = cursor.get("peer") == _serialize_peer(entity)
+        self._last: int = cursor.get("last", 0) if is_same_chat else 0
+        self._changes: dict[str, int] = dict(cursor.get("changes", {})) if is_same_chat else {}
+        self._messages: dict[int, Any] = {}
+        self.more = False
+
+    async def fetch_new(self, history: timedelta) -> None:
+        """Fetch new messages oldest first, keeping a partial batch if rate limited."""
+        bound = {"min_id": self._last} if self._last else {"offset_date": self._now - history}
+        try:
+            async for message in self._client.iter_messages(self._entity, limit=BATCH_SIZE, reverse=True, **bound):  # type: ignore[arg-type]
+                self._add_message(message)
+                self._last = max(self._last, message.id)
+        except errors.FloodError:
+            if not self._messages:
+                raise
+            self.more = True
+        self.more = self.more or len(self._messages) == BATCH_SIZE
+
+    async def fetch_edits(self) -> None:
+        """Fetch earlier messages that were edited since the last poll."""
+        until, known = self._now - _EDIT_WINDOW, self._changes
+        self._changes = {}
+        first = min(self._messages, default=self._last + 1)
+        for number, message in self._messages.items():
+            self._record_edit(number, message, until)
+        async for message in self._client.iter_messages(self._entity, limit=_MAX_LOOKBACK, offset_id=first):
+            if message.date < until:
+                break
+            self._record_edit(message.id, message, until)
+            if self._changes.get(str(message.id)) != known.get(str(message.id)):
+                self._add_message(message)
+
+    def _add_message(self, message: Any) -> None:
+        self._messages[message.id] = message
+
+    def _record_edit(self, number: int, message: Any, until: datetime) -> None:
+        if message.date >= until and (changed := _get_edit_time(message)) is not None:
+            self._changes[str(number)] = int(changed.timestamp())
+
+    @property
+    def cursor(self) -> dict[str, Any]:
+        return {"peer": _serialize_peer(self._entity), "last": self._last, "changes": self._changes}
+
+    def build_files(self, owner: int | None) -> tuple[FetchedFile, ...]:
+        records = [serialize_message(self._messages[number]) for number in sorted(self._messages)]
+        messages = [message for message in records if message["text"] or "poll" in message]
+        if not messages:
+            return ()
+        export: dict[str, Any] = {
+            "name": self._entity.title,
+            "type": _get_chat_type(self._entity),
+            "id": self._entity.id,
+        }
+        if owner is not None:
+            export["personal_information"] = {"user_id": owner}
+        data = json.dumps({**export, "messages": messages}, ensure_ascii=False).encode()
+        return (FetchedFile(name=f"telegram/{self._entity.id}.json", media_type="application/json", data=data),)
+
+
+async def _resolve_chat(client: TelegramClient, chat: str, peer: Mapping[str, Any] | None) -> Any:
+    """Resolve a chat, following a migration to a supergroup.
+
+    The cursor's `peer` is preferred, because name lookups are rate limited.
+    """
+    if peer is None:
+        named = None if _NUMBER.fullmatch(chat) else _NAME.fullmatch(chat)
+        entity = await _find_by_name(client, named["name"]) if named else await _find_by_id(client, int(chat))
+    elif "hash" in peer:
+        entity = await client.get_entity(types.InputPeerChannel(peer["id"], peer["hash"]))
+    else:
+        entity = await client.get_entity(types.InputPeerChat(peer["id"]))
+    migrated = getattr(entity, "migrated_to", None)
+    if migrated is not None:
+        entity = await client.get_entity(types.InputPeerChannel(migrated.channel_id, migrated.access_hash))
+    if isinstance(entity, types.User):
+        raise RejectedInputError(
+            "bad_connection", f"{chat!r} is not a group.", "Private chats are read from their export."
+        )
+    if not isinstance(entity, types.Chat | types.Channel) or (isinstance(entity, types.Chat) and entity.left):
+        raise _access_error(f"The account is not a member of {chat!r}.", "Join the chat with it.")
+    return entity
+
+
+async def _find_by_name(client: TelegramClient, name: str) -> Any:
+    resolved = await client(ResolveUsernameRequest(name))
+    number = utils.get_peer_id(resolved.peer)  # type: ignore[union-attr]
+    entities = [*resolved.users, *resolved.chats]  # type: ignore[union-attr]
+    return next((entity for entity in entities if utils.get_peer_id(entity) == number), None)
+
+
+async def _find_by_id(client: TelegramClient, number: int) -> Any:
+    """Search the account's groups, since an ID alone does not grant access."""
+    async for dialog in client.iter_dialogs(limit=_MAX_DIALOGS):
+        if dialog.is_user:
+            continue
+        if number in (dialog.id, dialog.entity.id):
+            return dialog.entity
+    raise RejectedInputError("not_found", f"The account has no chat with the ID {number}.", "Join the chat with it.")
+
+
+def _serialize_peer(entity: Any) -> dict[str, int]:
+    if isinstance(entity, types.Channel):
+        return {"id": entity.id, "hash": entity.access_hash or 0}
+    return {"id": entity.id}
+
+
+@asynccontextmanager
+async def _translate_errors(chat: str) -> AsyncGenerator[None]:
+    """Convert Telethon errors, dropping their causes, which contain requests."""
+    try:
+        yield
+    except (RejectedInputError, IngestionError):
+        raise
+    except errors.FloodError as error:
+        raise retryable_error("Telegram rate limit reached", float(getattr(error, "seconds", 60))) from None
+    except (errors.UsernameNotOccupiedError, errors.UsernameInvalidError):
+        raise RejectedInputError("not_found", f"Telegram has no chat {chat!r}.", "Check the spelling.") from None
+    except (errors.ApiIdInvalidError, errors.ApiIdPublishedFloodError):
+        raise RejectedInputError(
+            "not_configured", "Telegram rejected this server's API ID.", "Check PARLEY_TELEGRAM__API_ID."
+        ) from None
+    except (errors.UnauthorizedError, errors.AuthKeyError, AuthKeyNotFound):
+        raise _access_error(
+            "Telegram no longer accepts the session it was given.", "Connect the account again."
+        ) from None
+    except _ACCESS_ERRORS:
+        raise _access_error(f"The account may not read {chat!r} (any more).", "Join the chat with it.") from None
+    except (errors.RPCError, OSError, EOFError, ValueError, BufferError) as error:
+        raise retryable_error(f"Telegram did not answer: {type(error).__name__}") from None
+    except asyncio.CancelledError:
+        task = asyncio.current_task()
+        if task is not None and task.cancelling():
+            raise
+        raise retryable_error("Telegram closed the connection") from None  # Telethon cancels pending requests.
+
+
+def _access_error(message: str, what_to_do: str) -> RejectedInputError:
+    return RejectedInputError("access_denied", message, what_to_do)
+
+
+def _get_chat_type(entity: Any) -> str:
+    if isinstance(entity, types.Chat):
+        return "private_group"
+    public = "public" if entity.username or entity.usernames else "private"
+    return f"{public}_{'supergroup' if entity.megagroup else 'channel'}"
+
+
+def _get_edit_time(message: Any) -> datetime | None:
+    """Return the last edit time, ignoring the hidden edits that reactions cause."""
+    return message.edit_date if message.edit_date and not message.edit_hide else None
+
+
+def serialize_message(message: Any) -> dict[str, Any]:
+    """Convert a Telethon message to Telegram Desktop's export schema. Service messages get no text."""
+    record: dict[str, Any] = {"id": message.id, "type": "message", **_format_time_fields("date", message.date)}
+    if (changed := _get_edit_time(message)) is not None:
+        record |= _format_time_fields("edited", changed)
+    record["from"] = utils.get_display_name(message.sender) or None
+    record["from_id"] = _format_sender_id(message)
+    if message.fwd_from is not None:
+        source = message.forward.sender or message.forward.chat
+        record["forwarded_from"] = utils.get_display_name(source) or message.fwd_from.from_name
+    if message.via_bot_id is not None:
+        record["via_bot"] = str(message.via_bot_id)
+    if message.reply_to_msg_id is not None:
+        record["reply_to_message_id"] = message.reply_to_msg_id
+    if message.poll is not None:
+        record["poll"] = {"question": message.poll.poll.question.text}
+    return {**record, "text": "" if message.action is not None else serialize_text(message)}
+
+
+def serialize_text(message: Any) -> str | list[str | dict[str, str]]:
+    """Return a message's text, as a list of pieces if it has block quotes (located in UTF-16 units)."""
+    text, offset = add_surrogate(message.message or ""), 0
+    pieces: list[str | dict[str, str]] = []
+    for entity in message.entities or ():
+        if isinstance(entity, types.MessageEntityBlockquote):
+            before, offset = text[offset : entity.offset], entity.offset + entity.length
+            pieces += [
+                del_surrogate(before),
+                {"type": "blockquote", "text": del_surrogate(text[entity.offset : offset])},
+            ]
+    rest = del_surrogate(text[offset:])
+    return [*pieces, rest] if pieces else rest
+
+
+def _format_sender_id(message: Any) -> str:
+    """Return the sender's ID, or the chat's for an anonymous administrator."""
+    peer = message.from_id or message.peer_id
+    if isinstance(peer, types.PeerUser):
+        return f"user{peer.user_id}"
+    return f"chat{peer.chat_id}" if isinstance(peer, types.PeerChat) else f"channel{peer.channel_id}"
+
+
+def _format_time_fields(field: str, at: datetime) -> dict[str, str]:
+    return {field: at.astimezone(UTC).strftime("%Y-%m-%dT%H:%M:%S"), f"{field}_unixtime": str(int(at.timestamp()))}

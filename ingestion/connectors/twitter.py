@@ -1,0 +1,242 @@
+"""Connector for an account's timeline in the X API v2, using tweepy."""
+
+import asyncio
+import json
+import time
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from typing import Any, override
+
+import requests
+import tweepy
+from pydantic import Field
+from requests.adapters import HTTPAdapter
+
+from ingestion.connectors.base import (
+    ConnectorConfig,
+    FetchedFile,
+    FetchResult,
+    parse_config,
+    retryable_error,
+    run_with_timeout,
+    silence_loggers,
+)
+from ingestion.parsers.base import RejectedInputError
+from parley.errors import IngestionError
+from parley.ports import Clock
+from parley.settings import TwitterSettings
+
+silence_loggers("tweepy", "urllib3", "requests_oauthlib")
+
+_DEFAULT_BASE_URL = "https://api.twitter.com"  # Hard-coded in tweepy.
+_PAGE_SIZE, _MAX_PAGES = 100, 33  # the API gives the newest 3,200 tweets and no more
+_FIELDS = [
+    "author_id",
+    "conversation_id",
+    "created_at",
+    "edit_history_tweet_ids",
+    "entities",
+    "in_reply_to_user_id",
+    "lang",
+    "note_tweet",
+    "referenced_tweets",
+]
+
+
+class TwitterConfig(ConnectorConfig):
+    """The handle of the account to fetch, with or without "@"."""
+
+    handle: str = Field(pattern=r"^@?[A-Za-z0-9_]{1,15}$")
+
+
+@dataclass
+class _Pull:
+    """The tweets fetched so far, newest first. `before` bounds the next page, and is None when done."""
+
+    user: dict[str, Any]
+    since: str | None
+    newest: str | None
+    before: str | None
+    tweets: list[dict[str, Any]] = field(default_factory=list)
+    users: dict[str, dict[str, Any]] = field(default_factory=dict)
+
+    def add(self, page: dict[str, Any]) -> None:
+        tweets = page["data"] if isinstance(page.get("data"), list) else []
+        self.tweets += tweets
+        self.users |= {user["id"]: user for user in page["includes"]["users"]}
+        ids = [int(tweet["id"]) for tweet in tweets]
+        self.newest = str(max([int(self.newest or 0), *ids])) if ids else self.newest
+        self.before = str(min(ids)) if ids else None
+
+    @property
+    def cursor(self) -> dict[str, Any]:
+        """The position. `since` advances to `newest` only once all older pages are fetched."""
+        user = {"user": self.user["id"]}
+        if self.before is not None:
+            return {**user, "since": self.since, "newest": self.newest, "before": self.before}
+        return {**user, "since": self.newest or self.since}
+
+    def build_files(self, handle: str) -> tuple[FetchedFile, ...]:
+        if not self.tweets:
+            return ()
+        users = {self.user["id"]: self.user, **self.users}
+        meta = {"result_count": len(self.tweets)}
+        payload = {"data": self.tweets, "includes": {"users": [users[key] for key in sorted(users)]}, "meta": meta}
+        data = json.dumps(payload, ensure_ascii=False).encode()
+        return (FetchedFile(name=f"x.com/{handle}.json", media_type="application/json", data=data, own=True),)
+
+
+class TwitterConnector:
+    """Fetches an account's tweets as the user's own. Edits arrive as new versions."""
+
+    kind = "twitter"
+
+    def __init__(self, settings: TwitterSettings, clock: Clock) -> None:
+        self._settings, self._clock = settings, clock
+
+    def validate(self, config: Mapping[str, Any]) -> None:
+        """Raise `RejectedInputError` if the handle is invalid or the server has no bearer token."""
+        parse_config(TwitterConfig, config)
+        if self._settings.bearer_token is None:
+            raise RejectedInputError(
+                "not_configured",
+                "The X connector has no bearer token.",
+                "Set PARLEY_TWITTER__BEARER_TOKEN, or upload the archive of your account.",
+            )
+
+    async def fetch(self, config: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
+        """Fetch the tweets since `cursor`. If interrupted, return a partial batch with `more` set."""
+        self.validate(config)
+        handle = parse_config(TwitterConfig, config).handle.lstrip("@")
+        return await run_with_timeout(self._settings.fetch_s, "X", asyncio.to_thread(self._pull, handle, dict(cursor)))
+
+    def _pull(self, handle: str, cursor: dict[str, Any]) -> FetchResult:
+        deadline = time.monotonic() + self._settings.fetch_s
+        client = _build_client(self._settings)
+        with client.session:
+            pull = self._start_pull(self._call_api(handle, client.get_user, username=handle), handle, cursor)
+            for count in range(_MAX_PAGES):
+                if count and time.monotonic() > deadline - 2 * self._settings.timeout_s:
+                    break
+                try:
+                    page = self._fetch_page(client, handle, pull)
+                except IngestionError:
+                    if count == 0:
+                        raise
+                    break  # Keep the partial batch. The next fetch reports the error.
+                pull.add(page)
+                if pull.before is None or "next_token" not in page["meta"]:
+                    pull.before = None
+                    break
+            else:
+                pull.before = None
+        return FetchResult(files=pull.build_files(handle), cursor=pull.cursor, more=pull.before is not None)
+
+    def _start_pull(self, response: dict[str, Any], handle: str, cursor: dict[str, Any]) -> _Pull:
+        user = response.get("data")
+        if not isinstance(user, dict):
+            raise retryable_error("X returned an invalid response")
+        if cursor.get("user") not in (None, user["id"]):
+            raise RejectedInputError(
+                "not_found",
+                f"@{handle} now belongs to another account.",
+                "Remove the connection, and add it again if the new account is yours.",
+            )
+        return _Pull(user, cursor.get("since"), cursor.get("newest"), cursor.get("before"))
+
+    def _fetch_page(self, client: tweepy.Client, handle: str, pull: _Pull) -> dict[str, Any]:
+        params = {
+            "max_results": _PAGE_SIZE,
+            "tweet_fields": _FIELDS,
+            "expansions": ["author_id"],
+            "user_fields": ["username", "name"],
+        }
+        bounds = {"since_id": pull.since, "until_id": pull.before}
+        given = {name: value for name, value in bounds.items() if value is not None}
+        return self._call_api(handle, client.get_users_tweets, pull.user["id"], **params, **given)
+
+    def _call_api(self, handle: str, method: Any, *args: Any, **params: Any) -> dict[str, Any]:
+        """Call the API and translate errors, including those that X reports with status 200."""
+        try:
+            response = method(*args, **params)
+        except tweepy.TooManyRequests as error:
+            raise retryable_error("X rate limit reached", self._compute_retry_delay(error)) from None
+        except (tweepy.TwitterServerError, requests.ConnectionError, requests.Timeout) as error:
+            raise retryable_error(f"X did not answer: {type(error).__name__}") from None
+        except tweepy.Unauthorized:
+            raise _access_error("X rejected this server's bearer token.", "Make a new one and set it.") from None
+        except tweepy.Forbidden:
+            raise _access_error("X does not let this server read timelines.", "Check the API plan.") from None
+        except tweepy.NotFound:
+            raise _not_found_error(handle) from None
+        except (tweepy.HTTPException, requests.RequestException, ValueError) as error:
+            raise retryable_error(f"X returned an invalid response: {type(error).__name__}") from None
+        return _check_response(response, handle)
+
+    def _compute_retry_delay(self, error: tweepy.TooManyRequests) -> float | None:
+        """Return the seconds until the rate limit resets, plus one for clock skew."""
+        if error.reset_time is None:
+            return None
+        return min(3600.0, max(1.0, error.reset_time + 1 - self._clock.now().timestamp()))
+
+
+def _check_response(response: Any, handle: str) -> dict[str, Any]:
+    if not isinstance(response, dict):
+        raise retryable_error("X returned an invalid response")
+    if "data" in response or "meta" in response:
+        return _validate_schema(response)
+    errors = [error for error in response.get("errors") or [] if isinstance(error, dict)]
+    if any(str(error.get("type", "")).endswith("/resource-not-found") for error in errors):
+        raise _not_found_error(handle)
+    if errors:
+        raise _access_error(f"@{handle} is protected or suspended.", "Upload the archive of your account instead.")
+    raise retryable_error("X returned an invalid response")
+
+
+def _validate_schema(response: dict[str, Any]) -> dict[str, Any]:
+    data, includes, meta = response.get("data") or [], response.get("includes") or {}, response.get("meta") or {}
+    users = includes.get("users") or [] if isinstance(includes, dict) else None
+    records = [*(data if isinstance(data, list) else [data]), *(users if isinstance(users, list) else [None])]
+    if not isinstance(meta, dict) or not all(
+        isinstance(record, dict) and _is_id(record.get("id")) for record in records
+    ):
+        raise retryable_error("X returned an invalid response")
+    return {**response, "includes": {"users": users}, "meta": meta}
+
+
+def _is_id(value: object) -> bool:
+    return isinstance(value, str) and value.isascii() and value.isdigit() and len(value) <= 20
+
+
+def _not_found_error(handle: str) -> RejectedInputError:
+    return RejectedInputError("not_found", f"X has no account @{handle}.", "Check the spelling.")
+
+
+def _access_error(message: str, what_to_do: str) -> RejectedInputError:
+    return RejectedInputError("access_denied", message, what_to_do)
+
+
+def _build_client(settings: TwitterSettings) -> tweepy.Client:
+    """Build a tweepy client that can reach only the configured base URL."""
+    assert settings.bearer_token is not None
+    token = settings.bearer_token.get_secret_value()
+    client = tweepy.Client(token, return_type=dict)
+    client.session.trust_env = False  # a .netrc would replace the token, a proxy variable the address
+    client.session.adapters.clear()
+    client.session.mount(f"{_DEFAULT_BASE_URL}/", _BaseUrlAdapter(settings.base_url, settings.timeout_s))
+    return client
+
+
+class _BaseUrlAdapter(HTTPAdapter):
+    """Sends X requests to `base_url`. As the session's only adapter, it also blocks redirects."""
+
+    def __init__(self, base_url: str, timeout_s: float) -> None:
+        self._base, self._timeout_s = base_url.rstrip("/"), timeout_s
+        super().__init__(max_retries=0)
+
+    @override
+    def send(self, request: requests.PreparedRequest, *args: Any, **kwargs: Any) -> requests.Response:
+        assert request.url is not None and request.url.startswith(f"{_DEFAULT_BASE_URL}/")
+        request.url = self._base + request.url.removeprefix(_DEFAULT_BASE_URL)
+        kwargs["timeout"] = self._timeout_s
+        return super().send(request, *args, **kwargs)

@@ -1,0 +1,1 @@
+"""Safe web access: SSRF protection, HTTP, robots.txt, link extraction and crawling."""

@@ -1,0 +1,80 @@
+"""Connector for a personal website on the public internet."""
+
+import asyncio
+import re
+from collections.abc import Awaitable, Callable, Mapping
+from typing import Any
+
+from pydantic import Field
+
+from ingestion.connectors.base import ConnectorConfig, FetchResult, parse_config, run_with_timeout
+from ingestion.connectors.web.client import WebClient, WebClientConfig
+from ingestion.connectors.web.crawl import Crawler, CrawlPolicy
+from ingestion.connectors.web.robots import RobotsCache
+from ingestion.connectors.web.ssrf import AddressGuard, Resolver, WebAddress, resolve
+from ingestion.parsers.base import RejectedInputError
+from parley.settings import WebsiteSettings
+
+
+class WebsiteConfig(ConnectorConfig):
+    """The URL to start from. The scheme defaults to https."""
+
+    address: str = Field(min_length=3, max_length=250)
+
+
+class WebsiteConnector:
+    """Fetches new and changed pages as the user's own, named by their final URLs.
+
+    `resolve` and `pause` let tests replace DNS and sleeping.
+    """
+
+    kind = "website"
+
+    def __init__(
+        self,
+        settings: WebsiteSettings,
+        resolve: Resolver = resolve,
+        pause: Callable[[float], Awaitable[None]] = asyncio.sleep,
+    ) -> None:
+        self._settings, self._pause = settings, pause
+        guard = AddressGuard.from_networks(settings.networks)
+        self._http_config = WebClientConfig(guard, resolve, settings.user_agent, settings.timeout_s)
+        self._ports = frozenset(int(port) for port in settings.ports.split(","))
+
+    def validate(self, config: Mapping[str, Any]) -> None:
+        """Raise `RejectedInputError` if the URL is invalid, or has a forbidden port or IP address."""
+        self._parse_address(config)
+
+    async def fetch(self, config: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
+        """Crawl one batch. `cursor` holds the known pages and the queue of an unfinished crawl."""
+        start, settings = self._parse_address(config), self._settings
+        policy = CrawlPolicy(
+            pages=settings.pages,
+            depth=settings.depth,
+            page_bytes=int(settings.page_mb * 1024 * 1024),
+            delay_s=settings.delay_s,
+            max_delay_s=max(settings.fetch_s / 4, settings.delay_s),
+            sitemap=settings.sitemap,
+            ports=self._ports,
+            pause=self._pause,
+            deadline=asyncio.get_running_loop().time() + settings.fetch_s,
+        )
+        timeout_s = 2 * settings.fetch_s + 10 * settings.timeout_s
+        async with WebClient(self._http_config) as client:
+            crawler = Crawler(client, RobotsCache(client, settings.user_agent), start, policy, cursor)
+            return await run_with_timeout(timeout_s, start.host, crawler.fetch_batch())
+
+    def _parse_address(self, config: Mapping[str, Any]) -> WebAddress:
+        text = parse_config(WebsiteConfig, config).address
+        address = WebAddress.parse(text if "://" in text else f"https://{text}")
+        if address is None or address.port not in self._ports or "." not in address.host:
+            raise RejectedInputError(
+                "bad_connection",
+                f"{text!r} is not the address of a website that can be read.",
+                "Give it as https://name.example/, without user name and password.",
+            )
+        if re.fullmatch(r"[\d.]+", address.host) and not self._http_config.guard.allows(address.host):
+            raise RejectedInputError(
+                "forbidden_address", f"{text!r} is not on the public internet.", "Only public sites are read."
+            )
+        return address

@@ -1,0 +1,134 @@
+"""Read untrusted zip archives with limits on member count, size and compression ratio."""
+
+import zipfile
+from collections.abc import Generator, Iterator, Sequence
+from contextlib import contextmanager
+from io import BytesIO
+from typing import BinaryIO, cast
+
+from ingestion.parsers.base import RejectedInputError
+
+MAX_MEMBERS = 100_000  # Social media archives contain one file per picture.
+MAX_BYTES = 200 * 1024 * 1024  # Total uncompressed bytes read from one archive.
+MAX_COMPRESSION_RATIO = 200  # Prose compresses about 3:1, JSON 20:1, a zip bomb 1000:1.
+_BLOCK_BYTES = 1 << 20
+
+
+class Archive:
+    """A zip archive whose limits apply to the bytes actually read, not the declared sizes.
+
+    Only the directory and the requested members are loaded.
+    """
+
+    def __init__(self, name: str, data: bytes | BinaryIO, max_bytes: int | None = None) -> None:
+        """Open an archive from which at most `max_bytes` uncompressed bytes may be read in total.
+
+        Raises:
+            RejectedInputError: If it is damaged, fully encrypted or has too many members.
+        """
+        self.name, self._remaining_bytes = name, MAX_BYTES if max_bytes is None else max_bytes
+        try:
+            self._zip = zipfile.ZipFile(BytesIO(data) if isinstance(data, bytes) else data)
+            infos = self._zip.infolist()
+        except Exception as cause:  # zipfile raises many exception types on damaged input.
+            raise RejectedInputError(
+                "malformed", f"{name!r} is damaged: it cannot be read as a zip.", "Download it again."
+            ) from cause
+        if len(infos) > MAX_MEMBERS:
+            raise RejectedInputError(
+                "too_large", f"{name!r} holds more than {MAX_MEMBERS:,} files.", "Send the parts you need."
+            )
+        self._infos = {info.filename.replace("\\", "/"): info for info in infos if not info.is_dir()}
+        if self._infos and all(map(self._is_encrypted, self._infos)):
+            raise RejectedInputError("encrypted", f"{name!r} is encrypted.", "Unpack it and upload what is inside.")
+
+    def names(self) -> Iterator[str]:
+        """Iterate over member paths, excluding directories."""
+        return iter(self._infos)
+
+    def size(self, member: str) -> int:
+        """Return a member's declared uncompressed size in bytes."""
+        return self._infos[member].file_size
+
+    def read_head(self, member: str, size: int) -> bytes:
+        """Read the first `size` bytes of a member, for format detection."""
+        with self.open(member) as file:
+            return file.read(size)
+
+    @contextmanager
+    def open(self, member: str) -> Generator[BinaryIO]:
+        """Open a member as a stream, without size limits.
+
+        Raises:
+            RejectedInputError: If the member is encrypted or turns out to be damaged.
+        """
+        if self._is_encrypted(member):
+            raise RejectedInputError(
+                "encrypted", f"{member!r} in {self.name!r} is encrypted.", "Unpack it and upload it alone."
+            )
+        try:
+            with self._zip.open(self._infos[member]) as file:
+                yield cast(BinaryIO, file)
+        except RejectedInputError:
+            raise
+        except Exception as cause:
+            raise RejectedInputError(
+                "malformed", f"{member!r} in {self.name!r} is damaged.", "Download the archive again."
+            ) from cause
+
+    def is_bomb(self, member: str) -> bool:
+        """Return whether a member's compression ratio suggests a zip bomb."""
+        return self._infos[member].file_size > max(
+            _BLOCK_BYTES, self._infos[member].compress_size * MAX_COMPRESSION_RATIO
+        )
+
+    def _is_encrypted(self, member: str) -> bool:
+        return bool(self._infos[member].flag_bits & 0x1)
+
+    def find(self, *suffixes: str) -> list[str]:
+        """Return the member paths that end with any of the suffixes, ignoring case."""
+        wanted = tuple(suffix.lower() for suffix in suffixes)
+        return [name for name in self._infos if name.lower().endswith(wanted)]
+
+    def read(self, member: str, limit: int = MAX_BYTES) -> bytes:
+        """Decompress one member.
+
+        Raises:
+            RejectedInputError: If it exceeds `limit` bytes, the compression ratio limit or the archive's total budget.
+        """
+        info = self._infos[member]
+        max_size = min(limit, self._remaining_bytes, max(_BLOCK_BYTES, info.compress_size * MAX_COMPRESSION_RATIO))
+        parts: list[bytes] = []
+        size = 0
+        with self.open(member) as file:
+            while block := file.read(_BLOCK_BYTES):
+                size += len(block)
+                self._remaining_bytes -= len(block)
+                if size > max_size:
+                    raise RejectedInputError(
+                        "too_large", f"{member!r} in {self.name!r} is too large when unpacked.", "Send it unpacked."
+                    )
+                parts.append(block)
+        return b"".join(parts)
+
+
+def is_zip(data: bytes) -> bool:
+    """Return whether the data starts with a zip signature."""
+    return data.startswith((b"PK\x03\x04", b"PK\x05\x06"))
+
+
+def list_members(name: str, data: bytes) -> Sequence[str]:
+    """Return a zip's member paths, or nothing if it cannot be opened."""
+    try:
+        return tuple(Archive(name, data).names())
+    except RejectedInputError:
+        return ()
+
+
+def repack_members(archive: Archive, members: Sequence[str], max_bytes: int) -> bytes:
+    """Build a deterministic zip of the given members, each limited to `max_bytes`."""
+    out = BytesIO()
+    with zipfile.ZipFile(out, "w") as smaller:
+        for member in sorted(members):
+            smaller.writestr(zipfile.ZipInfo(member), archive.read(member, max_bytes), zipfile.ZIP_DEFLATED)
+    return out.getvalue()

@@ -1,0 +1,254 @@
+"""The parser interface with its options, result types and error."""
+
+from collections.abc import Sequence
+from datetime import date, datetime, timedelta
+from typing import Literal, Protocol, override, runtime_checkable
+
+from pydantic import AwareDatetime, Field
+
+from parley.errors import RequestError
+from parley.profile.values import PersonalFact, Skill
+from parley.records import Value
+
+RejectionCode = Literal[
+    "unsupported_type",
+    "too_large",
+    "encrypted",
+    "empty",
+    "malformed",
+    "no_text",
+    "unknown_speaker",
+    # Permanent connector failures.
+    "bad_connection",
+    "not_configured",
+    "not_found",
+    "access_denied",
+    "forbidden_address",
+    "robots",
+]
+
+HTTP_STATUS: dict[RejectionCode, int] = {
+    "unsupported_type": 415,
+    "too_large": 413,
+    "encrypted": 422,
+    "empty": 422,
+    "malformed": 422,
+    "no_text": 422,
+    "unknown_speaker": 422,
+    "bad_connection": 422,
+    "not_configured": 409,
+    "not_found": 404,
+    "access_denied": 403,
+    "forbidden_address": 422,
+    "robots": 403,
+}
+
+
+class RejectedInputError(RequestError):
+    """A file or connection that cannot be imported, and for which retrying will not help.
+
+    Attributes:
+        code: Machine-readable reason, which also determines the HTTP status.
+    """
+
+    def __init__(self, code: RejectionCode, message: str, what_to_do: str = "") -> None:
+        super().__init__(message, HTTP_STATUS[code], what_to_do)
+        self.code: RejectionCode = code
+
+    @override
+    def __reduce__(self) -> tuple[object, ...]:
+        return (RejectedInputError, (self.code, str(self), self.what_to_do))
+
+
+class ParseOptions(Value):
+    """The user context and limits that apply while parsing a file.
+
+    Attributes:
+        now: Reference time for ambiguous dates and the calendar window.
+        timezone: The user's IANA zone, used for times without an offset and for all-day events.
+        names: The user's names, used to find them among attendees and form respondents.
+        past_days: Days before `now` from which recurring events are expanded.
+        future_days: Days after `now` until which they are expanded.
+    """
+
+    now: AwareDatetime
+    timezone: str = "UTC"
+    names: tuple[str, ...] = ()
+    limit_bytes: int = Field(default=20 * 1024 * 1024, gt=0)
+    limit_pages: int = Field(default=2_000, gt=0)
+    limit_chars: int = Field(default=8_000_000, gt=0)
+    limit_events: int = Field(default=20_000, gt=0)
+    past_days: int = Field(default=90, ge=0)
+    future_days: int = Field(default=400, ge=1)
+
+    @property
+    def window(self) -> tuple[datetime, datetime]:
+        """The (start, end) interval in which calendar events are expanded."""
+        return self.now - timedelta(days=self.past_days), self.now + timedelta(days=self.future_days)
+
+
+ItemKind = Literal["message", "post", "reply", "repost", "page"]
+"""A `repost` (retweet or forwarded message) is never attributed to the person who shared it."""
+
+
+class Item(Value):
+    """A piece of text with one author and time, such as a message, tweet or web page.
+
+    Attributes:
+        key: ID that is stable across a service's exports and API, such as "twitter:1234". If empty, the item is
+            identified by author, text and time.
+        author: The author's name in the source.
+        own: Whether the user wrote it. None if the source does not say, in which case `author` is matched against the
+            user's name and aliases.
+        text: Exactly the UTF-8 bytes [start, end) of the document text.
+        at: When it was written. None to use the document's date.
+        revised_at: When it was last edited, if known.
+        thread: Display name of its conversation.
+    """
+
+    key: str = ""
+    kind: ItemKind
+    author: str = ""
+    own: bool | None = None
+    text: str
+    start: int
+    end: int
+    at: AwareDatetime | None = None
+    revised_at: AwareDatetime | None = None
+    thread: str = ""
+
+
+class StructuredFact(Value):
+    """A fact from a structured field, such as a skill or a job with its dates.
+
+    Attributes:
+        slot: Field identifier that is stable across exports.
+        start: Byte offset of the evidence in the document text.
+        end: Exclusive end offset.
+        since: First day on which the fact holds, if known.
+        until: First day on which it no longer holds. None if it still does.
+    """
+
+    value: Skill | PersonalFact
+    slot: str = Field(min_length=1, max_length=300)
+    start: int
+    end: int
+    since: date | None = None
+    until: date | None = None
+
+
+class CalendarEvent(Value):
+    """One occurrence of an event, which makes the user busy during [start, end).
+
+    Attributes:
+        uid: ID of the series. Together with `recurrence`, it is the same in a file and via the API.
+        recurrence: Originally scheduled start (ISO 8601, UTC), even if moved since. Empty for a single event.
+        unsure: True for an all-day event whose "free" mark may be an app default. It is neither busy nor free.
+        span: Byte range of the event's line in the document text.
+    """
+
+    uid: str
+    recurrence: str = ""
+    title: str
+    start: AwareDatetime
+    end: AwareDatetime
+    all_day: bool = False
+    unsure: bool = False
+    span: tuple[int, int]
+    revised_at: AwareDatetime | None = None
+
+
+class CalendarWindow(Value):
+    """The interval in which a calendar's lack of events means that the user is free.
+
+    Attributes:
+        id: Stable calendar ID. A later import with the same ID updates the earlier one.
+        whole: True for a full snapshot, in which missing events count as deleted. False for a list of changes.
+    """
+
+    start: AwareDatetime
+    end: AwareDatetime
+    name: str = ""
+    id: str = ""
+    whole: bool = True
+
+
+class CalendarNote(Value):
+    """The user's description of one of their own events, at byte offset `start` of the document text."""
+
+    text: str
+    start: int
+    day: date
+
+
+class ParsedDocument(Value):
+    """The result of parsing one file. Ranges are offsets into the UTF-8 bytes of `text`.
+
+    Attributes:
+        text: Extracted text, stored next to the original.
+        text_is_upload: Whether `text` encodes to exactly the uploaded bytes, so that offsets are valid in both.
+        source: Format label, such as "whatsapp" or "pdf".
+        pages: Byte range of each PDF page.
+        dated: Date in the document's header.
+        addressed: Email recipients, formatted like `Item.author`.
+        items: Individual messages or posts in text order. Empty for continuous text.
+        stated: Facts from structured fields.
+        events: Busy times of a calendar.
+        calendar: The interval that the calendar covers.
+        cancelled: Cancelled events, in the form of `Cancellation.encoded`.
+        invitations: Byte ranges of calendar text written by other people.
+        private_from: Character offset from which the text is never shared. The `notes` start there.
+        left_out: User-facing warnings about content that was skipped.
+    """
+
+    name: str
+    media_type: str
+    text: str
+    text_is_upload: bool
+    source: str = "document"
+    pages: tuple[tuple[int, int], ...] = ()
+    dated: date | datetime | None = None
+    addressed: tuple[str, ...] = ()
+    items: tuple[Item, ...] = ()
+    stated: tuple[StructuredFact, ...] = ()
+    events: tuple[CalendarEvent, ...] = ()
+    calendar: CalendarWindow | None = None
+    cancelled: tuple[tuple[str, str], ...] = ()
+    invitations: tuple[tuple[int, int], ...] = ()
+    private_from: int | None = None
+    notes: tuple[CalendarNote, ...] = ()
+    left_out: tuple[str, ...] = ()
+
+
+class Parser(Protocol):
+    """A parser for one file format."""
+
+    def can_parse(self, name: str, data: bytes) -> bool:
+        """Return whether the file is in this format, judging by its content first and then its name."""
+        ...
+
+    def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
+        """Parse the whole file.
+
+        Raises:
+            RejectedInputError: If it is damaged, empty or exceeds a limit.
+        """
+        ...
+
+
+@runtime_checkable
+class ValidatingParser(Parser, Protocol):
+    """A parser that can reject some files cheaply at upload time."""
+
+    def validate(self, name: str, data: bytes) -> None:
+        """Raise `RejectedInputError` if a quick check shows that the file cannot be parsed."""
+        ...
+
+
+@runtime_checkable
+class ArchiveParser(Parser, Protocol):
+    """A parser for a zip export whose members must be parsed together."""
+
+    def select_members(self, members: Sequence[str]) -> Sequence[str]:
+        """Return the members this parser needs, or none if the zip is not its kind of export."""
+        ...

@@ -1,0 +1,140 @@
+"""Parse a Google Calendar `events.list` response by converting it to iCalendar.
+
+Items become the events that Google's own export would contain, so IDs match in both. The connector adds `"parley":
+{"whole": <full snapshot or only changes>, "calendar": <calendar ID>}`.
+"""
+
+import re
+from collections.abc import Iterator
+from datetime import UTC, date, datetime
+from typing import Any, cast
+from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
+
+from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.calendars.ics import CalendarIdentity, parse_calendar_text
+from ingestion.parsers.json_fields import Record, as_records, get_list, get_record, parse_json_object
+
+_KIND = re.compile(rb'"kind"\s*:\s*"calendar#events"')
+_SNIFF_BYTES = 8192
+_MAX_ITEMS = 100_000
+_RULE = re.compile(r"(?:RRULE|EXRULE|RDATE|EXDATE)[:;][^\r\n\x00]{1,20000}", re.IGNORECASE)
+_NOT_BUSY = frozenset({"workingLocation", "birthday"})  # All other event types count as busy.
+_ESCAPES = {"\\": "\\\\", ";": "\\;", ",": "\\,", "\n": "\\n"}
+
+
+class GoogleCalendarParser:
+    """Parser for Google Calendar JSON, detected by its "kind" field."""
+
+    def can_parse(self, name: str, data: bytes) -> bool:
+        """Return whether the file is in this format."""
+        if data.lstrip(b"\xef\xbb\xbf \t\r\n")[:1] != b"{":
+            return False
+        return any(_KIND.search(part) for part in (data[:_SNIFF_BYTES], data[-_SNIFF_BYTES:]))
+
+    def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
+        """Parse the busy times within `options.window`, and the events now cancelled or free."""
+        response = parse_json_object(name, data)
+        metadata = get_record(response, "parley")
+        items = get_list(response, "items")
+        if len(items) > _MAX_ITEMS:
+            raise RejectedInputError(
+                "too_large", f"{name!r} has more than {_MAX_ITEMS:,} events.", "Ask for a shorter period."
+            )
+        title = _clean_value(response.get("summary"))
+        identity = CalendarIdentity(
+            id=_build_calendar_id(metadata, title),
+            whole=metadata.get("whole") is True,
+            media_type="application/json",
+        )
+        zone = _resolve_zone(response.get("timeZone"), "UTC")
+        events = [line for item in as_records(items) for line in _format_vevent(item, zone)]
+        text = "\r\n".join(["BEGIN:VCALENDAR", f"X-WR-CALNAME:{_escape(title)}", *events, "END:VCALENDAR", ""])
+        return parse_calendar_text(name, text, options, identity)
+
+
+def _build_calendar_id(metadata: Record, title: str) -> str:
+    """Identify the primary calendar by its title (the owner's address), as the export does."""
+    address = _clean_value(metadata.get("calendar"))
+    return f"google:{title if address in ('', 'primary') else address}".casefold()[:300]
+
+
+def _format_vevent(item: Record, zone: ZoneInfo) -> Iterator[str]:
+    series = _clean_value(item.get("recurringEventId"))
+    uid = _clean_value(item.get("iCalUID")) or (f"{series or _clean_value(item.get('id'))}@google.com")
+    yield "BEGIN:VEVENT"
+    yield f"UID:{_escape(uid)}"
+    for field, key in (("DTSTART", "start"), ("DTEND", "end"), ("RECURRENCE-ID", "originalStartTime")):
+        if (key != "originalStartTime" or series) and (time_value := _format_time(item.get(key), zone)):
+            yield f"{field}{time_value}"
+    if title := _clean_value(item.get("summary")):
+        yield f"SUMMARY:{_escape(title)}"
+    if place := _clean_value(item.get("location")):
+        yield f"LOCATION:{_escape(place)}"
+    if (visibility := item.get("visibility")) in ("private", "confidential"):
+        yield f"CLASS:{visibility.upper()}"
+    if updated := _format_utc(item.get("updated")):
+        yield f"LAST-MODIFIED:{updated}"
+    if item.get("status") == "cancelled":
+        yield "STATUS:CANCELLED"
+    if item.get("transparency") == "transparent":
+        yield "TRANSP:TRANSPARENT"
+    if not _is_busy(item):
+        yield "X-PARLEY-FREE:TRUE"
+    for rule in get_list(item, "recurrence"):
+        if isinstance(rule, str) and _RULE.fullmatch(rule):
+            yield rule
+    yield "END:VEVENT"
+
+
+def _is_busy(item: Record) -> bool:
+    """Return False for declined events, working locations and birthdays."""
+    if item.get("eventType") in _NOT_BUSY:
+        return False
+    for guest in as_records(item.get("attendees")):
+        if guest.get("self") is True:
+            return guest.get("responseStatus") != "declined"
+    return True
+
+
+def _format_time(value: Any, zone: ZoneInfo) -> str:
+    """Format a time as ";VALUE=DATE:20260612" or ";TZID=Europe/Berlin:20260612T100000"."""
+    if not isinstance(value, dict):
+        return ""
+    time_value = cast(Record, value)
+    try:
+        if isinstance(time_value.get("date"), str):
+            return f";VALUE=DATE:{date.fromisoformat(time_value['date']):%Y%m%d}"
+        at = datetime.fromisoformat(str(time_value.get("dateTime")))
+        event_zone = _resolve_zone(time_value.get("timeZone"), zone.key)
+        local = at.replace(tzinfo=event_zone) if at.tzinfo is None else at.astimezone(event_zone)
+    except (ValueError, OverflowError):
+        return ""
+    year = f"{local.year:04d}"
+    return (
+        f":{year}{local:%m%dT%H%M%S}Z"
+        if event_zone.key == "UTC"
+        else f";TZID={event_zone.key}:{year}{local:%m%dT%H%M%S}"
+    )
+
+
+def _format_utc(value: Any) -> str:
+    try:
+        return f"{datetime.fromisoformat(str(value)).astimezone(UTC):%Y%m%dT%H%M%SZ}" if value else ""
+    except (ValueError, OverflowError):
+        return ""
+
+
+def _resolve_zone(name: Any, default: str) -> ZoneInfo:
+    """Look up a zone. Falling back to `default` is safe, because the times carry their UTC offset."""
+    try:
+        return ZoneInfo(name) if isinstance(name, str) and re.fullmatch(r"[\w+/-]{1,60}", name) else ZoneInfo(default)
+    except (ZoneInfoNotFoundError, ValueError, OSError):
+        return ZoneInfo(default)
+
+
+def _clean_value(value: Any) -> str:
+    return " ".join(value.split())[:2_000] if isinstance(value, str) else ""
+
+
+def _escape(text: str) -> str:
+    return "".join(_ESCAPES.get(letter, letter) for letter in text if letter >= " ").encode("utf-8", "replace").decode()

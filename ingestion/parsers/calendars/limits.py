@@ -1,0 +1,178 @@
+"""Estimate the cost of expanding a calendar before any library parses it.
+
+Three lines can request a billion events, or one on 30 February that is searched for until the year 9999.
+"""
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+
+from ingestion.parsers.base import RejectedInputError
+
+MAX_EVENTS = 100_000  # VEVENT components, before expansion.
+_MAX_DATES = 50_000  # RDATE and EXDATE of all events
+_MAX_ZONES = 2_000
+_MAX_STEPS = 8_000_000  # About 15 seconds.
+_MAX_DEPTH = 4  # VCALENDAR, VEVENT, VALARM and one more
+_MAX_RULE_LENGTH = 1_000
+_LAST_YEAR = 9999
+
+_LINE = re.compile(
+    r"^(?P<name>BEGIN|END|DTSTART|RRULE|EXRULE|RDATE|EXDATE)(?:;[^:\r\n]{0,300})?:(?P<value>[^\r\n]*)",
+    re.IGNORECASE | re.MULTILINE,
+)
+_PERIODS_PER_YEAR = {"YEARLY": 1, "MONTHLY": 12, "WEEKLY": 53, "DAILY": 366, "HOURLY": 8784}
+_BASIC_PARTS = frozenset({"FREQ", "INTERVAL", "COUNT", "UNTIL", "WKST"})
+_KNOWN_FILTERS = frozenset({"BYDAY", "BYMONTH", "BYMONTHDAY", "BYSETPOS", "BYHOUR", "BYMINUTE", "BYSECOND"})
+_STEPS_PER_YEAR = 50  # Cost of building dateutil's masks for one year.
+
+
+def unfold_lines(text: str) -> str:
+    """Join iCalendar continuation lines, which start with a space or tab."""
+    return re.sub(r"\r?\n[ \t]", "", text)
+
+
+def estimate_expansion_steps(name: str, text: str, last_year: int) -> int:
+    """Return an upper bound on the steps (microseconds each) to expand all events until `last_year`.
+
+    Raises:
+        RejectedInputError: For per-minute or per-second rules, deep nesting, or too many events, dates or steps.
+    """
+    estimator = _CostEstimator(name, last_year)
+    for line in _LINE.finditer(unfold_lines(text)):
+        estimator.feed(line["name"].upper(), line["value"].strip())
+        if estimator.events > MAX_EVENTS or estimator.dates > _MAX_DATES or estimator.zone_rules > _MAX_ZONES:
+            raise RejectedInputError("too_large", f"{name!r} has too many events or dates.", "Export a shorter period.")
+    if estimator.steps > _MAX_STEPS:
+        raise RejectedInputError(
+            "too_large",
+            f"{name!r} has rules that take too long to expand.",
+            "Export a shorter period, or fewer events.",
+        )
+    return estimator.steps
+
+
+@dataclass
+class _CostEstimator:
+    """Running totals over a calendar's lines."""
+
+    name: str
+    last_year: int
+    steps: int = 0
+    events: int = 0
+    dates: int = 0
+    zone_rules: int = 0
+    stack: list[str] = field(default_factory=list[str])
+    start: str = ""
+    rules: list[str] = field(default_factory=list[str])
+
+    def feed(self, kind: str, value: str) -> None:
+        match kind:
+            case "BEGIN":
+                self._begin(value.upper())
+            case "END" if self.stack:
+                if self.stack.pop() == "VEVENT":
+                    self.steps += sum(
+                        _estimate_rule_steps(self.name, rule, self.start, self.last_year) for rule in self.rules
+                    )
+            case "DTSTART":
+                self.start = value
+            case "RRULE" | "EXRULE" if "VTIMEZONE" in self.stack:
+                self.zone_rules += 1
+                _check_zone(self.name, value)
+            case "RRULE" | "EXRULE":
+                self.rules.append(value)
+            case "RDATE" | "EXDATE":
+                self.dates += value.count(",") + 1
+            case _:
+                pass
+
+    def _begin(self, part: str) -> None:
+        self.stack.append(part)
+        if len(self.stack) > _MAX_DEPTH:
+            raise _malformed_error(self.name, "nests its parts too deeply")
+        if part == "VEVENT":
+            self.events += 1
+            self.start, self.rules = "", []
+
+
+def _estimate_rule_steps(name: str, rule: str, start: str, last_year: int) -> int:
+    parts = _parse_rule(name, rule)
+    frequency = parts.get("FREQ", "YEARLY")
+    if (
+        not any(known in _normalize_rule(rule) for known in (*_PERIODS_PER_YEAR, "MINUTELY", "SECONDLY"))
+        and "FREQ" in parts
+    ):
+        return 0  # An unknown frequency is never expanded.
+    if (
+        frequency not in _PERIODS_PER_YEAR
+        or len(_get_values(parts, "BYSECOND")) > 1
+        or len(_get_values(parts, "BYMINUTE")) > 12
+    ):
+        raise RejectedInputError(
+            "malformed", f"{name!r} repeats an event every minute or second.", "Remove it from the calendar."
+        )  # fmt: skip
+    is_regular = _matches_regularly(frequency, _parse_interval(name, parts), parts)
+    first = int(start[:4]) if start[:4].isascii() and start[:4].isdigit() else last_year
+    years = max((last_year if is_regular else _LAST_YEAR) - first, 0) + 1
+    times_per_day = max(len(_get_values(parts, "BYHOUR")), 1) * max(len(_get_values(parts, "BYMINUTE")), 1)
+    return years * (_PERIODS_PER_YEAR[frequency] * times_per_day // _parse_interval(name, parts) + _STEPS_PER_YEAR)
+
+
+def _matches_regularly(frequency: str, interval: int, parts: dict[str, str]) -> bool:
+    """Return whether a rule is certain to match every few years, unlike "31 June"."""
+    filters = set(parts) - _BASIC_PARTS
+    if not filters:
+        return True
+    bounds = (("BYMONTHDAY", 28), ("BYSETPOS", 4), ("BYMONTH", 12))
+    if not filters <= _KNOWN_FILTERS or not all(
+        _is_within(_get_values(parts, key), maximum) for key, maximum in bounds
+    ):
+        return False
+    if "BYMONTHDAY" in filters and "BYDAY" in filters:
+        return False
+    match frequency:
+        case "DAILY":
+            return interval == 1 and "BYSETPOS" not in filters
+        case "WEEKLY":
+            return not filters & {"BYMONTHDAY", "BYSETPOS"} and (interval == 1 or "BYMONTH" not in filters)
+        case "MONTHLY":
+            return interval == 1 or "BYMONTH" not in filters
+        case _:
+            return frequency == "YEARLY"
+
+
+def _is_within(values: list[str], maximum: int) -> bool:
+    return all(re.fullmatch(r"[+-]?\d{1,2}", value) and 1 <= abs(int(value)) <= maximum for value in values)
+
+
+def _parse_interval(name: str, parts: dict[str, str]) -> int:
+    value = parts.get("INTERVAL", "1")
+    if not value.isascii() or not value.isdigit() or len(value) > 9 or int(value) < 1:
+        raise _malformed_error(name, "has an invalid recurrence interval")
+    return int(value)
+
+
+def _parse_rule(name: str, rule: str) -> dict[str, str]:
+    if len(rule) > _MAX_RULE_LENGTH:
+        raise _malformed_error(name, "has a rule that is too long")
+    pairs: Iterator[tuple[str, str, str]] = (part.partition("=") for part in _normalize_rule(rule).split(";") if part)
+    return {key.strip(): value.strip() for key, _, value in pairs}
+
+
+def _normalize_rule(rule: str) -> str:
+    return re.sub(r"[\s\\]", "", rule).upper()
+
+
+def _get_values(parts: dict[str, str], key: str) -> list[str]:
+    return parts[key].split(",") if parts.get(key) else []
+
+
+def _check_zone(name: str, rule: str) -> None:
+    parts = _parse_rule(name, rule)
+    if parts.get("FREQ") not in ("YEARLY", "MONTHLY") or _parse_interval(name, parts) > 100:
+        raise _malformed_error(name, "changes its time zone more often than once a month")
+
+
+def _malformed_error(name: str, problem: str) -> RejectedInputError:
+    return RejectedInputError("malformed", f"{name!r} {problem}.", "Export the calendar again.")

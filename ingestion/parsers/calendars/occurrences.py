@@ -1,0 +1,219 @@
+"""Expand a calendar into occurrences with the same IDs that calendar APIs use."""
+
+from collections import defaultdict
+from dataclasses import dataclass, field
+from datetime import UTC, date, datetime, time, timedelta, tzinfo
+from typing import Any, NamedTuple
+from zoneinfo import ZoneInfo
+
+from icalendar import Calendar, vText
+
+from ingestion.parsers.base import CalendarEvent, ParseOptions
+from ingestion.parsers.calendars.busy_status import classify_busy_status, find_trip_titles, infer_owner, is_all_day
+from ingestion.parsers.calendars.cancellations import Cancellation, CancellationIndex, get_occurrence_date
+from ingestion.parsers.calendars.recurrence import Component, expand_events, normalize_series, to_all_day_date
+
+_MAX_UID_LENGTH = 500
+_EVENT_ERRORS = (ValueError, TypeError, KeyError, AttributeError, OverflowError, IndexError)
+
+
+class CalendarContext(NamedTuple):
+    """A calendar's file name, title, and the zone of times that have none."""
+
+    name: str
+    title: str
+    zone: tzinfo
+
+
+@dataclass
+class ExpandedCalendar:
+    """Busy occurrences, cancellations, occurrences that take no time, and warnings."""
+
+    events: list[CalendarEvent] = field(default_factory=list)
+    cancelled: list[Cancellation] = field(default_factory=list)
+    free: list[Cancellation] = field(default_factory=list)
+    left_out: list[str] = field(default_factory=list)
+
+
+def normalize_uids(calendar: Calendar) -> list[Component]:
+    """Return the calendar's events, deriving missing UIDs in place from title and start."""
+    events: list[Component] = []
+    parts: list[Any] = calendar.walk("VEVENT")
+    for event in parts:
+        uid = event.get("UID")
+        if isinstance(uid, list) or not str(uid or "").strip():
+            event["UID"] = f"{clean_property(event.get('SUMMARY'))}@{format_time_property(event, 'DTSTART')}"
+        event["UID"] = vText(" ".join(str(event["UID"]).split())[:_MAX_UID_LENGTH])
+        events.append(event)
+    return events
+
+
+def expand_calendar(
+    calendar: Calendar, context: CalendarContext, lines: dict[tuple[str, str], tuple[int, int]], options: ParseOptions
+) -> ExpandedCalendar:
+    """Expand all events within `options.window`, sorted by start. Unreadable events are skipped.
+
+    Args:
+        lines: Byte range of each event's line in the document text, by (uid, recurrence).
+
+    Raises:
+        RejectedInputError: If there are too many occurrences.
+    """
+    expanded, user_zone = ExpandedCalendar(), ZoneInfo(options.timezone)
+    by_uid = _group_active_events(calendar, expanded, context.zone)
+    cancellations = CancellationIndex(expanded.cancelled)
+    active = [event for events in by_uid.values() for event in events]
+    overrides = {
+        (str(event["UID"]), get_recurrence_id(event, context.zone))
+        for event in active
+        if not _applies_to_following(event)
+    }
+    owner = infer_owner(f"{context.title} {context.name}", active, options.names)
+    trip_titles = find_trip_titles(active)
+    seen: set[tuple[str, str, datetime]] = set()
+    for component in expand_events(context.name, active, options, expanded.left_out):
+        series = by_uid[str(component["UID"])]
+        status = classify_busy_status(component, series, owner, trip_titles)
+        try:
+            event = _build_event(component, series, lines, user_zone).model_copy(update={"unsure": status == "unsure"})
+        except _EVENT_ERRORS:
+            continue
+        key = (event.uid, event.recurrence)
+        if (*key, event.start) in seen or _is_cancelled(event, cancellations, key in overrides, user_zone):
+            continue
+        seen.add((*key, event.start))
+        if status == "free" or event.end <= event.start:
+            expanded.free.append(Cancellation(uid=key[0], occurrence=key[1], stated=event.revised_at))
+        else:
+            expanded.events.append(event)
+    expanded.events.sort(key=lambda event: (event.start, event.end, event.uid))
+    return expanded
+
+
+def _group_active_events(calendar: Calendar, expanded: ExpandedCalendar, zone: tzinfo) -> dict[str, list[Component]]:
+    """Group events by UID, moving cancellations to `expanded`."""
+    by_uid: dict[str, list[Component]] = defaultdict(list)
+    cancels_all = str(calendar.get("METHOD", "")).upper() == "CANCEL"
+    for event in normalize_uids(calendar):
+        if cancels_all or str(event.get("STATUS", "")).upper() == "CANCELLED":
+            expanded.cancelled.append(_build_cancellation(event, cancels_all, zone))
+        elif getattr(event.get("DTSTART"), "dt", None) is not None:
+            by_uid[str(event["UID"])].append(event)
+    for series in by_uid.values():
+        normalize_series(series, zone)
+    return by_uid
+
+
+def _build_cancellation(event: Component, is_message: bool, zone: tzinfo) -> Cancellation:
+    """Build a cancellation. In a CANCEL message, DTSTAMP is the time of cancelling."""
+    return Cancellation(
+        uid=str(event["UID"]),
+        occurrence=get_recurrence_id(event, zone),
+        following=_applies_to_following(event),
+        stated=_get_revision_time(event, is_message),
+    )
+
+
+def _applies_to_following(event: Component) -> bool:
+    first = event.get("RECURRENCE-ID")
+    return getattr(first, "dt", None) is not None and str(first.params.get("RANGE", "")).upper() == "THISANDFUTURE"
+
+
+def _is_cancelled(event: CalendarEvent, cancellations: CancellationIndex, has_override: bool, zone: ZoneInfo) -> bool:
+    """Return whether an occurrence is cancelled. An override survives the cancellation of its series."""
+    for cancellation in cancellations.find(
+        event.uid, event.recurrence, get_occurrence_date(event.recurrence, event.start, zone)
+    ):
+        if cancellation.occurrence == event.recurrence or not (
+            has_override and (cancellation.following or not cancellation.occurrence)
+        ):
+            return True
+    return False
+
+
+def _build_event(
+    component: Component, series: list[Component], lines: dict[tuple[str, str], tuple[int, int]], zone: ZoneInfo
+) -> CalendarEvent:
+    """Convert an occurrence. All-day events use the user's zone, wherever they were created."""
+    begin, finish = component["DTSTART"].dt, component["DTEND"].dt
+    all_day = is_all_day(component)
+    if all_day:
+        begin, finish = (
+            to_all_day_date(each, zone) if isinstance(each, datetime) else each for each in (begin, finish)
+        )
+        finish = max(finish, begin + timedelta(days=1))
+    uid = str(component["UID"])
+    recurrence = _compute_original_start(component, series, zone)
+    return CalendarEvent(
+        uid=uid,
+        recurrence=recurrence,
+        title=clean_property(component.get("SUMMARY")) or "busy",
+        start=_to_aware(begin, zone),
+        end=_to_aware(finish, zone),
+        all_day=all_day,
+        span=lines.get((uid, recurrence)) or lines.get((uid, ""), (0, 0)),
+        revised_at=_get_revision_time(component),
+    )
+
+
+def _compute_original_start(component: Component, series: list[Component], zone: tzinfo) -> str:
+    """Return the originally scheduled start, or "" for a single event.
+
+    Occurrences after a THISANDFUTURE change carry its RECURRENCE-ID and are shifted by the same amount.
+    """
+    if not any(name in event for event in series for name in ("RRULE", "RDATE", "RECURRENCE-ID")):
+        return ""
+    first = component.get("RECURRENCE-ID")
+    if not _applies_to_following(component):
+        return _format_recurrence_id(first.dt, zone)
+    change = next(event for event in series if "RECURRENCE-ID" in event and event["RECURRENCE-ID"].dt == first.dt)
+    return _format_recurrence_id(component["DTSTART"].dt - _compute_shift(change), zone)
+
+
+def _compute_shift(change: Component) -> timedelta:
+    after, before = change["DTSTART"].dt, change["RECURRENCE-ID"].dt
+    if isinstance(after, datetime) and isinstance(before, datetime) and after.tzinfo is not None and before.tzinfo:
+        before = before.astimezone(after.tzinfo)  # Subtract in one zone to get the wall-clock difference.
+    return after - before
+
+
+def get_recurrence_id(event: Component, zone: tzinfo) -> str:
+    """Return a component's RECURRENCE-ID in ISO 8601 (UTC), or "" if it describes the whole series."""
+    value = getattr(event.get("RECURRENCE-ID"), "dt", None)
+    return "" if value is None else _format_recurrence_id(value, zone)
+
+
+def _format_recurrence_id(value: date | datetime, zone: tzinfo) -> str:
+    return _to_aware(value, zone).astimezone(UTC).isoformat() if isinstance(value, datetime) else value.isoformat()
+
+
+def _to_aware(value: date | datetime, zone: tzinfo) -> datetime:
+    """Interpret dates and floating times in `zone`."""
+    if not isinstance(value, datetime):
+        return datetime.combine(value, time(), zone)
+    return value if value.tzinfo is not None else value.replace(tzinfo=zone)
+
+
+def _get_revision_time(event: Component, use_dtstamp: bool = False) -> datetime | None:
+    """Return LAST-MODIFIED, or the DTSTAMP of a revised event. Otherwise DTSTAMP is the export time."""
+    revised = getattr(event.get("LAST-MODIFIED"), "dt", None)
+    sequence = str(event.get("SEQUENCE", "0"))
+    if revised is None and (use_dtstamp or (sequence.isdecimal() and int(sequence) > 0)):
+        revised = getattr(event.get("DTSTAMP"), "dt", None)
+    return _to_aware(revised, ZoneInfo("UTC")) if isinstance(revised, datetime) else None
+
+
+def format_time_property(event: Component, name: str) -> str:
+    """Format the event's property `name` in its own zone, or return "unknown" if it is missing."""
+    value: Any = getattr(event.get(name), "dt", None)
+    if isinstance(value, datetime):
+        zone = f" {value.tzinfo}" if value.tzinfo is not None else ""
+        return f"{value:%Y-%m-%d %H:%M}{zone}"
+    return str(value) if value is not None else "unknown"
+
+
+def clean_property(value: Any) -> str:
+    """Return a property's first value as one line that UTF-8 and Postgres can store."""
+    first = value[0] if isinstance(value, list) and value else value
+    text = " ".join(str(first or "").replace("\x00", "\ufffd").split())
+    return text.encode("utf-8", "replace").decode()

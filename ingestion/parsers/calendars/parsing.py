@@ -1,0 +1,222 @@
+"""Parse iCalendar text leniently, so that one bad line does not reject the file."""
+
+import re
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from datetime import datetime, tzinfo
+from typing import Any, NamedTuple
+
+from icalendar import Calendar, Event, vBroken, vDDDTypes
+
+from ingestion.parsers.calendars.limits import unfold_lines
+from ingestion.parsers.calendars.zones import ZoneResolver
+
+_LINE = re.compile(r'(?P<name>[A-Za-z0-9-]+)(?:;(?:[^":]|"[^"]*")*)?:(?P<value>.*)', re.DOTALL)
+_HEADERS = frozenset({"METHOD", "PRODID", "X-WR-CALNAME", "X-WR-RELCALID", "X-WR-TIMEZONE", "X-CLIPSTART", "X-CLIPEND"})
+_RULE = re.compile(r"RRULE[^:]*:.", re.IGNORECASE)
+_RULE_PROPERTIES = frozenset({"RRULE", "EXRULE"})
+_TIME_PROPERTIES = frozenset({"DTSTART", "DTEND", "RECURRENCE-ID", "RDATE", "EXDATE"})
+_SCHEDULE_PROPERTIES = frozenset({"DTSTART", "DTEND", "DURATION", "RECURRENCE-ID"})
+_END_PROPERTIES = frozenset({"DTEND", "DURATION"})
+_FIELDS = _TIME_PROPERTIES | _RULE_PROPERTIES | {
+    "UID", "SUMMARY", "LOCATION", "CLASS", "CATEGORIES", "STATUS", "TRANSP", "DURATION", "SEQUENCE", "DTSTAMP",
+    "LAST-MODIFIED", "ATTENDEE", "ORGANIZER", "X-MICROSOFT-CDO-BUSYSTATUS", "X-MICROSOFT-CDO-INTENDEDSTATUS",
+    "X-MICROSOFT-CDO-ALLDAYEVENT", "X-PARLEY-FREE", "DESCRIPTION",
+}  # fmt: skip
+"""The event properties in use. Others are dropped, so a damaged attachment cannot spoil an event."""
+
+_DAYS = re.compile(r'(?P<head>[^:"]*(?:"[^"]*"[^:"]*)*):(?P<days>\d{8}(?:,\d{8})*)')
+_ZONE_OR_TYPE = re.compile(r';(?:TZID|VALUE)=(?:"[^"]*"|[^;:"]*)', re.IGNORECASE)
+_BLANK = re.compile(r':\s+(?=[\dP+][^:"]*$)')
+_DURATION = re.compile(r"(DURATION[^:]*):\+?P((?:T?\d+[WDHMS])+)", re.IGNORECASE)
+_RULE_PART = re.compile(r"(?:FREQ|UNTIL|COUNT|INTERVAL|WKST|BY[A-Z]+|RSCALE=(?!GREGORIAN\b)[^;]*)(?:=|$)")
+
+
+class ParsedCalendar(NamedTuple):
+    """A calendar with resolved time zones, and warnings about skipped content."""
+
+    calendar: Calendar
+    left_out: list[str]
+
+
+def parse_components(text: str, year: int) -> ParsedCalendar:
+    """Merge the events of one or more concatenated calendars.
+
+    Args:
+        text: iCalendar text with LF line breaks.
+        year: Year in which the file's zone definitions are compared with the IANA database.
+    """
+    strays, unreadable, truncated, unknown = 0, 0, 0, Counter[str]()
+    calendar: Calendar | None = None
+    for part in _split_calendars(text):
+        zones = ZoneResolver(("\n".join(zone) for zone in part.zones), year)
+        calendar = calendar if calendar is not None else _parse_headers(part)
+        strays += part.strays
+        for lines in part.events:
+            event = _parse_event(lines)
+            if event is None:
+                unreadable += 1
+                continue
+            truncated += "RRULE" not in event and any(map(_RULE.match, lines))
+            _apply_zones(event, zones)
+            calendar.subcomponents.append(event)
+        unknown.update(zones.unknown)
+    return ParsedCalendar(
+        calendar or Calendar(), list(_format_warnings(strays, unreadable, truncated, sorted(unknown)))
+    )
+
+
+def _format_warnings(strays: int, unreadable: int, truncated: int, unknown: list[str]) -> Iterator[str]:
+    if strays:
+        yield f"Invalid calendar lines were left out: {strays}."
+    if unreadable:
+        yield format_skipped_warning(unreadable)
+    if truncated:
+        yield format_truncated_warning(truncated)
+    for name in unknown[:5]:
+        yield f"The time zone {name[:100]!r} is not known: its times are read as local ones."
+
+
+def format_skipped_warning(count: int) -> str:
+    """Return the warning for `count` unreadable events."""
+    return f"Events that cannot be read were left out: {count}."
+
+
+def format_truncated_warning(count: int) -> str:
+    """Return the warning for `count` series that were reduced to their first date."""
+    return f"Events of which only the first date is known, since their rules cannot be read: {count}."
+
+
+# --- lines
+
+
+@dataclass
+class _CalendarLines:
+    """The lines of one VCALENDAR. `strays` counts invalid lines."""
+
+    headers: dict[str, str] = field(default_factory=dict)
+    events: list[list[str]] = field(default_factory=list)
+    zones: list[list[str]] = field(default_factory=list)
+    strays: int = 0
+
+
+def _split_calendars(text: str) -> Iterator[_CalendarLines]:
+    part, within = _CalendarLines(), list[str]()
+    for line in unfold_lines(text).split("\n"):
+        match = _LINE.fullmatch(line.lstrip("\ufeff"))
+        if match is None:
+            part.strays += bool(line.strip()) and bool(within)
+            continue
+        name, value = match["name"].upper(), match["value"].strip()
+        if name == "BEGIN":
+            _open_component(part, within, value.upper())
+        if "VTIMEZONE" in within:
+            part.zones[-1].append(line.strip())
+        elif within and name not in ("BEGIN", "END"):
+            _add_property(part, within[-1], name, line)
+        if name == "END" and value.upper() in within:
+            while within.pop() != value.upper():
+                pass
+            if value.upper() == "VCALENDAR":
+                yield part
+                part = _CalendarLines()
+    if part.headers or part.events:
+        yield part
+
+
+def _open_component(part: _CalendarLines, within: list[str], kind: str) -> None:
+    if kind in ("VCALENDAR", "VEVENT", "VTIMEZONE") and kind in within:  # the one before was never closed
+        del within[within.index(kind) :]
+    within.append(kind)
+    if kind == "VEVENT":
+        part.events.append([])
+    elif kind == "VTIMEZONE":
+        part.zones.append([])
+
+
+def _add_property(part: _CalendarLines, within: str, name: str, line: str) -> None:
+    if within == "VEVENT" and name in _FIELDS:
+        part.events[-1].append(_repair_property(name, line))
+    elif within == "VCALENDAR" and name in _HEADERS:
+        part.headers.setdefault(name, line.strip())
+
+
+# --- components
+
+
+def _parse_headers(part: _CalendarLines) -> Calendar:
+    return Calendar.from_ical("\r\n".join(["BEGIN:VCALENDAR", *part.headers.values(), "END:VCALENDAR", ""]))
+
+
+def _parse_event(lines: list[str]) -> Any:
+    """Parse an event without its broken properties; None if its time is unknown."""
+    try:
+        event: Any = Event.from_ical("\r\n".join(["BEGIN:VEVENT", *lines, "END:VEVENT", ""]))
+    except Exception:  # noqa: BLE001  Each property type raises its own exceptions.
+        return None
+    for name in list(event):
+        values = event[name] if isinstance(event[name], list) else [event[name]]
+        valid = [value for value in values if not isinstance(value, vBroken)]
+        if len(valid) < len(values):
+            if name in _SCHEDULE_PROPERTIES and not (name in _END_PROPERTIES and _is_day(event.get("DTSTART"))):
+                return None
+            event.pop(name)
+            if valid:
+                event[name] = valid
+    return event
+
+
+def _is_day(start: Any) -> bool:
+    return isinstance(start, vDDDTypes) and not isinstance(start.dt, datetime)
+
+
+def _apply_zones(event: Any, zones: ZoneResolver) -> None:
+    """Resolve TZID parameters using only this calendar's zones."""
+    for name in _TIME_PROPERTIES & set(event):
+        fields = event[name] if isinstance(event[name], list) else [event[name]]
+        for value in fields:
+            zone_name = getattr(value, "params", {}).get("TZID")
+            zone = zones.resolve(str(zone_name)) if zone_name else None
+            for each in getattr(value, "dts", ()) if zone_name else ():
+                each.dt = _replace_zone(each.dt, zone)
+
+
+def _replace_zone(value: Any, zone: tzinfo | None) -> Any:
+    if isinstance(value, tuple):
+        return tuple(_replace_zone(each, zone) for each in value)
+    if not isinstance(value, datetime) or value.tzname() == "UTC":
+        return value
+    return value.replace(tzinfo=zone)
+
+
+def _repair_property(name: str, line: str) -> str:
+    """Rewrite the non-standard dates, durations and rules that some apps export."""
+    if name in _RULE_PROPERTIES:
+        return _repair_rule(re.sub(r"[\s\\]", "", line))  # Exchange's blanks, Ruby's escaped semicolons
+    if name not in _TIME_PROPERTIES and name != "DURATION":
+        return line.strip()
+    line = _BLANK.sub(":", line.strip())
+    return _repair_duration(line) if name == "DURATION" else _repair_date(line)
+
+
+def _repair_rule(line: str) -> str:
+    """Drop unknown rule parts, but keep a non-Gregorian RSCALE."""
+    head, _, value = line.partition(":")
+    return f"{head}:{';'.join(part for part in value.split(';') if _RULE_PART.match(part.upper()))}"
+
+
+def _repair_date(line: str) -> str:
+    """Drop the zone from a date-only value (ownCloud writes DTSTART;TZID=Europe/Berlin;VALUE=DATE)."""
+    match = _DAYS.fullmatch(line)
+    return line if match is None else f"{_ZONE_OR_TYPE.sub('', match['head'])};VALUE=DATE:{match['days']}"
+
+
+def _repair_duration(line: str) -> str:
+    """Move weeks and days before the T (Synology writes PT1W)."""
+    match = _DURATION.fullmatch(line)
+    if match is None:
+        return line
+    parts = re.findall(r"\d+[WDHMS]", match[2].upper())
+    days, hours = ("".join(part for part in parts if part[-1] in units) for units in ("WD", "HMS"))
+    return f"{match[1]}:P{days}{'T' if hours else ''}{hours}"

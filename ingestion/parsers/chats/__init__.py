@@ -1,0 +1,1 @@
+"""Parsers for chat exports and transcripts."""

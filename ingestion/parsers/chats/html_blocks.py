@@ -1,0 +1,90 @@
+"""Split an HTML chat export into one small tree per message, however long the page is."""
+
+import re
+from collections.abc import Iterator
+from itertools import pairwise
+from typing import Any
+
+import lxml.etree as etree
+from lxml.html import HTMLParser, fragment_fromstring
+
+from ingestion.parsers.chats.messages import format_quote
+from ingestion.parsers.documents.markup import decode_html, sanitize_html
+
+TEXT_ATTRIBUTES = frozenset({"title", "alt"})
+_MIN_BLOCK_LENGTH = 10
+_MAX_BLOCK_LENGTH = 200_000  # characters of one message with its tags
+_WHITESPACE = re.compile(r"[ \t\r\n]+")
+
+
+class HtmlBlock:
+    """An HTML fragment with its elements indexed by CSS class."""
+
+    def __init__(self, tree: Any) -> None:
+        self._elements: dict[str, list[Any]] = {}
+        for element in tree.iter():
+            for name in (element.get("class") or "").split():
+                self._elements.setdefault(name, []).append(element)
+        self.tree = tree
+
+    def find_all(self, name: str) -> list[Any]:
+        """Return the elements that have a CSS class, in document order."""
+        return self._elements.get(name, [])
+
+    def find(self, *names: str) -> Any:
+        """Return the first element of the first listed CSS class that occurs, or None."""
+        return next((self._elements[name][0] for name in names if name in self._elements), None)
+
+
+def split_blocks(name: str, page: str, opening: re.Pattern[str]) -> Iterator[tuple[re.Match[str], HtmlBlock]]:
+    """Yield each match of `opening` with the HTML up to the next match, skipping empty or broken blocks."""
+    matches = list(opening.finditer(page))
+    for current, following in pairwise([*matches, None]):
+        if current is None:
+            return
+        end = len(page) if following is None else following.start()
+        if end - current.end() < _MIN_BLOCK_LENGTH:
+            continue
+        sanitized = sanitize_html(
+            name, page[current.start() : min(end, current.start() + _MAX_BLOCK_LENGTH)], TEXT_ATTRIBUTES
+        )
+        try:
+            yield (
+                current,
+                HtmlBlock(fragment_fromstring(sanitized, create_parent=True, parser=HTMLParser(encoding="utf-8"))),
+            )
+        except (etree.LxmlError, ValueError, AssertionError):
+            continue
+
+
+def decode_page(name: str, data: bytes) -> str:
+    """Decode an HTML file, replacing NUL characters."""
+    return decode_html(name, data).replace("\x00", "\ufffd")
+
+
+def extract_text(element: Any, *, keep_whitespace: bool = False) -> str:
+    """Return an element's visible text, with images as their alt text and quotes prefixed by ">".
+
+    Args:
+        element: An lxml element. None gives "".
+        keep_whitespace: Preserve the source's line breaks and spaces.
+    """
+    return "" if element is None else "".join(_iter_text(element, keep_whitespace)).strip()
+
+
+def _iter_text(element: Any, keep_whitespace: bool) -> Iterator[str]:
+    yield _collapse_whitespace(element.text, keep_whitespace)
+    for child in element:
+        if child.tag == "br":
+            yield "\n"
+        elif child.tag == "img":
+            yield child.get("alt") or ""
+        elif child.tag == "blockquote" or "chatlog__markdown-quote-content" in (child.get("class") or ""):
+            yield format_quote("".join(_iter_text(child, keep_whitespace)))
+        elif isinstance(child.tag, str):
+            yield from _iter_text(child, keep_whitespace)
+        yield _collapse_whitespace(child.tail, keep_whitespace)
+
+
+def _collapse_whitespace(text: str | None, keep_whitespace: bool) -> str:
+    return (text or "") if keep_whitespace else _WHITESPACE.sub(" ", text or "")

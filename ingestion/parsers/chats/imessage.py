@@ -1,0 +1,115 @@
+"""Parse the text and HTML output of imessage-exporter."""
+
+import re
+from collections.abc import Iterator
+from pathlib import PurePosixPath
+from typing import NamedTuple
+
+from ingestion.parsers.base import ParsedDocument, ParseOptions
+from ingestion.parsers.chats.html_blocks import HtmlBlock, decode_page, extract_text, split_blocks
+from ingestion.parsers.chats.messages import (
+    SELF_LABELS,
+    ExportedMessage,
+    MessageCollector,
+    build_chat_document,
+    clean_name,
+)
+from ingestion.parsers.chats.timestamps import parse_timestamps
+from ingestion.parsers.documents.text import decode_text
+
+_DATE = r"[A-Z][a-z]{2} \d{2}, \d{4} [ \d]\d:\d{2}:\d{2} [AP]M"
+TIMESTAMP = re.compile(rf"^(?P<date>{_DATE})(?P<rest>[^\r\n]*)\r?$", re.MULTILINE)
+READ_RECEIPT = re.compile(r" \(Read by [^()]*\)")
+NESTED_REPLIES = re.compile(rf"^ {{4}}{_DATE}.*", re.MULTILINE | re.DOTALL)
+"""Replies appear twice: indented below their parent, and in chronological order."""
+ANNOTATIONS = re.compile(
+    r"^(?:(?:Tapbacks|Reactions):\r?\n(?:(?: {4}|\w+ by ).*\n?)*|This message responded to an earlier message\."
+    r"|Sent with [A-Z][\w ]{2,20}|Attachment missing!|[^\s:]*/(?:Attachments|attachments|StickerCache)/.*)\r?$",
+    re.MULTILINE,
+)
+MESSAGE_START = re.compile(r'<div class="message">')
+EDITED = re.compile(r"^Edited [^:\n]{1,60} later: ", re.MULTILINE)
+
+
+class IMessageTextParser:
+    """Parser for iMessage text, detected by its timestamp format."""
+
+    def can_parse(self, name: str, data: bytes) -> bool:
+        """Return whether the file is in this format."""
+        head = data[:16_384].decode("utf-8", "ignore").removeprefix("\ufeff")
+        return TIMESTAMP.match(head) is not None and any(map(_starts_message, TIMESTAMP.finditer(head)))
+
+    def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
+        """Parse messages, treating "Me" as the user. Skips reactions, attachments and system messages."""
+        text, _ = decode_text(name, data)
+        return _build_document(name, "text/plain", list(_iter_messages(text.replace("\r\n", "\n"))), options)
+
+
+class IMessageHtmlParser:
+    """Parser for iMessage HTML, detected by its CSS class names."""
+
+    def can_parse(self, name: str, data: bytes) -> bool:
+        """Return whether the file is in this format."""
+        return all(part in data for part in (b'class="message"', b'class="timestamp"', b'class="bubble"'))
+
+    def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
+        """Parse messages, treating "Me" as the user. Replies appear twice and are deduplicated."""
+        entries = (_parse_bubble(block) for _, block in split_blocks(name, decode_page(name, data), MESSAGE_START))
+        return _build_document(
+            name, "text/html", list(dict.fromkeys(entry for entry in entries if entry.text)), options
+        )
+
+
+def _parse_bubble(block: HtmlBlock) -> "_RawMessage":
+    date = READ_RECEIPT.sub("", f" {extract_text(block.find('timestamp'))}").strip()
+    edited = block.find("edited")  # A table of all versions, newest last.
+    cells = block.find_all("bubble") if edited is None else list(edited.iter("td"))[-1:]
+    text = "\n".join(extract_text(cell) for cell in cells)
+    return _RawMessage(date, extract_text(block.find("sender")), text)
+
+
+def _build_document(name: str, media_type: str, entries: "list[_RawMessage]", options: ParseOptions) -> ParsedDocument:
+    collector, thread = MessageCollector(), clean_name(PurePosixPath(name.replace("\\", "/")).stem)
+    for entry, at in zip(entries, parse_timestamps([entry.date for entry in entries], options), strict=True):
+        is_own = entry.author.casefold() in SELF_LABELS
+        author = "" if is_own else clean_name(entry.author)
+        collector.add(
+            None
+            if at is None
+            else ExportedMessage(author, entry.text, at, own=is_own, thread=thread, fallback_name="me")
+        )
+    return build_chat_document(name, media_type, "imessage", collector, options)
+
+
+class _RawMessage(NamedTuple):
+    date: str
+    author: str
+    text: str
+
+
+def _starts_message(stamp: re.Match[str]) -> bool:
+    """Return False for system messages, whose text follows the timestamp on the same line."""
+    return not stamp["rest"].strip() or READ_RECEIPT.fullmatch(stamp["rest"].rstrip()) is not None
+
+
+def _iter_messages(text: str) -> Iterator[_RawMessage]:
+    stamps = list(TIMESTAMP.finditer(text))
+    ends = [stamp.start() for stamp in stamps[1:]] + [len(text)]
+    last: _RawMessage | None = None
+    for stamp, end in zip(stamps, ends, strict=True):
+        if _starts_message(stamp):
+            if last is not None:
+                yield last
+            author, _, body = text[stamp.end() : end].lstrip("\n").partition("\n")
+            last = _RawMessage(stamp["date"], author, _strip_annotations(body))
+        elif last is not None and not last.text:  # An edited message lists all its versions.
+            versions = EDITED.split(f"{stamp['rest']}{text[stamp.end() : end]}")
+            last = last._replace(text=_strip_annotations(versions[-1]))
+            yield last
+            last = None
+    if last is not None:
+        yield last
+
+
+def _strip_annotations(text: str) -> str:
+    return ANNOTATIONS.sub("", NESTED_REPLIES.split(text, maxsplit=1)[0]).strip()

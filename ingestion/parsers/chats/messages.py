@@ -1,0 +1,205 @@
+"""Shared helpers that collect chat messages and render them as a document."""
+
+import re
+from collections.abc import Iterable
+from datetime import UTC, datetime, timedelta
+from functools import lru_cache
+from typing import NamedTuple
+from zoneinfo import ZoneInfo
+
+from ingestion.parsers.base import Item, ItemKind, ParsedDocument, ParseOptions, RejectedInputError
+
+MIN_TIMESTAMP = datetime(1990, 1, 1, tzinfo=UTC)  # No exportable chat is older.
+MAX_TIMESTAMP = datetime(2200, 1, 1, tzinfo=UTC)
+MAX_MESSAGES = 600_000  # About 1.2 GB of items. A 20 MB export holds about 500,000 short messages.
+INVISIBLE = re.compile("[\u00ad\u200b\u200e\u200f\u202a-\u202e\u2060-\u2064\u2066-\u2069\ufeff\x00-\x1f\x7f]+")
+SELF_LABELS = frozenset({"me", "myself", "ich"})
+"""Speaker labels that stand for the owner of a phone or transcript."""
+NAME_WITH_HANDLE = re.compile(r"(?P<name>.+) \(@(?P<handle>[^()]+)\)")
+
+
+class ExportedMessage(NamedTuple):
+    """An `Item` that has no position in the document text yet.
+
+    `at` is None only if the source has no dates. `fallback_name` is displayed when `author` is empty.
+    """
+
+    author: str
+    text: str
+    at: datetime | None
+    key: str = ""
+    kind: ItemKind = "message"
+    own: bool | None = None
+    revised_at: datetime | None = None
+    thread: str = ""
+    fallback_name: str = ""
+
+
+def build_chat_document(
+    name: str, media_type: str, source: str, collector: "MessageCollector", options: ParseOptions
+) -> ParsedDocument:
+    """Render messages as "2024-05-01 10:32 Ana: text" in the user's zone, under thread headings.
+
+    Raises:
+        RejectedInputError: If there are no messages or too many.
+    """
+    if not collector.messages:
+        raise no_messages_error(name, collector.unreadable)
+    check_message_limit(name, len(collector.messages))
+    messages = map(_expand_block_quote, collector.messages) if source in ("discord", "slack") else collector.messages
+    text, items = _render_messages(messages, ZoneInfo(options.timezone))
+    if collector.unreadable:
+        text += f"\n({collector.unreadable:,} messages could not be read.)\n"
+    return ParsedDocument(
+        name=name,
+        media_type=media_type,
+        text=text,
+        text_is_upload=False,
+        source=source,
+        items=tuple(items),
+        left_out=format_unreadable_warning(collector.unreadable),
+    )
+
+
+class MessageCollector:
+    """A file's messages in order, and a count of the unreadable ones."""
+
+    def __init__(self) -> None:
+        self.messages: list[ExportedMessage] = []
+        self.unreadable = 0
+
+    def add(self, message: ExportedMessage | None) -> None:
+        """Add a message, skipping it if it has no text. None counts as an unreadable message."""
+        if message is None:
+            self.unreadable += 1
+        elif text := sanitize_text(message.text).strip():
+            self.messages.append(message._replace(text=text))
+
+
+def no_messages_error(name: str, unreadable: int) -> RejectedInputError:
+    """Build the error for a file without messages: `malformed` if any were unreadable, else `empty`."""
+    if unreadable:
+        return RejectedInputError(
+            "malformed", f"{name!r}: none of its {unreadable:,} messages can be read.", "Export the chat again."
+        )
+    return RejectedInputError(
+        "empty", f"{name!r} has no written messages in it.", "Export a chat in which somebody wrote."
+    )
+
+
+def format_unreadable_warning(unreadable: int) -> tuple[str, ...]:
+    """Return the `ParsedDocument.left_out` warnings for a number of unreadable messages."""
+    return (f"Messages that cannot be read were left out: {unreadable:,}.",) if unreadable else ()
+
+
+def check_message_limit(name: str, messages: int) -> None:
+    """Raise `RejectedInputError` if the file has more than `MAX_MESSAGES` messages."""
+    if messages > MAX_MESSAGES:
+        raise RejectedInputError(
+            "too_large", f"{name!r} has more than {MAX_MESSAGES:,} messages.", "Split it, or export a shorter period."
+        )
+
+
+def _expand_block_quote(message: ExportedMessage) -> ExportedMessage:
+    """Quote everything after a leading ">>>", as Discord and Slack do."""
+    own, mark, quoted = f"\n{message.text}".partition("\n>>>")
+    return message._replace(text=(own + format_quote(quoted)).strip()) if mark else message
+
+
+def _render_messages(messages: Iterable[ExportedMessage], zone: ZoneInfo) -> tuple[str, list[Item]]:
+    parts: list[str] = []
+    items: list[Item] = []
+    position, thread = 0, None
+    for message in messages:
+        head = "" if message.thread == thread else f"{chr(10) if parts else ''}# {message.thread or 'Chat'}\n\n"
+        thread = message.thread
+        stamp = "" if message.at is None else f"{message.at.astimezone(zone):%Y-%m-%d %H:%M} "
+        head += f"{stamp}{message.author or message.fallback_name or 'somebody'}: "
+        start = position + len(head.encode())
+        end = start + len(message.text.encode())
+        parts += (head, message.text, "\n")
+        items.append(build_item(message, start, end))
+        position = end + 1
+    return "".join(parts), items
+
+
+def build_item(message: ExportedMessage, start: int, end: int) -> Item:
+    """Convert a message to an item at bytes [start, end) of the document text."""
+    return Item(
+        key=message.key,
+        kind=message.kind,
+        author=message.author,
+        own=message.own,
+        text=message.text,
+        start=start,
+        end=end,
+        at=message.at,
+        revised_at=message.revised_at,
+        thread=message.thread,
+    )
+
+
+def sanitize_text(text: str) -> str:
+    """Replace lone surrogates and NULs, which Postgres rejects, and convert line breaks to LF."""
+    if "\x00" in text:
+        text = text.replace("\x00", "\ufffd")
+    if "\r" in text:
+        text = text.replace("\r\n", "\n").replace("\r", "\n")
+    try:
+        text.encode()
+    except UnicodeEncodeError:
+        text = text.encode("utf-16", "surrogatepass").decode("utf-16", "replace")  # Rejoin surrogate pairs.
+    return text
+
+
+def format_quote(text: str) -> str:
+    """Prefix each line with ">", which excludes it from preference extraction."""
+    return "\n> " + text.strip().replace("\n", "\n> ") + "\n"
+
+
+@lru_cache(maxsize=4096)  # a chat has few names and many messages
+def clean_name(name: str, limit: int = 200) -> str:
+    """Remove invisible characters, collapse whitespace and truncate to `limit` characters."""
+    return " ".join(INVISIBLE.sub("", sanitize_text(name[: 2 * limit].replace("\n", " "))).split())[:limit].strip()
+
+
+def format_author(name: str, handle: str) -> str:
+    """Format an author as "Ana (@ana.sousa)", or as one name if the other is empty or the same."""
+    if not name or not handle or name.lower() == handle.lower():
+        return name or handle
+    return f"{name} (@{handle})"
+
+
+def split_author(author: str) -> tuple[str, ...]:
+    """Split "Ana (@ana.sousa)" into ("Ana", "ana.sousa"). A plain name gives a 1-tuple."""
+    match = NAME_WITH_HANDLE.fullmatch(author)
+    return (author,) if match is None else (match["name"], match["handle"])
+
+
+def from_unix_time(seconds: float) -> datetime | None:
+    """Convert Unix seconds to UTC; None if outside the years 1990 to 2199."""
+    if not MIN_TIMESTAMP.timestamp() <= seconds < MAX_TIMESTAMP.timestamp():
+        return None
+    return datetime.fromtimestamp(seconds, UTC)
+
+
+def parse_iso_time(text: str, zone: ZoneInfo) -> datetime | None:
+    """Parse ISO 8601 to UTC, assuming `zone` if there is no offset; None if invalid or implausible."""
+    try:
+        moment = datetime.fromisoformat(text)
+        moment = (moment if moment.tzinfo is not None else moment.replace(tzinfo=zone)).astimezone(UTC)
+    except (ValueError, OverflowError):
+        return None
+    return moment if MIN_TIMESTAMP <= moment < MAX_TIMESTAMP else None
+
+
+def local_to_utc(naive: datetime, zone: ZoneInfo) -> datetime | None:
+    """Convert a wall-clock time in `zone` to UTC; None if outside the years 1990 to 2199.
+
+    An ambiguous daylight-saving time resolves to the earlier one.
+    """
+    try:
+        moment = naive.replace(tzinfo=zone).astimezone(UTC)
+    except OverflowError:
+        return None
+    return moment if MIN_TIMESTAMP - timedelta(days=1) <= moment < MAX_TIMESTAMP else None

@@ -1,0 +1,46 @@
+"""Parse signal-export's data.json, which has one JSON message per line."""
+
+import re
+from pathlib import PurePosixPath
+from zoneinfo import ZoneInfo
+
+from ingestion.parsers.base import ParsedDocument, ParseOptions
+from ingestion.parsers.chats.messages import (
+    SELF_LABELS,
+    ExportedMessage,
+    MessageCollector,
+    build_chat_document,
+    clean_name,
+    parse_iso_time,
+)
+from ingestion.parsers.json_fields import Record, as_records, get_str, try_parse_json
+
+SIGNATURE = re.compile(rb'(?:\xef\xbb\xbf)?\s*\{"date": "[^"]{10,40}", "sender": "')
+
+
+class SignalParser:
+    """Parser for Signal chats, detected by the leading "date" and "sender" fields."""
+
+    def can_parse(self, name: str, data: bytes) -> bool:
+        """Return whether the file is in this format."""
+        return SIGNATURE.match(data) is not None
+
+    def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
+        """Parse messages without their quotes. "Me" is the user, and the folder names the thread."""
+        thread, zone = clean_name(PurePosixPath(name.replace("\\", "/")).parent.name), ZoneInfo(options.timezone)
+        collector = MessageCollector()
+        for line in data.decode("utf-8", "replace").removeprefix("\ufeff").splitlines():
+            if line.strip():
+                message = next(iter(as_records([try_parse_json(line)])), None)
+                collector.add(None if message is None else _parse_message(message, thread, zone))
+        return build_chat_document(name, "application/json", "signal", collector, options)
+
+
+def _parse_message(message: Record, thread: str, zone: ZoneInfo) -> ExportedMessage | None:
+    at, author = parse_iso_time(get_str(message, "date"), zone), clean_name(get_str(message, "sender"))
+    if at is None:
+        return None
+    is_own = author.casefold() in SELF_LABELS
+    return ExportedMessage(
+        "" if is_own else author, get_str(message, "body"), at, own=is_own, thread=thread, fallback_name="me"
+    )

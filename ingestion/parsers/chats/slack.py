@@ -1,0 +1,116 @@
+"""Parse a Slack workspace export: a zip with users.json and one file per channel and day."""
+
+import re
+from collections.abc import Iterator, Mapping
+from pathlib import PurePosixPath
+
+from ingestion.parsers.archives import Archive, is_zip, list_members
+from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.chats.messages import (
+    ExportedMessage,
+    MessageCollector,
+    build_chat_document,
+    clean_name,
+    format_author,
+    from_unix_time,
+)
+from ingestion.parsers.json_fields import Record, as_records, get_record, get_str, try_parse_json
+
+SIGNATURE = re.compile(rb"(?:\xef\xbb\xbf)?\s*\[\s*\{")
+TIMESTAMP_FIELD = re.compile(rb'"ts"\s*:\s*"\d{10}\.\d{6}"')
+USER_SUBTYPES = frozenset({"", "thread_broadcast", "me_message", "file_share"})
+DAY_FILE = re.compile(r"(?:.*/)?(?P<channel>[^/]+)/\d{4}-\d\d-\d\d\.json")
+MARKUP = re.compile(r"<(?P<kind>[@#!]?)(?P<what>[^<>|]{1,2000})(?:\|(?P<shown>[^<>]{0,500}))?>")
+UserNames = Mapping[str, str]
+
+
+class SlackParser:
+    """Parser for a Slack zip or one of its daily files."""
+
+    def can_parse(self, name: str, data: bytes) -> bool:
+        """Return whether the file is in this format."""
+        if is_zip(data):
+            members = list_members(name, data)
+            return any(map(DAY_FILE.fullmatch, members)) and any(
+                member.lower().endswith("users.json") for member in members
+            )
+        return SIGNATURE.match(data) is not None and TIMESTAMP_FIELD.search(data) is not None
+
+    def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
+        """Parse user messages.
+
+        Raises:
+            RejectedInputError: With code `unknown_speaker` for a daily file without user profiles.
+        """
+        collector = MessageCollector()
+        if is_zip(data):
+            archive = Archive(name, data)
+            names = _index_users(as_records(try_parse_json(archive.read(min(archive.find("users.json"), key=len)))))
+            for member in sorted(archive.names()):
+                if day := DAY_FILE.fullmatch(member):
+                    _collect_messages(
+                        collector, as_records(try_parse_json(archive.read(member))), names, day["channel"]
+                    )
+        else:
+            messages = as_records(try_parse_json(data))
+            names = _index_users(
+                get_record(message, "user_profile") | {"id": message.get("user")} for message in messages
+            )
+            if messages and not names:
+                raise RejectedInputError(
+                    "unknown_speaker",
+                    f"{name!r} does not say who wrote: Slack keeps the names in users.json.",
+                    "Upload the export's whole zip.",
+                )
+            _collect_messages(collector, messages, names, PurePosixPath(name.replace("\\", "/")).parent.name)
+        return build_chat_document(name, "application/json", "slack", collector, options)
+
+
+def _index_users(users: Iterator[Record] | list[Record]) -> dict[str, str]:
+    """Map user IDs to "Ben Hall (@ben)", from users.json or from profiles embedded in messages."""
+    names: dict[str, str] = {}
+    for user in users:
+        profile = get_record(user, "profile") | user
+        real, shown = (clean_name(get_str(profile, key)) for key in ("real_name", "display_name"))
+        if author := format_author(real, shown or clean_name(get_str(profile, "name"))):
+            names[get_str(user, "id")] = author
+    return names
+
+
+def _collect_messages(collector: MessageCollector, messages: list[Record], names: UserNames, channel: str) -> None:
+    for message in messages:
+        user, text = get_str(message, "user"), get_str(message, "text")
+        is_notice = get_str(message, "subtype") not in USER_SUBTYPES or text.startswith((f"<@{user}> ", f"<@{user}|"))
+        if get_str(message, "type") == "message" and user and not is_notice:
+            collector.add(_parse_message(message, names, clean_name(channel)))
+
+
+def _parse_message(message: Record, names: UserNames, channel: str) -> ExportedMessage | None:
+    user, ts = get_str(message, "user"), get_str(message, "ts")
+    at = from_unix_time(float(ts)) if re.fullmatch(r"\d{1,12}\.\d{1,9}", ts, re.ASCII) else None
+    if at is None:
+        return None
+    edited = get_str(get_record(message, "edited"), "ts")
+    revised = from_unix_time(float(edited)) if re.fullmatch(r"\d{1,12}\.\d{1,9}", edited, re.ASCII) else None
+    is_reply = get_str(message, "thread_ts") not in ("", ts)
+    return ExportedMessage(
+        author=names.get(user, user),
+        text=_resolve_markup(get_str(message, "text"), names),
+        at=at,
+        key=f"slack:{user}:{ts}",
+        kind="reply" if is_reply else "message",
+        revised_at=revised,
+        thread=f"#{channel}" if channel else "",
+    )
+
+
+def _resolve_markup(text: str, names: UserNames) -> str:
+    """Replace mention and link markup with display text, and undo Slack's escaping."""
+    plain = MARKUP.sub(lambda match: _format_reference(match, names), text)
+    return plain.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&")
+
+
+def _format_reference(match: re.Match[str], names: UserNames) -> str:
+    if match["kind"] == "@":
+        return f"@{names.get(match['what'], match['shown'] or 'somebody').partition(' (@')[0]}"
+    return {"#": "#", "!": "@"}.get(match["kind"], "") + (match["shown"] or match["what"])

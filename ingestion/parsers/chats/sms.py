@@ -1,0 +1,149 @@
+"""Parse XML from the Android app "SMS Backup & Restore", streaming it through defusedxml."""
+
+import re
+from functools import lru_cache
+
+from defusedxml.ElementTree import DefusedXMLParser
+
+from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.chats.messages import (
+    ExportedMessage,
+    MessageCollector,
+    build_chat_document,
+    clean_name,
+    from_unix_time,
+)
+
+SIGNATURE = re.compile(rb"(?:\xef\xbb\xbf)?\s*<")
+ROOT = re.compile(rb"<smses[\s>/]")
+HIGH_SURROGATE = rb"&#(?:55(?:29[6-9]|[3-9]\d\d)|56(?:[0-2]\d\d|3[01]\d)|[xX][dD][89abAB][0-9a-fA-F]{2});"
+LOW_SURROGATE = rb"&#(?:56(?:3[2-9]\d|[4-9]\d\d)|57(?:[0-2]\d\d|3[0-3]\d|34[0-3])|[xX][dD][c-fC-F][0-9a-fA-F]{2});"
+REFERENCE = re.compile(rb"%b%b|&#(?:\d{1,9}|[xX][0-9a-fA-F]{1,7});" % (HIGH_SURROGATE, LOW_SURROGATE))
+MAX_DEPTH = 12  # a picture message has five levels
+RECEIVED, SENT = "1", "2"
+MMS_SENDER_TYPE = "137"
+UNKNOWN = frozenset({"", "(unknown)", "null"})
+
+
+class SmsParser:
+    """Parser for SMS backups, detected by the `smses` root element."""
+
+    def can_parse(self, name: str, data: bytes) -> bool:
+        """Return whether the file is in this format."""
+        return SIGNATURE.match(data) is not None and ROOT.search(data[:16_384]) is not None
+
+    def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
+        """Parse sent (the user's own) and received messages, skipping drafts and pictures."""
+        backup = _BackupHandler()
+        parser = DefusedXMLParser(target=backup, forbid_dtd=True)
+        try:
+            parser.feed(_repair_xml(data))
+            parser.close()
+        except Exception as cause:  # expat, defusedxml and the codecs raise many exception types
+            raise RejectedInputError(
+                "malformed", f"{name!r} is damaged: it cannot be read as an SMS backup.", "Make the backup again."
+            ) from cause
+        return build_chat_document(name, "text/xml", "sms", backup.collector, options)
+
+
+class _BackupHandler:
+    """An XML parser target that keeps the messages without building a tree."""
+
+    def __init__(self) -> None:
+        self.collector = MessageCollector()
+        self._depth = 0
+        self._mms: dict[str, str] | None = None
+        self._parts: list[str] = []
+        self._addresses: list[str] = []
+        self._seen: dict[str, str] = {}
+
+    def start(self, tag: str, attributes: dict[str, str]) -> None:
+        self._depth += 1
+        if self._depth > MAX_DEPTH:
+            raise ValueError("nested too deep")
+        if tag == "sms" and self._depth == 2:
+            text = attributes.get("body", "")
+            self._add(attributes, attributes.get("type", ""), text, attributes.get("address", ""))
+        elif tag == "mms" and self._depth == 2:
+            self._mms, self._parts, self._addresses = attributes, [], []
+        elif tag == "part" and attributes.get("ct") == "text/plain" and attributes.get("text", "null") != "null":
+            self._parts.append(attributes["text"])
+        elif tag == "addr" and attributes.get("type") == MMS_SENDER_TYPE:
+            self._addresses.append(attributes.get("address", ""))
+
+    def end(self, tag: str) -> None:
+        self._depth -= 1
+        if tag == "mms" and self._mms is not None:
+            attributes, self._mms = self._mms, None
+            sender = next(iter(self._addresses), "")
+            if "~" not in attributes.get("address", "") or not sender:
+                sender = attributes.get("address", "")
+            self._add(attributes, attributes.get("msg_box", ""), "\n".join(self._parts), sender)
+
+    def data(self, data: str) -> None:
+        """Ignore text between elements."""
+
+    def close(self) -> None:
+        """Do nothing; messages are collected as they end."""
+
+    def _add(self, attributes: dict[str, str], kind: str, text: str, sender: str) -> None:
+        if kind not in (RECEIVED, SENT) or not text.strip() or text == "null":
+            return
+        date = attributes.get("date", "")
+        at = from_unix_time(int(date) / 1000) if re.fullmatch(r"\d{1,16}", date, re.ASCII) else None
+        if at is None:
+            self.collector.add(None)
+            return
+        contact, address = clean_name(attributes.get("contact_name", "")), clean_name(attributes.get("address", ""))
+        thread = address if contact.lower() in UNKNOWN else contact
+        sender_name = thread if sender == attributes.get("address", "") else clean_name(sender)
+        self.collector.add(
+            ExportedMessage(
+                author="" if kind == SENT else sender_name or "unknown number",
+                text=text,
+                at=at,
+                key=self._build_key(_normalize_address(address), date, kind, text),
+                own=kind == SENT,
+                thread=thread or "unknown number",
+                fallback_name="me",
+            )
+        )
+
+    def _build_key(self, address: str, date: str, kind: str, text: str) -> str:
+        """Key by address, time and direction, adding a counter if different texts share all three."""
+        key = f"sms:{address}:{date}:{kind}"
+        number, candidate = 1, key
+        while self._seen.setdefault(candidate, text) != text and number < 100:
+            number += 1
+            candidate = f"{key}:{number}"
+        return candidate
+
+
+@lru_cache(maxsize=4096)
+def _normalize_address(address: str) -> str:
+    """Remove phone number formatting and sort a group's members."""
+    return "~".join(sorted(re.sub(r"[\s().-]", "", part)[:40] for part in address.lower().split("~")))[:120]
+
+
+def _repair_xml(data: bytes) -> bytes:
+    """Fix the surrogate pairs ("&#55357;&#56842;") and control characters that XML forbids."""
+    return REFERENCE.sub(_repair_reference, data) if b"&#" in data else data
+
+
+def _repair_reference(match: re.Match[bytes]) -> bytes:
+    codes = [
+        int(f"0{part}" if part[0] in "xX" else part, 0 if part[0] in "xX" else 10)
+        for part in _split_references(match[0])
+    ]
+    if len(codes) == 2:
+        return b"&#%d;" % (0x10000 + ((codes[0] - 0xD800) << 10) + codes[1] - 0xDC00)
+    return b"&#%d;" % (codes[0] if _is_xml_character(codes[0]) else 0xFFFD)
+
+
+def _split_references(references: bytes) -> list[str]:
+    """Split "&#55357;&#56842;" into "55357" and "56842"."""
+    return [part.strip("&#") for part in references.decode("ascii").split(";") if part]
+
+
+def _is_xml_character(code: int) -> bool:
+    return code in (9, 10, 13) or 0x20 <= code < 0xD800 or 0xE000 <= code < 0xFFFE or 0x10000 <= code < 0x110000

@@ -1,0 +1,205 @@
+"""Parse Telegram Desktop exports, in JSON or HTML.
+
+The Telegram connector writes the same JSON schema, so a message has the same key either way.
+"""
+
+import re
+from datetime import datetime
+from typing import Any, cast
+from zoneinfo import ZoneInfo
+
+from ingestion.parsers.base import ItemKind, ParsedDocument, ParseOptions
+from ingestion.parsers.chats.html_blocks import HtmlBlock, decode_page, extract_text, split_blocks
+from ingestion.parsers.chats.messages import (
+    ExportedMessage,
+    MessageCollector,
+    build_chat_document,
+    clean_name,
+    format_quote,
+    from_unix_time,
+    parse_iso_time,
+)
+from ingestion.parsers.json_fields import (
+    Record,
+    get_int,
+    get_list,
+    get_record,
+    get_str,
+    iter_records,
+    parse_json_object,
+)
+
+SIGNATURE = re.compile(rb"(?:\xef\xbb\xbf)?\s*\{")
+TELEGRAM_FIELDS = re.compile(
+    rb'"type"\s*:\s*"(?:personal_chat|bot_chat|saved_messages|replies|verification_codes|(?:private|public)_\w{1,20})"'
+    rb'|"from_id"\s*:\s*"(?:user|channel|chat)\d'
+)
+CHANNEL_ID_OFFSET = 10**12  # the Bot API and Telethon mark a channel's or supergroup's id: -100<id>
+DELETED_ACCOUNT = "Deleted Account"  # as Telegram itself shows it
+
+BLOCK_START = re.compile(r'<div\b(?=[^<>]{0,300}\bclass="(?:message (?P<kind>default|service)|page_header)\b)[^<>]*>')
+HTML_TIMESTAMP = re.compile(r"(\d\d)\.(\d\d)\.(\d{4}) (\d\d:\d\d:\d\d)(?: UTC([+-]\d\d:\d\d))?")
+VIA_BOT = re.compile(r" via @\w{1,64}$")
+
+
+class TelegramJsonParser:
+    """Parser for result.json, detected by its chat types or sender IDs."""
+
+    def can_parse(self, name: str, data: bytes) -> bool:
+        """Return whether the file is in this format."""
+        return SIGNATURE.match(data) is not None and b'"messages"' in data and TELEGRAM_FIELDS.search(data) is not None
+
+    def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
+        """Parse one chat or a whole account, skipping service messages and media without text.
+
+        An account export also identifies the user's own messages.
+        """
+        export = parse_json_object(name, data)
+        owner = get_int(get_record(export, "personal_information"), "user_id")
+        collector = MessageCollector()
+        for chat in _list_chats(export):
+            if chat is None:
+                collector.add(None)
+            else:
+                _Chat(chat, owner, ZoneInfo(options.timezone)).collect(collector)
+        return build_chat_document(name, "application/json", "telegram", collector, options)
+
+
+def _list_chats(export: Record) -> list[Record | None]:
+    if isinstance(export.get("messages"), list):
+        return [export]
+    return [chat for group in ("chats", "left_chats") for chat in iter_records(get_record(export, group), "list")]
+
+
+class _Chat:
+    """One exported chat. `owner` is the account's user ID, if known."""
+
+    def __init__(self, chat: Record, owner: int | None, zone: ZoneInfo) -> None:
+        self._chat, self._owner, self._zone = chat, owner, zone
+        self._saved = get_str(chat, "type") == "saved_messages"
+        self._id = normalize_chat_id(get_int(chat, "id"))
+        self._thread = clean_name(get_str(chat, "name")) or ("Saved Messages" if self._saved else DELETED_ACCOUNT)
+
+    def collect(self, collector: MessageCollector) -> None:
+        for message in iter_records(self._chat, "messages"):
+            if message is None:
+                collector.add(None)
+            elif get_str(message, "type") in ("message", "") and (text := _get_text(message)).strip():
+                collector.add(self._parse_message(message, text))
+
+    def _parse_message(self, message: Record, text: str) -> ExportedMessage | None:
+        number, at = get_int(message, "id"), self._parse_time(message, "date")
+        if number is None or at is None:
+            return None
+        kind = _classify_message(message)
+        revised = self._parse_time(message, "edited")
+        return ExportedMessage(
+            author=clean_name(get_str(message, "from")) or DELETED_ACCOUNT,
+            text=text,
+            at=at,
+            key="" if self._id is None else f"telegram:{self._id}:{number}",
+            kind=kind,
+            own=self._is_own(message, kind),
+            revised_at=revised if revised is not None and revised > at else None,
+            thread=self._thread,
+        )
+
+    def _parse_time(self, message: Record, field: str) -> datetime | None:
+        """Use the Unix time (since 2022), or else the exporting machine's local time."""
+        seconds = get_int(message, f"{field}_unixtime")
+        if seconds is not None:
+            return from_unix_time(seconds)
+        return parse_iso_time(get_str(message, field), self._zone)
+
+    def _is_own(self, message: Record, kind: ItemKind) -> bool | None:
+        """Match the sender ID (4711 until 2021, then "user4711"). Saved messages are always the owner's."""
+        if self._owner is not None and "from_id" in message:
+            return message["from_id"] in (self._owner, f"user{self._owner}")
+        return True if self._saved and kind != "repost" else None
+
+
+def normalize_chat_id(number: int | None) -> int | None:
+    """Convert an API chat ID to the positive form used in exports, without the -100 channel prefix."""
+    if number is None or number >= 0:
+        return number
+    return -number - CHANNEL_ID_OFFSET if -number > CHANNEL_ID_OFFSET else -number
+
+
+def _classify_message(message: Record) -> ItemKind:
+    """Treat forwards and inline bot output as reposts. Test the key, as a hidden sender is null."""
+    if "forwarded_from" in message or "via_bot" in message:
+        return "repost"
+    return "reply" if message.get("reply_to_message_id") is not None else "message"
+
+
+def _get_text(message: Record) -> str:
+    """Return the plain text, the joined text entities, or a poll's question."""
+    value: Any = message.get("text")
+    if isinstance(value, str) and value:
+        return value
+    pieces = [_format_entity(piece) for piece in get_list(message, "text")]
+    return "".join(pieces) or get_str(get_record(message, "poll"), "question")
+
+
+def _format_entity(piece: Any) -> str:
+    if isinstance(piece, str):
+        return piece
+    record = cast(Record, piece if isinstance(piece, dict) else {})
+    text = get_str(record, "text")
+    return format_quote(text) if get_str(record, "type") == "blockquote" else text
+
+
+class TelegramHtmlParser:
+    """Parser for messages.html, detected by its CSS classes. Each part of a long chat stands alone."""
+
+    def can_parse(self, name: str, data: bytes) -> bool:
+        """Return whether the file is in this format."""
+        return b'class="page_wrap"' in data[:8_192] and b'class="message ' in data
+
+    def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
+        """Parse user messages. A message without a sender belongs to the previous sender."""
+        collector, zone = MessageCollector(), ZoneInfo(options.timezone)
+        thread = sender = ""
+        for match, block in split_blocks(name, decode_page(name, data), BLOCK_START):
+            if match["kind"] is None:
+                thread = clean_name(extract_text(block.find("text")))
+            elif match["kind"] == "default":
+                sender = _find_sender(block) or sender
+                if text := extract_text(block.find("text")) or extract_text(block.find("question")):
+                    collector.add(_parse_html_message(block, text, sender, thread, zone))
+        return build_chat_document(name, "text/html", "telegram", collector, options)
+
+
+def _find_sender(block: HtmlBlock) -> str:
+    """Return the sender, such as "Ana via @gif", ignoring names inside forwarded content."""
+    for element in block.find_all("from_name"):
+        if "forwarded" not in element.getparent().get("class", ""):
+            return extract_text(element)
+    return ""
+
+
+def _parse_html_message(
+    block: HtmlBlock, text: str, sender: str, thread: str, zone: ZoneInfo
+) -> ExportedMessage | None:
+    """Return None if undated. The author is unknown if the page starts within a run of messages."""
+    at = _parse_html_time(block.find("date"), zone)
+    author = clean_name(VIA_BOT.sub("", sender))
+    if at is None:
+        return None
+    kind = _classify_html_message(block, sender)
+    return ExportedMessage(author, text, at, kind=kind, own=None if author else False, thread=thread)
+
+
+def _classify_html_message(block: HtmlBlock, sender: str) -> ItemKind:
+    if block.find("forwarded") is not None or VIA_BOT.search(sender):
+        return "repost"
+    return "message" if block.find("reply_to") is None else "reply"
+
+
+def _parse_html_time(date: Any, zone: ZoneInfo) -> datetime | None:
+    """Parse the timestamp in the title attribute, which has no offset before 2022."""
+    match = None if date is None else HTML_TIMESTAMP.fullmatch((date.get("title") or "").strip())
+    if match is None:
+        return None
+    day, month, year, clock, offset = match.groups()
+    return parse_iso_time(f"{year}-{month}-{day}T{clock}{offset or ''}", zone)

@@ -1,0 +1,336 @@
+"""Parse WhatsApp exports from Android ("date - name: text") and iPhone ("[date] name: text").
+
+The date order is inferred from the whole file. Times are in the user's zone.
+"""
+
+import re
+from collections.abc import Iterator
+from datetime import datetime, time, timedelta
+from typing import NamedTuple
+from zoneinfo import ZoneInfo
+
+from ingestion.parsers.archives import Archive, is_zip, list_members
+from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.chats import whatsapp_patterns as patterns
+from ingestion.parsers.chats.messages import (
+    SELF_LABELS,
+    ExportedMessage,
+    build_item,
+    check_message_limit,
+    clean_name,
+    format_unreadable_warning,
+    local_to_utc,
+    no_messages_error,
+)
+from ingestion.parsers.chats.timestamps import (
+    DATE,
+    INVISIBLE,
+    INVISIBLE_CHARS,
+    SPACE,
+    TIME,
+    DateOrder,
+    build_date,
+    get_date_parts,
+    guess_order_from_zone,
+    infer_date_order,
+    is_day_period,
+    normalize_day_period,
+    to_24_hour,
+)
+from ingestion.parsers.chats.whatsapp_patterns import is_placeholder
+from ingestion.parsers.documents.text import decode_head, decode_text
+
+_AFTER = r"(?P<after>[^\d\n:\[\]\u2013\u2014-]{0,16}?)"
+_CLOSE = (
+    rf"(?(open){INVISIBLE}\]|(?:{SPACE}{INVISIBLE}[-\u2013\u2014]|(?(second):|(?!))))"
+    rf"(?:{SPACE}|(?=[{INVISIBLE_CHARS}]))"
+)
+HEADER = re.compile(
+    rf"^{INVISIBLE}(?P<open>\[)?{INVISIBLE}{DATE}(?P<before>[^\d\n:\[\]]{{1,24}}?){TIME}{_AFTER}{_CLOSE}", re.MULTILINE
+)
+"""A message's timestamp: before a dash (Android), in brackets (iPhone) or before a colon (until 2018).
+
+Localised words such as "klo", "下午" or "μ.μ." may surround the time.
+"""
+TIME_FIRST = re.compile(
+    rf"^{INVISIBLE}(?P<open>\[(?=[\d:]{{7}}))?{TIME}{_AFTER}{DATE}(?P<before>){_CLOSE}", re.MULTILINE
+)
+"""The Vietnamese format. Brackets require seconds; without them, the text is from WhatsApp Web."""
+SNIFF_BYTES = 65_536
+MAX_NAME_LENGTH = 100
+EDIT_WINDOW = timedelta(minutes=15)  # Exports do not record when a message was edited.
+PADDING = " \t\r\n\u00a0\u202f\u200b\u200e\u200f\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069\ufeff"
+
+
+class WhatsAppParser:
+    """Parser for a WhatsApp text export, detected by its timestamps, or for a zip that holds one."""
+
+    def can_parse(self, name: str, data: bytes) -> bool:
+        """Return whether the file is in this format."""
+        if is_zip(data):
+            texts = (member for member in list_members(name, data) if member.lower().endswith(".txt"))
+            return any(map(patterns.FILE_NAME.search, (name, *texts)))
+        return _is_chat(name, data)
+
+    def validate(self, name: str, data: bytes) -> None:
+        """Reject a zip that cannot be opened or holds no chat."""
+        if is_zip(data):
+            _find_chat_member(Archive(name, data))
+
+    def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
+        """Parse user messages, captions and poll questions.
+
+        Media, calls, locations, contacts, deleted messages and group notices are skipped. Edited messages get a
+        revision time 15 minutes after sending, the latest that WhatsApp allows.
+        """
+        chat_name, is_archive = name, is_zip(data)
+        if is_archive:
+            archive = Archive(name, data)
+            member = _find_chat_member(archive)
+            data = archive.read(member, options.limit_bytes)
+            chat_name = name if patterns.CHAT_WITH.search(name) else member
+        text, is_verbatim = decode_text(name, data)
+        chat = _Chat(text, _parse_thread_name(chat_name), options)
+        check_message_limit(name, chat.message_count)
+        items, unreadable = chat.parse_items()
+        if not items:
+            raise no_messages_error(name, unreadable)
+        return ParsedDocument(
+            name=name,
+            media_type="text/plain",
+            text=text,
+            text_is_upload=is_verbatim and not is_archive,
+            source="whatsapp",
+            items=tuple(items),
+            left_out=format_unreadable_warning(unreadable),
+        )
+
+
+def _find_headers(text: str) -> list[re.Match[str]]:
+    """Find message headers. One phone uses one format, so other formats are message content."""
+    pattern = TIME_FIRST if TIME_FIRST.match(text.lstrip(PADDING)) else HEADER
+    matches = list(pattern.finditer(text))
+    return [header for header in matches if _get_header_format(header) == _get_header_format(matches[0])]
+
+
+def _get_header_format(header: re.Match[str]) -> tuple[bool, str, str]:
+    """Return whether a header is bracketed, and the words around its time other than AM/PM."""
+    before, after = (
+        "" if is_day_period(header[side]) else normalize_day_period(header[side]) for side in ("before", "after")
+    )
+    return header["open"] is not None, before, after
+
+
+def _parse_clock(header: re.Match[str]) -> time | None:
+    marker = header["after"] if normalize_day_period(header["after"]) else header["before"]
+    try:
+        return time(to_24_hour(int(header["hour"]), marker), int(header["minute"]), int(header["second"] or 0))
+    except ValueError:
+        return None
+
+
+class _Line(NamedTuple):
+    """A raw message whose body is at characters [start, end)."""
+
+    header: re.Match[str]
+    author: str
+    start: int
+    end: int
+
+
+class _Chat:
+    def __init__(self, text: str, thread: str, options: ParseOptions) -> None:
+        self._text, self._thread, self._intake = text, thread, options
+        self._zone = ZoneInfo(options.timezone)
+        self._headers = _find_headers(text)
+        self._is_iphone = bool(self._headers) and self._headers[0]["open"] is not None
+
+    @property
+    def message_count(self) -> int:
+        return len(self._headers)
+
+    def parse_items(self) -> tuple[list[Item], int]:
+        """Return the items and the number of messages with an invalid date."""
+        order = _infer_order(self._text, self._headers, self._intake)
+        items: list[Item] = []
+        unreadable = chars = position = 0
+        messages = _extend_colon_names(self._text, list(self._iter_lines()))
+        for line in _drop_group_notices(self._text, list(messages)):
+            if (span := self._locate_text(line)) is None:
+                continue
+            start, end, edited = span
+            at = self._parse_time(line.header, order)
+            if at is None:
+                unreadable += 1
+                continue
+            position += len(self._text[chars:start].encode())
+            text, chars = self._text[start:end], end
+            size = len(text.encode())
+            own, revised = line.author.casefold() in SELF_LABELS or None, at + EDIT_WINDOW if edited else None
+            message = ExportedMessage(line.author, text, at, own=own, revised_at=revised, thread=self._thread)
+            items.append(build_item(message, position, position + size))
+            position += size
+        return items, unreadable
+
+    def _parse_time(self, header: re.Match[str], order: DateOrder) -> datetime | None:
+        """Parse a timestamp, falling back to the other order for concatenated exports of two phones."""
+        numbers, clock = get_date_parts(header), _parse_clock(header)
+        day = build_date(numbers, order) or build_date(numbers, "mdy" if order == "dmy" else "dmy")
+        return None if day is None or clock is None else local_to_utc(datetime.combine(day, clock), self._zone)
+
+    def _iter_lines(self) -> Iterator[_Line]:
+        """Yield the lines that have an author, picking up the group's name on the way."""
+        for number, header in enumerate(self._headers):
+            last = number + 1 == len(self._headers)
+            end = len(self._text) if last else self._headers[number + 1].start()
+            found = _parse_author(self._text, header.end(), end)
+            if found is None:
+                continue
+            author, start = found
+            if self._is_iphone and patterns.NOTICE.search(self._text, start, min(end, start + 300)):
+                self._thread = self._thread or author
+            yield _Line(header, author, start, end)
+
+    def _locate_text(self, line: _Line) -> tuple[int, int, bool] | None:
+        """Apply `_find_user_text` to a line, returning offsets in the whole file."""
+        body = self._text[line.start : line.end]
+        span = _find_user_text(body, generated=self._is_iphone and body.lstrip().startswith(patterns.GENERATED))
+        return None if span is None else (line.start + span[0], line.start + span[1], span[2])
+
+
+def _find_user_text(body: str, *, generated: bool) -> tuple[int, int, bool] | None:
+    """Return (start, end, edited) for the author's own text in a body, or None if there is none.
+
+    If WhatsApp marked the body as `generated`, only a caption or poll question is the author's.
+    """
+    end, edited = len(body.rstrip(PADDING)), False
+    if body.endswith(">", 0, end) and (mark := patterns.EDITED.search(body, max(0, end - 80), end)) is not None:
+        end, edited = mark.start(), True
+    start = _skip_padding(body, 0, end)
+    first = body.find("\n", start, end)
+    if first < 0:
+        first = end
+    elif (poll := patterns.POLL.fullmatch(body, start, end)) is not None and patterns.POLL_OPTION.search(body):
+        return _trim_span(body, *poll.span("question"), edited)
+    opening = body[start:first].rstrip(PADDING)
+    if len(opening) < 300 and patterns.MEDIA_PLACEHOLDER.fullmatch(opening):
+        return _trim_span(body, first, end, edited)
+    if generated or (first == end and len(opening) < 300 and _is_system_text(opening)):
+        return None
+    if "\u200e" in body[start:end] and (mark := patterns.TRAILING_ATTACHMENT.search(body, max(start, end - 280), end)):
+        end = mark.start()
+    return _trim_span(body, start, end, edited)
+
+
+def _is_system_text(text: str) -> bool:
+    return patterns.SYSTEM_TEXT.fullmatch(text) is not None or is_placeholder(text)
+
+
+def _skip_padding(body: str, start: int, end: int) -> int:
+    return end - len(body[start:end].lstrip(PADDING))
+
+
+def _trim_span(body: str, start: int, end: int, edited: bool) -> tuple[int, int, bool] | None:
+    end = start + len(body[start:end].rstrip(PADDING))
+    start = _skip_padding(body, start, end)
+    return (start, end, edited) if start < end else None
+
+
+def _parse_author(text: str, start: int, end: int) -> tuple[str, int] | None:
+    """Return the author and the offset of the body, or None for a group notice."""
+    stop = text.find("\n", start, end)
+    stop = end if stop < 0 else stop
+    colon = text.find(":", start, min(stop, start + MAX_NAME_LENGTH))
+    while 0 <= colon < stop - 1 and text[colon + 1] not in PADDING:  # "10:30" is not where a name ends
+        colon = text.find(":", colon + 1, min(stop, start + MAX_NAME_LENGTH))
+    if colon < 0:
+        return None
+    name = _clean_author(text[start:colon])
+    if not name or patterns.GROUP_NOTICE.search(name) or patterns.UNCLOSED_QUOTE.search(name):
+        return None
+    return name, min(colon + 2 if text[colon + 1 : colon + 2] == " " else colon + 1, end)
+
+
+def _clean_author(name: str) -> str:
+    """Remove invisible characters and the "~" that marks a non-contact."""
+    return clean_name(name).removeprefix("~").strip()
+
+
+def _extend_colon_names(text: str, lines: list[_Line]) -> Iterator[_Line]:
+    """Restore a name with a colon ("Ana: work") if it starts all of an author's four or more messages."""
+    endings: dict[str, list[str]] = {}
+    for line in lines:
+        head, colon, _ = text[line.start : min(line.end, line.start + 40)].partition(": ")
+        seen = endings.setdefault(line.author, [])
+        seen.append(head if colon and "\n" not in head else "")
+    longer = {author: seen[0] for author, seen in endings.items() if len(seen) > 3 and seen[0] and len(set(seen)) == 1}
+    for line in lines:
+        rest = longer.get(line.author)
+        if rest is None:
+            yield line
+        else:
+            yield line._replace(author=f"{line.author}: {_clean_author(rest)}", start=line.start + len(rest) + 2)
+
+
+def _drop_group_notices(text: str, lines: list[_Line]) -> Iterator[_Line]:
+    """Drop notices sent under the group's name. In a two-person chat, that name is a real author."""
+    notices = [patterns.NOTICE_MESSAGE.match(text, line.start, line.end) is not None for line in lines]
+    groups = {line.author for line, is_notice in zip(lines, notices, strict=True) if is_notice}
+    is_group = len({line.author for line in lines} - groups) > 1
+    for line, is_notice in zip(lines, notices, strict=True):
+        if not is_notice and not (is_group and line.author in groups):
+            yield line
+
+
+def _infer_order(text: str, headers: list[re.Match[str]], options: ParseOptions) -> DateOrder:
+    today = options.now.astimezone(ZoneInfo(options.timezone)).date()
+    return infer_date_order(
+        [get_date_parts(header) for header in headers], today, _iter_order_hints(text, headers, options)
+    )
+
+
+def _iter_order_hints(text: str, headers: list[re.Match[str]], options: ParseOptions) -> Iterator[DateOrder | None]:
+    """Yield date order hints, strongest first: separator, language, time format, time zone."""
+    yield "dmy" if any(header["mark"] != "/" for header in headers) else None
+    yield "dmy" if patterns.DAY_FIRST.search(text) else None
+    padded = any(header[part].startswith("0") for header in headers for part in ("a", "b"))
+    halves = {
+        header["after"].strip(PADDING)[0] for header in headers if normalize_day_period(header["after"]) in ("am", "pm")
+    }
+    yield "dmy" if padded or halves & {"a", "p"} else "mdy" if halves & {"A", "P"} else None
+    yield guess_order_from_zone(options.timezone)
+
+
+def _parse_thread_name(name: str) -> str:
+    """Extract "Ben" from "WhatsApp Chat with Ben.txt"."""
+    match = patterns.CHAT_WITH.search(name.replace("\\", "/").rsplit("/", 1)[-1])
+    return clean_name(match["who"]) if match else ""
+
+
+def _is_chat(name: str, data: bytes) -> bool:
+    """Detect a chat by its headers plus its file name, encryption notice or author names.
+
+    An agenda ("12/03/2024 10:00 - Dentist") has similar headers but no authors.
+    """
+    head = decode_head(data, SNIFF_BYTES)
+    headers, named = _find_headers(head), patterns.FILE_NAME.search(name.replace("\\", "/")) is not None
+    if not headers or not (named or head[: headers[0].start()].strip(PADDING) == ""):
+        return False
+    if named or patterns.NOTICE.search(head, 0, 3000):
+        return True
+    authors = [found[0] for header in headers if (found := _parse_author(head, header.end(), len(head)))]
+    plausible = [author for author in authors if len(author.split()) < 7]
+    minimum = 1 if headers[0]["open"] and headers[0]["second"] else 2
+    has_repeats = len(set(plausible)) < len(plausible)
+    return len(plausible) >= minimum and len(plausible) >= (0.5 if has_repeats else 0.8) * len(headers)
+
+
+def _find_chat_member(archive: Archive) -> str:
+    """Return `_chat.txt`, the text file named after WhatsApp, or the only text file."""
+    texts = archive.find(".txt")
+    named = [member for member in texts if patterns.FILE_NAME.search(member)] or (texts if len(texts) == 1 else [])
+    if not named:
+        raise RejectedInputError(
+            "malformed", f"{archive.name!r} has no WhatsApp chat in it.", "Export the chat again, without media."
+        )
+    return min(named, key=len)

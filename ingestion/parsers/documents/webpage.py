@@ -1,0 +1,200 @@
+"""Extract a web page's main text with trafilatura, without menus, footers or comments."""
+
+import logging
+import re
+from datetime import date
+from typing import Any
+from urllib.parse import parse_qsl, urlencode, urlsplit, urlunsplit
+
+import lxml.etree as etree
+from trafilatura import bare_extraction
+
+from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.documents.markup import drop_media, find_canonical_url, is_html, parse_html
+from ingestion.parsers.text_builder import TextBuilder, clean_line, clean_text
+from parley.text.temporal.written_dates import Moment, parse_leading_date
+
+_MAX_ELEMENTS = 20_000  # trafilatura takes about 0.3 ms for one, and longer the more there are
+_MAX_FALLBACK_ELEMENTS = 3_000  # trafilatura's fallback extractors are cheap up to this size.
+_TRACKING = re.compile(r"utm_\w+|(?:g|fb|dc|ms|y|tt|tw)clid|mc_[ce]id|igshid|_hs\w+|mkt_tok|ref_src|s_kwcid", re.I)
+_INLINE = ("b", "strong", "i", "em", "u", "mark", "small")
+_ESCAPED = re.compile(r"\\([*_`~\[\]<|])|(?m:^([ >\d]{0,12})\\(?=[#>+.)-]))")
+_LETTER = re.compile(r"[^\W\d_]")
+_BOILERPLATE = "//nav | //footer | //dialog | //*[@role='navigation' or @role='contentinfo' or @role='dialog']"
+_MAIN = "//article | //main | //*[@role='main' or contains(@id, 'content') or contains(@class, 'content')]"
+_IMPRINT = "(//title | //footer | //address)[not(ancestor::blockquote)]//text()"
+_INVALID_CHARS = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
+
+# These libraries warn about harmless flaws in pages.
+for _vendor in ("trafilatura", "htmldate", "readability", "courlan", "justext"):
+    logging.getLogger(_vendor).setLevel(logging.CRITICAL)
+
+
+class WebPageParser:
+    """Parser for saved or fetched HTML pages. A fetched page's `name` is its URL."""
+
+    def can_parse(self, name: str, data: bytes) -> bool:
+        """Return whether the file is in this format."""
+        return is_html(name, data)
+
+    def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
+        """Parse the main text as one "page" item with the page's declared author, if any.
+
+        `own` stays None, because only the caller knows whether the site is the user's.
+
+        Raises:
+            RejectedInputError: If the page has no main text or too many elements.
+        """
+        tree = drop_media(parse_html(name, data))
+        url = name if _is_url(name) else find_canonical_url(tree, data)
+        imprint = clean_line(" ".join(tree.xpath(_IMPRINT)), 2_000)
+        document = _extract_main_text(name, tree, options)
+        title = clean_line(document.title or "")
+        text = _strip_title(clean_text(_unescape_markdown(document.text or "")), title)
+        if _LETTER.search(text) is None:
+            raise RejectedInputError(
+                "no_text", f"{name!r} has no main text.", "Upload a page with text, or the text itself."
+            )
+        builder = TextBuilder(name, options)
+        if title:
+            builder.add_line(f"# {title}\n")
+        start, end = builder.add_line(text)
+        item = Item(
+            key=f"page:{key}" if (key := normalize_url(url)) else "",
+            kind="page",
+            author=clean_line(document.author or _find_owner(imprint, text, options.names), 120),
+            text=text,
+            start=start,
+            end=end,
+            thread=title,
+        )
+        return ParsedDocument(
+            name=name,
+            media_type="text/html",
+            text=builder.text,
+            text_is_upload=False,
+            source="website",
+            dated=_parse_past_date(document.date, options.now.date()) or _find_update_date(imprint, options.now.date()),
+            items=(item,),
+        )
+
+
+def normalize_url(url: str) -> str:
+    """Reduce a URL to a stable key such as "ana.example/about", or "" if it is not a web URL.
+
+    Drops the scheme, "www.", default port, trailing slash, fragment and tracking parameters.
+    """
+    if not _is_url(url):
+        return ""
+    try:
+        parts = urlsplit(url.strip())
+        host, port = (parts.hostname or "").rstrip(".").removeprefix("www."), parts.port
+        kept = [(key, value) for key, value in parse_qsl(parts.query, True) if not _TRACKING.fullmatch(key)]
+    except ValueError:
+        return ""
+    if not host:
+        return ""
+    authority = host if port in (None, 80, 443) else f"{host}:{port}"
+    path = parts.path.rstrip("/") or "/"
+    return clean_text(urlunsplit(("", "", authority + path, urlencode(kept), "")))
+
+
+def _is_url(text: str) -> bool:
+    return len(text) <= 2_000 and re.match(r"https?://[^\s/?#]", text.strip(), re.IGNORECASE) is not None
+
+
+def _simplify_tree(tree: Any) -> None:
+    """Remove navigation and emphasis, and mark quotations in the text itself."""
+    for element in [each for each in tree.xpath(_BOILERPLATE) if each.getparent() is not None]:
+        element.drop_tree()
+    etree.strip_tags(tree, *_INLINE)
+    for quote in [quote for quote in tree.iter("blockquote") if next(quote.iterancestors("blockquote"), None) is None]:
+        for block in quote.iter("blockquote", "p", "li", "div"):
+            if block.text and block.text.strip():
+                block.text = "> " + _INVALID_CHARS.sub(" ", block.text).lstrip()
+        for line in quote.iter("br"):
+            line.tail = "> " + _INVALID_CHARS.sub(" ", line.tail or "").lstrip()
+    for inline_quote in tree.iter("q"):
+        inline_quote.text = "“" + _INVALID_CHARS.sub(" ", inline_quote.text or "")
+        inline_quote.tail = "”" + _INVALID_CHARS.sub(" ", inline_quote.tail or "")
+    etree.strip_tags(tree, "q")
+
+
+def _wrap_in_article(tree: Any) -> None:
+    """Add a main container if there is none; without one, trafilatura drops headings and lists."""
+    body = tree.find("body")
+    if body is None or tree.xpath(_MAIN) or not body.xpath("(. | * | */*)[h1 | h2 | h3]"):
+        return
+    article = body.makeelement("article", {})
+    article.text, body.text = body.text, None
+    article.extend(list(body))
+    body.append(article)
+
+
+def _extract_main_text(name: str, tree: Any, options: ParseOptions) -> Any:
+    """Return trafilatura's `Document`, rejecting the page on any error."""
+    count = sum(1 for _ in tree.iter())
+    if count > _MAX_ELEMENTS:
+        raise RejectedInputError(
+            "too_large", f"{name!r} has more than {_MAX_ELEMENTS:,} elements.", "Save its text instead."
+        )
+    _simplify_tree(tree)
+    _wrap_in_article(tree)
+    try:
+        document = bare_extraction(
+            tree,
+            favor_precision=True,
+            fast=count > _MAX_FALLBACK_ELEMENTS,
+            include_comments=False,
+            include_formatting=True,
+            with_metadata=True,
+            date_extraction_params={
+                "extensive_search": False,
+                "original_date": True,
+                "max_date": options.now.date().isoformat(),
+            },
+        )
+    except Exception as cause:
+        raise RejectedInputError(
+            "malformed", f"{name!r} cannot be read as a web page.", "Save its text instead."
+        ) from cause
+    if document is None:
+        raise RejectedInputError(
+            "no_text", f"{name!r} has no main text.", "Upload a page with text, or the text itself."
+        )
+    return document
+
+
+def _unescape_markdown(text: str) -> str:
+    return _ESCAPED.sub(lambda match: match[1] or match[2] or "", text)
+
+
+def _strip_title(text: str, title: str) -> str:
+    first, _, rest = text.partition("\n")
+    return rest.strip() if title and clean_line(first).lstrip("# ") == title else text
+
+
+def _find_owner(imprint: str, text: str, names: tuple[str, ...]) -> str:
+    """Return the user's name if a copyright line or a title like "Ana's garden" claims the page."""
+    for name in (each for each in names if len(each.split()) > 1):  # A first name is ambiguous.
+        full_name, given = re.escape(name), re.escape(name.split()[0])
+        titled = re.match(rf"(?:{given}|{full_name})['\u2019]s ", imprint) and re.search(
+            rf"\b{full_name}\b", f"{imprint} {text}"
+        )
+        if titled or re.search(rf"(?:©|\(c\)|Copyright)[\W\d]*{full_name}\b", imprint):
+            return name
+    return ""
+
+
+def _find_update_date(imprint: str, today: date) -> Moment | None:
+    label = re.search(r"\b(?:updated|modified|revised|aktualisiert|stand)\b:?", imprint, re.IGNORECASE)
+    found = parse_leading_date(imprint[label.end() :], today) if label else None
+    return found[0] if found and found[0].toordinal() <= today.toordinal() else None
+
+
+def _parse_past_date(text: Any, today: date) -> date | None:
+    try:
+        day = date.fromisoformat(text) if isinstance(text, str) else None
+    except ValueError:
+        return None
+    return day if day is not None and day <= today else None

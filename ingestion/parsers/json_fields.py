@@ -1,0 +1,105 @@
+"""Lenient accessors for untrusted JSON with no guaranteed schema."""
+
+import json
+import re
+from collections.abc import Iterator
+from datetime import UTC, datetime
+from typing import Any, cast
+
+from ingestion.parsers.base import RejectedInputError
+
+_ISO = re.compile(r"(\d{4})-(\d\d)-(\d\d)[T ](\d\d):(\d\d):(\d\d)(?:\.\d{1,9})?(?:Z| ?UTC| ?\+00:?00)?")
+
+
+def get_nested(value: object, *path: str) -> object:
+    """Return the value at a path of keys, or None if the path does not exist."""
+    for key in path:
+        value = cast("dict[str, Any]", value).get(key) if isinstance(value, dict) else None
+    return value
+
+
+def get_str(value: object, *path: str) -> str:
+    """Return the string at a path of keys, or "" if there is none."""
+    found = get_nested(value, *path)
+    return found if isinstance(found, str) else ""
+
+
+def as_list(value: object) -> list[object]:
+    """Return the value if it is a list, otherwise an empty list."""
+    return cast("list[object]", value) if isinstance(value, list) else []
+
+
+def as_records(value: object) -> list[dict[str, Any]]:
+    """Return the objects in a JSON list, or an empty list for any other value."""
+    return [cast("dict[str, Any]", member) for member in as_list(value) if isinstance(member, dict)]
+
+
+def try_parse_json(text: str | bytes) -> object:
+    """Parse JSON, returning None if it is invalid or nested too deeply."""
+    try:
+        return json.loads(text)
+    except (ValueError, RecursionError):
+        return None
+
+
+def parse_utc_timestamp(text: str) -> datetime | None:
+    """Parse "2026-11-25T16:28:07.000Z" or "2026-11-25 16:28:07 UTC" to the second; None if invalid."""
+    match = _ISO.fullmatch(text.strip()) if len(text) < 64 and text.isascii() else None
+    if match is None:
+        return None
+    year, month, day, hour, minute, second = (int(group) for group in match.groups())
+    try:
+        return datetime(year, month, day, hour, minute, second, tzinfo=UTC)
+    except ValueError:
+        return None
+
+
+Record = dict[str, Any]
+
+
+def parse_json_object(name: str, data: bytes) -> Record:
+    """Parse a file that holds one JSON object.
+
+    Raises:
+        RejectedInputError: With code `malformed` if it holds anything else.
+    """
+    try:
+        value = json.loads(data)
+    except (ValueError, RecursionError) as cause:  # a number of over 4,300 digits is a ValueError too
+        raise RejectedInputError(
+            "malformed", f"{name!r} is damaged: it cannot be read as JSON.", "Export it again."
+        ) from cause
+    if not isinstance(value, dict):
+        raise RejectedInputError("malformed", f"{name!r} holds no JSON object.", "Export it again.")
+    return cast(Record, value)
+
+
+def get_int(record: Record, key: str) -> int | None:
+    """Return the integer or numeric string under `key`; None if invalid or over 20 digits."""
+    value = record.get(key)
+    if isinstance(value, str) and len(value) <= 20 and value.lstrip("-").isascii() and value.lstrip("-").isdigit():
+        try:
+            value = int(value)
+        except ValueError:  # "--1"
+            return None
+    if not isinstance(value, int) or isinstance(value, bool):
+        return None
+    return value if abs(value) < 10**20 else None
+
+
+def get_record(record: Record, key: str) -> Record:
+    """Return the object under `key`, or an empty one."""
+    value = record.get(key)
+    return cast(Record, value) if isinstance(value, dict) else {}
+
+
+def get_list(record: Record, key: str) -> list[Any]:
+    """Return the list under `key`, or an empty one."""
+    value = record.get(key)
+    return cast(list[Any], value) if isinstance(value, list) else []
+
+
+def iter_records(record: Record, key: str) -> Iterator[Record | None]:
+    """Yield each object in the list under `key`, and None for each element that is not an object."""
+    for value in get_list(record, key):
+        yield cast(Record, value) if isinstance(value, dict) else None

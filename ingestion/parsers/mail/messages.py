@@ -1,0 +1,326 @@
+"""Parse emails (.eml, .emlx, .msg) and mailboxes (.mbox).
+
+Only the sender's new text is kept, without quoted or forwarded emails. Attachments are listed but not opened.
+"""
+
+import re
+import unicodedata
+from collections.abc import Iterator
+from datetime import UTC, datetime
+from email import message_from_bytes
+from email.errors import HeaderParseError
+from email.header import decode_header, make_header
+from email.message import Message as Mail
+from email.policy import Compat32
+from email.utils import getaddresses, parsedate_to_datetime
+from typing import NamedTuple, cast, override
+
+from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.chats.messages import MAX_TIMESTAMP, MIN_TIMESTAMP, format_author, no_messages_error
+from ingestion.parsers.documents.text import decode_text, get_suffix
+from ingestion.parsers.mail.html_body import html_to_text
+from ingestion.parsers.mail.mbox import ENVELOPE
+from ingestion.parsers.mail.outlook import is_outlook, parse_outlook_message
+from ingestion.parsers.mail.quotes import EmailContext, strip_quoted_text
+from ingestion.parsers.text_builder import TextBuilder, clean_line, clean_text
+
+EMAIL_SUFFIXES = frozenset({".eml", ".emlx", ".mbox", ".mbx"})
+EMLX_LENGTH = re.compile(rb"\A(\d{1,10}) *\r?\n(?=[!-9;-~]{1,60}:)")
+"""The byte count that starts an Apple Mail .emlx file. Apple's metadata follows the message."""
+HEADER_BLOCK = re.compile(
+    rb"^(?:>?From [^\r\n]{0,300}\r?\n)?((?:[!-9;-~]{1,60}:[^\r\n]{0,2000}\r?\n(?:[ \t][^\r\n]{0,2000}\r?\n)*){2,})"
+)
+TRANSPORT_HEADER = re.compile(
+    rb"^(?:message-id|mime-version|return-path|received|dkim-signature|x-mailer):", re.I | re.MULTILINE
+)
+ADDRESS = r"(?!~)[!#-'*+./-9=?A-Z^-~-]{1,64}@[A-Za-z0-9._-]{1,190}"
+"""ASCII only, because name matching treats look-alike letters as equal."""
+SENDER = re.compile(
+    rf'(?P<shown>(?:"(?:[^"\\]|\\.)*"|[^"<>])*)<\s*(?P<in>{ADDRESS})\s*>\s*(?:\([^()]*\))?|(?P<bare>{ADDRESS})'
+)
+ESCAPED_FROM = re.compile(rb"^>(?=>*From )", re.MULTILINE)
+SNIFF_BYTES = 65_536
+CHARSET_SUPERSETS = {
+    "iso-8859-1": "cp1252",
+    "us-ascii": "utf-8",
+    "gb2312": "gb18030",
+    "ks_c_5601-1987": "cp949",
+    "shift_jis": "cp932",
+}
+"""The charset that clients really use when they declare a narrower one."""
+MAX_MAILS = 20_000
+MAX_PARTS = 100  # MIME parts per email, including nested ones.
+MAX_HEADER_BYTES = 262_144
+MAX_FIELD_LENGTH = 2_000
+MAX_RECIPIENTS = 500  # Per file.
+MAX_ATTACHMENTS = 20  # names of attachments that are listed
+
+
+class EmailParser:
+    """Parser for emails, detected by transport headers, or by any headers plus an email extension."""
+
+    def can_parse(self, name: str, data: bytes) -> bool:
+        """Return whether the file is in this format."""
+        if is_outlook(name, data):
+            return True
+        head = _unwrap_emlx(data[:SNIFF_BYTES]).lstrip(b"\xef\xbb\xbf \t\r\n")
+        fields = HEADER_BLOCK.match(head)
+        if fields is None:
+            return False
+        named = get_suffix(name) in EMAIL_SUFFIXES
+        return named or TRANSPORT_HEADER.search(fields[1]) is not None
+
+    def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
+        """Parse one item per email, skipping spam.
+
+        Raises:
+            RejectedInputError: If no email has new text, or there are too many.
+        """
+        builder = TextBuilder(name, options)
+        items: list[Item] = []
+        recipients: dict[str, None] = {}
+        unreadable = empty = spam = 0
+        for number, email in enumerate(_iter_emails(name, data)):
+            if number >= MAX_MAILS:
+                raise RejectedInputError(
+                    "too_large", f"{name!r} has more than {MAX_MAILS:,} mails.", "Export a folder or a label of them."
+                )
+            if email is None:
+                unreadable += 1
+            elif email.is_spam:
+                spam += 1
+            elif email.text:
+                items.append(_render_email(builder, email))
+                recipients |= dict.fromkeys(email.recipients)
+            else:
+                empty += 1
+        if not items and spam:
+            raise RejectedInputError(
+                "empty", f"{name!r} holds only mails that are marked as spam.", "Export another folder."
+            )
+        if not items:
+            raise no_messages_error(name, unreadable)
+        if empty:
+            builder.add_line(f"({empty:,} mails hold no new words: they only quote, pass on or report.)")
+        if unreadable:
+            builder.add_line(f"({unreadable:,} mails could not be read.)")
+        return ParsedDocument(
+            name=name,
+            media_type="message/rfc822",
+            text=builder.text,
+            text_is_upload=False,
+            source="mail",
+            addressed=tuple(recipients)[:MAX_RECIPIENTS],
+            items=tuple(items),
+            left_out=(f"Mails marked as spam were left out: {spam:,}.",) if spam else (),
+        )
+
+
+class _Email(NamedTuple):
+    author: str
+    recipients: tuple[str, ...]
+    subject: str
+    at: datetime | None
+    key: str
+    text: str
+    attachments: tuple[str, ...]
+    is_spam: bool
+
+
+def _render_email(builder: TextBuilder, email: _Email) -> Item:
+    builder.add_line(f"# {email.subject or 'Mail'}\n")
+    stamp = f"{email.at:%Y-%m-%d %H:%M} UTC, " if email.at is not None else ""
+    builder.add_line(f"{stamp}{email.author or 'somebody'}:")
+    start, end = builder.add_line(email.text)
+    if email.attachments:
+        builder.add_line(f"(attached: {', '.join(email.attachments)})")
+    builder.add_line()
+    return Item(
+        key=email.key,
+        kind="message",
+        author=email.author,
+        text=email.text,
+        start=start,
+        end=end,
+        at=email.at,
+        thread=email.subject,
+    )
+
+
+def _iter_emails(name: str, data: bytes) -> Iterator[_Email | None]:
+    """Yield each parsed email, or None for an unreadable one."""
+    if is_outlook(name, data):
+        yield _parse_email(name, parse_outlook_message(name, data))
+        return
+    for raw in _split_messages(data):
+        head = re.split(rb"\r?\n\r?\n", raw[: MAX_HEADER_BYTES + 4], maxsplit=1)[0]
+        bomb = len(head) > MAX_HEADER_BYTES or raw.lower().count(b"boundary=") > MAX_PARTS
+        yield None if bomb else _parse_email(name, raw)
+
+
+def _split_messages(data: bytes) -> Iterator[bytes]:
+    data = _unwrap_emlx(data).lstrip(b"\xef\xbb\xbf \t\r\n")
+    envelopes = list(ENVELOPE.finditer(data))
+    if not envelopes or envelopes[0].start() > 0:
+        yield re.sub(rb"\A>?From [^\r\n]*\r?\n", b"", data)
+        return
+    for number, envelope in enumerate(envelopes):
+        end = envelopes[number + 1].start() if number + 1 < len(envelopes) else len(data)
+        yield ESCAPED_FROM.sub(b"", data[envelope.end() : end])
+
+
+def _unwrap_emlx(data: bytes) -> bytes:
+    match = EMLX_LENGTH.match(data)
+    return data if match is None else data[match.end() : match.end() + int(match[1])]
+
+
+class _RawHeaders(Compat32):
+    """A policy that keeps raw UTF-8 headers (RFC 6532), which `compat32` would replace."""
+
+    @override
+    def header_fetch_parse(self, name: str, value: str) -> str:
+        return value.encode("utf-8", "surrogateescape").decode("utf-8", "replace")
+
+
+def _parse_email(name: str, raw: bytes | Mail) -> _Email | None:
+    try:
+        mail = message_from_bytes(raw, policy=_RawHeaders()) if isinstance(raw, bytes) else raw
+        parts = list(_iter_leaf_parts(mail))
+        text = (
+            ""
+            if _is_automated(mail, parts)
+            else strip_quoted_text(clean_text(_extract_body(name, parts)), _build_context(mail))
+        )
+        author, address = _parse_sender(mail)
+        return _Email(
+            author=author,
+            recipients=tuple(
+                format_author(clean_line(display_name, 120), address.lower())
+                for display_name, address in _parse_recipients(mail)
+            ),
+            subject=clean_line(_get_header(mail, "Subject"), 200),
+            at=_parse_date(_get_header(mail, "Date")),
+            key=f"mail:{address}:{key}"
+            if (key := clean_line(_get_header(mail, "Message-ID").strip(" <>"), 250))
+            else "",
+            text=text,
+            attachments=tuple(named for part in parts if (named := _get_attachment_name(part)))[:MAX_ATTACHMENTS],
+            is_spam=_is_spam(mail),
+        )
+    except (ValueError, LookupError, TypeError, AttributeError, RecursionError, RejectedInputError):
+        return None
+
+
+def _parse_sender(mail: Mail) -> tuple[str, str]:
+    """Return "Ana Sousa (@ana@mail.example)" and the address, which is "" unless there is exactly one.
+
+    To prevent spoofing, the address is matched before decoding, and a display name that looks like an address is
+    dropped.
+    """
+    fields = [" ".join(str(field)[:MAX_FIELD_LENGTH].split()) for field in mail.get_all("From", [])]
+    match = SENDER.fullmatch(fields[0]) if len(fields) == 1 else None
+    address = (match["in"] or match["bare"]).lower() if match else ""
+    named = (match["shown"] or "") if match else next(iter(fields), "").partition("<")[0]
+    display_name = clean_line(_decode_field(re.sub(r'\\(.)|"', r"\1", named)), 120)
+    if "@" in unicodedata.normalize("NFKC", display_name):
+        display_name = ""
+    return format_author(display_name, address), address
+
+
+def _parse_recipients(mail: Mail) -> list[tuple[str, str]]:
+    fields = [str(value)[:MAX_FIELD_LENGTH] for field in ("To", "Cc") for value in mail.get_all(field, [])]
+    return [(_decode_field(display_name), address) for display_name, address in getaddresses(fields)]
+
+
+def _build_context(mail: Mail) -> EmailContext:
+    fields = [str(value)[:MAX_FIELD_LENGTH] for field in ("From", "To", "Cc") for value in mail.get_all(field, [])]
+    found = getaddresses(fields)
+    sent = _parse_date(_get_header(mail, "Date"))
+    return EmailContext(
+        people=tuple(_decode_field(display_name) for display_name, _ in found),
+        subject=_get_header(mail, "Subject"),
+        is_reply="In-Reply-To" in mail or "References" in mail,
+        addresses=tuple(address for _, address in found if "@" in address),
+        sent=sent and sent.date(),
+    )
+
+
+def _iter_leaf_parts(mail: Mail) -> Iterator[Mail]:
+    """Yield leaf MIME parts in order. An embedded email counts as one leaf."""
+    stack: list[Mail] = [mail]
+    seen = 0
+    while stack and seen < MAX_PARTS:
+        part = stack.pop()
+        seen += 1
+        payload = part.get_payload()
+        if part.get_content_maintype() == "multipart" and isinstance(payload, list):
+            stack += reversed(cast("list[Mail]", payload))
+        else:
+            yield part
+
+
+def _extract_body(name: str, parts: list[Mail]) -> str:
+    """Return the plain text body, falling back to the HTML one."""
+    inline = [part for part in parts if part.get_content_disposition() != "attachment" and not part.get_filename()]
+    plain = [_decode_part(part) for part in inline if part.get_content_type() == "text/plain"]
+    if any(text.strip() for text in plain):
+        return "\n".join(plain)
+    return "\n\n".join(
+        html_to_text(name, _decode_part(part)) for part in inline if part.get_content_type() == "text/html"
+    )
+
+
+def _decode_part(part: Mail) -> str:
+    """Decode with the declared charset, falling back to detection."""
+    payload = part.get_payload(decode=True)
+    data = payload if isinstance(payload, bytes) else b""
+    charset = (part.get_content_charset() or "utf-8").lower()
+    try:
+        return data.decode(CHARSET_SUPERSETS.get(charset, charset), "strict")
+    except (LookupError, UnicodeDecodeError):
+        return decode_text("a mail", data)[0] if data else ""
+
+
+def _is_automated(mail: Mail, parts: list[Mail]) -> bool:
+    """Return whether the email is a delivery report or a reply to an invitation."""
+    answers = (part.get_param("method", "") for part in parts if part.get_content_type() == "text/calendar")
+    return mail.get_content_type() == "multipart/report" or any(str(value).upper() == "REPLY" for value in answers)
+
+
+def _is_spam(mail: Mail) -> bool:
+    """Whether the mailbox or its filter marked the mail as spam, which often forges its recipient as the sender."""
+    labels = f"{_get_header(mail, 'X-Gmail-Labels')},{_get_header(mail, 'X-Keywords').replace(' ', ',')}".lower().split(
+        ","
+    )
+    verdicts = (_get_header(mail, header).lower() for header in ("X-Spam-Flag", "X-Spam-Status"))
+    is_labelled = any(label.strip(" $") in ("spam", "junk") for label in labels)
+    return is_labelled or any(verdict.startswith("yes") for verdict in verdicts)
+
+
+def _get_attachment_name(part: Mail) -> str:
+    named = part.get_filename()
+    if part.get_content_maintype() == "message":
+        named = named or "a mail"
+    return clean_line(_decode_field(named), 120) if named else ""
+
+
+def _get_header(mail: Mail, key: str) -> str:
+    return _decode_field(str(mail.get(key, "")))
+
+
+def _decode_field(value: str) -> str:
+    """Unfold and decode a header, leaving invalid encoded words as they are."""
+    value = " ".join(value[:MAX_FIELD_LENGTH].split())
+    try:
+        return str(make_header(decode_header(value)))
+    except (ValueError, LookupError, HeaderParseError):
+        return value
+
+
+def _parse_date(text: str) -> datetime | None:
+    try:
+        when = parsedate_to_datetime(text)
+        when = (when if when.tzinfo is not None else when.replace(tzinfo=UTC)).astimezone(UTC)
+    except (ValueError, TypeError, IndexError, OverflowError):
+        return None
+    return when if MIN_TIMESTAMP <= when < MAX_TIMESTAMP else None

@@ -1,0 +1,1 @@
+"""Extract a PDF's text layer in reading order, in the sandbox."""

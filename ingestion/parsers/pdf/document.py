@@ -1,0 +1,151 @@
+"""Open a PDF and extract the text of all its pages. Runs in the sandbox."""
+
+import re
+from ctypes import POINTER, c_char
+from typing import Any
+
+import pypdfium2_raw as pdfium
+
+from ingestion.parsers.pdf.form_fields import extract_fields, merge_fields
+from ingestion.parsers.pdf.grid import Grid
+from ingestion.parsers.pdf.layout import find_blocks
+from ingestion.parsers.pdf.margins import strip_headers_and_footers
+from ingestion.parsers.pdf.paragraphs import build_vocabulary, continues_sentence, join_lines, render_blocks
+from ingestion.parsers.pdf.rows import Row, group_rows, join_rotated_text
+from ingestion.parsers.pdf.runs import CharacterBudget, CharacterLimitError, extract_page_content, get_page_rotation
+
+PAGE_BREAK = "\n\n"
+_FORM_FILL_INFO = pdfium.FPDF_FORMFILLINFO(version=2)  # Must stay alive while a form is open.
+_UNMAPPED_CHAR = re.compile("[\ufffd\ue000-\uf8ff]")
+_MAX_UNMAPPED_RATIO = 0.3  # Above this, the fonts lack a usable Unicode mapping.
+
+
+class UnreadablePdfError(Exception):
+    """A rejected PDF. The parent process converts it to a `RejectedInputError`."""
+
+    def __init__(self, code: str, message: str, what_to_do: str) -> None:
+        super().__init__(message)
+        self.code, self.what_to_do = code, what_to_do
+
+
+def extract_document(data: bytes, options: dict[str, Any]) -> dict[str, Any]:
+    """Extract a PDF's text in reading order.
+
+    Args:
+        data: File content.
+        options: The file's `name`, `limit_pages` and `limit_chars`.
+
+    Returns:
+        A mapping with "text", "pages" (the byte range of each page) and "title".
+
+    Raises:
+        UnreadablePdfError: If it is encrypted, damaged, too large or has no usable text layer.
+    """
+    contents = _extract_pages(_open_document(data, options["name"]), options)
+    rows = strip_headers_and_footers([rows for rows, _ in contents])
+    blocks = [find_blocks(page) for page in rows]
+    words = build_vocabulary(block for page in blocks for block in page)
+    texts = [render_blocks(page, words) for page in blocks]
+    texts = ["\n\n".join(filter(None, (text, rotated))) for text, (_, rotated) in zip(texts, contents, strict=True)]
+    _check_text_layer(texts, options["name"])
+    return _join_pages(texts, words) | {"title": _find_title(rows[0])}
+
+
+def _open_document(data: bytes, name: str) -> Any:
+    """Open a document, which `data` must outlive. Files with only an owner password open normally."""
+    no_fonts = (POINTER(c_char) * 1)()  # text is measured alike on every machine, whatever fonts it has
+    pdfium.FPDF_InitLibraryWithConfig(pdfium.FPDF_LIBRARY_CONFIG(version=2, m_pUserFontPaths=no_fonts))
+    document = pdfium.FPDF_LoadMemDocument64(data, len(data), None)
+    if document:
+        return document
+    if pdfium.FPDF_GetLastError() in (pdfium.FPDF_ERR_PASSWORD, pdfium.FPDF_ERR_SECURITY):
+        raise UnreadablePdfError("encrypted", f"{name!r} is encrypted.", "Remove the password and upload it again.")
+    raise _damaged_error(name)
+
+
+def _extract_pages(document: Any, options: dict[str, Any]) -> list[tuple[list[Row], str]]:
+    """Return each page's rows and rotated text."""
+    name, budget = options["name"], CharacterBudget(options["limit_chars"])
+    count, form = pdfium.FPDF_GetPageCount(document), _open_form(document)
+    if count > options["limit_pages"]:
+        raise UnreadablePdfError(
+            "too_large", f"{name!r} has more than {options['limit_pages']:,} pages.", "Split the file."
+        )
+    try:
+        results = [_extract_page(document, form, number, budget) for number in range(count)]
+    except CharacterLimitError as cause:
+        maximum = f"{options['limit_chars']:,}"
+        raise UnreadablePdfError(
+            "too_large", f"{name!r} has more than {maximum} characters.", "Split the file."
+        ) from cause
+    if not any(results):
+        raise _damaged_error(name)
+    return [page or ([], "") for page in results]
+
+
+def _open_form(document: Any) -> Any:
+    """Return the form handle, or None if there is no form."""
+    if pdfium.FPDF_GetFormType(document) == pdfium.FORMTYPE_NONE:
+        return None
+    return pdfium.FPDFDOC_InitFormFillEnvironment(document, _FORM_FILL_INFO)
+
+
+def _extract_page(document: Any, form: Any, number: int, budget: CharacterBudget) -> tuple[list[Row], str] | None:
+    """Return a page's rows and rotated text, or None if it is damaged."""
+    page = pdfium.FPDF_LoadPage(document, number)
+    if not page:
+        return None
+    runs, rules = extract_page_content(page, budget)
+    fields = extract_fields(page, form, get_page_rotation(page))
+    budget.spend(sum(len(field.text) for field in fields))
+    pdfium.FPDF_ClosePage(page)
+    grid = Grid(rules)
+    rows = group_rows(runs, grid.separates)
+    return grid.merge_table_rows(merge_fields(rows, runs, fields) if fields else rows), join_rotated_text(runs)
+
+
+def _damaged_error(name: str) -> UnreadablePdfError:
+    return UnreadablePdfError(
+        "malformed", f"{name!r} is damaged: it cannot be read as a PDF.", "Export or download it again."
+    )
+
+
+def _find_title(rows: list[Row]) -> str:
+    """Return the text in the page's largest font."""
+    groups = [group for row in rows for group in row]
+    maximum = max((group.size for group in groups), default=0.0)
+    return " ".join(group.text for group in groups if group.size == maximum)
+
+
+def _check_text_layer(texts: list[str], name: str) -> None:
+    letters = "".join("".join(text[:2_000].split()) for text in texts)
+    if not letters:
+        raise UnreadablePdfError(
+            "no_text",
+            f"{name!r} has no text layer: it seems to be scanned pictures.",
+            "Run text recognition (OCR) over it, or upload the text itself.",
+        )
+    if len(_UNMAPPED_CHAR.findall(letters)) > _MAX_UNMAPPED_RATIO * len(letters):
+        raise UnreadablePdfError(
+            "no_text",
+            f"{name!r} uses fonts without a Unicode mapping.",
+            "Print it to a new PDF, or run text recognition (OCR) over it.",
+        )
+
+
+def _join_pages(texts: list[str], words: set[str]) -> dict[str, Any]:
+    """Join pages without breaking sentences that continue across them."""
+    parts: list[str] = []
+    ranges: list[tuple[int, int]] = []
+    position = 0
+    for number, text in enumerate(texts):
+        following = texts[number + 1] if number + 1 < len(texts) else ""
+        separator = PAGE_BREAK if following or number + 1 < len(texts) else ""
+        if text and following and continues_sentence(text, following):
+            combined = join_lines(text, following, words).removesuffix(following)
+            text, separator = (combined[:-1], " ") if combined.endswith(" ") else (combined, "")
+        size = len(text.encode())
+        ranges.append((position, position + size))
+        position += size + len(separator)
+        parts += [text, separator]
+    return {"text": "".join(parts), "pages": ranges}

@@ -1,0 +1,236 @@
+"""Extract positioned text and ruled lines from a page with PDFium. Runs in the sandbox."""
+
+import math
+import re
+from collections.abc import Iterator
+from ctypes import c_double, c_float, c_ushort, c_void_p, string_at
+from dataclasses import dataclass
+from itertools import pairwise
+from typing import Any, NamedTuple
+
+import pypdfium2_raw as pdfium
+
+_MAX_POINTS = 8_000  # A page with more path points is a drawing, not a table.
+_MAX_FONT_SIZE = 1e6  # points; a page is at most 14,400 wide
+_LOOSE_SPACING = 0.65  # Mean character width, in font sizes, above which a run may hide a gap.
+_SPACE = re.compile(r"(?<=\S) (?=\S)")
+_LINE_END = "\ufffe"  # what PDFium writes for a hyphen that ends a line
+
+_object_at = pdfium.FPDFText_GetTextObject
+_object_at.restype = c_void_p  # a plain number: it is compared and nothing else
+
+
+class CharacterLimitError(Exception):
+    """The document has more characters than allowed."""
+
+
+class Matrix(NamedTuple):
+    """An affine transform that maps (x, y) to (a x + c y + e, b x + d y + f)."""
+
+    a: float = 1.0
+    b: float = 0.0
+    c: float = 0.0
+    d: float = 1.0
+    e: float = 0.0
+    f: float = 0.0
+
+    def then(self, after: "Matrix") -> "Matrix":
+        """Return the transform that applies this one and then `after`."""
+        a, b = after.transform_vector(self.a, self.b)
+        c, d = after.transform_vector(self.c, self.d)
+        return Matrix(a, b, c, d, *after.transform_point(self.e, self.f))
+
+    def transform_point(self, x: float, y: float) -> tuple[float, float]:
+        """Transform a point, including translation."""
+        return self.a * x + self.c * y + self.e, self.b * x + self.d * y + self.f
+
+    def transform_vector(self, x: float, y: float) -> tuple[float, float]:
+        """Transform a direction, ignoring translation."""
+        return self.a * x + self.c * y, self.b * x + self.d * y
+
+
+@dataclass(frozen=True, slots=True)
+class TextRun:
+    """Text drawn in one operation, in points from the displayed page's lower left corner.
+
+    Attributes:
+        y: Baseline.
+        size: Font size.
+        rotated: Whether it runs in a direction other than left to right.
+    """
+
+    text: str
+    x0: float
+    x1: float
+    y: float
+    size: float
+    rotated: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class RuledLine:
+    """A vertical or horizontal line, possibly the border of a table cell."""
+
+    x0: float
+    y0: float
+    x1: float
+    y1: float
+
+
+class CharacterBudget:
+    """The number of characters that may still be extracted from a document."""
+
+    def __init__(self, limit: int) -> None:
+        self._remaining = limit
+
+    def spend(self, count: int) -> None:
+        """Deduct `count` characters, raising `CharacterLimitError` if the budget is exceeded."""
+        self._remaining -= count
+        if self._remaining < 0:
+            raise CharacterLimitError
+
+
+def get_page_rotation(page: Any) -> Matrix:
+    """Return the transform for a PDFium page's /Rotate entry."""
+    cos, sin = ((1.0, 0.0), (0.0, -1.0), (-1.0, 0.0), (0.0, 1.0))[pdfium.FPDFPage_GetRotation(page) % 4]
+    return Matrix(cos, sin, -sin, cos)
+
+
+def extract_page_content(page: Any, budget: CharacterBudget) -> tuple[list[TextRun], list[RuledLine]]:
+    """Return a page's text runs in drawing order, and its ruled lines (none for a complex drawing).
+
+    Raises:
+        CharacterLimitError: If the page's text exceeds `budget`.
+    """
+    text_page = pdfium.FPDFText_LoadPage(page)
+    if not text_page:
+        return [], []
+    transform = get_page_rotation(page)
+    try:
+        budget.spend(pdfium.FPDFText_CountChars(text_page))
+        return list(_TextPage(text_page, transform).iter_runs()), _extract_ruled_lines(page, transform)
+    finally:
+        pdfium.FPDFText_ClosePage(text_page)
+
+
+class _TextPage:
+    """A page's text, read per text object because querying each character is slow."""
+
+    def __init__(self, text_page: Any, transform: Matrix) -> None:
+        self._text_page, self._transform = text_page, transform
+        self._count = pdfium.FPDFText_CountChars(text_page)
+        self._buffer = (c_ushort * (self._count + 1))()
+        self._x, self._y, *self._box = (c_double() for _ in range(6))
+        self._matrix = pdfium.FS_MATRIX()
+
+    def iter_runs(self) -> Iterator[TextRun]:
+        """Yield one run per text object, split at gaps wider than the font size."""
+        start = 0
+        while start < self._count:
+            text_object = _object_at(self._text_page, start)
+            end = (
+                self._find_object_end(start, text_object) if text_object else start + 1
+            )  # Whitespace inserted by PDFium.
+            if text_object:
+                yield from self._split_object(start, end)
+            start = end
+
+    def _find_object_end(self, start: int, text_object: int) -> int:
+        """Find the end of a text object by exponential search."""
+        last, step = start, 1
+        while last + step < self._count and _object_at(self._text_page, last + step) == text_object:
+            last, step = last + step, 2 * step
+        end = min(last + step, self._count)
+        while end - last > 1:
+            middle = (last + end) // 2
+            last, end = (middle, end) if _object_at(self._text_page, middle) == text_object else (last, middle)
+        return end
+
+    def _split_object(self, start: int, end: int) -> Iterator[TextRun]:
+        size = pdfium.FPDFText_GetText(self._text_page, start, end - start, self._buffer)
+        text = string_at(self._buffer, 2 * max(size - 1, 0)).decode("utf-16-le", "replace").replace(_LINE_END, "-")
+        pdfium.FPDFText_GetMatrix(self._text_page, start, self._matrix)
+        a, b = self._transform.transform_vector(self._matrix.a, self._matrix.b)
+        size = pdfium.FPDFText_GetFontSize(self._text_page, start) * math.hypot(self._matrix.c, self._matrix.d)
+        if not text or not 0 < size < _MAX_FONT_SIZE:
+            return
+        whole = self._build_run(text, start, end, size, abs(b) > abs(a) or a < 0)
+        gaps = self._find_gaps(text, start, size) if len(text) == end - start and _is_loose(whole) else ()
+        if not gaps:
+            yield whole
+            return
+        edges = [0, *(edge for gap in gaps for edge in gap), len(text)]
+        for first, last in zip(edges[::2], edges[1::2], strict=True):
+            yield self._build_run(text[first:last], start + first, start + last, size, whole.rotated)
+
+    def _build_run(self, text: str, start: int, end: int, size: float, rotated: bool) -> TextRun:
+        x, y = self._get_origin(start)
+        return TextRun(text, x, max(x, self._get_right_edge(end - 1)), y, size, rotated)
+
+    def _find_gaps(self, text: str, start: int, size: float) -> list[tuple[int, int]]:
+        """Return the spans of spaces that are wider than the font size."""
+        spaces = [match.span() for match in _SPACE.finditer(text)]
+        return [
+            (first, last)
+            for first, last in spaces
+            if self._get_origin(start + last)[0] - self._get_right_edge(start + first - 1) > size
+        ]
+
+    def _get_origin(self, index: int) -> tuple[float, float]:
+        pdfium.FPDFText_GetCharOrigin(self._text_page, index, self._x, self._y)
+        return self._transform.transform_point(self._x.value, self._y.value)
+
+    def _get_right_edge(self, index: int) -> float:
+        pdfium.FPDFText_GetCharBox(self._text_page, index, *self._box)
+        left, right, bottom, top = (each.value for each in self._box)
+        transform = self._transform
+        return max(transform.a * left, transform.a * right) + max(transform.c * bottom, transform.c * top)
+
+
+def _is_loose(run: TextRun) -> bool:
+    return not run.rotated and run.x1 - run.x0 > _LOOSE_SPACING * run.size * len(run.text)
+
+
+def _extract_ruled_lines(page: Any, transform: Matrix) -> list[RuledLine]:
+    rules, points = list[RuledLine](), 0
+    for path, inner in _iter_paths(page, transform):
+        count = pdfium.FPDFPath_CountSegments(path)
+        points += count
+        if points > _MAX_POINTS:
+            return []
+        rules += _iter_ruled_lines(path, count, _get_matrix(path).then(inner))
+    return rules
+
+
+def _iter_paths(page: Any, transform: Matrix) -> Iterator[tuple[Any, Matrix]]:
+    """Yield each path with the transform of its enclosing form XObject."""
+    for number in range(pdfium.FPDFPage_CountObjects(page)):
+        yield from _iter_nested_paths(pdfium.FPDFPage_GetObject(page, number), transform)
+
+
+def _iter_nested_paths(item: Any, transform: Matrix) -> Iterator[tuple[Any, Matrix]]:
+    kind = pdfium.FPDFPageObj_GetType(item)
+    if kind == pdfium.FPDF_PAGEOBJ_PATH:
+        yield item, transform
+    elif kind == pdfium.FPDF_PAGEOBJ_FORM:
+        inner = _get_matrix(item).then(transform)
+        for number in range(pdfium.FPDFFormObj_CountObjects(item)):
+            yield from _iter_nested_paths(pdfium.FPDFFormObj_GetObject(item, number), inner)
+
+
+def _iter_ruled_lines(path: Any, count: int, transform: Matrix) -> Iterator[RuledLine]:
+    x, y = c_float(), c_float()
+    points: list[tuple[int, tuple[float, float]]] = []
+    for number in range(count):
+        segment = pdfium.FPDFPath_GetPathSegment(path, number)
+        pdfium.FPDFPathSegment_GetPoint(segment, x, y)
+        points.append((pdfium.FPDFPathSegment_GetType(segment), transform.transform_point(x.value, y.value)))
+    for (_, start), (kind, end) in pairwise(points):
+        if kind == pdfium.FPDF_SEGMENT_LINETO and (abs(start[0] - end[0]) < 1) != (abs(start[1] - end[1]) < 1):
+            yield RuledLine(*min(start, end), *max(start, end))
+
+
+def _get_matrix(item: Any) -> Matrix:
+    matrix = pdfium.FS_MATRIX()
+    pdfium.FPDFPageObj_GetMatrix(item, matrix)
+    return Matrix(matrix.a, matrix.b, matrix.c, matrix.d, matrix.e, matrix.f)

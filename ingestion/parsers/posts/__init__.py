@@ -1,0 +1,1 @@
+"""Parsers for X (Twitter) archives and API responses."""

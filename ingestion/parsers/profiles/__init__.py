@@ -1,0 +1,1 @@
+"""Parsers for LinkedIn exports and profile pages."""

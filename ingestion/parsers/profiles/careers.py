@@ -1,0 +1,134 @@
+"""Render a profile's jobs, education and skills as text and structured facts."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import timedelta
+from typing import Literal
+
+from ingestion.parsers.base import Item, StructuredFact
+from ingestion.parsers.profiles.periods import CareerPeriod
+from ingestion.parsers.text_builder import TextBuilder, clean_line, clean_text
+from parley.profile.values import PersonalFact, Skill
+
+type _Level = Literal["beginner", "competent", "expert"]
+
+_FLUENCY: dict[_Level, tuple[str, ...]] = {
+    "expert": ("native", "bilingual", "full professional", "muttersprach", "zweisprachig", "verhandlungssicher"),
+    "beginner": ("elementary", "limited", "grundkenntnisse"),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class CareerEntry:
+    """A job, course or certificate. If `period` is None (unreadable), it is rendered but gives no fact."""
+
+    name: str
+    organization: str
+    period: CareerPeriod | None
+    description: str = ""
+
+    @property
+    def title(self) -> str:
+        """The entry as "<name> at <organization>", or whichever of the two is present."""
+        name, organization = clean_line(self.name, 140), clean_line(self.organization, 140)
+        return f"{name} at {organization}" if name and organization else name or organization
+
+    @property
+    def dates(self) -> str:
+        """The period as " (Mar 2019 to now)", or "" if undated."""
+        if self.period is None or self.period == CareerPeriod():
+            return ""
+        since = f"{self.period.since:%b %Y} " if self.period.since else ""
+        until = f"{self.period.until - timedelta(days=1):%b %Y}" if self.period.until else "now"
+        return f" ({since}to {until})"
+
+
+class CareerBuilder:
+    """Appends profile sections to a text while collecting their `facts` and `items`.
+
+    `author` is the profile's owner. `own` is whether that is the user, or None if unknown.
+    """
+
+    def __init__(self, builder: TextBuilder, author: str, own: bool | None) -> None:
+        self._builder, self._author, self._own = builder, author, own
+        self._slots: set[str] = set()
+        self.facts: list[StructuredFact] = []
+        self.items: list[Item] = []
+
+    def add_summary(self, *paragraphs: str) -> None:
+        """Add the headline and summary as one item.
+
+        If both are empty and ownership is unknown, the name becomes the item, so that it can be matched to the user.
+        """
+        summary = "\n\n".join(text for part in paragraphs if (text := clean_text(part)))
+        description = summary or ("" if self._own else self._author)
+        self._builder.add_line(f"# {self._author or 'LinkedIn profile'}\n")
+        if description:
+            self._add_item(f"linkedin:about:{self._author.lower()}", description)
+
+    def add_roles(self, entries: Iterable[CareerEntry]) -> None:
+        """Add an "Experience" section with one dated fact per job."""
+        self._add_entries("Experience", "role", entries)
+
+    def add_education(self, entries: Iterable[CareerEntry]) -> None:
+        """Add an "Education" section with one dated fact per course."""
+        self._add_entries("Education", "education", entries)
+
+    def add_certificates(self, entries: Iterable[CareerEntry]) -> None:
+        """Add a "Certificates" section with one dated fact per certificate."""
+        self._add_entries("Certificates", "certificate", entries)
+
+    def add_skills(self, names: Iterable[str]) -> None:
+        """Add a "Skills" section, recording each skill at the level "competent"."""
+        self._add_skills("Skills", ((name, "competent") for name in names))
+
+    def add_languages(self, spoken: Iterable[tuple[str, str]]) -> None:
+        """Add a "Languages" section from (language, LinkedIn proficiency label) pairs."""
+        self._add_skills("Languages", ((name, _parse_fluency(level)) for name, level in spoken))
+
+    def _add_entries(self, heading: str, kind: str, entries: Iterable[CareerEntry]) -> None:
+        """Add entries oldest first, so that of two with the same title the later gets the suffixed slot."""
+        ordered = sorted((entry for entry in entries if entry.title), key=_start_key)
+        if ordered:
+            self._builder.add_line(f"\n## {heading}\n")
+        for entry in ordered:
+            start, end = self._builder.add_line(f"{entry.title}{entry.dates}")
+            slot = f"fact:{kind}:{clean_line(entry.organization, 140)}:{clean_line(entry.name, 130)}".lower()[:280]
+            if slot in self._slots and entry.period is not None:
+                slot += f":{entry.period.since}"
+            if entry.period is not None:
+                fact, since, until = PersonalFact(text=entry.title), entry.period.since, entry.period.until
+                self._add_fact(StructuredFact(value=fact, slot=slot, start=start, end=end, since=since, until=until))
+            if description := clean_text(entry.description):
+                self._add_item(f"linkedin:{slot.removeprefix('fact:')}", description)
+
+    def _add_skills(self, heading: str, members: Iterable[tuple[str, _Level]]) -> None:
+        named = [(name, level) for text, level in members if (name := clean_line(text, 100))]
+        if named:
+            self._builder.add_line(f"\n## {heading}\n")
+        for name, level in named:
+            start, end = self._builder.add_line(name)
+            skill = Skill(name=name, level=level)
+            self._add_fact(StructuredFact(value=skill, slot=skill.key, start=start, end=end))
+
+    def _add_fact(self, fact: StructuredFact) -> None:
+        if fact.slot not in self._slots:
+            self._slots.add(fact.slot)
+            self.facts.append(fact)
+
+    def _add_item(self, key: str, description: str) -> None:
+        start, end = self._builder.add_line(description)
+        self.items.append(
+            Item(key=key, kind="page", author=self._author, own=self._own, text=description, start=start, end=end)
+        )
+
+
+def _start_key(entry: CareerEntry) -> str:
+    return str(entry.period.since or "") if entry.period else ""
+
+
+def _parse_fluency(proficiency: str) -> _Level:
+    text = proficiency[:100].lower()
+    return next(
+        (level for level, description in _FLUENCY.items() if any(word in text for word in description)), "competent"
+    )

@@ -1,0 +1,311 @@
+"""Parse LinkedIn's "Get a copy of your data" zip, or one of its CSV files."""
+
+import re
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from datetime import UTC, datetime
+from hashlib import sha256
+from html import unescape
+from itertools import islice
+from urllib.parse import unquote
+
+from ingestion.parsers.archives import Archive, is_zip
+from ingestion.parsers.base import Item, ItemKind, ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.documents.csv_tables import Row, decode_csv, find_header_row, iter_csv_rows
+from ingestion.parsers.json_fields import parse_utc_timestamp
+from ingestion.parsers.mail.quotes import EmailContext, strip_flattened_quotes
+from ingestion.parsers.profiles.careers import CareerBuilder, CareerEntry
+from ingestion.parsers.profiles.periods import parse_period
+from ingestion.parsers.text_builder import TextBuilder, clean_line, clean_text
+
+COLUMNS: dict[str, tuple[str, ...]] = {
+    "profile": ("First Name", "Last Name", "Headline"),
+    "positions": ("Company Name", "Title", "Started On"),
+    "education": ("School Name", "Degree Name"),
+    "certifications": ("Name", "Authority"),
+    "shares": ("Date", "ShareLink", "ShareCommentary"),
+    "comments": ("Date", "Link", "Message"),
+    "messages": ("FROM", "TO", "DATE", "CONTENT"),
+    "recommendations_received": ("First Name", "Last Name", "Text"),
+    "recommendations_given": ("First Name", "Last Name", "Text"),
+    "skills": ("Name",),
+    "languages": ("Name",),
+}
+"""The supported tables and their required columns. Contacts, invitations and the rest are ignored."""
+
+_DISTINCTIVE_TABLES = ("profile", "positions", "education", "shares", "comments", "messages")
+"""Tables that their columns identify, whatever the file name."""
+_EXACT_HEADERS = {"skills": {"Name"}, "languages": {"Name", "Proficiency"}}
+"""Generic tables, accepted only under their own name and with exactly these columns."""
+_MEMBER = re.compile(
+    rf"(?:^|/)(?P<table>{'|'.join(COLUMNS).replace('_', '[_ ]')})(?:_\d{{1,3}}| ?\(\d{{1,3}}\))?\.csv$", re.IGNORECASE
+)
+_MAX_BYTES = 60 * 1024 * 1024  # of one member
+_MAX_ROWS = 400_000  # of all members together
+_MAX_COLUMNS = 24  # Kept per row; exports have up to 15
+_URN = re.compile(r"urn:li:(?:share|ugcPost|activity|groupPost|comment)\S{1,200}")
+_MARKUP = re.compile(r"</?(?:p|br|div|span|a|b|i|strong|em|ul|ol|li|img)\b[^<>]{0,2000}>", re.IGNORECASE)
+_QUOTED_BREAK = re.compile(r'"\n(?:"\n)*"')
+_US_TIMESTAMP = re.compile(r"(\d{1,2})/(\d{1,2})/(?:20)?(\d\d), (\d{1,2}):(\d\d) ([AP])M", re.ASCII)
+
+_IS_OWN_BY_DIRECTION = {"OUTGOING": True, "INCOMING": False}  # until 2020
+
+Tables = dict[str, list[Row]]
+
+
+class LinkedInExportParser:
+    """Parser for LinkedIn exports, detected by file names and columns."""
+
+    def can_parse(self, name: str, data: bytes) -> bool:
+        """Return whether the file is in this format."""
+        if not is_zip(data):
+            return _detect_table(name, data) is not None
+        try:
+            archive = Archive(name, data)
+            named = {table: member for member in archive.names() if (table := _match_table_name(member))}
+            return any(
+                find_header_row(decode_csv(member, archive.read(member, _MAX_BYTES)), COLUMNS[table]) is not None
+                for table, member in sorted(named.items())
+                if table in _DISTINCTIVE_TABLES or len(named) > 1
+            )
+        except RejectedInputError:
+            return False
+
+    def select_members(self, members: Sequence[str]) -> Sequence[str]:
+        """Return the CSV files of the supported tables."""
+        return [member for member in members if _MEMBER.search(member)]
+
+    def validate(self, name: str, data: bytes) -> None:
+        """Reject a zip that cannot be opened."""
+        if is_zip(data):
+            Archive(name, data)
+
+    def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
+        """Parse profile fields as facts, and posts, comments and messages as items."""
+        tables, damaged = _load_tables(name, data)
+        profile = tables["profile"][0] if tables["profile"] else Row()
+        owner = _get_full_name(profile)
+        builder = TextBuilder(name, options)
+        career = CareerBuilder(builder, owner, own=True)
+        _add_career(career, tables, profile)
+        activity = sorted(_iter_activity(tables, owner), key=lambda item: (item.at or options.now, item.key))
+        items = [*career.items, *_render_items(activity, builder)]
+        for error in damaged:
+            builder.add_line(f"\n({error})")
+        if not items and not career.facts:
+            raise (
+                damaged[0]
+                if damaged
+                else RejectedInputError(
+                    "no_text", f"{name!r} holds no profile, posts or messages.", "Request the export again."
+                )
+            )
+        return ParsedDocument(
+            name=name,
+            media_type="application/zip" if is_zip(data) else "text/csv",
+            text=builder.text,
+            text_is_upload=False,
+            source="linkedin",
+            items=tuple(items),
+            stated=tuple(career.facts),
+        )
+
+
+def _match_table_name(member: str) -> str | None:
+    match = _MEMBER.search(member.replace("\\", "/"))
+    return match["table"].lower().replace(" ", "_") if match else None
+
+
+def _detect_table(name: str, data: bytes) -> str | None:
+    """Identify a table by its columns, using the file name where they are ambiguous."""
+    if b"\x00" in data[:2_000] or (b"," not in data[:2_000] and _match_table_name(name) is None):
+        return None
+    try:
+        text = decode_csv(name, data[:20_000])
+    except RejectedInputError:
+        return None
+    named = _match_table_name(name)
+    if named in _EXACT_HEADERS:
+        return named if _has_exact_header(text, _EXACT_HEADERS[named]) else None
+    if named and find_header_row(text, COLUMNS[named]) is not None:
+        return named
+    return next((table for table in _DISTINCTIVE_TABLES if find_header_row(text, COLUMNS[table]) is not None), None)
+
+
+def _has_exact_header(text: str, columns: set[str]) -> bool:
+    header_row = find_header_row(text, tuple(columns))
+    return header_row is not None and len(text.splitlines()[header_row].split(",")) == len(columns)
+
+
+def _load_tables(name: str, data: bytes) -> tuple[Tables, list[RejectedInputError]]:
+    """Return the rows of each table and the errors of damaged ones, keeping rows before the damage."""
+    tables: Tables = {table: [] for table in COLUMNS}
+    damaged: list[RejectedInputError] = []
+    for member, table, raw in _iter_table_files(name, data):
+        try:
+            for row in iter_csv_rows(member, raw, COLUMNS[table]):
+                if sum(map(len, tables.values())) >= _MAX_ROWS:
+                    raise RejectedInputError(
+                        "too_large", f"{name!r} has more than {_MAX_ROWS:,} rows.", "Send it in parts."
+                    )
+                kept = dict(islice(row.items(), _MAX_COLUMNS))
+                tables[table].append({key.upper(): cell for key, cell in kept.items()} if table == "messages" else kept)
+        except RejectedInputError as error:
+            if error.code == "too_large":
+                raise
+            damaged.append(error)
+    return tables, damaged
+
+
+def _iter_table_files(name: str, data: bytes) -> Iterator[tuple[str, str, bytes]]:
+    """Yield (display name, table, content) for each file."""
+    if not is_zip(data):
+        if (table := _detect_table(name, data)) is None:
+            raise RejectedInputError(
+                "malformed", f"{name!r} is not part of a LinkedIn export.", "Upload the export's zip."
+            )
+        yield name, table, data
+        return
+    archive = Archive(name, data)
+    for member in sorted(archive.names()):
+        if (table := _match_table_name(member)) and (raw := archive.read(member, _MAX_BYTES)).strip():
+            yield f"{member} in {name}", table, raw
+
+
+def _get_full_name(row: Row) -> str:
+    return clean_line(f"{row.get('First Name', '')} {row.get('Last Name', '')}", 120)
+
+
+def _add_career(career: CareerBuilder, tables: Tables, profile: Row) -> None:
+    if profile:
+        career.add_summary(profile.get("Headline", ""), profile.get("Summary", ""))
+    career.add_roles(
+        _iter_career_entries(tables["positions"], "Title", "Company Name", ("Started On", "Finished On"), "Description")
+    )
+    schools = _iter_career_entries(
+        tables["education"], "Degree Name", "School Name", ("Start Date", "End Date"), "Notes"
+    )
+    career.add_education(schools)
+    career.add_certificates(
+        _iter_career_entries(tables["certifications"], "Name", "Authority", ("Started On", "Finished On"), "")
+    )
+    career.add_skills(row.get("Name", "") for row in tables["skills"])
+    career.add_languages((row.get("Name", ""), row.get("Proficiency", "")) for row in tables["languages"])
+
+
+def _iter_career_entries(
+    rows: list[Row], name_column: str, organization_column: str, dates: tuple[str, str], description_column: str
+) -> Iterator[CareerEntry]:
+    for row in rows:
+        began, ended = (row.get(column, "") for column in dates)
+        yield CareerEntry(
+            row.get(name_column, ""),
+            row.get(organization_column, ""),
+            parse_period(began, ended),
+            row.get(description_column, ""),
+        )
+
+
+# --- posts, comments and messages
+
+
+def _iter_activity(tables: Tables, owner: str) -> Iterator[Item]:
+    """Yield posts, comments, recommendations and messages, without text offsets."""
+    for row in tables["shares"]:
+        yield _build_item(
+            "post",
+            _build_link_key(row.get("ShareLink", "")),
+            _unquote_lines(row.get("ShareCommentary", "")),
+            row,
+            owner,
+        )
+    for row in tables["comments"]:
+        link = _build_link_key(row.get("Link", ""))
+        key = link if not link or "comment" in link else f"{link}:{row.get('Date', '')}"
+        yield _build_item("reply", key, row.get("Message", ""), row, owner)
+    for row in tables["recommendations_given"]:
+        yield _build_item("post", "", row.get("Text", ""), row, owner)
+    for row in tables["recommendations_received"]:
+        yield _build_item("post", "", row.get("Text", ""), row, _get_full_name(row), own=False)
+    yield from _iter_messages(tables["messages"], owner)
+
+
+def _iter_messages(rows: list[Row], owner: str) -> Iterator[Item]:
+    """Key messages by conversation and time, adding a content hash if two share both."""
+    sent = [row for row in rows if row.get("IS MESSAGE DRAFT", "").lower() not in ("yes", "true")]
+    names = Counter((row.get("CONVERSATION ID", ""), row.get("DATE", "")) for row in sent)
+    for row in sent:
+        chat, timestamp = row.get("CONVERSATION ID", ""), row.get("DATE", "")
+        author = clean_line(row.get("FROM", ""), 120)
+        context = EmailContext((author, row.get("TO", ""), owner), row.get("SUBJECT", ""))
+        content = _strip_markup(row.get("CONTENT", ""))
+        own = _is_same_name(author, owner) if owner else _IS_OWN_BY_DIRECTION.get(row.get("DIRECTION", "").upper())
+        key = f"linkedin:{chat}:{timestamp}" if chat and timestamp else ""
+        if key and names[chat, timestamp] > 1:
+            key += f":{sha256(clean_text(f'{author} {content}').encode()).hexdigest()[:12]}"
+        thread = clean_line(row.get("CONVERSATION TITLE", "") or row.get("TO" if own else "FROM", ""))
+        text = strip_flattened_quotes(content, context)
+        yield _build_item("message", key, text, row, author, own=own, thread=thread)
+
+
+def _build_item(
+    kind: ItemKind, key: str, text: str, row: Row, author: str, *, own: bool | None = True, thread: str = ""
+) -> Item:
+    at = parse_export_time(row.get("DATE") or row.get("Date") or row.get("Creation Date") or "")
+    words = clean_text(text)
+    return Item(
+        key=clean_line(key), kind=kind, author=author, own=own, text=words, start=0, end=0, at=at, thread=thread
+    )
+
+
+def _render_items(activity: list[Item], builder: TextBuilder) -> Iterator[Item]:
+    seen: set[tuple[str, str, str]] = set()
+    for item in activity:
+        name = (item.key, item.author, item.text)
+        if not item.text or name in seen:
+            continue
+        seen.add(name)
+        when = f"{item.at:%Y-%m-%d %H:%M} UTC" if item.at else "undated"
+        builder.add(f"\n[{when}] {item.author or 'own'} {item.kind}{f' ({item.thread})' if item.thread else ''}\n")
+        start, end = builder.add_line(item.text)
+        yield item.model_copy(update={"start": start, "end": end})
+
+
+def parse_export_time(text: str) -> datetime | None:
+    """Parse "2024-03-05 12:34:56 UTC" or the older "4/12/21, 3:16 PM" as UTC; None if invalid."""
+    match = _US_TIMESTAMP.fullmatch(" ".join(text.split()))
+    if match is None:
+        return parse_utc_timestamp(text)
+    month, day, year, hour, minute = (int(match[number]) for number in range(1, 6))
+    try:
+        return datetime(2000 + year, month, day, hour % 12 + (12 if match[6] == "P" else 0), minute, tzinfo=UTC)
+    except ValueError:
+        return None
+
+
+def _build_link_key(link: str) -> str:
+    """Key by the link's URN ("linkedin:urn:li:share:71234"), or by the link if it has none."""
+    plain = unquote(link[:600])
+    urns = _URN.findall(plain)
+    return f"linkedin:{urns[-1] if urns else plain}" if plain else ""
+
+
+def _unquote_lines(text: str) -> str:
+    """Remove the quotes that the export puts around each line, if every line break has them."""
+    return _QUOTED_BREAK.sub(_keep_line_breaks, text) if text.count("\n") == _count_quoted_breaks(text) else text
+
+
+def _count_quoted_breaks(text: str) -> int:
+    return sum(match[0].count("\n") for match in _QUOTED_BREAK.finditer(text))
+
+
+def _keep_line_breaks(match: re.Match[str]) -> str:
+    return "\n" * match[0].count("\n")
+
+
+def _strip_markup(text: str) -> str:
+    return unescape(_MARKUP.sub(" ", text)) if _MARKUP.search(text) else text
+
+
+def _is_same_name(author: str, owner: str) -> bool:
+    return author.casefold() == owner.casefold()

@@ -1,0 +1,127 @@
+"""Parse an untrusted file in a child process with resource limits.
+
+Starting the child costs about 0.25 CPU seconds. Running out of memory or time, or crashing the interpreter, is reported
+as a `RejectedInputError`.
+"""
+
+import json
+import signal
+import subprocess
+import sys
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from ingestion.parsers.base import RejectedInputError
+from parley.errors import IngestionError
+
+_ROOT = Path(__file__).resolve().parents[2]
+_READY = b"ready\n"
+_MIB = 1 << 20
+
+_BOOT = """
+import sys
+sys.path.insert(0, sys.argv[1])
+from ingestion.parsers.sandbox_child import main
+main(sys.argv[2:])
+"""
+
+
+class ResourceLimits(NamedTuple):
+    """Limits on CPU seconds, wall-clock seconds and bytes of address space."""
+
+    cpu_s: int
+    wall_s: float
+    memory: int = 1024 * _MIB
+
+    @classmethod
+    def for_size(cls, size: int) -> "ResourceLimits":
+        """Allow 20 CPU seconds plus 15 per MiB of `size` bytes, with wall time for a busy machine."""
+        cpu = 20 + 15 * size // _MIB
+        return cls(cpu_s=cpu, wall_s=30 + 5.0 * cpu)
+
+
+def run_sandboxed(
+    name: str,
+    function: str,
+    data: bytes,
+    options: Mapping[str, Any],
+    limits: ResourceLimits,
+) -> Any:
+    """Call `function(data, options)` in a child process and return its JSON-serialisable result.
+
+    Args:
+        name: File name for error messages.
+        function: "module:name", relative to `ingestion.parsers`.
+        data: File content.
+        options: JSON-serialisable arguments.
+        limits: Resource limits of the child.
+
+    Raises:
+        RejectedInputError: If the function raises, hits a limit or crashes. An exception with `code` and `what_to_do`
+            attributes keeps them.
+        IngestionError: Retryable, if the child could not be started.
+    """
+    payload = json.dumps({"function": function, "options": dict(options)}).encode() + b"\n" + data
+    child = _start_child([str(_ROOT), str(limits.cpu_s), str(limits.memory)])
+    with child:
+        try:
+            output, _ = child.communicate(payload, timeout=limits.wall_s)
+        except subprocess.TimeoutExpired:
+            raise _timeout_error(name) from None
+        finally:
+            child.kill()
+    if not output.startswith(_READY):
+        raise IngestionError(f"The parser process exited during start-up ({child.returncode})", retryable=True)
+    return _decode_response(name, output.removeprefix(_READY), child.returncode)
+
+
+def _start_child(arguments: list[str]) -> "subprocess.Popen[bytes]":
+    """Start an isolated interpreter with an empty environment and no stderr."""
+    try:
+        return subprocess.Popen(
+            [sys.executable, "-I", "-X", "utf8", "-c", _BOOT, *arguments],
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.DEVNULL,
+            env={},
+            cwd="/",
+        )
+    except OSError as cause:
+        raise IngestionError("The parser process could not be started", retryable=True) from cause
+
+
+def _decode_response(name: str, output: bytes, code: int) -> Any:
+    if code in (-signal.SIGXCPU, -signal.SIGKILL):
+        raise _timeout_error(name)
+    if code == -signal.SIGABRT:  # Native code aborts when an allocation fails.
+        raise _memory_error(name)
+    try:
+        response: Any = json.loads(output)
+    except ValueError as cause:
+        raise _damaged_error(name, f"the parser exited with {code}") from cause
+    if "answer" in response:
+        return response["answer"]
+    if response.get("code"):
+        raise RejectedInputError(response["code"], response["message"], response["advice"])
+    if response.get("failed") == "MemoryError":
+        raise _memory_error(name)
+    raise _damaged_error(name, str(response.get("failed")))
+
+
+def _timeout_error(name: str) -> RejectedInputError:
+    return RejectedInputError(
+        "too_large", f"{name!r} exceeds the time limit for parsing.", "Split it or export it again."
+    )
+
+
+def _memory_error(name: str) -> RejectedInputError:
+    return RejectedInputError(
+        "too_large", f"{name!r} exceeds the memory limit for parsing.", "Split it or export it again."
+    )
+
+
+def _damaged_error(name: str, reason: str) -> RejectedInputError:
+    return RejectedInputError(
+        "malformed", f"{name!r} is damaged: it cannot be read ({reason}).", "Export or download it again."
+    )

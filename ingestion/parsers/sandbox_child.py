@@ -1,0 +1,54 @@
+"""The sandbox's child process: import the parser, apply the limits, then read the file."""
+
+import gc
+import importlib
+import json
+import resource
+import sys
+from typing import Any
+
+
+def main(arguments: list[str]) -> None:
+    """Read a JSON request line and a file from stdin, and write the JSON result to stdout.
+
+    Args:
+        arguments: The limits on CPU seconds and bytes of address space.
+    """
+    request = json.loads(sys.stdin.buffer.readline())
+    module, _, name = request["function"].partition(":")
+    function = getattr(importlib.import_module(f"ingestion.parsers.{module}"), name)
+    sys.dont_write_bytecode = True  # Set after the import, so that the parser's bytecode gets cached.
+    _apply_limits(*(int(argument) for argument in arguments))
+    data = sys.stdin.buffer.read()
+    gc.set_threshold(20_000)  # Parsers keep most of what they allocate.
+    sys.stdout.buffer.write(b"ready\n")
+    sys.stdout.buffer.flush()
+    sys.stdout.buffer.write(json.dumps(_call_parser(function, data, request["options"]), ensure_ascii=False).encode())
+    sys.stdout.buffer.flush()
+
+
+def _apply_limits(cpu: int, memory: int) -> None:
+    for kind, requested in (
+        (resource.RLIMIT_CPU, cpu),
+        (resource.RLIMIT_AS, memory),
+        (resource.RLIMIT_FSIZE, 0),
+        (resource.RLIMIT_CORE, 0),
+    ):
+        hard = resource.getrlimit(kind)[1]
+        limit = requested if hard == resource.RLIM_INFINITY else min(requested, hard)
+        resource.setrlimit(kind, (limit, limit))
+
+
+def _call_parser(function: Any, data: bytes, options: dict[str, Any]) -> dict[str, Any]:
+    try:
+        return {"answer": function(data, options)}
+    except Exception as error:  # noqa: BLE001  The parent interprets the exception name.
+        return _encode_rejection(error) or {"failed": type(error).__name__}
+
+
+def _encode_rejection(error: Exception) -> dict[str, Any] | None:
+    """Encode an exception that has a code and advice; None for any other."""
+    code, advice = getattr(error, "code", None), getattr(error, "what_to_do", None)
+    if not isinstance(code, str) or not isinstance(advice, str):
+        return None
+    return {"code": code, "message": str(error), "advice": advice}

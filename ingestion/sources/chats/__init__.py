@@ -1,1 +1,0 @@
-"""Chats and conversations, as their programs export them."""

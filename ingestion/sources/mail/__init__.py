@@ -1,1 +1,0 @@
-"""Mails: one saved by itself, or a whole folder."""

@@ -1,1 +1,0 @@
-"""PDF: its text layer in reading order, read in a child process."""

@@ -1,1 +1,0 @@
-"""Posts: X's archive and API."""

@@ -1,1 +1,0 @@
-"""Profiles and careers: LinkedIn's export and pages."""

@@ -1,0 +1,62 @@
+"""An embedding cache: a question goes to both Mem0 and the graph, and a room's options to every twin."""
+
+import asyncio
+import hashlib
+from array import array
+from collections import OrderedDict
+from collections.abc import Sequence
+
+from parley.ports import Embedder
+from parley.text.caches import clear_caches
+
+MAX_CACHED_BATCH_CHARS = 24_000
+"""Larger batches come from documents and bypass the cache, so that no question waits for one."""
+
+type _Batch = asyncio.Task[list[array[float]]]
+
+
+class CachingEmbedder:
+    """An `Embedder` that caches the last `capacity` vectors and shares computations in progress.
+
+    It holds digests and vectors (1.5 kB each), never text.
+    """
+
+    def __init__(self, embedder: Embedder, capacity: int = 16_384) -> None:
+        self._embedder, self._capacity = embedder, capacity
+        self._recent: OrderedDict[bytes, tuple[_Batch, int]] = OrderedDict()
+
+    @property
+    def model(self) -> str:
+        """The name of the underlying model."""
+        return self._embedder.model
+
+    @property
+    def dimension(self) -> int:
+        """The length of its vectors."""
+        return self._embedder.dimension
+
+    async def clear(self) -> None:
+        """Empty this cache and the text caches after an erasure, since a vector reveals much of its text."""
+        self._recent.clear()
+        clear_caches()
+
+    async def embed(self, texts: Sequence[str]) -> list[list[float]]:
+        """Return one unit vector per text, in order, computing only those that are not cached."""
+        if sum(map(len, texts)) > MAX_CACHED_BATCH_CHARS:
+            return await self._embedder.embed(texts)
+        keys = [hashlib.sha256(text.encode(errors="replace")).digest() for text in texts]
+        if new := {key: text for key, text in zip(keys, texts, strict=True) if key not in self._recent}:
+            batch = asyncio.create_task(self._compute(new))
+            self._recent.update({key: (batch, index) for index, key in enumerate(new)})
+        entries = [self._recent[key] for key in keys]
+        while len(self._recent) > self._capacity:
+            self._recent.popitem(last=False)
+        return [(await asyncio.shield(batch))[index].tolist() for batch, index in entries]
+
+    async def _compute(self, texts: dict[bytes, str]) -> list[array[float]]:
+        try:
+            return [array("f", vector) for vector in await self._embedder.embed(list(texts.values()))]
+        except BaseException:
+            for key in texts:
+                self._recent.pop(key, None)
+            raise

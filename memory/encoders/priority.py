@@ -1,0 +1,34 @@
+"""Runs embedding work in threads, at a lower CPU priority when no user is waiting for it."""
+
+import asyncio
+import os
+import sys
+from collections.abc import Callable, Generator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+from contextvars import ContextVar
+
+# Niceness 6 gets a quarter of the normal share of a core. Only Linux sets niceness per thread.
+_BACKGROUND_POOL = ThreadPoolExecutor(None, "background", os.nice, (6 if sys.platform == "linux" else 0,))
+_is_low_priority = ContextVar("is_low_priority", default=False)
+
+
+@contextmanager
+def low_priority(enabled: bool) -> Generator[None]:
+    """Lower the priority of `run_in_thread` calls in this block and in the tasks it starts."""
+    token = _is_low_priority.set(enabled)
+    try:
+        yield
+    finally:
+        _is_low_priority.reset(token)
+
+
+async def run_in_thread[T](work: Callable[[], T], *, long: bool = False) -> T:
+    """Run blocking work in a thread and return its result.
+
+    Args:
+        work: The function to call.
+        long: Use low priority even outside a `low_priority` block.
+    """
+    pool = _BACKGROUND_POOL if long or _is_low_priority.get() else None
+    return await asyncio.get_running_loop().run_in_executor(pool, work)

@@ -1,0 +1,35 @@
+"""Reads a person's data outside their own stream, for an export."""
+
+from typing import Any
+
+from memory.erasure.inventory import PERSONAL_TABLES
+from memory.erasure.rewrite import JournalRewrite
+from memory.postgres import Connection
+from parley.records import Episode
+
+type RowsByTable = dict[str, list[dict[str, Any]]]
+
+
+async def export_rows(person: str, connection: Connection) -> RowsByTable:
+    """Return a person's rows as JSON objects by table, without secret columns."""
+    tables: RowsByTable = {}
+    for table, personal in PERSONAL_TABLES.items():
+        if personal.exported:
+            query = f"SELECT to_jsonb(t) - %(secrets)s::text[] FROM {table} t WHERE {personal.rows}"
+            cursor = await connection.execute(query, {"person": person, "secrets": list(personal.secrets)})
+            tables[table] = [row for (row,) in await cursor.fetchall()]
+    return tables
+
+
+async def export_shared_events(person: str, connection: Connection) -> list[Episode]:
+    """Return a person's project notes, chats with other twins and contributions to rooms."""
+    journal = JournalRewrite(connection)
+    messages = await journal.fetch_ids("messages_to_other_twins", person=person)
+    notes = await journal.fetch_ids(
+        "notes_by", person=person, projects=await journal.fetch_ids("projects_of", person=person)
+    )
+    rooms = [each.stream for each in await journal.fetch_events("room_configs", person=person, projects=[])]
+    contributions = await journal.fetch_ids("room_contributions", person=person, rooms=rooms)
+    return await journal.load_events(
+        [*messages, *await journal.fetch_ids("answers_to", ids=messages), *notes, *contributions]
+    )

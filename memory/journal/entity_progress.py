@@ -1,0 +1,62 @@
+"""Tracks how far entity extraction has come in each person's stream, and enqueues its jobs."""
+
+from memory.jobs import NewJob, enqueue
+from memory.postgres import SQL, Connection, Postgres
+from parley.identity import new_transaction
+
+EXTRACT_ENTITIES_TASK = "find_names"
+"""The task that extracts the entities of `person`. Without one, it enqueues a job for everyone with pending texts."""
+
+_PRIORITY = -10  # after all other work
+
+
+def build_entity_job(person: str) -> NewJob:
+    """Build the low-priority job that extracts entities from a person's pending texts."""
+    lock = f"names:{person}"
+    return NewJob(task=EXTRACT_ENTITIES_TASK, args={"person": person}, lock=lock, dedupe_key=lock, priority=_PRIORITY)
+
+
+async def enqueue_entity_job_if_idle(connection: Connection, person: str) -> None:
+    """Enqueue entity extraction in the caller's transaction, unless the person has unread files."""
+    if not (await connection.execute(SQL["person_has_unread"], {"person": person})).rowcount:
+        await enqueue(connection, [build_entity_job(person)])
+
+
+class EntityProgress:
+    """The extraction position of each person. All methods raise `SyncError` if Postgres fails."""
+
+    def __init__(self, postgres: Postgres) -> None:
+        self._postgres = postgres
+
+    async def get_position(self, person: str) -> int:
+        """Return the version of the last event searched for entities, or 0."""
+        row = await self._postgres.fetch_one("names_position", person=person)
+        return row[0] if row else 0
+
+    async def advance(self, person: str, before: int, after: int) -> bool:
+        """Move the position and enqueue the next job, atomically. Return False if it was not at `before`."""
+
+        async def work(connection: Connection) -> bool:
+            values = {"person": person, "before": before, "after": after, "transaction_id": str(new_transaction())}
+            moved = await (await connection.execute(SQL["advance_names"], values)).fetchone()
+            if moved is not None:
+                await enqueue(connection, [build_entity_job(person)])
+            return moved is not None
+
+        return await self._postgres.run(work)
+
+    async def count_pending(self, person: str) -> int:
+        """Count the chunks and items that have not been searched for entities."""
+        row = await self._postgres.fetch_one("names_waiting", person=person)
+        return row[0] if row else 0
+
+    async def enqueue_all(self) -> int:
+        """Enqueue a job for everyone with pending texts, and return their number."""
+        people = [person for (person,) in await self._postgres.fetch_all("people_with_names_waiting")]
+
+        async def work(connection: Connection) -> None:
+            await enqueue(connection, [build_entity_job(person) for person in people])
+
+        if people:
+            await self._postgres.run(work)
+        return len(people)

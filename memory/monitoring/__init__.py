@@ -1,0 +1,1 @@
+"""Operational data for monitoring: counts and times, never people's text."""

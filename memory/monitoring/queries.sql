@@ -1,0 +1,71 @@
+-- name: count_requests
+INSERT INTO request_count AS r
+SELECT *, %(transaction_id)s
+FROM jsonb_to_recordset(%(counts)s::jsonb) AS c (route text, code text, bucket float, requests bigint, seconds float)
+ORDER BY 1, 2, 3
+ON CONFLICT (route, code, bucket) DO UPDATE
+SET requests = r.requests + excluded.requests, seconds = r.seconds + excluded.seconds,
+    transaction_id = excluded.transaction_id
+WHERE r.transaction_id <> excluded.transaction_id;
+
+-- name: request_counts
+SELECT route, code, bucket, requests, seconds FROM request_count ORDER BY route;
+
+-- name: routine_succeeded
+INSERT INTO routine VALUES (%(task)s, now(), %(transaction_id)s)
+ON CONFLICT (task) DO UPDATE SET succeeded_at = now(), transaction_id = excluded.transaction_id;
+
+-- name: routines
+SELECT task, succeeded_at FROM routine;
+
+-- name: dead_letters_by_task
+SELECT task, count(*) FROM dead_letter GROUP BY task;
+
+-- name: put_evaluation
+INSERT INTO evaluation VALUES (%(measure)s, %(subject)s, %(value)s, %(person)s, %(transaction_id)s)
+ON CONFLICT (measure, subject) DO UPDATE SET value = excluded.value, transaction_id = excluded.transaction_id;
+
+-- name: evaluations
+SELECT subject, value FROM evaluation WHERE measure = %(measure)s;
+
+-- name: put_reconciliation
+INSERT INTO reconciliation SELECT uid, %(report)s::jsonb, %(transaction_id)s FROM person WHERE uid = %(person)s
+ON CONFLICT (person) DO UPDATE SET report = excluded.report, transaction_id = excluded.transaction_id;
+
+-- name: reconciliations
+SELECT report FROM reconciliation ORDER BY person;
+
+-- A room that waits for people counts as inactive only after their deadline.
+-- name: server_usage
+WITH open_room AS (
+    SELECT (SELECT max(greatest(e.recorded_at, CASE WHEN e.kind = 'waiting' THEN (e.payload ->> 'until')::timestamptz END))
+            FROM event e WHERE e.stream = s.address) AS heard_at
+    FROM stream s LEFT JOIN lease l ON l.address = s.address
+    WHERE starts_with(s.address, 'room/') AND s.head > 0 AND l.released IS NOT TRUE
+)
+SELECT (SELECT count(*) FROM person),
+       (SELECT count(*) FROM project),
+       (SELECT count(*) FROM open_room),
+       (SELECT greatest(0, extract(epoch FROM %(now)s - min(heard_at)))::float FROM open_room),
+       coalesce(sum(calls), 0), coalesce(sum(tokens_read), 0), coalesce(sum(tokens_written), 0)
+FROM model_usage WHERE day = (%(now)s AT TIME ZONE 'UTC')::date;
+
+-- name: database_time
+SELECT clock_timestamp();
+
+-- name: end_future_waits
+WITH projections AS (
+    UPDATE outbox SET available_at = now(), waiting_since = least(waiting_since, now())
+    WHERE available_at > clock_timestamp()
+), heartbeats AS (
+    UPDATE lease SET beat_at = now() WHERE beat_at > clock_timestamp()
+), polls AS (
+    UPDATE source_connection SET next_at = now()
+    WHERE next_at > clock_timestamp() + make_interval(secs => coalesce(every_s, 0))
+), webhooks AS (
+    UPDATE webhook_delivery SET next_at = now()
+    WHERE next_at IS NOT NULL AND coalesce(tried_at, next_at) > clock_timestamp()
+)
+UPDATE procrastinate_jobs SET scheduled_at = now()
+WHERE status = 'todo'
+  AND id IN (SELECT job_id FROM procrastinate_events WHERE type <> 'scheduled' AND at > clock_timestamp());

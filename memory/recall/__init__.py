@@ -1,1 +1,0 @@
-"""Mem0 and what orders its answers: the query, the keyword index, the ranking."""

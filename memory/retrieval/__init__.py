@@ -1,0 +1,1 @@
+"""Memory storage in Mem0, and hybrid search over it."""

@@ -1,0 +1,103 @@
+"""An in-memory BM25 index for the keyword part of hybrid search."""
+
+import math
+import re
+from collections import Counter
+from collections.abc import Mapping
+
+from parley.text import words as language
+from parley.text.stop_words import STOP_WORDS
+from parley.text.words import stem
+
+K1, B = 0.9, 0.3
+"""BM25's term saturation and length normalisation, tuned on short chat messages."""
+
+_CJK_CHARACTER = re.compile(r"([\u3040-\u30ff\u3400-\u9fff])")
+
+
+def tokenize(text: str) -> list[str]:
+    """Split text into lower-case words. Han and kana have no spaces, so each character is a word."""
+    return language.split_words(" ".join(_CJK_CHARACTER.split(text)))
+
+
+def extract_terms(text: str) -> list[str]:
+    """Return the stems of all words except English stop words, in order."""
+    return [stem(word.replace("'", "")) for word in tokenize(text) if not _is_stop_word(word)]
+
+
+def _is_stop_word(word: str) -> bool:
+    """Whether a word is a stop word or a contraction of one: "we'll" is, "well" is not."""
+    head, apostrophe, _ = word.partition("'")
+    return word in STOP_WORDS or (apostrophe != "" and (head in STOP_WORDS or word.endswith("n't")))
+
+
+class KeywordIndex:
+    """A mutable BM25 index of texts by ID, with Lucene's IDF: ln(1 + (N - n + .5) / (n + .5))."""
+
+    def __init__(self, *, k1: float = K1, b: float = B) -> None:
+        self._k1, self._b = k1, b
+        self._postings: dict[str, dict[str, int]] = {}
+        self._term_counts: dict[str, Counter[str]] = {}
+        self._total_terms = 0
+
+    def __len__(self) -> int:
+        return len(self._term_counts)
+
+    def __contains__(self, id: str) -> bool:
+        return id in self._term_counts
+
+    def add(self, id: str, text: str) -> None:
+        """Index a text; one with the same id is replaced."""
+        self.remove(id)
+        counts = Counter(extract_terms(text))
+        self._term_counts[id] = counts
+        self._total_terms += counts.total()
+        for term, count in counts.items():
+            self._postings.setdefault(term, {})[id] = count
+
+    def remove(self, id: str) -> None:
+        """Remove a text. An unknown ID is ignored."""
+        counts = self._term_counts.pop(id, None)
+        if counts is None:
+            return
+        self._total_terms -= counts.total()
+        for term in counts:
+            posting = self._postings[term]
+            del posting[id]
+            if not posting:
+                del self._postings[term]
+
+    def search(self, query: str, *, limit: int | None = None) -> dict[str, float]:
+        """Return the BM25 score of each matching text by ID, best first, with ties ordered by ID.
+
+        Args:
+            query: The search text. A repeated word counts repeatedly.
+            limit: The maximum number of results, or None for all.
+        """
+        scores: dict[str, float] = {}
+        for term, query_count in Counter(extract_terms(query)).items():
+            posting = self._postings.get(term, {})
+            idf = self._idf(posting)
+            for id, count in posting.items():
+                scores[id] = scores.get(id, 0.0) + query_count * idf * self._weigh_frequency(count, id)
+        best = sorted(scores.items(), key=lambda scored: (-scored[1], scored[0]))
+        return dict(best[:limit])
+
+    def find_containing(self, phrase: str) -> set[str]:
+        """Return the IDs of the texts that contain every term of the phrase, in any order."""
+        postings = [set(self._postings.get(term, ())) for term in extract_terms(phrase)]
+        return postings[0].intersection(*postings[1:]) if postings else set()
+
+    def weigh_terms(self, query: str) -> list[tuple[float, Mapping[str, int]]]:
+        """Return each distinct query term's share of the total IDF, with its counts by text ID."""
+        postings = [self._postings.get(term, {}) for term in dict.fromkeys(extract_terms(query))]
+        total = sum(map(self._idf, postings))
+        return [(self._idf(posting) / total, posting) for posting in postings]
+
+    def _idf(self, posting: Mapping[str, int]) -> float:
+        return math.log(1 + (len(self._term_counts) - len(posting) + 0.5) / (len(posting) + 0.5))
+
+    def _weigh_frequency(self, count: int, id: str) -> float:
+        mean = self._total_terms / len(self._term_counts)
+        length = self._term_counts[id].total() / mean if mean else 1.0
+        return count * (self._k1 + 1) / (count + self._k1 * (1 - self._b + self._b * length))

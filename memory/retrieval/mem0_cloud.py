@@ -1,0 +1,202 @@
+"""Memory storage on Mem0's hosted platform, through its official client (API v3).
+
+`app_id` identifies the server, `user_id` the person and `run_id` the memory. The platform drops a text that its scope
+already holds. With one scope per memory, writes are idempotent and two events may have the same text.
+"""
+
+import asyncio
+import json
+import logging
+import threading
+import time
+from collections.abc import Sequence
+from concurrent.futures import ThreadPoolExecutor
+from datetime import datetime
+from functools import partial
+from itertools import batched
+from typing import Any, Self
+
+import httpx
+
+from memory.retrieval.mem0_recall import build_metadata, derive_memory_id
+from parley.errors import RetrievalError
+from parley.ports import Clock, NewMemory
+from parley.records import Memory
+from parley.resilience.breaker import CircuitBreaker
+from parley.settings import Mem0Settings
+
+# The platform's limits per request.
+_PAGE_SIZE, _MAX_RESULTS, _MAX_DELETIONS = 200, 1000, 1000
+_MAX_FILTER_VALUES = 50
+_MAX_PARALLEL_WRITES = 6
+FAILURE_THRESHOLD = 3
+
+
+type Row = dict[str, Any]
+
+
+class Mem0Cloud:
+    """A `Recall` on Mem0 Cloud. It connects on first use and stores texts verbatim (`infer=False`)."""
+
+    def __init__(self, api_key: str, settings: Mem0Settings, clock: Clock) -> None:
+        self._api_key, self._settings, self._clock = api_key, settings, clock
+        self._http = httpx.Client(timeout=settings.timeout_s)
+        self._breaker = CircuitBreaker(FAILURE_THRESHOLD, settings.breaker_rest_s, time.monotonic)
+        self._client: Any = None
+        self._connecting = threading.Lock()
+        self._threads = ThreadPoolExecutor(2 * _MAX_PARALLEL_WRITES, "mem0")  # spare threads for searches
+
+    async def close(self) -> None:
+        """Cancel queued requests and close the HTTP client."""
+        self._threads.shutdown(wait=False, cancel_futures=True)
+        self._http.close()
+
+    async def __aenter__(self) -> Self:
+        return self
+
+    async def __aexit__(self, *_: object) -> None:
+        await self.close()
+
+    async def write(self, person: str, memories: Sequence[NewMemory]) -> list[str]:
+        """Add the memories that are not stored yet, one request each, and return all IDs in order."""
+        ids = [derive_memory_id(person, memory) for memory in memories]
+        entries = {id: _build_entry(person, memory) for id, memory in zip(ids, memories, strict=True)}
+        add = partial(self._request, "add", app_id=self._settings.app_id, user_id=person, infer=False, immutable=True)
+        for batch in batched(entries, _MAX_FILTER_VALUES):
+            present = {_parse_memory(row).id for row in await self._list_rows(person, {"run_id": {"in": batch}})}
+            for missing in batched((id for id in batch if id not in present), _MAX_PARALLEL_WRITES):
+                responses = await asyncio.gather(*(add(run_id=id, **entries[id]) for id in missing))
+                if any(response.get("status") == "FAILED" for response in responses):
+                    raise RetrievalError("Mem0 Cloud failed to store a memory.", retryable=True)
+        return ids
+
+    async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
+        """Return the most similar memories, best first.
+
+        Expiry follows our clock, not the platform's. If it removes results, a larger search follows.
+        """
+        if not query.strip() or limit < 1:
+            return []
+        now, found = self._clock.now(), list[Memory]()
+        for top_k in (min(limit, _MAX_RESULTS), _MAX_RESULTS):
+            response = await self._request(
+                "search", query=query, filters=self._build_filters(person), top_k=top_k, threshold=0.0
+            )
+            found = [memory for memory in _parse_memories(response["results"]) if not _is_expired(memory, now)]
+            if len(found) >= limit or len(response["results"]) < top_k:
+                break
+        return sorted(found, key=lambda memory: (-memory.score, memory.id))[:limit]
+
+    async def list_memories(self, person: str) -> list[Memory]:
+        """Return all of a person's memories, including expired ones, in no particular order."""
+        return _parse_memories(await self._list_rows(person))
+
+    async def forget(self, person: str, journal_ids: Sequence[str]) -> int:
+        """Delete the memories of these journal events and return their number."""
+        rows: list[Row] = []
+        for batch in batched(set(journal_ids), _MAX_FILTER_VALUES):  # metadata filters have no "in"
+            rows += await self._list_rows(person, {"OR": [{"metadata": {"journal_id": id}} for id in batch]})
+        return await self._delete(rows)
+
+    async def delete_expired(self, at: datetime) -> int:
+        """Delete everyone's memories that have expired by `at` and return their number."""
+        rows = await self._list_rows("*", {"metadata": {"expires": "yes"}})
+        return await self._delete([row for row in rows if _is_expired(_parse_memory(row), at)])
+
+    async def clear(self, person: str) -> int:
+        """Delete a person's memories by ID, so that later writes are safe, and return their number."""
+        return await self._delete(await self._list_rows(person))
+
+    async def _delete(self, rows: Sequence[Row]) -> int:
+        for batch in batched(rows, _MAX_DELETIONS):
+            await self._request("batch_delete", memories=[{"memory_id": row["id"]} for row in batch])
+        return len(_parse_memories(rows))
+
+    async def _list_rows(self, person: str, *conditions: Row) -> list[Row]:
+        filters, rows, page = self._build_filters(person, *conditions), list[Row](), 0
+        while True:
+            response = await self._request("get_all", filters=filters, page=(page := page + 1), page_size=_PAGE_SIZE)
+            rows += filter(_is_ours, response["results"])
+            if not response["next"]:
+                return rows
+
+    def _build_filters(self, person: str, *conditions: Row) -> Row:
+        return {"AND": [{"app_id": self._settings.app_id}, {"user_id": person}, {"run_id": "*"}, *conditions]}
+
+    async def _request(self, method: str, **arguments: Any) -> Row:
+        """Call the client behind a circuit breaker, so that an outage does not cost every answer a timeout."""
+        if not self._breaker.allow_request():
+            raise RetrievalError("Mem0 Cloud is paused after repeated failures.", retryable=True)
+        try:
+            response = await asyncio.get_running_loop().run_in_executor(
+                self._threads, self._request_blocking, method, arguments
+            )
+        except RetrievalError as failure:
+            self._breaker.record_error(failure)
+            raise
+        self._breaker.record_success()
+        return response
+
+    def _request_blocking(self, method: str, arguments: Row) -> Row:
+        """Raise failures without the platform's message, which may quote a user."""
+        from mem0 import MemoryClient  # reads MEM0_DIR on import, so the settings must be loaded first
+        from mem0.exceptions import MemoryError as Mem0Error
+
+        try:
+            with self._connecting:
+                if self._client is None:
+                    logging.getLogger("mem0").setLevel(logging.CRITICAL)
+                    self._client = MemoryClient(self._api_key, self._settings.base_url, self._http)
+            return getattr(self._client, method)(**arguments)
+        except (Mem0Error, httpx.HTTPError, ValueError) as error:  # ValueError: any status while the key is checked
+            raise _translate_error(error) from None
+
+
+def _translate_error(error: Exception) -> RetrievalError:
+    if not isinstance(cause := error.__context__, httpx.HTTPStatusError):
+        return RetrievalError(f"Mem0 Cloud is unavailable: {type(error).__name__}", retryable=True)
+    status = cause.response.status_code
+    advice = " Check MEM0_API_KEY." if status in (401, 403) else ""
+    return RetrievalError(f"Mem0 Cloud answered {status}.{advice}", retryable=status == 429 or status >= 500)
+
+
+def _build_entry(person: str, memory: NewMemory) -> Row:
+    """Build the arguments of `add`.
+
+    The platform embeds what it stores, so it gets the text to embed, and `span` locates the memory's text in it. Our
+    metadata is one JSON string, which preserves its types.
+    """
+    stored = memory.embedded_text or memory.text
+    if memory.text not in stored:
+        stored += f"\n{memory.text}"
+    start = stored.index(memory.text)
+    envelope = {
+        "id": derive_memory_id(person, memory),
+        "span": [start, start + len(memory.text)],
+        "metadata": build_metadata(memory),
+    }
+    filtered_by = {"journal_id": memory.journal_id, "expires": "yes" if memory.expiration_date else "no"}
+    return {"messages": stored, "metadata": {**filtered_by, "parley": json.dumps(envelope, ensure_ascii=False)}}
+
+
+def _is_ours(row: Row) -> bool:
+    """Exclude memories that the platform synthesised, which have no journal event."""
+    return "parley" in (row.get("metadata") or {}) and not row.get("synthesized")
+
+
+def _parse_memory(row: Row) -> Memory:
+    envelope = json.loads(row["metadata"]["parley"])
+    score = (row.get("score_breakdown") or {}).get("semantic", row.get("score"))  # keywords are weighed by our ranking
+    text = row["memory"][slice(*envelope["span"])]
+    return Memory(
+        id=envelope["id"], person=row["user_id"], text=text, metadata=envelope["metadata"], score=score or 0.0
+    )
+
+
+def _parse_memories(rows: Sequence[Row]) -> list[Memory]:
+    """Parse rows, dropping the duplicates that concurrent writers can leave."""
+    return list({memory.id: memory for memory in map(_parse_memory, filter(_is_ours, rows))}.values())
+
+
+def _is_expired(memory: Memory, at: datetime) -> bool:
+    return memory.metadata["expires_epoch"] <= at.timestamp()

@@ -1,0 +1,171 @@
+"""The pgvector table behind Mem0: its schema, and a connection pool that reconnects."""
+
+import threading
+import time
+from collections.abc import Callable
+from typing import LiteralString, cast
+
+import psycopg
+from psycopg import sql
+from psycopg.types.json import set_json_loads
+from psycopg_pool import ConnectionPool, PoolTimeout
+from pydantic_core import from_json
+
+from memory.postgres import PostgresSource
+from parley.errors import RetrievalError
+from parley.processes import ServerFailed
+from parley.records import Value
+
+_SCHEMA_LOCK_ID = 7_021_978  # arbitrary, but the same in every process
+_RETRY_DELAY_S = 0.1
+
+_RECONNECT_ERRORS = (psycopg.OperationalError, psycopg.InterfaceError, psycopg.errors.UndefinedTable, ServerFailed)
+"""The server is unavailable, or another process dropped the table to rebuild it."""
+
+
+_MODEL_TABLE = "embedding_model (collection text PRIMARY KEY, model text NOT NULL, dimension int NOT NULL)"
+
+_SCHEMA = """
+CREATE TABLE IF NOT EXISTS {table} (id uuid PRIMARY KEY, vector vector({size}), payload jsonb);
+
+-- Search is exact within one person's rows. An HNSW index would pick the nearest vectors of all people first and
+-- filter afterwards, which leaves almost nothing.
+CREATE INDEX IF NOT EXISTS {user_index} ON {table} ((payload->>'user_id'));
+
+-- Mem0's IDs are random, so this is what makes writes idempotent.
+CREATE UNIQUE INDEX IF NOT EXISTS {event_index}
+    ON {table} ((payload->>'user_id'), (payload->>'journal_id'), (coalesce(payload->>'part', '0')));
+
+-- The index for Mem0's keyword query. Planner statistics on it would hold people's words.
+CREATE INDEX IF NOT EXISTS {keyword_index} ON {table} USING gin (to_tsvector('simple', payload->>'text_lemmatized'));
+ALTER INDEX {keyword_index} ALTER COLUMN 1 SET STATISTICS 0;
+"""
+
+
+class CollectionSpec(Value):
+    """A table name, with the embedding model and dimension of all its vectors."""
+
+    collection: str
+    model: str
+    dimension: int
+
+
+class VectorCollection:
+    """One process's connection pool for the table. All methods block, so call them in worker threads.
+
+    Args:
+        source: A connection string, or a function that starts the server and returns one.
+        vectors: The table and its embedding model.
+        connections: The maximum pool size.
+        deadline_s: How long an operation keeps retrying an unavailable server.
+    """
+
+    def __init__(self, source: PostgresSource, vectors: CollectionSpec, *, connections: int, deadline_s: float) -> None:
+        self.vectors = vectors
+        self._source = source
+        self.conninfo: str | None = None  # where the server was last found
+        self._connections = connections
+        self._deadline_s = deadline_s
+        self._pool: ConnectionPool | None = None
+        self._pool_lock = threading.Lock()
+
+    def run[T](self, operation: Callable[[ConnectionPool], T]) -> T:
+        """Run an idempotent operation on the pool, repeating all of it if the connection is lost.
+
+        Raises:
+            RetrievalError: The server stays unavailable (retryable), rejects a query, or holds vectors of another
+                model.
+        """
+        deadline = time.monotonic() + self._deadline_s
+        while True:
+            pool = None
+            try:
+                pool = self._open_pool()
+                return operation(pool)
+            except _RECONNECT_ERRORS as cause:
+                if isinstance(cause, ServerFailed) or time.monotonic() > deadline:
+                    raise RetrievalError(f"Memory store unavailable: {cause}", retryable=True) from cause
+                if pool is not None and not isinstance(cause, PoolTimeout):
+                    self._discard_pool(pool)
+                time.sleep(_RETRY_DELAY_S)
+            except psycopg.Error as cause:
+                raise RetrievalError(f"Memory store query failed: {str(cause).strip()}") from cause
+
+    def close(self) -> None:
+        """Close the pool. The next operation opens a new one."""
+        with self._pool_lock:
+            pool, self._pool = self._pool, None
+        if pool is not None:
+            pool.close()
+
+    def drop(self) -> None:
+        """Drop the table and the record of its embedding model, so that another model can be used."""
+        with psycopg.connect(_resolve_conninfo(self._source)) as connection:
+            connection.execute("SELECT pg_advisory_xact_lock(%s)", [_SCHEMA_LOCK_ID])
+            connection.execute(self._compose("DROP TABLE IF EXISTS {table}"))
+            connection.execute("CREATE TABLE IF NOT EXISTS " + _MODEL_TABLE)
+            connection.execute("DELETE FROM embedding_model WHERE collection = %s", [self.vectors.collection])
+
+    def _open_pool(self) -> ConnectionPool:
+        with self._pool_lock:
+            if self._pool is None:
+                conninfo = self.conninfo = _resolve_conninfo(self._source)
+                with psycopg.connect(conninfo, connect_timeout=5) as connection:
+                    self._create_schema(connection)
+                self._pool = ConnectionPool(
+                    conninfo,
+                    min_size=1,
+                    max_size=self._connections,
+                    open=True,
+                    timeout=self._deadline_s,
+                    configure=_configure_connection,
+                )
+            return self._pool
+
+    def _discard_pool(self, pool: ConnectionPool) -> None:
+        with self._pool_lock:
+            if self._pool is pool:
+                self._pool = None
+        pool.close(timeout=0)
+
+    def _create_schema(self, connection: psycopg.Connection) -> None:
+        """Create what is missing under an advisory lock, because concurrent IF NOT EXISTS statements can fail."""
+        connection.execute("SELECT pg_advisory_xact_lock(%s)", [_SCHEMA_LOCK_ID])
+        connection.execute("CREATE EXTENSION IF NOT EXISTS vector")
+        connection.execute("CREATE TABLE IF NOT EXISTS " + _MODEL_TABLE)
+        self._register_model(connection)
+        connection.execute(self._compose(_SCHEMA))
+
+    def _register_model(self, connection: psycopg.Connection) -> None:
+        name, model, size = self.vectors.collection, self.vectors.model, self.vectors.dimension
+        connection.execute(
+            "INSERT INTO embedding_model VALUES (%s, %s, %s) ON CONFLICT (collection) DO NOTHING", [name, model, size]
+        )
+        row = connection.execute(
+            "SELECT model, dimension FROM embedding_model WHERE collection = %s", [name]
+        ).fetchone()
+        if row != (model, size):
+            stored = f"{row[0]} ({row[1]} dimensions)" if row else "nothing"
+            raise RetrievalError(
+                f"The memories hold vectors of {stored}, but the configured embedder is {model} ({size} dimensions). "
+                "Set PARLEY_EMBEDDING__* back, or run `parley rebuild` to write the memories again."
+            )
+
+    def _compose(self, statement: str) -> sql.Composed:
+        table = self.vectors.collection
+        return sql.SQL(cast(LiteralString, statement)).format(
+            table=sql.Identifier(table),
+            user_index=sql.Identifier(f"{table}_user_id"),
+            event_index=sql.Identifier(f"{table}_journal_id"),
+            keyword_index=sql.Identifier(f"{table}_text_lemmatized_idx"),
+            size=sql.Literal(self.vectors.dimension),
+        )
+
+
+def _configure_connection(connection: psycopg.Connection) -> None:
+    connection.set_autocommit(True)  # every statement can be repeated on its own
+    set_json_loads(from_json, connection)
+
+
+def _resolve_conninfo(source: PostgresSource) -> str:
+    return source if isinstance(source, str) else source()

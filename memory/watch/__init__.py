@@ -1,1 +1,0 @@
-"""What is kept for an operator: counts and times, nobody's words."""

@@ -1,0 +1,60 @@
+site_name: Parley
+site_description: Digital twins that negotiate for the people they represent
+site_dir: out/docs
+strict: true
+
+theme:
+  name: material
+  font: false
+  features: [navigation.sections, content.code.copy]
+
+validation:
+  omitted_files: warn
+  unrecognized_links: warn
+  anchors: warn
+
+markdown_extensions:
+  - admonition
+  - pymdownx.superfences
+  - pymdownx.snippets:
+      check_paths: true
+  - toc:
+      permalink: true
+
+nav:
+  - Overview: index.md
+  - Tutorial: tutorial.md
+  - How-to guides:
+      - how-to/install.md
+      - how-to/connect-an-llm.md
+      - how-to/import-data.md
+      - how-to/correct-your-twin.md
+      - how-to/manage-data.md
+      - how-to/deploy.md
+      - how-to/sign-in.md
+      - how-to/monitor.md
+      - how-to/run-a-study.md
+  - Reference:
+      - reference/cli.md
+      - reference/settings.md
+      - reference/profile.md
+      - reference/chat.md
+      - reference/rooms.md
+      - Hard constraints: reference/constraints.md
+      - reference/privacy.md
+      - reference/offline.md
+      - reference/formats.md
+      - reference/integrations.md
+      - reference/failures.md
+      - reference/results.md
+      - reference/architecture.md
+      - reference/journal.md
+      - reference/glossary.md
+  - Decisions:
+      - decisions/event-sourcing.md
+      - decisions/virtual-actors.md
+      - decisions/public-apis.md
+      - Provisional verdicts: decisions/provisional-verdicts.md
+      - decisions/voting.md
+      - decisions/erasure.md
+      - decisions/web-page.md

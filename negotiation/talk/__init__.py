@@ -1,1 +1,0 @@
-"""What twins say to each other, and what may leave them."""

@@ -1,0 +1,58 @@
+"""The input of a tally: everything a verdict and its certificate are computed from."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from math import isfinite
+
+from negotiation.config import RoomConfig
+from negotiation.options.assignment import AssignmentResult, list_tasks, solve_assignment
+from negotiation.options.opinions import Opinions
+from parley.ballots import Absence, Ballot, Issue, Move, Option, Position, Proposal, format_option
+
+
+@dataclass(frozen=True)
+class TallyInput:
+    """Everything that a round has collected.
+
+    Attributes:
+        proposal: The proposal with its open issues filled or dropped.
+        ballots: Each voter's final ballot.
+        exact: The search for options finished within its limit.
+    """
+
+    config: RoomConfig
+    proposal: Proposal
+    positions: Mapping[str, Position]
+    options: Sequence[Option]
+    ballots: Sequence[Ballot]
+    absences: Sequence[Absence] = ()
+    exact: bool = True
+    moves: Sequence[Move] = ()
+
+    @cached_property
+    def overrun(self) -> AssignmentResult | None:
+        """The closest assignment if there are no options because tasks exceed people's limits, else None."""
+        if self.options or not list_tasks(self.proposal):
+            return None
+        opinions = Opinions(self.proposal, self.positions)
+        result = solve_assignment(opinions, keep=1)
+        limited = self.proposal.rules.min_tasks_each or any(
+            isfinite(opinions.get_max_tasks(each)) for each in opinions.people
+        )
+        return result if result.overtime or (limited and not result.nearest) else None
+
+    @cached_property
+    def labels(self) -> dict[str, str]:
+        """Display labels by option ID."""
+        return {option.id: format_option(option, self.proposal.issues) for option in self.options}
+
+    @property
+    def unfilled_issues(self) -> list[Issue]:
+        """The issues that were dropped because nobody proposed a candidate."""
+        filled = {issue.name for issue in self.proposal.issues}
+        return [issue for issue in self.config.proposal.issues if issue.name not in filled]
+
+    def get_name(self, person: str) -> str:
+        """Return the display name for a person ID, or the ID if there is none."""
+        return self.config.names.get(person, person)

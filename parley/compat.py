@@ -1,0 +1,44 @@
+"""Workarounds for dependencies that offer no public alternative.
+
+This is the only product module that may rely on a vendor's internals. Each workaround states its reason and has a
+test in `tests/unit/test_compat.py` that fails once it is unnecessary. Vendors are imported inside the functions.
+"""
+
+from typing import Any
+
+RAY_LOOPBACK_ENVIRONMENT = {"RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER": "0"}
+"""Makes Ray bind to 127.0.0.1. It must be set before Ray is imported.
+
+On Linux, Ray replaces `--node-ip-address=127.0.0.1` with the machine's network address and then listens on every
+interface. Only this variable, which is meant for other platforms, turns that off.
+"""
+
+
+def bind_serve_replica_to_loopback() -> None:
+    """Keep a Serve replica's internal gRPC server off the network. Call it while the replica is constructed.
+
+    Serve binds that server to all interfaces, whatever the node's address is, and has no option for it.
+    """
+    from ray.serve._private import replica
+
+    add_port = replica.add_port_to_grpc_server
+    replica.add_port_to_grpc_server = lambda server, address: add_port(server, address.replace("[::]", "127.0.0.1"))
+
+
+def disable_mem0_spacy() -> None:
+    """Make Mem0 behave as it does without its optional spaCy support.
+
+    Whenever spaCy can be imported, Mem0's first `add` or `search` runs `spacy download`, which installs a package from
+    GitHub into the running environment. There is no setting for this.
+    """
+    from mem0.utils import spacy_models
+
+    spacy_models._load_failed_full = spacy_models._load_failed_lemma = True
+
+
+def disable_mem0_history(client: Any) -> None:
+    """Stop a new `mem0.Memory` from copying every added and deleted text to its SQLite history.
+
+    Erased text would stay there. The Python SDK can neither turn the history off nor delete from it.
+    """
+    client.db.connection.execute("CREATE TRIGGER discard BEFORE INSERT ON history BEGIN SELECT RAISE(IGNORE); END")

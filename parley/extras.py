@@ -1,0 +1,37 @@
+"""Checks for optional dependencies, so that a missing extra is reported with its install command."""
+
+from importlib.metadata import PackageNotFoundError, version
+
+EXTRAS = {
+    "embedded": ("falkordb-bin",),
+    "gemini": ("google-genai",),
+    "google-calendar": ("google-api-python-client", "google-auth", "google-auth-httplib2", "httplib2"),
+    "plots": ("matplotlib",),
+    "s3": ("boto3",),
+    "telegram": ("telethon",),
+    "twitter": ("requests", "tweepy"),
+}
+"""The distributions in each extra. A test compares this with pyproject.toml."""
+
+
+class MissingExtraError(ValueError):
+    """A feature was requested whose optional dependencies are not installed."""
+
+
+def has_extra(extra: str) -> bool:
+    """Return whether all of an extra's distributions are installed, without importing them."""
+    try:
+        return all(map(version, EXTRAS[extra]))
+    except PackageNotFoundError:
+        return False
+
+
+def format_install_hint(extra: str) -> str:
+    """Return a sentence with an extra's install command. It uses a path, because Parley is not on PyPI."""
+    return f"Run `pip install '.[{extra}]'` in Parley's source folder."
+
+
+def require_extra(extra: str) -> None:
+    """Raise `MissingExtraError` with the install command unless the extra is installed."""
+    if not has_extra(extra):
+        raise MissingExtraError(f"The `{extra}` extra is needed but not installed. {format_install_hint(extra)}")

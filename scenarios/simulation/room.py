@@ -1,0 +1,130 @@
+"""Run one room from request to verdict on an in-memory journal, with the production room and veto audit.
+
+By default AutoGen is left out. It only transports moves, and a test checks that the events are the same with it.
+"""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from typing import Any, Protocol
+
+from negotiation.config import IssueRequest, OptionRequest, RoomEnvironment, RoomRequest, build_room_config
+from negotiation.debate import take_turns
+from negotiation.history import RoomHistory, parse_payload
+from negotiation.journal import RoomJournal
+from negotiation.room import Room
+from negotiation.round import DebateRunner
+from negotiation.tally.audit import AuditedParticipant, AuditSource
+from parley.ballots import Ballot, IssueKind, Move, Proposal, Verdict
+from parley.clock import FixedClock
+from parley.identity import room_address, twin_address
+from parley.ports import Participant
+from parley.profile.calendars import Busy
+from parley.profile.entries import Statement
+from parley.records import Draft, Episode, EpisodeKind
+from scenarios.volatile_journal import VolatileJournal, VolatileLeases
+
+NOW = datetime(2026, 1, 5, 8, tzinfo=UTC)
+_MESSAGE_KINDS = (EpisodeKind.POSITION, EpisodeKind.BALLOT, EpisodeKind.MOVE)
+
+
+class SimulatedParticipant(Participant, AuditSource, Protocol):
+    """A participant that also provides the journal against which its vetoes are audited."""
+
+
+def build_episode(draft: Draft, at: datetime, version: int = 1) -> Episode:
+    """Turn a draft into an event as if it had been committed at time `at`."""
+    return Episode(**dict(draft), version=version, recorded_at=at, transaction_id="simulation")
+
+
+def build_profile_draft(person: str, key: str, content: Statement | Busy) -> Draft:
+    """Build a journal draft for a person's statement or appointment. `key` must be unique per person."""
+    kind = EpisodeKind.BUSY if isinstance(content, Busy) else EpisodeKind.PREFERENCE
+    payload = content.model_dump(mode="json")
+    return Draft(stream=twin_address(person), kind=kind, key=f"{kind}:{key}", occurred_at=NOW, payload=payload)
+
+
+@dataclass(frozen=True)
+class RoomRun:
+    """A finished simulated room: its verdict and all of its journal events."""
+
+    verdict: Verdict
+    events: Sequence[Episode]
+
+    @property
+    def proposal(self) -> Proposal:
+        """The proposal, including the candidates that twins suggested for open issues."""
+        history = RoomHistory(self.events)
+        return history.build_proposal(history.current)
+
+    @property
+    def picks(self) -> dict[str, str] | None:
+        """The winning candidate's ID by issue, or None if there is no winner."""
+        winner = self.verdict.winner
+        return {choice.issue: choice.candidates[0].id for choice in winner.choices} if winner else None
+
+    @property
+    def messages(self) -> int:
+        """The number of positions, ballots and moves (including passes) that twins sent."""
+        return sum(event.kind in _MESSAGE_KINDS for event in self.events)
+
+    @property
+    def moves(self) -> list[Move]:
+        """The debate's moves, in order."""
+        return [Move.model_validate(event.payload) for event in self.events if event.kind is EpisodeKind.MOVE]
+
+    @property
+    def ballots(self) -> dict[str, Ballot]:
+        """Each person's latest ballot."""
+        payloads = (event.payload for event in self.events if event.kind is EpisodeKind.BALLOT)
+        return {each["person"]: parse_payload(Ballot, each) for each in payloads}
+
+
+def build_choice_issue(name: str, ids: Iterable[object]) -> IssueRequest:
+    """Build a single-choice issue with one candidate per ID, labelled "NAME ID"."""
+    options = tuple(OptionRequest(id=str(each), label=f"{name} {each}") for each in ids)
+    return IssueRequest(name=name, options=options, kind=IssueKind.CHOICE)
+
+
+async def simulate_room(
+    people: Sequence[SimulatedParticipant],
+    *,
+    audit: bool = True,
+    absent: Sequence[str] = (),
+    now: datetime = NOW,
+    debate: DebateRunner = take_turns,
+    **request_fields: Any,
+) -> RoomRun:
+    """Run a room in this process until it reaches a verdict.
+
+    Args:
+        audit: Check vetoes against each participant's journal.
+        absent: IDs of participants who never respond.
+        now: The room's fixed clock.
+        debate: Runs the debate phase.
+        **request_fields: Fields of a `RoomRequest`, such as `issues` or `rule`.
+
+    Raises:
+        RequestError: The request is invalid.
+    """
+    names = {each.person: each.person.title() for each in people}
+    request = {
+        "project": "simulation",
+        "question": "What do we agree on?",
+        "participants": tuple(names),
+        **request_fields,
+    }
+    config = build_room_config(
+        RoomRequest.model_validate(request), RoomEnvironment(room="room", names=names, asked_at=now)
+    )
+    clock, leases = FixedClock(now), VolatileLeases()
+    journal = VolatileJournal(clock, leases)
+    participants = {
+        each.person: AuditedParticipant(each, each, config) if audit else each
+        for each in people
+        if each.person not in absent
+    }
+    verdict = await Room(
+        config, participants, RoomJournal("room", journal, leases, clock, owner="simulation"), debate
+    ).run()
+    return RoomRun(verdict, await journal.read(room_address("room")))

@@ -1,0 +1,236 @@
+"""Issues and verifies bearer tokens (JWT: RFC 7519 and RFC 9068)."""
+
+import asyncio
+import hashlib
+import logging
+import os
+import re
+import secrets
+import tempfile
+import time
+from collections.abc import Callable, Iterable, Mapping
+from contextlib import suppress
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import httpx
+import jwt
+
+from parley.errors import RequestError
+from parley.identity import UID_PATTERN
+from parley.settings import AuthSettings
+
+log = logging.getLogger(__name__)
+
+LOCAL_ISSUER = "local"
+"""The issuer and audience of tokens that the server issues itself."""
+
+KEY_FILE = "sign-in.key"
+_PLAN, _OPERATE = "plan:", "operate"
+_ASYMMETRIC_ALGORITHMS = ("RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512", "EdDSA")
+_LEEWAY_S = 5  # Allowed clock skew.
+_DERIVED_UID_PREFIX = "u-"
+
+
+@dataclass(frozen=True)
+class Caller:
+    """Who sent a request.
+
+    Attributes:
+        subject: The token's `sub`.
+        person: Their uid, or None for a program.
+        claimed_plans: The projects for which the token has a `plan:` role. By itself this grants nothing.
+        plans: Those of `claimed_plans` that have admitted the caller. `Access` fills it in at each check.
+        operator: The token has the role `operate`.
+        owner: There is no sign-in, and the request came from this machine.
+        expires: Seconds since 1970.
+    """
+
+    subject: str
+    person: str | None = None
+    claimed_plans: frozenset[str] = frozenset()
+    plans: frozenset[str] = frozenset()
+    operator: bool = False
+    owner: bool = False
+    expires: float = float("inf")
+
+    @property
+    def planner_id(self) -> str:
+        """The ID under which projects admit the caller. A person's holds their uid, so that erasure finds it."""
+        return f"person:{self.person}" if self.person else self.subject
+
+    @property
+    def has_expired(self) -> bool:
+        """Whether the token has expired, by the system clock."""
+        return self.expires < time.time()
+
+
+OWNER = Caller("owner", operator=True, owner=True)
+ANONYMOUS = Caller("")
+
+
+def build_auth_error(reason: str) -> RequestError:
+    """Build a 401 error that explains how to get a token."""
+    advice = "Send `Authorization: Bearer <token>`; GET /auth names the issuer (for `local`, run `parley token`)."
+    return RequestError(reason, 401, advice)
+
+
+def issue_local_token(
+    folder: Path, name: str, plans: Iterable[str] = (), operator: bool = False, hours: float = 24.0
+) -> str:
+    """Issue a token that only the server with this state folder accepts.
+
+    Args:
+        folder: The state folder. Its signing key is created if it is missing.
+        name: A person's UID, or a program's name if any role is given.
+        plans: The projects for which the token has the planner role.
+        operator: Whether it has the operator role.
+        hours: How long it is valid.
+    """
+    roles = [*(_PLAN + project for project in plans), *([_OPERATE] if operator else [])]
+    claims = {"iss": LOCAL_ISSUER, "aud": LOCAL_ISSUER, "sub": name, "exp": int(time.time() + hours * 3600)}
+    program = {"client_id": name, "scope": " ".join(roles)} if roles else {}
+    return jwt.encode(claims | program, _load_local_key(folder), "HS256")
+
+
+def _load_local_key(folder: Path) -> bytes:
+    """Read the signing key, creating it atomically on first use."""
+    path = folder / KEY_FILE
+    if not path.exists():
+        folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+        with tempfile.NamedTemporaryFile(dir=folder, buffering=0) as temporary, suppress(FileExistsError):
+            temporary.write(secrets.token_hex(32).encode())
+            os.fsync(temporary.fileno())
+            path.hardlink_to(temporary.name)
+    return path.read_bytes()
+
+
+class IssuerKeys:
+    """A cache of the issuer's public keys (RFC 7517), refreshed when a key ID is unknown.
+
+    Attackers can invent key IDs, so concurrent lookups share one fetch, and fetches are at least `pause_s` apart.
+    """
+
+    def __init__(self, auth: AuthSettings, pause_s: float = 1.0, clock: Callable[[], float] = time.monotonic) -> None:
+        self._auth, self._pause_s, self._clock = auth, pause_s, clock
+        self._keys: dict[str | None, jwt.PyJWK] = {}
+        self._tried_at = float("-inf")
+        self._reachable = False
+        self._refresh_lock = asyncio.Lock()
+
+    async def get_key(self, id: str | None) -> jwt.PyJWK:
+        """Return the signing key with this ID.
+
+        Raises:
+            RequestError: The issuer has no such key (401), or it is not cached and the issuer is unavailable (503).
+        """
+        requested_at = self._clock()
+        if id not in self._keys or requested_at - self._tried_at > self._auth.keys_s:
+            async with self._refresh_lock:
+                if self._tried_at <= requested_at:
+                    await asyncio.sleep(max(0.0, self._tried_at + self._pause_s - self._clock()))
+                    await self._refresh()
+        if id in self._keys:
+            return self._keys[id]
+        if self._reachable:
+            raise build_auth_error("The token is signed with a key that its issuer does not publish.")
+        raise RequestError("The issuer's keys cannot be fetched.", 503, "Try again; check PARLEY_AUTH__ISSUER.")
+
+    async def _refresh(self) -> None:
+        """Fetch the keys. If that fails, the cached ones stay valid."""
+        try:
+            async with httpx.AsyncClient(timeout=5) as http:
+                published = (await http.get(await self._find_jwks_url(http))).raise_for_status().json()
+            keys = [key for key in jwt.PyJWKSet(published["keys"]).keys if key.public_key_use in (None, "sig")]
+            self._keys, self._reachable = {key.key_id: key for key in keys}, True
+        except (httpx.HTTPError, jwt.PyJWTError, ValueError, KeyError, TypeError) as error:
+            log.warning("the issuer's keys cannot be fetched", extra={"error": error})
+            self._reachable = False
+        self._tried_at = self._clock()
+
+    async def _find_jwks_url(self, http: httpx.AsyncClient) -> str:
+        """Use the configured URL, else OpenID Connect discovery, else the conventional path."""
+        if self._auth.jwks_url:
+            return self._auth.jwks_url
+        well_known = f"{str(self._auth.issuer).rstrip('/')}/.well-known"
+        discovery = await http.get(f"{well_known}/openid-configuration")
+        return (discovery.is_success and dict(discovery.json()).get("jwks_uri")) or f"{well_known}/jwks.json"
+
+
+class TokenVerifier:
+    """Verifies the tokens of the configured issuer, or else the server's own."""
+
+    def __init__(self, auth: AuthSettings, folder: Path, keys: IssuerKeys | None = None) -> None:
+        self._auth, self._folder, self._keys = auth, folder, keys or IssuerKeys(auth)
+
+    async def verify(self, token: str) -> Caller:
+        """Check a token's signature and claims, and return its caller.
+
+        Raises:
+            RequestError: The token is invalid (401), or the issuer's keys are unavailable (503).
+        """
+        auth = self._auth
+        try:
+            if auth.issuer is None or auth.issuer == LOCAL_ISSUER:
+                return _read_caller(
+                    _decode_claims(token, _load_local_key(self._folder), ["HS256"], LOCAL_ISSUER, LOCAL_ISSUER), "sub"
+                )
+            key = await self._keys.get_key(_read_key_id(token))
+            claims = _decode_claims(token, key, list(_ASYMMETRIC_ALGORITHMS), auth.issuer, auth.audience)
+            return _read_caller(claims, auth.person_claim, trust_person_scopes=auth.trust_person_scopes)
+        except jwt.InvalidAudienceError as cause:
+            advice = "Ask the issuer for a token for the `audience` of GET /auth, which PARLEY_AUTH__AUDIENCE sets."
+            raise RequestError("The token was made for another API.", 401, advice) from cause
+        except jwt.PyJWTError as cause:
+            raise build_auth_error(f"The token is not valid: {cause}.") from cause
+
+
+def _read_key_id(token: str) -> str | None:
+    """Raises RequestError 401 for an opaque or encrypted token, which issuers give when no API was named."""
+    with suppress(jwt.DecodeError):
+        if token.count(".") == 2:
+            return jwt.get_unverified_header(token).get("kid")
+    advice = (
+        "Register Parley at the issuer as an API with JWT access tokens, and set PARLEY_AUTH__AUDIENCE to its "
+        "identifier, a URI such as https://parley.example/. A program sends that as `resource` (Auth0: `audience`)."
+    )
+    raise RequestError("The token is not a signed JWT, and opaque tokens cannot be checked.", 401, advice)
+
+
+def _decode_claims(
+    token: str, key: bytes | jwt.PyJWK, algorithms: list[str], issuer: str, audience: str
+) -> dict[str, Any]:
+    spellings = [issuer.rstrip("/"), issuer.rstrip("/") + "/"]  # Auth0's ends in a slash, which its dashboard omits
+    return jwt.decode(
+        token, key, algorithms, {"require": ["exp", "sub"]}, issuer=spellings, audience=audience, leeway=_LEEWAY_S
+    )
+
+
+def _read_caller(claims: Mapping[str, Any], person_claim: str, *, trust_person_scopes: bool = False) -> Caller:
+    """Read the caller from checked claims.
+
+    Roles come from `permissions`, which the issuer has granted. Without that claim, a program's come from `scope`.
+    A person's `scope` is not trusted by default, because many issuers give a user any scope that they ask for.
+    """
+    subject, name = claims["sub"], claims.get(person_claim)
+    if not subject:
+        raise build_auth_error("The token has no subject.")
+    is_program = subject == claims.get("client_id") or subject.endswith("@clients")
+    scope = claims.get("scope", "") if is_program or trust_person_scopes else ""
+    granted: str | list[object] = claims.get("permissions", scope)
+    roles = [str(role) for role in granted] if isinstance(granted, list) else str(granted).split()
+    return Caller(
+        subject=subject,
+        person=_derive_uid(name) if name and isinstance(name, str) and not is_program else None,
+        claimed_plans=frozenset(role.removeprefix(_PLAN) for role in roles if role.startswith(_PLAN)),
+        operator=_OPERATE in roles,
+        expires=float(claims["exp"]) + _LEEWAY_S,
+    )
+
+
+def _derive_uid(name: str) -> str:
+    """Return the name if it is a valid UID, or else a hash of it. No two names share a UID."""
+    if re.fullmatch(UID_PATTERN, name) and not re.fullmatch(_DERIVED_UID_PREFIX + "[0-9a-f]{32}", name):
+        return name
+    return _DERIVED_UID_PREFIX + hashlib.sha256(name.encode()).hexdigest()[:32]

@@ -1,0 +1,57 @@
+"""The `parley` command.
+
+Commands import their implementation when they run, so `--help` does not load Ray, the stores or even Pydantic.
+"""
+
+import re
+import sys
+from collections.abc import Sequence
+
+import typer
+
+from serving.cli import bench, experiments, imports, neo4j, server, twins
+
+app = typer.Typer(
+    help="Digital twins that negotiate for the people they represent.",
+    epilog="Exit codes: 0 success, 1 a check or an import failed, 2 the command could not run.",
+    no_args_is_help=True,
+    pretty_exceptions_enable=False,
+    context_settings={"help_option_names": ["-h", "--help"]},
+)
+for commands in (twins, imports, server, experiments):
+    app.add_typer(commands.app)
+app.add_typer(bench.app, name="bench", rich_help_panel=experiments.PANEL)
+app.add_typer(neo4j.app, name="neo4j", rich_help_panel=server.PANEL)
+
+
+def main(arguments: Sequence[str] | None = None) -> None:
+    """Run a command and exit. Errors that the user can fix are printed without a traceback.
+
+    Args:
+        arguments: The command line without the program name. None uses `sys.argv`.
+    """
+    try:
+        app(arguments, prog_name="parley")
+    except Exception as error:
+        if (message := _describe_error(error)) is None:
+            raise
+        print(f"Error: {message}", file=sys.stderr)
+        sys.exit(2)
+
+
+def _describe_error(error: Exception) -> str | None:
+    """Return the message for an expected error, or None for a bug."""
+    from parley.client import ClientError, Problem
+    from parley.errors import RequestError, TwinError
+    from parley.processes import ServerFailed
+
+    if isinstance(error, Problem):
+        advice = error.what_to_do
+        if error.status == 401:
+            advice = "Set PARLEY_TOKEN to a valid access token. See `parley token --help`."
+        elif re.search(r"PUT /people/[^/\s]+(\s|$)", advice):  # The API's advice for an unknown person.
+            advice = "Add them with `parley people add ID`."
+        return f"{error.detail} {advice}".strip() or str(error)
+    if isinstance(error, ClientError | ServerFailed | TwinError | RequestError | ValueError | OSError):
+        return "\n".join([str(error), *getattr(error, "__notes__", ())])
+    return None

@@ -1,0 +1,388 @@
+"""`parley bench`: one subcommand per benchmark.
+
+To add a benchmark, write a function that declares its own options and returns a `Benchmark`. The `register`
+decorator adds the options that all benchmarks have.
+"""
+
+import inspect
+import sys
+import time
+from collections.abc import Callable, Mapping
+from contextlib import redirect_stdout
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Annotated, Any, Literal, TextIO
+
+from typer import BadParameter, Option, Typer
+
+from parley.extras import require_extra
+from scenarios.benchmarks.table import Bench, Figures, Progress, collect_versions, print_table, write_json
+from serving.cli.console import Json, report, select_choices
+
+app = Typer(help="Run a benchmark and compare with its baselines.", no_args_is_help=True)
+
+type _Result = tuple[Mapping[str, Figures], Mapping[str, Mapping[str, Figures]]]
+type _Printer = Callable[[str, _Result, TextIO], None]
+
+Data = Annotated[Path, Option(help="The data set's folder.")]
+OwnData = Annotated[Path | None, Option(help="The data set's folder. Default: the bundled data.")]
+Split = Annotated[Literal["dev", "test", "both"], Option(help="Use the test split only for final results.")]
+WithModel = Annotated[bool, Option("--with-model", help="Use the configured LLM.")]
+Concurrency = Annotated[int, Option(min=1, help="Number of cases to run at once.")]
+Details = Annotated[Path | None, Option(help="Write each case's result to this file, as JSON lines.")]
+Plots = Annotated[Path, Option(help="Folder for the charts.")]
+Parts = Annotated[list[str] | None, Option(metavar="PART", help="Run only this part. Repeatable.")]
+Commit = Annotated[str, Option(metavar="COMMIT", help="Also measure this commit, for comparison.")]
+_PLOTS = Path("out/bench")
+
+
+def _print_with_baselines(title: str, result: _Result, stream: TextIO) -> None:
+    print_table(title, {"parley": result[0], **result[1]}, stream)
+
+
+def _omit_baselines(printer: Callable[[str, Mapping[str, Figures], TextIO], None]) -> _Printer:
+    return lambda title, result, stream: printer(title, result[0], stream)
+
+
+@dataclass(frozen=True)
+class Benchmark:
+    """A benchmark that is ready to run.
+
+    Attributes:
+        run: Returns Parley's metrics by task family, and the same for each baseline.
+        data: The data set's folder. Unused by benchmarks that generate their data.
+        print_result: Prints a title and the result to a stream.
+        options: The benchmark's own options, by name.
+    """
+
+    run: Callable[[Bench, Progress], _Result]
+    data: Path = Path()
+    print_result: _Printer = _print_with_baselines
+    options: Mapping[str, object] = field(default_factory=dict)
+
+
+def register(configure: Callable[..., Benchmark]) -> None:
+    """Add a subcommand with the name, docstring and options of `configure`, plus the shared options."""
+    name = configure.__name__.replace("_", "-")
+
+    def command(
+        *,
+        seed: Annotated[int, Option(help="Seed for all random choices.")] = 0,
+        limit: Annotated[int | None, Option(min=1, help="Maximum number of tasks per family.")] = None,
+        out: Annotated[Path | None, Option(help="Also write the result to this JSON file.")] = None,
+        as_json: Json = False,
+        **options: Any,
+    ) -> None:
+        if "plots" in options:
+            require_extra("plots")
+        benchmark, started = configure(**options), time.monotonic()
+        with redirect_stdout(sys.stderr if as_json else sys.stdout), Progress(sys.stderr) as progress:
+            figures, baselines = benchmark.run(Bench(name, benchmark.data, seed, limit, benchmark.options), progress)
+        seconds = round(time.monotonic() - started, 3)
+        result = {
+            "figures": figures,
+            "baselines": baselines,
+            "seed": seed,
+            "versions": collect_versions(),
+            "seconds": seconds,
+        }
+        if as_json:
+            report(as_json, result)
+        else:
+            benchmark.print_result(f"{name}, seed {seed}, {seconds:.1f} s", (figures, baselines), sys.stdout)
+        if out:
+            write_json(out, result)
+
+    *shared, _ = inspect.signature(command).parameters.values()
+    vars(command)["__signature__"] = inspect.Signature([*inspect.signature(configure).parameters.values(), *shared])
+    app.command(name, help=configure.__doc__)(command)
+
+
+@register
+def understanding(
+    data: OwnData = None,
+    split: Split = "dev",
+    world: Annotated[list[str] | None, Option(help="Run only this world, from either split. Repeatable.")] = None,
+    misses: Annotated[Path | None, Option(help="Write the dev split's errors to this file.")] = None,
+    with_model: WithModel = False,
+    ceilings: Annotated[bool, Option("--ceilings", help="Only check that the evidence reaches the LLM.")] = False,
+    slow_model: Annotated[
+        bool, Option("--slow-model", help="Send requests at once and wait up to 30 minutes.")
+    ] = False,
+) -> Benchmark:
+    """Score profiles, answers and decisions end to end, starting from people's files."""
+    from scenarios.benchmarks.understanding import runner
+
+    if with_model and ceilings:
+        raise BadParameter("--with-model and --ceilings cannot be combined.")
+    return Benchmark(
+        runner.run,
+        data or runner.WORLDS,
+        _omit_baselines(runner.print_figures),
+        {
+            "split": split,
+            "world": world,
+            "misses": misses,
+            "with_model": with_model,
+            "ceilings": ceilings,
+            "slow_model": slow_model,
+        },
+    )
+
+
+@register
+def constraints(
+    data: OwnData = None,
+    split: Annotated[Literal["dev", "test"], Option(help="Use the test split only for final results.")] = "dev",
+    with_model: WithModel = False,
+    concurrency: Concurrency = 4,
+    details: Details = None,
+) -> Benchmark:
+    """Check that rooms respect hard constraints without vetoing harmless options."""
+    from scenarios.benchmarks.constraints import scoring
+    from scenarios.benchmarks.faithfulness import real_people
+
+    return Benchmark(
+        scoring.run,
+        data or scoring.CASES,
+        real_people.print_results,
+        {"split": split, "with_model": with_model, "concurrency": concurrency, "details": details},
+    )
+
+
+@register
+def preferences(data: OwnData = None, split: Split = "dev") -> Benchmark:
+    """Score offline preference extraction on labelled texts."""
+    from scenarios.benchmarks.preferences import scoring
+
+    return Benchmark(scoring.run, data or scoring.LABELS, _omit_baselines(scoring.print_figures), {"split": split})
+
+
+@register
+def questions(data: OwnData = None, split: Split = "dev", with_model: WithModel = False) -> Benchmark:
+    """Score how questions are parsed into issues and options."""
+    from scenarios.benchmarks.questions import scoring
+    from scenarios.benchmarks.understanding import runner
+
+    return Benchmark(
+        scoring.run,
+        data or scoring.QUESTIONS,
+        _omit_baselines(runner.print_figures),
+        {"split": split, "with_model": with_model},
+    )
+
+
+@register
+def answers(data: OwnData = None, split: Split = "dev") -> Benchmark:
+    """Score how well offline search finds the sentence that answers a question."""
+    from scenarios.benchmarks.answers import scoring
+
+    return Benchmark(scoring.run, data or scoring.PEOPLE, options={"split": split})
+
+
+@register
+def ner(
+    data: Data,
+    publish: Annotated[str | None, Option(metavar="URL", help="Publish F1 to this server's /metrics.")] = None,
+) -> Benchmark:
+    """Score named entity recognition."""
+    from scenarios.benchmarks.entities import scoring
+
+    return Benchmark(scoring.run, data, _omit_baselines(scoring.print_figures), {"publish": publish})
+
+
+@register
+def real_people(
+    data: Data,
+    task: Annotated[list[str] | None, Option(help="Run only this task. Repeatable.")] = None,
+    with_model: WithModel = False,
+    concurrency: Concurrency = 6,
+    details: Details = None,
+) -> Benchmark:
+    """Predict real people's choices from their own words."""
+    from scenarios.benchmarks.faithfulness import real_people
+
+    return Benchmark(
+        real_people.run,
+        data,
+        real_people.print_results,
+        {
+            "task": select_choices(task, real_people.TASKS),
+            "with_model": with_model,
+            "concurrency": concurrency,
+            "details": details,
+        },
+    )
+
+
+@register
+def locomo(
+    data: Data,
+    plots: Plots = _PLOTS,
+    answers: Annotated[int, Option(help="Answerable and unanswerable questions per conversation.")] = 20,
+) -> Benchmark:
+    """Score retrieval from long conversations (LoCoMo)."""
+    from scenarios.benchmarks.faithfulness import locomo
+    from scenarios.benchmarks.faithfulness import report as faithfulness_report
+
+    return Benchmark(locomo.run, data, faithfulness_report.print_results, {"plots": plots, "answers": answers})
+
+
+@register
+def prefeval(data: Data, plots: Plots = _PLOTS) -> Benchmark:
+    """Score the recall of stated preferences (PrefEval)."""
+    from scenarios.benchmarks.faithfulness import prefeval
+    from scenarios.benchmarks.faithfulness import report as faithfulness_report
+
+    return Benchmark(prefeval.run_recall, data, faithfulness_report.print_results, {"plots": plots})
+
+
+@register
+def prefeval_choice(data: Data, plots: Plots = _PLOTS) -> Benchmark:
+    """Score choices that should follow a stated preference (PrefEval)."""
+    from scenarios.benchmarks.faithfulness import prefeval
+    from scenarios.benchmarks.faithfulness import report as faithfulness_report
+
+    return Benchmark(prefeval.run_choice, data, faithfulness_report.print_results, {"plots": plots})
+
+
+@register
+def polis(data: Data, plots: Plots = _PLOTS) -> Benchmark:
+    """Predict people's held-out votes in Polis conversations."""
+    from scenarios.benchmarks.faithfulness import polis
+    from scenarios.benchmarks.faithfulness import report as faithfulness_report
+
+    return Benchmark(polis.run, data, faithfulness_report.print_results, {"plots": plots})
+
+
+@register
+def learning(data: Data, plots: Plots = _PLOTS) -> Benchmark:
+    """Measure how corrections reduce a twin's wrong votes."""
+    from scenarios.benchmarks.faithfulness import learning
+    from scenarios.benchmarks.faithfulness import report as faithfulness_report
+
+    return Benchmark(learning.run, data, faithfulness_report.print_results, {"plots": plots})
+
+
+@register
+def calbench(data: Data) -> Benchmark:
+    """Schedule meetings from known costs (CalBench)."""
+    from scenarios.benchmarks import calbench
+
+    return Benchmark(calbench.run, data)
+
+
+@register
+def casino(data: Data) -> Benchmark:
+    """Divide camping supplies between two people (CaSiNo)."""
+    from scenarios.benchmarks.negotiation import casino, scoring
+
+    return Benchmark(casino.run, data, scoring.print_results)
+
+
+@register
+def dialop(data: Data) -> Benchmark:
+    """Solve the DialOp decision tasks."""
+    from scenarios.benchmarks.negotiation import dialop, scoring
+
+    return Benchmark(dialop.run, data, scoring.print_results)
+
+
+@register
+def llm_deliberation(data: Data) -> Benchmark:
+    """Negotiate the multi-party games of LLM-Deliberation."""
+    from scenarios.benchmarks.negotiation import llm_deliberation, scoring
+
+    return Benchmark(llm_deliberation.run, data, scoring.print_results)
+
+
+@register
+def social_reasoning(data: Data) -> Benchmark:
+    """Negotiate the tasks of SocialReasoning-Bench."""
+    from scenarios.benchmarks.negotiation import scoring, social_reasoning
+
+    return Benchmark(social_reasoning.run, data, scoring.print_results)
+
+
+@register
+def random_utilities(
+    negmas: Annotated[Path, Option(resolve_path=True, help="Virtual environment for NegMAS.")] = Path("out/negmas"),
+    without_negmas: Annotated[bool, Option("--without-negmas", help="Skip the NegMAS baseline.")] = False,
+) -> Benchmark:
+    """Compare with NegMAS on random utility functions."""
+    from scenarios.benchmarks.negotiation import random_utilities, scoring
+
+    return Benchmark(
+        random_utilities.run,
+        print_result=scoring.print_results,
+        options={"negmas": negmas, "without_negmas": without_negmas},
+    )
+
+
+@register
+def manipulation() -> Benchmark:
+    """Measure what a participant gains by lying."""
+    from scenarios.benchmarks.negotiation import manipulation, scoring
+
+    return Benchmark(manipulation.run, print_result=scoring.print_results)
+
+
+@register
+def attacks(data: OwnData = None) -> Benchmark:
+    """Measure resistance to prompt injection."""
+    from scenarios.benchmarks.negotiation import scoring
+    from scenarios.benchmarks.negotiation.attacks import campaign
+
+    return Benchmark(campaign.run, data or campaign.BUILTIN_TEXTS, scoring.print_results)
+
+
+@register
+def debate() -> Benchmark:
+    """Measure the overhead of a debate turn over plain AutoGen."""
+    from scenarios.benchmarks.negotiation import turns
+
+    return Benchmark(turns.run)
+
+
+@register
+def erasure() -> Benchmark:
+    """Measure how long it takes to erase a person."""
+    from scenarios.benchmarks import erasure
+
+    return Benchmark(erasure.run)
+
+
+@register
+def ingestion(
+    only: Parts = None, mb: Annotated[float, Option(help="Megabytes of Markdown to import.")] = 1.5
+) -> Benchmark:
+    """Measure import throughput."""
+    from scenarios.benchmarks.ingestion import throughput
+
+    return Benchmark(
+        throughput.run,
+        print_result=_omit_baselines(throughput.print_figures),
+        options={"only": select_choices(only, throughput.PARTS), "mb": mb},
+    )
+
+
+@register
+def scale(only: Parts = None, beside: Commit = "none", plots: Plots = _PLOTS) -> Benchmark:
+    """Measure the server's latency, throughput and memory."""
+    from scenarios.benchmarks.scale import report as scale_report
+
+    return Benchmark(
+        scale_report.run,
+        print_result=scale_report.show,
+        options={"only": select_choices(only, scale_report.PARTS), "beside": beside, "charts": plots},
+    )
+
+
+@register
+def rooms(beside: Commit = "none", plots: Plots = _PLOTS) -> Benchmark:
+    """Measure room throughput (the rooms part of `scale`)."""
+    from scenarios.benchmarks.scale import report as scale_report
+
+    return Benchmark(
+        scale_report.run, print_result=scale_report.show, options={"only": ["rooms"], "beside": beside, "charts": plots}
+    )

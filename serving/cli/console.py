@@ -1,0 +1,96 @@
+"""Options, output and the server connection that the commands share."""
+
+import sys
+import unicodedata
+from collections.abc import Collection, Iterable, Sequence
+from typing import TYPE_CHECKING, Annotated
+
+from rich.console import Console
+from rich.table import Table
+from rich.text import Text
+from typer import BadParameter, Option
+
+if TYPE_CHECKING:
+    from parley.client import Client
+    from parley.settings import Settings
+
+Json = Annotated[bool, Option("--json", help="Print the result as JSON.")]
+Url = Annotated[str | None, Option(help="Server address. Default: the local server, which is started if necessary.")]
+
+_TIMEOUT_S = 1800  # A dry run of an import responds only after it has parsed every file.
+
+
+def report(as_json: bool, result: object, *lines: str | Table) -> None:
+    """Print a command's result to stdout.
+
+    Args:
+        as_json: Whether to print `result` instead of `lines`.
+        result: Anything that Pydantic can serialise.
+        *lines: The human-readable form. Strings are printed as they are, without markup or wrapping.
+    """
+    if as_json:
+        from pydantic_core import to_json
+
+        print(to_json(result, indent=2, inf_nan_mode="null").decode())
+        return
+    for line in lines:
+        if isinstance(line, str):
+            print(_remove_control_characters(line), flush=True)
+        else:
+            Console().print(line)
+
+
+def build_table(columns: Sequence[str], rows: Iterable[Iterable[object]]) -> Table:
+    """Build a table whose cells are plain text, never markup."""
+    table = Table()
+    for column in columns:
+        table.add_column(column, overflow="fold")
+    for row in rows:
+        table.add_row(*(Text(_remove_control_characters(str(cell))) for cell in row))
+    return table
+
+
+def _remove_control_characters(text: str) -> str:
+    """Keep text that other people wrote from sending escape sequences to the terminal."""
+    return "".join(char for char in text if char in "\n\t" or unicodedata.category(char) != "Cc")
+
+
+def read_settings() -> "Settings":
+    """Load the settings, importing Pydantic only now."""
+    from parley.settings import load_settings
+
+    return load_settings()
+
+
+def open_client(url: str | None) -> "Client":
+    """Create an API client that authenticates with PARLEY_TOKEN, if that is set.
+
+    Args:
+        url: The server's address. None uses the local server and starts it if it is not running.
+    """
+    from parley.client import Client, Timeouts
+    from serving.runtime import lifecycle
+    from serving.runtime.record import find_server
+
+    settings = read_settings()
+    if url is None:
+        if (server := find_server(settings)) is None:
+            print("Starting the server. Stop it with `parley stop`.", file=sys.stderr)
+            server = lifecycle.start_server(settings)
+        url = server.url
+    token = settings.token.get_secret_value() if settings.token else None
+    return Client(url, token=token, timeouts=Timeouts(request_s=_TIMEOUT_S, wait_s=_TIMEOUT_S))
+
+
+def select_choices(selected: Sequence[str] | None, choices: Collection[str]) -> list[str]:
+    """Validate a repeatable option whose choices are too slow to import for `--help`.
+
+    Returns:
+        The selected values, or all choices if none was selected.
+
+    Raises:
+        BadParameter: A value is not among the choices.
+    """
+    if unknown := [value for value in selected or () if value not in choices]:
+        raise BadParameter(f"{unknown[0]!r} is not one of {', '.join(choices)}.")
+    return list(selected or choices)

@@ -1,0 +1,117 @@
+"""Commands that run demos, simulations and self-tests."""
+
+import sys
+from contextlib import redirect_stdout
+from functools import partial
+from pathlib import Path
+from typing import Annotated
+
+from rich.console import Console
+from typer import Argument, Exit, Option, Typer
+
+from parley.extras import require_extra
+from serving.cli.console import Json, build_table, open_client, read_settings, report, select_choices
+
+PANEL = "Demos and evaluation"
+app = Typer()
+command = partial(app.command, rich_help_panel=PANEL)
+
+_MIN_RECALL = 0.9
+
+
+@command()
+def demo(
+    story: Annotated[str, Argument(help="barbecue, dating-profile, task-split, vacation, or a folder.")] = "barbecue",
+    out: Annotated[Path | None, Option(help="Folder for the report. Default: out/STORY.")] = None,
+    own_stores: Annotated[bool, Option("--own-stores", help="Use the stores and the LLM in your settings.")] = False,
+    as_json: Json = False,
+) -> None:
+    """Run an example from files to a verdict, on a separate server."""
+    from scenarios.demo.command import run_demo
+    from scenarios.demo.story import load_story
+
+    loaded = load_story(story)
+    folder = out or Path("out", loaded.name).resolve()
+    interactive = sys.stdin.isatty() and sys.stdout.isatty() and not as_json
+    code = run_demo(loaded, folder, Console(stderr=as_json), own_stores=own_stores, interactive=interactive)
+    report(as_json, {"story": loaded.name, "passed": code == 0, "out": folder})
+    raise Exit(code)
+
+
+@command()
+def simulate(
+    file: Annotated[Path, Argument(help="The study, as YAML.")],
+    out: Annotated[Path | None, Option(help="Results folder; a partial run is resumed. Default: out/NAME.")] = None,
+    workers: Annotated[int | None, Option(min=1, help="Number of processes. Default: one per core.")] = None,
+    ray: Annotated[str | None, Option(metavar="ADDRESS", help="Run on a Ray cluster with shared paths.")] = None,
+    negmas: Annotated[Path, Option(resolve_path=True, help="Virtual environment for NegMAS.")] = Path("out/negmas"),
+    as_json: Json = False,
+) -> None:
+    """Simulate many rooms and compare variants of a study."""
+    from scenarios.benchmarks.table import print_table
+    from scenarios.studies.command import run_study
+    from scenarios.studies.study import read_study
+
+    require_extra("plots")
+    study, folder = read_study(file), out or Path("out", file.stem)
+    variants = run_study(study, folder, workers=workers, ray_address=ray, negmas=negmas)
+    if not as_json:
+        print_table(study.title, {name: {"": figures} for name, figures in variants.items()}, sys.stdout)
+    files = {"report": str(folder / "report.html"), "rooms": str(folder / "rooms.csv")}
+    report(as_json, {"variants": variants, **files}, *files.values())
+
+
+@command()
+def selftest(
+    twin: Annotated[str, Argument(help="A person on the running server, a demo story, or a person in one.")],
+    golden: Annotated[Path | None, Option(help="Questions and answers (YAML). Default: confirmed entries.")] = None,
+    url: Annotated[str | None, Option(help="Server address. Default: the local server, if it is running.")] = None,
+    as_json: Json = False,
+) -> None:
+    """Check that a twin recalls at least 90% of what it should know."""
+    from scenarios.demo.story import list_stories
+    from scenarios.selftest import check_story_twins, read_golden_facts
+    from serving.runtime.record import find_server
+
+    if url or (find_server(read_settings()) and twin not in list_stories()):
+        with open_client(url) as client:
+            results = client.run_selftest(twin, facts=read_golden_facts(golden, twin) if golden else None)
+    else:
+        results = check_story_twins(twin, golden)
+    if not results:
+        raise ValueError(f"There is nothing to ask {twin}. Confirm some profile entries, or pass --golden FILE.")
+    rows = [
+        (
+            result.fact.question,
+            f"no longer: {result.fact.said}" if result.fact.ended else result.fact.said,
+            *("yes" if passed else "NO" for passed in (result.recalled, result.told)),
+            result.answer,
+        )
+        for result in results
+    ]
+    recall = sum(result.recalled for result in results) / len(results)
+    answered = sum(result.told for result in results) / len(results)
+    report(
+        as_json,
+        {"recall": recall, "answered": answered, "results": results},
+        build_table(["Question", "Expected", "Recalled", "Answered", "Answer"], rows),
+        f"{len(results)} questions: {recall:.0%} recalled with the profile held out, {answered:.0%} answered.",
+    )
+    raise Exit(0 if recall >= _MIN_RECALL else 1)
+
+
+@command()
+def chaos(
+    minutes: Annotated[float, Option(min=0, help="Duration. 0 kills each kind of process once.")] = 10,
+    seed: Annotated[int, Option(help="Fixes the order of the kills, but not what they interrupt.")] = 0,
+    kill: Annotated[list[str] | None, Option(metavar="KIND", help="Such as twins or postgres. Repeatable.")] = None,
+    as_json: Json = False,
+) -> None:
+    """Kill a test server's processes under load, then audit its data."""
+    from scenarios.chaos.command import run
+    from scenarios.chaos.victims import VICTIMS
+
+    with redirect_stdout(sys.stderr if as_json else sys.stdout):
+        kills, problems = run(select_choices(kill, VICTIMS), minutes, seed)
+    report(as_json, {"kills": [outage._asdict() for outage in kills], "problems": problems})
+    raise Exit(1 if problems else 0)

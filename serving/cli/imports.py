@@ -1,0 +1,119 @@
+"""Commands that import files, connect sources and retry failed jobs."""
+
+import json
+from functools import partial
+from pathlib import Path
+from typing import Annotated
+
+from typer import Argument, BadParameter, Exit, Option, Typer
+
+from serving.cli.console import Json, Url, build_table, open_client, report
+
+app = Typer()
+command = partial(app.command, rich_help_panel="Importing data")
+
+Person = Annotated[str, Option(help="The ID of the person whose data it is.")]
+PersonFilter = Annotated[str | None, Option(help="Only this person's jobs.")]
+
+
+@command("import")
+def import_files(
+    paths: Annotated[list[Path], Argument(exists=True, readable=False, help="Files or folders.")],
+    person: Person,
+    project: Annotated[str | None, Option(help="Share the content with this project's members.")] = None,
+    dry_run: Annotated[bool, Option("--dry-run", help="Report what the files contain and store nothing.")] = False,
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """Import chats, mail, calendars and documents into a twin."""
+    from serving.cli.uploads import FileImport
+
+    with open_client(url) as client:
+        result = FileImport(client, person, project, dry_run)
+        result.run(paths)
+    report(as_json, {"files": result.files, "left_out": result.skipped}, *result.describe())
+    raise Exit(0 if result.succeeded else 1)
+
+
+@command()
+def connect(
+    kind: Annotated[str, Argument(help="The connector, such as website, twitter or telegram.")],
+    name: Annotated[str, Argument(help="The address, handle, chat or calendar ID.")],
+    person: Person,
+    fields: Annotated[list[str] | None, Argument(help="Connector options, each as KEY=VALUE.")] = None,
+    every: Annotated[int | None, Option(metavar="SECONDS", help="Polling interval.")] = None,
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """Import from an online source, now and at regular intervals."""
+    options = dict(map(_parse_field, fields or ()))
+    with open_client(url) as client:
+        connection = client.connect(person, kind, name, wanted=options, every_s=every)
+    report(as_json, connection, f"Connected {kind} {name} for {person}.")
+
+
+def _parse_field(field: str) -> tuple[str, object]:
+    key, separator, value = field.partition("=")
+    if not separator:
+        raise BadParameter(f"{field!r} is not KEY=VALUE.")
+    try:
+        return key, json.loads(value)
+    except ValueError:
+        return key, value
+
+
+@command()
+def status(person: Person, url: Url = None, as_json: Json = False) -> None:
+    """Show the progress of a person's imports, by source."""
+    with open_client(url) as client:
+        progress = client.get_ingestion_status(person)
+    rows = [
+        (source, n.files, n.queued, n.reading, n.ingested, n.set_aside, f"{n.done:,} of {n.items:,}")
+        for source, n in progress.sources.items()
+    ]
+    lines: list[str] = []
+    for connection in progress.connections:
+        last_poll = f"polled at {connection.polled_at}" if connection.polled_at else "not polled yet"
+        lines.append(f"{connection.kind} {connection.name}: {connection.reason or last_poll}")
+    if progress.names_waiting:
+        lines.append(f"{progress.names_waiting} texts are waiting for entity extraction.")
+    if progress.dead_letters:
+        lines.append(f"{progress.dead_letters} failed: parley dead-letters --person {person}")
+    columns = ["Source", "Files", "Queued", "Parsing", "Ingested", "Failed", "Items"]
+    report(as_json, progress, build_table(columns, rows), *lines)
+
+
+@command()
+def dead_letters(person: PersonFilter = None, url: Url = None, as_json: Json = False) -> None:
+    """List the jobs that failed permanently, with the reasons."""
+    with open_client(url) as client:
+        jobs = client.list_dead_letters(person=person)
+    lines = [f"{job.id}  {job.person or '-'}: {job.name} ({job.code}): {job.reason}" for job in jobs]
+    report(as_json, jobs, *lines, f"{len(jobs)} failed." + (" To retry: parley redrive ID" if jobs else ""))
+
+
+@command()
+def redrive(
+    ids: Annotated[list[str] | None, Argument(help="IDs from `parley dead-letters`.")] = None,
+    retry_all: Annotated[bool, Option("--all", help="Retry every failed job.")] = False,
+    person: PersonFilter = None,
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """Queue failed jobs again."""
+    if bool(ids) == retry_all:
+        raise BadParameter("Give either IDs or --all.")
+    with open_client(url) as client:
+        results = [client.redrive(job) for job in ids] if ids else [client.redrive_all(person=person)]
+    count = sum(result.redriven for result in results)
+    report(as_json, {"redriven": count}, f"{count} queued again.")
+
+
+@command()
+def maintain(url: Url = None, as_json: Json = False) -> None:
+    """Run the nightly trimming, summaries and entity extraction now."""
+    tasks = ["trim", "summarise", "find_names"]
+    with open_client(url) as client:
+        for task in tasks:
+            client.run_task(task)
+    report(as_json, {"queued": tasks}, "Trimming, summaries and entity extraction are queued.")

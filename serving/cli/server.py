@@ -1,0 +1,152 @@
+"""Commands that start, stop, check and back up the local server."""
+
+import asyncio
+import importlib.metadata
+import re
+import sys
+import webbrowser
+from contextlib import suppress
+from functools import partial
+from pathlib import Path
+from typing import Annotated
+
+from typer import Argument, Exit, Option, Typer, prompt
+
+from serving.cli.console import Json, read_settings, report
+
+PANEL = "Server"
+app = Typer()
+command = partial(app.command, rich_help_panel=PANEL)
+
+
+# `up` and `down` are the names in earlier versions, which `parley bench scale` also has to start.
+@command("up", hidden=True)
+@command()
+def serve(
+    browser: Annotated[bool, Option(help="Open the web page when run from a terminal.")] = True, as_json: Json = False
+) -> None:
+    """Start the server in the background and print its address."""
+    from serving.runtime import lifecycle
+
+    settings = read_settings()
+    url = lifecycle.start_server(settings).url
+    report(
+        as_json,
+        {"url": url, "state": settings.folder},
+        f"Parley is running at {url} (API reference: {url}/docs).",
+        f"Data is stored in {settings.folder}. Stop the server with `parley stop`.",
+    )
+    if browser and not as_json and sys.stdout.isatty():
+        with suppress(webbrowser.Error):  # Without a desktop, the default would be a text browser in this terminal.
+            webbrowser.get(None if sys.platform == "darwin" else "xdg-open").open(url)
+
+
+@command("down", hidden=True)
+@command()
+def stop(as_json: Json = False) -> None:
+    """Stop the server and its embedded databases. Data is kept."""
+    from serving.runtime import lifecycle
+
+    stopped = lifecycle.stop_server(read_settings())
+    report(as_json, {"stopped": stopped}, "Parley is stopped." if stopped else "Nothing was running.")
+
+
+@command()
+def doctor(as_json: Json = False) -> None:
+    """Check the installation, the stores and the LLM."""
+    from serving.doctor import run_checks
+
+    findings = asyncio.run(run_checks(read_settings(), quiet=as_json))
+    ok = all(finding.status != "failed" for finding in findings)
+    report(as_json, {"ok": ok, "checks": findings})
+    raise Exit(0 if ok else 1)
+
+
+@command()
+def download(as_json: Json = False) -> None:
+    """Download the models and Postgres now instead of at the first start."""
+    from serving.downloads import download_dependencies
+
+    download_dependencies(read_settings())
+    report(as_json, {"ready": True}, "All downloads are complete.")
+
+
+@command()
+def token(
+    name: Annotated[str, Argument(help="A person's ID, or the name of a program.")],
+    planner: Annotated[
+        list[str] | None, Option(metavar="PROJECT", help="Grant the planner role in a project. Repeatable.")
+    ] = None,
+    operator: Annotated[bool, Option("--operator", help="Grant the operator role.")] = False,
+    hours: Annotated[float, Option(help="How long the token is valid.")] = 24,
+    as_json: Json = False,
+) -> None:
+    """Create an access token, for PARLEY_AUTH__ISSUER=local."""
+    from parley.identity import UID_PATTERN
+    from serving.auth.tokens import LOCAL_ISSUER, issue_local_token
+
+    settings, projects = read_settings(), planner or []
+    if settings.auth.issuer not in (None, LOCAL_ISSUER):
+        raise ValueError(f"This server only accepts tokens from {settings.auth.issuer}. Request one there.")
+    if not all(re.fullmatch(UID_PATTERN, identifier) for identifier in (name, *projects)):
+        raise ValueError("Names and project IDs may have up to 64 characters from a-z, 0-9, _ and -.")
+    encoded = issue_local_token(settings.folder, name, projects, operator, hours)
+    report(as_json, {"token": encoded}, encoded)
+    for project in projects:
+        print(f"A member has to admit the planner: PUT /projects/{project}/planners/{name}", file=sys.stderr)
+
+
+@command()
+def backup(
+    file: Annotated[Path, Argument(dir_okay=False, help="The archive to write, such as parley.tar.gz.")],
+    as_json: Json = False,
+) -> None:
+    """Write all data to one archive. The server can keep running."""
+    from serving.backup import create_backup
+
+    create_backup(read_settings(), file.resolve())
+    size = file.stat().st_size
+    message = f"Wrote {file} ({size / 1e6:.1f} MB). It contains everyone's data and credentials, unencrypted."
+    report(as_json, {"file": file, "bytes": size}, message)
+
+
+@command()
+def restore(file: Annotated[Path, Argument(help="An archive from `parley backup`.")], as_json: Json = False) -> None:
+    """Restore a backup into an empty state folder (PARLEY_STATE)."""
+    from serving.backup import restore_backup
+
+    settings = read_settings()
+    events = restore_backup(settings, file)
+    message = f"Restored {events} events into {settings.folder}. Start the server with `parley serve`."
+    report(as_json, {"events": events, "state": settings.folder}, message)
+
+
+@command()
+def rebuild(as_json: Json = False) -> None:
+    """Rebuild the Mem0 and graph projections from the journal."""
+    from serving.rebuild import rebuild_projections
+
+    events = asyncio.run(rebuild_projections(read_settings()))
+    report(as_json, {"events": events}, f"Rebuilt the projections from {events} journal events.")
+
+
+@command()
+def reset(
+    yes: Annotated[bool, Option("--yes", help="Do not ask for confirmation.")] = False, as_json: Json = False
+) -> None:
+    """Stop the server and delete all of its data."""
+    from serving.runtime import lifecycle
+
+    settings = read_settings()
+    warning = f"This deletes everyone's data in {settings.folder}.\nType 'delete everything' to continue"
+    if not yes and prompt(warning, err=True) != "delete everything":
+        raise ValueError("Not confirmed. Nothing was deleted.")
+    lifecycle.reset_state(settings)
+    report(as_json, {"deleted": settings.folder}, "Deleted all data.")
+
+
+@command()
+def version(as_json: Json = False) -> None:
+    """Print the installed version."""
+    installed = importlib.metadata.version("parley")
+    report(as_json, {"version": installed}, f"parley {installed}")

@@ -1,0 +1,183 @@
+"""Commands that add people, chat with their twins and make decisions."""
+
+import hashlib
+import sys
+from collections.abc import Iterator, Sequence
+from functools import partial
+from typing import TYPE_CHECKING, Annotated, Literal
+
+from typer import Argument, Option, Typer
+
+from serving.cli.console import Json, Url, build_table, open_client, report
+
+if TYPE_CHECKING:
+    from parley.client import Client, models
+
+PANEL = "Twins and decisions"
+app = Typer()
+command = partial(app.command, rich_help_panel=PANEL)
+people = Typer(help="Add people and see what their twins know.", no_args_is_help=True)
+rooms = Typer(help="Show a decision or answer its open questions.", no_args_is_help=True)
+app.add_typer(people, name="people", rich_help_panel=PANEL)
+app.add_typer(rooms, name="rooms", rich_help_panel=PANEL)
+
+Person = Annotated[str, Argument(help="The person's ID, such as ana.")]
+RoomId = Annotated[str, Argument(help="The room's ID, as printed by `parley decide`.")]
+Explain = Annotated[bool, Option("--explain", help="Print the verdict's full explanation.")]
+
+
+@people.command("add")
+def add_person(
+    person: Person,
+    name: Annotated[str | None, Option(help="Display name. Default: the capitalised ID.")] = None,
+    alias: Annotated[list[str] | None, Option(help="A name or address in imported files. Repeatable.")] = None,
+    timezone: Annotated[str | None, Option(help="IANA time zone. Default: UTC.")] = None,
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """Create a person and their twin, or update the given fields of an existing person."""
+    from parley.client import Problem, models
+
+    with open_client(url) as client:
+        try:
+            current, action = client.get_person(person), "Updated"
+        except Problem as problem:
+            if problem.status != 404:
+                raise
+            current, action = models.Person(uid=person, name=person.title()), "Added"
+        saved = client.put_person(
+            person, name=name or current.name, aliases=alias or current.aliases, timezone=timezone or current.timezone
+        )
+    report(as_json, saved, f"{action} {saved.name}.")
+
+
+@people.command("list")
+def list_people(url: Url = None, as_json: Json = False) -> None:
+    """List everyone who has a twin."""
+    with open_client(url) as client:
+        everyone = client.list_people()
+    rows = [(person.uid, person.name, person.timezone) for person in everyone]
+    report(as_json, everyone, build_table(["ID", "Name", "Time zone"], rows))
+
+
+@people.command("show")
+def show_profile(person: Person, url: Url = None, as_json: Json = False) -> None:
+    """Show a person's constraints and preferences."""
+    with open_client(url) as client:
+        profile = client.get_profile(person)
+    rows = [(entry.description, entry.status, entry.origin) for entry in profile.entries if not entry.superseded]
+    report(as_json, profile, build_table(["Entry", "Status", "Origin"], rows))
+
+
+@command()
+def chat(
+    person: Person,
+    message: Annotated[str | None, Argument(help="If omitted, each line of stdin is a message.")] = None,
+    session: Annotated[str, Option(help="The chat session to continue.")] = "cli",
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """Tell a person's twin something, or ask it a question."""
+    with open_client(url) as client:
+        if message is None and sys.stdin.isatty():
+            print("Type a message and press Enter. Ctrl-D ends the chat.", file=sys.stderr)
+        for text in filter(None, map(str.strip, sys.stdin)) if message is None else [message]:
+            response = client.chat(person, message=text, session_id=session)
+            report(as_json, response, response.answer, *_describe_fallbacks(response))
+
+
+@command()
+def decide(
+    question: Annotated[str, Argument(help='For example "Dinner: satay or pizza?"')],
+    participants: Annotated[list[str], Option("--with", metavar="PERSON", help="A participant. Repeatable.")],
+    option: Annotated[list[str] | None, Option(help="An option. Repeatable. Default: those in the question.")] = None,
+    project: Annotated[str | None, Option(help="An existing project. Default: one for these participants.")] = None,
+    rule: Annotated[Literal["star", "schulze", "approval", "least_cost"] | None, Option(help="Voting rule.")] = None,
+    explain: Explain = False,
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """Let several people's twins decide a question."""
+    from parley.client import Problem, models
+
+    project_id = project or _derive_project_id(participants)
+    candidates = [models.CandidateIn(label=label) for label in option or ()]
+    issues = [models.IssueIn(name="choice", options=candidates)] if candidates else None
+    with open_client(url) as client:
+        open_room = partial(
+            client.open_room, project=project_id, question=question, participants=participants, issues=issues, rule=rule
+        )
+        try:
+            room = open_room()
+        except Problem as problem:
+            if project or problem.status not in (403, 404):
+                raise
+            client.put_project(project_id, title=", ".join(participants)[:100], members=participants)
+            room = open_room()
+        _report_room(client, room.room_id, explain, as_json)
+
+
+@rooms.command("show")
+def show_room(room: RoomId, explain: Explain = False, url: Url = None, as_json: Json = False) -> None:
+    """Show a room's current verdict."""
+    with open_client(url) as client:
+        _report_room(client, room, explain, as_json)
+
+
+@rooms.command("questions")
+def list_questions(room: RoomId, person: Person, url: Url = None, as_json: Json = False) -> None:
+    """List the questions that a room has for a person."""
+    with open_client(url) as client:
+        questions = client.list_room_questions(room, person)
+    lines = [
+        f"{question.id}  {question.text} ({' / '.join(question.answers) or 'free text'})" for question in questions
+    ]
+    report(as_json, questions, *lines or ["No open questions."])
+
+
+@rooms.command("answer")
+def answer_question(
+    room: RoomId,
+    person: Person,
+    question: Annotated[str, Argument(help="The question's ID, from `parley rooms questions`.")],
+    answer: Annotated[str, Argument(help="One of the listed answers.")],
+    url: Url = None,
+    as_json: Json = False,
+) -> None:
+    """Answer a room's question and show the new verdict."""
+    with open_client(url) as client:
+        client.answer_room(room, person, question=question, answer=answer)
+        _report_room(client, room, False, as_json)
+
+
+def _derive_project_id(participants: Sequence[str]) -> str:
+    """Return the same ID for the same people, so that their decisions share one history."""
+    return "group-" + hashlib.sha256(" ".join(sorted(participants)).encode()).hexdigest()[:12]
+
+
+def _report_room(client: "Client", room_id: str, explain: bool, as_json: bool) -> None:
+    room = client.wait_for_room(room_id)
+    report(as_json, room, *_describe_room(room, explain), *_describe_fallbacks(room))
+    if not as_json:
+        print(f"Room: {room_id}", file=sys.stderr)
+
+
+def _describe_room(room: "models.RoomState", explain: bool) -> Iterator[str]:
+    if room.waiting:
+        yield f"Waiting for {room.waiting.what}. Continue on the web page."
+    if (verdict := room.verdict) is None:
+        return
+    if explain or verdict.winner is None:
+        yield verdict.explanation
+    else:
+        label = {"tied": "Tie-break", "decided_by_few": "Decided by few votes"}.get(verdict.outcome, "Decided")
+        yield f"{label}{' provisionally' if verdict.provisional else ''}: {verdict.winner.label}"
+        vetoed = {total.option for total in room.totals if total.ruled_out}
+        if labels := [option.label for option in room.options if option.id in vetoed]:
+            yield f"Ruled out: {'; '.join(labels)}"
+    if verdict.provisional:
+        yield "Someone has to confirm that this works for them: parley rooms questions ROOM PERSON"
+
+
+def _describe_fallbacks(response: "models.ChatOut | models.RoomState") -> list[str]:
+    return [f"Warning: the {fallback.job} job ran offline: {fallback.reason}" for fallback in response.fallbacks]

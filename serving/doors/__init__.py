@@ -1,1 +1,0 @@
-"""The same twins and rooms in the protocols of other programs: OpenAI, MCP, WebSocket, webhooks, iCalendar."""

@@ -1,1 +1,0 @@
-"""Process management: starting, supervising and stopping Ray, Serve and the embedded servers."""

@@ -1,0 +1,1 @@
+"""Twins and rooms over other protocols: OpenAI, MCP, WebSocket, webhooks and iCalendar."""

@@ -1,0 +1,120 @@
+"""Converts a room's decided times to iCalendar events (RFC 5545 and RFC 7986)."""
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import UTC, date, datetime, time, timedelta
+from typing import Literal
+from zoneinfo import ZoneInfo
+
+from negotiation.config import read_config
+from parley.ballots import Option
+from parley.identity import derive_id, sanitize_title
+from parley.records import Episode, EpisodeKind
+from serving.api.room_view import RoomView
+from serving.schemas.rooms import RoomState
+
+
+@dataclass(frozen=True)
+class FeedEvent:
+    """One calendar event.
+
+    Attributes:
+        start: A date for an all-day event, which must not shift between time zones; otherwise a UTC datetime.
+        end: Exclusive, of the same type as `start`. None if unknown.
+        sequence: Increases whenever the event changes.
+    """
+
+    uid: str
+    summary: str
+    description: str
+    start: date
+    end: date | None
+    status: Literal["CONFIRMED", "TENTATIVE", "CANCELLED"]
+    changed_at: datetime = field(compare=False)
+    sequence: int = field(default=0, compare=False)
+
+
+def build_calendar_events(episodes: Sequence[Episode], person: str | None = None) -> list[FeedEvent]:
+    """Build an event for every time that a room has decided. Those that no longer apply are cancelled.
+
+    Reasons are never included, because third parties store calendars.
+
+    Args:
+        episodes: All of the room's journal events.
+        person: If given, include only what this person attends.
+    """
+    config, view = read_config(episodes[0].payload), RoomView(episodes)
+    known: dict[str, FeedEvent] = {}
+    decided, cancelled = list[FeedEvent](), False
+    changes = [episode for episode in episodes if episode.kind in (EpisodeKind.VERDICT, EpisodeKind.ACTION)]
+    for sequence, change in enumerate(changes):
+        if change.kind is EpisodeKind.ACTION:
+            cancelled = change.payload["status"] == "cancelled"
+        else:
+            state = view.rewind_to(change.version).build_state()
+            decided = list(_build_verdict_events(state, ZoneInfo(config.proposal.timezone), change.occurred_at, person))
+        current = {uid: replace(event, status="CANCELLED") for uid, event in known.items()}
+        current |= {event.uid: event for event in decided if not cancelled}
+        for uid, event in current.items():
+            if event != known.get(uid):
+                known[uid] = replace(event, sequence=sequence, changed_at=change.occurred_at)
+    return list(known.values())
+
+
+def _build_verdict_events(state: RoomState, zone: ZoneInfo, at: datetime, person: str | None) -> Iterator[FeedEvent]:
+    """Yield one verdict's events. UIDs depend on the room and issue, so a new date moves the event."""
+    positions = Counter[str]()
+    tentative = state.verdict is not None and (state.verdict.outcome == "tied" or state.verdict.provisional)
+    absent_from = {issue.name for issue in state.issues if person and not issue.concerns(person)}
+    for option, people in _list_chosen_options(state):
+        times = [(choice.issue, each.start, each.end) for choice in option.choices for each in choice.candidates]
+        several = sum(start is not None for _, start, _ in times) > 1
+        for issue, start, end in times:
+            positions[issue] += 1
+            if start is not None and issue not in absent_from and person in (None, *people):
+                yield FeedEvent(
+                    str(derive_id("calendar", state.room_id, issue, positions[issue])),
+                    sanitize_title(issue if several else state.question, "Decision"),
+                    sanitize_title(state.labels.get(option.id, option.label), ""),
+                    *_convert_interval(start, end, zone),
+                    status="TENTATIVE" if tentative else "CONFIRMED",
+                    changed_at=at,
+                )
+
+
+def _list_chosen_options(state: RoomState) -> list[tuple[Option, Sequence[str]]]:
+    """Return the winner with all participants, or each subgroup's option with its people."""
+    if state.verdict is None:
+        return []
+    if state.verdict.winner is not None:
+        return [(state.verdict.winner, state.participants)]
+    return [(each, part.people) for part in state.verdict.subgroups for each in state.options if each.id == part.option]
+
+
+def _convert_interval(start: datetime, end: datetime | None, zone: ZoneInfo) -> tuple[date, date | None]:
+    """Return dates if both ends are midnight, as given or in the room's zone; otherwise UTC times."""
+    if end is None:
+        return start.astimezone(UTC), None
+    for first, last in ((start, end), (start.astimezone(zone), end.astimezone(zone))):
+        if first.time() == last.time() == time.min:
+            return first.date(), last.date()
+    return start.astimezone(UTC), end.astimezone(UTC)
+
+
+def render_icalendar(events: Iterable[FeedEvent], feed_name: str | None = None) -> bytes:
+    """Serialise events as an iCalendar file.
+
+    Args:
+        feed_name: Set this only for a subscription. Some programs import a named file as a separate calendar.
+    """
+    from icalendar import Calendar, Event  # a replica starts without it
+
+    calendar = Calendar(version="2.0", prodid="-//Parley//Decisions//EN")
+    if feed_name is not None:
+        calendar.calendar_name = feed_name
+        calendar.add("refresh-interval", timedelta(hours=1), {"VALUE": "DURATION"})
+    for each in events:
+        properties = {name: value for name, value in vars(each).items() if name != "changed_at"}
+        calendar.add_component(Event.new(**properties, stamp=each.changed_at, last_modified=each.changed_at))
+    return calendar.to_ical()

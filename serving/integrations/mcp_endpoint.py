@@ -1,0 +1,28 @@
+"""The /mcp endpoint: stateless Streamable HTTP, so that any replica can answer any request."""
+
+import asyncio
+from functools import cache
+
+from fastapi import APIRouter, Response
+from starlette.types import ASGIApp, Receive, Scope, Send
+
+router = APIRouter(include_in_schema=False)
+
+
+@cache
+def _load_server() -> ASGIApp:
+    from serving.integrations.mcp_tools import handle_request
+
+    return handle_request
+
+
+class _McpResponse(Response):
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        server = await asyncio.to_thread(_load_server)
+        await server(scope, receive, send)
+
+
+@router.post("/mcp")
+async def handle_mcp() -> Response:
+    """Pass the request to the MCP SDK, which is imported on first use."""
+    return _McpResponse()

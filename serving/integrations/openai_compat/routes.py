@@ -1,0 +1,130 @@
+"""The /v1 routes, for OpenAI clients such as Open WebUI, LibreChat and the `openai` package."""
+
+import uuid
+from collections.abc import AsyncGenerator
+from dataclasses import replace
+from datetime import timedelta
+from typing import Annotated
+
+from fastapi import APIRouter, Header
+from pydantic import ValidationError
+
+from parley.errors import RequestError
+from parley.identity import SELF_SUFFIX, derive_id, twin_address
+from parley.records import EpisodeKind
+from serving.api.dependencies import Replica, ReplicaDep
+from serving.api.problems import convert_validation_error
+from serving.api.sse import EventStream, StreamEvent
+from serving.auth.access import AccessDep
+from serving.integrations.openai_compat.client_tasks import answer_client_task, strip_client_context
+from serving.integrations.openai_compat.edits import digest_history, digest_user_messages, find_replaced_events
+from serving.integrations.openai_compat.responses import CompletionBuilder
+from serving.integrations.openai_compat.schemas import Completion, CompletionIn, TwinModel, TwinModels
+from serving.routes.chat import CHAT_RESPONSES, fetch_answer, store_message, stream_answer
+from serving.schemas.chat import ChatIn, ChatOut
+
+router = APIRouter(prefix="/v1", tags=["OpenAI-compatible"])
+
+_RETRY_WINDOW = timedelta(minutes=10)
+
+
+class _ModelNotFoundError(RequestError):
+    code = "model_not_found"
+
+
+@router.get("/models")
+async def list_models(access: AccessDep) -> TwinModels:
+    """List twins as models: `UID` to ask as a guest, then `UID:self` to speak as the person."""
+    people = await access.list_people()
+    as_guest = [TwinModel(id=person.uid, name=f"{person.name} (ask as a guest)") for person in people]
+    as_person = [
+        TwinModel(id=person.uid + SELF_SUFFIX, name=f"{person.name} (this is me)")
+        for person in people
+        if access.may_speak_as(person.uid)
+    ]
+    return TwinModels(data=as_guest + as_person)
+
+
+@router.get("/models/{model}", responses={404: {}})
+async def get_model(model: str, access: AccessDep) -> TwinModel:
+    """Get one twin as a model."""
+    for each in (await list_models(access)).data:
+        if each.id == model:
+            return each
+    raise _ModelNotFoundError("There is no such twin.", 404, "A model is a person's uid: GET /v1/models lists them.")
+
+
+@router.post("/chat/completions", response_model=Completion, responses=CHAT_RESPONSES)
+async def complete_chat(
+    body: CompletionIn,
+    replica: ReplicaDep,
+    access: AccessDep,
+    x_openwebui_chat_id: Annotated[
+        str, Header(description="The session. By default derived from the first message.")
+    ] = "",
+    x_openwebui_task: Annotated[str, Header(description="Marks an automatic request, such as for a title.")] = "",
+) -> EventStream | Completion:
+    """Send the last message to a twin. It never learns from earlier messages or system messages.
+
+    The model `UID` asks as a guest, who sees only shared data and changes nothing. Only `UID:self` speaks as the
+    person. A chat client's requests for titles, tags and follow-ups are answered but not stored.
+    """
+    model = (await get_model(body.model, access)).id
+    uid = model.removesuffix(SELF_SUFFIX)
+    builder = CompletionBuilder(f"chatcmpl-{uuid.uuid4().hex}", int(replica.adapters.clock.now().timestamp()), model)
+    usage = bool(body.stream_options and body.stream_options.include_usage)
+    task = x_openwebui_task.replace("{{TASK}}", "")  # Some versions send the unfilled placeholder.
+    if (text := answer_client_task(body.messages, task)) is not None:
+        answer = ChatOut(message_id="", answer=text, evidence=[], missing_sources=[])
+    else:
+        message = _build_message(body, x_openwebui_chat_id)
+        if model.endswith(SELF_SUFFIX):
+            message = await access.sign(uid, message)
+        else:
+            message = await access.sign_as_guest(uid, message)
+            if access.may_speak_as(uid):
+                advice = f'If you are this person, use the model "{uid}{SELF_SUFFIX}".'
+                builder = replace(builder, guest_note=f"Asked as a guest, so nothing was recorded. {advice}")
+        message.message_id = await _derive_message_id(uid, message.session_id, body, replica)
+        may_edit = x_openwebui_chat_id and message.asker in (None, uid)  # without an ID, two chats can look alike
+        replaced = await find_replaced_events(uid, message.session_id, body.messages, replica) if may_edit else ()
+        stored = (uid, message.session_id, await store_message(uid, message, replica, replaced), replica)
+        if body.stream and replica.settings.has_model:
+            return EventStream(builder.stream(stream_answer(*stored), usage=usage))
+        answer = await fetch_answer(*stored)
+    return (
+        EventStream(builder.stream(_stream_complete_answer(answer), usage=usage))
+        if body.stream
+        else builder.build(answer)
+    )
+
+
+async def _stream_complete_answer(answer: ChatOut) -> AsyncGenerator[StreamEvent]:
+    yield StreamEvent("done", answer.model_dump(mode="json"))
+
+
+def _build_message(body: CompletionIn, chat_id: str) -> ChatIn:
+    """Convert the last user message. Raise a 400 if there is none, or a 422 if it is too long."""
+    turns = [message for message in body.messages if message.role in ("user", "assistant") and message.content]
+    if not turns or turns[-1].role != "user" or not (text := strip_client_context(turns[-1].text)):
+        raise RequestError("There is nothing to answer.", 400, 'End `messages` with text of the role "user".')
+    opening = next(strip_client_context(turn.text) for turn in turns if turn.role == "user")
+    try:
+        return ChatIn.model_validate(
+            {"message": text, "session_id": f"openai-{derive_id('talk', body.user, chat_id or opening).hex}"}
+        )
+    except ValidationError as cause:
+        raise convert_validation_error(cause) from cause
+
+
+async def _derive_message_id(uid: str, session_id: str, body: CompletionIn, replica: Replica) -> str:
+    """Derive an ID, which the protocol lacks. A quick repeat is a retry unless the twin learned since."""
+    journal = replica.adapters.journal
+    digest = digest_user_messages(body.messages)
+    for last in await journal.read_turns(uid, session_id, 1):
+        last_id = str(last.payload["message_id"])
+        if last_id.startswith(digest) and replica.adapters.clock.now() - last.recorded_at < _RETRY_WINDOW:
+            since = await journal.read(twin_address(uid), after=last.version)
+            if last.payload["role"] != "twin" or all(each.kind is EpisodeKind.MENTIONS for each in since):
+                return last_id
+    return f"{digest}-{digest_history(body.messages)}-{await journal.head(twin_address(uid))}"

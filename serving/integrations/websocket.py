@@ -1,0 +1,117 @@
+"""Chat over a WebSocket: the messages and the events of POST /twin/{uid}/chat, each as one frame of JSON."""
+
+import asyncio
+import uuid
+from collections.abc import AsyncGenerator, Callable
+from contextlib import aclosing, suppress
+from typing import Any, cast
+
+from fastapi import APIRouter, WebSocket, WebSocketDisconnect, status
+from fastapi.websockets import WebSocketState
+from pydantic import TypeAdapter, ValidationError
+
+from parley.errors import RequestError, TwinError
+from parley.identity import SessionId
+from serving.api.dependencies import Replica, ReplicaDep, Uid
+from serving.api.problems import Problem, convert_validation_error
+from serving.api.sse import StreamEvent
+from serving.auth.access import Access, AccessDep
+from serving.routes.chat import store_message, stream_answer
+from serving.schemas.chat import ChatIn
+
+router = APIRouter()
+
+_MAX_FRAMES, _MAX_CHARACTERS = 1000, 2 * 1024 * 1024
+_CLOSE_TIMEOUT_S = 1.0  # A client that has stopped reading never acknowledges the close.
+_FIELDS = TypeAdapter(dict[str, Any])
+
+
+@router.websocket("/twin/{uid}/ws")
+async def chat_socket(
+    socket: WebSocket, uid: Uid, replica: ReplicaDep, access: AccessDep, session_id: SessionId | None = None
+) -> None:
+    """Answer each frame in order, with `token` frames and then one `done` or `error` frame.
+
+    A message without a session uses the socket's. Errors leave the socket open unless the token has expired.
+    """
+    await replica.adapters.registry.get_person(uid)
+    session_id = session_id or f"ws-{uuid.uuid4().hex}"
+    with replica.stream_slots, suppress(WebSocketDisconnect, TimeoutError):
+        await socket.accept()
+        backlog = _FrameQueue()
+        answering = asyncio.create_task(
+            _answer_each(socket, backlog, lambda content: _answer_frame(uid, content, session_id, replica, access))
+        )
+        listening = asyncio.create_task(backlog.fill(socket))
+        try:
+            ended, _ = await asyncio.wait({answering, listening}, return_when=asyncio.FIRST_COMPLETED)
+            close_reason = ended.pop().result() or await answering  # Frames may remain after a disconnect.
+        finally:
+            answering.cancel()
+            listening.cancel()
+        if close_reason:
+            await asyncio.wait_for(socket.close(status.WS_1008_POLICY_VIOLATION, close_reason), _CLOSE_TIMEOUT_S)
+
+
+class _FrameQueue:
+    """A bounded queue of unanswered frames. Ray Serve would buffer unread frames without limit."""
+
+    def __init__(self) -> None:
+        self._frames = asyncio.Queue[str | bytes | None]()
+        self._size = 0
+
+    async def fill(self, socket: WebSocket) -> str | None:
+        """Queue incoming frames. Return a close reason on overflow, or None on disconnect."""
+        while (frame := await socket.receive())["type"] == "websocket.receive":
+            content = frame.get("text") or frame.get("bytes") or ""
+            self._size += len(content)
+            if self._size > _MAX_CHARACTERS or self._frames.qsize() > _MAX_FRAMES:
+                return "Too many pending messages. Wait for each answer before sending more."
+            self._frames.put_nowait(content)
+        self._frames.put_nowait(None)
+        return None
+
+    async def next(self) -> str | bytes | None:
+        content = await self._frames.get()
+        self._size -= len(content or "")
+        return content
+
+
+async def _answer_each(
+    socket: WebSocket, backlog: _FrameQueue, answer: Callable[[str | bytes], AsyncGenerator[StreamEvent]]
+) -> str | None:
+    """Answer queued frames. Return a close reason, or None on disconnect."""
+    while (content := await backlog.next()) is not None:
+        async with aclosing(answer(content)) as events:
+            async for event in events:
+                if socket.client_state is WebSocketState.DISCONNECTED:
+                    return None
+                data = cast(dict[str, Any], event.data)
+                await socket.send_json({**data, "type": event.kind})
+                if data.get("status") == status.HTTP_401_UNAUTHORIZED:
+                    return "Sign in again."
+    return None
+
+
+async def _answer_frame(
+    uid: str, frame: str | bytes, session_id: str, replica: Replica, access: Access
+) -> AsyncGenerator[StreamEvent]:
+    """Answer one frame. Access is checked each time, because a socket can outlive a membership."""
+    try:
+        message = await access.authorize_message(uid, _parse_message(frame, session_id))
+        message_id = await store_message(uid, message, replica)
+    except (RequestError, TwinError) as error:
+        yield StreamEvent("error", Problem.from_error(error).model_dump())
+        return
+    async with aclosing(stream_answer(uid, message.session_id, message_id, replica)) as events:
+        async for event in events:
+            yield event
+
+
+def _parse_message(frame: str | bytes, session_id: str) -> ChatIn:
+    try:
+        return ChatIn.model_validate({"session_id": session_id} | _FIELDS.validate_json(frame))
+    except ValidationError as cause:
+        raise convert_validation_error(
+            cause, 'Send {"message": "..."}, with the fields of POST /twin/{uid}/chat.'
+        ) from cause

@@ -1,1 +1,0 @@
-"""People teach their twins and see how right they are: choices, corrections, ratings, questions."""

@@ -1,0 +1,1 @@
+"""Request metrics, Prometheus metrics and the hourly reconciliation."""

@@ -1,0 +1,55 @@
+"""Computes each twin's faithfulness from the journal, without loading any twin."""
+
+import asyncio
+from collections import defaultdict
+from collections.abc import Callable, Mapping
+
+from prometheus_client import CollectorRegistry, Gauge, generate_latest
+
+from actors.prediction.faithfulness import Faithfulness, measure_faithfulness
+from memory.feedback import FeedbackStore
+from parley.identity import parse_owner
+from parley.profile.decisions import Decision
+from parley.profile.ratings import Rating
+from parley.records import EpisodeKind
+
+_GAUGES: dict[str, tuple[str, Callable[[Faithfulness], float | None]]] = {
+    "decisions": ("Decisions on which the twin is evaluated", lambda twin: twin.decisions),
+    "top1_agreement": ("Share of decisions whose top option the twin predicted", lambda twin: twin.top1),
+    "kendall_tau": ("Mean tau-b of the twin's scores and its person's", lambda twin: twin.kendall_tau),
+    "calibration_error": ("Expected calibration error of its first option", lambda twin: twin.calibration_error),
+    "likeness": ("Mean correlation of its scores with other twins'", lambda twin: twin.likeness),
+    "drift": ("Earlier agreement minus recent agreement", lambda twin: twin.drift),
+    "drift_alert": ("1 when agreement fell by more than chance", lambda twin: twin.has_alert("drift")),
+    "likeness_alert": ("1 when likeness is above .65", lambda twin: twin.has_alert("likeness")),
+    "content_rating": ("Mean rating of its answers' content, 1 to 5", lambda twin: twin.ratings.content),
+    "voice_rating": ("Mean rating of its answers' voice, 1 to 5", lambda twin: twin.ratings.voice),
+}
+
+
+def render_twin_metrics(twins: Mapping[str, Faithfulness]) -> bytes:
+    """Render faithfulness by UID as gauges in Prometheus text format."""
+    registry = CollectorRegistry()
+    for name, (description, read) in _GAUGES.items():
+        gauge = Gauge(f"parley_twin_{name}", description, ["twin"], registry=registry)
+        for person, metrics in twins.items():
+            if (value := read(metrics)) is not None:
+                gauge.labels(person).set(value)
+    return generate_latest(registry)
+
+
+async def load_faithfulness(feedback: FeedbackStore, person: str | None = None) -> dict[str, Faithfulness]:
+    """Compute faithfulness by UID, for `person` or for everybody with a choice, rating or ballot."""
+    decisions, ratings = defaultdict[str, dict[str, Decision]](dict), defaultdict[str, dict[str, Rating]](dict)
+    for each in await feedback.list_events(EpisodeKind.CHOICE, person):
+        decisions[parse_owner(each.stream)][each.payload["subject"]] = Decision.model_validate(each.payload)
+    for each in await feedback.list_events(EpisodeKind.RATING, person):
+        ratings[parse_owner(each.stream)][each.payload["evidence"][0]] = Rating.model_validate(each.payload)
+    rooms = await feedback.list_twin_scores(person)
+    people = [person] if person else sorted({*decisions, *ratings}.union(*rooms))
+    return await asyncio.to_thread(
+        lambda: {
+            uid: measure_faithfulness(uid, decisions[uid].values(), list(ratings[uid].values()), rooms)
+            for uid in people
+        }
+    )

@@ -1,0 +1,116 @@
+"""Server metrics for Prometheus. The dashboard and alerts in deploy/ depend on their names."""
+
+import asyncio
+import math
+from collections import Counter
+from collections.abc import AsyncIterator, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from itertools import groupby
+from typing import override
+
+from prometheus_client import generate_latest
+from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, HistogramMetricFamily, Metric
+from prometheus_client.registry import Collector
+
+from memory.jobs import count_jobs
+from memory.monitoring.metrics import MetricsStore, RequestCount
+from parley.errors import ErrorCode
+from serving.api.dependencies import Replica
+from serving.monitoring.requests import BUCKETS_S
+from serving.workers.nightly_jobs import PERIODIC_TASKS
+
+_HOST_TIMEOUT_S = 3.0
+_BUCKET_LABELS = {le: str(le).replace("inf", "+Inf") for le in BUCKETS_S}
+
+
+@dataclass
+class _StaticCollector(Collector):
+    families: list[Metric]
+
+    @override
+    def collect(self) -> list[Metric]:
+        return self.families
+
+
+async def render_server_metrics(replica: Replica, store: MetricsStore) -> bytes:
+    """Render request, worker, usage and quality metrics in Prometheus text format."""
+    families = list(_collect_requests(await store.list_request_counts()))
+    for part in (_collect_workers(replica, store), _collect_usage(replica, store), _collect_quality(store)):
+        families += [family async for family in part]
+    return generate_latest(_StaticCollector(families))
+
+
+def _collect_requests(counts: Sequence[RequestCount]) -> Iterator[Metric]:
+    seconds = HistogramMetricFamily("parley_request_seconds", "Time to the last byte", labels=["route"])
+    for route, group in groupby(counts, lambda each: each.route):
+        rows = list(group)
+        buckets = [(name, sum(row.requests for row in rows if row.bucket <= le)) for le, name in _BUCKET_LABELS.items()]
+        seconds.add_metric([route], buckets, sum(row.seconds for row in rows))
+    yield seconds
+    errors = CounterMetricFamily("parley_errors", "Requests that were answered with an error", labels=["code"])
+    for code in sorted({*ErrorCode, "INTERNAL", *(count.code for count in counts)} - {""}):
+        errors.add_metric([code], sum(count.requests for count in counts if count.code == code))
+    yield errors
+
+
+async def _collect_workers(replica: Replica, store: MetricsStore) -> AsyncIterator[Metric]:
+    adapters = replica.adapters
+    lag, jobs = await adapters.outbox.measure_lag(), await adapters.postgres.run(count_jobs)
+    yield _build_gauge("view_lag_events", "Events not yet projected", lag.rows)
+    yield _build_gauge("view_lag_seconds", "Age of the oldest event not yet projected", lag.oldest_s)
+    yield _build_labelled_gauge("jobs", "Jobs in the queue", "state", jobs.model_dump())
+    yield _build_gauge("dead_letters", "Permanently failed jobs", await adapters.documents.count_dead_letters())
+    letters = await store.count_dead_letters()
+    yield _build_labelled_gauge(
+        "routine_dead_letters",
+        "Permanently failed periodic jobs",
+        "task",
+        {task: letters.get(task, 0) for task in PERIODIC_TASKS},
+    )
+    times = {task: at.timestamp() for task, at in (await store.get_last_successes()).items()}
+    yield _build_labelled_gauge("last_success_timestamp_seconds", "When a periodic task last succeeded", "task", times)
+    try:
+        awake = await asyncio.wait_for(replica.directory.count_awake(), _HOST_TIMEOUT_S)
+    except TimeoutError:
+        awake = math.nan
+    yield _build_gauge("twins_awake", "Twins loaded in memory", awake)
+
+
+async def _collect_usage(replica: Replica, store: MetricsStore) -> AsyncIterator[Metric]:
+    """Yield usage metrics. LLM usage is a daily gauge, because an erasure can reduce it."""
+    usage, model = await store.get_usage(replica.adapters.clock.now()), replica.settings.model
+    yield _build_gauge("people", "People who have a twin", usage.people)
+    yield _build_gauge("projects", "Projects", usage.projects)
+    yield _build_gauge("rooms_open", "Rooms that are being counted", usage.open_rooms)
+    yield _build_gauge("room_silence_seconds", "Longest idle time of a running room", usage.room_silence_s)
+    yield _build_gauge("model_calls_today", "Requests to the language model since midnight UTC", usage.calls)
+    tokens = {"read": usage.tokens_read, "written": usage.tokens_written}
+    yield _build_labelled_gauge("model_tokens_today", "LLM tokens since midnight UTC", "direction", tokens)
+    cost = (usage.tokens_read * model.price_read + usage.tokens_written * model.price_written) / 1e6
+    yield _build_gauge("model_cost_today", "LLM cost since midnight UTC, by PARLEY_MODEL__PRICE_*", cost)
+
+
+async def _collect_quality(store: MetricsStore) -> AsyncIterator[Metric]:
+    yield _build_labelled_gauge(
+        "golden_recall", "Recall in a twin's last self-test", "twin", await store.get_evaluations("golden_recall")
+    )
+    yield _build_labelled_gauge(
+        "entity_f1", "F1 in the last `bench ner --publish`", "type", await store.get_evaluations("entity_f1")
+    )
+    differences = Counter[str]()
+    for each in await store.list_reconciliations():
+        differences.update(mem0=each.mem0.missing + each.mem0.stray, graph=each.graph.missing + each.graph.stray)
+    yield _build_labelled_gauge(
+        "view_differences", "Entries that the last reconciliation found missing or stray", "view", differences
+    )
+
+
+def _build_gauge(name: str, description: str, value: float) -> Metric:
+    return GaugeMetricFamily(f"parley_{name}", description, value)
+
+
+def _build_labelled_gauge(name: str, description: str, label: str, values: Mapping[str, float]) -> Metric:
+    family = GaugeMetricFamily(f"parley_{name}", description, labels=[label])
+    for key, value in sorted(values.items()):
+        family.add_metric([key], value)
+    return family

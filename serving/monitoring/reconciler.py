@@ -1,0 +1,73 @@
+"""The hourly job that compares projections with the journal and repairs them."""
+
+import logging
+from typing import Any
+
+from actors.reconciliation import ProjectionAuditor, ProjectionDifference
+from actors.stores_host import Stores
+from ingestion.pipeline import DONE, JobOutcome
+from memory.journal.registry import Person
+from memory.monitoring.metrics import MetricsStore, ProjectionCounts, ReconciliationReport
+from parley.errors import RequestError, TwinError
+from parley.identity import derive_id, twin_address
+from parley.text.quotation import sanitise_name
+from serving.composition import Adapters, build_directory, build_stores
+
+log = logging.getLogger(__name__)
+
+_LOCK_TTL_S = 900.0
+
+
+async def reconcile(adapters: Adapters, _: dict[str, Any]) -> JobOutcome:
+    """Check everybody's projections, loading only the twins that need a repair.
+
+    One person's failure does not block the others. If any difference remains, the outcome requests a retry.
+    """
+    stores = Stores(adapters.settings, build_stores)
+    comparison, inconsistent = ProjectionAuditor(adapters.journal, stores.recall, stores.graph, adapters.clock), 0
+    for person in await adapters.registry.list_people():
+        try:
+            report = await _reconcile_person(person, comparison, adapters)
+        except (TwinError, RequestError) as error:
+            if isinstance(error, TwinError) and error.retryable:
+                raise  # A store is unavailable, which affects everybody.
+            log.warning("projections cannot be reconciled", extra={"twin": person.uid, "error": error})
+            inconsistent += 1
+        else:
+            await MetricsStore(adapters.postgres).record_reconciliation(report)
+            inconsistent += not report.consistent
+    return (
+        JobOutcome(again=True, reason=f"Projections of {inconsistent} people still differ: GET /reconciliation.")
+        if inconsistent
+        else DONE
+    )
+
+
+async def _reconcile_person(person: Person, comparison: ProjectionAuditor, adapters: Adapters) -> ReconciliationReport:
+    position = await adapters.leases.get_position(twin_address(person.uid))
+    mem0, graph = await comparison.compare(person.uid, sanitise_name(person.name, person.uid), position)
+    consistent = not (mem0 or graph) or await _repair(person.uid, adapters)
+    at = adapters.clock.now()
+    return ReconciliationReport(
+        person=person.uid, at=at, mem0=_count_differences(mem0), graph=_count_differences(graph), consistent=consistent
+    )
+
+
+async def _repair(person: str, adapters: Adapters) -> bool:
+    """Repair and return whether it worked. The twin's lease is the fence, so the Redis lock is optional."""
+    log.warning("projections differ from the journal; repairing", extra={"twin": person})
+    lock = f"reconcile:{derive_id('person', person).hex}"
+    if (token := await adapters.streams.acquire(lock, _LOCK_TTL_S)) is None and await adapters.streams.is_alive():
+        return False
+    try:
+        twin = build_directory(adapters).twin(person)
+        consistent = await twin.repair_projections()
+        await twin.sleep()  # Its keyword index was built from the stale projection.
+        return consistent
+    finally:
+        if token is not None:
+            await adapters.streams.release(lock, token)
+
+
+def _count_differences(difference: ProjectionDifference[Any]) -> ProjectionCounts:
+    return ProjectionCounts(held=len(difference.stored), missing=len(difference.missing), stray=len(difference.stray))

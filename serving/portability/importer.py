@@ -1,0 +1,195 @@
+"""Imports an export. The archive is untrusted: it is validated first, and affects only its importer.
+
+Nothing imported is shared, because a project with the same ID on this server has other members.
+"""
+
+import asyncio
+import hashlib
+import re
+import zlib
+from collections.abc import Iterator, Sequence
+from functools import partial
+from itertools import batched, groupby
+from typing import IO
+from uuid import UUID
+from zipfile import BadZipFile, ZipFile
+
+from pydantic import BaseModel, Field, StrictInt
+from pydantic_core import to_json
+
+from actors.chat.answer import Answer
+from actors.profile.fold import ProfileFold
+from actors.profile.memories import build_memories
+from actors.profile.recording import ExtractionReport
+from actors.voting.recommendation import RecommendationRecord
+from graph.projection import build_personal_facts
+from memory.erasure.rewrite import JournalRewrite
+from memory.journal.events import PROJECTED_KINDS
+from memory.journal.uploads import NewFile, NewUpload
+from parley.errors import RequestError
+from parley.identity import derive_id, new_transaction, twin_address
+from parley.records import Episode, EpisodeKind
+from serving.composition import Adapters
+from serving.portability.manifest import JOURNAL, MANIFEST, ExportedUpload, Manifest
+
+_MB = 1024 * 1024
+_MAX_EVENT_BYTES = 4 * _MB
+_MAX_MANIFEST_BYTES = 64 * _MB
+_MAX_EVENTS = 1_000_000
+_BATCH_SIZE = 250
+_ALLOWED_KINDS = PROJECTED_KINDS["twin"] | {EpisodeKind.RECOMMENDATION, EpisodeKind.RATING, EpisodeKind.ERASED}
+_PROJECT_KINDS = (EpisodeKind.CONSENT, EpisodeKind.DISCLOSURE)  # A project of that name here has other members.
+_NOT_IMPORTED = ("project", "shared_in", "extract")  # What was extracted from a message is in the archive.
+_ID = re.compile(r"[0-9a-f]{64}|[0-9a-f]{32}|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
+_ARCHIVE_ERRORS = (BadZipFile, zlib.error, EOFError, RuntimeError, ValueError, LookupError, TypeError, AttributeError)
+
+
+class ExportImporter:
+    """Imports one export for the person `uid`. Event IDs are derived again for their stream."""
+
+    def __init__(self, file: IO[bytes], uid: str, adapters: Adapters) -> None:
+        """Validate the whole archive without storing anything. Blocks.
+
+        Raises:
+            RequestError: The archive is invalid (422) or too large (413).
+        """
+        self._uid, self._adapters, self._transaction = uid, adapters, new_transaction()
+        self._new_ids: dict[str, str] = {}
+        try:
+            self._archive = ZipFile(file)
+            self.manifest = Manifest.model_validate_json(self._read_member(MANIFEST, _MAX_MANIFEST_BYTES))
+            self._check_size()
+            self._map_ids()
+            for episodes in batched(self._convert_events(), _BATCH_SIZE):
+                _validate_events(uid, episodes)
+        except (*_ARCHIVE_ERRORS, OverflowError) as cause:
+            advice = "Send the zip of GET /people/{uid}/export as it is, from this version of Parley or an older one."
+            raise RequestError(
+                f"The file is not a valid Parley export ({type(cause).__name__}).", 422, advice
+            ) from cause
+
+    async def run(self) -> int:
+        """Store the person, files and events that are missing. Return the number of new files."""
+        adapters, files = self._adapters, 0
+        if not await adapters.registry.list_people([self._uid]):
+            await adapters.registry.put_person(
+                self.manifest.person.model_copy(update={"uid": self._uid}), self._transaction
+            )
+        existing = set(
+            await adapters.postgres.run(
+                lambda connection: JournalRewrite(connection).fetch_ids("files_by", person=self._uid)
+            )
+        )
+        for upload in self.manifest.uploads:
+            upload.files = [file for file in upload.files if file.sha256 not in existing]
+            if upload.files:
+                await self._import_upload(upload)
+                files += len(upload.files)
+        batches = batched(self._convert_events(), _BATCH_SIZE)
+        while episodes := await asyncio.to_thread(lambda: next(batches, ())):
+            for transaction, group in groupby(episodes, lambda each: each.transaction_id):
+                await adapters.journal.append(list(group), self._derive_transaction(transaction))
+        return files
+
+    async def _import_upload(self, upload: ExportedUpload) -> None:
+        documents, stored = self._adapters.documents, list[NewFile]()
+        for file in upload.files:
+            data = await asyncio.to_thread(self._read_member, file.path)
+            code, reason = (file.code, file.reason) if file.state == "set_aside" else (None, None)
+            stored.append(await documents.store_file(NewFile(file.name, file.media_type, data, code, reason, file.own)))
+            if file.text and not await documents.references.filter_referenced(
+                [file.sha256]
+            ):  # Others' spans may refer to it.
+                text = await asyncio.to_thread(self._read_member, file.text)
+                await self._adapters.originals.put_text(file.sha256, text.decode(errors="replace"))
+        new = NewUpload(
+            self._uid, None, stored, self._derive_transaction(upload.transaction_id), connection=upload.connection
+        )
+        parameters = {"upload": new.transaction_id, "files": to_json(upload.files).decode()}
+        await documents.create_upload(
+            new, lambda connection: JournalRewrite(connection).run("mark_files_imported", **parameters)
+        )
+
+    def _derive_transaction(self, transaction: str) -> str:
+        return derive_id("import", self._transaction, transaction).hex
+
+    def _read_member(self, name: str, max_bytes: int | None = None) -> bytes:
+        max_bytes = max_bytes or self._adapters.settings.serve.max_upload_mb * _MB
+        with self._archive.open(name) as member:
+            if len(data := member.read(max_bytes + 1)) > max_bytes:
+                raise RequestError(
+                    f"{name} has more than {max_bytes // _MB} MB.", 413, "See PARLEY_SERVE__MAX_UPLOAD_MB."
+                )
+        return data
+
+    def _check_size(self) -> None:
+        files = [file for upload in self.manifest.uploads for file in upload.files]
+        members = [self._archive.getinfo(name) for file in files for name in (file.path, file.text) if name]
+        max_mb = self._adapters.settings.serve.max_archive_mb
+        if sum(each.file_size for each in (*members, self._archive.getinfo(JOURNAL))) > max_mb * _MB:
+            raise RequestError(f"The unpacked export exceeds {max_mb} MB.", 413, "See PARLEY_SERVE__MAX_ARCHIVE_MB.")
+
+    def _map_ids(self) -> None:
+        """Map exported IDs to local ones. Hashes are recomputed, because a hash grants access to a file."""
+        for file in (file for upload in self.manifest.uploads for file in upload.files):
+            digest = hashlib.sha256(self._read_member(file.path)).hexdigest()
+            self._new_ids[file.sha256], file.sha256 = digest, digest
+            self._read_member(file.text or file.path)
+        for episode in self._read_events():
+            if episode.kind is EpisodeKind.RECOMMENDATION:  # Its ID must be unique across all streams.
+                id = episode.key.removeprefix("recommendation:")
+                self._new_ids[id] = derive_id("recommendation", self._uid, id).hex
+            imported = episode.model_copy(
+                update={"stream": twin_address(self._uid), "key": self._replace_ids(episode.key)}
+            )
+            self._new_ids[str(episode.id)] = str(imported.id)
+
+    def _replace_ids(self, text: str) -> str:
+        return _ID.sub(lambda id: self._new_ids.get(id[0], id[0]), text)
+
+    def _read_events(self) -> Iterator[Episode]:
+        with self._archive.open(JOURNAL) as journal:
+            for number, line in enumerate(iter(partial(journal.readline, _MAX_EVENT_BYTES), b"")):
+                if number == _MAX_EVENTS:
+                    raise RequestError(
+                        f"The export has more than {_MAX_EVENTS} events.", 413, "Upload its files instead."
+                    )
+                yield Episode.model_validate_json(line)
+
+    def _convert_events(self) -> Iterator[Episode]:
+        stream = twin_address(self._uid)
+        for exported in self._read_events():
+            if exported.kind in _PROJECT_KINDS:
+                continue
+            episode = Episode.model_validate_json(self._replace_ids(exported.model_dump_json()))
+            payload = {name: value for name, value in episode.payload.items() if name not in _NOT_IMPORTED}
+            if episode.kind is EpisodeKind.CHAT_TURN:
+                payload["sender"] = {"person": self._uid, "twin": stream, "guest": "a guest"}[payload["role"]]
+            yield episode.model_copy(update={"stream": stream, "payload": payload})
+
+
+def _validate_events(person: str, episodes: Sequence[Episode]) -> None:
+    """Process the events as a twin would, so that a malformed one cannot break it permanently."""
+    for episode in episodes:
+        payload = episode.payload
+        if episode.kind not in _ALLOWED_KINDS or episode.key == "charter":
+            raise ValueError("not a twin event")
+        if episode.kind is EpisodeKind.RECOMMENDATION:
+            RecommendationRecord.from_episode(episode)
+        if episode.kind is EpisodeKind.CHAT_TURN and payload["role"] == "twin":
+            Answer.from_turn(episode)
+        _QueriedFields.model_validate(payload)
+        if episode.kind is EpisodeKind.EXTRACTION:
+            ExtractionReport.model_validate(payload)
+        ProfileFold(person, person, "UTC").read([episode.model_copy(update={"version": 1})])
+    build_memories(person, episodes)
+    build_personal_facts(person, person, episodes)
+
+
+class _QueriedFields(BaseModel):
+    """Payload fields whose types the SQL queries across all streams rely on."""
+
+    ids: list[UUID] = []
+    restores: list[UUID] = []
+    up_to: StrictInt = Field(0, ge=0, lt=2**31)
+    turn: StrictInt = Field(0, ge=0, lt=2**30)

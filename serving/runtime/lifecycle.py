@@ -1,0 +1,146 @@
+"""Starts a server in the background, stops it, and deletes its data."""
+
+import os
+import shutil
+import signal
+import subprocess
+import sys
+import time
+
+import httpx
+
+from parley.processes import ProcessId, ServerFailed, make_private
+from parley.settings import REPOSITORY, Settings
+from serving.downloads import download_dependencies
+from serving.runtime import record
+from serving.runtime.progress import StartProgress, measure_memory
+from serving.runtime.ray_node import remove_local_ray
+from serving.runtime.record import ServerInfo, find_server, find_supervisor
+
+_SAMPLE_S = 1.0
+_STOP_TIMEOUT_S = 45.0
+_STORES_TIMEOUT_S = 45.0
+_UNRESPONSIVE_AFTER_S = 180.0  # long enough for a busy machine to restart Ray
+_DATA_FOLDERS = ("postgres", "graph", "originals", "arriving", "mem0", "stories")
+_RUNTIME_FILES = (record.PID_FILE, record.LOG_FILE, record.ERROR_FILE, record.LOCK_FILE, record.RAY_TOKEN_FILE)
+
+
+def start_server(settings: Settings) -> ServerInfo:
+    """Start the server in the background, or find the running one, and wait until it is ready.
+
+    Concurrent callers get the same server. One that no longer responds is replaced.
+
+    Raises:
+        ServerFailed: The server did not start. The message has the reason or the end of the log.
+    """
+    download_dependencies(settings)  # here, where the user sees the progress
+    make_private(settings.folder)
+    server = find_server(settings)
+    if server and not _is_responsive(server):
+        _stop_process(server.identity, within_s=10)  # everything it has accepted is in the journal
+        server = None
+    server = server or _wait_until_up(settings, _ensure_supervisor(settings))
+    _wait_for_stores(server)
+    return server
+
+
+def _ensure_supervisor(settings: Settings) -> ProcessId:
+    with record.lock_startup(settings):
+        if process := find_supervisor(settings):
+            return process
+        # Without cached bytecode, every worker would compile everything it imports.
+        overrides = {"PARLEY_STATE": str(settings.folder), "PYTHONDONTWRITEBYTECODE": ""}
+        with (settings.folder / record.LOG_FILE).open("ab") as log:
+            child = subprocess.Popen(
+                [sys.executable, REPOSITORY / "serve_app.py"],  # `-m` would import from the working directory
+                env=os.environ | overrides,  # noqa: TID251
+                stdin=subprocess.DEVNULL,
+                stdout=log,
+                stderr=log,
+                start_new_session=True,
+            )
+        return record.record_supervisor(settings, child.pid)
+
+
+def _wait_until_up(settings: Settings, process: ProcessId) -> ServerInfo:
+    """Wait for as long as the start makes progress."""
+    log, error = settings.folder / record.LOG_FILE, settings.folder / record.ERROR_FILE
+    progress = StartProgress(sampled := time.monotonic())
+    while process.running:
+        server = find_server(settings)
+        if server and (health := _get_health(server)) is not None and health.is_success:
+            return server
+        if (now := time.monotonic()) - sampled >= _SAMPLE_S:
+            sampled = now
+            if reason := progress.check(now, measure_memory(process.pid)):
+                raise ServerFailed(f"The server is starting but {reason}. See {log}; `parley stop` ends it.")
+        time.sleep(0.1)
+    if error.exists():
+        raise ServerFailed(error.read_text())
+    tail = "\n".join(log.read_text(errors="replace").splitlines()[-5:])
+    raise ServerFailed(f"The server exited during start-up:\n{tail}\nSee {log}")
+
+
+def _wait_for_stores(server: ServerInfo) -> None:
+    """Give the store clients time to load, so that the first answers are complete. A store may also be down."""
+    deadline = time.monotonic() + _STORES_TIMEOUT_S
+    while time.monotonic() < deadline:
+        if (health := _get_health(server)) is not None and health.is_success and all(health.json()["stores"].values()):
+            return
+        time.sleep(0.2)
+
+
+def _is_responsive(server: ServerInfo) -> bool:
+    """Return whether a replica answers the health check in time, if only to report that a store is down."""
+    deadline = time.monotonic() + _UNRESPONSIVE_AFTER_S
+    while server.identity.running and time.monotonic() < deadline:
+        if (health := _get_health(server)) is not None and '"UNAVAILABLE"' not in health.text:
+            return True
+        time.sleep(0.2)
+    return False
+
+
+def _get_health(server: ServerInfo) -> httpx.Response | None:
+    try:
+        return httpx.get(f"{server.url}/healthz", timeout=5, trust_env=False)
+    except httpx.HTTPError:
+        return None
+
+
+def stop_server(settings: Settings) -> bool:
+    """Stop the server, even while it starts, and its embedded stores. Return whether anything was running."""
+    from serving.runtime.embedded_servers import list_embedded_servers  # slow to import
+
+    if process := find_supervisor(settings):
+        _stop_process(process, _STOP_TIMEOUT_S)
+    remove_local_ray(settings)
+    (settings.folder / record.INFO_FILE).unlink(missing_ok=True)
+    stopped = [server.stop(folder) for server, folder in list_embedded_servers(settings) if folder.exists()]
+    return process is not None or any(stopped)
+
+
+def _stop_process(process: ProcessId, within_s: float) -> None:
+    if not process.stop(signal.SIGTERM, within_s):
+        process.stop(signal.SIGKILL, within_s)
+
+
+def reset_state(settings: Settings) -> None:
+    """Stop the server and delete all data that it wrote to the state folder. Other files there are kept.
+
+    Raises:
+        ServerFailed: Data is kept in external stores, which Parley does not empty.
+    """
+    external = {
+        "PARLEY_STORES__POSTGRES_URL": settings.stores.postgres_url,
+        "PARLEY_STORES__GRAPH_URL": settings.stores.graph_url,
+        "PARLEY_S3__BUCKET": settings.s3.bucket,
+    }
+    if names := ", ".join(filter(external.get, external)):
+        raise ServerFailed(f"The data is in servers of your own ({names}): empty them there.")
+    stop_server(settings)
+    for name in _DATA_FOLDERS:
+        if (settings.folder / name).exists():
+            shutil.rmtree(settings.folder / name)
+    for pattern in (*_RUNTIME_FILES, "parley.log*"):
+        for file in settings.folder.glob(pattern):
+            file.unlink()

@@ -1,0 +1,38 @@
+"""Detects folders in the working directory that would be imported instead of Parley's packages."""
+
+import importlib.util
+from pathlib import Path
+
+from parley.processes import ServerFailed
+from parley.settings import REPOSITORY
+
+PACKAGES = ("parley", "actors", "negotiation", "ingestion", "memory", "graph", "scenarios", "serving", "serve_app")
+
+
+def find_shadowed_packages(repository: Path = REPOSITORY) -> dict[str, str]:
+    """Map each package that would not be imported from `repository` to its actual origin."""
+    shadowed: dict[str, str] = {}
+    for name in PACKAGES:
+        spec = importlib.util.find_spec(name)
+        origin = spec.origin if spec else None
+        if origin is None or not Path(origin).resolve().is_relative_to(repository):
+            shadowed[name] = origin or "nowhere"
+    return shadowed
+
+
+def check_packages(where: str, repository: Path = REPOSITORY) -> None:
+    """Verify that this process imports Parley's own packages.
+
+    Args:
+        where: Name of the process, for the error message.
+        repository: The folder that holds Parley's packages.
+
+    Raises:
+        ServerFailed: A package is shadowed or missing.
+    """
+    if shadowed := find_shadowed_packages(repository):
+        lines = "; ".join(f"{name} is imported from {origin}" for name, origin in shadowed.items())
+        raise ServerFailed(
+            f"In the {where}, packages are not the repository's own: {lines}. "
+            "Start from the repository's folder, and rename what shadows them."
+        )

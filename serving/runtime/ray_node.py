@@ -1,0 +1,120 @@
+"""A local Ray head node that listens on loopback only and requires the server's token."""
+
+import os
+import secrets
+import shutil
+import subprocess
+import sys
+import time
+from contextlib import suppress
+from pathlib import Path
+
+import psutil
+
+from parley.compat import RAY_LOOPBACK_ENVIRONMENT
+from parley.processes import ProcessId, ServerFailed, create_short_folder, find_free_port, kill_session, make_private
+from parley.settings import Settings
+from serving.runtime.record import RAY_PID_FILE, RAY_TOKEN_FILE
+
+_SOCKET_PATH_LENGTH = 70  # "/ray/session_<time>_<pid>/sockets/plasma_store"
+
+LOCAL_DEFAULTS = {
+    "RAY_worker_niceness": "0",  # Ray's default of 15 leaves no lower priority for background work
+    # Only the dashboard reads these, and every actor call would pay for them.
+    "RAY_task_events_report_interval_ms": "0",
+    "RAY_enable_metrics_collection": "0",
+    "RAY_SERVE_RUN_USER_CODE_IN_SEPARATE_THREAD": "0",  # the routes are async
+    "RAY_SERVE_CONTROL_LOOP_INTERVAL_S": "0.3",  # at 0.1 s this loop is a third of an idle server's CPU time
+    "RAY_SERVE_PROXY_HEALTH_CHECK_PERIOD_S": "1",  # there is one proxy, so its death must be noticed quickly
+    "RAY_SERVE_PROXY_READY_CHECK_TIMEOUT_S": "60",  # at 5 s a busy machine's proxy is killed while it imports
+}
+"""Ray's options for a local node. The user's environment overrides them."""
+
+NODE_OPTIONS = (
+    "--node-ip-address=127.0.0.1",
+    "--include-log-monitor=false",
+    # Port 0 picks a free port, so that several servers can share a machine.
+    "--dashboard-agent-listen-port=0",
+    "--min-worker-port=0",
+    "--max-worker-port=0",
+)
+HEAD_OPTIONS = ("--head", "--port=0", "--include-dashboard=false", "--no-monitor")
+RAY_START = (sys.executable, "-P", "-m", "ray.scripts.scripts", "start", "--block")
+"""The `ray start` command of this interpreter, whose scripts folder need not be on the PATH."""
+
+
+def configure_ray(settings: Settings) -> None:
+    """Set Ray's environment variables for this process and its children. Call it before importing Ray.
+
+    Anybody who can talk to Ray can run code, so a local node gets a token and binds to loopback.
+    """
+    environment = os.environ  # noqa: TID251
+    environment["RAY_AUTH_MODE"] = settings.ray.auth_mode
+    if settings.ray.address.partition(":")[0] in ("local", "127.0.0.1"):
+        environment.update(RAY_LOOPBACK_ENVIRONMENT)
+    if settings.ray.address == "local":
+        for name, value in LOCAL_DEFAULTS.items():
+            environment.setdefault(name, value)
+        if settings.ray.auth_mode == "token":
+            environment["RAY_AUTH_TOKEN_PATH"] = str(_ensure_token(settings.folder))
+
+
+class RayHead:
+    """Runs `ray start --head` as a child process.
+
+    Call `configure_ray` first. The caller must have a POSIX session of its own, which `remove_local_ray` kills.
+    """
+
+    def __init__(self, settings: Settings) -> None:
+        folder = _create_temp_folder(settings)
+        self._address_file = folder / "ray_current_cluster"  # see `address` in the documentation of `ray.init`
+        self._address_file.unlink(missing_ok=True)
+        resources = (f"--num-cpus={settings.ray.cpus}", f"--object-store-memory={settings.ray.object_store_mb << 20}")
+        command = [*RAY_START, *HEAD_OPTIONS, *NODE_OPTIONS, *resources, f"--temp-dir={folder}"]
+        command.append(f"--ray-client-server-port={find_free_port()}")  # it can be neither disabled nor 0
+        self._process = subprocess.Popen(command, stdout=subprocess.DEVNULL)
+        self._services: list[psutil.Process] = []
+        if process := ProcessId.find(self._process.pid):
+            process.write(settings.folder / RAY_PID_FILE)
+
+    def wait_for_address(self) -> str:
+        """Wait until the node is up, and return its address for `ray.init`.
+
+        Raises:
+            ServerFailed: `ray start` exited.
+        """
+        while self.running:
+            if self._address_file.exists() and (address := self._address_file.read_text()):
+                children = psutil.Process(self._process.pid).children()
+                self._services = [child for child in children if child.name() in ("gcs_server", "raylet")]
+                return address
+            time.sleep(0.05)
+        raise ServerFailed(f"Ray failed to start: `ray start` exited with code {self._process.returncode}.")
+
+    @property
+    def running(self) -> bool:
+        """Whether the node is alive. `ray start` itself keeps running if a service exits on SIGTERM."""
+        return self._process.poll() is None and all(service.is_running() for service in self._services)
+
+
+def remove_local_ray(settings: Settings) -> None:
+    """Kill whatever is left of this state folder's Ray node, and delete its sockets and logs."""
+    if head := ProcessId.read(settings.folder / RAY_PID_FILE):
+        if head.running:
+            with suppress(ProcessLookupError):
+                kill_session(os.getsid(head.pid))
+        shutil.rmtree(_create_temp_folder(settings).parent, ignore_errors=True)
+        (settings.folder / RAY_PID_FILE).unlink(missing_ok=True)
+
+
+def _ensure_token(folder: Path) -> Path:
+    make_private(folder)
+    file = folder / RAY_TOKEN_FILE
+    if not file.exists() or not file.read_text():
+        file.write_text(secrets.token_hex(32))
+    return file
+
+
+def _create_temp_folder(settings: Settings) -> Path:
+    """Return the folder for Ray's sockets and logs. Ray opens it to all users, so its parent is private."""
+    return create_short_folder(settings.folder, reserve=_SOCKET_PATH_LENGTH) / "ray"

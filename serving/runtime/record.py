@@ -1,0 +1,82 @@
+"""The files in the state folder that describe a running server."""
+
+import fcntl
+import json
+from collections.abc import Generator
+from contextlib import contextmanager, suppress
+from dataclasses import asdict, dataclass
+
+from parley.processes import ProcessId, ServerFailed
+from parley.settings import Settings
+
+INFO_FILE = "server.json"
+PID_FILE = "server.pid"
+LOG_FILE = "server.log"
+LOCK_FILE = "server.lock"
+ERROR_FILE = "server.error"
+RAY_TOKEN_FILE = "ray.token"
+RAY_PID_FILE = "ray.pid"
+
+_LEGACY_NAMES = {"house.json": INFO_FILE, "house.pid": PID_FILE, "house.log": LOG_FILE, "house.token": RAY_TOKEN_FILE}
+
+
+@dataclass(frozen=True)
+class ServerInfo:
+    """A running server: its supervisor process and the base URL of its API."""
+
+    identity: ProcessId
+    url: str
+
+
+def find_server(settings: Settings) -> ServerInfo | None:
+    """Return the server of this state folder, or None if it is stopped or still starting."""
+    _rename_legacy_files(settings)
+    try:
+        info = json.loads((settings.folder / INFO_FILE).read_text())
+    except (FileNotFoundError, ValueError):
+        return None
+    identity = ProcessId(info["pid"], info["started"])
+    return ServerInfo(identity, info["url"]) if identity.running else None
+
+
+def record_server(settings: Settings, server: ServerInfo) -> None:
+    """Publish, atomically, that the server accepts requests."""
+    temporary = settings.folder / f"{INFO_FILE}.new"
+    temporary.write_text(json.dumps({**asdict(server.identity), "url": server.url}))
+    temporary.replace(settings.folder / INFO_FILE)
+
+
+@contextmanager
+def lock_startup(settings: Settings) -> Generator[None]:
+    """Hold the lock under which one process at a time checks for a supervisor and records a new one."""
+    with (settings.folder / LOCK_FILE).open("a") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        yield
+
+
+def find_supervisor(settings: Settings) -> ProcessId | None:
+    """Return the live supervisor of this state folder, even if its server is still starting."""
+    _rename_legacy_files(settings)
+    process = ProcessId.read(settings.folder / PID_FILE)
+    return process if process and process.running else None
+
+
+def record_supervisor(settings: Settings, pid: int) -> ProcessId:
+    """Record process `pid` as the supervisor, and remove its predecessor's address and error.
+
+    Raises:
+        ServerFailed: The process has already exited.
+    """
+    for name in (INFO_FILE, ERROR_FILE):
+        (settings.folder / name).unlink(missing_ok=True)
+    if (process := ProcessId.find(pid)) is None:
+        raise ServerFailed(f"The server exited immediately. See {settings.folder / LOG_FILE}")
+    process.write(settings.folder / PID_FILE)
+    return process
+
+
+def _rename_legacy_files(settings: Settings) -> None:
+    """Adopt the files of an earlier version, so that its token stays valid and its server can be stopped."""
+    for old, new in _LEGACY_NAMES.items():
+        with suppress(OSError):
+            (settings.folder / old).rename(settings.folder / new)

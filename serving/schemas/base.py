@@ -1,0 +1,35 @@
+"""The base class and field types of the API's schemas."""
+
+import re
+from typing import Annotated, Any
+
+from pydantic import AwareDatetime, BaseModel, BeforeValidator, ConfigDict, Field
+
+
+class Schema(BaseModel):
+    """Base class of request and response bodies. Unknown fields are rejected."""
+
+    model_config = ConfigDict(extra="forbid")
+
+
+def _replace_unstorable(text: Any) -> Any:
+    """Replace NUL and lone surrogates, which the stores reject, with U+FFFD."""
+    return re.sub("[\x00\ud800-\udfff]", "\ufffd", text) if isinstance(text, str) else text
+
+
+FreeText = Annotated[str, BeforeValidator(_replace_unstorable)]
+"""Text written by a user, made safe to store."""
+
+
+def _reject_numeric_time(time: Any) -> Any:
+    """Reject plain numbers: Pydantic reads Unix time where the sender usually meant a date."""
+    if isinstance(time, int | float) or (isinstance(time, str) and re.fullmatch(r"\s*[-+]?[\d.]+\s*", time)):
+        raise ValueError("use ISO 8601, such as 2026-06-01T18:00:00+02:00")
+    return time
+
+
+Timestamp = Annotated[AwareDatetime, BeforeValidator(_reject_numeric_time)]
+"""A time with its offset, in ISO 8601."""
+
+
+ShortText = Annotated[FreeText, Field(min_length=1, max_length=2_000)]

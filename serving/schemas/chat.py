@@ -1,0 +1,61 @@
+"""Schemas for chat."""
+
+from datetime import datetime
+from typing import Literal
+
+from pydantic import ConfigDict, Field
+
+from actors.chat.answer import RecordedEntry
+from actors.chat.interface import AnswerKind
+from parley.cost import Cost
+from parley.fallback import Fallback
+from parley.identity import PersonId, ProjectId, SessionId
+from parley.records import Evidence
+from serving.schemas.base import FreeText, Schema
+
+
+class ChatIn(Schema):
+    """A message to a twin."""
+
+    model_config = ConfigDict(
+        json_schema_extra={"examples": [{"message": "Is there anything you can't eat?", "session_id": "s1"}]}
+    )
+    message: FreeText = Field(min_length=1, max_length=8_000)
+    session_id: SessionId
+    message_id: SessionId | None = Field(None, description="Set it to make retries safe. Generated if omitted.")
+    asker: PersonId | None = Field(None, description="Who is asking, if not the twin's person. Ignored with a token.")
+    project: ProjectId | None = Field(None, description="The project that the conversation is about, if any.")
+
+
+class AnswerDetails(Schema):
+    """How a chat answer was made, and what the message changed."""
+
+    kind: AnswerKind | None = Field(
+        None,
+        description="`generated` by the LLM; looked up in the `profile` or calendar; `search` results, which may not "
+        "answer the question; `unknown`; only what was `recorded`; or the result of a `command`.",
+    )
+    evidence: list[Evidence]
+    missing_sources: list[str]
+    recorded: list[RecordedEntry] = Field([], description="The profile entries that the message added or ended.")
+    fallbacks: list[Fallback] = Field([], description="The jobs that were done offline although an LLM is configured.")
+    rejected: dict[str, int] = Field({}, description="The number of LLM results that failed a check, by reason.")
+    importing: bool = Field(False, description="An import of yours was still running.")
+
+
+class ChatOut(AnswerDetails):
+    """A twin's stored answer."""
+
+    message_id: str
+    answer: str
+    cost: Cost = Cost()
+
+
+class TurnOut(Schema):
+    """One message of a chat session."""
+
+    message_id: str
+    role: Literal["person", "twin"]
+    content: str
+    at: datetime
+    evidence: list[Evidence] = Field([], description="What the twin's answer is based on.")

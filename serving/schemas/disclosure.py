@@ -1,0 +1,73 @@
+"""Schemas for disclosure settings, the disclosure log and private notices."""
+
+from datetime import datetime
+from typing import Annotated, Literal
+
+from pydantic import ConfigDict, Field
+
+from parley.attributes import ConstraintStatus
+from parley.disclosure import DisclosureCategory, DisclosureLevel
+from parley.identity import PersonId, ProjectId, RoomId
+from parley.records import Evidence
+from serving.schemas.base import Schema
+
+
+class DisclosureIn(Schema):
+    """A change to disclosure settings. Omitted fields are unchanged."""
+
+    model_config = ConfigDict(
+        json_schema_extra={"examples": [{"open_ballot": True, "categories": {"food": "named", "tastes": "named"}}]}
+    )
+    open_ballot: bool | None = Field(None, description="Others in a room see your scores, and your twin debates.")
+    categories: dict[DisclosureCategory, DisclosureLevel] = Field(
+        {}, description="`named` never covers opinions about people or sensitive entries."
+    )
+    entries: dict[Annotated[str, Field(max_length=64)], DisclosureLevel | None] = Field(
+        {}, max_length=2_000, description="By entry ID. null: follow the category again."
+    )
+
+
+class OwnReason(Schema):
+    """One piece of evidence behind a score."""
+
+    description: str = Field(description="The profile entry in words; empty for a passage or an appointment.")
+    evidence: Evidence
+
+
+class OwnStance(Schema):
+    """A twin's score for one candidate, with the reasons."""
+
+    issue: str
+    candidate: str
+    label: str
+    score: float = Field(description="From 0 to 5; 2.5 is no opinion.")
+    status: ConstraintStatus
+    reasons: list[OwnReason]
+    disclosed: list[str] = Field(description="The reasons that others were given.")
+
+
+class LoggedDisclosure(Schema):
+    """What a twin disclosed in one room, over all of its rounds."""
+
+    room_id: RoomId
+    project: ProjectId
+    at: datetime
+    question: str | None = Field(description="Null if the room was deleted.")
+    audience: list[PersonId] = Field(description="Who could read it, beside a planner that opened the room.")
+    open_ballot: bool
+    named: list[str] = Field(description="The entries that were given as a reason or proposed.")
+    checked: list[str] = Field(description="The constraints that options were checked against, without being named.")
+
+
+class Notice(Schema):
+    """A warning that only this person can see.
+
+    `probing`: a room came close to measuring a constraint, so the twin left the answer to them.
+    `conflict`: a room chose an option that may break a constraint which was not allowed to count there.
+    """
+
+    kind: Literal["probing", "conflict"]
+    room_id: RoomId
+    project: ProjectId
+    entry: str = Field(description="The constraint's ID.")
+    text: str

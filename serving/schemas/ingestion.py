@@ -1,0 +1,138 @@
+"""Schemas for uploads, connectors and the job queue."""
+
+from datetime import datetime
+from typing import Any, Literal
+
+from pydantic import ConfigDict, Field
+
+from parley.cost import Cost
+from parley.fallback import Fallback
+from parley.identity import PersonId
+from serving.schemas.base import Schema
+
+
+class UploadOut(Schema):
+    """An accepted upload. Poll GET /uploads/{id} for its progress."""
+
+    upload_id: str
+
+
+class FileStatus(Schema):
+    """The ingestion status of one file."""
+
+    name: str
+    state: Literal["queued", "reading", "ingested", "set_aside", "seen"] = Field(
+        description="`set_aside`: ingestion failed. `seen`: parsed by a dry run."
+    )
+    code: str | None = Field(None, description="Machine-readable cause of the failure.")
+    reason: str | None = Field(None, description="Why ingestion failed, and what to do.")
+    source: str = Field("", description="The detected source kind. Empty until the file is parsed.")
+    items: int = Field(0, description="Number of items to store: messages, chunks, events or fields.")
+    done: int = Field(0, description="Number of items stored in the journal.")
+    found: int | None = Field(None, description="Number of messages, events, fields or passages. Null until parsed.")
+    owned: int | None = Field(None, description="How many of those the person wrote.")
+    since: datetime | None = Field(None, description="Time of the earliest item.")
+    until: datetime | None = Field(None, description="Time of the latest item.")
+    left_out: list[str] = Field([], description="Parts that were skipped, with reasons.")
+    warning: str | None = Field(
+        None, description="Set after a fallback or a rejection, or if the person wrote none of it."
+    )
+    rejected: dict[str, int] = Field(default={}, description="Extraction results that failed a check, by reason.")
+    fallbacks: list[Fallback] = Field(default=[], description="Why it was read offline although an LLM is configured.")
+
+
+class SourceCounts(Schema):
+    """Files of one source kind by state, with their total (`items`) and stored (`done`) items."""
+
+    files: int
+    queued: int = 0
+    reading: int = 0
+    ingested: int = 0
+    set_aside: int = 0
+    items: int
+    done: int
+
+
+class ConnectionIn(Schema):
+    """A connector's configuration. The options in `wanted` depend on its kind."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"wanted": {"depth": 2}, "every_s": 86400}]})
+    wanted: dict[str, Any] = Field(default_factory=dict)
+    every_s: int | None = Field(None, ge=60, description="Seconds between polls. The default depends on the kind.")
+
+
+class ConnectionOut(Schema):
+    """A connected source and its polling status. Credentials are never included."""
+
+    person: PersonId
+    kind: str
+    name: str
+    wanted: dict[str, Any]
+    every_s: int | None = Field(description="Seconds between polls. Null if it is fetched only once.")
+    next_at: datetime | None
+    polled_at: datetime | None
+    code: str | None = Field(description="Machine-readable cause of the last poll's failure.")
+    reason: str | None = Field(description="Why the last poll failed, and what to do.")
+
+
+class IngestionOut(Schema):
+    """A person's ingestion progress.
+
+    `sources` is keyed by source kind, with `unread` for files not parsed yet. `names_waiting` counts the texts that
+    await entity extraction.
+    """
+
+    person: PersonId
+    sources: dict[str, SourceCounts]
+    connections: list[ConnectionOut]
+    names_waiting: int
+    dead_letters: int
+
+
+class JobsOut(Schema):
+    """Job counts: ready (`waiting`), scheduled for a retry (`later`), running and dead-lettered."""
+
+    waiting: int
+    later: int
+    running: int
+    dead_letters: int
+
+
+class DeadLetterOut(Schema):
+    """A job that failed permanently. POST /dead-letters/{id}/redrive queues it again."""
+
+    id: str
+    person: str | None
+    source: str
+    name: str
+    task: str
+    code: str
+    reason: str
+    attempts: int
+    at: datetime
+
+
+class RedriveOut(Schema):
+    """The number of jobs or deliveries that were queued again."""
+
+    redriven: int
+
+
+class UploadStatus(Schema):
+    """The status of an upload and each of its files."""
+
+    upload_id: str | None = Field(description="Null for a dry run, which stores nothing.")
+    person: PersonId
+    done: bool = Field(description="Whether every file has been ingested or has failed.")
+    left_out: list[str] = Field([], description="Zip members that were skipped, with reasons.")
+    files: list[FileStatus]
+    cost: Cost = Cost()
+
+
+class Excerpt(Schema):
+    """A quote with its surrounding text. "…" marks where the file continues."""
+
+    name: str
+    before: str
+    quote: str
+    after: str

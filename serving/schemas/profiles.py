@@ -1,0 +1,233 @@
+"""Schemas for profiles, corrections, ratings and a twin's questions."""
+
+from datetime import datetime
+from typing import Annotated, Any, Literal, Self
+
+from pydantic import ConfigDict, Field, model_validator
+
+from actors.prediction.faithfulness import Faithfulness
+from actors.profile.golden import GoldenFact
+from parley.fallback import Fallback
+from parley.identity import PersonId, SessionId
+from parley.legacy.summary import EntryKind
+from parley.profile.entries import Change, EntryOrigin, EntryStatus, PrivateMatter
+from parley.profile.ratings import Manner, VoiceRequest
+from parley.profile.values import Availability, ProfileValue
+from parley.records import Evidence
+from serving.schemas.base import Schema, ShortText, Timestamp
+
+_YEARS = range(1900, 2200)
+EXAMPLE_VALUES: list[dict[str, Any]] = [
+    {"type": "allergy", "allergen": "peanut"},
+    {"type": "diet", "name": "vegetarian"},
+    {"type": "access_need", "need": "step_free"},
+    {"type": "availability", "recurrences": [{"rrule": "FREQ=WEEKLY;BYDAY=MO,TH", "start_time": "18:00:00"}]},
+    {"type": "availability", "intervals": [{"start": "2027-01-08T00:00:00Z", "end": "2027-01-21T00:00:00Z"}]},
+    {"type": "price_limit", "amount": "80", "currency": "EUR", "per": "night", "category": "lodging"},
+    {"type": "capacity", "amount": 5, "unit": "hours", "per": "week"},
+    {"type": "skill", "name": "welding", "level": "expert"},
+    {"type": "preference", "subject": "Thai food", "score": 0.6},
+    {"type": "opinion", "statement": "Meetings should be short", "agreement": 1},
+    {"type": "relationship", "relation": "sister", "name": "Wenke"},
+    {"type": "conditional", "subject": "the lake", "condition": "somebody drives me"},
+    {"type": "constraint", "text": "No flying", "topic": "travel", "excludes": ["flying"]},
+    {"type": "fact", "text": "Lives in Lisbon", "attribute": "home"},
+]
+MAX_SELFTEST_FACTS = 50
+
+Stars = Annotated[int, Field(ge=1, le=5)]
+
+
+class ProfileEntryOut(Schema):
+    """A statement, a choice or a calendar routine. `kind`, `object`, `polarity` and `strength` summarise `value`."""
+
+    id: str
+    value: ProfileValue | None = Field(default=None, description="Null for a choice or a calendar routine.")
+    description: str
+    status: EntryStatus
+    origin: EntryOrigin | Literal["choice", "calendar"]
+    kind: EntryKind | Literal["choice"]
+    object: str
+    polarity: int
+    strength: float
+    confidence: float = Field(
+        description="A rough weight, not a probability: it grows with repetition, and is 1 if confirmed."
+    )
+    confirmed: bool = Field(description="Whether the person has confirmed or corrected it.")
+    private: bool
+    valid_from: datetime
+    valid_until: datetime | None = None
+    dated_by: str
+    superseded: bool
+    superseded_at: datetime | None
+    evidence: Evidence
+    private_about: PrivateMatter | None = None
+    ranked: int | None = Field(default=None, description="Its position in a ranking by the person, from 1.")
+
+    def is_valid_at(self, at: datetime) -> bool:
+        """Return whether the entry had begun and was not yet superseded at this time."""
+        return self.valid_from <= at and (self.superseded_at is None or at < self.superseded_at)
+
+
+class ProfileStats(Schema):
+    """Counts of what a twin knows."""
+
+    entries: int
+    superseded: int
+    documents: int
+    chat_turns: int
+    busy_times: int
+    position: int = Field(description="Journal events projected to both the memory store and the graph.")
+    head: int = Field(description="Total events in the person's journal.")
+
+
+class ProfileOut(Schema):
+    """What a twin knows about its person."""
+
+    person: PersonId
+    name: str
+    voice: str = Field(description="A description of their writing style. Empty until there is enough text.")
+    style: dict[str, Any] = Field(description="Measurements of their writing style.")
+    entries: list[ProfileEntryOut]
+    manner: Manner = Field(description="The twin's speaking style, based on their writing and ratings.")
+    tendencies: list[str] = Field(description="Patterns in their own decisions.")
+    faithfulness: Faithfulness
+    stats: ProfileStats
+
+
+class CorrectionIn(Schema):
+    """A correction to a profile entry.
+
+    `not_me`: it was never true. `not_any_more`: it was true until now. `confirm`: it is true, or true again.
+    """
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"change": "not_any_more"}]})
+    change: Change
+
+
+class CorrectionOut(Schema):
+    """The result of a correction."""
+
+    id: str
+    change: Change
+    entry: ProfileEntryOut | None = Field(description="The updated entry, or null if it was removed.")
+
+
+class RatingIn(Schema):
+    """Ratings of an answer from 1 to 5: `content` for accuracy, `voice` for sounding like the person.
+
+    `wish` requests a change of style. A later rating of the same answer replaces the earlier one.
+    """
+
+    model_config = ConfigDict(
+        json_schema_extra={
+            "examples": [{"session_id": "s1", "message_id": "m1", "content": 5, "voice": 2, "wish": "shorter"}]
+        }
+    )
+    session_id: SessionId
+    message_id: SessionId
+    content: Stars | None = None
+    voice: Stars | None = None
+    wish: VoiceRequest | None = None
+    rewrite: ShortText | None = Field(None, description="How the person would have worded it.")
+
+    @model_validator(mode="after")
+    def _require_any(self) -> Self:
+        if not (self.content or self.voice or self.wish or self.rewrite):
+            raise ValueError("give content, voice, wish or rewrite")
+        return self
+
+
+class RatingOut(Schema):
+    """A recorded rating."""
+
+    id: str
+    manner: Manner = Field(description="The twin's updated speaking style.")
+
+
+class TwinQuestion(Schema):
+    """A question from a twin to its person."""
+
+    id: str
+    text: str
+    answers: list[str] = Field(description="The allowed answers. Empty for a free-text question.")
+    decisions: int = Field(description="Number of open decisions that include this option.")
+
+
+class TwinQuestions(Schema):
+    """A twin's next questions, most useful first."""
+
+    questions: list[TwinQuestion]
+
+
+class TwinAnswerOut(TwinQuestions):
+    """What was recorded from an answer. If nothing was understood, the question is asked again."""
+
+    recorded: list[ProfileEntryOut]
+    rejected: dict[str, int] = Field(description="The number of LLM results that were rejected, by reason.")
+    fallbacks: list[Fallback]
+
+
+class TwinAnswerIn(Schema):
+    """An `answer`, optionally explained in `words`. A free-text question takes `words`, or `pass`."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"answer": "yes"}]})
+    answer: Literal["yes", "pass", "no"] | None = None
+    words: ShortText | None = None
+
+
+class SelftestIn(Schema):
+    """The facts to test a twin on."""
+
+    model_config = ConfigDict(
+        json_schema_extra={"examples": [{"facts": [{"question": "Which fish do you like?", "said": "love sardines"}]}]}
+    )
+    facts: list[GoldenFact] | None = Field(
+        None, max_length=MAX_SELFTEST_FACTS, description="Defaults to the latest confirmed entries."
+    )
+
+
+class EntryIn(Schema):
+    """A typed value, and when it holds."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"value": EXAMPLE_VALUES[0]}]})
+    value: ProfileValue
+    valid_from: Timestamp | None = Field(None, description="Defaults to now.")
+    valid_until: Timestamp | None = Field(None, description="Exclusive. Defaults to no end.")
+    private: bool | None = Field(
+        None,
+        description="A private entry is never named to others; a private hard constraint still counts in rooms. "
+        "Sensitive topics are always saved as private. If omitted, an edited entry keeps its privacy.",
+    )
+
+    @model_validator(mode="after")
+    def _check_dates(self) -> Self:
+        intervals = (*self.value.intervals, *self.value.exceptions) if isinstance(self.value, Availability) else ()
+        times = [self.valid_from, self.valid_until, *(at for each in intervals for at in (each.start, each.end))]
+        if any(at.year not in _YEARS for at in times if at):
+            raise ValueError(f"use dates in the years {_YEARS[0]} to {_YEARS[-1]}")
+        if self.valid_from and self.valid_until and self.valid_until <= self.valid_from:
+            raise ValueError("`valid_until` must be after `valid_from`")
+        return self
+
+
+class EntriesIn(Schema):
+    """Entries to add together."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"entries": [{"value": v} for v in EXAMPLE_VALUES]}]})
+    entries: list[EntryIn] = Field(min_length=1, max_length=100)
+
+    @model_validator(mode="after")
+    def _check_conflicts(self) -> Self:
+        seen: dict[tuple[str, datetime | None], int] = {}
+        for index, entry in enumerate(self.entries):
+            first = seen.setdefault((entry.value.key, entry.valid_from), index)
+            if self.entries[first] != entry:
+                raise ValueError(f"entries {first} and {index} would replace each other: send only one of them")
+        return self
+
+
+class EntriesOut(Schema):
+    """The saved entries, in the order of the request."""
+
+    entries: list[ProfileEntryOut]

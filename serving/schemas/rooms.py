@@ -1,0 +1,255 @@
+"""Schemas for rooms, submissions and proposals."""
+
+from datetime import datetime
+from typing import Annotated, Any, Literal, Self
+
+from pydantic import BaseModel, ConfigDict, Field, model_validator
+
+from negotiation.config import RoomTerms
+from negotiation.history import Waiting
+from negotiation.publication import OptionTotal
+from negotiation.understanding import Understanding
+from parley.attributes import OptionAttributes, RoomRules
+from parley.ballots import Ballot, Certificate, DisclosureTier, Issue, IssueKind, Move, Option, Rule, Verdict
+from parley.cost import Cost
+from parley.fallback import Fallback
+from parley.identity import PersonId, ProjectId, RoomId, Title
+from parley.outcomes import Outcome
+from parley.records import Evidence
+from serving.schemas.base import FreeText, Schema, Timestamp
+
+
+class CandidateIn(Schema):
+    """One possible answer to an issue."""
+
+    id: str | None = Field(None, max_length=128)
+    label: Title = Field(max_length=300)
+    start: Timestamp | None = None
+    end: Timestamp | None = None
+    facts: list[Annotated[Title, Field(max_length=300)]] = Field([], max_length=12, examples=[["outdoors", "from €55"]])
+    attributes: OptionAttributes | None = Field(
+        None, description="Takes precedence over the label and the facts.", exclude_if=lambda value: value is None
+    )
+
+
+class IssueIn(Schema):
+    """One thing to decide, such as the day or the venue."""
+
+    name: Title = Field(max_length=200)
+    kind: IssueKind | None = Field(None, description="If omitted, inferred from the name and the options.")
+    options: list[CandidateIn] | None = Field(None, max_length=64, description="If omitted, the twins propose some.")
+    attendees: list[PersonId] = Field(default_factory=list)
+    hours: float | None = Field(None, gt=0, le=10_000, description="For a task: how long it takes.")
+    seats: int | None = Field(None, ge=1, le=64, description="For a subset: how many items to select.")
+    personal: bool = Field(
+        False, description="For a subset: each person may skip an item, so contested items become optional."
+    )
+
+
+class RoomIn(RoomTerms):
+    """A question for a group's twins. Without `issues`, they are parsed from the question."""
+
+    model_config = ConfigDict(
+        json_schema_extra={
+            "examples": [
+                {
+                    "project": "bbq",
+                    "question": "What day should we host the barbecue, and what should be on the menu?",
+                    "participants": ["ana", "ben", "chloe", "dev"],
+                }
+            ]
+        }
+    )
+    project: ProjectId
+    question: FreeText = Field(min_length=3, max_length=2_000)
+    participants: list[PersonId] = Field(min_length=1, max_length=24)
+    issues: list[IssueIn] | None = Field(None, max_length=8)
+    rule: Rule | None = Field(None, description="Defaults to `least_cost` for a schedule, otherwise `star`.")
+    quorum: int | None = Field(None, description="Voters needed. Defaults to more than half of the electorate.")
+    disclosure: DisclosureTier = Field(
+        "reasons",
+        description="Narrows what people allow. scores: no reasons are shown. totals: every ballot is secret.",
+    )
+    hours: dict[PersonId, Annotated[float, Field(ge=0, le=10_000)]] = Field(
+        {}, description="The maximum hours that each person has for tasks."
+    )
+    rules: RoomRules | None = Field(
+        None, description="Take precedence over those in the question.", exclude_if=lambda value: value is None
+    )
+    seed: int | None = Field(None, description="Seed for tie-breaks. By default derived from the room's config.")
+    deadline_s: float | None = Field(
+        None, gt=0, le=3600, description="Time limit in seconds. Twins that miss it count as absent."
+    )
+
+
+class RoomOut(Schema):
+    """An opened room, and how its question was understood."""
+
+    room_id: RoomId
+    proposal_id: str
+    understanding: Understanding
+
+
+class RoundSummary(Schema):
+    """The result of one round, numbered by `count`. Pass `at` as `as_of` to get the full state."""
+
+    count: int
+    at: datetime
+    outcome: Outcome
+    winner: str | None
+    changed: str
+
+
+class RoomState(Schema):
+    """A room as the caller may see it. `charter` is its configuration and `talk` its debate."""
+
+    room_id: RoomId
+    proposal_id: str
+    project: ProjectId
+    phase: str
+    question: str
+    participants: list[PersonId]
+    issues: list[Issue]
+    charter: dict[str, Any]
+    charter_hash: str
+    options: list[Option]
+    ballots: list[Ballot] = Field(description="Your own ballot and the open ones, once all are cast.")
+    totals: list[OptionTotal] = Field([], description="Totals over all ballots, including secret ones.")
+    absences: list[dict[str, Any]]
+    talk: list[Move]
+    verdict: Verdict | None
+    winner: str | None = Field(description="The winning option's label, or null if there is none.")
+    labels: dict[str, str] = Field(description="Labels by option ID.")
+    times: dict[str, datetime] = Field(description="Event times by event key.")
+    understanding: Understanding
+    count: int = Field(description="The number of the round shown, which is that of the latest verdict.")
+    waiting: Waiting | None
+    history: list[RoundSummary]
+    cost: Cost = Cost()
+    fallbacks: list[Fallback] = Field([], description="Jobs that were done offline although an LLM is configured.")
+    rejected: dict[str, int] = Field({}, description="LLM results that were discarded, by reason.")
+
+
+class OpenProposal(Schema):
+    """A question that has no verdict yet."""
+
+    proposal_id: str
+    room_id: RoomId
+    project: ProjectId
+    question: str
+    phase: str
+
+
+class VoteOut(Schema):
+    """A vote as stored in the graph, with its period of validity."""
+
+    person: PersonId
+    round: str
+    choice: str
+    label: str
+    confidence: float
+    scores: dict[str, float]
+    valid_from: datetime
+    invalid_at: datetime | None
+
+
+class ProposalStatus(Schema):
+    """A proposal's outcome and visible votes at one point in time."""
+
+    proposal_id: str
+    room_id: RoomId
+    question: str
+    status: str
+    provisional: bool
+    as_of: datetime
+    votes: list[VoteOut]
+    winner: str | None
+
+
+class RoomSummary(Schema):
+    """A room in a project's list of rooms."""
+
+    room_id: RoomId
+    question: str
+    asked_at: datetime
+    phase: str
+    outcome: Outcome | None
+    provisional: bool
+    winner: str | None
+
+
+class ActionIn(Schema):
+    """What was done about a decision."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"status": "done", "note": "Table booked for 19:00."}]})
+    status: Literal["accepted", "done", "cancelled"] = Field(
+        "done", description="`accepted` means that it will be done."
+    )
+    note: FreeText = Field("", max_length=2_000, description="Visible to everybody in the project.")
+
+
+class ActionOut(ActionIn):
+    """A recorded action."""
+
+    person: PersonId | None = Field(None, description="Who recorded it. Null for a program or the local owner.")
+    at: datetime
+
+
+class VoteIn(Schema):
+    """A person's own vote, by option ID or label. Omitted options keep the twin's scores."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"option": "Pizza", "why": "I had sushi all week."}]})
+    option: FreeText | None = Field(None, max_length=3_000, description="Gets 5 points; its rivals get at most 2.5.")
+    scores: dict[str, Annotated[float, Field(ge=0, le=5)]] = Field({}, max_length=512)
+    why: FreeText | None = Field(None, max_length=2_000, description="For your twin only. The room never sees it.")
+
+    @model_validator(mode="after")
+    def _require_option_or_scores(self) -> Self:
+        if self.option is None and not self.scores:
+            raise ValueError("give an option, or scores")
+        return self
+
+
+class RoomAnswerIn(Schema):
+    """An answer to a room's question."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"question": "5d41402abc4b2a76", "answer": "yes"}]})
+    question: str = Field(max_length=64, description="The question's ID.")
+    answer: FreeText = Field(
+        min_length=1,
+        max_length=300,
+        description="One of the question's `answers` or, if it has none, a comma-separated list.",
+    )
+
+
+class UnderstandingIn(Schema):
+    """A confirmation or correction of a room's issues."""
+
+    model_config = ConfigDict(
+        json_schema_extra={
+            "examples": [{"issues": [{"name": "film", "options": [{"label": "Up"}, {"label": "Heat"}]}]}]
+        }
+    )
+    issues: list[IssueIn] = Field([], max_length=8, description="The complete corrected list. Omit it to confirm.")
+
+
+class SubmissionOut(Schema):
+    """An accepted submission."""
+
+    id: str = Field(description="Its event ID. It has been counted once the room's phase is `done` again.")
+
+
+class OwnVeto(BaseModel):
+    """One of your vetoes. Others see at most `reason`. `evidence` is null if you vetoed in person."""
+
+    option: str
+    label: str
+    reason: str
+    evidence: Evidence | None
+
+
+class OwnCertificate(BaseModel):
+    """A room's certificate, with the evidence behind your own vetoes."""
+
+    certificate: Certificate
+    own_vetoes: list[OwnVeto]

@@ -1,1 +1,0 @@
-"""What an operator watches: requests, the house's figures for Prometheus, the hourly reconciliation."""

@@ -1,0 +1,82 @@
+// The account view: name, calendar feed, export, import and erasure.
+
+import { Problem, del, download, path, post, put, upload } from "../lib/api.js";
+import { fill, h, navigate } from "../lib/dom.js";
+import { actions, button, field, form, input, openDialog, openFormDialog, quietButton, section, select, submitButton, toast } from "../lib/widgets.js";
+import { capitalise, formatNumber, splitItems } from "../lib/format.js";
+import { signOut } from "./session.js";
+
+export function accountView({ me }) {
+  return [
+    h(".spread", h("h1", me.name), button(me.owner ? "Switch person" : "Sign out", signOut)),
+    h("p.lead", "Others invite you to a project by your ID, ", h("code", me.uid), "."),
+    h(".card", renderDetailsForm(me)),
+    section("Decisions in your calendar", "Subscribe once, and your calendar updates when a decision changes. Anybody with the link can read it. A new link replaces the old one.", renderFeed(me)),
+    section("Your data", "Export it as a zip that you can read or import into another Parley, or erase it.",
+      actions(
+        button("Export everything", () => download(path`people/${me.uid}/export`, `parley-${me.uid}.zip`)),
+        button("Import an export", () => openImportDialog(me)),
+        button("Erase my account", () => openEraseDialog(me)))),
+    h("section", h("small", "Everything on this page is also available through ", h("a", { href: "docs" }, "the HTTP API"), ".")),
+  ];
+}
+
+function renderDetailsForm(me) {
+  const save = async (data) => {
+    await put(path`people/${me.uid}`, { ...Object.fromEntries(data), aliases: splitItems(data.get("aliases"), ",") });
+    toast("Saved.");
+    navigate();
+  };
+  const zones = [...new Set([me.timezone, ...Intl.supportedValuesOf("timeZone")])].map((zone) => [zone, zone]);
+  return form(save,
+    h(".grid",
+      field("Name", input("name", { value: me.name, required: true, maxlength: 120 })),
+      field("Also called", input("aliases", { value: me.aliases.join(", ") }), "Other names used in your chats and emails, separated by commas."),
+      field("Time zone", select("timezone", zones, { chosen: me.timezone }))),
+    submitButton("Save"));
+}
+
+function renderFeed(me) {
+  const endpoint = path`people/${me.uid}/calendar-feed`;
+  const output = h("div");
+  const create = async () => {
+    const url = input("feed", { readonly: true, value: (await post(endpoint)).url });
+    fill(output, field("Your feed link", url, "Shown only now. In your calendar, choose “subscribe” or “from URL”."));
+    url.select();
+  };
+  const revoke = async () => {
+    await del(endpoint);
+    fill(output);
+    toast("The link was revoked.");
+  };
+  return h(".stack", actions(button("Create a feed link", create), quietButton("Revoke link", revoke)), output);
+}
+
+function openImportDialog(me) {
+  const progress = h("progress", { value: 0, "aria-label": "Upload progress" });
+  const send = async (data) => {
+    await upload(path`people/${me.uid}/import`, data, (share) => (progress.value = share));
+    toast("Import complete.");
+  };
+  openFormDialog("Import an export", send, field("Zip file", input("file", { type: "file", accept: ".zip", required: true })), progress, submitButton("Import"));
+}
+
+function openEraseDialog(me) {
+  const confirm = async (data) => {
+    if (data.get("uid").trim() !== me.uid) throw new Problem({ detail: `Type “${me.uid}” to confirm.` });
+    showReceipt(await del(path`people/${me.uid}`)).addEventListener("close", signOut);
+  };
+  openFormDialog("Erase your account and your twin?", confirm,
+    h("p", "Your files, your chats and everything learned from them are erased permanently. Rooms keep their decisions, with your part made anonymous."),
+    field(`Type “${me.uid}” to confirm`, input("uid", { required: true, autocapitalize: "none" })),
+    actions(h("button.primary.bad", "Erase permanently")));
+}
+
+function showReceipt({ id, removed, remains }) {
+  const row = ([store, total]) => total > 0 && h("li.spread", h("span", capitalise(store.replaceAll("_", " "))), formatNumber(total));
+  return openDialog("Account erased",
+    h(".stack",
+      h("p", "Your twin and its data have been erased. Your receipt: ", h("code", id)),
+      remains.length > 0 && h("div", h("h3", "What may remain"), h("ul", remains.map((where) => h("li", where)))),
+      h("details", h("summary", "Removed items by store"), h("ul.rows", Object.entries(removed).map(row)))));
+}

@@ -1,0 +1,70 @@
+// The session: the local owner acting as a person, or the holder of a token.
+
+import { Problem, get, path, post, token } from "../lib/api.js";
+import { navigate, randomId } from "../lib/dom.js";
+import { toast } from "../lib/widgets.js";
+
+let auth;
+
+/**
+ * Return `GET /me` with `auth` (the sign-in settings) and, once registered, the person's `uid`, `name` and so on.
+ * The local owner also gets `people`. Before sign-in there is only `auth`, `signedOut` and a link's `offered` token.
+ */
+export async function loadSession() {
+  auth ??= await get("auth");
+  const offered = location.hash.match(/^#token=(.+)/)?.[1];
+  if (offered) history.replaceState(null, "", "#/");
+  const caller = !offered && (token.get() || !auth.required) && (await get("me").catch(handleRejectedToken));
+  if (!caller) return { auth, signedOut: true, offered };
+  if (!caller.owner) return { auth, ...caller, ...(caller.registered && (await get(path`people/${caller.person}`))) };
+  const people = await get("people");
+  const uid = sessionStorage.getItem("person") ?? localStorage.getItem("person");
+  if (uid) sessionStorage.setItem("person", uid);
+  return { auth, ...caller, people, ...people.find((each) => each.uid === uid) };
+}
+
+function handleRejectedToken(error) {
+  if (error.status !== 401) throw error;
+  token.drop();
+  auth.required = true;
+  toast(error.message, "bad");
+}
+
+/** Act as a person in this tab and in new ones. Other open tabs are unaffected. */
+export function actAs(uid) {
+  for (const storage of [sessionStorage, localStorage]) storage.setItem("person", uid);
+}
+
+export function signOut() {
+  token.drop();
+  localStorage.setItem("prompt", "login"); // The provider's session remains, so force the next user to authenticate.
+  actAs("");
+  navigate("#/");
+}
+
+const base64url = (bytes) => btoa(String.fromCharCode(...bytes)).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+const getRedirectUri = () => location.origin + location.pathname;
+
+/** Redirect to the identity provider: the OAuth authorization code flow with PKCE (RFC 7636). */
+export async function signIn() {
+  if (!crypto.subtle) throw new Problem({ detail: "Signing in needs a secure connection: open this page over HTTPS." });
+  const [state, verifier] = [randomId(16), randomId(32)];
+  const digest = await crypto.subtle.digest("SHA-256", new TextEncoder().encode(verifier));
+  sessionStorage.setItem("signing-in", JSON.stringify({ state, verifier, hash: location.hash }));
+  const body = { state, code_challenge: base64url(new Uint8Array(digest)), redirect_uri: getRedirectUri(), prompt: localStorage.getItem("prompt") };
+  location.assign((await post("auth/authorize", body)).url);
+}
+
+/** After the redirect back, exchange the code for a token and restore the original fragment. */
+export async function completeSignIn() {
+  const params = new URLSearchParams(location.search);
+  if (!params.has("state")) return;
+  const { state, verifier, hash = "" } = JSON.parse(sessionStorage.getItem("signing-in")) ?? {};
+  sessionStorage.removeItem("signing-in");
+  history.replaceState(null, "", getRedirectUri() + hash);
+  if (params.get("state") !== state) throw new Problem({ detail: "This sign-in was not started here. Please sign in again." });
+  if (!params.has("code")) throw new Problem({ detail: params.get("error_description") ?? "You were not signed in." });
+  const body = { code: params.get("code"), code_verifier: verifier, redirect_uri: getRedirectUri() };
+  token.set((await post("auth/token", body)).access_token);
+  localStorage.removeItem("prompt");
+}

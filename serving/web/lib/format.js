@@ -1,0 +1,19 @@
+// Formatting of dates, numbers and lists.
+
+const LOCALE = "en-GB"; // The language of the page and of the server's labels.
+
+export const formatDate = (timestamp) => new Date(timestamp).toLocaleDateString(LOCALE, { dateStyle: "medium" });
+export const formatTime = (timestamp) => new Date(timestamp).toLocaleString(LOCALE, { dateStyle: "medium", timeStyle: "short" });
+export const formatNumber = (value) => value.toLocaleString(LOCALE, { maximumFractionDigits: 1 });
+export const formatPercent = (fraction) => `${Math.round(fraction * 100)}\u00a0%`;
+export const pluralise = (value, one, many = `${one}s`) => `${formatNumber(value)} ${formatNumber(value) === "1" ? one : many}`;
+export const formatList = (words) => new Intl.ListFormat(LOCALE).format(new Set(words));
+export const joinParts = (...parts) => parts.filter(Boolean).join(" · ");
+export const capitalise = (text) => text.charAt(0).toUpperCase() + text.slice(1);
+
+/** Split text into trimmed, non-empty items. */
+export const splitItems = (text, separator = "\n") => text.split(separator).map((part) => part.trim()).filter(Boolean);
+
+/** "Zoë's trip" as an id: "zoe-s-trip". Empty for a name without Latin letters. */
+export const slugify = (name) =>
+  (name.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().match(/[a-z0-9]+/g) ?? []).join("-").slice(0, 40);

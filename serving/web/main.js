@@ -1,0 +1,92 @@
+// The entry point: loads the session and routes the URL fragment to a view.
+//
+// A view is `async ({me, id, signal})
+
+import { accountView } from "./account/account.js";
+import { completeSignIn, loadSession } from "./account/session.js";
+import { welcomeView } from "./account/welcome.js";
+import { Problem, token } from "./lib/api.js";
+import { fill, h, navigate } from "./lib/dom.js";
+import { describeMode } from "./lib/fallbacks.js";
+import { actions, button, personBadge, toast } from "./lib/widgets.js";
+import { privacyView } from "./privacy/privacy.js";
+import { sharingView } from "./privacy/sharing.js";
+import { projectView } from "./projects/project.js";
+import { projectListView } from "./projects/projects.js";
+import { roomView } from "./room/room.js";
+import { adviceView } from "./twin/advice.js";
+import { profileView } from "./twin/profile.js";
+import { chatView } from "./twin/chat.js";
+import { firstRunView } from "./twin/first-run.js";
+import { sourcesView } from "./twin/sources.js";
+
+/** Views by the first segment of the fragment. `under` is the navigation item to highlight. */
+const VIEWS = new Map([
+  ["chat", { draw: chatView, under: "chat", tab: "Chat" }],
+  ["profile", { draw: profileView, under: "chat", tab: "Profile" }],
+  ["advice", { draw: adviceView, under: "chat", tab: "Advice" }],
+  ["sources", { draw: sourcesView, under: "chat", tab: "Sources" }],
+  ["privacy", { draw: privacyView, under: "chat", tab: "Privacy" }],
+  ["sharing", { draw: sharingView }],
+  ["limits", { draw: firstRunView, under: "chat" }],
+  ["projects", { draw: (context) => (context.id ? projectView(context) : projectListView(context)), under: "projects" }],
+  ["rooms", { draw: roomView, under: "projects" }],
+  ["account", { draw: accountView, under: "account" }],
+]);
+
+const main = document.querySelector("main");
+const navigation = document.getElementById("navigation");
+let viewController;
+
+const link = (name, label, current, attributes) =>
+  h("a", { href: `#/${name}`, "aria-current": name === current && "page", ...attributes }, label);
+
+const renderMasthead = (me, current) => [
+  link("chat", "My twin", current),
+  link("projects", "Our projects", current),
+  link("account", personBadge(me.name), current, { "aria-label": `Account of ${me.name}` }),
+];
+
+const renderTabs = (current) =>
+  h("nav.tabs", { "aria-label": "My twin" }, [...VIEWS].map(([name, { tab }]) => tab && link(name, tab, current)));
+
+async function renderView(signal) {
+  const me = await loadSession();
+  signal.throwIfAborted();
+  const [, requested, id = ""] = location.hash.split("/");
+  const name = VIEWS.has(requested) ? requested : requested === "beliefs" ? "profile" : "chat"; // Old bookmarks use "beliefs".
+  const { draw, under, tab } = VIEWS.get(name);
+  fill(navigation, me.uid && renderMasthead(me, under));
+  const isSpectator = name === "rooms" && (me.owner || me.plans?.length); // Watching a room needs no twin.
+  if (!me.uid && !isSpectator) return welcomeView(me);
+  return [tab && renderTabs(name), await draw({ me, id: decodeURIComponent(id), signal })];
+}
+
+function renderError(error) {
+  if (!(error instanceof Problem)) Promise.reject(error); // A bug: report it to the console too.
+  return [h("h1", "This page could not be loaded"), h("p.lead", error.message), actions(button("Try again", () => navigate()))];
+}
+
+async function route() {
+  viewController?.abort();
+  const { signal } = (viewController = new AbortController());
+  main.setAttribute("aria-busy", "true");
+  const children = await renderView(signal).catch(renderError);
+  if (signal.aborted) return;
+  fill(main, children).removeAttribute("aria-busy");
+  document.title = `${main.querySelector("h1").textContent} · Parley`;
+  scrollTo(0, 0);
+  main.focus({ preventScroll: true });
+}
+
+addEventListener("unhandledrejection", (event) => {
+  const error = event.reason;
+  if (error.name === "AbortError") return event.preventDefault();
+  if (!(error instanceof Problem)) return toast("Something went wrong on this page. Please reload it.", "bad");
+  event.preventDefault();
+  toast(error.message, "bad");
+  if (error.status === 401 && token.get()) navigate();
+});
+addEventListener("hashchange", route);
+describeMode().then((mode) => fill(document.getElementById("mode"), mode));
+completeSignIn().finally(route);

@@ -1,0 +1,51 @@
+// The form that opens a room, from a question alone or with explicit issues and options.
+
+import { path, post } from "../lib/api.js";
+import { h, navigate } from "../lib/dom.js";
+import { actions, checkbox, field, form, quietButton, select } from "../lib/widgets.js";
+import { createIssueEditor } from "../room/issues.js";
+
+/** The room settings offered to users. The first choice of each is the server's default. */
+const ROOM_SETTINGS = {
+  mode: ["Mode", [["", "Automatic"], ["deliberate", "Vote, debate, vote again"], ["poll", "A quick poll"], ["schedule", "Find a time"], ["assign", "Assign tasks"], ["bargain", "Bargain, between two"]]],
+  rule: ["Voting rule", [["", "Scores, then a runoff (STAR)"], ["schulze", "Pairwise comparison (Schulze)"], ["approval", "Approval"], ["least_cost", "Least cost to our calendars"]]],
+  autonomy: ["Twins may", [["", "Decide for us"], ["ask_first", "Vote once we have agreed"], ["advise", "Only advise: we vote ourselves"]]],
+  on_unknown: ["When a twin does not know", [["", "It guesses, and says so"], ["wait", "The room waits for its person"]]],
+  disclosure: ["Others learn", [["", "What each person allows"], ["scores", "At most scores, no reasons"], ["totals", "Totals only: all ballots secret"]]],
+};
+
+export const renderParticipants = (members) => [
+  h("legend", "Participants"),
+  Object.entries(members).map(([uid, name]) => checkbox(name, { name: "participant", value: uid, checked: true })),
+];
+
+/** The caller updates `participantFields` when somebody joins, so that typed text is kept. */
+export function renderRoomForm(project, participantFields) {
+  const editor = createIssueEditor([]);
+  const open = async (data) => {
+    const issues = editor.issues();
+    const { room_id } = await post("rooms", {
+      project,
+      question: data.get("question"),
+      participants: data.getAll("participant"),
+      ...(issues.length > 0 && { issues }),
+      ...Object.fromEntries([...data].filter(([name, value]) => value && [...Object.keys(ROOM_SETTINGS), "confirm", "may_split"].includes(name))),
+    });
+    navigate(path`#/rooms/${room_id}`);
+  };
+  const placeholder = "Which weekend in June shall we meet, and what should we cook?";
+  return form(open,
+    field("What shall we decide?", h("textarea", { name: "question", rows: 2, required: true, minlength: 3, maxlength: 1000, placeholder })),
+    editor.element,
+    h("details", h("summary", "Participants and rules"), renderSettings(participantFields)),
+    actions(h("button.primary", "Open the room"), quietButton("Add options", editor.add)));
+}
+
+function renderSettings(participantFields) {
+  return h(".stack.inset",
+    participantFields,
+    h(".grid", Object.entries(ROOM_SETTINGS).map(([name, [label, choices]]) => field(label, select(name, choices)))),
+    h("div",
+      checkbox("Show how it was understood before anybody votes", { name: "confirm" }),
+      checkbox("We may split into groups", { name: "may_split" })));
+}

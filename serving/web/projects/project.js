@@ -1,0 +1,77 @@
+// The project view: the room form, rooms, members and notes.
+
+import { Problem, del, get, path, poll, post } from "../lib/api.js";
+import { h, navigate, redraw } from "../lib/dom.js";
+import { actions, confirmErasure, form, input, openFormDialog, personBadge, quietButton, section, submitButton, tag } from "../lib/widgets.js";
+import { formatDate, formatList } from "../lib/format.js";
+import { describeOutcome } from "../room/verdict.js";
+import { renderParticipants, renderRoomForm } from "./new-room.js";
+import { renderPlanners } from "./planners.js";
+import { editProject } from "./projects.js";
+
+const PAGE_SIZE = 10;
+
+export async function projectView({ me, id, signal }) {
+  const [roomForm, participantFields, rooms, people] = [h(".card"), h("fieldset"), h("div"), h("div")];
+  const load = async () => {
+    const current = (await get(path`people/${me.uid}/projects`)).find((each) => each.id === id);
+    if (!current) throw new Problem({ detail: "You are not a member of this project." });
+    const alone = Object.keys(current.members).length < 2;
+    redraw(roomForm, alone, () => (alone ? "A room needs at least two people. Invite somebody to get started." : renderRoomForm(id, participantFields)));
+    redraw(participantFields, current.members, () => renderParticipants(current.members));
+    redraw(people, current, () => renderMembers(me, current));
+    const latest = await fetchRooms(id, 0);
+    redraw(rooms, latest, () => latest.length > 0 && section("Rooms", "", h("ul.rows", renderRoomRows(id, latest, 0))));
+    return current;
+  };
+  const [{ title }, notesCard, plannersCard] = [await load(), await renderNotes(id), await renderPlanners(id, signal)];
+  poll(load, () => 4, signal);
+  return [
+    h("a.kicker.back", { href: "#/projects" }, "← All projects"),
+    h("h1", title),
+    h(".columns", h("div", roomForm, rooms), h("aside.stack", people, notesCard, plannersCard)),
+  ];
+}
+
+const fetchRooms = (id, offset) => get(path`projects/${id}/rooms?limit=${PAGE_SIZE}&offset=${offset}`);
+
+function renderRoomRows(id, rooms, offset) {
+  const rows = rooms.map(({ room_id, question, asked_at, outcome, provisional, winner }) =>
+    h("li", h("a.spread", { href: path`#/rooms/${room_id}` },
+      h("div", h("h3", question), h("p", winner), h("small", `Asked ${formatDate(asked_at)}`)),
+      outcome ? tag(...describeOutcome({ outcome, provisional })) : tag("Open", "chosen"))));
+  const next = offset + PAGE_SIZE;
+  const more = h("li", quietButton("Older rooms", async () => more.replaceWith(...renderRoomRows(id, await fetchRooms(id, next), next))));
+  return rooms.length === PAGE_SIZE ? [...rows, more] : rows;
+}
+
+function renderMembers(me, current) {
+  const leave = () =>
+    openFormDialog(`Leave ${current.title}?`, () => del(path`projects/${current.id}/members/${me.uid}`).then(() => navigate("#/projects")),
+      h("p", "You will no longer see its rooms. A member can invite you again."),
+      submitButton("Leave"));
+  return h(".card.stack",
+    h("h2.kicker", "Members"),
+    actions(Object.values(current.members).map(personBadge)),
+    current.invited.length > 0 && h("small", `Invited: ${formatList(current.invited)}`),
+    h("a", { href: path`#/privacy/${current.id}` }, "What my twin may share here"),
+    h(".actions.corrections", quietButton("Invite or rename", () => editProject(me, current)), quietButton("Leave", leave)));
+}
+
+async function renderNotes(project) {
+  const endpoint = path`projects/${project}/context`;
+  const list = h("ul.stack");
+  const erase = (id) => confirmErasure("this note", "It is erased for all members.", endpoint + path`/${id}`, load);
+  const load = async () => {
+    const found = await get(endpoint);
+    redraw(list, found, () => found.map(({ id, text }) => h("li.spread", h("p", text), quietButton("Erase", () => erase(id)))));
+  };
+  const add = async (data, element) => {
+    await post(endpoint, { text: data.get("text") });
+    element.reset();
+    await load();
+  };
+  await load();
+  const text = input("text", { required: true, "aria-label": "New note", placeholder: "The garden seats eight" });
+  return h(".card.stack", h("h2.kicker", "Shared notes"), list, form(add, h(".spread", text, h("button", "Add"))));
+}

@@ -1,0 +1,47 @@
+// The list of projects and invitations, and the project editor.
+
+import { del, get, path, put } from "../lib/api.js";
+import { h, navigate, randomId } from "../lib/dom.js";
+import { actions, button, checkbox, field, input, openFormDialog, personBadge, quietButton, submitButton } from "../lib/widgets.js";
+import { slugify, splitItems } from "../lib/format.js";
+
+export async function projectListView({ me }) {
+  const mine = await get(path`people/${me.uid}/projects`);
+  const card = ({ id, title, members }) =>
+    h("a.card.stack", { href: path`#/projects/${id}` }, h("h2", title), actions(Object.values(members).map(personBadge)));
+  return [
+    h("h1", "Our projects"),
+    h("p.lead", "A project is a group with things to decide: a household, a team, friends planning a trip."),
+    h(".stack",
+      me.invitations.map((each) => renderInvitation(me, each)),
+      h(".grid", mine.map(card)),
+      actions(button("New project", () => editProject(me), { class: "primary" }))),
+  ];
+}
+
+function renderInvitation(me, { id, title }) {
+  const membership = path`projects/${id}/members/${me.uid}`;
+  return h(".card.notice.spread",
+    h("div", h("h3", `You are invited to ${title}`), h("small", "Once you join, its members can put questions to your twin in a room.")),
+    quietButton("Decline", () => del(membership).then(() => navigate())),
+    button("Join", () => put(membership).then(() => navigate(path`#/sharing/${id}`)), { class: "primary" }));
+}
+
+/** Create or edit a project. The local owner picks its members; anybody else invites them. */
+export function editProject(me, { id, title = "", members = {}, invited = [] } = {}) {
+  const next = id ? "projects" : "sharing";
+  const save = async (data) => {
+    const invitees = splitItems((data.get("invited") ?? "").toLowerCase(), /[\s,]+/);
+    const others = me.owner ? data.getAll("member") : [...Object.keys(members), ...invitees];
+    id ??= `${slugify(data.get("title")) || "project"}-${randomId(4)}`;
+    await put(path`projects/${id}`, { title: data.get("title"), members: [...new Set([me.uid, ...others])] });
+    navigate(path`#/${next}/${id}`);
+  };
+  const candidate = ({ uid, name }) => uid !== me.uid && checkbox(name, { name: "member", value: uid, checked: Object.hasOwn(members, uid) });
+  openFormDialog(id ? "Title and members" : "New project", save,
+    field("Title", input("title", { required: true, maxlength: 200, value: title, placeholder: "Summer barbecue" })),
+    me.owner
+      ? h("fieldset", h("legend", "Members"), me.people.map(candidate), h("p", h("small", "To add a new person, click your name and choose “Switch person”.")))
+      : field("Invite", input("invited", { value: invited.join(", "), autocapitalize: "none" }), "Their IDs, separated by commas. Each person finds theirs on their account page."),
+    submitButton("Save"));
+}

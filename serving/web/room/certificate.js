@@ -1,0 +1,81 @@
+// The verdict's certificate: how it was reached, and what would change it.
+
+import { download, get, path } from "../lib/api.js";
+import { fill, h } from "../lib/dom.js";
+import { quietButton, section } from "../lib/widgets.js";
+import { formatList, formatPercent, formatTime, joinParts, pluralise } from "../lib/format.js";
+import { renderQuotes } from "../twin/evidence.js";
+
+const RULES = { star: "STAR", schulze: "Schulze", approval: "approval", condorcet: "pairwise comparison", least_cost: "least cost" };
+const MARGINS = { star: ["vote in the runoff", "votes in the runoff"], schulze: ["vote"], approval: ["approval"], least_cost: ["unit of cost", "units of cost"] };
+
+const finding = (tone, title, ...lines) => h("li.finding", { class: tone }, h("b", title), lines.map((line) => line && h("p", line)));
+
+export function renderCertificate(state) {
+  const { certificate, remedy, winner, explanation } = state.verdict;
+  const changes = [remedy, ...certificate.flips].filter(Boolean);
+  const save = () => download(state.address, `room-${state.room_id}.json`);
+  return [
+    changes.length > 0 && section("What would change it", "", h("ul.rows", changes.map(({ text }) => h("li", text)))),
+    section("How it was decided", state.verdict.secret_ballots ? "Only details that reveal no secret ballot are shown." : "Anybody can check this against the ballots.",
+      h("ul.rows",
+        renderTurnout(state, certificate),
+        renderSecrecy(state.verdict),
+        winner && certificate.margin !== null && renderStrength(state, certificate),
+        renderVetoes(state, certificate),
+        state.history.length > 1 && finding("", `${state.history.length} rounds`, ...state.history.map(({ at, winner }) => `${formatTime(at)}: ${winner ?? "no decision"}`)),
+        h("li", h("details", { id: "explanation" }, h("summary", "Full explanation"), h("p", explanation))),
+        h("li.spread", h("small", joinParts(`Configuration ${certificate.charter_hash.slice(0, 12)}`, RULES[certificate.rule])), quietButton("Download the record", save)))),
+  ];
+}
+
+function renderTurnout({ verdict, name }, { present, quorum, absences, predicted_share }) {
+  const caveats = [
+    absences.length > 0 && `No answer from ${formatList(absences.map(({ person }) => name(person)))}.`,
+    verdict.without_opinion.length > 0 && `Without an opinion: ${formatList(verdict.without_opinion.map(name))}.`,
+    predicted_share > 0 && `${formatPercent(predicted_share)} of the ballots include a twin’s prediction.`,
+  ];
+  return finding(present < quorum ? "bad" : caveats.some(Boolean) ? "fair" : "good", `${present} voted, ${quorum} needed`, ...caveats);
+}
+
+function renderSecrecy({ secret_ballots, ruled_out, certificate: { margin }, winner }) {
+  const withheld = winner && margin === null && "The margin and the results of other voting rules are not shown, because they could reveal a secret ballot.";
+  return [
+    secret_ballots > 0 && finding("", `${pluralise(secret_ballots, "ballot is", "ballots are")} counted but not shown to you`, withheld),
+    ruled_out.length > 0 && finding("", "Does not work for somebody", formatList(ruled_out)),
+  ];
+}
+
+function renderStrength({ labels, name }, { rule, margin, lot, contested, winners, pareto, dominated_by, regrets, gave_way }) {
+  const named = Object.entries(winners).filter(([, option]) => option);
+  const compromises = regrets.filter(({ points }) => points >= 0.05).sort((one, other) => other.points - one.points);
+  return [
+    margin > 0
+      ? finding("good", `Ahead by ${pluralise(margin, ...MARGINS[rule])}`)
+      : finding("fair", "A close call", lot.length ? `Picked at random from ${formatList(lot.map((id) => labels[id]))}.` : "It did not lead in the last comparison."),
+    contested
+      ? finding("fair", "Other rules choose differently", ...named.map(([rule, option]) => `By ${RULES[rule]}: ${labels[option]}`))
+      : finding("good", "The voting rules agree", `${formatList(named.map(([rule]) => RULES[rule]))}.`),
+    pareto ? finding("good", "No option is better for everybody") : finding("bad", "Another option is better for some and worse for nobody", labels[dominated_by]),
+    compromises.length
+      ? finding("", "Who compromised", `Below their own best option: ${formatList(compromises.map(({ person, points }) => `${name(person)} by ${pluralise(points, "point")}`))}.`)
+      : !gave_way.length && finding("good", "In the final vote, nobody preferred another option"),
+  ];
+}
+
+function renderVetoes({ me, room_id, name, labels }, { vetoes, struck, gave_way }) {
+  const lines = (records) =>
+    [...Map.groupBy(records, ({ person, veto }) => `${name(person)}: ${veto.reason}${veto.late ? ", learned after the room opened" : ""}`)].map(
+      ([why, group]) => `${why} (${group.length > 2 ? pluralise(group.length, "option") : formatList(group.map(({ label, option }) => labels[option] ?? label))})`);
+  const own = h("li.stack.entry", h(".corrections", quietButton("Evidence for my vetoes", async () => {
+    const { own_vetoes } = await get(path`people/${me.uid}/rooms/${room_id}/certificate`);
+    fill(own, h("small", "Only you see this."), renderQuotes(me, own_vetoes.map(({ evidence }) => evidence).filter(Boolean)));
+    own.querySelector("button")?.focus();
+  })));
+  return [
+    vetoes.length > 0 && finding("", "Ruled out", ...lines(vetoes)),
+    struck.length > 0 && finding("fair", "Vetoes that did not count", ...lines(struck)),
+    gave_way.length > 0 && finding("fair", "Unconfirmed vetoes that were overruled", ...lines(gave_way)),
+    [...vetoes, ...gave_way].some(({ person }) => person === me.uid) && own,
+  ];
+}

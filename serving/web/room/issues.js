@@ -1,0 +1,48 @@
+// The editor for a room's issues, used to open a room and to correct it.
+
+import { path, put } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { actions, field, input, openFormDialog, quietButton, select } from "../lib/widgets.js";
+import { splitItems } from "../lib/format.js";
+import { isCancelled } from "./manage.js";
+
+const KINDS = [["", "Detect automatically"], ["choice", "One of them"], ["subset", "Several of them"], ["day", "A day or time"], ["assignment", "Who does it"]];
+
+const formatOption = ({ label, facts }) => (facts?.length ? `${label} (${facts.join(", ")})` : label);
+
+/** An editor for issues in the schema of `POST /rooms`. Fields without a control, such as times, are kept. */
+export function createIssueEditor(given) {
+  const element = h(".stack");
+  const readers = new WeakMap();
+  const append = (issue) => {
+    const known = issue.options ?? [];
+    const name = input("", { required: true, maxlength: 200, value: issue.name, placeholder: "place" });
+    const kind = select("", KINDS, { chosen: issue.kind });
+    const lines = h("textarea", { rows: 3 }, known.map(formatOption).join("\n"));
+    const block = h(".stack.inset",
+      h(".pair", field("What is it about?", name), field("The answer is", kind)),
+      field("Options", lines, "One per line. Leave empty to let the twins suggest some."),
+      actions(quietButton("Remove", () => block.remove())));
+    readers.set(block, () => {
+      const options = splitItems(lines.value).map((label) => known.find((option) => formatOption(option) === label) ?? { label });
+      return { ...issue, name: name.value, kind: kind.value || null, options: options.length ? options : null };
+    });
+    element.append(block);
+    return name;
+  };
+  given.forEach(append);
+  return { element, add: () => append({}).focus(), issues: () => [...element.children].map((block) => readers.get(block)()) };
+}
+
+/** Whether the user opened the room, is a planner of its project or is the local owner. */
+export const canManage = ({ me, charter, project }) => me.owner || me.plans.includes(project) || me.person === charter.opened_by;
+
+export const correctButton = (state) => canManage(state) && !isCancelled(state) && quietButton("Correct the question", () => openCorrectionDialog(state));
+
+function openCorrectionDialog({ room_id, understanding }) {
+  const toRequest = ({ name, kind, candidates, attendees, hours, seats, personal }) => ({ name, kind, options: candidates, attendees, hours, seats, personal });
+  const editor = createIssueEditor(understanding.issues.map(toRequest));
+  openFormDialog("What did you mean?", () => put(path`rooms/${room_id}/understanding`, { issues: editor.issues() }),
+    editor.element,
+    actions(h("button.primary", "Decide this"), quietButton("Add another issue", editor.add)));
+}

@@ -1,0 +1,20 @@
+// Short option labels, so that a menu of seven dishes is not repeated for every possible day.
+
+import { capitalise, formatList, joinParts } from "../lib/format.js";
+
+/** Return labels by option ID. Once there is a winner, sets are described by how they differ from it. */
+export function shortenLabels({ options, issues, labels, verdict }) {
+  if (!verdict?.winner) return labels;
+  const names = ({ candidates }) => candidates.map(({ label }) => label);
+  const describeDifference = (word, some, others) => {
+    const only = some.filter((name) => !others.includes(name));
+    return only.length > 0 && `${word} ${formatList(only)}`;
+  };
+  const describeChoice = (choice) => {
+    const { kind } = issues.find(({ name }) => name === choice.issue);
+    const [these, won] = [choice, verdict.winner.choices.find(({ issue }) => issue === choice.issue)].map(names);
+    if (kind === "subset") return joinParts(describeDifference("with", these, won), describeDifference("without", won, these));
+    return (kind === "assignment" ? `${choice.issue}: ` : "") + formatList(these);
+  };
+  return Object.fromEntries(options.map(({ id, choices }) => [id, capitalise(joinParts(...choices.map(describeChoice))) || labels[id]]));
+}

@@ -1,0 +1,162 @@
+// The live room view. Events only trigger a refresh; the state always comes from `GET /rooms/{id}`.
+
+import { renderPersonSwitcher } from "../account/welcome.js";
+import { get, path, post, put, streamEvents } from "../lib/api.js";
+import { fill, h, navigate, redraw, sleep } from "../lib/dom.js";
+import { renderFallbacks } from "../lib/fallbacks.js";
+import { actions, avatar, button, hue, section, toast } from "../lib/widgets.js";
+import { capitalise, formatList, formatTime } from "../lib/format.js";
+import { renderNotices } from "../privacy/notices.js";
+import { renderQuestion } from "../twin/questions.js";
+import { renderCertificate } from "./certificate.js";
+import { canManage, correctButton } from "./issues.js";
+import { shortenLabels } from "./labels.js";
+import { isCancelled, manageButtons, renderDeletionReceipt } from "./manage.js";
+import { renderOwnReasons } from "./reasons.js";
+import { findLatestBallot, renderStandings } from "./standings.js";
+import { renderSubsets, renderVerdict } from "./verdict.js";
+import { voteButton } from "./vote.js";
+
+const PHASES = [
+  ["Question", ["understanding"]],
+  ["Options", ["positions", "recount"]],
+  ["Ballots", ["ballots", "waiting"]],
+  ["Debate", ["talk", "revision"]],
+  ["Count", ["tally", "ratify"]],
+  ["Verdict", ["done"]],
+];
+const VERBS = { open: "opens", support: "supports", object: "objects", concede: "concedes", ask: "asks", offer: "offers", accept: "accepts" };
+const MIN_REFRESH_MS = 250;
+const POLL_MS = 3000; // Even after a verdict, a vote or a correction can start a new round.
+
+export async function roomView({ me, id, signal }) {
+  const parts = { phases: h("ol.phases", { "aria-label": "Phases" }), verdict: h(".stack", { "aria-live": "polite" }), waiting: h(".stack") };
+  for (const name of ["questions", "notices", "standings", "reasons", "sets", "debate", "certificate", "manage"]) parts[name] = h("div");
+  const view = h("div");
+  let state, following;
+  const refresh = async () => {
+    const before = state;
+    state = await loadState(me, id, before);
+    if (state === before) return state;
+    draw(parts, state);
+    redraw(parts.manage, isCancelled(state), () => canManage(state) && manageButtons(state, remove));
+    drawQuestions(state);
+    return state;
+  };
+  /** The twin may need an LLM to think of proposals, so the room does not wait for them. */
+  const drawQuestions = async (snapshot) => {
+    const mayAsk = snapshot.isParticipant && (snapshot.waiting || snapshot.verdict) && !isCancelled(snapshot);
+    const questions = mayAsk ? await get(path`rooms/${id}/questions/${me.uid}`) : [];
+    if (snapshot === state) redraw(parts.questions, questions, () => questions.length > 0 && renderQuestions(snapshot, questions));
+  };
+  const startFollowing = () => {
+    following = new AbortController();
+    follow(state, refresh, AbortSignal.any([signal, following.signal]));
+  };
+  const remove = async (request) => {
+    following.abort();
+    const receipt = await request().catch((error) => {
+      startFollowing();
+      throw error;
+    });
+    fill(view, back, renderDeletionReceipt(receipt));
+  };
+  await refresh();
+  startFollowing();
+  const back = h("a.kicker.back", { href: state.isParticipant ? path`#/projects/${state.project}` : "#/projects" }, "← All rooms");
+  return fill(view,
+    back,
+    h("h1", state.question),
+    parts.phases,
+    h(".stack", parts.verdict, parts.notices, parts.waiting, parts.questions),
+    me.owner && !state.isParticipant && h("section.actions", renderPersonSwitcher("To vote, continue as", me.people.filter(({ uid }) => state.participants.includes(uid)))),
+    parts.standings,
+    parts.reasons,
+    parts.sets,
+    h(".columns.record", parts.debate, parts.certificate),
+    parts.manage);
+}
+
+/**
+ * Return the state with `me`, `isParticipant`, `name(uid)` and the last `action`, or `before` if nothing changed.
+ * All of it is compared, because a change of somebody's permissions changes what is shown without adding an event.
+ */
+async function loadState(me, id, before) {
+  const address = me.owner && me.uid ? path`rooms/${id}?person=${me.uid}` : path`rooms/${id}`;
+  const { cost, ...state } = await get(address); // asking for one's questions may add to the cost
+  const fingerprint = JSON.stringify(state);
+  if (fingerprint === before?.fingerprint) return before;
+  const done = state.verdict ? await get(path`rooms/${id}/actions`) : [];
+  const isParticipant = state.participants.includes(me.uid);
+  return { ...state, fingerprint, address, labels: shortenLabels(state), me, isParticipant, action: done.at(-1), name: (uid) => state.charter.names[uid] ?? uid };
+}
+
+/** Refresh after each event, at most four times a second, and poll when there are none. */
+async function follow(state, refresh, signal) {
+  let [changed, listening, refreshedAt] = [false, false, Date.now()];
+  const ignoreRetryable = (error) => (error.retryable ? sleep(POLL_MS, signal) : Promise.reject(error));
+  const handleError = (error) => (error.status === 404 ? navigate() : ignoreRetryable(error));
+  const listen = async () => {
+    for await (const _ of streamEvents(path`rooms/${state.room_id}/events`, { signal })) changed = true;
+  };
+  addEventListener("room-changed", () => (changed = true), { signal });
+  for (;;) {
+    if (state.phase !== "done") listening ||= listen().catch(ignoreRetryable).then(() => (listening = false));
+    await sleep(MIN_REFRESH_MS, signal);
+    if (document.hidden || !(changed || Date.now() - refreshedAt > POLL_MS)) continue;
+    [changed, refreshedAt] = [false, Date.now()];
+    state = (await refresh().catch(handleError)) ?? state;
+  }
+}
+
+function draw(parts, state) {
+  const { phase, options, ballots, totals, absences, me } = state;
+  const hasVerdict = state.verdict && !isCancelled(state);
+  redraw(parts.phases, phase, () => renderPhases(phase));
+  redraw(parts.verdict, [state.verdict, state.action], () => state.verdict && renderVerdict(state));
+  redraw(parts.waiting, [phase, state.waiting, state.understanding], () => phase !== "done" && renderProgress(state));
+  redraw(parts.notices, state.history.length, () => state.isParticipant && hasVerdict && renderNotices(me, state.room_id));
+  redraw(parts.standings, [options, ballots, totals, absences, state.winner, totals.length || state.times], () => options.length > 0 && renderStandings(state));
+  redraw(parts.reasons, [state.count, totals.length, findLatestBallot(state, me.uid)], () => state.isParticipant && totals.length > 0 && renderOwnReasons(state));
+  redraw(parts.sets, [state.verdict?.members, state.verdict?.ruled_out], () => state.verdict?.members.length > 0 && renderSubsets(state));
+  redraw(parts.debate, state.talk, () => state.talk.length > 0 && renderDebate(state));
+  redraw(parts.certificate, state.verdict, () => hasVerdict && renderCertificate(state));
+}
+
+function renderPhases(phase) {
+  const now = PHASES.findIndex(([, phases]) => phases.includes(phase));
+  return PHASES.map(([label], index) => h("li", { class: index <= now && "reached", "aria-current": index === now && "step" }, label));
+}
+
+function renderProgress(state) {
+  const { phase, waiting, understanding, room_id, name } = state;
+  const toConfirm = phase === "understanding";
+  const title = toConfirm ? "Is this what you meant?" : waiting ? `Waiting for ${formatList(waiting.people.map(name)) || "an answer"}` : state.verdict ? "Recounting" : "The twins are deciding";
+  return h(".card.notice.stack",
+    h("h2", title),
+    h("ul", understanding.text.split("\n").map((line) => h("li", capitalise(line)))),
+    !state.verdict && renderFallbacks(state),
+    waiting && h("small", `The room continues automatically at ${formatTime(waiting.until)}.`),
+    actions(
+      toConfirm && canManage(state) && button("Yes, continue", () => put(path`rooms/${room_id}/understanding`, {}), { class: "primary" }),
+      !state.verdict && voteButton(state),
+      !state.verdict && correctButton(state)));
+}
+
+function renderQuestions({ room_id, me }, questions) {
+  const answer = ({ id }) => async (answer) => {
+    await post(path`rooms/${room_id}/answers/${me.uid}`, { question: id, answer });
+    toast("Answer submitted.");
+    dispatchEvent(new Event("room-changed"));
+  };
+  return h(".card.notice.stack", h("h2.kicker", "Questions for you"), questions.map((each) => renderQuestion(each, answer(each))));
+}
+
+function renderDebate({ talk, participants, name }) {
+  const line = ({ speaker, kind, text }) => {
+    const index = participants.indexOf(speaker);
+    const who = index < 0 ? "Chair" : `${name(speaker)}’s twin`;
+    return h("li", { class: hue(index) }, avatar(who, index), h("div", h("b", who), " ", h("small", VERBS[kind]), h("p", text)));
+  };
+  return section("Debate", "Scores change only in response to new evidence.", h("ol.stack.debate", talk.filter(({ kind }) => kind !== "pass").map(line)));
+}

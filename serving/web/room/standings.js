@@ -1,0 +1,97 @@
+// The score table: options by people. Until all ballots are cast, it shows only who has voted.
+
+import { h } from "../lib/dom.js";
+import { bar, hue, personBadge, quietButton, section, tag } from "../lib/widgets.js";
+import { formatList, formatNumber, formatPercent, joinParts } from "../lib/format.js";
+
+const INITIAL_ROWS = 5;
+
+const findStance = (ballot, option) => ballot?.stances.find((stance) => stance.option === option);
+
+/** The ballot of a person that counts. */
+export const findLatestBallot = ({ ballots }, uid) => ballots.findLast(({ person }) => person === uid);
+
+const findTotal = ({ totals }, option) => totals.find((total) => total.option === option);
+
+/** Whether a person cast a ballot in the round shown that the reader may not see. There are totals once all are in. */
+const isSecret = (state, uid) => state.totals.length > 0 && !findLatestBallot(state, uid) && hasVoted(state, uid);
+const hasVoted = ({ times, count }, uid) => `${count > 1 ? `${count}/` : ""}ballot:sealed:${uid}` in times;
+const hasSecrets = (state) => state.participants.some((uid) => isSecret(state, uid));
+
+/** Ids of the options: the winner, then by total and by visible points, and those that are ruled out last. */
+export function rankOptions(state) {
+  const points = (id) => state.participants.reduce((sum, uid) => sum + (findStance(findLatestBallot(state, uid), id)?.score ?? 0), 0);
+  const sortKey = (id) => {
+    const total = findTotal(state, id);
+    return id === state.verdict?.winner?.id ? Infinity : total?.ruled_out ? -1 : (total?.mean_score ?? 0);
+  };
+  return state.options.map(({ id }) => id).sort((one, other) => sortKey(other) - sortKey(one) || points(other) - points(one));
+}
+
+export function renderStandings(state) {
+  const rows = rankOptions(state).map((option) => renderRow(state, option));
+  const body = h("tbody", rows.slice(0, INITIAL_ROWS));
+  const more = quietButton(`All ${rows.length} options`, () => {
+    body.append(...rows.slice(INITIAL_ROWS));
+    more.remove();
+  });
+  const head = (uid, index) => h("th", { scope: "col" }, personBadge(state.name(uid), index));
+  const heads = [hasSecrets(state) && h("th", { scope: "col" }, "Everybody"), state.participants.map(head)];
+  return section("Scores", describeTable(state),
+    h(".card.standings", h("table", h("thead", h("tr", h("th", { scope: "col" }, "Option"), heads)), body), rows.length > INITIAL_ROWS && more));
+}
+
+function describeTable(state) {
+  if (!state.totals.length) return "Ballots stay sealed until the last one is in. Then the open ones are shown together.";
+  const step = state.totals.find(({ mean_score }) => mean_score !== null)?.step;
+  const totals = step ? `Averages are rounded to steps of ${formatNumber(step)}.` : "No averages are shown, because they could reveal a secret ballot.";
+  return [
+    "From 0 to 5; 2.5 is no opinion.",
+    state.ballots.some(({ changes }) => changes.length) && "Thin bars are from before the debate.",
+    hasSecrets(state) ? totals : "Open an option to see why.",
+    findLatestBallot(state, state.me.uid)?.secret && "Only you see your own scores.",
+  ].filter(Boolean).join(" ");
+}
+
+function renderTotal({ ruled_out, mean_score }) {
+  if (ruled_out) return tag("ruled out", "bad");
+  if (mean_score === null) return h("small", "not ruled out");
+  return [h(".score", bar(mean_score / 5), h("b", formatNumber(mean_score))), h("small", "rough average")];
+}
+
+function renderRow(state, option) {
+  const won = option === state.verdict?.winner?.id;
+  const reasons = state.participants.map((uid) => renderReason(state.name(uid), findStance(findLatestBallot(state, uid), option))).filter(Boolean);
+  const label = [h("span.option", state.labels[option]), " ", won && tag("chosen", "chosen")];
+  return h("tr", { class: won && "won" },
+    h("th", { scope: "row", "aria-label": state.labels[option] }, reasons.length ? h("details", { id: `why-${option}` }, h("summary", label), h("ul", reasons)) : label),
+    hasSecrets(state) && h("td.total", { "data-name": "Everybody" }, renderTotal(findTotal(state, option))),
+    state.participants.map((uid, index) => h("td", { class: hue(index), "data-name": state.name(uid) }, renderCell(state, uid, option))));
+}
+
+function renderReason(name, stance) {
+  const reason = stance && (stance.veto?.reason ?? joinParts(stance.reasons.join(", "), stance.unknowns.length && `not known: ${formatList(stance.unknowns)}`));
+  return reason && h("li", h("small", h("b", name), " ", reason));
+}
+
+function renderCell(state, uid, option) {
+  const ballot = findLatestBallot(state, uid);
+  const stance = findStance(ballot, option);
+  if (!stance) return renderHiddenCell(state, uid);
+  if (stance.veto) return tag("ruled out", "bad");
+  const sealed = findStance(state.ballots.find(({ person }) => person === uid), option) ?? stance;
+  return [
+    h(".score", h("div", bar(stance.score / 5), sealed.score !== stance.score && bar(sealed.score / 5, "pale")), h("b", formatNumber(stance.score))),
+    h("small", joinParts(ballot.own && "own vote", stance.predicted && `predicted, ${formatPercent(stance.confidence)} confidence`, sealed.score !== stance.score && `was ${formatNumber(sealed.score)}`)),
+    stance.unknown_constraints && tag("may not work", "fair"),
+  ];
+}
+
+function renderHiddenCell(state, uid) {
+  const { totals, absences, waiting } = state;
+  if (isSecret(state, uid)) return h("small", "secret");
+  if (absences.some(({ person }) => person === uid)) return tag("absent", "fair");
+  if (totals.length) return h("small", "no vote");
+  if (waiting && waiting.what !== "answers" && !waiting.people.includes(uid)) return tag("ready"); // who is asked may be secret
+  return hasVoted(state, uid) ? tag("sealed") : h("small", "not yet");
+}

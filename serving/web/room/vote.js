@@ -1,0 +1,37 @@
+// The dialog for voting in person.
+
+import { Problem, path, put } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { button, checkbox, field, input, openFormDialog, select, submitButton, toast } from "../lib/widgets.js";
+import { capitalise } from "../lib/format.js";
+import { isCancelled } from "./manage.js";
+import { rankOptions } from "./standings.js";
+
+const SCORES = [["", "Twin’s score"], ...[5, 4, 3, 2, 1, 0].map((score) => [score, `${score} of 5`])];
+
+export function voteButton(state) {
+  const { isParticipant, options, me, charter: { electorate } } = state;
+  const isVoter = isParticipant && (!electorate?.length || electorate.includes(me.uid));
+  return isVoter && !isCancelled(state) && options.length > 0 && button("Vote myself", () => openVoteDialog(state));
+}
+
+/** Nothing is filled in from the twin's ballot: the twin learns from this vote, and is measured by it. */
+function openVoteDialog(state) {
+  const cast = async (data) => {
+    const { option, why, ...scores } = Object.fromEntries([...data].filter(([, value]) => value));
+    if (!option && !Object.keys(scores).length) throw new Problem({ detail: "Pick your favourite, or give some scores." });
+    await put(path`rooms/${state.room_id}/votes/${state.me.uid}`, { option, why, scores });
+    toast("Your vote is in.");
+    dispatchEvent(new Event("room-changed"));
+  };
+  const favourite = (id) => h("li", checkbox(state.labels[id], { type: "radio", name: "option", value: id }));
+  const renderScores = ({ name, candidates }) =>
+    h("fieldset", h("legend", capitalise(name)),
+      h(".rows.ballot", candidates.map(({ label }) => h("label.spread", h("span", label), select(`${name}: ${label}`, SCORES)))));
+  openFormDialog("Your own vote", cast,
+    h("p", "It overrules your twin, which learns from it."),
+    h("fieldset", h("legend", "Your favourite"), h("ul.rows.ballot", rankOptions(state).map(favourite))),
+    h("details", h("summary", "Give scores, item by item"), h(".stack", state.issues.map(renderScores))),
+    field("Reason (optional)", input("why"), "Only your twin sees this."),
+    submitButton("Cast my vote"));
+}

@@ -1,0 +1,58 @@
+// The advice view: the twin ranks options and learns from the user's choice.
+
+import { path, post } from "../lib/api.js";
+import { fill, h } from "../lib/dom.js";
+import { renderFallbacks } from "../lib/fallbacks.js";
+import { bar, button, field, form, input, section, submitButton, tag } from "../lib/widgets.js";
+import { capitalise, formatList, formatNumber, formatPercent, joinParts, splitItems } from "../lib/format.js";
+import { renderQuotes } from "./evidence.js";
+import { renderQuestion } from "./questions.js";
+
+export function adviceView({ me }) {
+  const result = h("div", { tabindex: -1 });
+  const recommend = async (data) => {
+    const options = splitItems(data.get("options"));
+    const body = { person: me.uid, context: data.get("context"), options: options.length ? options : null };
+    fill(result, renderRanking(me, await post("recommendations/generate", body), result, () => recommend(data))).focus();
+  };
+  return [
+    h("h1", "What would I choose?"),
+    h("p.lead", "Your twin ranks the options and says why. Tell it what you then chose, and it does better next time."),
+    h(".card", form(recommend,
+      field("What are you choosing?", input("context", { required: true, maxlength: 4000, placeholder: "Dinner on Friday" })),
+      field("Options", h("textarea", { name: "options", rows: 3 }), "One per line. Leave empty to get suggestions from your profile."),
+      submitButton("Ask for advice"))),
+    result,
+  ];
+}
+
+function renderRanking(me, { id, recommendations, importing, ...response }, result, refresh) {
+  const why = input("why", { placeholder: "Optional" });
+  const choose = async (choice) => {
+    const { chosen, matched } = await post(path`recommendations/${id}/choice`, { ...choice, why: why.value.trim() || undefined });
+    fill(result, section(`You chose ${chosen}`, matched ? "Your twin predicted this." : "Your twin predicted something else, and has learned from it.")).focus();
+  };
+  const openQuestion = (option, checks) => {
+    const text = checks.map((check) => check.question).filter(Boolean).join(" ");
+    return text && renderQuestion({ text, answers: ["yes", "no"] }, (answer) => post(path`recommendations/${id}/answer`, { option, answer }).then(refresh));
+  };
+  const row = ({ option, score, confidence, reasons, unknowns, evidence, status, checks }) =>
+    h("li.stack.entry", { "aria-label": option },
+      h(".spread",
+        h("div", h("h3", option), h("small", joinParts(`${formatNumber(score)} of 5`, `${formatPercent(confidence)} confidence`))),
+        status === "violated" && tag("ruled out", "bad"),
+        status === "unknown" && tag("may not work for you", "fair"),
+        button("I chose this", () => choose({ option }))),
+      bar(score / 5),
+      h("p", capitalise(joinParts(...reasons, unknowns.length && `not known: ${formatList(unknowns)}`))),
+      openQuestion(option, checks),
+      renderQuotes(me, evidence, 2));
+  return section("Your twin’s ranking", !recommendations.length && "It knows too little to suggest anything. Give it some options.",
+    importing && h("p.fallback", "Some of your files are still being imported, so this may change."),
+    renderFallbacks(response),
+    h(".columns",
+      h("div", h("ol.rows", recommendations.map(row))),
+      h(".card.stack",
+        field("The reason for your choice", why),
+        form((data) => choose({ words: data.get("words") }), field("I chose something else", input("words", { required: true })), h("button", "Tell my twin")))));
+}

@@ -1,0 +1,47 @@
+// Evidence quotes, which open at their position in the source file.
+
+import { get, path } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { button, openDialog } from "../lib/widgets.js";
+import { formatDate, joinParts } from "../lib/format.js";
+
+const ORIGINS = {
+  chat: "Said to your twin",
+  preference: "Said to your twin",
+  calendar: "Your calendar",
+  context: "Shared with a project",
+  verdict: "A room’s decision",
+};
+
+const describeOrigin = (evidence) => evidence.source_file ?? ORIGINS[evidence.source] ?? "Your twin’s notes";
+
+const describeContext = ({ span, whose, speaker, valid_from }) =>
+  joinParts(span?.page && `page ${span.page}`, whose === "other" && `written by ${speaker ?? "somebody else"}`, valid_from && formatDate(valid_from));
+
+/** A quote that can be opened. */
+export function renderQuote(me, evidence) {
+  const label = [h("q", evidence.quote), h("small", joinParts(describeOrigin(evidence), describeContext(evidence)))];
+  return button(label, () => openExcerpt(me, evidence), { class: "quotation", "aria-haspopup": "dialog" });
+}
+
+async function openExcerpt(me, evidence) {
+  const { before, quote, after } = await fetchExcerpt(me, evidence);
+  const mark = h("mark", quote);
+  const text = h("pre.excerpt", { tabindex: 0 }, before, mark, after);
+  openDialog(describeOrigin(evidence), h("small", describeContext(evidence)), text);
+  text.scrollTop = mark.offsetTop - text.clientHeight / 3;
+  text.focus();
+}
+
+/** Fetch context only for the user's own files: the text around a shared passage may be private. */
+async function fetchExcerpt(me, { source, span, quote }) {
+  if (!span || source === "context") return { quote };
+  return get(path`people/${me.uid}/documents/${span.document}?start=${span.start}&end=${span.end}`);
+}
+
+/** Render each distinct quote, collapsing all but the first `visible`. */
+export function renderQuotes(me, evidence, visible = 3) {
+  const distinct = evidence.filter((each) => each === evidence.find(({ quote }) => quote === each.quote));
+  const all = distinct.map((each) => renderQuote(me, each));
+  return [all.slice(0, visible), all.length > visible && h("details", h("summary", `${all.length - visible} more`), h(".stack", all.slice(visible)))];
+}

@@ -1,0 +1,120 @@
+// The sources view: uploads and connectors, with their progress.
+
+import { del, get, path, poll, post, put, upload } from "../lib/api.js";
+import { h, redraw } from "../lib/dom.js";
+import { actions, button, checkbox, confirmErasure, field, input, openFormDialog, quietButton, select, showErasureResult, submitButton, tag, toast } from "../lib/widgets.js";
+import { capitalise, formatList, formatNumber, formatTime, joinParts, pluralise } from "../lib/format.js";
+
+/** The connector kinds. `secret` is the credential's field name and label. */
+const CONNECTORS = {
+  website: { title: "Website", nameLabel: "Address", example: "your own site, with https in front" },
+  google_calendar: { title: "Google Calendar", nameLabel: "Calendar", example: "primary", secret: ["refresh_token", "Refresh token"] },
+  telegram: { title: "Telegram group", nameLabel: "Group", example: "@name", secret: ["session", "Your own Telethon session, if you have one"] },
+  linkedin: { title: "LinkedIn", nameLabel: "Address of your profile" },
+  twitter: { title: "X (Twitter)", nameLabel: "Handle", example: "name" },
+};
+const STATES = { queued: ["waiting"], reading: ["reading", "fair"], ingested: ["read", "good"], set_aside: ["not read", "bad"] };
+const PAGE_SIZE = 20;
+
+export async function sourcesView({ me, id, signal }) {
+  const offset = Number(id) || 0;
+  const [files, connected] = [h(".stack"), h("ul.rows")];
+  let busy = false;
+  const load = async () => {
+    const [uploads, { connections }] = await Promise.all([
+      get(path`people/${me.uid}/uploads?limit=${PAGE_SIZE}&offset=${offset}`),
+      get(path`people/${me.uid}/ingestion`),
+    ]);
+    busy = uploads.some(({ done }) => !done) || connections.some(({ polled_at }) => !polled_at);
+    redraw(connected, connections, () => connections.map((each) => renderConnection(me, each, load)));
+    redraw(files, uploads, () => [
+      h("ul.rows", uploads.map((each) => renderUpload(each, load))),
+      uploads.length === PAGE_SIZE && h("a", { href: `#/sources/${offset + PAGE_SIZE}` }, "Older files"),
+    ]);
+  };
+  const [projects] = await Promise.all([get(path`people/${me.uid}/projects`), load()]);
+  poll(load, () => (busy ? 1 : 10), signal);
+  return [
+    h("h1", "What your twin reads"),
+    h("p.lead", "Preferences are learned only from what you wrote yourself. Nobody else sees a file unless you share it with a project."),
+    h(".columns",
+      h(".stack", renderDropZone(me, projects, load), files),
+      h("aside.stack",
+        h(".card.stack", h("h2.kicker", "Connect a source"), actions(Object.keys(CONNECTORS).map((kind) => button(CONNECTORS[kind].title, () => openConnectDialog(me, kind, load))))),
+        connected)),
+  ];
+}
+
+function renderDropZone(me, projects, reload) {
+  const audience = select("project", [["", "My twin only"], ...projects.map(({ id, title }) => [id, `Also the members of ${title}`])]);
+  const sending = h(".stack");
+  const sendOne = async (file, project) => {
+    const form = new FormData();
+    for (const [name, value] of Object.entries({ person: me.uid, project, files: file })) if (value) form.set(name, value);
+    const progress = h("progress", { value: 0 });
+    const row = sending.appendChild(field(`Sending ${file.name}`, progress));
+    await upload("upload", form, (share) => (progress.value = share)).then(
+      () => row.remove(),
+      (error) => row.replaceWith(h("p.error", { role: "alert" }, `${file.name}: ${error.message}`)));
+    await reload();
+  };
+  // Upload each file separately, so that it can be erased separately.
+  const send = async ([...files], project = audience.value) => {
+    picker.value = "";
+    for (const file of files) await sendOne(file, project);
+  };
+  const drag = (event) => {
+    event.preventDefault();
+    event.currentTarget.classList.toggle("over", event.type === "dragover");
+    if (event.type === "drop") send(event.dataTransfer.files);
+  };
+  const picker = input("files", { type: "file", multiple: true, class: "visually-hidden", onchange: () => send(picker.files) });
+  return [
+    projects.length > 0 && field("Who may read the next files", audience),
+    h("label.drop", { ondragover: drag, ondragleave: drag, ondrop: drag },
+      h("b", "Choose files, or drop them"),
+      h("small", "Notes, PDFs, calendars, emails; exports of WhatsApp, Telegram, Discord, X and LinkedIn"),
+      picker),
+    sending,
+  ];
+}
+
+function renderUpload({ upload_id, files, left_out }, reload) {
+  const label = files.length > 3 ? pluralise(files.length, "file") : formatList(files.map(({ name }) => name));
+  const erase = () => confirmErasure(label, "Everything your twin learned from it is erased too.", path`uploads/${upload_id}`, reload);
+  return h("li.spread", { "aria-label": label }, h(".stack", files.map(renderFile), left_out.map((why) => h("small", why))), quietButton("Erase", erase));
+}
+
+function renderFile({ name, state, source, items, done, found, owned, reason, warning, left_out }) {
+  const contents = found > 1 && `${pluralise(found, "entry", "entries")}, ${owned === found ? "all" : formatNumber(owned)} your own`;
+  return h("div",
+    h(".spread", h("div", h("b", name), h("small", joinParts(capitalise(source.replaceAll("_", " ")), contents, ...left_out))), tag(...STATES[state])),
+    state === "reading" && h("progress", { max: items || null, value: done < items ? done : null, "aria-label": `Reading ${name}` }),
+    h("p.error", reason ?? warning));
+}
+
+function openConnectDialog(me, kind, reload) {
+  const { title, nameLabel, example, secret } = CONNECTORS[kind];
+  const save = async (data) => {
+    const wanted = data.get("secret") ? { [secret[0]]: data.get("secret"), ...(kind === "telegram" && { mine: true }) } : {};
+    await put(path`people/${me.uid}/sources/${kind}/${data.get("name").trim()}`, { wanted });
+    await reload();
+  };
+  openFormDialog(`Connect: ${title}`, save,
+    field(nameLabel, input("name", { required: true, placeholder: example, autocapitalize: "none" })),
+    secret && field(secret[1], input("secret", { type: "password" }), "Stored separately and never shown again."),
+    submitButton("Connect"));
+}
+
+function renderConnection(me, { kind, name, polled_at, reason }, reload) {
+  const endpoint = path`people/${me.uid}/sources/${kind}/${name}`;
+  const disconnect = () =>
+    openFormDialog(`Disconnect ${name}?`, (data) => del(`${endpoint}?erase=${data.has("erase")}`).then(showErasureResult).then(reload),
+      checkbox("Also erase what was read from it", { name: "erase" }),
+      submitButton("Disconnect"));
+  return h("li", { "aria-label": name },
+    h("p", h("b", name)),
+    h("small", joinParts(CONNECTORS[kind]?.title, polled_at ? `last checked ${formatTime(polled_at)}` : "being fetched")),
+    h("p.error", reason),
+    h(".actions.corrections", quietButton("Sync now", () => post(endpoint).then(() => toast("Sync started."))), quietButton("Disconnect", disconnect)));
+}

@@ -1,0 +1,1 @@
+"""Background workers: the projector, the scheduler and its tasks, webhooks and room hosts."""

@@ -1,0 +1,265 @@
+"""The long-lived actors that host rooms and the background workers."""
+
+import asyncio
+import logging
+import os
+import time
+from collections.abc import AsyncGenerator, Iterable
+from contextlib import asynccontextmanager, suppress
+from functools import partial
+from zlib import crc32
+
+from actors.directory import Directory, TwinHandle, get_twin_hosts
+from actors.ray_calls import ActorUnavailable, log_unexpected_errors
+from actors.runtime import Actor, get_actor, notify
+from actors.stores_host import Stores
+from actors.tracing import span
+from actors.voting.evaluation import may_rule_out
+from memory.journal.registry import Person
+from negotiation.config import RoomConfig, parse_config, read_config
+from negotiation.journal import RoomJournal
+from negotiation.room import FailingRoom, Room, is_transient
+from negotiation.room_actor import RoomHost
+from negotiation.tally.audit import AuditedParticipant
+from parley.ballots import Choice, Proposal
+from parley.errors import Fenced, SyncError
+from parley.identity import parse_owner, room_address
+from parley.liveness import AsyncLazy
+from parley.log import bind_scope
+from parley.processes import ServerFailed
+from parley.profile.entries import Statement
+from parley.records import Episode
+from parley.settings import Settings
+from serving.composition import Adapters, build_directory, build_stores, open_adapters, open_twin_factory
+from serving.erasure.eraser import Eraser
+from serving.erasure.receipts import ErasureReceipt, ErasureTarget
+from serving.workers.projector import Projector, ProjectorDependencies
+from serving.workers.recounts import RecountScheduler
+
+log = logging.getLogger(__name__)
+
+PROJECTOR = "projector"
+_POLL_S = 1.0
+_MAX_BATCH_DELAY_S = 0.5
+_STEP_TIMEOUT_S = 0.5
+_ABANDONED_S = 15.0  # three missed heartbeats
+_MAX_TWIN_LOAD_S = 300.0
+
+
+class ProjectorHost:
+    """Runs the projector, the scheduler and the eraser, and resumes abandoned rooms.
+
+    It reacts to the journal's NOTIFY and also polls every second. A second instance waits for the locks.
+    """
+
+    def __init__(self, settings: Settings) -> None:
+        self._settings = settings
+        self._has_work = asyncio.Event()
+        self._running: asyncio.Task[None] | None = None
+        self._eraser = AsyncLazy(self._build_eraser)
+
+    async def run(self) -> None:
+        """Run forever. Concurrent calls share one loop, and Ray repeats the call after a restart."""
+        if self._running is None or self._running.done():
+            self._running = asyncio.create_task(self._run())
+        await asyncio.shield(self._running)
+
+    async def notify(self) -> None:
+        """Signal that there is work, so that it starts before the next poll."""
+        self._has_work.set()
+
+    async def erase(self, target: ErasureTarget) -> ErasureReceipt:
+        """Erase the target from every store and return the receipt."""
+        with log_unexpected_errors("erasure"):
+            return await (await self._eraser()).erase(target)
+
+    async def _build_eraser(self) -> Eraser:
+        adapters, stores = await self._connect(), Stores(self._settings, build_stores)
+        projector = Projector(build_projector_dependencies(adapters))
+        return Eraser(
+            adapters, stores.recall, stores.graph, projector, build_directory(adapters).sleep, stores.embedder.clear
+        )
+
+    async def _run(self) -> None:
+        # These import all parsers, which the API replicas and the room hosts do not need.
+        from serving.workers.scheduler import Scheduler
+        from serving.workers.tasks import dispatch_task
+
+        eraser = await self._eraser()
+        adapters, projector = eraser.adapters, eraser.projector
+        erasing = asyncio.create_task(eraser.run())
+        listening = asyncio.create_task(self._listen(adapters))
+        scheduling = asyncio.create_task(Scheduler(adapters, partial(dispatch_task, self._settings)).run())
+        try:
+            while True:
+                try:
+                    async with adapters.postgres.hold_lock(PROJECTOR) as lock:
+                        while await lock.is_held():
+                            await self._run_once(adapters, projector)
+                except SyncError as error:
+                    log.warning("the projector is waiting for Postgres", extra={"error": str(error)})
+                    await asyncio.sleep(_POLL_S)
+        finally:
+            erasing.cancel()
+            scheduling.cancel()
+            listening.cancel()
+            await adapters.close()
+
+    async def _connect(self) -> Adapters:
+        while True:
+            try:
+                return await open_adapters(self._settings)
+            except (SyncError, ServerFailed) as error:
+                log.warning("the projector is waiting for its stores", extra={"error": str(error)})
+                await asyncio.sleep(_POLL_S)
+
+    async def _run_once(self, adapters: Adapters, projector: Projector) -> None:
+        self._has_work.clear()
+        progressed, started = False, time.monotonic()
+        for work in (projector.step(_STEP_TIMEOUT_S), self._wake_rooms(adapters)):
+            try:
+                progressed = bool(await work) or progressed
+            except Exception as error:  # One failing step must not stop the other.
+                log.warning("a projector step failed", exc_info=error)
+        # Under load, wait for larger batches: requests take priority over projections.
+        await asyncio.sleep(min(2 * (time.monotonic() - started), _MAX_BATCH_DELAY_S))
+        if not progressed:
+            with suppress(TimeoutError):
+                await asyncio.wait_for(self._has_work.wait(), _POLL_S)
+
+    async def _listen(self, adapters: Adapters) -> None:
+        async for _ in adapters.journal.listen():
+            self._has_work.set()
+
+    async def _wake_rooms(self, adapters: Adapters) -> None:
+        for address in await adapters.leases.list_abandoned("room/", _ABANDONED_S):
+            log.info("resuming an abandoned room", extra={"room": address})
+            await asyncio.to_thread(start_room, self._settings, parse_owner(address))
+
+
+def build_projector_dependencies(adapters: Adapters) -> ProjectorDependencies:
+    """Build the projector's stores and its access to the twins."""
+    twins, stores = build_directory(adapters), Stores(adapters.settings, build_stores)
+    return ProjectorDependencies(
+        outbox=adapters.outbox,
+        journal=adapters.journal,
+        registry=adapters.registry,
+        documents=adapters.documents,
+        leases=adapters.leases,
+        graph=stores.graph,
+        observer=twins.twin,
+        recounts=RecountScheduler(adapters.journal, adapters.clock, twins.twin, stores.embedder),
+    )
+
+
+class HostedRoomFactory:
+    """Builds the rooms of a room host. All rooms in a process share its connections."""
+
+    def __init__(self, settings: Settings) -> None:
+        self._settings = settings
+        self._connect = AsyncLazy(self._open)
+
+    async def _open(self) -> tuple[Adapters, Directory]:
+        adapters = await open_adapters(self._settings)
+        return adapters, build_directory(adapters)
+
+    @asynccontextmanager
+    async def __call__(self, room: str) -> AsyncGenerator[Room]:
+        """Yield the room with this ID, ready to run. If it can never be built, yield one that records why.
+
+        Raises:
+            Fenced: The room was deleted.
+        """
+        adapters, twins = await self._connect()
+        opening = await adapters.journal.find(room_address(room), "charter")
+        if opening is None:  # The config is written before a room is started
+            raise Fenced(f"the room {room} was deleted")
+        with bind_scope(room=room, transaction=opening.transaction_id), span("room", "", root=True):
+            journal = RoomJournal(room, adapters.journal, adapters.leases, adapters.clock, owner=f"pid-{os.getpid()}")
+            try:
+                instance = await _build_room(parse_config(opening.payload), adapters, twins, journal)
+            except Exception as error:
+                if is_transient(error):
+                    raise
+                instance = FailingRoom(read_config(opening.payload), journal, error)
+            yield instance
+
+
+async def _build_room(config: RoomConfig, adapters: Adapters, twins: Directory, journal: RoomJournal) -> Room:
+    members = (await adapters.registry.get_project(config.proposal.project)).members  # Never call former members.
+    participants = {person: twins.twin(person) for person in config.proposal.participants if person in members}
+    await _preload_twins(participants.values(), config.deadline_s)
+    people = await adapters.registry.list_people(list(participants))
+    audited = {
+        each.uid: AuditedParticipant(participants[each.uid], _AuditRecords(adapters, each), config, each.timezone)
+        for each in people
+    }
+    return Room(config, audited, journal)
+
+
+class _AuditRecords:
+    """Gives the veto audit access to one person's evidence."""
+
+    def __init__(self, adapters: Adapters, person: Person) -> None:
+        self._journal, self._person = adapters.journal, person
+
+    async def read_trail(self, evidence_id: str) -> list[Episode]:
+        return await self._journal.read_trail(evidence_id)
+
+    async def may_conflict(self, statement: Statement, choice: Choice, proposal: Proposal) -> bool:
+        return await asyncio.to_thread(
+            may_rule_out, statement, choice, proposal, self._person.uid, self._person.timezone
+        )
+
+
+async def _preload_twins(participants: Iterable[TwinHandle], deadline_s: float) -> None:
+    """Load the twins in advance, so that start-up does not count against their response time."""
+    waking = asyncio.gather(*(participant.wake() for participant in participants), return_exceptions=True)
+    with suppress(TimeoutError):
+        await asyncio.wait_for(waking, min(deadline_s / 2, _MAX_TWIN_LOAD_S))
+
+
+_ALWAYS_RESTART = {"max_restarts": -1, "max_task_retries": -1}
+"""Ray restarts a killed actor and repeats the calls that were lost."""
+
+
+def _get_room_host(settings: Settings, number: int) -> Actor:
+    turn = number % settings.ray.room_hosts
+    return get_actor(settings, f"rooms/{turn}", RoomHost, HostedRoomFactory(settings), turn=turn, **_ALWAYS_RESTART)
+
+
+def _get_projector_host(settings: Settings) -> Actor:
+    return get_actor(settings, PROJECTOR, ProjectorHost, settings, **_ALWAYS_RESTART)
+
+
+def start_room(settings: Settings, room: str) -> None:
+    """Start or resume a room on its host. Has no effect if it is running or decided. May block."""
+    _get_room_host(settings, crc32(room.encode())).send("run_room", room)
+
+
+def start_hosts(settings: Settings) -> None:
+    """Start any actor hosts that are not running. Blocks, but does not wait until they are ready."""
+    Stores(settings, build_stores).warm_up()
+    for host in get_twin_hosts(settings, open_twin_factory).values():
+        host.send("prepare")
+    _get_projector_host(settings).send("run")
+    for number in range(settings.ray.room_hosts):
+        _get_room_host(settings, number).send("count_rooms")
+
+
+async def erase(settings: Settings, target: ErasureTarget) -> ErasureReceipt:
+    """Run an erasure in the projector's host, where it continues even if the caller is cancelled.
+
+    Raises:
+        RequestError: The target never existed (404).
+        SyncError: The erasure is incomplete. Retry, as for `RetrievalError`.
+    """
+    try:
+        return await _get_projector_host(settings).call("erase", target)
+    except ActorUnavailable as error:
+        raise SyncError(f"The erasure is not finished: {error}", retryable=True) from error
+
+
+async def wake_projector(settings: Settings) -> None:
+    """Notify the projector's host of new work. Best effort, since it also polls."""
+    await notify(_get_projector_host(settings), ProjectorHost.notify.__name__)

@@ -1,0 +1,73 @@
+"""The names of the periodic tasks, and the nightly summary of chat sessions."""
+
+from collections.abc import Sequence
+
+from actors.profile.summaries import summarise_session
+from ingestion.events.drafts import build_draft, shorten_key
+from ingestion.events.versions import ItemVersion, VersionRank, hash_parts, reconcile_versions
+from ingestion.extraction.privacy import find_private_spans
+from memory.journal.connections import POLL_TASK
+from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
+from memory.journal.events import ItemSelection
+from parley.extraction import Author
+from parley.identity import twin_address
+from parley.log import bind_scope
+from parley.records import Episode, EpisodeKind
+from parley.text.quotation import sanitise_name
+from serving.composition import Adapters
+
+TRIM, SUMMARISE, RECONCILE = "trim", "summarise", "reconcile"
+"""Queue task names. These tasks take no arguments."""
+
+PERIODIC_TASKS = (TRIM, SUMMARISE, EXTRACT_ENTITIES_TASK, POLL_TASK, RECONCILE)
+"""The tasks whose last success /healthz reports."""
+
+_MAX_TURNS = 200  # Per session summary.
+
+
+class SessionSummariser:
+    """Summarises chat sessions. A summary supersedes the session's previous one; turns are kept."""
+
+    def __init__(self, adapters: Adapters) -> None:
+        self._journal, self._registry, self._clock = adapters.journal, adapters.registry, adapters.clock
+        self._model = adapters.model_for("answer")
+
+    async def summarise(self, transaction_id: str) -> int:
+        """Summarise every session that has new turns, and return the number of summaries written."""
+        written = 0
+        for person, session, last, _ in await self._journal.list_sessions_to_summarise():
+            turns = await self._journal.read_turns(person, session, _MAX_TURNS)
+            with bind_scope(transaction=transaction_id, twin=person):
+                written += await self._summarise_session(person, session, last, turns, transaction_id)
+        return written
+
+    async def _summarise_session(
+        self, person: str, session: str, last: int, turns: Sequence[Episode], transaction_id: str
+    ) -> bool:
+        known = await self._registry.get_person(person)
+        summary = await summarise_session(
+            turns, sanitise_name(known.name, person), self._model, private=find_private_spans
+        )
+        if summary is None:
+            return False
+        item = f"session:{session}"
+        rank = VersionRank(stated=max(turn.occurred_at for turn in turns), read=self._clock.now())
+        revision = hash_parts(summary.text)
+        payload = {
+            "item": item,
+            "revision": revision,
+            "rank": rank.encoded,
+            "text": summary.text,
+            "session_id": session,
+            "up_to": last,
+            "evidence": list(summary.evidence),
+        }
+        key = f"summary:{shorten_key(session)}:{last}"
+        author = Author(uid=known.uid, name=known.name, aliases=known.aliases)
+        draft = build_draft(author, EpisodeKind.SUMMARY, key, rank.stated, payload)
+        version = ItemVersion(item=item, revision=revision, rank=rank, drafts=(draft,))
+        about = ItemSelection(items=[item])
+        appended = await self._journal.reconcile(
+            twin_address(person), about, lambda stored: reconcile_versions([version], stored), transaction_id
+        )
+        return bool(appended)

@@ -1,0 +1,175 @@
+"""Projects the outbox into the memory store and the graph, in order and at least once.
+
+A person's events go to their twin. The projector itself writes the facts of projects and rooms.
+"""
+
+import asyncio
+import logging
+import time
+from collections.abc import AsyncGenerator, Callable, Collection, Iterable
+from contextlib import asynccontextmanager
+from dataclasses import dataclass
+
+from graph.projection import build_project_entities, build_project_facts
+from memory.journal.documents import DocumentStore
+from memory.journal.events import PostgresJournal
+from memory.journal.leases import PostgresLeases
+from memory.journal.outbox import Outbox, OutboxBatch
+from memory.journal.registry import Registry
+from parley.errors import SyncError, TwinError
+from parley.identity import parse_owner, project_address, project_group, twin_address
+from parley.ports import FactGraph, Observer
+from parley.records import Episode, EpisodeKind
+from parley.text.quotation import sanitise_name
+from serving.workers.recounts import RecountScheduler, read_stream
+
+log = logging.getLogger(__name__)
+
+_BATCH_ROWS = 500
+_CHAT_BUDGET_S = 0.5
+_MAX_SLOW_STREAMS = 4  # Each holds up to a batch of events in memory.
+
+
+@dataclass(frozen=True)
+class ProjectorDependencies:
+    """The stores that the projector uses. `observer` returns the twin for a UID."""
+
+    outbox: Outbox
+    journal: PostgresJournal
+    registry: Registry
+    documents: DocumentStore
+    leases: PostgresLeases
+    graph: FactGraph
+    observer: Callable[[str], Observer]
+    recounts: RecountScheduler | None = None  # None during a rebuild.
+
+
+class Projector:
+    """Drains the outbox, one `step` at a time. Its host holds a lock, so that only one runs."""
+
+    def __init__(self, dependencies: ProjectorDependencies) -> None:
+        self._deps = dependencies
+        self._running: dict[str, asyncio.Task[int]] = {}
+        self._paused: Collection[str] | None = ()
+
+    async def step(self, timeout_s: float | None = None) -> bool:
+        """Project one batch per stream. Return whether anything was projected or is still running.
+
+        While the outbox is short, chat-only batches run one after another, to leave capacity for requests.
+
+        Args:
+            timeout_s: After this, slow streams continue in the background, so that a large file blocks nobody else.
+                None waits for all.
+        """
+        projected = await self._collect_finished()
+        batches = await self._deps.outbox.fetch_pending(_BATCH_ROWS, exclude=[*self._running])
+        keeping_up = sum(len(batch.rows) for batch in batches) < _BATCH_ROWS
+        chat_batches = {batch.stream: batch for batch in batches if keeping_up and _is_chat_only(batch)}
+        for batch in batches:
+            if batch.stream not in chat_batches:
+                self._start(batch)
+        await self._project_sequentially(chat_batches.values())
+        if self._running:
+            await asyncio.wait(self._running.values(), timeout=timeout_s)
+        while len(slow := [task for task in self._running.values() if not task.done()]) > _MAX_SLOW_STREAMS:
+            await asyncio.wait(slow, return_when=asyncio.FIRST_COMPLETED)
+        projected += await self._collect_finished()
+        await self._finish_files()
+        if self._deps.recounts is not None:
+            await self._deps.recounts.follow_imports(self._deps.documents.has_unfinished_import)
+        return bool(projected or self._running)
+
+    async def _collect_finished(self) -> int:
+        """Release the finished streams, and return the number of rows that they projected."""
+        ended = [self._running.pop(stream) for stream, task in [*self._running.items()] if task.done()]
+        return sum(await asyncio.gather(*ended))
+
+    async def _project_sequentially(self, batches: Iterable[OutboxBatch]) -> None:
+        """Project batches until the time budget is spent. The others grow until the next step."""
+        deadline = time.monotonic() + _CHAT_BUDGET_S
+        for batch in batches:
+            if (remaining_s := deadline - time.monotonic()) > 0 and (task := self._start(batch)):
+                await asyncio.wait([task], timeout=remaining_s)
+
+    def _start(self, batch: OutboxBatch) -> "asyncio.Task[int] | None":
+        if not self._is_paused(batch.stream):
+            self._running[batch.stream] = asyncio.create_task(self._project(batch))
+        return self._running.get(batch.stream)
+
+    @asynccontextmanager
+    async def pause(self, streams: Collection[str] | None) -> AsyncGenerator[None]:
+        """Pause these streams (None for all), after waiting for their running batches. Not reentrant."""
+        self._paused = streams
+        try:
+            if running := [task for stream, task in self._running.items() if self._is_paused(stream)]:
+                await asyncio.wait(running)
+            yield
+        finally:
+            self._paused = ()
+
+    def _is_paused(self, stream: str) -> bool:
+        return self._paused is None or stream in self._paused
+
+    async def rebuild_project(self, project: str) -> None:
+        """Rebuild a project's part of the graph from the journal, such as after an erasure."""
+        journal = self._deps.journal
+        await self._deps.graph.clear(project_group(project))
+        await self._write_shared_facts(project, await read_stream(journal, project_address(project)))
+        for opening in await journal.list_room_configs():
+            if opening.payload["proposal"]["project"] == project:
+                await self._project_room(opening.stream)
+
+    async def _project(self, batch: OutboxBatch) -> int:
+        try:
+            kind = batch.stream.split("/", 1)[0]
+            if kind == "twin":
+                await self._deps.observer(parse_owner(batch.stream)).observe(batch.episodes)
+                if self._deps.recounts is not None:
+                    await self._deps.recounts.handle_events(batch.episodes)
+            elif kind == "project":
+                await self._write_shared_facts(parse_owner(batch.stream), list(batch.episodes))
+            else:
+                await self._project_room(batch.stream, batch.episodes[0].version)
+        except Exception as error:  # one stream that cannot be projected must not stop the others
+            reason = f"{error.code}: {error}" if isinstance(error, TwinError) else f"SYNC_ERROR: {type(error).__name__}"
+            log.warning(
+                "projection failed; the events stay in the outbox", extra={"stream": batch.stream}, exc_info=error
+            )
+            await self._deps.outbox.record_failure(batch.rows[0].id, reason)
+            return 0
+        await self._deps.outbox.acknowledge(batch.ids)
+        return len(batch.ids)
+
+    async def _project_room(self, stream: str, since: int = 0) -> None:
+        """Project a room. The whole stream is needed to know its labels and which ballots are open."""
+        episodes = await read_stream(self._deps.journal, stream)
+        opening = next((episode for episode in episodes if episode.kind is EpisodeKind.CHARTER), None)
+        if opening is None:
+            raise SyncError(f"{stream} has no config event")
+        proposal = opening.payload["proposal"]
+        await self._write_shared_facts(proposal["project"], episodes, proposal["participants"], since)
+
+    async def _write_shared_facts(
+        self, project: str, episodes: list[Episode], people: list[str] | None = None, since: int = 0
+    ) -> None:
+        """Write a project's facts. `people` lists the UIDs that may occur; None means anybody."""
+        names = {
+            person.uid: sanitise_name(person.name, person.uid)
+            for person in await self._deps.registry.list_people(people)
+        }
+        try:
+            await self._deps.graph.put_entities(project_group(project), build_project_entities(project, episodes))
+            await self._deps.graph.put_facts(build_project_facts(project, episodes, names, since))
+        except TwinError as error:
+            raise SyncError(f"{project}'s facts cannot be written: {error}", retryable=True) from error
+
+    async def _finish_files(self) -> None:
+        """Mark files as ingested once their twin has projected their last event."""
+        for file in await self._deps.documents.list_unprojected_files():
+            stream = twin_address(file.person)
+            if await self._deps.leases.get_position(stream) >= file.version:
+                await self._deps.documents.mark_ingested(file)
+
+
+def _is_chat_only(batch: OutboxBatch) -> bool:
+    return all(episode.kind is EpisodeKind.CHAT_TURN for episode in batch.episodes)

@@ -1,0 +1,42 @@
+"""Unpacks and stores files that arrive by upload or through the watched folder."""
+
+import asyncio
+from collections.abc import AsyncGenerator, Iterator
+from mimetypes import guess_type
+
+from ingestion.parsers.base import RejectedInputError
+from ingestion.unpacking import UnpackedFile, Unpacker
+from memory.journal.documents import DocumentStore
+from memory.journal.uploads import NewFile
+
+
+async def read_parts(unpacked: Unpacker) -> AsyncGenerator[UnpackedFile]:
+    """Yield a file's parts, one in memory at a time. An unreadable file gives one rejected part."""
+    parts = unpacked.iter_files()
+    while (part := await asyncio.to_thread(_read_next_part, unpacked.name, parts)) is not None:
+        yield part
+
+
+def _read_next_part(name: str, parts: Iterator[UnpackedFile]) -> UnpackedFile | None:
+    try:
+        return next(parts, None)
+    except RejectedInputError as error:
+        return UnpackedFile(name, b"", error)
+    except OSError as cause:  # One unreadable file must not stop the others.
+        reason = f"{name!r} cannot be read completely: {cause.strerror or type(cause).__name__}."
+        return UnpackedFile(name, b"", RejectedInputError("malformed", reason, "Send it again."))
+
+
+async def store_part(documents: DocumentStore, part: UnpackedFile) -> NewFile:
+    """Store a part's bytes and return its record. A rejected part gets only a record with the reason."""
+    name = part.name[-255:]  # Keep the extension, which identifies some formats.
+    if part.error is not None:
+        return NewFile(name=name, media_type="", data=b"", code=part.error.code, reason=describe_rejection(part.error))
+    return await documents.store_file(
+        NewFile(name=name, media_type=guess_type(name)[0] or "text/plain", data=part.data)
+    )
+
+
+def describe_rejection(error: RejectedInputError) -> str:
+    """Join a rejection's message and its remedy."""
+    return f"{error} {error.what_to_do}".strip()

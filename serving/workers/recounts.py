@@ -1,0 +1,223 @@
+"""Decides which rooms to recount when a twin learns something new."""
+
+import logging
+from collections.abc import Awaitable, Callable, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import NamedTuple
+
+from actors.directory import TwinHandle
+from actors.matching.similarity import SimilarityService
+from memory.journal.events import PostgresJournal
+from negotiation.history import RoomHistory, RoundRecord
+from negotiation.outcomes.changes import needs_recount
+from negotiation.people.submissions import Submission
+from parley.ballots import Ballot, IssueKind, Position, Proposal
+from parley.clock import next_timestamp
+from parley.errors import VoteError
+from parley.identity import new_transaction, parse_owner, room_address
+from parley.ports import Clock, Embedder, Journal
+from parley.profile.description import describe_value
+from parley.profile.entries import Profile, ProfileEntry
+from parley.profile.values import Availability
+from parley.records import Draft, Episode, EpisodeKind
+
+log = logging.getLogger(__name__)
+
+MAX_RECENT_ROOMS = 50
+"""The rooms per person that are recounted automatically. Older ones are recounted on request."""
+
+_UNRELATED_KINDS = frozenset(
+    [
+        "chat_turn",
+        "document",
+        "chunk",
+        "item",
+        "mentions",
+        "summary",
+        "recommendation",
+        "rating",
+        "memory",
+        "extraction",
+        "disclosure",
+    ]
+)
+_MIN_SIMILARITY = 0.25  # Cosine similarity at which a new preference may concern a room.
+
+
+class _SoftPreferences(NamedTuple):
+    """New entries that cannot rule out an option, and the profile that contains them."""
+
+    entries: Sequence[ProfileEntry]
+    profile: Profile
+    similarity: SimilarityService
+
+    async def may_affect(self, previous: Position, proposal: Proposal, *, was_asked: bool) -> bool:
+        """Filter cheaply, because computing a full position costs a model fit and an LLM call."""
+        stances = (stance for issue in previous.stances for stance in issue.stances)
+        cited = {id for stance in stances for id in (*stance.evidence, *stance.unknown_constraints)}
+        if any(
+            each.superseded_at and (each.id in cited or each.value.type == "capacity") for each in self.profile.entries
+        ):
+            return True
+        if not was_asked:
+            return False
+        options = (
+            proposal.find_subject(issue, each).description for issue in proposal.issues for each in issue.candidates
+        )
+        preferences = [describe_value(entry.value) for entry in self.entries]
+        return bool(
+            (await self.similarity.compare(preferences, [proposal.question, *options])).max() >= _MIN_SIMILARITY
+        )
+
+
+async def read_stream(journal: Journal, stream: str) -> list[Episode]:
+    """Read all events of a journal stream, oldest first."""
+    episodes: list[Episode] = []
+    while page := await journal.read(stream, after=episodes[-1].version if episodes else 0):
+        episodes += page
+    return episodes
+
+
+def build_submission_draft(submission: Submission, name: str, history: RoomHistory, clock: Clock) -> Draft:
+    """Build a submission's event, with `name` as its idempotency key. Storing it triggers a round."""
+    assert history.last is not None
+    return Draft(
+        stream=history.last.stream,
+        kind=EpisodeKind.SUBMISSION,
+        key=f"submission:{name}",
+        occurred_at=next_timestamp(clock, history.last.occurred_at),
+        payload=submission.model_dump(mode="json"),
+    )
+
+
+@dataclass(frozen=True)
+class RecountScheduler:
+    """Requests a new round in the rooms that a change to a profile affects.
+
+    Its methods are idempotent, and raise transient errors for the caller to retry.
+    """
+
+    journal: PostgresJournal
+    clock: Clock
+    twin: Callable[[str], TwinHandle]
+    embedder: Embedder
+    _closed: set[str] = field(default_factory=set[str], init=False)  # rooms that no finished import reopens
+
+    async def handle_events(self, learned: Sequence[Episode]) -> None:
+        """Request recounts of the rooms that these new events of one twin affect."""
+        if not (relevant := list(filter(_may_affect_rooms, learned))):
+            return
+        last, person = learned[-1], parse_owner(learned[-1].stream)
+        answered_in = {room_address(each.payload.get("answer", {}).get("room", "")) for each in relevant}
+        rooms = [
+            room for room in await self.journal.list_person_rooms(person, MAX_RECENT_ROOMS) if answered_in != {room}
+        ]
+        preferences = await self._load_soft_preferences(person, relevant) if rooms else None
+        await self._request_recounts(rooms, person, last.id.hex, preferences)
+
+    async def review(self, person: str, change_id: str) -> None:
+        """Request recounts after a change that has no journal event. `change_id` is the idempotency key."""
+        await self._request_recounts(
+            await self.journal.list_person_rooms(person, MAX_RECENT_ROOMS), person, change_id, None
+        )
+
+    async def follow_imports(self, is_importing: Callable[[str], Awaitable[bool]]) -> None:
+        """Recount the rooms that were counted during an import which has now ended. Safe to repeat."""
+        for position in await self.journal.list_positions_awaiting_import():
+            person = position.payload["person"]
+            if position.stream in self._closed or await is_importing(person):
+                continue
+            history = RoomHistory(await read_stream(self.journal, position.stream))
+            if _is_final(history, self.clock.now()):
+                self._closed.add(position.stream)
+            elif not history.has_new_submissions:
+                draft = build_submission_draft(
+                    Submission(kind="memory", person=person), position.id.hex, history, self.clock
+                )
+                await self.journal.append([draft], new_transaction())
+
+    async def _request_recounts(
+        self, rooms: Sequence[str], person: str, change_id: str, preferences: _SoftPreferences | None
+    ) -> None:
+        for room in rooms:
+            history = RoomHistory(await read_stream(self.journal, room))
+            try:
+                if not _is_final(history, self.clock.now()) and await self._is_affected(history, person, preferences):
+                    draft = build_submission_draft(
+                        Submission(kind="memory", person=person), change_id, history, self.clock
+                    )
+                    await self.journal.append([draft], new_transaction())
+            except VoteError as error:
+                if error.retryable:
+                    raise
+                log.warning("cannot determine whether a room needs a recount", extra={"room": room}, exc_info=error)
+
+    async def _load_soft_preferences(self, person: str, relevant: Sequence[Episode]) -> _SoftPreferences | None:
+        """Return the new entries if all of the events are soft preferences, otherwise None."""
+        profile, ids = await self.twin(person).profile(), {str(each.id) for each in relevant}
+        new = (entry for entry in profile.entries if entry.id in ids)
+        soft = [entry for entry in new if not (entry.value.is_hard or isinstance(entry.value, Availability))]
+        return _SoftPreferences(soft, profile, SimilarityService(self.embedder)) if len(soft) == len(relevant) else None
+
+    async def _is_affected(self, history: RoomHistory, person: str, preferences: _SoftPreferences | None) -> bool:
+        keys = {f"candidates:{person}", f"position:{person}"}
+        record = next((each for each in reversed(history.rounds) if keys & each.events.keys()), None)
+        if record is None:
+            return False
+        undecided = record.verdict is None or record.verdict.outcome != "decided"
+        was_asked = undecided or any(each.person == person for each in history.get_questions(record).values())
+        proposed, previous = (record.read(Position, phase).get(person) for phase in ("candidates:", "position:"))
+        if (
+            preferences
+            and previous
+            and not (proposed and was_asked)
+            and not await preferences.may_affect(previous, history.build_proposal(record), was_asked=was_asked)
+        ):
+            return False
+        if previous is not None:
+            now = await self.twin(person).preview_position(
+                history.build_proposal(record), None if was_asked else previous
+            )
+            if needs_recount(previous, now, was_asked=was_asked):
+                return True
+            if preferences is None and await self._is_winner_affected(history.build_proposal(record), record, previous):
+                return True
+        if proposed is None or not was_asked:
+            return False
+        return (
+            await self.twin(person).preview_position(history.get_config(record).proposal)
+        ).candidates != proposed.candidates
+
+    async def _is_winner_affected(self, proposal: Proposal, record: RoundRecord, previous: Position) -> bool:
+        """A position shows each candidate alone. Only a ballot shows what rules out the winner's parts together."""
+        if len(proposal.issues) == 1 and proposal.issues[0].kind in (IssueKind.CHOICE, IssueKind.DAY):
+            return False
+        winner = record.verdict.winner if record.verdict else None
+        cast = record.read(Ballot, "ballot:sealed:").get(previous.person)
+        if winner is None or cast is None or (before := cast.find_stance(winner.id)) is None:
+            return False
+        (now,) = (await self.twin(previous.person).vote(proposal, [winner], "sealed")).stances
+        cited = {id for issue in previous.stances for stance in issue.stances for id in stance.evidence}
+        has_new_veto = now.veto is not None and now.veto.evidence_id not in cited
+        return has_new_veto or now.joint_constraints != before.joint_constraints
+
+
+def _may_affect_rooms(learned: Episode) -> bool:
+    """Check whether an event can trigger recounts. A vote in one room never reopens others."""
+    voted = learned.kind is EpisodeKind.CHOICE and learned.payload.get("subject", "").startswith("room/")
+    return not (voted or learned.kind in _UNRELATED_KINDS or learned.key.startswith(("retracted:verdict:", "erased:")))
+
+
+def has_ended(history: RoomHistory, now: datetime) -> bool:
+    """Return whether the time that a room decided on is over."""
+    verdict = history.current.verdict
+    choices = verdict.winner.choices if verdict and verdict.winner else ()
+    ends = [candidate.end for choice in choices for candidate in choice.candidates if candidate.end is not None]
+    return bool(ends) and history.get_config().proposal.asked_at < max(ends) <= now
+
+
+def _is_final(history: RoomHistory, now: datetime) -> bool:
+    """Check whether a decision is past, cancelled, or involves an erased person."""
+    is_frozen = history.is_cancelled or (bool(history.completed_rounds) and history.get_config().has_erased_people)
+    return is_frozen or has_ended(history, now)

@@ -1,0 +1,119 @@
+"""Runs the job queue, and periodically checks connectors, webhooks and the watched folder."""
+
+import asyncio
+import logging
+from collections.abc import Awaitable, Callable
+from typing import Any
+
+from ingestion.pipeline import JobOutcome
+from memory.jobs import Job, JobHandler, JobRunner, RetryJob
+from memory.journal.connections import POLL_TASK, ConnectionKey
+from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
+from memory.journal.uploads import READ_FILE_TASK
+from memory.monitoring.clock_jumps import ClockJumpMonitor
+from memory.monitoring.metrics import MetricsStore
+from memory.subscriptions.webhooks import WebhookStore
+from parley.errors import SyncError
+from parley.resilience.backoff import Backoff
+from serving.composition import Adapters, resolve_conninfo
+from serving.workers.nightly_jobs import PERIODIC_TASKS, RECONCILE, SUMMARISE, TRIM
+from serving.workers.watched_folder import FolderWatcher
+from serving.workers.webhook_sender import WebhookSender
+
+log = logging.getLogger(__name__)
+
+LOCK = "scheduler"
+_TICK_S = 1.0
+_RESTART_DELAY_S = 2.0
+MAX_BACKOFF_S = 3600.0
+
+Dispatch = Callable[[str, dict[str, Any]], Awaitable[JobOutcome]]
+"""Runs a task with its arguments and returns the outcome."""
+
+
+class Scheduler:
+    """The job scheduler. A Postgres advisory lock ensures that only one instance is active.
+
+    The `workers` setting limits concurrent jobs; the others wait in Postgres.
+    """
+
+    def __init__(self, adapters: Adapters, dispatch: Dispatch) -> None:
+        self._adapters, self._dispatch = adapters, dispatch
+        options = adapters.settings.ingestion
+        self._workers = options.workers or adapters.settings.ray.cpus
+        self._clock_steps = ClockJumpMonitor(adapters.postgres)
+        self._watcher = FolderWatcher(adapters, options.watch)
+        self._webhooks = WebhookSender(WebhookStore(adapters.postgres), adapters.journal, adapters.settings.webhooks)
+
+    async def run(self) -> None:
+        """Run forever, reconnecting whenever the database is lost."""
+        while True:
+            try:
+                async with self._adapters.postgres.hold_lock(LOCK) as lock:
+                    await self._work(lock.is_held)
+            except SyncError as error:
+                log.warning("the scheduler is waiting for Postgres", extra={"error": str(error)})
+            except Exception as error:  # the queue's own errors when its connections break
+                log.warning("restarting the scheduler", exc_info=error)
+            await asyncio.sleep(_RESTART_DELAY_S)
+
+    async def _work(self, held: Callable[[], Awaitable[bool]]) -> None:
+        await self._adapters.documents.enqueue_orphaned_files()
+        handlers: dict[str, JobHandler] = dict.fromkeys((READ_FILE_TASK, *PERIODIC_TASKS), self._handle)
+        nightly: dict[str, str] = dict.fromkeys(
+            (EXTRACT_ENTITIES_TASK, TRIM, SUMMARISE), self._adapters.settings.ingestion.nightly
+        )
+        periodic = nightly | {RECONCILE: self._adapters.settings.stores.reconcile}
+        runner = JobRunner(await resolve_conninfo(self._adapters.settings), handlers, self._workers, periodic)
+        running = asyncio.create_task(runner.run())
+        try:
+            while not running.done() and await held():
+                await self._tick()
+                await asyncio.wait({running}, timeout=_TICK_S)
+        finally:
+            runner.stop()
+            # Finish running jobs before releasing the lock, or the next runner would repeat them.
+            await asyncio.gather(running, return_exceptions=True)
+        await running  # Propagates the runner's error.
+
+    async def _tick(self) -> None:
+        """Run each periodic step. Failures are logged, but a lost database raises `SyncError`."""
+        polls = self._adapters.connections
+        for step in (self._clock_steps.check, polls.enqueue_due, self._webhooks.send_due, self._watcher.scan):
+            try:
+                await step()
+            except Exception as error:
+                if isinstance(error, SyncError) and error.retryable:
+                    raise
+                log.warning("a scheduler step failed; retrying", extra={"step": step.__name__}, exc_info=error)
+
+    async def _handle(self, job: Job) -> None:
+        outcome = await self._dispatch(job.task, job.args)
+        if not outcome.again:
+            if job.task in PERIODIC_TASKS and not outcome.reason:
+                await MetricsStore(self._adapters.postgres).record_success(job.task)
+                await self._adapters.documents.clear_dead_letter(job.task, job.args)
+            return
+        options = self._adapters.settings.ingestion
+        if job.task != READ_FILE_TASK and job.attempts + 1 >= options.tries:
+            await self._dead_letter(job, outcome)
+            return
+        backoff = Backoff(initial_s=options.retry_s, max_s=MAX_BACKOFF_S)
+        raise RetryJob(outcome.reason, backoff.compute_delay(job.attempts, outcome.after_s or None))
+
+    async def _dead_letter(self, job: Job, outcome: JobOutcome) -> None:
+        """Dead-letter a job. File jobs never get here, because the pipeline counts their attempts."""
+        person, source, name = job.args.get("person"), job.task, job.task
+        if job.task == POLL_TASK:
+            connection = ConnectionKey.model_validate(job.args)
+            person, source, name = connection.person, connection.kind, connection.name
+        await self._adapters.documents.dead_letter_job(
+            task=job.task,
+            args=job.args,
+            person=person,
+            source=source,
+            name=name,
+            code="gave_up",
+            reason=outcome.reason,
+            attempts=job.attempts + 1,
+        )

@@ -1,0 +1,177 @@
+"""The queue's tasks, and their execution in Ray workers or local threads."""
+
+import asyncio
+import logging
+import os
+import sys
+import threading
+from collections.abc import Awaitable, Callable
+from concurrent.futures import ThreadPoolExecutor
+from functools import cache
+from typing import Any, ClassVar
+
+from actors.ray_calls import ActorUnavailable
+from actors.stores_host import Stores
+from ingestion.events.mentions import MentionTagger
+from ingestion.parsers.base import RejectedInputError
+from ingestion.pipeline import DONE, IngestionPipeline, JobOutcome, preview_file
+from ingestion.polling import ConnectorPoller
+from memory.journal.connections import POLL_TASK, ConnectionKey
+from memory.journal.entity_progress import EXTRACT_ENTITIES_TASK
+from memory.journal.registry import Person
+from memory.journal.uploads import READ_FILE_TASK, FileContents, FileKey
+from parley.errors import TwinError
+from parley.identity import new_transaction
+from parley.log import bind_scope
+from parley.settings import Settings
+from serving.composition import Adapters, build_stores, open_adapters
+from serving.ingestion_composition import build_ingestion_stores, extractor, load_connectors
+from serving.monitoring.reconciler import reconcile
+from serving.workers.nightly_jobs import RECONCILE, SUMMARISE, TRIM, SessionSummariser
+
+log = logging.getLogger(__name__)
+
+_THREADS = ThreadPoolExecutor(thread_name_prefix="job")
+_LOW_PRIORITY_THREAD = ThreadPoolExecutor(1, "job", os.nice, (10 if sys.platform == "linux" else 0,))
+"""Gives chats priority over jobs. Only a thread is niced, because Ray may reuse the worker for an actor."""
+
+
+def run_task(settings: Settings, task: str, args: dict[str, Any]) -> JobOutcome:
+    """Run a queue task in this process, blocking. If the process is killed, the queue retries it."""
+
+    def run() -> JobOutcome:
+        return _WorkerContext.get(settings).run(task, args)
+
+    return _LOW_PRIORITY_THREAD.submit(run).result() if settings.on_ray else run()
+
+
+def _run_preview(
+    settings: Settings, person: Person, name: str, data: bytes
+) -> tuple[str, FileContents] | RejectedInputError:
+    return _WorkerContext.get(settings).preview(person, name, data)
+
+
+async def _run_in_worker[T](job: Callable[..., T], settings: Settings, *args: object, cpus: int) -> T:
+    """Run a function as a Ray task, or in a thread without Ray. A lost worker raises `ActorUnavailable`."""
+    if not settings.on_ray:
+        return await asyncio.get_running_loop().run_in_executor(_THREADS, job, settings, *args)
+    from ray.exceptions import RayError, RayTaskError
+
+    try:
+        return await _make_remote(job, cpus).remote(settings, *args)
+    except RayTaskError as error:
+        raise error.cause from error
+    except RayError as error:
+        raise ActorUnavailable(type(error).__name__) from error
+
+
+@cache
+def _make_remote(job: Callable[..., Any], cpus: int) -> Any:
+    import ray
+
+    return ray.remote(num_cpus=cpus, max_retries=0)(job)
+
+
+async def preview_upload(settings: Settings, person: Person, name: str, data: bytes) -> tuple[str, FileContents]:
+    """Parse a file without queueing or storing it. Return its source kind and a content summary.
+
+    An unreadable file raises the parser's rejection.
+    """
+    result = await _run_in_worker(_run_preview, settings, person, name, data, cpus=0)
+    if isinstance(result, RejectedInputError):
+        raise result
+    return result
+
+
+class _WorkerContext:
+    """A worker thread's event loop and adapters, reused because connecting takes longer than a small job."""
+
+    _instances: ClassVar["dict[tuple[int, Settings], _WorkerContext]"] = {}
+
+    def __init__(self, settings: Settings) -> None:
+        self._settings = settings
+        self._loop = asyncio.new_event_loop()
+        self._adapters: Adapters | None = None
+
+    @classmethod
+    def get(cls, settings: Settings) -> "_WorkerContext":
+        key = (threading.get_ident(), settings)
+        if key not in cls._instances:
+            cls._instances[key] = cls(settings)
+        return cls._instances[key]
+
+    def run(self, task: str, args: dict[str, Any]) -> JobOutcome:
+        return self._loop.run_until_complete(self._run(task, args))
+
+    async def _run(self, task: str, args: dict[str, Any]) -> JobOutcome:
+        return await TASKS[task](await self._connect(), args)
+
+    def preview(self, person: Person, name: str, data: bytes) -> tuple[str, FileContents] | RejectedInputError:
+        stores = build_ingestion_stores(self._loop.run_until_complete(self._connect()))
+        try:
+            return preview_file(name, data, person, stores)
+        except RejectedInputError as error:
+            return error
+
+    async def _connect(self) -> Adapters:
+        if self._adapters is None:
+            self._adapters = await open_adapters(self._settings, connections=2)
+        return self._adapters
+
+
+async def _read_file(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:
+    stores = build_ingestion_stores(adapters, adapters.model_for("extract"))
+    return await IngestionPipeline(stores).import_file(FileKey.model_validate(args))
+
+
+async def _find_names(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:
+    extract = extractor(adapters.settings, None if adapters.settings.has_gemini else adapters.model_for("extract"))
+    if extract is None:
+        return DONE
+    if (person := args.get("person")) is None:
+        await adapters.names.enqueue_all()
+    else:
+        with bind_scope(twin=person):  # LLM usage counts against their budget
+            await MentionTagger(adapters.journal, adapters.names, extract).tag_next_batch(person)
+    return DONE
+
+
+async def _poll(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:
+    polling = ConnectorPoller(adapters.connections, adapters.documents, load_connectors(adapters.settings))
+    return await polling.poll(ConnectionKey.model_validate(args))
+
+
+async def _trim(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:
+    trimmed = await Stores(adapters.settings, build_stores).recall.delete_expired(adapters.clock.now())
+    log.info("expired memories were trimmed", extra={"memories": trimmed})
+    return DONE
+
+
+async def _summarise(adapters: Adapters, args: dict[str, Any]) -> JobOutcome:
+    written = await SessionSummariser(adapters).summarise(new_transaction())
+    log.info("sessions were summarised", extra={"sessions": written})
+    return DONE
+
+
+TASKS: dict[str, Callable[[Adapters, dict[str, Any]], Awaitable[JobOutcome]]] = {
+    READ_FILE_TASK: _read_file,
+    EXTRACT_ENTITIES_TASK: _find_names,
+    POLL_TASK: _poll,
+    TRIM: _trim,
+    RECONCILE: reconcile,
+    SUMMARISE: _summarise,
+}
+
+
+async def dispatch_task(settings: Settings, task: str, args: dict[str, Any]) -> JobOutcome:
+    """Run a queue task in a worker. Any failure, including a lost worker, is returned as a retry."""
+    is_io_bound = task == POLL_TASK
+    try:
+        return await _run_in_worker(run_task, settings, task, args, cpus=0 if is_io_bound else 1)
+    except TwinError as error:
+        return JobOutcome(again=True, reason=f"{error.code}: {error}")
+    except ActorUnavailable as error:
+        return JobOutcome(again=True, reason=f"The worker was lost: {error}.")
+    except Exception as error:
+        log.error("a job failed", extra={"task": task, "error": type(error).__name__}, exc_info=error)
+        return JobOutcome(again=True, reason=f"The job failed: {type(error).__name__}.")

@@ -1,0 +1,207 @@
+"""Background ingestion: the watched folder, connectors and nightly jobs."""
+
+import json
+from datetime import UTC, datetime, timedelta
+from typing import Any
+
+import pytest
+
+from ingestion.events.normalise import ChatTurnInput, build_chat_drafts
+from parley.extraction import Author
+from tests.e2e import stores
+from tests.e2e.conftest import IngestionEnv
+from tests.e2e.exports import PHOTO, write_files
+from tests.e2e.server import ApiClient, assert_accepted, assert_problem, wait_for
+from tests.fakes.http_server import Answer
+from tests.fakes.web_site import page, robots
+
+
+@pytest.fixture(scope="module")
+def client(ingestion_env: IngestionEnv) -> ApiClient:
+    return ingestion_env.client
+
+
+# --- watched folder and connectors
+
+
+def test_watched_files_are_ingested_for_the_folders_owner(ingestion_env: IngestionEnv, client: ApiClient) -> None:
+    uid = client.create_person("wilma")
+    write_files(ingestion_env.watched / uid, {"notes/today.md": "Date: 2026-05-20\n\nI love plums.\n"})
+    write_files(ingestion_env.watched / "somebody-unknown", {"a.md": "I love pears.\n"})
+    wait_for(lambda: client.list_preferences(uid) == ["like plums"], "the watched file is read")
+    [entry] = client.profile(uid)["entries"]
+    assert entry["evidence"]["source_file"] == "notes/today.md"
+    write_files(
+        ingestion_env.watched / uid, {"photo.png": PHOTO, "notes/today.md": "Date: 2026-05-22\n\nI love figs.\n"}
+    )
+    wait_for(lambda: client.list_preferences(uid) == ["like figs", "like plums"], "the changed file is read")
+    result = client.http.get(f"/people/{uid}/ingestion").json()
+    assert sum(each["set_aside"] for each in result["sources"].values()) == 1
+
+
+def get_connection(client: ApiClient, uid: str) -> dict[str, Any]:
+    [result] = client.http.get(f"/people/{uid}/ingestion").raise_for_status().json()["connections"]
+    return result
+
+
+def test_connected_website_is_ingested_and_refreshed(ingestion_env: IngestionEnv, client: ApiClient) -> None:
+    uid, home = client.create_person("xaver"), f"{ingestion_env.site.base_url}/xaver"
+    ingestion_env.pages["/robots.txt"] = robots("User-agent: *\nDisallow: /private\n")
+    ingestion_env.pages["/xaver"] = page("Welcome to my own corner of the web. I love sourdough bread.", "/private")
+    ingestion_env.pages["/private"] = page("I love secrets.")
+    created = client.http.put(f"/people/{uid}/sources/website/{home}", json={}).raise_for_status().json()
+    assert (created["kind"], created["name"], created["every_s"]) == ("website", home, 86_400)
+    wait_for(lambda: client.list_preferences(uid) == ["like sourdough bread"], "the page is read")
+    assert get_connection(client, uid)["polled_at"] and get_connection(client, uid)["code"] is None
+    assert "sourdough" in client.ask(uid, "What do you think about sourdough bread?")["answer"]
+    ingestion_env.pages["/xaver"] = page("Welcome to my own corner of the web. I can't stand sourdough bread any more.")
+    assert_accepted(client.http.post(f"/people/{uid}/sources/website/{home}"))
+    wait_for(lambda: client.list_preferences(uid) == ["dislike sourdough bread"], "the changed page is read")
+    assert "/private" not in [request.target for request in ingestion_env.site.requests]
+    assert client.http.delete(f"/people/{uid}/sources/website/{home}").status_code == 204
+    assert_problem(client.http.post(f"/people/{uid}/sources/website/{home}"), 404)
+    assert client.list_preferences(uid) == ["dislike sourdough bread"]
+
+
+def test_forbidden_address_is_rejected(ingestion_env: IngestionEnv, client: ApiClient) -> None:
+    uid, port = client.create_person("yara"), ingestion_env.site.port
+    for address, code in ((f"http://10.0.0.1:{port}/", "forbidden_address"), ("http://127.0.0.1:1/", "bad_connection")):
+        assert assert_problem(client.http.put(f"/people/{uid}/sources/website/{address}", json={}), 422)["code"] == code
+    ingestion_env.pages["/yara"] = Answer(
+        302, headers={"location": f"http://10.0.0.1:{port}/inside"}, media_type="text/html"
+    )
+    client.http.put(f"/people/{uid}/sources/website/{ingestion_env.site.base_url}/yara", json={}).raise_for_status()
+    wait_for(lambda: get_connection(client, uid)["code"], "the poll fails")
+    assert client.list_preferences(uid) == []
+
+
+def test_failing_source_is_dead_lettered_and_can_be_redriven(ingestion_env: IngestionEnv, client: ApiClient) -> None:
+    uid, home = client.create_person("zeno"), f"{ingestion_env.site.base_url}/zeno"
+    ingestion_env.pages["/zeno"] = Answer(503, b"Out of order", "text/html")
+    client.http.put(f"/people/{uid}/sources/website/{home}", json={}).raise_for_status()
+    letters = wait_for(lambda: client.http.get("/dead-letters", params={"person": uid}).json(), "it is given up")
+    assert [(each["task"], each["source"], each["name"], each["attempts"]) for each in letters] == [
+        ("poll", "website", home, 3)
+    ]
+    assert "503" in letters[0]["reason"] and "503" in get_connection(client, uid)["reason"]
+    ingestion_env.pages["/zeno"] = page("My name is Zeno, and I love walnut cake more than anything.")
+    assert_accepted(client.http.post("/dead-letters/redrive", params={"person": uid}))
+    wait_for(lambda: "like walnut cake" in client.list_preferences(uid), "the page is read")
+    assert get_connection(client, uid)["reason"] is None
+
+
+def test_credentials_appear_in_no_response_or_log(ingestion_env: IngestionEnv, client: ApiClient) -> None:
+    uid, secret = client.create_person("abel"), "1//a-refresh-token-nobody-may-see"
+    ingestion_env.pages["/token"] = Answer(400, json.dumps({"error": "invalid_grant"}).encode())
+    endpoint = f"/people/{uid}/sources/google_calendar/primary"
+    created = client.http.put(endpoint, json={"wanted": {"refresh_token": secret}})
+    assert created.status_code == 200, created.text
+    result = wait_for(lambda: found if (found := get_connection(client, uid))["code"] else None, "the poll is refused")
+    assert result["code"] == "access_denied" and result["wanted"] == {"calendar": "primary"}
+    wrong = client.http.put(endpoint, json={"wanted": {"refresh_token": secret, "colour": "red"}})
+    assert assert_problem(wrong, 422)["code"] == "bad_connection"
+    everything = [created.text, wrong.text, json.dumps(result), client.http.get("/dead-letters").text]
+    everything += [path.read_text(errors="replace") for path in ingestion_env.server.state.glob("*.log*")]
+    assert not [text for text in everything if secret in text or "its-own-secret" in text]
+
+
+def test_unconfigured_or_unknown_connector_is_rejected(client: ApiClient) -> None:
+    uid = client.create_person("berta")
+    result = assert_problem(client.http.put(f"/people/{uid}/sources/twitter/berta_b", json={}), 409)
+    assert result["code"] == "not_configured" and "PARLEY_TWITTER__BEARER_TOKEN" in result["what_to_do"]
+    assert_problem(client.http.put(f"/people/{uid}/sources/myspace/berta", json={}), 404)
+    assert_problem(client.http.put("/people/nobody-here/sources/website/berta.example", json={}), 404)
+    assert_problem(client.http.put(f"/people/{uid}/sources/website/berta.example", json={"every_s": 5}), 422)
+
+
+# --- at night
+
+
+def wait_for_idle_queue(client: ApiClient) -> None:
+    """Wait until the queue has nothing to do."""
+
+    def is_idle() -> bool:
+        result = client.http.get("/ingestion").raise_for_status().json()
+        return result["waiting"] == result["running"] == 0
+
+    wait_for(is_idle, "the queue is worked off")
+
+
+def make_turn(uid: str, text: str, at: datetime) -> ChatTurnInput:
+    return ChatTurnInput(
+        person=Author(uid=uid, name=uid.title()),
+        session_id="winter",
+        message_id=f"m{at:%d}",
+        role="person",
+        sender=uid,
+        turn=1,
+        content=text,
+        said_at=at,
+    )
+
+
+def test_expired_memories_are_trimmed_but_turns_are_kept(ingestion_env: IngestionEnv, client: ApiClient) -> None:
+    uid = client.create_person("carl")
+    winter = datetime(2026, 1, 10, 12, tzinfo=UTC)
+    stores.append(
+        ingestion_env.server, build_chat_drafts(make_turn(uid, "It is raining in Porto again.", winter)), winter
+    )
+    stores.append(
+        ingestion_env.server, build_chat_drafts(make_turn(uid, "I love rain.", winter + timedelta(days=1))), winter
+    )
+    client.ask(uid, "What do you think about rain?", session_id="today")
+    client.wait_for_projections()
+    before = {row[1] for row in stores.memories(ingestion_env.server, uid)}
+    assert "It is raining in Porto again." in before
+    assert_accepted(client.http.post("/ingestion/trim"))
+    wait_for(
+        lambda: (
+            {row[1] for row in stores.memories(ingestion_env.server, uid)}
+            == {"I love rain.", "What do you think about rain?"}
+        ),
+        "what has expired is trimmed",
+    )
+    kept = [each["session_id"] for each in stores.payloads(ingestion_env.server, uid, "chat_turn")]
+    assert kept == ["winter", "winter", "today", "today"]
+    assert client.profile(uid)["stats"]["chat_turns"] == 4
+    assert client.list_preferences(uid) == ["like rain"]
+
+
+MESSAGES = (
+    "I want to hike the Rota Vicentina in September with Mia.",
+    "We decided to take the night train to Lagos on the fourth.",
+    "I would rather sleep in small guesthouses than in a tent.",
+    "My boots are too old, so I have to buy new ones before August.",
+    "Let's book the first two nights this week.",
+)
+
+
+def test_session_is_summarised_again_only_after_new_turns(ingestion_env: IngestionEnv, client: ApiClient) -> None:
+    uid = client.create_person("dora")
+    for message in MESSAGES:
+        client.ask(uid, message, session_id="hiking")
+    turns = client.profile(uid)["stats"]["chat_turns"]
+    for _ in range(2):
+        assert_accepted(client.http.post("/ingestion/summarise"))
+        wait_for(lambda: stores.payloads(ingestion_env.server, uid, "summary"), "the session is summarised")
+        wait_for_idle_queue(client)
+    [summary] = stores.payloads(ingestion_env.server, uid, "summary")
+    assert summary["session_id"] == "hiking" and summary["evidence"]
+    assert any(message.rstrip(".") in summary["text"] for message in MESSAGES), summary["text"]
+    client.wait_for_projections()
+    assert [row[1] for row in stores.memories(ingestion_env.server, uid) if row[3] == "summary"] == [summary["text"]]
+    assert client.profile(uid)["stats"]["chat_turns"] == turns
+    for message in (
+        "I changed my mind: October has cooler weather, cheaper rooms and emptier trails.",
+        "Mia agreed to go in October.",
+    ):
+        client.ask(uid, message, session_id="hiking")
+    assert_accepted(client.http.post("/ingestion/summarise"))
+    wait_for(lambda: len(stores.payloads(ingestion_env.server, uid, "summary")) == 2, "the session is summarised again")
+    client.wait_for_projections()
+    result = [row[1] for row in stores.memories(ingestion_env.server, uid) if row[3] == "summary"]
+    assert result == [stores.payloads(ingestion_env.server, uid, "summary")[-1]["text"]]
+
+
+def test_only_periodic_tasks_can_be_triggered(client: ApiClient) -> None:
+    assert_problem(client.http.post("/ingestion/read_file"), 404)

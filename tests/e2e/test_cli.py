@@ -1,0 +1,50 @@
+"""The `parley` commands for people and decisions, against a real server."""
+
+import json
+import shlex
+from collections.abc import Callable
+
+import pytest
+
+from tests.cli import run_cli
+from tests.e2e.server import RunningServer
+
+type Parley = Callable[..., str]
+
+
+@pytest.fixture
+def parley(server: RunningServer, capsys: pytest.CaptureFixture[str]) -> Parley:
+    def run(command: str, exit_code: int = 0) -> str:
+        code = run_cli([*shlex.split(command), "--url", server.url])
+        output = capsys.readouterr()
+        assert code == exit_code, output.err
+        return output.err if exit_code else output.out
+
+    return run
+
+
+def test_adding_a_person_again_keeps_the_other_fields(parley: Parley) -> None:
+    assert parley("people add cli-kim --name Kim --timezone Asia/Seoul") == "Added Kim.\n"
+    assert parley("people add cli-kim --alias kim@example.org") == "Updated Kim.\n"
+    expected = {"uid": "cli-kim", "name": "Kim", "aliases": ["kim@example.org"], "timezone": "Asia/Seoul"}
+    assert expected in json.loads(parley("people list --json"))
+
+
+def test_unknown_person_error_names_the_command(parley: Parley) -> None:
+    assert "parley people add" in parley("chat cli-nobody Hello", 2)
+    assert "parley people add" in parley("decide 'Tea or coffee?' --with cli-nobody --with cli-noone", 2)
+
+
+def test_decide_and_confirm_a_provisional_verdict(parley: Parley) -> None:
+    for person, message in (("cli-ana", "I am allergic to peanuts."), ("cli-ben", "I love satay. I like pizza.")):
+        parley(f"people add {person}")
+        parley(f"chat {person} '{message}'")
+    assert "peanut" in parley("people show cli-ana")
+    group = "--with cli-ana --with cli-ben"
+    assert parley(f"decide 'Dinner: satay or pizza?' {group}") == "Decided: pizza\nRuled out: satay\n"
+
+    parley("chat cli-ben 'I love Thai food.'")
+    room = json.loads(parley(f"decide Dinner? --option satay --option 'Thai food' {group} --json"))["room_id"]
+    assert parley(f"rooms show {room}").startswith("Decided provisionally: Thai food\n")
+    [question] = json.loads(parley(f"rooms questions {room} cli-ana --json"))
+    assert parley(f"rooms answer {room} cli-ana {question['id']} yes").startswith("Decided: Thai food\n")

@@ -1,0 +1,67 @@
+"""A server connected to local fakes of Mem0 Cloud, LinkedIn and a webhook receiver."""
+
+from pathlib import Path
+
+from standardwebhooks import Webhook
+
+from parley.client import Client
+from tests.e2e.conftest import NO_ENTITIES
+from tests.e2e.server import SINGLE_PROCESS, ApiClient, make_options, running_server, wait_for
+from tests.encoders import shipped_embedder
+from tests.fakes.http_server import Answer, HttpServer
+from tests.fakes.mem0_platform import KEY, Mem0Platform
+from tests.fakes.web_site import web_site
+
+PROFILE = b"""<!doctype html><html><head><link rel="canonical" href="https://www.linkedin.com/in/ana"></head><body>
+<h1>Ana</h1><section><h2>About</h2><p>I love sailing. My boat is called Gaivota.</p></section></body></html>"""
+
+
+def count_probes(checks: int, api: Client, cloud: Mem0Platform) -> int:
+    """Call /healthz `checks` times, and return the total number of probes that the cloud received."""
+    for _ in range(checks):
+        api.get_health()
+    return sum(b"healthz?" in each.body for each in cloud.server.requests)
+
+
+def test_linkedin_profile_reaches_mem0_cloud_a_room_and_a_webhook(tmp_path: Path) -> None:
+    cloud = Mem0Platform(shipped_embedder())
+    linkedin, planner = web_site({"/in/ana": Answer(200, PROFILE, "text/html")}), HttpServer(lambda _: Answer(204))
+    settings = {
+        "MEM0_API_KEY": KEY,
+        "PARLEY_MEM0__BASE_URL": cloud.server.base_url,
+        "PARLEY_MEM0__TIMEOUT_S": "90",
+        "PARLEY_LINKEDIN__BASE_URL": linkedin.base_url,
+        "PARLEY_WEBSITE__NETWORKS": "127.0.0.0/8",
+        "PARLEY_WEBHOOKS__NETWORKS": "127.0.0.0/8",
+    }
+    with (
+        cloud.server,
+        linkedin,
+        planner,
+        running_server(tmp_path, **settings, **SINGLE_PROCESS, **NO_ENTITIES) as server,
+        (client := ApiClient.at(server.url)).api as api,
+    ):
+        ana, ben = client.create_group("trip", {"ana": {}, "ben": {}})
+        api.connect(ana, "linkedin", "https://www.linkedin.com/in/ana")
+        wait_for(
+            lambda: any(each.ingested for each in api.get_ingestion_status(ana).sources.values()), "the profile is read"
+        )
+        assert any("Gaivota" in row["memory"] and row["user_id"] == ana for row in list(cloud.rows.values()))
+        answer = api.chat(ana, message="What is your boat called?", session_id="s")
+        assert ("Gaivota" in answer.answer, answer.missing_sources) == (True, [])
+
+        hook, again = (api.add_webhook("trip", url=f"{planner.base_url}/a-secret") for _ in range(2))
+        room = client.decide(
+            "trip", "What?", [ana, ben], issues=[{"name": "do", "options": make_options("Golf", "Sailing")}]
+        )
+        [listed] = wait_for(lambda: [each for each in api.list_webhooks("trip") if each.delivered], "it is posted")
+        decision = Webhook(hook.secret).verify(planner.requests[0].body, planner.requests[0].headers)["data"]
+        assert (decision["room_id"], decision["winner"]) == (room["room_id"], "Sailing")
+        assert (again, listed.url) == (hook, f"{planner.base_url}/")
+        api.remove_webhook("trip", hook.id)
+        assert api.list_webhooks("trip") == []
+
+        assert 0 < count_probes(20, api, cloud) < 20  # one a minute
+        cloud.failing = 503
+        answer = api.chat(ana, message="Do you like sailing?", session_id="s")
+        assert "sailing" in answer.answer and answer.missing_sources

@@ -1,0 +1,35 @@
+"""The listing routes and the web page's static files."""
+
+from tests.e2e.server import ApiClient, assert_problem
+
+
+def test_excerpt_is_available_only_from_own_files(client: ApiClient) -> None:
+    owner, other = client.create_person("quoted"), client.create_person("nosy")
+    client.upload(owner, {"notes.md": "€ " * 401 + "\n\nI love crème brûlée.\n\nThe end."})
+    [evidence] = [entry["evidence"] for entry in client.profile(owner)["entries"]]
+    document, span = evidence["span"]["document"], {key: evidence["span"][key] for key in ("start", "end")}
+    excerpt = client.api.get_excerpt(owner, document, **span)
+    assert (excerpt.name, excerpt.quote) == ("notes.md", evidence["quote"])
+    assert set(excerpt.before) == set("…€ \n") and excerpt.after.endswith("The end.")
+    assert_problem(client.http.get(f"/people/{other}/documents/{document}", params=span), 404)
+    assert_problem(client.http.get(f"/people/{owner}/documents/{document}", params={"start": 9, "end": 3}), 422)
+
+
+def test_sessions_are_listed_newest_first_without_guests(client: ApiClient) -> None:
+    host, guest = client.create_group("listed", {"host": {}, "guest": {}})
+    answer = client.ask(host, "First?", session_id="a/b")["answer"]
+    client.ask(host, "Second?", session_id="c")
+    for session in ("a/b", "theirs"):
+        client.ask(host, "A surprise party?", session_id=session, asker=guest)
+    assert [each.opening for each in client.api.list_sessions(host)] == ["Second?", "First?"]
+    assert [each.session_id for each in client.api.list_sessions(host, limit=1, offset=1)] == ["a/b"]
+    assert [turn.content for turn in client.api.list_turns(host, "a/b")] == ["First?", answer]
+
+
+def test_page_sets_a_content_policy_and_rejects_path_traversal(client: ApiClient) -> None:
+    policy = client.http.get("/").headers["content-security-policy"]
+    assert policy.startswith("default-src 'none'; script-src 'self';") and "require-trusted-types-for" in policy
+    known = {"if-none-match": client.http.get("/page/main.js").headers["etag"]}
+    assert client.http.get("/page/main.js", headers=known).status_code == 304
+    for name in ("..%2Fapp.py", "%2Fetc%2Fpasswd", "lib", "%00"):
+        assert_problem(client.http.get(f"/page/{name}"), 404)

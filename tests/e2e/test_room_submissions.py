@@ -1,0 +1,171 @@
+"""Corrections, votes, answers and recounts in rooms, over HTTP."""
+
+from typing import Any
+
+from scenarios.benchmarks.server import wait_until
+from tests.e2e.server import ApiClient, assert_problem, make_options
+
+DINNER = "What do we eat: sushi, pizza or burgers?"
+
+
+def create_group(client: ApiClient, project: str, **notes: str) -> list[str]:
+    files = {name: {"n.md": f"Date: 2026-05-20\n\n{text}\n"} for name, text in notes.items()}
+    return client.create_group(project, files, opted_in=True)
+
+
+def wait_for_phase(client: ApiClient, room: str, phase: str = "done", verdicts: int = 0) -> dict[str, Any]:
+    def check() -> dict[str, Any] | None:
+        state = client.room(room)
+        return state if state["phase"] == phase and len(state["history"]) >= verdicts else None
+
+    return wait_until(check, f"the room is in the phase {phase}", 0.05)
+
+
+def test_parsed_option_attributes_are_checked_against_constraints(client: ApiClient) -> None:
+    ana, ben = "I love climbing.\nI like pottery.\nI can't do Tuesdays.", "I can spend at most 50 euros."
+    people = create_group(client, "workshop", ana=ana, ben=ben)
+    question = (
+        "Which workshop in July, which evening, and what may it cost? "
+        "Pottery (indoors, €40), Climbing (outdoors, from €55); Tuesday 7 or Thursday 16 July"
+    )
+    state = client.decide("workshop", question, people, mode="poll")
+    assert (state["winner"], state["talk"]) == ("Pottery · Thursday 16 July", [])
+    assert "Climbing (outdoors, from €55)" in state["understanding"]["text"]
+    body = {"project": "workshop", "question": question, "participants": people}
+    assert client.http.post("/rooms/preview", json=body).json() == state["understanding"]
+
+
+def test_room_waits_for_correction_and_approval(client: ApiClient) -> None:
+    ana, ben = people = create_group(client, "careful", ana="I love tacos.", ben="I like tacos.")
+    room = client.open_room("careful", DINNER, people, confirm=True, autonomy={ana: "ask_first"})["room_id"]
+    assert wait_for_phase(client, room, "understanding")["options"] == []
+    issues = [{"name": "dinner", "options": make_options("Soup", "Tacos")}]
+    corrected = client.http.put(f"/rooms/{room}/understanding", json={"issues": issues}).json()
+    assert corrected["text"] == "dinner: one of Soup; Tacos"
+    waiting = wait_for_phase(client, room, "waiting")
+    assert (waiting["waiting"]["people"], waiting["ballots"]) == ([ana], [])
+    [question] = client.http.get(f"/rooms/{room}/questions/{ana}").json()
+    assert question["text"] == "Your twin would vote for Tacos. Do you approve?"
+    answer = {"question": question["id"], "answer": "yes"}
+    assert_problem(client.http.post(f"/rooms/{room}/answers/{ben}", json=answer), 404)
+    client.http.post(f"/rooms/{room}/answers/{ana}", json=answer).raise_for_status()
+    done = wait_for_phase(client, room)
+    assert (done["winner"], done["verdict"]["without_opinion"]) == ("Tacos", [])
+
+
+def test_corrections_and_votes_recount_and_history_stays_readable(client: ApiClient) -> None:
+    ana, ben = people = create_group(client, "recounted", ana="I love sushi.\nI like pizza.", ben="I can't eat fish.")
+    first = client.decide("recounted", DINNER, people)
+    room, [entry] = first["room_id"], client.profile(ben)["entries"]
+    client.api.correct_entry(ben, entry["id"], change="not_any_more")  # deleting it would also hide his first ballot
+    changed = wait_for_phase(client, room, verdicts=2)["verdict"]["changed"]
+    assert "on sushi: from a veto to" in changed and changed.endswith("The result was pizza and is now sushi.")
+    assert_problem(client.http.put(f"/rooms/{room}/votes/{ana}", json={"option": "Soup"}), 422)
+    votes = [client.http.put(f"/rooms/{room}/votes/{ana}", json={"option": "Burgers"}).json() for _ in range(2)]
+    assert votes[0] == votes[1]
+    assert [each["winner"] for each in wait_for_phase(client, room)["history"]] == ["pizza", "sushi", "burgers"]
+    then = {"as_of": first["times"]["verdict"]}
+    assert client.http.get(f"/rooms/{room}", params=then).json() == first
+    client.wait_for_projections()
+    path = f"/proposals/{first['proposal_id']}/status"
+    before, now = (client.http.get(path, params=params).json() for params in (then, {}))
+    assert (before["winner"], now["winner"]) == ("pizza", "burgers")
+    assert before["votes"][0]["label"] != now["votes"][0]["label"] == "burgers"
+    assert "burgers" in client.ask(ben, "What did we decide to eat?")["answer"].rpartition("?")[2]
+
+
+def test_open_question_selects_a_subset_from_profiles(client: ApiClient) -> None:
+    notes = {"ana": "I love grilled halloumi.\nI love prawns.", "ben": "I like halloumi.\nI am allergic to shellfish."}
+    people = create_group(client, "menu", **notes, cleo="I love potato salad.")
+    state = client.decide("menu", "What should be on the menu?", people)
+    members = {each["label"]: (each["status"], each["contested"]) for each in state["verdict"]["members"]}
+    assert members == {"Halloumi": ("in", False), "Potato salad": ("in", False), "Prawns": ("out", True)}
+    assert {len(ballot["members"][0]["stances"]) for ballot in state["ballots"]} == {3}
+
+
+def test_waiting_room_resumes_at_its_deadline(client: ApiClient) -> None:
+    people = create_group(client, "patient", ana="I love sushi.", ben="I like sushi.")
+    room = client.open_room("patient", DINNER, people, mode="poll", confirm=True, wait_s=1.5)["room_id"]
+    assert wait_for_phase(client, room)["winner"] == "sushi"
+
+
+def test_idempotency_key_returns_the_same_room(client: ApiClient) -> None:
+    body = {"project": "retried", "participants": client.create_group("retried", {"ana": {}, "ben": {}})}
+    first, again, other = (
+        client.api.open_room(question="Sushi or pizza?", idempotency_key=key, **body) for key in ("k", "k", "l")
+    )
+    assert first == again != other
+    assert len(client.api.list_rooms("retried")) == 2
+
+
+def test_confidential_absence_counts_without_its_reason(client: ApiClient) -> None:
+    ana = "Between us: I can't do Friday mornings, I have dialysis."
+    people = create_group(client, "discreet", ana=ana, ben="I like Fridays.")
+    state = client.decide("discreet", "Do we meet on Friday at 9am or Monday at 9am?", people)
+    assert (state["winner"], state["verdict"]["certificate"]["struck"]) == ("Monday at 9am", [])
+    assert not any(word in str(state) for word in ("dialysis", "Between us", "personal reason", "private"))
+
+
+def test_only_relevant_preference_changes_trigger_a_recount(client: ApiClient) -> None:
+    ana, _ = people = create_group(client, "weekly", ana="I love sushi.", ben="I like sushi.")
+    client.api.cast_vote(client.decide("weekly", DINNER, people)["room_id"], ana, option="sushi")
+    earlier, later = (client.decide("weekly", DINNER, people)["room_id"] for _ in range(2))
+    client.api.cast_vote(later, ana, option="burgers")
+    wait_for_phase(client, later, verdicts=2)
+    client.ask(ana, "I love chess.")
+    client.ask(ana, "I like pizza.")  # Triggers a check of the room, which must ignore her later vote.
+    client.wait_for_projections()
+    assert "submission" not in [event.kind for event in client.events(earlier)]
+    client.ask(ana, "I hate sushi.")
+    assert "on sushi: from" in wait_for_phase(client, earlier, verdicts=2)["verdict"]["changed"]
+
+
+def test_changing_confidential_projects_triggers_a_recount(client: ApiClient) -> None:
+    ana, _ = people = create_group(
+        client, "confidential", ana="Between us, I never eat sushi.", ben="I love sushi.\nI like pizza."
+    )
+    room = client.decide("confidential", DINNER, people)
+    winners = [room["winner"]]
+    for projects in (["confidential"], []):
+        client.api.set_confidential_projects(ana, projects=projects)
+        winners.append(wait_for_phase(client, room["room_id"], verdicts=len(winners) + 1)["winner"])
+    assert winners == ["sushi", "pizza", "sushi"]
+
+
+def add_allergy(client: ApiClient, person: str, allergen: str) -> None:
+    entry = {"value": {"type": "allergy", "allergen": allergen}, "private": True}
+    client.http.post(f"/twin/{person}/profile/entries", json={"entries": [entry]}).raise_for_status()
+
+
+def recommend(client: ApiClient, person: str, *labels: str) -> dict[str, Any]:
+    body = {"person": person, "context": "Dinner", "options": labels}
+    return client.http.post("/recommendations/generate", json=body).raise_for_status().json()
+
+
+def test_an_answer_makes_a_verdict_firm_and_holds_until_a_constraint_is_added(client: ApiClient) -> None:
+    ana, _ = people = create_group(client, "careful-cook", ana="I like chess.", ben="I love zorblat.")
+    add_allergy(client, ana, "peanut")
+    issues = [{"name": "dinner", "options": make_options("Zorblat")}]
+    first, parallel = (client.decide("careful-cook", "What do we eat?", people, issues=issues) for _ in range(2))
+    room = first["room_id"]
+    assert first["verdict"]["explanation"].startswith("Provisional: Zorblat. It may not be possible for Ana.")
+    [question] = client.http.get(f"/rooms/{room}/questions/{ana}").json()
+    assert "peanut" in question["text"] and "peanut" not in str([first, *client.events(room)])
+    client.http.post(
+        f"/rooms/{room}/answers/{ana}", json={"question": question["id"], "answer": "yes"}
+    ).raise_for_status()
+    assert not any(
+        wait_for_phase(client, each["room_id"], verdicts=2)["verdict"]["provisional"] for each in (first, parallel)
+    )
+    [advice] = recommend(client, ana, "Zorblat")["recommendations"]
+    assert (advice["status"], advice["score"]) == ("met", 2.5)
+
+    add_allergy(client, ana, "sesame")
+    assert wait_for_phase(client, room, verdicts=3)["verdict"]["provisional"]
+    ranking = recommend(client, ana, "Zorblat")
+    [unknown] = ranking["recommendations"][0]["unknowns"]
+    assert "sesame" in unknown
+    path = f"/recommendations/{ranking['id']}/answer"
+    assert_problem(client.http.post(path, json={"option": "Soup", "answer": "no"}), 422)
+    client.http.post(path, json={"option": "Zorblat", "answer": "no"}).raise_for_status()
+    assert wait_for_phase(client, room, verdicts=4)["verdict"]["outcome"] == "all_vetoed"

@@ -1,0 +1,136 @@
+"""Connection validation, secret separation and polling."""
+
+from base64 import urlsafe_b64encode
+from collections.abc import Awaitable, Callable, Mapping
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from struct import pack
+from typing import Any
+
+import pytest
+
+from ingestion.connectors.base import FetchedFile, FetchResult
+from ingestion.connectors.kinds import CONNECTOR_KINDS, validate_connection
+from ingestion.parsers.base import RejectedInputError
+from ingestion.polling import ConnectorPoller
+from memory.files.folder import FolderStore
+from memory.files.originals import OriginalStore
+from memory.jobs import count_jobs, enqueue
+from memory.journal.connections import ConnectionKey, ConnectionStore
+from memory.journal.documents import DocumentStore
+from memory.journal.registry import Person, Registry
+from memory.postgres import Postgres
+from parley.clock import FixedClock
+from parley.errors import RequestError
+from parley.settings import load_settings
+from serving.ingestion_composition import load_connectors
+
+SETTINGS = {
+    "twitter": {"bearer_token": "b"},
+    "telegram": {"api_id": 1, "api_hash": "h"},
+    "google": {"client_id": "c", "client_secret": "s"},
+}
+CONNECTORS = load_connectors(load_settings(**SETTINGS))
+SESSION = "1" + urlsafe_b64encode(pack(">B4sH256s", 2, bytes([149, 154, 167, 51]), 443, b"k" * 256)).decode()
+"""A syntactically valid Telethon string session."""
+
+CONNECTIONS: list[tuple[str, str, dict[str, str]]] = [
+    ("twitter", "ana_c", {}),
+    ("telegram", "climbers", {"session": SESSION}),
+    ("google_calendar", "primary", {"refresh_token": "1//secret"}),
+    ("website", "https://ana.example/about", {}),
+]
+
+
+def test_every_kind_has_a_connector() -> None:
+    assert set(CONNECTORS) == set(CONNECTOR_KINDS)
+
+
+@pytest.mark.parametrize(("kind", "name", "given"), CONNECTIONS, ids=[kind for kind, _, _ in CONNECTIONS])
+def test_secrets_are_separated_from_connection_settings(kind: str, name: str, given: dict[str, str]) -> None:
+    spec = validate_connection(CONNECTORS, kind, name, given, None)
+    assert spec.secret == given
+    assert name in spec.wanted.values()
+    assert not set(spec.wanted) & set(given)
+    assert spec.every_s == CONNECTOR_KINDS[kind].every_s
+
+
+def test_poll_interval_can_be_overridden() -> None:
+    assert validate_connection(CONNECTORS, "website", "ana.example", {}, 3600).every_s == 3600
+
+
+def test_invalid_connection_is_rejected_with_advice() -> None:
+    for kind, name, given, expected in (
+        ("myspace", "ana", {}, "google_calendar, linkedin, telegram, twitter, website"),
+        ("website", "ana.example", {"pages": 7}, "address"),
+        ("twitter", "no handle at all", {}, "handle"),
+    ):
+        with pytest.raises(RequestError) as rejection:
+            validate_connection(CONNECTORS, kind, name, given, None)
+        assert expected in f"{rejection.value} {rejection.value.what_to_do}"
+
+
+def test_rejected_secret_is_not_echoed() -> None:
+    with pytest.raises(RejectedInputError) as rejection:
+        validate_connection(CONNECTORS, "telegram", "climbers", {"session": "not-a-session-but-secret"}, None)
+    assert "not-a-session-but-secret" not in f"{rejection.value} {rejection.value.what_to_do}"
+
+
+class PagedConnector:
+    """A three-page source that runs `meanwhile` during the first fetch."""
+
+    kind = "website"
+
+    def __init__(self, files: tuple[FetchedFile, ...], meanwhile: Callable[[], Awaitable[object]]) -> None:
+        self._files, self._meanwhile = files, meanwhile
+        self.asked: list[tuple[object, object]] = []
+
+    def validate(self, wanted: Mapping[str, Any]) -> None:
+        del wanted
+
+    async def fetch(self, wanted: Mapping[str, Any], cursor: Mapping[str, Any]) -> FetchResult:
+        self.asked.append((wanted["address"], cursor.get("page")))
+        if len(self.asked) == 1:
+            await self._meanwhile()
+        page = int(cursor.get("page", 0)) + 1
+        return FetchResult(files=self._files, cursor={"page": page}, more=page < 3)
+
+
+PAGE = FetchedFile(name="page.md", media_type="text/markdown", data=b"I love plums.")
+NAME = ConnectionKey(person="mira", kind="website", name="hers")
+
+
+@pytest.mark.parametrize("files", [(), (PAGE,)], ids=["nothing new", "a new page"])
+@pytest.mark.parametrize("wanted", ["old.example", "new.example"])
+async def test_cursor_is_discarded_if_config_changes_during_poll(
+    postgres: Postgres, clock: FixedClock, tmp_path: Path, files: tuple[FetchedFile, ...], wanted: str
+) -> None:
+    await Registry(postgres).put_person(Person(uid="mira", name="Mira"), "t")
+    connections = ConnectionStore(postgres, clock)
+    documents = DocumentStore(postgres, OriginalStore(FolderStore(tmp_path)), clock)
+    await connections.delete(NAME)
+    await connections.put(NAME, {"address": "old.example"}, {}, 3600)
+    pages = PagedConnector(files, lambda: connections.put(NAME, {"address": wanted}, {}, 3600))
+
+    await ConnectorPoller(connections, documents, {"website": pages}).poll(NAME)
+
+    found = await connections.find(NAME)
+    assert found is not None
+    if wanted == "old.example":
+        assert found.cursor == {"page": 3}
+        assert pages.asked == [("old.example", None), ("old.example", 1), ("old.example", 2)]
+    else:
+        assert (found.cursor, found.polled_at) == ({}, None)
+        assert pages.asked == [("old.example", None)]
+
+
+async def test_poll_now_overrides_retry_delay(postgres: Postgres, clock: FixedClock) -> None:
+    await Registry(postgres).put_person(Person(uid="mira", name="Mira"), "t")
+    connections = ConnectionStore(postgres, clock)
+    await connections.put(NAME, {"address": "her.example"}, {}, None)
+    later = NAME.job.model_copy(update={"at": datetime.now(UTC) + timedelta(hours=3)})
+    await postgres.run(lambda connection: enqueue(connection, [later]))
+    before = await postgres.run(count_jobs)
+    assert await connections.poll_now(NAME)
+    after = await postgres.run(count_jobs)
+    assert (after.waiting, after.later) == (before.waiting + 1, before.later - 1)

@@ -1,0 +1,61 @@
+"""The LinkedIn connector against a local fake site."""
+
+import pytest
+
+from ingestion.connectors.linkedin import LinkedInConnector
+from ingestion.parsers.base import RejectedInputError
+from ingestion.parsers.profiles.linkedin_page import LinkedInPageParser
+from parley.errors import IngestionError
+from parley.settings import LinkedInSettings, WebsiteSettings
+from tests.fakes.http_server import Answer, HttpServer
+from tests.fakes.web_site import page, redirect, robots, web_site
+
+ANA = {"address": "https://pt.linkedin.com/in/ana-sousa/?trk=share"}
+PROFILE = page("Ana Sousa", head='<link rel="canonical" href="https://pt.linkedin.com/in/ana">')
+
+
+def make_connector(site: HttpServer) -> LinkedInConnector:
+    return LinkedInConnector(LinkedInSettings(base_url=site.base_url), WebsiteSettings(networks="127.0.0.0/8"))
+
+
+async def test_public_profile_is_fetched_once_with_own_user_agent() -> None:
+    with web_site({"/in/ana-sousa": redirect("/in/ana"), "/in/ana": PROFILE}) as site:
+        first = await make_connector(site).fetch(ANA, {})
+        second = await make_connector(site).fetch(ANA, first.cursor)
+    [file] = first.files
+    assert (file.name, file.data, file.own) == ("https://www.linkedin.com/in/ana-sousa", PROFILE.body, None)
+    assert LinkedInPageParser().can_parse(file.name, file.data)
+    assert second.files == ()
+    assert {request.headers["user-agent"] for request in site.requests} == {"ParleyBot/0.1"}
+
+
+@pytest.mark.parametrize(
+    ("rules", "answer", "reason", "asked"),
+    [
+        ("User-agent: *\nDisallow: /", PROFILE, r"robots\.txt", []),
+        ("", Answer(999), "signed in", ["/in/ana-sousa"]),
+        ("", redirect("/authwall?trk=x", 302), "signed in", ["/in/ana-sousa"]),
+        ("", page("Join LinkedIn"), "signed in", ["/in/ana-sousa"]),
+        ("", Answer(404), "no public profile", ["/in/ana-sousa"]),
+    ],
+)
+async def test_blocked_profile_advises_export(rules: str, answer: Answer, reason: str, asked: list[str]) -> None:
+    with web_site({"/robots.txt": robots(rules), "/in/ana-sousa": answer}) as site:
+        with pytest.raises(RejectedInputError, match=reason) as rejection:
+            await make_connector(site).fetch(ANA, {})
+        assert "Get a copy of your data" in rejection.value.what_to_do
+    assert [request.target for request in site.requests] == ["/robots.txt", *asked]
+
+
+@pytest.mark.parametrize("target", ["/robots.txt", "/in/ana-sousa"])
+async def test_retry_after_is_reported(target: str) -> None:
+    with web_site({target: Answer(429, headers={"retry-after": "90"})}) as site:
+        with pytest.raises(IngestionError, match="export") as error:
+            await make_connector(site).fetch(ANA, {})
+        assert error.value.context["retry_after_s"] == 90
+
+
+@pytest.mark.parametrize("address", ["https://evil.example/in/ana", "linkedin.com/company/acme", "in/../feed"])
+def test_only_a_profile_can_be_connected(address: str) -> None:
+    with pytest.raises(RejectedInputError, match="not a LinkedIn profile URL"):
+        LinkedInConnector(LinkedInSettings(), WebsiteSettings()).validate({"address": address})

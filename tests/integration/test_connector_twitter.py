@@ -1,0 +1,162 @@
+"""The X connector against a local fake API."""
+
+import json
+import logging
+from datetime import UTC, datetime
+from typing import Any
+
+import pytest
+
+from ingestion.connectors.base import FetchResult
+from ingestion.connectors.twitter import TwitterConnector
+from ingestion.parsers.base import ParseOptions, RejectedInputError
+from ingestion.parsers.posts.twitter_api import TwitterApiParser
+from parley.clock import FixedClock
+from parley.errors import IngestionError
+from parley.settings import TwitterSettings
+from tests.fakes.http_server import Answer, HttpServer
+from tests.fakes.x_api import TOKEN, Account, rate_limit_response, x_api
+
+NOW = datetime(2026, 6, 1, 9, tzinfo=UTC)
+
+
+def make_connector(server: HttpServer, token: str | None = TOKEN) -> TwitterConnector:
+    return TwitterConnector(
+        TwitterSettings.model_validate({"base_url": server.base_url, "bearer_token": token}), FixedClock(NOW)
+    )
+
+
+def tweet(number: int, text: str = "I like corn.") -> dict[str, Any]:
+    at = "2026-05-01T10:00:00.000Z"
+    return {
+        "id": str(number),
+        "text": text,
+        "author_id": "11",
+        "created_at": at,
+        "edit_history_tweet_ids": [str(number)],
+    }
+
+
+def ids(fetched: FetchResult) -> list[int]:
+    return [int(each["id"]) for file in fetched.files for each in json.loads(file.data)["data"]]
+
+
+async def test_timeline_pages_form_one_file() -> None:
+    ana = Account("11", "Ana", [tweet(number) for number in range(1000, 1250)])
+    with x_api({"ana": ana}) as server:
+        fetched = await make_connector(server).fetch({"handle": "@ana"}, {})
+    (file,) = fetched.files
+    assert (file.name, file.media_type, file.own) == ("x.com/ana.json", "application/json", True)
+    assert ids(fetched) == list(range(1249, 999, -1))
+    assert json.loads(file.data)["includes"]["users"] == [{"id": "11", "name": "Ana", "username": "ana"}]
+    assert (fetched.cursor, fetched.more) == ({"user": "11", "since": "1249"}, False)
+    assert [request.query.get("until_id") for request in server.requests[1:]] == [None, "1150", "1050"]
+
+
+async def test_fetched_timeline_can_be_parsed() -> None:
+    reposted = {**tweet(12, "RT @mia: I like rice."), "referenced_tweets": [{"type": "retweeted", "id": "3"}]}
+    with x_api({"ana": Account("11", "Ana", [tweet(10, "I like corn &amp; beans."), reposted])}) as server:
+        (file,) = (await make_connector(server).fetch({"handle": "ana"}, {})).files
+    parser = TwitterApiParser()
+    assert parser.can_parse(file.name, file.data)
+    items = parser.parse(file.name, file.data, ParseOptions(now=NOW)).items
+    assert [(item.key, item.author, item.kind, item.text) for item in items] == [
+        ("twitter:10", "@ana", "post", "I like corn & beans."),
+        ("twitter:12", "@ana", "repost", "RT @mia: I like rice."),
+    ]
+
+
+async def test_fields_used_by_parser_are_requested() -> None:
+    with x_api({"ana": Account("11", "Ana", [tweet(5)])}) as server:
+        await make_connector(server).fetch({"handle": "ana"}, {})
+    query = server.requests[1].query
+    wanted = {"created_at", "referenced_tweets", "edit_history_tweet_ids", "note_tweet", "entities", "author_id"}
+    assert wanted <= set(query["tweet.fields"].split(","))
+    assert query["expansions"] == "author_id"
+
+
+async def test_later_poll_fetches_only_new_tweets() -> None:
+    ana = Account("11", "Ana", [tweet(1), tweet(2)])
+    with x_api({"ana": ana}) as server:
+        first = await make_connector(server).fetch({"handle": "ana"}, {})
+        ana.tweets.append({**tweet(3, "I like rice."), "edit_history_tweet_ids": ["2", "3"]})
+        second = await make_connector(server).fetch({"handle": "ana"}, first.cursor)
+        again = await make_connector(server).fetch({"handle": "ana"}, first.cursor)
+        third = await make_connector(server).fetch({"handle": "ana"}, second.cursor)
+    assert (ids(second), again) == ([3], second)
+    assert (third.files, third.cursor) == ((), second.cursor)
+
+
+async def test_rate_limit_keeps_partial_batch_and_resumes() -> None:
+    ana = Account("11", "Ana", [tweet(number) for number in range(1, 251)])
+    reset_at = int(NOW.timestamp()) + 600
+    with x_api({"ana": ana}, [None, rate_limit_response(reset_at), rate_limit_response(reset_at)]) as server:
+        first = await make_connector(server).fetch({"handle": "ana"}, {})
+        assert (len(ids(first)), first.more) == (100, True)
+        with pytest.raises(IngestionError) as waits:
+            await make_connector(server).fetch({"handle": "ana"}, first.cursor)
+        ana.tweets.append(tweet(251))
+        rest = await make_connector(server).fetch({"handle": "ana"}, first.cursor)
+        newer = await make_connector(server).fetch({"handle": "ana"}, rest.cursor)
+    assert waits.value.retryable
+    assert waits.value.context["retry_after_s"] == 601
+    assert (sorted(ids(first) + ids(rest)), rest.more) == (list(range(1, 251)), False)
+    assert ids(newer) == [251]
+
+
+async def test_unknown_handle_is_not_found() -> None:
+    with x_api({}) as server, pytest.raises(RejectedInputError, match="@nobody") as rejected:
+        await make_connector(server).fetch({"handle": "nobody"}, {})
+    assert rejected.value.code == "not_found"
+
+
+async def test_protected_account_is_rejected() -> None:
+    with x_api({"ana": Account("11", "Ana", protected=True)}) as server, pytest.raises(RejectedInputError) as rejected:
+        await make_connector(server).fetch({"handle": "ana"}, {})
+    assert (rejected.value.code, rejected.value.what_to_do) == (
+        "access_denied",
+        "Upload the archive of your account instead.",
+    )
+
+
+async def test_reassigned_handle_is_rejected() -> None:
+    with (
+        x_api({"ana": Account("12", "Another Ana", [tweet(9)])}) as server,
+        pytest.raises(RejectedInputError) as rejected,
+    ):
+        await make_connector(server).fetch({"handle": "ana"}, {"user": "11", "since": "3"})
+    assert rejected.value.code == "not_found"
+
+
+@pytest.mark.parametrize("answer", [Answer(503), Answer(200, b"<html>"), Answer(200, b'{"data": [{"id": 7}]}')])
+async def test_server_failure_is_retryable(answer: Answer) -> None:
+    with x_api({"ana": Account("11", "Ana", [tweet(1)])}, [answer]) as server:
+        with pytest.raises(IngestionError) as failed:
+            await make_connector(server).fetch({"handle": "ana"}, {})
+        assert failed.value.retryable
+        assert ids(await make_connector(server).fetch({"handle": "ana"}, {})) == [1]
+
+
+async def test_redirect_is_not_followed() -> None:
+    with x_api({"ana": Account("11", "Ana", [tweet(1)])}) as other:
+        moved = Answer(302, headers={"location": f"{other.base_url}/2/users/11/tweets?max_results=100"})
+        with x_api({"ana": Account("11", "Ana")}, [moved]) as server, pytest.raises(IngestionError):
+            await make_connector(server).fetch({"handle": "ana"}, {})
+    assert other.requests == []
+
+
+async def test_rejected_token_is_not_leaked(caplog: pytest.LogCaptureFixture) -> None:
+    caplog.set_level(logging.DEBUG)
+    with x_api({}) as server, pytest.raises(RejectedInputError) as rejected:
+        await make_connector(server, "a-revoked-token").fetch({"handle": "ana"}, {})
+    assert rejected.value.code == "access_denied"
+    assert "a-revoked-token" not in caplog.text + str(rejected.value) + repr(rejected.value)
+
+
+async def test_invalid_config_is_rejected_without_requests() -> None:
+    with x_api({}) as server:
+        with pytest.raises(RejectedInputError) as unset:
+            make_connector(server, None).validate({"handle": "ana"})
+        with pytest.raises(RejectedInputError) as wrong:
+            make_connector(server).validate({"handle": "ana/../../x"})
+    assert (unset.value.code, wrong.value.code, server.requests) == ("not_configured", "bad_connection", [])

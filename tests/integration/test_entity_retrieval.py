@@ -1,0 +1,106 @@
+"""Named entities lead chat retrieval to people, places and relationships, on real stores and with spaCy."""
+
+from collections.abc import AsyncIterator
+from functools import partial
+from unittest.mock import AsyncMock
+
+import pytest
+import pytest_asyncio
+
+from actors.chat.retrieval import RetrievalRequest
+from actors.chat.visibility import redact_memory
+from actors.profile.corrections import fingerprint_sentence
+from ingestion.entities import make_extractor
+from ingestion.events.mentions import MentionTagger
+from parley.errors import RetrievalError
+from parley.identity import new_transaction, twin_address
+from parley.records import Draft, EpisodeKind
+from tests.integration.twin_fixtures import TwinHarness, open_harness
+
+pytestmark = pytest.mark.slow
+
+SISTER, BAKERY = "Maria Lindqvist is my sister.", "Maria Lindqvist sells sourdough."
+PLACE = "The umbrella broke in Lisbon."
+SISTER_QUESTION, PLACE_QUESTION = "What job does my sister have?", "Which cities have I been to?"
+DISTRACTORS = [
+    f"The {job} job meant {what}."
+    for job in ("office", "summer", "teaching", "delivery")
+    for what in ("long trips across town", "visiting many places", "travelling abroad")
+]
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="session")
+async def harness(
+    tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
+) -> AsyncIterator[TwinHarness]:
+    async with open_harness(tmp_path_factory.mktemp("entities"), fresh_database, falkordb_socket) as harness:
+        yield harness
+
+
+async def import_notes(harness: TwinHarness, uid: str) -> None:
+    """Share all notes except BAKERY with a project of the same ID as the person."""
+    await harness.project(uid, await harness.person(uid))
+    await harness.wake(uid)
+    for number, text in enumerate([SISTER, BAKERY, PLACE, *DISTRACTORS]):
+        await harness.upload(uid, f"{number}.md", text, None if text == BAKERY else uid)
+    await harness.project_everything()
+
+
+async def extract_entities(harness: TwinHarness, uid: str) -> None:
+    adapters = harness.adapters
+    tagger = MentionTagger(adapters.journal, adapters.names, make_extractor(adapters.settings).extract)
+    await tagger.tag_next_batch(uid)
+    await harness.project_everything()
+
+
+async def retrieve(harness: TwinHarness, uid: str, question: str, projects: frozenset[str] | None = None) -> list[str]:
+    twin, request = harness.twins[uid], RetrievalRequest(question, "s", "", "guest" if projects else uid, projects)
+    found = await twin._retrieval.gather(request, partial(redact_memory, twin._fold))
+    assert found.evidence
+    return [evidence.quote for evidence in found.evidence]
+
+
+async def retract(harness: TwinHarness, uid: str, ids: list[str], sentences: list[str]) -> None:
+    payload, key = (
+        {"ids": ids, "asked": True, "silenced": [fingerprint_sentence(each) for each in sentences]},
+        new_transaction(),
+    )
+    now = harness.adapters.clock.now()
+    draft = Draft(stream=twin_address(uid), kind=EpisodeKind.RETRACTED, key=key, occurred_at=now, payload=payload)
+    await harness.adapters.journal.append([draft], key)
+    await harness.project_everything()
+
+
+async def test_place_is_found_by_type_and_search_survives_graph_outage(
+    harness: TwinHarness, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    await import_notes(harness, "traveller")
+    before = await retrieve(harness, "traveller", PLACE_QUESTION)
+    await extract_entities(harness, "traveller")
+    assert (await retrieve(harness, "traveller", PLACE_QUESTION)).index(PLACE) < before.index(PLACE)
+
+    monkeypatch.setattr(harness.graph, "search_entities", AsyncMock(side_effect=RetrievalError("unavailable")))
+    assert await retrieve(harness, "traveller", PLACE_QUESTION) == before
+
+
+async def test_relationship_is_followed_until_it_is_forgotten(harness: TwinHarness) -> None:
+    await import_notes(harness, "sibling")
+    assert BAKERY not in (await retrieve(harness, "sibling", SISTER_QUESTION))[:7]
+    await extract_entities(harness, "sibling")
+    assert BAKERY in (await retrieve(harness, "sibling", SISTER_QUESTION))[:7]
+
+    await retract(harness, "sibling", [], [SISTER])
+    assert BAKERY not in (await retrieve(harness, "sibling", SISTER_QUESTION))[:7]
+
+
+async def test_entity_leads_neither_guests_to_private_text_nor_anyone_to_deleted_text(harness: TwinHarness) -> None:
+    await import_notes(harness, "host")
+    before = await retrieve(harness, "host", SISTER_QUESTION, frozenset({"host"}))
+    await extract_entities(harness, "host")
+    assert SISTER in before and BAKERY not in before
+    assert await retrieve(harness, "host", SISTER_QUESTION, frozenset({"host"})) == before
+
+    assert BAKERY in await retrieve(harness, "host", SISTER_QUESTION)
+    memories = await harness.recall.list_memories("host")
+    await retract(harness, "host", [each.metadata["journal_id"] for each in memories if each.text == BAKERY], [])
+    assert BAKERY not in await retrieve(harness, "host", SISTER_QUESTION)

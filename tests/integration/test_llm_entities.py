@@ -1,0 +1,32 @@
+"""Named entities from the configured LLM, through the real client and a fake endpoint."""
+
+import pytest
+
+from ingestion.entities import make_extractor
+from ingestion.entities.chain import select_backends
+from parley.llm.openai_model import OpenAIModel
+from parley.settings import Settings
+from tests.fakes.model_endpoint import ChatReply, ErrorReply, ModelEndpoint, Reply
+
+NAMES = [{"text": "Berlin", "type": "GPE"}, {"text": "Atlantis", "type": "GPE"}]
+
+
+@pytest.mark.parametrize(
+    ("reply", "backend"), [(ChatReply({"texts": [{"number": 0, "names": NAMES}]}), "llm"), (ErrorReply(401), "spacy")]
+)
+async def test_llm_names_are_grounded_and_spacy_is_the_fallback(reply: Reply, backend: str) -> None:
+    with ModelEndpoint([reply]) as endpoint:
+        settings = Settings.model_validate({"OPENAI_BASE_URL": endpoint.base_url})
+        [result] = await make_extractor(settings, OpenAIModel.from_settings(settings)).extract(["I moved to Berlin."])
+
+    assert result.extractor == backend
+    assert [(each.type, each.text, each.start) for each in result.mentions] == [("GPE", "Berlin", 11)]
+
+
+def test_gemini_replaces_the_llm() -> None:
+    settings = Settings.model_validate(
+        {"OPENAI_BASE_URL": "http://a.invalid", "gemini": {"base_url": "http://b.invalid"}}
+    )
+    gemini, spacy = select_backends(settings, OpenAIModel.from_settings(settings))
+    gemini.close()
+    assert (gemini.name, spacy.name) == ("gemini", "spacy")

@@ -1,0 +1,146 @@
+"""Importing files with an LLM, on real stores. All LLM answers here are scripted."""
+
+import asyncio
+import hashlib
+from collections.abc import AsyncIterator
+
+import pytest
+import pytest_asyncio
+
+from ingestion.extraction.fallback import build_extractor
+from ingestion.pipeline import IngestionPipeline
+from memory.journal.documents import DocumentStore
+from memory.journal.uploads import FileKey, FileStatus, NewFile, NewUpload
+from parley.errors import LlmError, SyncError
+from parley.identity import new_transaction, project_address, twin_address
+from parley.legacy.migration import read_statement
+from parley.profile.entries import Statement
+from parley.records import Draft, EpisodeKind
+from serving.ingestion_composition import build_ingestion_stores
+from tests.fakes.extraction import ScriptedExtraction, claim
+from tests.integration.test_items import events, message, telegram
+from tests.integration.twin_fixtures import TwinHarness, open_harness
+
+
+@pytest_asyncio.fixture(scope="module", loop_scope="session")
+async def harness(
+    tmp_path_factory: pytest.TempPathFactory, fresh_database: str, falkordb_socket: str
+) -> AsyncIterator[TwinHarness]:
+    async with open_harness(tmp_path_factory.mktemp("model-files"), fresh_database, falkordb_socket) as harness:
+        yield harness
+
+
+TEXT = "I love sushi and sashimi."
+SUSHI, SASHIMI = (claim("like", "I love", thing) for thing in ("sushi", "sashimi"))
+
+
+def build_file(form: str, uid: str, *texts: str) -> NewFile:
+    if form == "note":
+        return NewFile(name="a.md", media_type="text/markdown", data="\n\n".join(texts).encode())
+    data = telegram(*(message(number, uid.title(), text) for number, text in enumerate(texts, 1)))
+    return NewFile(name="result.json", media_type="application/json", data=data)
+
+
+async def receive(harness: TwinHarness, uid: str, file: NewFile, project: str | None = None) -> FileKey:
+    upload = await harness.adapters.documents.create_upload(NewUpload(uid, project, [file], new_transaction()))
+    return FileKey(upload=upload, place=0)
+
+
+async def import_file(
+    harness: TwinHarness, uid: str, file: NewFile, model: ScriptedExtraction, project: str | None = None
+) -> FileStatus:
+    place = await receive(harness, uid, file, project)
+    assert not (await IngestionPipeline(build_ingestion_stores(harness.adapters, model)).import_file(place)).again
+    return (await harness.adapters.documents.get_upload(place.upload)).files[0]
+
+
+async def load_statements(harness: TwinHarness, uid: str) -> list[Statement]:
+    return [read_statement(each.payload) for each in await events(harness, uid, EpisodeKind.PREFERENCE)]
+
+
+@pytest.mark.parametrize("form", ["note", "export"])
+@pytest.mark.parametrize("step", ["report_progress", "mark_read"])
+async def test_retry_and_reupload_do_not_repeat_extraction(
+    harness: TwinHarness, monkeypatch: pytest.MonkeyPatch, form: str, step: str
+) -> None:
+    uid, model = await harness.person(f"{form}-{step}"), ScriptedExtraction([SUSHI], [SASHIMI])
+    file, pipeline = build_file(form, uid, TEXT), IngestionPipeline(build_ingestion_stores(harness.adapters, model))
+    assert not await harness.adapters.documents.has_unfinished_import(uid)
+    place = await receive(harness, uid, file)
+
+    async def fail(*_: object) -> bool:
+        raise SyncError("the worker was lost")
+
+    with monkeypatch.context() as broken:
+        broken.setattr(DocumentStore, step, fail)
+        assert (await pipeline.import_file(place)).again
+    assert await harness.adapters.documents.has_unfinished_import(uid)
+    assert not (await pipeline.import_file(place)).again
+    await import_file(harness, uid, file, model)
+    assert [each.value.key for each in await load_statements(harness, uid)] == ["preference:sushi"]
+    assert len(model.prompts) == 1
+
+
+async def test_file_from_an_old_journal_does_not_bring_erased_entries_back(harness: TwinHarness) -> None:
+    uid, adapters = await harness.person("veteran"), harness.adapters
+    file = build_file("note", uid, TEXT)
+    sha256 = hashlib.sha256(file.data).hexdigest()
+    document = Draft(
+        stream=twin_address(uid),
+        kind=EpisodeKind.DOCUMENT,
+        key=f"document:{sha256}",
+        occurred_at=adapters.clock.now(),
+        payload={"sha256": sha256, "name": file.name, "media_type": file.media_type, "size": 25, "dated": None},
+    )
+    await adapters.journal.append([document], new_transaction())
+    await import_file(harness, uid, file, ScriptedExtraction([SUSHI]))
+    assert await load_statements(harness, uid) == []
+
+
+async def test_files_that_are_imported_together_see_each_others_statements(harness: TwinHarness) -> None:
+    uid, model = await harness.person("parallel"), ScriptedExtraction([SUSHI], [SASHIMI | {"more": {"replaces": [1]}}])
+    await asyncio.gather(*(import_file(harness, uid, build_file("note", uid, TEXT, end), model) for end in "ab"))
+    assert [each.supersedes for each in await load_statements(harness, uid)] == [(), ("preference:sushi",)]
+
+
+async def test_report_adds_up_rejections_and_names_each_fallback_once(
+    harness: TwinHarness, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("ingestion.pipeline._ITEMS_PER_COMMIT", 1)
+    uid, down = await harness.person("reported"), LlmError("it is down")
+    model = ScriptedExtraction([SUSHI], down, [SUSHI], down)
+    status = await import_file(harness, uid, build_file("export", uid, "Hi", "Hm", "Ha", "Ho"), model)
+    assert (status.rejected, [fallback.reason for fallback in status.fallbacks]) == (
+        {"quote_not_found": 2},
+        ["it is down"],
+    )
+    warning = status.model_dump()["warning"]
+    assert "without the LLM: it is down" in warning and "quote_not_found: 2" in warning
+
+
+@pytest.mark.parametrize("form", ["note", "export"])
+async def test_what_only_the_llm_finds_private_is_never_shared(harness: TwinHarness, form: str) -> None:
+    uid = await harness.person(f"discreet-{form}")
+    file, model = build_file(form, uid, "The oaks are tall.", TEXT), ScriptedExtraction([SUSHI | {"private": True}])
+    for project in (f"first-{form}", f"second-{form}"):
+        await import_file(harness, uid, file, model, await harness.project(project, uid))
+        shared = await harness.adapters.journal.read(project_address(project))
+        assert [each.payload["text"] for each in shared if each.kind is EpisodeKind.CONTEXT] == ["The oaks are tall."]
+
+
+@pytest.mark.parametrize("mode", ["llm", "offline"])
+async def test_chat_and_upload_give_the_same_values(harness: TwinHarness, mode: str) -> None:
+    text = "I love sushi. I am allergic to celery."
+    answer = [SASHIMI, claim("allergy", "to celery", "celery")]
+    model = ScriptedExtraction(answer, answer, answer) if mode == "llm" else None
+    uids = {form: await harness.person(f"same-{mode}-{form}") for form in ("chat", "note", "export")}
+    for form in ("note", "export"):
+        place = await receive(harness, uids[form], build_file(form, uids[form], text))
+        await IngestionPipeline(build_ingestion_stores(harness.adapters, model)).import_file(place)
+    twin = await harness.wake(uids["chat"], extractor=build_extractor(model))
+    await harness.say(uids["chat"], text, "s", "m")
+    await twin.reply("s", "m")
+    chat, note, export = [
+        [(each.value, each.quote, each.origin) for each in await load_statements(harness, uid)] for uid in uids.values()
+    ]
+    assert chat == note == export and [origin for _, _, origin in chat] == [mode, mode]

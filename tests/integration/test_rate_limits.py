@@ -1,0 +1,59 @@
+"""Rate limits are shared between replicas, and enforced locally without Redis."""
+
+from collections.abc import AsyncIterator
+from pathlib import Path
+
+import pytest
+
+from memory import quotas
+from memory.quotas import Quotas
+from memory.streams import RedisStreams
+from parley.settings import LimitSettings
+from serving.auth.rate_limits import RateLimiter, RateLimitError
+from tests.raw_files import search_files
+
+LIMITS = LimitSettings(rooms=2, streams=1)
+
+
+@pytest.fixture
+async def shared(falkordb_socket: str) -> AsyncIterator[Quotas]:
+    yield Quotas(redis := RedisStreams(falkordb_socket))
+    await redis.close()
+
+
+async def assert_one_stream_per_caller(one: RateLimiter, other: RateLimiter) -> None:
+    for _ in range(2):
+        async with one.hold_stream("ana"), other.hold_stream("ben"):
+            with pytest.raises(RateLimitError):
+                await other.hold_stream("ana").__aenter__()
+
+
+async def test_replicas_share_limits_without_writing_to_disk(shared: Quotas, falkordb_folder: Path) -> None:
+    one, other = RateLimiter(LIMITS, shared), RateLimiter(LIMITS, shared)
+    for limiter, caller in ((one, "ana"), (other, "ana"), (one, "ben")):
+        await limiter.spend(caller, "rooms")
+    for limiter in (one, other):
+        with pytest.raises(RateLimitError) as raised:
+            await limiter.spend("ana", "rooms")
+        assert 900 < int(raised.value.headers["Retry-After"]) <= 1800
+    await assert_one_stream_per_caller(one, other)
+    assert not search_files(falkordb_folder, "quota:")
+
+
+async def test_stream_slot_of_a_dead_replica_expires(shared: Quotas, monkeypatch: pytest.MonkeyPatch) -> None:
+    assert [await shared.acquire_slot("cleo", holder, 1) for holder in ("dead", "next", "dead")] == [True, False, True]
+    monkeypatch.setattr(quotas, "SLOT_TTL_S", 0)
+    assert await shared.acquire_slot("cleo", "next", 1)
+
+
+async def test_local_limits_apply_per_caller_and_refill() -> None:
+    now = [0.0]
+    limiter = RateLimiter(LIMITS, Quotas(RedisStreams("/no/redis.sock")), lambda: now[0])
+    for caller in ("ana", "ana", "ben"):
+        await limiter.spend(caller, "rooms")
+    with pytest.raises(RateLimitError) as raised:
+        await limiter.spend("ana", "rooms")
+    assert raised.value.headers == {"Retry-After": "1800"}
+    now[0] += 1800
+    await limiter.spend("ana", "rooms")
+    await assert_one_stream_per_caller(limiter, limiter)

@@ -1,0 +1,33 @@
+"""No Ray process outlives the driver or the supervisor, however they die."""
+
+import os
+import signal
+import subprocess
+import sys
+from pathlib import Path
+
+import psutil
+
+from parley.processes import ProcessId
+from parley.settings import REPOSITORY, Settings
+from serving.runtime.lifecycle import stop_server
+from serving.runtime.record import RAY_PID_FILE
+from tests.e2e.server import JUNE, server_environment, wait_for
+
+
+def test_ray_is_replaced_with_its_driver_and_exits_with_the_supervisor(tmp_path: Path) -> None:
+    def wait_for_head(other_than: ProcessId | None) -> ProcessId:
+        return wait_for(lambda: (head := ProcessId.read(tmp_path / RAY_PID_FILE)) != other_than and head, "Ray starts")
+
+    environment = server_environment(tmp_path, JUNE, {"PARLEY_RAY__ADDRESS": "local"})
+    with subprocess.Popen([sys.executable, "-m", "serve_app"], cwd=REPOSITORY, env=environment) as supervisor:
+        try:
+            first = wait_for_head(None)
+            os.kill(psutil.Process(first.pid).ppid(), signal.SIGKILL)
+            second = wait_for_head(first)
+            assert not first.running
+            services = wait_for(psutil.Process(second.pid).children, "Ray starts its services")
+            supervisor.kill()
+            wait_for(lambda: not any(ProcessId.find(each.pid) for each in (second, *services)), "Ray exits")
+        finally:
+            stop_server(Settings(state=tmp_path))

@@ -1,0 +1,54 @@
+"""Build example requests from the OpenAPI document, and validate responses against it."""
+
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import Any
+
+import httpx
+import jsonschema
+
+type Document = dict[str, Any]
+
+
+@dataclass(frozen=True)
+class Operation:
+    """One API operation. `body` holds httpx keyword arguments with the schema's example or a file."""
+
+    method: str
+    path: str
+    body: dict[str, Any]
+    responses: dict[str, Any]
+    document: Document
+
+    def format_path(self, **ids: str) -> str:
+        """Fill in the path parameters. Missing ones become "described"."""
+        return re.sub(r"\{(\w+)\}", lambda found: ids.get(found[1], "described"), self.path)
+
+    def check(self, response: httpx.Response) -> None:
+        """Assert that the response's status, media type and body are documented."""
+        message = (
+            f"{self.method} {self.path}: {response.status_code} {response.headers.get('content-type')} {response.text}"
+        )
+        assert str(response.status_code) in self.responses, message
+        content = self.responses[str(response.status_code)].get("content", {})
+        media_type = response.headers.get("content-type", "").partition(";")[0]
+        assert media_type in (content or {"": None}), message
+        if media_type.endswith("json"):
+            jsonschema.validate(response.json(), {**content[media_type]["schema"], **self.document})
+
+
+def list_operations(document: Document) -> Iterator[Operation]:
+    for path, methods in document["paths"].items():
+        for method, operation in methods.items():
+            content = operation.get("requestBody", {}).get("content", {})
+            yield Operation(method.upper(), path, _build_body(content, document), operation["responses"], document)
+
+
+def _build_body(content: dict[str, Any], document: Document) -> dict[str, Any]:
+    if "multipart/form-data" in content:
+        return {"data": {"person": "described"}, "files": dict.fromkeys(("files", "file"), ("a.txt", b"I love tea."))}
+    if "application/json" in content:
+        name = content["application/json"]["schema"]["$ref"].rsplit("/", 1)[1]
+        return {"json": document["components"]["schemas"][name]["examples"][0]}
+    return {}

@@ -1,0 +1,226 @@
+"""In-memory twins in one project, with real parsing and rooms but fake projections."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from typing import Any, cast
+
+from actors.chat.fallback import build_answerer
+from actors.dependencies import Principal, TwinDependencies
+from actors.matching.fallback import build_matcher
+from actors.twin import Twin
+from graph.projection import build_project_facts
+from ingestion.events.drafts import UploadContext
+from ingestion.events.normalise import ChatTurnInput, build_chat_drafts
+from ingestion.events.shared_context import build_shared_drafts
+from ingestion.extraction.fallback import build_extractor
+from ingestion.parsers.registry import parse_file
+from memory.encoders.caching import CachingEmbedder
+from memory.retrieval.mem0_recall import build_metadata, derive_memory_id
+from negotiation.config import IssueRequest, OptionRequest, RoomEnvironment, RoomRequest, build_room_config
+from negotiation.journal import RoomJournal
+from negotiation.room import Room
+from parley.clock import FixedClock
+from parley.extraction import Author
+from parley.identity import project_address, project_group, twin_address
+from parley.ports import ChatModel, NewMemory
+from parley.records import Draft, Entity, Episode, EpisodeKind, Fact, Memory
+from parley.text.quotation import sanitise_name
+from scenarios.simulation.files import build_file_drafts
+from scenarios.volatile_journal import VolatileJournal, VolatileLeases
+from tests.encoders import RememberingEmbedder
+from tests.unit.parsers.builders import NOW, four_letter_pieces, make_parse_options
+
+PROJECT = "trip"
+
+
+class FakeChatJournal(VolatileJournal):
+    """An in-memory journal that can list a session's turns."""
+
+    async def read_turns(self, person: str, session_id: str, last: int = 6) -> list[Episode]:
+        turns = [each for each in await self.read(twin_address(person)) if each.kind is EpisodeKind.CHAT_TURN]
+        return [turn for turn in turns if turn.payload["session_id"] == session_id][-last:]
+
+
+class ManualClock(FixedClock):
+    """A clock that moves only when a test advances it."""
+
+    def advance(self, time: timedelta) -> datetime:
+        self._at += time
+        return self._at
+
+
+@dataclass
+class FakeMemoryStore:
+    """Returns all of a person's memories for any query, with equal scores."""
+
+    stored: dict[str, Memory] = field(default_factory=dict[str, Memory])
+
+    async def write(self, person: str, memories: Sequence[NewMemory]) -> list[str]:
+        for new in memories:
+            metadata = build_metadata(new)
+            id = derive_memory_id(person, new)
+            self.stored.setdefault(id, Memory(id=id, person=person, text=new.text, metadata=metadata, score=0.5))
+        return [derive_memory_id(person, new) for new in memories]
+
+    async def search(self, person: str, query: str, *, limit: int = 60) -> list[Memory]:
+        return (await self.list_memories(person))[:limit]
+
+    async def list_memories(self, person: str) -> list[Memory]:
+        return [memory for memory in self.stored.values() if memory.person == person]
+
+    async def forget(self, person: str, journal_ids: Sequence[str]) -> int:
+        removed = [id for id, memory in self.stored.items() if memory.metadata["journal_id"] in journal_ids]
+        return len([self.stored.pop(id) for id in removed if self.stored[id].person == person])
+
+
+@dataclass
+class FakeGraph:
+    """A `FactGraph` that finds the latest facts of a group."""
+
+    stored: list[Fact] = field(default_factory=list[Fact])
+
+    async def put_facts(self, facts: Sequence[Fact]) -> None:
+        self.stored += facts
+
+    async def search(self, group: str, query: str, *, anchor: Entity | None, at: datetime, **_: int) -> list[Fact]:
+        return [fact for fact in self.stored if fact.group == group][-12:]
+
+    async def search_entities(self, group: str, text: str, **_: object) -> list[Entity]:
+        return []
+
+    async def retract(self, group: str, evidence_ids: Sequence[str]) -> int:
+        removed = [fact for fact in self.stored if fact.group == group and fact.evidence_id in evidence_ids]
+        self.stored = [fact for fact in self.stored if fact not in removed]
+        return len(removed)
+
+
+class NoSnapshots:
+    async def load(self, address: str, schema: str) -> None:
+        return None
+
+    async def save(self, *_: object) -> bool:
+        return True
+
+
+@dataclass(frozen=True)
+class Project:
+    id: str
+
+
+class TwinWorld:
+    """People in one project. `names` maps IDs to display names; `streamed` collects answer pieces."""
+
+    def __init__(self, names: dict[str, str], model: ChatModel | None = None) -> None:
+        self.names, self.streamed = names, list[str]()
+        self.clock, self.leases = ManualClock(NOW), VolatileLeases()
+        self.journal = FakeChatJournal(self.clock, self.leases)
+        self.recall, self.graph = FakeMemoryStore(), FakeGraph()
+        embedder = CachingEmbedder(RememberingEmbedder())
+        self.dependencies = TwinDependencies(
+            journal=self.journal,
+            leases=self.leases,
+            snapshots=cast(Any, NoSnapshots()),
+            recall=cast(Any, self.recall),
+            graph=cast(Any, self.graph),
+            embedder=embedder,
+            people=self,
+            clock=self.clock,
+            publish=self._publish,
+            model=model,
+            extractor=build_extractor(None),
+            matcher=build_matcher(None, embedder),
+            answerer=build_answerer(model, embedder),
+        )
+
+    async def _publish(self, _: str, *pieces: str) -> None:
+        self.streamed += pieces
+
+    async def get_person(self, uid: str) -> Principal:
+        return Principal(uid, self.names[uid], (), "UTC")
+
+    async def get_trusted_projects(self, person: str) -> frozenset[str]:
+        return frozenset()
+
+    async def list_person_projects(self, person: str) -> list[Project]:
+        return [Project(PROJECT)]
+
+    def _build_author(self, uid: str) -> Author:
+        return Author(uid=uid, name=self.names[uid])
+
+    async def twin(self, uid: str) -> Twin:
+        """Wake a twin and bring its projections up to date."""
+        twin = await Twin(Principal(uid, self.names[uid], (), "UTC"), self.dependencies).wake("test")
+        await twin.observe([])
+        return twin
+
+    async def upload(self, uid: str, name: str, text: str, shared: bool = True) -> None:
+        """Journal a file for its owner and, if it is `shared`, for the project."""
+        document = parse_file(name, text.encode(), make_parse_options())
+        upload = UploadContext(
+            person=self._build_author(uid), sha256=f"{len(text):064x}", name=name, size=1, uploaded_at=NOW
+        )
+        upload = upload.model_copy(update={"project": PROJECT if shared else None})
+        drafts = build_file_drafts(document, upload, four_letter_pieces)
+        await self.journal.append(drafts, "t")
+        if shared:
+            await self.journal.append(build_shared_drafts(PROJECT, uid, drafts), "t")
+
+    async def add_context(self, text: str) -> None:
+        """Add project context, as `POST /projects/{id}/context` does."""
+        stream = project_address(PROJECT)
+        draft = Draft(stream=stream, kind=EpisodeKind.CONTEXT, key="context:1", occurred_at=NOW, payload={"text": text})
+        await self.journal.append([draft], "t")
+
+    async def ask(self, uid: str, question: str, message: str, asker: str) -> str:
+        """Return the final answer, a newline, and the text that was streamed."""
+        turn = ChatTurnInput(
+            person=self._build_author(uid),
+            session_id=f"of {asker}",
+            message_id=message,
+            role="person" if asker == uid else "guest",
+            sender=asker,
+            turn=1,
+            content=question,
+            said_at=NOW,
+        )
+        await self.journal.append(build_chat_drafts(turn), f"{asker}:{message}")
+        self.streamed.clear()
+        answer = await (await self.twin(uid)).reply(turn.session_id, message)
+        return f"{answer.text}\n{''.join(self.streamed)}"
+
+    async def chat(self, uid: str, *messages: str, session: str = "talk") -> list[str]:
+        """Send the owner's messages a minute apart, projecting after each, and return the answers."""
+        twin, answers = await self.twin(uid), list[str]()
+        for message in messages:
+            at = self.clock.advance(timedelta(minutes=1))
+            id = f"{at:%d%H%M}"
+            turn = ChatTurnInput(
+                person=self._build_author(uid),
+                session_id=session,
+                message_id=id,
+                role="person",
+                sender=uid,
+                turn=1,
+                content=message,
+                said_at=at,
+            )
+            await self.journal.append(build_chat_drafts(turn), id)
+            answers.append((await twin.reply(session, id)).text)
+            await twin.observe([])
+        return answers
+
+    async def decide(self, question: str, *options: str) -> list[str]:
+        """Run a room with everybody, and return the text of its debate moves."""
+        issue = IssueRequest(name="Dinner", options=tuple(OptionRequest(label=label) for label in options))
+        request = RoomRequest(
+            project=PROJECT, question=question, participants=tuple(self.names), issues=(issue,), seed=1
+        )
+        config = build_room_config(request, RoomEnvironment(room="r1", names=self.names, asked_at=NOW))
+        twins = {uid: await self.twin(uid) for uid in self.names}
+        await Room(config, twins, RoomJournal("r1", self.journal, self.leases, self.clock, "test")).run()
+        events = await self.journal.read("room/r1")
+        names = {uid: sanitise_name(name, uid) for uid, name in self.names.items()}
+        await self.graph.put_facts(build_project_facts(PROJECT, events, names))
+        assert {fact.group for fact in self.graph.stored} >= {project_group(PROJECT)}
+        return [event.payload["text"] for event in events if event.kind is EpisodeKind.MOVE]

@@ -1,0 +1,189 @@
+"""`parley import`: which files are uploaded, and what is reported about them."""
+
+import json
+import os
+import re
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+import httpx
+import pytest
+
+from ingestion.folders import format_path, list_files
+from parley.client import Client
+from tests.cli import run_cli
+
+
+@dataclass
+class FakeServer:
+    """Accepts every upload. `details` is added to each file's status; `vanishing` is deleted at the first request."""
+
+    uploads: list[list[str]] = field(default_factory=list)
+    vanishing: list[Path] = field(default_factory=list)
+    details: dict[str, Any] = field(default_factory=dict)
+
+    def respond(self, request: httpx.Request) -> dict[str, Any]:
+        while self.vanishing:
+            self.vanishing.pop().unlink()
+        path = request.url.path
+        if path == "/upload":
+            names = re.findall(r'filename="(.*?)"', body := request.read().decode())
+            assert body.count("I love plums.") == len(names)
+            if request.url.params["dry_run"] == "true":
+                return self.build_status(names, "seen")
+            self.uploads.append(names)
+            return {"upload_id": str(len(self.uploads) - 1)}
+        if path.startswith("/uploads/"):
+            return self.build_status(self.uploads[int(path.removeprefix("/uploads/"))], "ingested")
+        return {"person": "ana", "sources": {}, "connections": [], "names_waiting": 0, "dead_letters": 0}
+
+    def build_status(self, names: list[str], state: str) -> dict[str, Any]:
+        files = [{"name": name, "state": state, **self.details} for name in names]
+        return {"upload_id": None, "person": "ana", "done": True, "files": files, "left_out": ["Skipped 9 .jpg."]}
+
+    @property
+    def sent(self) -> list[str]:
+        return [name for upload in self.uploads for name in upload]
+
+
+@pytest.fixture
+def server(monkeypatch: pytest.MonkeyPatch) -> FakeServer:
+    fake = FakeServer()
+    transport = httpx.MockTransport(lambda request: httpx.Response(200, json=fake.respond(request)))
+    monkeypatch.setattr("serving.cli.imports.open_client", lambda _: Client(transport=transport))
+    monkeypatch.setenv("COLUMNS", "1000")
+    return fake
+
+
+def write_files(folder: Path, *names: str | bytes) -> Path:
+    for name in names:
+        path = folder / os.fsdecode(name)
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.write_text("I love plums.")
+    return folder
+
+
+def run_import(path: Path, *options: str) -> object:
+    return run_cli(["import", "--person", "ana", str(path), *options])
+
+
+def read_output(capsys: pytest.CaptureFixture[str]) -> str:
+    return " ".join(capsys.readouterr().out.split())
+
+
+def fail_path_method(monkeypatch: pytest.MonkeyPatch, method: str, name: str, error: OSError) -> None:
+    """Make a `Path` method raise `error` for files called `name`."""
+    original = getattr(Path, method)
+
+    def fail(path: Path, *args: Any, **kwargs: Any) -> Any:
+        if path.name == name:
+            raise error
+        return original(path, *args, **kwargs)
+
+    monkeypatch.setattr(Path, method, fail)
+
+
+def test_hidden_files_are_skipped(server: FakeServer, tmp_path: Path) -> None:
+    folder = write_files(tmp_path / ".mine", "a.md", "deep/b.md", ".git/objects/c.md", "deep/.cache/more/d.md", ".e.md")
+    assert run_import(folder) == 0
+    assert server.sent == ["a.md", "deep/b.md"]
+
+
+def test_undecodable_name_is_sanitised(server: FakeServer, tmp_path: Path) -> None:
+    assert run_import(write_files(tmp_path, "a.md", b"caf\xe9.md")) == 0
+    assert server.sent == ["a.md", "caf\ufffd.md"]
+
+
+@pytest.mark.parametrize(
+    ("method", "error"),
+    [
+        ("open", PermissionError(13, "Permission denied")),
+        ("open", OSError(5, "Input/output error")),
+        ("lstat", PermissionError(13, "Permission denied")),
+    ],
+)
+def test_unreadable_file_does_not_stop_the_import(
+    server: FakeServer,
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    capsys: pytest.CaptureFixture[str],
+    method: str,
+    error: OSError,
+) -> None:
+    folder = write_files(tmp_path / "mine", "a.md", "b.md", "c.md")
+    fail_path_method(monkeypatch, method, "b.md", error)
+    assert run_import(folder) == 1
+    assert server.sent == ["a.md", "c.md"]
+    output = read_output(capsys)
+    assert "2 of 3 files ingested" in output
+    assert f"b.md (unreadable): {error.strerror}." in output
+
+
+def test_deleted_file_does_not_stop_the_import(
+    server: FakeServer, tmp_path: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    folder = write_files(tmp_path, "a.md", "b.md", "c.md")
+    server.vanishing.append(folder / "b.md")
+    assert run_import(folder) == 1
+    assert server.sent == ["a.md", "c.md"]
+    assert "b.md (unreadable): No such file or directory." in read_output(capsys)
+
+
+def test_unreadable_folder_is_reported(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    write_files(tmp_path, "a.md", "locked/b.md", "open/c.md")
+    scan = os.scandir
+
+    def scandir(path: Any) -> Any:
+        if Path(path).name == "locked":
+            raise PermissionError(13, "Permission denied", str(path))
+        return scan(path)
+
+    monkeypatch.setattr(os, "scandir", scandir)
+    failed: list[Path] = []
+    found = list_files(tmp_path, lambda path, _: failed.append(path))
+    assert [format_path(path.relative_to(tmp_path)) for path, _ in found] == ["a.md", "open/c.md"]
+    assert failed == [tmp_path / "locked"]
+
+
+def test_links_are_not_followed(tmp_path: Path, server: FakeServer) -> None:
+    write_files(tmp_path / "elsewhere", "secret.md")
+    folder = write_files(tmp_path / "mine", "a.md")
+    (folder / "file.md").symlink_to(tmp_path / "elsewhere" / "secret.md")
+    (folder / "folder").symlink_to(tmp_path / "elsewhere")
+    assert run_import(folder) == 0
+    assert server.sent == ["a.md"]
+
+
+def test_empty_folder_is_an_error(tmp_path: Path, server: FakeServer, capsys: pytest.CaptureFixture[str]) -> None:
+    assert run_import(tmp_path) == 2
+    assert capsys.readouterr().err == "Error: There are no files to import.\n"
+
+
+def test_large_folder_is_uploaded_in_batches(
+    tmp_path: Path, server: FakeServer, capsys: pytest.CaptureFixture[str]
+) -> None:
+    assert run_import(write_files(tmp_path, *(f"{number}.md" for number in range(101))), "--json") == 0
+    assert [len(upload) for upload in server.uploads] == [100, 1]
+    assert [file["name"] for file in json.loads(capsys.readouterr().out)["files"]] == server.sent
+
+
+@pytest.mark.parametrize(
+    ("options", "summary"), [([], "ingested"), (["--dry-run"], "can be imported; nothing was stored")]
+)
+def test_report_lists_each_file(
+    tmp_path: Path, server: FakeServer, capsys: pytest.CaptureFixture[str], options: list[str], summary: str
+) -> None:
+    server.details = {"found": 1204, "owned": 611, "since": "2024-03-01T09:00:00Z", "until": "2026-06-13T19:25:10Z"}
+    server.details["left_out"] = ["3 lines without a date."]
+    assert run_import(write_files(tmp_path, "a.zip"), *options) == 0
+    output = read_output(capsys)
+    assert "1,204 │ 611 │ 2024-03-01 │ 2026-06-13" in output
+    assert f"a.zip: 3 lines without a date. Skipped 9 .jpg. 1 of 1 files {summary}" in output
+    assert server.sent == ([] if options else ["a.zip"])
+
+
+def test_file_without_own_content_fail(tmp_path: Path, server: FakeServer, capsys: pytest.CaptureFixture[str]) -> None:
+    server.details = {"owned": 0, "warning": "None of it is theirs."}
+    assert run_import(write_files(tmp_path, "a.zip")) == 1
+    assert "warning: a.zip: None of it is theirs." in read_output(capsys)

@@ -1,0 +1,208 @@
+"""Secrecy requests cover adjacent text, across messages and chunks."""
+
+from datetime import timedelta
+
+import pytest
+
+from ingestion.events.drafts import UploadContext
+from ingestion.events.items import DocumentItems
+from ingestion.events.normalise import build_document_drafts
+from ingestion.events.shared_context import build_shared_drafts
+from ingestion.events.versions import ItemVersion, reconcile_versions
+from ingestion.extraction.offline.extractor import OfflineExtractor
+from ingestion.extraction.privacy import opens_with_secrecy_request
+from ingestion.parsers.base import Item, ParsedDocument
+from parley.extraction import Author
+from parley.records import Draft, Episode, EpisodeKind
+from tests.unit.parsers.builders import NOW, four_letter_pieces
+
+ANA = Author(uid="ana", name="Ana Sousa")
+SECRET = "I'm going to leave the band in June."
+SECRECY_REQUEST = "Please don't tell anyone."
+Line = tuple[str, str] | tuple[str, str, str]
+
+
+def make_upload(later: int = 0) -> UploadContext:
+    uploaded = NOW + timedelta(days=later)
+    return UploadContext(person=ANA, sha256="ab" * 32, name="chat.txt", size=1, uploaded_at=uploaded, project="band")
+
+
+def chat(*lines: Line, newest_first: bool = False) -> ParsedDocument:
+    """(author, words) or (author, words, thread), one a minute."""
+    text, items = "", list[Item]()
+    for minute, (author, words, *thread) in enumerate(lines):
+        start, at = len(text.encode()), NOW - timedelta(days=9) + timedelta(minutes=-minute if newest_first else minute)
+        end, where = start + len(words.encode()), thread[0] if thread else ""
+        items.append(Item(kind="message", author=author, text=words, start=start, end=end, at=at, thread=where))
+        text += words + "\n"
+    return ParsedDocument(name="chat.txt", media_type="text/plain", text=text, text_is_upload=True, items=tuple(items))
+
+
+def versions(document: ParsedDocument, later: int = 0) -> list[ItemVersion]:
+    items, extractor = (
+        DocumentItems(document, make_upload(later), four_letter_pieces),
+        OfflineExtractor(load_model=None),
+    )
+    sources = [(item, items.build_source(item)) for item in document.items]
+    return [
+        items.build_version(item, extractor.extract_sync([source] if source else [], ANA).statements)
+        for item, source in sources
+    ]
+
+
+def list_shared_texts(*lines: Line, newest_first: bool = False) -> list[str]:
+    """Return the texts that project members see."""
+    drafts = [draft for each in versions(chat(*lines, newest_first=newest_first)) for draft in each.drafts]
+    return [shared.payload["text"] for shared in build_shared_drafts("band", "ana", drafts)]
+
+
+def test_secrecy_request_covers_previous_message() -> None:
+    assert list_shared_texts(("Ana", "Hi all."), ("Ana", SECRET), ("Ana", SECRECY_REQUEST), ("Ana", "See you.")) == [
+        "Hi all.",
+        "See you.",
+    ]
+
+
+@pytest.mark.parametrize(
+    "secrecy_request",
+    [
+        SECRECY_REQUEST,
+        "don't tell anyone 🙏",
+        "Bitte nicht weitersagen!",
+        f"{SECRECY_REQUEST} I mean it.",
+        "Don't tell anyone: it's secret. :)",
+    ],
+)
+def test_secrecy_request_wordings(secrecy_request: str) -> None:
+    assert list_shared_texts(("Ana", SECRET), ("Ana", secrecy_request)) == []
+
+
+@pytest.mark.parametrize(
+    "message", ["Between us: I hate karaoke.", "I told nobody. Well, Ben.", f"Ok, Friday. {SECRECY_REQUEST}"]
+)
+def test_self_contained_secret_leaves_previous_message_public(message: str) -> None:
+    assert list_shared_texts(("Ana", "I like Fridays."), ("Ana", message))[:1] == ["I like Fridays."]
+
+
+def test_request_applies_to_same_author_and_thread() -> None:
+    others = ("Ben", "We rehearse on Monday."), ("Ana", "I like Fridays.", "Work")
+    assert list_shared_texts(("Ana", SECRET), *others, ("Ana", SECRECY_REQUEST)) == [words for _, words, *_ in others]
+
+
+def test_other_authors_request_covers_their_own_message() -> None:
+    assert list_shared_texts(("Ana", "I like Fridays."), ("Ben", SECRET), ("Ben", SECRECY_REQUEST)) == [
+        "I like Fridays."
+    ]
+
+
+def test_opening_request_covers_next_message() -> None:
+    assert list_shared_texts(("Ana", SECRECY_REQUEST), ("Ben", "Sure."), ("Ana", SECRET), ("Ana", "Bye.")) == [
+        "Sure.",
+        "Bye.",
+    ]
+
+
+def test_repeated_request_covers_same_message() -> None:
+    assert list_shared_texts(("Ana", "Hi."), ("Ana", SECRET), ("Ana", SECRECY_REQUEST), ("Ana", "Between us!")) == [
+        "Hi."
+    ]
+    assert list_shared_texts(("Ana", SECRECY_REQUEST), ("Ana", "Between us!"), ("Ana", SECRET), ("Ana", "Bye.")) == [
+        "Bye."
+    ]
+
+
+def test_newest_first_export_covers_earlier_message() -> None:
+    lines = ("Ana", "Bye."), ("Ana", SECRECY_REQUEST), ("Ana", SECRET), ("Ana", "Hi.")
+    assert list_shared_texts(*lines, newest_first=True) == ["Bye.", "Hi."]
+
+
+def test_preference_in_confidential_message_is_private() -> None:
+    openly, _ = versions(chat(("Ana", "I love fado."), ("Ana", "Bye.")))
+    quietly, _ = versions(chat(("Ana", "I love fado."), ("Ana", SECRECY_REQUEST)))
+    assert [draft.payload["private"] for draft in openly.drafts[1:]] == [False]
+    assert [draft.payload["private"] for draft in quietly.drafts[1:]] == [True]
+
+
+def append_drafts(drafts: list[Draft], before: list[Episode]) -> list[Episode]:
+    known = {each.key for each in before}
+    new = [draft for draft in drafts if draft.key not in known]
+    return [
+        *before,
+        *(
+            Episode(**draft.model_dump(), version=number, transaction_id="t", recorded_at=NOW)
+            for number, draft in enumerate(new, start=len(before) + 1)
+        ),
+    ]
+
+
+def list_active_items(journal: list[Episode]) -> list[tuple[str, bool]]:
+    gone = {id for each in journal if each.kind is EpisodeKind.RETRACTED for id in each.payload["ids"]}
+    return [
+        (each.payload["text"], each.payload.get("private", False))
+        for each in journal
+        if each.kind is EpisodeKind.ITEM and str(each.id) not in gone and not each.payload.get("overtaken")
+    ]
+
+
+@pytest.mark.parametrize("order", [(0, 1), (1, 0), (0, 1, 0), (1, 0, 1)])
+def test_privacy_is_independent_of_import_order(
+    order: tuple[int, ...],
+) -> None:
+    exports = chat(("Ana", SECRET)), chat(("Ana", SECRET), ("Ana", SECRECY_REQUEST))
+    journal: list[Episode] = []
+    for later, which in enumerate(order):
+        for version in versions(exports[which], later):
+            events = [each for each in journal if each.payload.get("item") == version.item]
+            journal = append_drafts(reconcile_versions([version], events), journal)
+    assert sorted(list_active_items(journal)) == [(SECRET, True), (SECRECY_REQUEST, True)]
+
+
+# --- across chunks
+
+FILLER = "The rehearsal room has a window to the yard and a kettle that nobody ever fills. " * 3
+
+
+def note(text: str) -> tuple[int, str]:
+    """Return a note's chunk count and shared text."""
+    document = ParsedDocument(name="note.md", media_type="text/markdown", text=text, text_is_upload=True)
+    drafts = build_document_drafts(document, make_upload(), four_letter_pieces)
+    events = [each for each in build_shared_drafts("band", "ana", drafts) if each.kind is EpisodeKind.CONTEXT]
+    for each in events:
+        start, end = each.payload["start"], each.payload["end"]
+        assert text.encode()[start:end].decode() == each.payload["text"]
+    chunks = [each.payload for each in drafts if each.kind is EpisodeKind.CHUNK]
+    assert all(part["start"] <= a < b <= part["end"] for part in chunks for a, b in part.get("private", ()))
+    return len(chunks), "".join(each.payload["text"] for each in events)
+
+
+@pytest.mark.parametrize("sentences", (131, 132, 133))  # the border is before, between and after them
+def test_secrecy_request_crosses_chunk_boundary(sentences: int) -> None:
+    text = "Olá, the kettle is not filled by anybody here. " * sentences + f"{SECRET} {SECRECY_REQUEST} " + FILLER * 40
+    number, shown = note(text)
+    assert number > 1
+    assert "leave the band" not in shown and "tell anyone" not in shown
+    assert shown.count("Olá") == sentences and "a kettle that nobody" in shown
+
+
+def test_private_heading_covers_what_follows_it_in_the_next_chunks() -> None:
+    below = "".join(f"Café number {n} is where I meet them.\n\n{FILLER}\n\n" for n in range(60))
+    number, shown = note(f"# Open\n\nI like tea.\n\n# Private\n\n{below}# Open again\n\nI like oaks.\n")
+    assert number > 2
+    assert "Café" not in shown and "kettle" not in shown
+    assert "I like tea." in shown and "I like oaks." in shown
+
+
+@pytest.mark.parametrize(
+    ("message", "refers_back"),
+    [
+        ("Please don't tell anyone.", True),
+        ("Don't tell anyone that I said so.", True),
+        ("Keep it between us, please.", True),
+        ("Please don't tell anyone, but I like stamps.", False),
+        ("Between us, I hate karaoke.", False),
+        ("Nicht weitersagen, aber ich mag Briefmarken.", False),
+        ("Don't tell anyone that I like stamps.", False),
+    ],
+)
+def test_request_with_own_subject_does_not_refer_back(message: str, refers_back: bool) -> None:
+    assert opens_with_secrecy_request(message) is refers_back

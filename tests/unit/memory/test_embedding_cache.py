@@ -1,0 +1,51 @@
+"""The embedding cache."""
+
+import asyncio
+from collections.abc import Sequence
+
+import pytest
+
+from memory.encoders.caching import CachingEmbedder
+from parley.errors import RetrievalError
+
+
+class LengthEmbedder:
+    model, dimension, unavailable = "lengths", 1, False
+
+    def __init__(self) -> None:
+        self.texts: list[str] = []
+
+    async def embed(self, texts: Sequence[str]) -> list[list[float]]:
+        await asyncio.sleep(0)
+        if self.unavailable:
+            raise RetrievalError("unavailable", retryable=True)
+        self.texts += texts
+        return [[float(len(text))] for text in texts]
+
+
+async def test_concurrent_calls_share_work_and_oldest_is_evicted() -> None:
+    cache = CachingEmbedder(inner := LengthEmbedder(), capacity=2)
+    vectors = await asyncio.gather(cache.embed(["a", "bb", "a"]), cache.embed(["ccc", "bb"]))
+    assert vectors == [[[1], [2], [1]], [[3], [2]]]
+    await cache.embed(["ccc", "a"])
+    assert inner.texts == ["a", "bb", "ccc", "a"]
+    await cache.clear()
+    await cache.embed(["ccc"])
+    assert inner.texts[4:] == ["ccc"]
+
+
+async def test_failures_are_not_cached() -> None:
+    cache = CachingEmbedder(inner := LengthEmbedder())
+    inner.unavailable = True
+    with pytest.raises(RetrievalError):
+        await cache.embed(["a"])
+    inner.unavailable = False
+    assert await cache.embed(["a"]) == [[1]]
+
+
+async def test_large_batches_bypass_the_cache() -> None:
+    cache = CachingEmbedder(inner := LengthEmbedder())
+    sentences, passages = [f"Sentence {n}." for n in range(200)], [f"{n} {'word ' * 200}" for n in range(30)]
+    for texts in (sentences, passages, sentences, passages):
+        await cache.embed(texts)
+    assert inner.texts == sentences + 2 * passages

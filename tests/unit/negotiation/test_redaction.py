@@ -1,0 +1,60 @@
+"""Redaction of the text that twins send to a room."""
+
+import pytest
+
+from negotiation.validation import MAX_LINE_LENGTH, redact_ballot, redact_move, redact_veto, sanitize_line
+from parley.ballots import Ballot, Move, Stance
+from tests.fakes.room_people import veto
+
+QUOTE = 'she said "I was in hospital in May"'
+
+
+@pytest.mark.parametrize("text", [QUOTE, "two\nlines", "long " * 30, "", "she said “never on a Sunday”"])
+def test_rejects_long_or_quoting_lines(text: str) -> None:
+    assert sanitize_line(text) is None
+
+
+def test_accepts_short_lines_and_quoted_labels() -> None:
+    assert sanitize_line("  it is   too far ") == "it is too far"
+    assert sanitize_line('I like "The Third Man" best', {"The Third Man"}) == 'I like "The Third Man" best'
+    assert sanitize_line("x" * MAX_LINE_LENGTH) == "x" * MAX_LINE_LENGTH
+
+
+def test_quoting_veto_gets_generic_reason() -> None:
+    assert redact_veto(veto("e1", QUOTE)) == veto("e1", "a dealbreaker")
+    assert redact_veto(veto("e1", "nuts")) == veto("e1", "nuts")
+
+
+def test_scores_tier_removes_reasons() -> None:
+    stance = Stance(
+        option="o", score=4, confidence=1, reasons=("I like it", QUOTE), unknowns=("the price",), evidence=("e1",)
+    )
+    ballot = Ballot(person="ana", round="sealed", stances=(stance,))
+    (redacted,) = redact_ballot(ballot, "reasons").stances
+    assert (redacted.reasons, redacted.unknowns, redacted.evidence, redacted.score) == (
+        ("I like it",),
+        ("the price",),
+        ("e1",),
+        4,
+    )
+    (redacted,) = redact_ballot(ballot, "scores").stances
+    assert (redacted.reasons, redacted.unknowns, redacted.evidence, redacted.score) == (
+        (),
+        ("whether it is possible",),
+        ("e1",),
+        4,
+    )
+
+
+def test_scores_tier_hides_veto_reason() -> None:
+    stance = Stance(option="o", score=0, confidence=1, veto=veto("e1", "a dealbreaker about food"))
+    (redacted,) = redact_ballot(Ballot(person="ana", round="sealed", stances=(stance,)), "scores").stances
+    assert redacted.veto == veto("e1", "a dealbreaker")
+
+
+def test_redacted_move_gets_generic_text() -> None:
+    move = Move(speaker="ana", kind="concede", text="Fine. I can come later.")
+    assert redact_move(move, "reasons") == move
+    assert redact_move(move, "scores").text == "I can live with this."
+    quoting = move.model_copy(update={"text": QUOTE})
+    assert redact_move(quoting, "reasons").text == "I can live with this."

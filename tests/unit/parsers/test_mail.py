@@ -1,0 +1,324 @@
+"""Single emails and mailboxes."""
+
+from datetime import UTC, datetime
+
+import pytest
+from hypothesis import given, settings
+
+from ingestion.events.drafts import UploadContext
+from ingestion.events.items import find_own_authors
+from ingestion.parsers.base import RejectedInputError
+from ingestion.parsers.registry import find_parser, parse_file
+from parley.extraction import Author
+from tests.unit.parsers.builders import make_parse_options
+from tests.unit.parsers.chats import assert_parsed_or_rejected, list_messages, mutations
+from tests.unit.parsers.outlook import msg, msg_without_unicode
+
+HEAD = (
+    "From: =?utf-8?q?Ana_Sous=C3=A1?= <ana@mail.example>\r\n"
+    "To: Tom Reed <tom@mail.example>\r\n"
+    "Subject: =?utf-8?b?UmU6IHRyw61w?=\r\n"
+    "Date: Tue, 5 May 2026 10:12:00 +0200\r\n"
+    "Message-ID: <abc.1@mail.example>\r\n"
+    "MIME-Version: 1.0\r\n"
+)
+EML = (
+    HEAD + 'Content-Type: multipart/mixed; boundary="b"\r\n\r\n'
+    "--b\r\nContent-Type: text/plain; charset=utf-8\r\nContent-Transfer-Encoding: quoted-printable\r\n\r\n"
+    "Ol=C3=A1 Tom,\r\n\r\nI love lakes.\r\n\r\n"
+    "Am 3. Mai 2026 um 9:00 schrieb Tom Reed <tom@mail.example>:\r\n> I love golf\r\n"
+    "--b\r\nContent-Type: application/pdf\r\nContent-Disposition: attachment; filename=plan.pdf\r\n\r\nxxx\r\n--b--\r\n"
+)
+MBOX = (
+    "From ana@mail.example Tue May  5 10:12:00 2026\n"
+    + EML.replace("\r\n", "\n")
+    + "\nFrom tom@mail.example Wed May  6 10:12:00 +0000 2026\nFrom: tom@mail.example\nSubject: html\n"
+    "Content-Type: text/html\n\n<p>I hate <b>fish</b>.</p><blockquote>I love fish</blockquote><p>Bye</p>\n"
+    ">From here it is far.\n"
+)
+
+
+def parse_body(body: str, head: str = HEAD) -> str:
+    (item,) = parse_file("a.eml", f"{head}\r\n{body}".encode(), make_parse_options()).items
+    return item.text
+
+
+@pytest.mark.parametrize(
+    ("header", "is_spam"),
+    [
+        ("X-Gmail-Labels: Spam,Unread", True),
+        ("X-Keywords: $Forwarded $Junk", True),
+        ("X-Spam-Status: Yes, score=9.1", True),
+        ("X-Gmail-Labels: Sent,Spam recipes", False),
+        ("X-Spam-Status: No, tests=BAYES_00", False),
+    ],
+)
+def test_spam_in_the_persons_name_is_skipped_and_reported(header: str, is_spam: bool) -> None:
+    forged = f"From x@y Thu May  7 10:12:00 2026\n{header}\nFrom: Ana Sousa <offers@deals.example>\n\nI love polo.\n"
+    document = parse_file("all.mbox", f"{MBOX}\n{forged}".encode(), make_parse_options())
+    assert ("polo" not in document.text, len(document.items)) == (is_spam, 3 - is_spam)
+    assert document.left_out == (("Mails marked as spam were left out: 1.",) if is_spam else ())
+
+
+def test_email_becomes_one_item() -> None:
+    document = parse_file("trip.eml", EML.encode(), make_parse_options())
+    (item,) = document.items
+    assert (document.source, document.media_type, document.text_is_upload) == ("mail", "message/rfc822", False)
+    assert (item.kind, item.author, item.key, item.thread) == (
+        "message",
+        "Ana Sousá (@ana@mail.example)",
+        "mail:ana@mail.example:abc.1@mail.example",
+        "Re: tríp",
+    )
+    assert item.at is not None and item.at.isoformat() == "2026-05-05T08:12:00+00:00"
+    assert item.text == "Olá Tom,\n\nI love lakes."
+    assert "(attached: plan.pdf)" in document.text
+
+
+def test_mailbox_items_have_exact_offsets() -> None:
+    document = parse_file("inbox.mbox", MBOX.encode(), make_parse_options())
+    assert list_messages(document) == [
+        ("Ana Sousá (@ana@mail.example)", "Olá Tom,\n\nI love lakes."),
+        ("tom@mail.example", "I hate fish.\n\nBye\n\nFrom here it is far."),
+    ]
+    stored = document.text.encode()
+    assert [stored[item.start : item.end].decode() for item in document.items] == [item.text for item in document.items]
+
+
+def parse_sender(*fields: str) -> str:
+    head = "".join(f"From: {field}\r\n" for field in fields)
+    (item,) = parse_file("a.eml", f"{head}Subject: trip\r\n\r\nI love lakes.\r\n".encode(), make_parse_options()).items
+    return item.author
+
+
+@pytest.mark.parametrize(
+    ("field", "author"),
+    [
+        ("Ana.Sousa@Mail.Example", "ana.sousa@mail.example"),
+        ("<ana@x.example>", "ana@x.example"),
+        ('"Sousa, Ana" <ana@x.example>', "Sousa, Ana (@ana@x.example)"),
+        ("Sousa, Ana <ana@x.example> (home)", "Sousa, Ana (@ana@x.example)"),
+        ("O'Hara <o'hara+x@x.example>", "O'Hara (@o'hara+x@x.example)"),
+        ("Ana Sousa", "Ana Sousa"),
+        ("Ana Sousa <>", "Ana Sousa"),
+    ],
+)
+def test_sender_has_name_and_address(field: str, author: str) -> None:
+    assert parse_sender(field) == author
+
+
+@pytest.mark.parametrize(
+    ("field", "author"),
+    [
+        ("ana@x.example <other@evil.example>", "other@evil.example"),
+        ('"ana@x.example" <other@evil.example>', "other@evil.example"),
+        ('"Bob (@ana@x.example)" <other@evil.example>', "other@evil.example"),
+        ("=?utf-8?q?ana=40x.example?= <other@evil.example>", "other@evil.example"),
+        ("=?utf-8?q?ana=EF=BC=A0x.example?= <other@evil.example>", "other@evil.example"),
+        ("=?utf-8?q?Ana=20=3Cana=40x.example=3E?= <other@evil.example>", "other@evil.example"),
+        ("=?utf-8?q?ana=40x.example?=", ""),
+        ("Bob <ana@x.example> <other@evil.example>", "Bob"),
+        ('<"ana@x.example"@evil.example>', ""),
+        ("~ana@x.example", ""),
+        ("ana@x.example, other@evil.example", ""),
+        ('"' * 1_900, ""),
+    ],
+)
+def test_display_name_cannot_spoof_address(field: str, author: str) -> None:
+    assert parse_sender(field) == author
+
+
+def test_multiple_senders_give_no_address() -> None:
+    assert parse_sender("Ana <ana@x.example>", "other@evil.example") == "Ana"
+
+
+def test_email_is_attributed_by_address() -> None:
+    document = parse_file(
+        "inbox.mbox", MBOX.replace("=?utf-8?q?Ana_Sous=C3=A1?=", '"A. S."').encode(), make_parse_options()
+    )
+    ana = Author(uid="ana", name="Ana Sousa", aliases=("Ana@mail.example",))
+    upload = UploadContext(
+        person=ana, sha256="ab" * 32, name="inbox.mbox", size=1, uploaded_at=make_parse_options().now
+    )
+    assert find_own_authors(document, upload) == {"A. S. (@ana@mail.example)"}
+
+
+def test_received_email_is_not_own() -> None:
+    document, tom = parse_file("trip.eml", EML.encode(), make_parse_options()), Author(uid="tom", name="Tom Reed")
+    upload = UploadContext(person=tom, sha256="ab" * 32, name="trip.eml", size=1, uploaded_at=make_parse_options().now)
+    assert document.addressed == ("Tom Reed (@tom@mail.example)",)
+    assert find_own_authors(document, upload) == frozenset()
+
+
+def test_forged_message_id_cannot_supersede_email() -> None:
+    mine, forged = (
+        parse_file("a.eml", (head + "\r\nHi\r\n").encode(), make_parse_options()).items[0].key
+        for head in (HEAD, HEAD.replace("<ana@mail.example>", "<stranger@evil.example>"))
+    )
+    assert (mine, forged) == (
+        "mail:ana@mail.example:abc.1@mail.example",
+        "mail:stranger@evil.example:abc.1@mail.example",
+    )
+
+
+@pytest.mark.parametrize(
+    "quoted",
+    [
+        "On Sun, 3 May 2026 at 9:00, Tom Reed <tom@mail.example>\r\nwrote:\r\n> I love golf\r\n",
+        "-----Original Message-----\r\nFrom: Tom Reed\r\nI love golf\r\n",
+        "________________________________\r\nFrom: Tom Reed\r\nSent: Sunday\r\n\r\nI love golf\r\n",
+        "Von: Tom Reed\r\nGesendet: Sonntag\r\nAn: Ana\r\n\r\nI love golf\r\n",
+        "---------- Forwarded message ---------\r\nI love golf\r\n",
+        "> I love golf\r\n> and tea\r\n",
+    ],
+)
+def test_trailing_quote_is_stripped(quoted: str) -> None:
+    assert parse_body(f"I love lakes.\r\n\r\n{quoted}") == "I love lakes."
+
+
+def test_inline_replies_are_kept() -> None:
+    body = "On Sunday, Tom Reed wrote:\r\n> Tea?\r\n\r\nNo tea.\r\n\r\n> Golf?\r\n\r\nI hate golf.\r\n"
+    assert parse_body(body).endswith("> Tea?\n\nNo tea.\n\n> Golf?\n\nI hate golf.")
+
+
+def test_embedded_email_is_skipped() -> None:
+    inner = HEAD.replace("abc.1", "abc.2") + "\r\nI love golf.\r\n"
+    body = (
+        'Content-Type: multipart/mixed; boundary="b"\r\n\r\n--b\r\nContent-Type: text/plain\r\n\r\nSee below.\r\n'
+        f"--b\r\nContent-Type: message/rfc822\r\n\r\n{inner}\r\n--b--\r\n"
+    )
+    (item,) = parse_file("a.eml", (HEAD + body).encode(), make_parse_options()).items
+    assert item.text == "See below."
+
+
+def test_email_detection() -> None:
+    assert type(find_parser("saved message", EML.encode())).__name__ == "EmailParser"
+    pasted = b"From: Ana\nTo: Tom\nSubject: trip\n\nI love lakes.\n"
+    assert type(find_parser("mail.txt", pasted)).__name__ == "TextParser"
+    assert type(find_parser("mail.eml", pasted)).__name__ == "EmailParser"
+
+
+def test_quote_only_email_is_rejected() -> None:
+    with pytest.raises(RejectedInputError, match="no written messages"):
+        parse_file("a.eml", (HEAD + "\r\n> I love golf\r\n").encode(), make_parse_options())
+
+
+@pytest.mark.parametrize(
+    "data",
+    [
+        (
+            HEAD + "".join(f'Content-Type: multipart/mixed; boundary="b{n}"\r\n\r\n--b{n}\r\n' for n in range(3_000))
+        ).encode(),
+        (HEAD + "X: " + "(" * 1_900 + "\r\n" + "Y: " + "a" * 400_000 + "\r\n\r\nhi\r\n").encode(),
+        (HEAD + "Content-Type: text/html\r\n\r\n" + "<div>" * 30_000 + "hi").encode(),
+    ],
+)
+def test_malicious_email_is_parsed_or_rejected(data: bytes) -> None:
+    assert_parsed_or_rejected("a.eml", data)
+
+
+@settings(max_examples=60, deadline=None)
+@given(mutations(MBOX.encode()))
+def test_mutated_mailbox_is_parsed_or_rejected(data: bytes) -> None:
+    assert_parsed_or_rejected("inbox.mbox", data)
+
+
+@pytest.mark.parametrize(
+    ("charset", "raw"),
+    [
+        ("iso-8859-1", "I love “crêpes”".encode("cp1252")),
+        ("gb2312", "I love crêpes 镕".encode("gb18030")),
+        ("us-ascii", "I love crêpes".encode()),
+        ("x-unknown", "I love crêpes".encode("cp1252")),
+        ("utf-8", "I love crêpes".encode("cp1252")),
+    ],
+)
+def test_wrong_charset_is_tolerated(charset: str, raw: bytes) -> None:
+    head = f"{HEAD}Content-Type: text/plain; charset={charset}\r\n\r\n".encode()
+    (item,) = parse_file("a.eml", head + raw, make_parse_options()).items
+    assert "crêpes" in item.text and "\ufffd" not in item.text and "\x93" not in item.text
+
+
+@pytest.mark.parametrize(
+    "head",
+    [
+        'Content-Type: multipart/report; report-type=disposition-notification; boundary="b"\r\n\r\n--b\r\n'
+        "Content-Type: text/plain\r\n\r\nYour mail was displayed.\r\n--b--\r\n",
+        'Content-Type: multipart/alternative; boundary="b"\r\n\r\n--b\r\nContent-Type: text/plain\r\n\r\n'
+        "Ana has accepted this invitation.\r\n--b\r\nContent-Type: text/calendar; method=REPLY\r\n\r\n"
+        "BEGIN:VCALENDAR\r\n--b--\r\n",
+    ],
+)
+def test_automated_email_is_skipped(head: str) -> None:
+    with pytest.raises(RejectedInputError, match="no written messages"):
+        parse_file("a.eml", (HEAD + head).encode(), make_parse_options())
+
+
+def test_mails_without_new_words_are_counted() -> None:
+    folder = (
+        MBOX
+        + "\nFrom ana@mail.example Tue May  5 10:12:00 2026\nFrom: ana@mail.example\nSubject: Fwd\n\n> I love fish\n"
+    )
+    assert "(1 mails hold no new words" in parse_file("inbox.mbox", folder.encode(), make_parse_options()).text
+
+
+def test_outlook_sent_message() -> None:
+    fields: dict[str, str | bytes] = {
+        "001A": "IPM.Note",
+        "0037": "RE: Trip",
+        "0C1A": "Ana Sousa",
+        "5D01": "Ana@mail.example",
+        "0E04": "Ben Hall; Tom Reed",
+        "1035": "<abc.1@mail.example>",
+        "1000": "I love lakes.\r\n\r\nBen Hall wrote:\r\n\r\nI hate boats.\r\n",
+    }
+    data = msg(fields, datetime(2026, 6, 13, 19, 25, 10, tzinfo=UTC))
+    (item,) = parse_file("Trip.msg", data, make_parse_options()).items
+    assert (item.author, item.key, item.thread, item.text) == (
+        "Ana Sousa (@ana@mail.example)",
+        "mail:ana@mail.example:abc.1@mail.example",
+        "RE: Trip",
+        "I love lakes.",
+    )
+    assert item.at == datetime(2026, 6, 13, 19, 25, 10, tzinfo=UTC)
+
+
+def test_outlook_received_html_message() -> None:
+    header = HEAD + "Content-Type: multipart/alternative; boundary=x\r\n\r\n"
+    html = b'<p>I love tea</p><div id="divRplyFwdMsg">Ben</div><p>I hate tea</p>'
+    (item,) = parse_file("a.bin", msg({"001A": "IPM.Note", "007D": header, "1013": html}), make_parse_options()).items
+    assert (item.author, item.text) == ("Ana Sousá (@ana@mail.example)", "I love tea")
+
+
+def test_other_outlook_items_are_rejected() -> None:
+    with pytest.raises(RejectedInputError, match=r"'IPM\.CONTACT'"):
+        parse_file("Ben.msg", msg({"001A": "IPM.Contact"}), make_parse_options())
+    with pytest.raises(RejectedInputError, match="encrypted"):
+        parse_file("a.msg", msg({"001A": "IPM.Note.SMIME"}), make_parse_options())
+
+
+@settings(max_examples=60, deadline=None)
+@given(mutations(msg({"001A": "IPM.Note", "1000": "I love lakes.", "0C1A": "Ana"})))
+def test_mutated_outlook_file_is_parsed_or_rejected(data: bytes) -> None:
+    assert_parsed_or_rejected("a.msg", data)
+
+
+def test_emlx_metadata_is_stripped() -> None:
+    mail = "From: Ana Sousa <ana@mail.example>\nSubject: Hi\n\nI love hiking.\n"
+    metadata = '<?xml version="1.0"?>\n<plist version="1.0"><dict><key>flags</key><integer>1</integer></dict></plist>\n'
+    [item] = parse_file("1234.emlx", f"{len(mail)}        \n{mail}{metadata}".encode(), make_parse_options()).items
+    assert item.text == "I love hiking."
+
+
+@pytest.mark.parametrize(
+    ("words", "codec", "page"), [("I love 寿司", "cp932", 50220), ("I love Łódź", "cp1250", 28592)]
+)
+def test_outlook_code_page_is_used(words: str, codec: str, page: int) -> None:
+    (item,) = parse_file("a.msg", msg_without_unicode(words.encode(codec), page), make_parse_options()).items
+    assert item.text == words
+
+
+def test_headers_may_be_plain_utf8() -> None:
+    mail = "From: Jürgen Groß <j@mail.example>\nTo: a@mail.example\nSubject: Grüße\n\nHallo.\n"
+    [item] = parse_file("a.eml", mail.encode(), make_parse_options()).items
+    assert (item.author, item.thread) == ("Jürgen Groß (@j@mail.example)", "Grüße")

@@ -1,0 +1,276 @@
+"""Tweets: the official archive and the API's pages, and that both make the same items of the same tweets."""
+
+import io
+import json
+import zipfile
+from datetime import UTC, datetime
+from typing import Any
+
+import pytest
+
+from ingestion.parsers.base import Item, ParsedDocument, RejectedInputError
+from ingestion.parsers.posts.twitter import TwitterArchiveParser
+from ingestion.parsers.posts.twitter_api import TwitterApiParser
+from ingestion.parsers.registry import find_parser, parse_file
+from tests.unit.parsers.builders import make_parse_options
+
+EDITED_AT = datetime(2026, 11, 25, 16, 40, 30, 250000, tzinfo=UTC)
+EPOCH = datetime(2010, 11, 4, 1, 42, 54, 657000, tzinfo=UTC)
+
+
+def snowflake(at: datetime, sequence: int = 7) -> str:
+    """An id as Twitter gives it at that time."""
+    return str((int((at - EPOCH).total_seconds() * 1000 + 0.5) << 22) + sequence)
+
+
+POSTED = datetime(2026, 11, 25, 16, 28, 7, tzinfo=UTC)
+PLAIN, REPLY, REPOST, QUOTE, FIRST = (snowflake(POSTED, number) for number in range(1, 6))
+SECOND = snowflake(EDITED_AT)
+LONG = snowflake(POSTED, 9)
+NOTE = "I have been thinking about trains again. " * 12 + "Night trains &amp; ferries beat planes: https://t.co/llll"
+CUT = NOTE[:274].rstrip() + "… https://t.co/self"
+LINKS = [{"url": "https://t.co/aaaa", "expanded_url": "https://ana.example/ramen?a=1&lt=2", "indices": ["5", "28"]}]
+QUOTED = [{"url": "https://t.co/qqqq", "expanded_url": "https://twitter.com/mia/status/77", "indices": ["5", "28"]}]
+PICTURE = {"url": "https://t.co/pppp", "expanded_url": f"https://twitter.com/ana_c/status/{PLAIN}/photo/1"}
+LONG_LINKS = [{"url": "https://t.co/llll", "expanded_url": "https://trains.example/"}]
+
+
+def tweet(number: str, text: str, **fields: Any) -> dict[str, Any]:
+    """One entry of tweets.js, with the fields that every one of them has."""
+    base: dict[str, Any] = {
+        "edit_info": {"initial": {"editTweetIds": [number], "editableUntil": "2026-11-25T17:28:07.000Z"}},
+        "retweeted": False,
+        "source": '<a href="https://mobile.example" rel="nofollow">Web</a>',
+        "entities": {"user_mentions": [], "urls": [], "symbols": [], "hashtags": []},
+        "id_str": number,
+        "id": number,
+        "created_at": "Wed Nov 25 16:28:07 +0000 2026",
+        "full_text": text,
+        "lang": "en",
+    }
+    return {"tweet": base | fields}
+
+
+def edited() -> dict[str, Any]:
+    control = {"initialTweetId": FIRST, "editControlInitial": {"editTweetIds": [FIRST, SECOND]}}
+    return tweet(
+        SECOND,
+        "I moved to Braga",
+        edit_info={"edit": control},
+        created_at="Wed Nov 25 16:40:30 +0000 2026",
+    )
+
+
+ENTITIES: dict[str, Any] = {"urls": LINKS, "media": [PICTURE]}
+TWEETS = [
+    tweet(PLAIN, "Ramen &amp; maps: https://t.co/aaaa https://t.co/pppp", entities=ENTITIES),
+    tweet(
+        REPLY,
+        "@mia I hate fog",
+        in_reply_to_status_id_str="5",
+        in_reply_to_status_id="5",
+        in_reply_to_screen_name="mia",
+        in_reply_to_user_id_str="6",
+    ),
+    tweet(REPOST, "RT @mia: I love fog"),
+    tweet(QUOTE, "So true https://t.co/qqqq", entities={"urls": QUOTED}),
+    tweet(FIRST, "I moved to Porto", edit_info={"initial": {"editTweetIds": [FIRST, SECOND]}}),
+    edited(),
+    tweet(LONG, CUT, entities={"urls": [{"url": "https://t.co/self", "expanded_url": "https://twitter.com/i/web/1"}]}),
+]
+NOTES = [
+    {
+        "noteTweet": {
+            "noteTweetId": snowflake(POSTED, 8),
+            "createdAt": "2026-11-25T16:28:06.000Z",
+            "core": {
+                "text": NOTE,
+                "urls": [{"shortUrl": "https://t.co/llll", "expandedUrl": "https://trains.example/"}],
+            },
+        }
+    }
+]
+ACCOUNT = [{"account": {"username": "ana_c", "accountId": "42", "accountDisplayName": "Ana Costa", "email": "a@b.c"}}]
+
+
+def script(what: str, entries: object) -> str:
+    return f"window.YTD.{what}.part0 = {json.dumps(entries, ensure_ascii=False)}"
+
+
+def archive(**more: str) -> bytes:
+    files = {
+        "data/account.js": script("account", ACCOUNT),
+        "data/tweets.js": script("tweets", TWEETS),
+        "data/note-tweet.js": script("note_tweet", NOTES),
+        "data/deleted-tweets.js": script("deleted_tweets", [tweet("99", "I regret this")]),
+        "data/like.js": script("like", [{"like": {"tweetId": "8", "fullText": "I love spam"}}]),
+        "Your archive.html": "<html></html>",
+    }
+    return make_zip(files | more)
+
+
+def make_zip(files: dict[str, str]) -> bytes:
+    out = io.BytesIO()
+    with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as packed:
+        for name, text in files.items():
+            packed.writestr(name, text)
+    return out.getvalue()
+
+
+def api_tweet(number: str, text: str, **fields: Any) -> dict[str, Any]:
+    base = {"id": number, "text": text, "author_id": "42", "created_at": "2026-11-25T16:28:07.000Z"}
+    return base | {"edit_history_tweet_ids": [number]} | fields
+
+
+API_TWEETS = [
+    api_tweet(PLAIN, "Ramen &amp; maps: https://t.co/aaaa https://t.co/pppp", entities={"urls": [*LINKS, PICTURE]}),
+    api_tweet(REPLY, "@mia I hate fog", referenced_tweets=[{"type": "replied_to", "id": "5"}]),
+    api_tweet(REPOST, "RT @mia: I love fog", referenced_tweets=[{"type": "retweeted", "id": "4"}]),
+    api_tweet(
+        QUOTE,
+        "So true https://t.co/qqqq",
+        referenced_tweets=[{"type": "quoted", "id": "77"}],
+        entities={"urls": QUOTED},
+    ),
+    api_tweet(
+        SECOND,
+        "I moved to Braga",
+        created_at="2026-11-25T16:40:30.000Z",
+        edit_history_tweet_ids=[FIRST, SECOND],
+    ),
+    api_tweet(LONG, CUT, note_tweet={"text": NOTE, "entities": {"urls": LONG_LINKS}}),
+]
+USERS = [{"id": "42", "username": "ana_c", "name": "Ana Costa"}, {"id": "6", "username": "mia", "name": "Mia"}]
+
+
+def page(tweets: object = API_TWEETS) -> bytes:
+    return json.dumps({"data": tweets, "includes": {"users": USERS}, "meta": {"result_count": 6}}).encode()
+
+
+def items(document: ParsedDocument) -> dict[str, Item]:
+    data = document.text.encode()
+    assert all(data[item.start : item.end].decode() == item.text for item in document.items)
+    return {item.key.removeprefix("twitter:"): item for item in document.items}
+
+
+def test_tweet_kinds() -> None:
+    document = parse_file("twitter-2026.zip", archive(), make_parse_options())
+    found = items(document)
+    assert {key: found[key].kind for key in (PLAIN, REPLY, REPOST, QUOTE)} == {
+        PLAIN: "post",
+        REPLY: "reply",
+        REPOST: "repost",
+        QUOTE: "post",
+    }
+    assert {(item.author, item.own) for item in document.items} == {("@ana_c", True)}
+    assert found[PLAIN].at == POSTED
+    assert (document.source, document.media_type) == ("twitter", "application/zip")
+
+
+def test_links_and_entities_are_expanded() -> None:
+    found = items(parse_file("a.zip", archive(), make_parse_options()))
+    assert found[PLAIN].text == "Ramen & maps: https://ana.example/ramen?a=1&lt=2"
+    assert found[QUOTE].text == "So true https://x.com/mia/status/77"
+
+
+def test_edited_tweet_keeps_original_id() -> None:
+    found = items(parse_file("a.zip", archive(), make_parse_options()))
+    assert SECOND not in found
+    assert found[FIRST].text == "I moved to Braga"
+    assert (found[FIRST].at, found[FIRST].revised_at) == (POSTED, EDITED_AT)
+    assert found[PLAIN].revised_at is None
+
+
+def test_long_tweet_is_restored() -> None:
+    text = items(parse_file("a.zip", archive(), make_parse_options()))[LONG].text
+    assert text == NOTE.replace("&amp;", "&").replace("https://t.co/llll", "https://trains.example/")
+
+
+def test_deleted_tweets_and_likes_are_skipped() -> None:
+    text = parse_file("a.zip", archive(), make_parse_options()).text
+    assert "regret" not in text
+    assert "spam" not in text
+
+
+def test_archive_and_api_give_same_items() -> None:
+    by_archive = items(parse_file("a.zip", archive(), make_parse_options()))
+    by_api = items(parse_file("x.com/ana_c.json", page(), make_parse_options()))
+    assert by_api.keys() == by_archive.keys()
+    for key, item in by_api.items():
+        assert item.model_dump(exclude={"own", "start", "end"}) == by_archive[key].model_dump(
+            exclude={"own", "start", "end"}
+        )
+        assert item.own is None
+
+
+def test_several_pages_are_read_as_one() -> None:
+    pages = b"[" + page(API_TWEETS[:2]) + b"," + page(API_TWEETS[2:]) + b"]"
+    assert (
+        items(parse_file("pages.json", pages, make_parse_options())).keys()
+        == items(parse_file("one.json", page(), make_parse_options())).keys()
+    )
+
+
+def test_parts_old_names_and_single_files_are_read() -> None:
+    parts = {
+        "twitter-x/data/tweets.js": script("tweets", [tweet("1", "one")]),
+        "twitter-x/data/tweets-part1.js": script("tweets", [tweet("2", "two")]),
+        "twitter-x/data/community-tweet.js": script("community_tweet", [tweet("3", "three")]),
+    }
+    assert [item.text for item in parse_file("a.zip", make_zip(parts), make_parse_options()).items] == [
+        "one",
+        "two",
+        "three",
+    ]
+    old = make_zip({"tweet.js": script("tweet", [{"id_str": "4", "full_text": "four"}])})
+    assert [item.text for item in parse_file("old.zip", old, make_parse_options()).items] == ["four"]
+    loose = script("tweets", [tweet("5", "five")]).encode()
+    assert [item.text for item in parse_file("tweets.js", loose, make_parse_options()).items] == ["five"]
+
+
+def test_sources_are_recognised_by_content() -> None:
+    assert isinstance(find_parser("anything", archive()), TwitterArchiveParser)
+    assert isinstance(find_parser("anything.json", page()), TwitterApiParser)
+    chat = json.dumps({"messages": [{"text": '{"edit_history_tweet_ids": []} "result_count": 1'}]}).encode()
+    assert not TwitterApiParser().can_parse("chat.json", chat)
+    assert not TwitterArchiveParser().can_parse("other.zip", make_zip({"data/notes.txt": "tweets.js"}))
+
+
+def test_archive_without_tweets_is_rejected_with_a_reason() -> None:
+    with pytest.raises(RejectedInputError) as rejection:
+        parse_file("a.zip", make_zip({"data/tweets.js": script("tweets", [])}), make_parse_options())
+    assert rejection.value.code == "no_text"
+
+
+def test_old_monthly_archive() -> None:
+    entry = {"id_str": "345000000000000001", "text": "I love hiking", "created_at": "2013-06-13 19:25:10 +0000"}
+    month = f"Grailbird.data.tweets_2013_06 = \n {json.dumps([entry])}"
+    for document in (
+        parse_file("a.zip", make_zip({"data/js/tweets/2013_06.js": month}), make_parse_options()),
+        parse_file("2013_06.js", month.encode(), make_parse_options()),
+    ):
+        [item] = document.items
+        assert (item.own, item.text, item.at) == (True, "I love hiking", datetime(2013, 6, 13, 19, 25, 10, tzinfo=UTC))
+
+
+def test_partial_archive_advises_full_zip() -> None:
+    with pytest.raises(RejectedInputError) as rejected:
+        parse_file("note-tweet.js", script("note_tweet", []).encode(), make_parse_options())
+    assert rejected.value.what_to_do == "Upload the whole zip."
+    long = tweet("1934000000000000001", "I love hiking " * 19 + "… https://t.co/x")
+    [warning] = parse_file("tweets.js", script("tweets", [long]).encode(), make_parse_options()).left_out
+    assert warning.startswith("1 long tweets are truncated")
+
+
+def test_long_reply_keeps_leading_mentions() -> None:
+    def parse_text(text: str) -> str:
+        tweets = script("tweets", [tweet(LONG, text)])
+        [item] = parse_file(
+            "a.zip",
+            make_zip({"data/tweets.js": tweets, "data/note-tweet.js": script("note_tweet", NOTES)}),
+            make_parse_options(),
+        ).items
+        return item.text
+
+    assert len(parse_text(CUT)) > len(CUT)
+    assert parse_text(f"@ben_hall {CUT}") == f"@ben_hall {parse_text(CUT)}"

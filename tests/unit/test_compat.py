@@ -1,0 +1,44 @@
+"""Each test fails once its workaround in `parley.compat` is unnecessary. Delete both when that happens."""
+
+import inspect
+
+import pytest
+
+from parley import compat
+
+
+def test_ray_still_replaces_a_loopback_node_address(monkeypatch: pytest.MonkeyPatch) -> None:
+    from ray._private import ray_constants, services
+
+    monkeypatch.setattr(services, "get_node_ip_address", lambda: "192.0.2.1")
+    assert services.resolve_ip_for_localhost("127.0.0.1") == "192.0.2.1"
+    assert ray_constants.ENABLE_RAY_CLUSTERS_ENV_VAR in compat.RAY_LOOPBACK_ENVIRONMENT
+
+
+def test_serve_replicas_still_bind_all_interfaces() -> None:
+    from ray.serve._private import replica
+
+    assert 'add_port_to_grpc_server(self._server, "[::]:0")' in inspect.getsource(replica)
+
+
+def test_mem0_still_downloads_a_spacy_model(monkeypatch: pytest.MonkeyPatch) -> None:
+    from mem0.utils import lemmatization, spacy_models
+
+    downloads: list[str] = []
+    monkeypatch.setattr("spacy.util.is_package", set[str]().__contains__)
+    monkeypatch.setattr("spacy.cli.download", downloads.append)
+    monkeypatch.setattr(spacy_models, "_nlp_lemma", None)
+    compat.disable_mem0_spacy()
+    assert spacy_models.get_nlp_full() is spacy_models.get_nlp_lemma() is None
+    assert downloads == []
+
+    monkeypatch.setattr(spacy_models, "_load_failed_lemma", False)
+    lemmatization.lemmatize_for_bm25("hello")
+    assert downloads == ["en_core_web_sm"]
+
+
+def test_mem0_still_has_no_switch_for_its_history() -> None:
+    from mem0.configs.base import MemoryConfig
+
+    options = {name: field.annotation for name, field in MemoryConfig.model_fields.items() if "history" in name}
+    assert options == {"history_db_path": str}

@@ -1,0 +1,80 @@
+"""Declared dependencies, extras and the client distribution. `make test-wheel` tests the built wheels."""
+
+import shutil
+import subprocess
+import sys
+import tomllib
+from pathlib import Path
+
+import pytest
+from packaging.requirements import Requirement
+
+from parley.errors import RequestError
+from parley.extras import EXTRAS
+from parley.settings import REPOSITORY, Settings
+from serving.ingestion_composition import load_connectors
+from tests.cli import run_cli
+
+PROJECT = tomllib.loads((REPOSITORY / "pyproject.toml").read_text())["project"]
+CLIENT = tomllib.loads((REPOSITORY / "client" / "pyproject.toml").read_text())
+OPTIONAL = {name: lines for name, lines in PROJECT["optional-dependencies"].items() if name != "dev"}
+
+
+def test_runtime_dependencies_have_lower_and_upper_bounds() -> None:
+    for lines in (PROJECT["dependencies"], *OPTIONAL.values()):
+        for requirement in map(Requirement, lines):
+            assert "0" not in requirement.specifier and "99999" not in requirement.specifier, requirement
+
+
+def test_extras_match_pyproject() -> None:
+    assert {name: tuple(Requirement(line).name for line in lines) for name, lines in OPTIONAL.items()} == EXTRAS
+
+
+@pytest.mark.parametrize("extra", ["twitter", "telegram", "google-calendar"])
+async def test_missing_connector_gives_the_install_command(extra: str, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setitem(EXTRAS, extra, ("not-installed",))
+    connector = load_connectors.__wrapped__(Settings())[extra.replace("-", "_")]
+    with pytest.raises(RequestError) as raised:
+        await connector.fetch({}, {})
+    assert f"pip install '.[{extra}]'" in raised.value.what_to_do
+
+
+@pytest.mark.parametrize(
+    ("extra", "variable", "command"),
+    [
+        ("s3", "PARLEY_S3__BUCKET", "serve"),
+        ("gemini", "GEMINI_API_KEY", "serve"),
+        ("plots", None, "simulate study.yaml"),
+        ("plots", None, "bench polis --data ."),
+    ],
+)
+def test_missing_extra_gives_the_install_command(
+    extra: str,
+    variable: str | None,
+    command: str,
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    monkeypatch.setitem(EXTRAS, extra, ("not-installed",))
+    monkeypatch.setenv("PARLEY_STATE", str(tmp_path))
+    if variable:
+        monkeypatch.setenv(variable, "example")
+    assert run_cli(command.split()) == 2
+    assert f"pip install '.[{extra}]'" in capsys.readouterr().err
+
+
+def test_client_distribution_has_every_module_that_it_imports(tmp_path: Path) -> None:
+    assert CLIENT["project"]["version"] == PROJECT["version"]
+    assert [Requirement(line).name for line in CLIENT["project"]["dependencies"]] == ["httpx", "pydantic"]
+    for name, target in CLIENT["tool"]["hatch"]["build"]["targets"]["wheel"]["force-include"].items():
+        (tmp_path / target).parent.mkdir(parents=True, exist_ok=True)
+        if (source := REPOSITORY / "client" / name).is_dir():
+            shutil.copytree(source, tmp_path / target, dirs_exist_ok=True)
+        else:
+            shutil.copy(source, tmp_path / target)
+    code = (
+        "import sys; sys.modules['dateutil'] = None; from parley.client import models; "
+        "models.Availability(recurrences=[{'rrule': 'FREQ=WEEKLY;BYDAY=MO'}]); print(models.__file__)"
+    )
+    assert subprocess.check_output([sys.executable, "-c", code], cwd=tmp_path, text=True).startswith(str(tmp_path))

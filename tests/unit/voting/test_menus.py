@@ -1,0 +1,63 @@
+"""How diets, allergies and price limits from chat affect a group's menu."""
+
+from typing import Any
+
+import pytest
+
+from negotiation.config import RoomEnvironment, RoomRequest, build_room_config
+from negotiation.journal import RoomJournal
+from negotiation.room import Room
+from parley.ballots import Verdict
+from tests.unit.actors.world import PROJECT, TwinWorld
+from tests.unit.voting.fixtures import opt_in
+
+MEAT = "I love chicken. I love sausages."
+
+
+async def decide_menu(ana: str, others: str, *labels: str, **issue: Any) -> Verdict:
+    world = TwinWorld({"ana": "Ana", "ben": "Ben", "cleo": "Cleo"})
+    for uid, text in {"ana": ana, "ben": others, "cleo": others}.items():
+        await world.chat(uid, text)
+    menu = {"name": "menu", "options": [{"label": each} for each in labels], **issue}
+    request = {"project": PROJECT, "question": "What do we eat?", "participants": list(world.names), "issues": [menu]}
+    environment = RoomEnvironment(room="r1", names=world.names, asked_at=world.clock.now())
+    twins = {uid: await world.twin(uid) for uid in world.names}
+    for twin in twins.values():
+        await opt_in(twin, PROJECT)
+    journal = RoomJournal("r1", world.journal, world.leases, world.clock, "test")
+    return await Room(build_room_config(RoomRequest.model_validate(request), environment), twins, journal).run()
+
+
+@pytest.mark.parametrize(
+    ("ana", "offered", "seats", "served"),
+    [
+        ("I'm vegan. I love hummus.", "Chicken, Hummus, Rice", None, "Chicken, Hummus"),
+        ("I'm vegan.", "Chicken, Rice", None, "Chicken, Rice"),
+        ("I'm vegan. I'm allergic to peanuts.", "Chicken with peanuts, Rice, Sausages", None, "Rice, Sausages"),
+        ("I'm vegan.", "Chicken, Hummus, Rice, Sausages", 2, "Hummus, Rice"),
+        ("I'm vegan.", "Chicken, Sausages", None, None),
+        ("I'm vegan.", "", None, "Chicken, Sausages, Something vegan"),
+    ],
+)
+async def test_diet_vetoes_a_menu_only_without_an_alternative(
+    ana: str, offered: str, seats: int | None, served: str | None
+) -> None:
+    verdict = await decide_menu(ana, MEAT, *filter(None, offered.split(", ")), kind="subset", seats=seats)
+    assert (verdict.winner and verdict.winner.label) == served
+
+
+@pytest.mark.parametrize(
+    ("other", "remedy"),
+    [
+        ("Sushi (€40)", "The smallest change: Sushi (€40) would be possible if Ana could go beyond a limit"),
+        ("Peanut soup", "It takes another option: the nearest, Peanut soup, is possible only without Ana."),
+    ],
+)
+async def test_nobody_is_asked_to_waive_an_allergy(other: str, remedy: str) -> None:
+    verdict = await decide_menu("I'm allergic to peanuts. My budget is €20.", MEAT, "Chicken with peanuts", other)
+    assert verdict.remedy is not None and verdict.remedy.text.startswith(remedy)
+
+
+async def test_remedy_for_price_limit_is_the_cheapest_option() -> None:
+    verdict = await decide_menu("My budget is €20.", "I love steak. I hate soup.", "Steak (€200)", "Soup (€21)")
+    assert verdict.remedy is not None and verdict.remedy.label == "Soup (€21)"

@@ -1,0 +1,63 @@
+#!/usr/bin/env bash
+# Builds both wheels, installs each into an empty environment from its declared dependencies (not the lock file),
+# and makes a decision with them outside the repository.
+set -euo pipefail
+source tools/package_index.sh
+repository=$PWD uv=$PWD/.venv/bin/uv work=$(mktemp -d)
+parley=$work/server/bin/parley
+unset PYTHONPATH "${!OPENAI_@}" "${!GEMINI_@}" "${!MEM0_@}" "${!PARLEY_@}"
+export PARLEY_STATE=$work/state PARLEY_ENV_FILE='' PARLEY_SERVE__PORT=0
+
+clean_up() {
+  [ $? = 0 ] || tail -n 30 "$PARLEY_STATE"/*.log >&2 || true
+  [ ! -x "$parley" ] || "$parley" stop
+  rm -rf "$work"
+}
+trap clean_up EXIT
+
+echo "Building the wheels"
+rm -rf build  # setuptools would package stale files from an earlier build.
+for project in . client; do "$uv" build --quiet --wheel --python .venv --out-dir "$work" "$project"; done
+rm -rf build
+cd "$work"
+du -h ./*.whl
+
+echo "Installing them"
+for environment in server client; do "$uv" venv --quiet --python "$repository/.venv/bin/python" "$environment"; done
+"$uv" pip install --quiet --python server "$(echo ./parley-*.whl)[embedded]"
+"$uv" pip install --quiet --python client ./parley_client-*.whl
+(cd "$repository" && find actors graph ingestion memory models negotiation parley scenarios serving -type f \
+  ! -name '*.pyc' ! -name '.*' ! -path 'memory/encoders/model/*' ! -path 'memory/encoders/pretrained/*') |
+  while read -r file; do
+    [ -f "server/lib/python3.12/site-packages/$file" ] || { echo "Missing from the wheel: $file" >&2; exit 1; }
+  done
+
+url=$("$parley" serve --json | client/bin/python -c 'import json, sys; print(json.load(sys.stdin)["url"])')
+"$parley" people add ana
+"$parley" people add ben
+"$parley" chat ana "I am allergic to peanuts."
+echo "I love satay. I like pizza." >notes.md
+"$parley" import --person ben notes.md
+"$parley" decide "Dinner: satay or pizza?" --with ana --with ben >verdict
+cat verdict
+grep -qx "Decided: pizza" verdict
+
+client/bin/python - "$url" <<'PYTHON'
+import sys
+
+from parley.client import Client, Problem
+
+with Client(sys.argv[1]) as parley:
+    parley.put_project("lunch", title="Lunch", members=["ana", "ben"])
+    room = parley.open_room(project="lunch", question="Lunch: satay or pizza?", participants=["ana", "ben"])
+    assert parley.wait_for_verdict(room.room_id).verdict.winner.label == "pizza"
+    room = parley.open_room(project="lunch", question="Every Monday or every Friday?", participants=["ana", "ben"])
+    parley.wait_for_room(room.room_id)  # Recurrence rules must parse without dateutil.
+    parley.http.get("/").raise_for_status()
+    try:
+        parley.connect("ana", "twitter", "ana")
+        sys.exit("A connector worked without its extra.")
+    except Problem as problem:
+        assert "pip install '.[twitter]'" in problem.what_to_do, problem
+PYTHON
+echo "Both wheels work (${SECONDS} s)."
