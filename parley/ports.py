@@ -1,10 +1,11 @@
 """Ports: the Protocols that adapters implement, and through which packages of one layer use each other."""
 
+import json
 from collections.abc import AsyncIterator, Sequence
 from datetime import datetime
 from typing import Any, Protocol, runtime_checkable
 
-from pydantic import Field
+from pydantic import Field, JsonValue
 
 from parley.ballots import Ballot, BallotRound, Move, Option, Position, Proposal
 from parley.records import Authorship, Draft, Entity, Episode, Fact, Fence, Memory, Value
@@ -209,11 +210,32 @@ class FactGraph(Protocol):
         ...
 
 
-class ChatMessage(Value):
-    """One message of an LLM prompt."""
+class ToolCall(Value):
+    """An LLM's request to run a tool.
 
-    role: str  # system, user, assistant
+    Attributes:
+        arguments: An object or JSON text, not yet validated.
+        extra_content: Provider data that must be sent back with the call, such as Gemini's thought signature.
+    """
+
+    id: str = ""
+    name: str
+    arguments: JsonValue = Field(default_factory=dict)
+    extra_content: JsonValue = None
+
+    @property
+    def arguments_json(self) -> str:
+        """The arguments as JSON text."""
+        return self.arguments if isinstance(self.arguments, str) else json.dumps(self.arguments, ensure_ascii=False)
+
+
+class ChatMessage(Value):
+    """One message of an LLM prompt. See `parley.llm.tools` for tool calls and their results."""
+
+    role: str  # system, user, assistant, tool
     content: str
+    tool_calls: tuple[ToolCall, ...] = Field(default=(), exclude_if=lambda calls: not calls)
+    tool_call_id: str = Field(default="", exclude_if=lambda id: not id)
 
 
 class ChatModel(Protocol):

@@ -2,10 +2,10 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from itertools import groupby
 from typing import Any, Self
 
 from parley.llm.structured import build_response_format, describe_schema
+from parley.llm.tools import ToolReply, describe_tool, encode_call, flatten_message
 from parley.ports import ChatMessage
 from parley.records import Value
 
@@ -19,6 +19,7 @@ _OPTIONAL_PARAMETERS = {
     "response_format": ("response_format", "schema", "grammar"),
     "max_tokens": ("max_tokens", "max_completion_tokens"),
     "max_completion_tokens": ("max_tokens", "max_completion_tokens"),
+    "tools": ("tool", "function", "schema"),
 }
 _SYSTEM_ROLE_TERMS = ("system role", "system message", "'system'", "developer instruction", "must alternate")
 
@@ -50,12 +51,17 @@ class Dialect:
         """Build the parameters of a chat completion, except `model` and `stream`."""
         limit = "max_completion_tokens" if "max_tokens" in self.refused else "max_tokens"
         request: dict[str, Any] = {limit: max_tokens + (REASONING_TOKENS if self.reasons else 0)}
-        if schema is not None:
+        if schema is not None and issubclass(schema, ToolReply) and "tools" not in self.refused:
+            choice = "required" if schema.is_call_required else "auto"
+            request |= {"tools": list(map(describe_tool, schema.tools)), "tool_choice": choice, "temperature": 0}
+        elif schema is not None:
             messages = [*messages, describe_schema(schema)]
             request |= {"response_format": build_response_format(schema), "temperature": 0}
         if stream:
             request["stream_options"] = {"include_usage": True}
-        request["messages"] = self._normalise_roles(messages)
+        request["messages"] = self._normalise_roles(
+            messages if "tools" in request else [*map(flatten_message, messages)]
+        )
         return {name: value for name, value in request.items() if name not in self.refused}
 
     def adapt(self, request: dict[str, Any], refusal: str) -> Self | None:
@@ -68,14 +74,21 @@ class Dialect:
             return replace(self, system_role=False)
         return None
 
-    def _normalise_roles(self, messages: Sequence[ChatMessage]) -> list[dict[str, str]]:
+    def _normalise_roles(self, messages: Sequence[ChatMessage]) -> list[dict[str, Any]]:
         """Give strict chat templates what they need: one system message, then user and assistant in turn."""
-        turns = [(each.role, each.content) for each in messages if each.role != "system"]
-        if turns and turns[0][0] == "assistant":
-            turns.insert(0, ("user", "(Earlier messages are omitted.)"))
+        turns = [each for each in messages if each.role != "system"]
+        if turns and turns[0].role == "assistant":
+            turns.insert(0, ChatMessage(role="user", content="(Earlier messages are omitted.)"))
         system_role = "system" if self.system_role else "user"
-        instructions = [(system_role, each.content) for each in messages if each.role == "system"]
-        return [
-            {"role": role, "content": "\n\n".join(content for _, content in group)}
-            for role, group in groupby([*instructions, *turns], key=lambda turn: turn[0])
+        instructions = [
+            ChatMessage(role=system_role, content=each.content) for each in messages if each.role == "system"
         ]
+        merged: list[dict[str, Any]] = []
+        for message in (*instructions, *turns):
+            if merged and merged[-1]["role"] == message.role != "tool":
+                merged[-1]["content"] += f"\n\n{message.content}"
+            else:
+                merged.append(message.model_dump())
+            if message.tool_calls:
+                merged[-1]["tool_calls"] = list(map(encode_call, message.tool_calls))
+        return merged

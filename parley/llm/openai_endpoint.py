@@ -14,7 +14,8 @@ from parley.cost import Cost, report_cost
 from parley.errors import LlmError, LlmTruncated
 from parley.llm.dialect import Dialect
 from parley.llm.reasoning import has_unopened_reasoning, strip_reasoning
-from parley.ports import ChatMessage
+from parley.llm.tools import ToolReply, decode_call
+from parley.ports import ChatMessage, ToolCall
 from parley.records import Value
 from parley.settings import Settings
 
@@ -92,6 +93,12 @@ class OpenAIEndpoint:
                     continue
                 if schema and output.finish_reason == "length":
                     raise LlmTruncated(f"{self.model} reached its output limit (PARLEY_MODEL__TOKENS_PER_ANSWER)")
+                if "tools" in request:
+                    text = output.answer if output.tool_calls else self._require_answer(output.answer, output)
+                    if output.tool_calls or request["tool_choice"] == "auto":
+                        return ToolReply(text=text, calls=tuple(output.tool_calls)).model_dump_json()
+                    self._dialect = replace(self._dialect, refused=self._dialect.refused | {"tools"})  # it ignores them
+                    continue
                 # Ollama returns the constrained output of some models in the reasoning field.
                 return self._require_answer(output.answer or (output.reasoning if schema else ""), output)
 
@@ -158,8 +165,10 @@ class _Output:
 
     def __init__(self, model: str, request: dict[str, Any]) -> None:
         self.content = self.reasoning = self.finish_reason = ""
+        self.tool_calls: list[ToolCall] = []
         self._model, self._charged = model, Cost()
         self._prompt_length = sum(len(message["content"]) for message in request["messages"])
+        self._prompt_length += len(str(request.get("tools", "")))
         self._usage: dict[str, Any] = {}
 
     def __enter__(self) -> Self:
@@ -179,7 +188,7 @@ class _Output:
     @property
     def shows_reasoning(self) -> bool:
         counted = (self._usage.get("completion_tokens_details") or {}).get("reasoning_tokens")
-        hidden = self.finish_reason == "length" and not self.answer
+        hidden = self.finish_reason == "length" and not (self.answer or self.tool_calls)
         return bool(self.reasoning or counted or hidden or self.answer != self.content.lstrip())
 
     def add(self, response: Any) -> None:
@@ -192,13 +201,16 @@ class _Output:
             if isinstance(content, list):
                 content = "".join(part["text"] for part in content if part["type"] == "text")
             self.content += content
+            self.tool_calls += map(decode_call, message.get("tool_calls") or ())
             self.reasoning += message.get("reasoning_content") or message.get("reasoning") or ""
             self.finish_reason = choice.get("finish_reason") or self.finish_reason
         self._charge()
 
     def _charge(self) -> None:
         """Charge the change since the last call, which is negative if the estimate was too high."""
-        output_length = len(self.content) + len(self.reasoning)
+        output_length = (
+            len(self.content) + len(self.reasoning) + sum(len(call.arguments_json) for call in self.tool_calls)
+        )
         cost = Cost(
             calls=1,
             tokens_read=self._usage.get("prompt_tokens") or self._prompt_length // _CHARACTERS_PER_TOKEN,

@@ -11,7 +11,7 @@ from pydantic.json_schema import GenerateJsonSchema
 from parley.ports import ChatMessage
 from parley.records import Value
 
-_UNSUPPORTED_IN_STRICT_MODE = ("default", "title", "description", "discriminator")
+_UNSUPPORTED_IN_STRICT_MODE = ("default", "title", "discriminator")
 
 
 class _WithoutFieldTitles(GenerateJsonSchema):
@@ -27,22 +27,26 @@ def build_response_format(schema: type[Value]) -> dict[str, Any]:
 
 
 @cache
-def strict_schema(schema: type[Value]) -> dict[str, Any]:
-    """Return the JSON schema for OpenAI's strict mode: all fields required, no defaults or `oneOf`."""
-    return _make_strict(schema.model_json_schema())
+def strict_schema(schema: type[Value], *, described: bool = False) -> dict[str, Any]:
+    """Return the JSON schema for OpenAI's strict mode: all fields required, no defaults or `oneOf`.
+
+    Descriptions are kept only if `described`.
+    """
+    dropped = _UNSUPPORTED_IN_STRICT_MODE if described else (*_UNSUPPORTED_IN_STRICT_MODE, "description")
+    return _make_strict(schema.model_json_schema(), dropped)
 
 
-def _make_strict(node: Any) -> Any:
+def _make_strict(node: Any, dropped: Sequence[str]) -> Any:
     if isinstance(node, list):
-        return [_make_strict(item) for item in node]
+        return [_make_strict(item, dropped) for item in node]
     if not isinstance(node, dict):
         return node
     strict: dict[str, Any] = {}
     for keyword, value in node.items():
         if keyword in ("properties", "$defs"):
-            strict[keyword] = {name: _make_strict(schema) for name, schema in value.items()}
-        elif keyword not in _UNSUPPORTED_IN_STRICT_MODE:
-            strict["anyOf" if keyword == "oneOf" else keyword] = _make_strict(value)
+            strict[keyword] = {name: _make_strict(schema, dropped) for name, schema in value.items()}
+        elif keyword not in dropped:
+            strict["anyOf" if keyword == "oneOf" else keyword] = _make_strict(value, dropped)
     if "properties" in strict:
         strict |= {"required": list(strict["properties"]), "additionalProperties": False}
     return strict
@@ -72,9 +76,13 @@ def validate_output(answer: str, schema: type[Value]) -> str:
     try:
         return schema.model_validate_json(answer[start : end + 1]).model_dump_json()
     except ValidationError as cause:
-        problems = cause.errors(include_input=False, include_url=False, include_context=False)[:8]
-        lines = (f"{'.'.join(map(str, each['loc'])) or 'the answer'}: {each['msg']}" for each in problems)
-        raise ValueError("; ".join(lines)) from None
+        raise ValueError(describe_problems(cause)) from None
+
+
+def describe_problems(error: ValidationError) -> str:
+    """Summarise a validation error without repeating the input."""
+    problems = error.errors(include_input=False, include_url=False, include_context=False)[:8]
+    return "; ".join(f"{'.'.join(map(str, each['loc'])) or 'the answer'}: {each['msg']}" for each in problems)
 
 
 def request_repair(messages: Sequence[ChatMessage], answer: str, problem: str) -> list[ChatMessage]:

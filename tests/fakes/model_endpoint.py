@@ -16,7 +16,7 @@ import re
 import struct
 import threading
 import time
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -30,6 +30,7 @@ class ChatReply:
     """An answer. A dict is sent as JSON; `unchecked` lets it break the schema asked for, as weaker servers do.
 
     `cut_after`: the connection breaks after so many streamed pieces. `gap_s`: seconds between pieces.
+    `calls`: tool calls, as names with arguments.
     """
 
     content: str | dict[str, Any]
@@ -37,6 +38,7 @@ class ChatReply:
     unchecked: bool = False
     cut_after: int | None = None
     gap_s: float = 0.0
+    calls: Sequence[tuple[str, dict[str, Any]]] = ()
 
     @property
     def text(self) -> str:
@@ -75,6 +77,10 @@ class Request:
     def schema_name(self) -> str | None:
         """The name of the JSON schema asked for."""
         return self.body.get("response_format", {}).get("json_schema", {}).get("name")
+
+    @property
+    def tool_names(self) -> list[str]:
+        return [each["function"]["name"] for each in self.body.get("tools", ())]
 
 
 @dataclass
@@ -148,7 +154,12 @@ class _Handler(QuietHandler):
         return self._stream(reply, request) if request.body.get("stream") else self._answer(reply, request)
 
     def _answer(self, reply: ChatReply, request: Request) -> None:
-        message = {"role": "assistant", "content": reply.text, "refusal": None}
+        message: dict[str, Any] = {"role": "assistant", "content": reply.text, "refusal": None}
+        if reply.calls:
+            message["tool_calls"] = [
+                {"id": f"call_{at}", "type": "function", "function": {"name": name, "arguments": json.dumps(arguments)}}
+                for at, (name, arguments) in enumerate(reply.calls)
+            ]
         choice = {"index": 0, "message": message, "logprobs": None, "finish_reason": reply.finish_reason}
         head = _head(request.body, "chat.completion")
         self._json(200, {**head, "choices": [choice], "usage": _usage(request, reply)})

@@ -12,10 +12,12 @@ from aiohttp.test_utils import RawTestServer
 from pydantic import Field
 
 from memory.encoders.remote_embedding import OpenAIEmbedder
+from parley.cost import Cost, collect_costs
 from parley.errors import LlmError, LlmTruncated
 from parley.llm.jobs import JobModel
 from parley.llm.openai_model import OpenAIModel
 from parley.llm.structured import strict_schema
+from parley.llm.tools import Tool, build_tool_result, call_tools, parse_call
 from parley.ports import ChatMessage
 from parley.records import Value
 from parley.settings import ModelSettings, Settings
@@ -155,3 +157,44 @@ async def test_embedding_batches_shrink_to_what_the_endpoint_accepts() -> None:
             assert [round(y / x) for x, y in vectors] == list(range(40))
         await embedder.close()
     assert sizes == [10] * 4
+
+
+class BookTable(Tool):
+    """Book a table."""
+
+    seats: int = Field(description="How many people come")
+
+
+async def test_tool_calls_and_results_use_the_openai_format() -> None:
+    calls: list[Json] = [
+        {"id": f"c{at}", "type": "function", "function": {"name": name, "arguments": arguments}}
+        for at, (name, arguments) in enumerate([("book_table", '{"seats":4}'), ("book_table", '{"sea'), ("pay", "{}")])
+    ]
+    calls[0]["extra_content"] = {"google": {"thought_signature": "abc"}}
+    replies, costs = iter([{"content": None, "tool_calls": calls}, {"content": "Booked."}]), list[Cost]()
+    async with connect(lambda _: next(replies)) as (model, requests):
+        with collect_costs(costs):
+            reply = await call_tools(model, MESSAGES, [BookTable])
+        results = [build_tool_result(call, "ok") for call in reply.tool_calls]
+        final = await call_tools(model, [*MESSAGES, reply, *results], [BookTable])
+    assert parse_call(reply.tool_calls[0], [BookTable]) == BookTable(seats=4)
+    for call, problem in zip(reply.tool_calls[1:], ("Invalid JSON", "no such tool"), strict=True):
+        with pytest.raises(ValueError, match=problem):
+            parse_call(call, [BookTable])
+    assert final == ChatMessage(role="assistant", content="Booked.")
+    assert "How many people come" in str(requests[0]["tools"]) and "response_format" not in requests[0]
+    assert requests[1]["messages"][-4]["tool_calls"] == calls
+    assert [each["tool_call_id"] for each in requests[1]["messages"][-3:]] == ["c0", "c1", "c2"]
+    assert sum(costs, Cost()).calls == 1 and sum(costs, Cost()).tokens_written > 0
+
+
+@pytest.mark.parametrize("reaction", [{"error": {"message": "gemma does not support tools"}}, {"content": "Sure!"}])
+async def test_endpoint_without_tools_gets_structured_output(reaction: Json) -> None:
+    answer = '{"calls":[{"name":"book_table","arguments":{"seats":4}}]}'
+    async with connect(lambda body: dict(reaction) if "tools" in body else {"content": answer}) as (model, requests):
+        reply = await call_tools(model, MESSAGES, [BookTable], required=True)
+        await call_tools(model, [*MESSAGES, reply, build_tool_result(reply.tool_calls[0], "ok")], [BookTable])
+    assert parse_call(reply.tool_calls[0], [BookTable]) == BookTable(seats=4)
+    assert ["tools" in each for each in requests] == [True, False, False]
+    assert "How many people come" in requests[1]["messages"][0]["content"]
+    assert requests[2]["messages"][-1] == {"role": "user", "content": '{"tool_result": "ok"}'}
