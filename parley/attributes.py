@@ -59,11 +59,13 @@ class RoomRules(Value):
         max_tasks_each: The most tasks that one person may be given.
         min_tasks_each: The fewest tasks that each person must be given.
         other_options_welcome: Twins may propose options beside the listed ones.
+        options_closed: Not even a deadlock lets the debate add options to the listed ones.
     """
 
     max_tasks_each: int | None = Field(default=None, ge=1)
     min_tasks_each: int | None = Field(default=None, ge=1)
     other_options_welcome: bool = False
+    options_closed: bool = Field(default=False, exclude_if=lambda closed: not closed)
 
 
 ConstraintStatus = Literal["met", "violated", "unknown"]

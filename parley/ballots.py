@@ -17,6 +17,7 @@ from parley.identity import PersonId, ProjectId, ProposalId, RoomId, derive_id
 from parley.outcomes import Member, Outcome, PendingCheck, Question, Remedy, Subgroup
 from parley.records import Value
 from parley.schedule import Interval, Recurrence
+from parley.terms import Claim, Commitment, Need
 
 _VERB_PHRASE = re.compile(r"[a-z]+s (?:up |out )?(?:the|an?|our) ")
 
@@ -123,6 +124,8 @@ class Proposal(Value):
         bargaining: The debate consists of alternating offers.
         disclosure: The room's disclosure tier, copied from its configuration when a twin is called.
         opened_by: Who opened the room, copied likewise.
+        claims: The claims from the debate that count.
+        commitments: The help that was offered in the debate.
     """
 
     id: ProposalId
@@ -140,10 +143,17 @@ class Proposal(Value):
     rules: RoomRules = Field(default=RoomRules(), exclude_if=lambda rules: rules == RoomRules())
     disclosure: DisclosureTier = Field(default="reasons", exclude_if=lambda tier: tier == "reasons")
     opened_by: PersonId | None = Field(default=None, exclude_if=lambda person: person is None)
+    claims: tuple[Claim, ...] = Field(default=(), exclude_if=lambda claims: not claims)
+    commitments: tuple[Commitment, ...] = Field(default=(), exclude_if=lambda commitments: not commitments)
 
     def get_name(self, person: str) -> str:
         """Return the display name for a person ID, or the capitalised ID if there is none."""
         return self.names.get(person) or person.capitalize()
+
+    def find_candidate(self, issue: str, candidate: str) -> Candidate | None:
+        """Return the candidate with this ID in the issue with this name, or None."""
+        listed = (each for one in self.issues if one.name == issue for each in one.candidates)
+        return next((each for each in listed if each.id == candidate), None)
 
     @property
     def open_issues(self) -> tuple[Issue, ...]:
@@ -200,6 +210,11 @@ class Option(Value):
     def label(self) -> str:
         """The choices' labels, such as "Friday · pizza, salad"."""
         return " · ".join([choice.label for choice in self.choices])
+
+    @property
+    def parts(self) -> frozenset[tuple[str, str]]:
+        """The issue name and the ID of each chosen candidate."""
+        return frozenset((choice.issue, each.id) for choice in self.choices for each in choice.candidates)
 
 
 def derive_option_id(choices: Iterable[Choice]) -> str:
@@ -380,6 +395,7 @@ class Position(Value):
         hours: The most hours of tasks that the person can take on.
         importing: The person's files are still being imported.
         rejected: The number of discarded LLM judgements, by reason.
+        has_news: The twin knows something about a candidate, so there is a debate even if all agree.
         secret: The position is counted, but shown to nobody else.
     """
 
@@ -395,6 +411,7 @@ class Position(Value):
     fallback: Fallback | None = Field(default=None, exclude_if=lambda fallback: fallback is None)
     rejected: dict[str, int] = Field(default_factory=dict, exclude_if=lambda rejected: not rejected)
     sources: tuple[CandidateSource, ...] = Field(default=(), exclude_if=lambda sources: not sources)
+    has_news: bool = Field(default=False, exclude_if=lambda has_news: not has_news)
     secret: bool = Field(default=False, exclude_if=lambda secret: not secret)
 
 
@@ -451,26 +468,61 @@ class Absence(Value):
     reason: str
 
 
-MoveKind = Literal["open", "support", "object", "concede", "ask", "offer", "accept", "pass"]
+MoveKind = Literal[
+    "propose", "amend", "inform", "ask", "answer", "object", "offer", "accept", "open", "support", "concede", "pass"
+]
+"""The last four occur only in rooms of earlier versions."""
 
 
 class Move(Value):
-    """One turn in a debate.
+    """One act in a debate. Only its typed fields have an effect, never its `text`.
 
     Attributes:
+        speaker: A person's ID, "@mediator", or "" if the reader may not know.
         option: The ID of the option that it is about.
         evidence: The IDs of supporting evidence.
-        candidates: The IDs of the candidates objected to, if an objection concerns parts of options.
+        candidates: The IDs of the candidates that an objection or a question is about.
         against: For an objection, an evidence ID for each option ID that it rules out.
+        choices: What `propose`, `amend` or the `offer` of a trade puts forward. Candidates may be new.
+        claim: The content of `inform` and `answer`.
+        need: The help that `ask` requests.
+        commitment: The help that `offer` promises.
+        version: The version of the proposal that was being debated.
+        secret: The speaker's ballot is secret, so the move is shown without a name or not at all.
     """
 
     speaker: str
     kind: MoveKind
     option: str | None = None
-    text: str = Field(max_length=600)
+    text: str = Field(default="", max_length=600)
     evidence: tuple[str, ...] = ()
     candidates: tuple[str, ...] = ()
     against: dict[str, str] = Field(default_factory=dict)
+    choices: tuple[Choice, ...] = ()
+    claim: Claim | None = None
+    need: Need | None = None
+    commitment: Commitment | None = None
+    version: int = 1
+    secret: bool = False
+
+    @property
+    def term(self) -> Claim | Need | Commitment | None:
+        """The claim, need or commitment that the move carries, if any."""
+        return self.claim or self.need or self.commitment
+
+
+class ProposalVersion(Value):
+    """A change to the proposal, which is followed by another sealed ballot.
+
+    Attributes:
+        number: From 2. Version 1 is the question as it was asked.
+        changes: The moves that caused it.
+        previous_leader: The label of the option that led the ballot before, if any did.
+    """
+
+    number: int
+    changes: tuple[Move, ...]
+    previous_leader: str | None = None
 
 
 Rule = Literal["star", "schulze", "approval", "least_cost"]
@@ -573,6 +625,9 @@ class Verdict(Value):
         rejected: The number of discarded LLM results, by reason.
         secret_ballots: The number of ballots hidden from the reader.
         ruled_out: What those ballots veto.
+        claims: What twins reported about the candidates.
+        commitments: The help on which the winner depends.
+        before_debate: If the debate changed the result, the label of the first ballot's winner, or "" if it had none.
     """
 
     outcome: Outcome
@@ -592,6 +647,9 @@ class Verdict(Value):
     rejected: dict[str, int] = Field(default_factory=dict)
     secret_ballots: int = 0
     ruled_out: tuple[str, ...] = ()
+    claims: tuple[Claim, ...] = ()
+    commitments: tuple[Commitment, ...] = ()
+    before_debate: str | None = None
 
 
 def format_option(option: Option, issues: Iterable[Issue]) -> str:

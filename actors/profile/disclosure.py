@@ -28,6 +28,8 @@ _CATEGORY_BY_TYPE: dict[str, DisclosureCategory] = {
     "skill": "work",
     "preference": "tastes",
     "opinion": "opinions",
+    "knowledge": "opinions",
+    "offer": "work",
 }
 _CATEGORY_BY_TOPIC: dict[str, DisclosureCategory] = {name: name for name in ("food", "access", "time", "money")}
 _RELIGIOUS_DIETS = ("halal", "kosher")

@@ -226,11 +226,15 @@ class CompletionUsage(Model):
 
 
 class Conditional(Model):
-    """The `subject` ("the lake") is possible only if the `condition` ("somebody drives me") holds."""
+    """The `subject` ("the lake") is possible only if the `condition` ("somebody drives me") holds.
+
+    `needs` is the kind of help with which another person can meet the condition.
+    """
 
     type: Literal["conditional"] = "conditional"
     subject: str
     condition: str
+    needs: Literal["lift", "lodging", "childcare", "equipment", "other"] | None = None
 
 
 class ConfidentialProjects(Model):
@@ -347,6 +351,8 @@ class EntryIn(Model):
         | Conditional
         | TextConstraint
         | PersonalFact
+        | KnowledgeInput
+        | Offer
     )
     valid_from: datetime | None = None
     """Defaults to now."""
@@ -546,6 +552,44 @@ class JoinedProject(Model):
     """Whether the person's confidential entries count in its rooms."""
 
 
+class KnowledgeInput(Model):
+    """Something that the person knows about a place or a thing, and that a group may not.
+
+    Attributes:     subject: Its name, such as "Café Lume".     text: What is true of it, such as "has live
+    jazz" or "is closed for repairs".     available: False if it cannot be chosen (closed, sold out); True if
+    the person knows that it can.     intervals: One-off times to which `available` is limited.     recurrences:
+    Repeating times to which it is limited.     price: What it costs per person.
+    """
+
+    type: Literal["knowledge"] = "knowledge"
+    subject: str
+    text: str = ""
+    available: bool | None = None
+    intervals: list[parley.schedule.Interval] = Field(default_factory=list)
+    recurrences: list[parley.schedule.Recurrence] = Field(default_factory=list)
+    price: float | str | None = None
+    currency: str | None = None
+
+
+class KnowledgeOutput(Model):
+    """Something that the person knows about a place or a thing, and that a group may not.
+
+    Attributes:     subject: Its name, such as "Café Lume".     text: What is true of it, such as "has live
+    jazz" or "is closed for repairs".     available: False if it cannot be chosen (closed, sold out); True if
+    the person knows that it can.     intervals: One-off times to which `available` is limited.     recurrences:
+    Repeating times to which it is limited.     price: What it costs per person.
+    """
+
+    type: Literal["knowledge"] = "knowledge"
+    subject: str
+    text: str = ""
+    available: bool | None = None
+    intervals: list[parley.schedule.Interval] = Field(default_factory=list)
+    recurrences: list[parley.schedule.Recurrence] = Field(default_factory=list)
+    price: str | None = None
+    currency: str | None = None
+
+
 class LoggedDisclosure(Model):
     """What a twin disclosed in one room, over all of its rounds."""
 
@@ -595,6 +639,22 @@ class Notice(Model):
     entry: str
     """The constraint's ID."""
     text: str
+
+
+class Offer(Model):
+    """Help that the person can give to others.
+
+    Attributes:     text: What they can do, such as "drive people in my van".     kind: The kind of need that it
+    meets.     subject: The only option that it is for, if any.     capacity: How many people they can help at
+    once.     delegated: Their twin may promise it without asking. This counts only in a confirmed entry.
+    """
+
+    type: Literal["offer"] = "offer"
+    text: str
+    kind: Literal["lift", "lodging", "childcare", "equipment", "other"] = "other"
+    subject: str | None = None
+    capacity: int | None = None
+    delegated: bool = False
 
 
 class OpenProposal(Model):
@@ -777,6 +837,8 @@ class ProfileEntryOut(Model):
         | Conditional
         | TextConstraint
         | PersonalFact
+        | KnowledgeOutput
+        | Offer
         | None
     ) = None
     """Null for a choice or a calendar routine."""
@@ -968,6 +1030,8 @@ class RecordedEntry(Model):
         | Conditional
         | TextConstraint
         | PersonalFact
+        | KnowledgeOutput
+        | Offer
     )
     hard: bool
     """It can rule an option out."""
@@ -1016,6 +1080,8 @@ class RoomState(Model):
     totals: list[OptionTotal] = Field(default_factory=list)
     """Totals over all ballots, including secret ones."""
     absences: list[dict[str, Any]]
+    versions: list[parley.ballots.ProposalVersion] = Field(default_factory=list)
+    """How the debate changed the proposal, oldest first"""
     talk: list[parley.ballots.Move]
     verdict: parley.ballots.Verdict | None
     winner: str | None

@@ -238,7 +238,9 @@ class Operations:
         | models.Relationship
         | models.Conditional
         | models.TextConstraint
-        | models.PersonalFact,
+        | models.PersonalFact
+        | models.KnowledgeInput
+        | models.Offer,
         valid_from: datetime | None = NOT_GIVEN,
         valid_until: datetime | None = NOT_GIVEN,
         private: bool | None = NOT_GIVEN,

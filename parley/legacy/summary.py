@@ -46,6 +46,8 @@ def summarise_value(value: values.ProfileValue, timezone: str = "UTC") -> ValueS
             return ValueSummary("relation", value.name or value.relation, 0, 0.6)
         case values.PersonalFact():
             return ValueSummary("fact", value.text, 0, 0.5)
+        case values.Knowledge() | values.Offer():
+            return ValueSummary("fact", describe_value(value, timezone), 0, 0.5)
 
 
 def _summarise(kind: EntryKind, subject: str, score: float) -> ValueSummary:

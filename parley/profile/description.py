@@ -13,6 +13,8 @@ from parley.profile.values import (
     Capacity,
     Conditional,
     Diet,
+    Knowledge,
+    Offer,
     Opinion,
     PersonalFact,
     Preference,
@@ -85,6 +87,20 @@ def describe_value(value: ProfileValue, timezone: str = "UTC") -> str:
             return f"{_capitalise(value.subject)} only if {value.condition}"
         case TextConstraint() | PersonalFact():
             return _capitalise(value.text)
+        case Knowledge():
+            return f"{_capitalise(value.subject)}: {describe_knowledge(value, timezone)}"
+        case Offer():
+            return f"Can {value.text}" + (f" ({value.subject})" if value.subject else "")
+
+
+def describe_knowledge(fact: Knowledge, timezone: str = "UTC") -> str:
+    """Describe what is known without its subject, such as "has a terrace, 30 EUR per person"."""
+    parts = [fact.text or {True: "available", False: "not available", None: ""}[fact.available]]
+    if fact.intervals or fact.recurrences:
+        parts.append(describe_times(Availability(intervals=fact.intervals, recurrences=fact.recurrences), timezone))
+    if fact.price is not None:
+        parts.append(describe_price_limit(PriceLimit(amount=fact.price, currency=fact.currency)))
+    return ", ".join(filter(None, parts))
 
 
 def describe_price_limit(limit: PriceLimit) -> str:

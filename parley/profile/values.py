@@ -37,6 +37,7 @@ PriceUnit = Literal["person", "group", "night", "day", "hour", "week", "month", 
 
 DietName = Literal["vegetarian", "vegan", "pescatarian", "halal", "kosher", "gluten_free", "dairy_free", "alcohol_free"]
 AccessFeature = Literal["step_free", "limited_walking", "hearing", "vision", "quiet", "assistance_animal"]
+HelpKind = Literal["lift", "lodging", "childcare", "equipment", "other"]
 SkillLevel = Literal["none", "beginner", "competent", "expert"]
 
 _MUTUALLY_EXCLUSIVE_DIETS = ("vegetarian", "vegan", "pescatarian")
@@ -245,11 +246,15 @@ class Relationship(_ProfileValue):
 
 
 class Conditional(_HardConstraint):
-    """The `subject` ("the lake") is possible only if the `condition` ("somebody drives me") holds."""
+    """The `subject` ("the lake") is possible only if the `condition` ("somebody drives me") holds.
+
+    `needs` is the kind of help with which another person can meet the condition.
+    """
 
     type: Literal["conditional"] = "conditional"
     subject: Phrase
     condition: Phrase
+    needs: HelpKind | None = Field(default=None, exclude_if=lambda kind: kind is None)
 
     @property
     @override
@@ -293,6 +298,66 @@ class PersonalFact(_ProfileValue):
         return _make_key(self.type, self.attribute or self.text)
 
 
+class Knowledge(_ProfileValue):
+    """Something that the person knows about a place or a thing, and that a group may not.
+
+    Attributes:
+        subject: Its name, such as "Café Lume".
+        text: What is true of it, such as "has live jazz" or "is closed for repairs".
+        available: False if it cannot be chosen (closed, sold out); True if the person knows that it can.
+        intervals: One-off times to which `available` is limited.
+        recurrences: Repeating times to which it is limited.
+        price: What it costs per person.
+    """
+
+    type: Literal["knowledge"] = "knowledge"
+    subject: Phrase
+    text: str = Field(default="", max_length=300)
+    available: bool | None = None
+    intervals: tuple[Interval, ...] = Field(default=(), max_length=100)
+    recurrences: tuple[Recurrence, ...] = Field(default=(), max_length=50)
+    price: Amount | None = None
+    currency: Currency | None = None
+
+    @model_validator(mode="after")
+    def _check_not_empty(self) -> Self:
+        if not self.text.strip() and self.available is None and self.price is None:
+            raise ValueError("give at least one of `text`, `available` and `price`")
+        return self
+
+    @property
+    @override
+    def key(self) -> str:
+        if self.available is None:
+            return _make_key(self.type, self.subject, self.text if self.price is None else "price")
+        times = self.model_dump_json(include={"intervals", "recurrences"})
+        return _make_key(self.type, self.subject, derive_id(self.type, times).hex[:16])
+
+
+class Offer(_ProfileValue):
+    """Help that the person can give to others.
+
+    Attributes:
+        text: What they can do, such as "drive people in my van".
+        kind: The kind of need that it meets.
+        subject: The only option that it is for, if any.
+        capacity: How many people they can help at once.
+        delegated: Their twin may promise it without asking. This counts only in a confirmed entry.
+    """
+
+    type: Literal["offer"] = "offer"
+    text: Phrase
+    kind: HelpKind = "other"
+    subject: Phrase | None = None
+    capacity: int | None = Field(default=None, ge=1, le=100)
+    delegated: bool = False
+
+    @property
+    @override
+    def key(self) -> str:
+        return _make_key(self.type, self.text if self.kind == "other" else self.kind, self.subject)
+
+
 ProfileValue = Annotated[
     Allergy
     | Diet
@@ -306,6 +371,8 @@ ProfileValue = Annotated[
     | Relationship
     | Conditional
     | TextConstraint
-    | PersonalFact,
+    | PersonalFact
+    | Knowledge
+    | Offer,
     Field(discriminator="type"),
 ]

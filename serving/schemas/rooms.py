@@ -10,7 +10,18 @@ from negotiation.history import Waiting
 from negotiation.publication import OptionTotal
 from negotiation.understanding import Understanding
 from parley.attributes import OptionAttributes, RoomRules
-from parley.ballots import Ballot, Certificate, DisclosureTier, Issue, IssueKind, Move, Option, Rule, Verdict
+from parley.ballots import (
+    Ballot,
+    Certificate,
+    DisclosureTier,
+    Issue,
+    IssueKind,
+    Move,
+    Option,
+    ProposalVersion,
+    Rule,
+    Verdict,
+)
 from parley.cost import Cost
 from parley.fallback import Fallback
 from parley.identity import PersonId, ProjectId, RoomId, Title
@@ -116,6 +127,7 @@ class RoomState(Schema):
     ballots: list[Ballot] = Field(description="Your own ballot and the open ones, once all are cast.")
     totals: list[OptionTotal] = Field([], description="Totals over all ballots, including secret ones.")
     absences: list[dict[str, Any]]
+    versions: list[ProposalVersion] = Field(default=[], description="How the debate changed the proposal, oldest first")
     talk: list[Move]
     verdict: Verdict | None
     winner: str | None = Field(description="The winning option's label, or null if there is none.")

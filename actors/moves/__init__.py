@@ -1,0 +1,1 @@
+"""How a twin chooses its moves in a debate."""

@@ -1,0 +1,43 @@
+"""The interface of a move policy: what a twin says when it is its turn."""
+
+from collections.abc import Awaitable, Callable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Protocol
+
+from parley.ballots import Candidate, Issue, Stance
+from parley.debate import Speech, Turn
+from parley.profile.entries import ProfileEntry
+
+
+@dataclass(frozen=True)
+class MoveRequest:
+    """What a twin knows when it speaks.
+
+    Attributes:
+        turn: The debate, and the twin's own ballot.
+        entries: The current profile entries that count in this room.
+        nameable: The IDs of those that may be put into words.
+        stances: The twin's disclosed stances, by issue name and candidate ID.
+        suggest: Returns new candidates for an issue from the nameable entries, best first.
+        timeout_s: How long an LLM may take before the offline policy is used.
+    """
+
+    turn: Turn
+    entries: Sequence[ProfileEntry]
+    nameable: frozenset[str]
+    stances: Mapping[tuple[str, str], Stance]
+    suggest: Callable[[Issue], Awaitable[Sequence[Candidate]]]
+    timeout_s: float | None = None
+
+    @property
+    def person(self) -> str:
+        """The ID of the person represented."""
+        return self.turn.ballot.person
+
+
+class MovePolicy(Protocol):
+    """Chooses a twin's moves, with an LLM or offline. The twin and the room both check the result."""
+
+    async def choose(self, request: MoveRequest) -> Speech:
+        """Return the moves of one turn, or none if there is nothing new to say."""
+        ...

@@ -1,0 +1,1 @@
+"""The mediator, which drafts compromises and revises them against objections."""

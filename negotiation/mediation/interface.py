@@ -1,0 +1,24 @@
+"""The interface of a mediator."""
+
+from typing import Protocol
+
+from parley.ballots import Position
+from parley.debate import DebateView, Speech
+
+
+class MediationRequest(DebateView):
+    """The debate, and everybody's sealed positions by person ID.
+
+    A position that is `secret` may be used in arithmetic, but must not be put into words or shown to an LLM.
+    """
+
+    positions: dict[str, Position]
+    timeout_s: float | None = None
+
+
+class Mediator(Protocol):
+    """Drafts compromises, with an LLM or offline. It has no vote, and the room checks its moves."""
+
+    async def draft(self, request: MediationRequest) -> Speech:
+        """Return a `propose` move with a first draft, an `amend` move that answers objections, or no move."""
+        ...

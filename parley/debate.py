@@ -1,0 +1,67 @@
+"""What a speaker is given for one turn of a debate, and what it returns."""
+
+from pydantic import Field
+
+from parley.ballots import Ballot, Move, Option, Proposal
+from parley.cost import Cost
+from parley.fallback import Fallback
+from parley.records import Value
+from parley.terms import Need
+
+MEDIATOR = "@mediator"
+"""The mediator's name as a speaker. No person can have this ID."""
+
+MAX_MOVES_PER_TURN = 8
+
+
+class DebateView(Value):
+    """The state of a debate as one speaker may know it.
+
+    Attributes:
+        proposal: The current version.
+        options: The options of the last sealed ballot.
+        leader: The option that would win now, if any.
+        moves: The debate so far. Other people's secret moves have no speaker.
+        extendable: The names of the issues that take new candidates now.
+        version: The number of the current version, from 1.
+    """
+
+    proposal: Proposal
+    options: tuple[Option, ...]
+    leader: Option | None = None
+    moves: tuple[Move, ...] = ()
+    extendable: tuple[str, ...] = ()
+    version: int = 1
+
+    @property
+    def open_needs(self) -> list[Need]:
+        """The needs that nobody has offered to meet."""
+        met = {move.commitment.need for move in self.moves if move.commitment}
+        return [move.need for move in self.moves if move.need and move.need.key not in met]
+
+
+class Turn(DebateView):
+    """A twin's turn to speak.
+
+    Attributes:
+        ballot: Its own sealed ballot on `options`.
+        restate: Its moves from before a recount. If given, it only repeats those that it still stands by.
+    """
+
+    ballot: Ballot
+    restate: tuple[Move, ...] = ()
+
+
+class Speech(Value):
+    """The result of one turn. Without moves, the speaker is silent.
+
+    Attributes:
+        cost: The LLM usage, which counts towards the debate's token budget.
+        fallback: Set if an LLM is configured but the moves were chosen offline.
+        rejected: The number of discarded moves, by reason.
+    """
+
+    moves: tuple[Move, ...] = ()
+    cost: Cost = Cost()
+    fallback: Fallback | None = None
+    rejected: dict[str, int] = Field(default_factory=dict)
