@@ -32,7 +32,6 @@ from actors.voting.debate import revise_ballot
 from actors.voting.evaluation import Evaluator
 from actors.voting.probing import ProbingGuard
 from actors.voting.recommendation import Adviser, PrivateAdviser, RecommendationRecord, RecommendationRequest
-from actors.voting.rephrasing import rephrase_move
 from actors.voting.voter import RoomContext, Voter
 from graph.projection import build_personal_facts
 from parley.ballots import Ballot, BallotRound, Candidate, Move, Option, Position, Proposal
@@ -44,7 +43,7 @@ from parley.identity import derive_id, make_chat_key, new_transaction, person_gr
 from parley.log import bind_scope
 from parley.profile.entries import Change, Profile, ProfileEntry
 from parley.records import Draft, Episode, EpisodeKind, Fence, Value
-from parley.style import StyleTally, describe_style, summarise_style
+from parley.style import StyleTally, describe_style
 from parley.text.quotation import sanitise_name
 
 log = logging.getLogger(__name__)
@@ -461,11 +460,7 @@ class Twin:
     ) -> Move:
         """Choose and phrase the next debate move, given the twin's ballot and the moves so far."""
         async with self._enter_room(proposal) as context:
-            move = self._voter.speak(context, proposal, options, sealed_ballot, moves)
-            model = (
-                None if sealed_ballot.secret else self._dependencies.model
-            )  # The text of a secret move is never shown.
-            return await rephrase_move(model, move, proposal, moves, summarise_style(self._fold.style))
+            return self._voter.speak(context, proposal, options, sealed_ballot, moves)
 
     @asynccontextmanager
     async def _enter_room(self, proposal: Proposal, *, is_preview: bool = False) -> AsyncGenerator[RoomContext]:

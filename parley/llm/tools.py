@@ -9,9 +9,9 @@ import operator
 from collections.abc import Sequence
 from functools import cache, reduce
 from inspect import cleandoc
-from typing import Annotated, Any, ClassVar, Literal
+from typing import Annotated, Any, ClassVar
 
-from pydantic import BeforeValidator, ValidationError, create_model
+from pydantic import BeforeValidator, Field, ValidationError, create_model
 from pydantic.alias_generators import to_snake
 
 from parley.llm.structured import describe_problems, strict_schema
@@ -125,7 +125,7 @@ def flatten_message(message: ChatMessage) -> ChatMessage:
 @cache
 def _build_reply_schema(tools: tuple[type[Tool], ...], *, required: bool) -> type[ToolReply]:
     """The JSON schema lists each tool's arguments, but they are not validated: one bad call must not lose the rest."""
-    shapes = (create_model(f"{tool.__name__}Call", name=Literal[tool.get_name()], arguments=tool) for tool in tools)
+    shapes = (create_model(f"{tool.__name__}Call", name=_fix_name(tool), arguments=tool) for tool in tools)
     described = BeforeValidator(lambda call: call, json_schema_input_type=reduce(operator.or_, shapes))
     schema = create_model(
         "ToolReply",
@@ -135,3 +135,7 @@ def _build_reply_schema(tools: tuple[type[Tool], ...], *, required: bool) -> typ
     )
     schema.tools, schema.is_call_required = tools, required
     return schema
+
+
+def _fix_name(tool: type[Tool]) -> tuple[type[str], Any]:
+    return str, Field(json_schema_extra={"enum": [tool.get_name()]})

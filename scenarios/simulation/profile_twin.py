@@ -17,7 +17,6 @@ from actors.profile.fold import ProfileFold
 from actors.profile.memories import build_memories
 from actors.voting.debate import revise_ballot
 from actors.voting.evaluation import Evaluator, may_rule_out
-from actors.voting.rephrasing import rephrase_move
 from actors.voting.voter import RoomContext, Voter
 from ingestion.events.drafts import UploadContext
 from ingestion.parsers.base import ParseOptions
@@ -31,7 +30,6 @@ from parley.extraction import Author
 from parley.ports import ChatModel, Recall
 from parley.profile.entries import Statement
 from parley.records import Draft, Episode, Memory
-from parley.style import summarise_style
 from scenarios.simulation.files import build_file_drafts
 from scenarios.simulation.room import build_episode
 
@@ -80,7 +78,7 @@ class ProfileTwin:
             model: Phrases the debate moves, and matches options unless `matcher` is given. None means offline mode.
             settings: What may be disclosed. By default the ballot is open and all but private entries may be named.
         """
-        self.person, self._model = person, model
+        self.person = person
         unique = enumerate({str(event.id): event for event in events}.items(), start=1)
         self._journal = {
             id: build_episode(event, min(event.occurred_at, now), version) for version, (id, event) in unique
@@ -91,10 +89,7 @@ class ProfileTwin:
         settings = settings or DisclosureSettings(
             open_ballot=True, categories={"time": "named"}, entries=dict.fromkeys(public, "named")
         )
-        self._context, self._voice = (
-            RoomContext(DisclosurePolicy(fold, "", settings=settings)),
-            summarise_style(fold.style),
-        )
+        self._context = RoomContext(DisclosurePolicy(fold, "", settings=settings))
         matcher = matcher or build_matcher(model, _load_embedder())
         self._voter = Voter(Evaluator(matcher, fold, self._load_namespace))
 
@@ -133,5 +128,4 @@ class ProfileTwin:
         self, proposal: Proposal, options: Sequence[Option], sealed_ballot: Ballot, moves: Sequence[Move]
     ) -> Move:
         """Choose the next debate move and phrase it in the person's style."""
-        move = self._voter.speak(self._context, proposal, options, sealed_ballot, moves)
-        return await rephrase_move(self._model, move, proposal, moves, self._voice)
+        return self._voter.speak(self._context, proposal, options, sealed_ballot, moves)

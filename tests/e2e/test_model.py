@@ -66,7 +66,7 @@ SCRIPTS = {
 
 
 class Model:
-    """A scripted LLM. It cites the evidence about sushi and one piece that does not exist, and rewords every move."""
+    """A scripted LLM. It cites the evidence about sushi and one piece that does not exist."""
 
     down = False
 
@@ -174,7 +174,7 @@ def test_private_session_is_not_in_a_guests_prompt(client: ApiClient, endpoint: 
     assert "peanuts" not in endpoint.requests[-1].prompt
 
 
-def test_llm_words_the_debate_and_code_counts_the_votes(client: ApiClient, model: Model) -> None:
+def test_llm_judges_the_options_and_code_counts_the_votes(client: ApiClient, model: Model) -> None:
     asked = {"issues": [{"name": "Dinner", "options": make_options("Sushi", "Peanut curry", "Kare-kare")}], "seed": 1}
     people = ["ana-dinner", "ben-dinner"]
     for uid in people:
@@ -182,8 +182,7 @@ def test_llm_words_the_debate_and_code_counts_the_votes(client: ApiClient, model
     state = client.decide("dinner", "What shall we have for dinner?", people, **asked)
     assert get_winner(state) == "Sushi"
     assert {each["label"] for each in state["verdict"]["certificate"]["vetoes"]} == {"Peanut curry", "Kare-kare"}
-    assert any("the model" in move["text"] for move in state["talk"])
-    assert state["cost"]["calls"] >= sum(move["kind"] != "pass" for move in state["talk"]) > 0
+    assert state["cost"]["calls"] > 0
     assert state["charter"]["model"] == "gpt-4o-mini"
     assert client.http.get("/healthz").json()["model"] == "gpt-4o-mini"
 
