@@ -27,7 +27,7 @@ __all__ = ["IssueRequest", "OptionRequest"]  # parts of a request
 ReadBy = Literal["planner", "rules", "model"]
 """Who turned the question into issues. `rules` is the offline parser."""
 
-_NOT_HASHED = ("read_by", "opened_by", "opener", "typed_options", "unused", "fallbacks", "rejected")
+_NOT_HASHED = ("title", "read_by", "opened_by", "opener", "typed_options", "unused", "fallbacks", "rejected")
 _ISSUE_KIND_BY_MODE = {"schedule": IssueKind.DAY, "assign": IssueKind.ASSIGNMENT}
 MAX_PARTICIPANTS = 24
 MAX_QUESTION_LENGTH = 2000
@@ -126,6 +126,7 @@ class RoomConfig(RoomTerms):
     Attributes:
         answer_s: Seconds that a twin has for one answer.
         deadline_s: Seconds that the whole room has once it runs.
+        title: A short name for the occasion, for calendars. Empty if the question gives none.
         typed_options: False for rooms that were stored before options had attributes.
         unused: Parts of the question that the room does not apply. They make the verdict provisional.
         fallbacks: Set if an LLM is configured but the question was parsed offline.
@@ -143,6 +144,7 @@ class RoomConfig(RoomTerms):
     model: str | None = None
     names: Mapping[str, str] = Field(default_factory=dict)  # display names by person ID
     read_by: ReadBy = "planner"
+    title: str = Field(default="", exclude_if=lambda title: not title)
     typed_options: bool = False
     unused: tuple[str, ...] = ()
     fallbacks: tuple[Fallback, ...] = ()
@@ -231,6 +233,7 @@ def build_room_config(
         model=environment.model,
         names=parse_request.participants,
         read_by="planner" if request.issues else parsed.parsed_by,
+        title=parsed.title,
         typed_options=True,
         unused=parsed.unused,
         fallbacks=(parsed.fallback,) if parsed.fallback else (),

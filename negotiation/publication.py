@@ -13,6 +13,7 @@ from negotiation.history import RoomHistory, RoundRecord, Waiting, parse_payload
 from negotiation.outcomes.changes import describe_recount
 from negotiation.tally.explanation import explain_published
 from negotiation.tally.inputs import TallyInput
+from negotiation.tally.summary import summarise_verdict
 from negotiation.validation import redact_move
 from parley.ballots import (
     NO_OPINION,
@@ -186,11 +187,13 @@ class PublishedRound:
                 "ruled_out": tuple(sorted(set(vetoed))),
             }
         )
-        if verdict.outcome in ("set_aside", "cancelled") or not (hidden or self._retracting):
-            return published
-        return published.model_copy(
-            update={"explanation": explain_published(self._build_tally_input(published), published)}
-        )
+        if verdict.outcome in ("set_aside", "cancelled"):  # the round's events may be what made it fail
+            inputs = TallyInput(self._config, self._config.proposal, {}, (), ())
+        else:
+            inputs = self._build_tally_input(published)
+            if hidden or self._retracting:
+                published = published.model_copy(update={"explanation": explain_published(inputs, published)})
+        return published.model_copy(update={"summary": summarise_verdict(inputs, published)})
 
     def describe_change(self, verdict: Verdict) -> str:
         """Say why this round was held and what it changed, from the ballots that are visible in both rounds."""
@@ -314,6 +317,7 @@ class PublishedRound:
             self._record.options,
             [self.publish_ballot(each) for each in self._final.values() if self.is_visible(each.person)],
             [each for each in published.certificate.absences if each.person not in self._sealed],
+            moves=self.list_moves(),
         )
 
 

@@ -14,7 +14,7 @@ from parley.attributes import ConstraintStatus, OptionAttributes, RoomRules
 from parley.errors import ErrorCode
 from parley.fallback import Fallback
 from parley.identity import PersonId, ProjectId, ProposalId, RoomId, derive_id
-from parley.outcomes import Member, Outcome, PendingCheck, Question, Remedy, Subgroup
+from parley.outcomes import Member, Outcome, PendingCheck, Question, Remedy, Subgroup, VerdictSummary
 from parley.records import Value
 from parley.schedule import Interval, Recurrence
 from parley.terms import Claim, Commitment, Need
@@ -617,6 +617,8 @@ class Verdict(Value):
     """The result of one round of a room.
 
     Attributes:
+        summary: The decision and why, in short. It is written for each reader, and never stored.
+        explanation: All reasons and caveats.
         provisional: The winner may be impossible for somebody who has not confirmed it.
         pending: Why the verdict is provisional.
         members: The result for each item of a `subset` issue.
@@ -632,6 +634,7 @@ class Verdict(Value):
 
     outcome: Outcome
     winner: Option | None
+    summary: VerdictSummary | None = Field(default=None, exclude_if=lambda summary: summary is None)
     explanation: str
     certificate: Certificate
     provisional: bool = False

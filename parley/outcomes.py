@@ -95,3 +95,26 @@ class Subgroup(Value):
     people: tuple[PersonId, ...]
     option: str
     label: str
+
+
+class TaskShare(Value):
+    """One person's part of a task split. `hours` is None unless the effort of all their tasks is known."""
+
+    person: str
+    name: str
+    tasks: tuple[str, ...]
+    hours: float | None = None
+
+
+class VerdictSummary(Value):
+    """What to show of a verdict first.
+
+    Attributes:
+        decision: One sentence with the result and how firm it is.
+        why: At most two sentences. What makes the verdict provisional comes first.
+        tasks: Who does what, if tasks were assigned.
+    """
+
+    decision: str
+    why: tuple[str, ...] = ()
+    tasks: tuple[TaskShare, ...] = ()

@@ -40,7 +40,7 @@ echo "I love satay. I like pizza." >notes.md
 "$parley" import --person ben notes.md
 "$parley" decide "Dinner: satay or pizza?" --with ana --with ben >verdict
 cat verdict
-grep -qx "Decided: pizza" verdict
+grep -qxF "Decided: pizza." verdict
 
 client/bin/python - "$url" <<'PYTHON'
 import sys

@@ -92,6 +92,7 @@ class ParsedQuestion(Value):
         issues: At least one.
         timezone: The time zone of the room.
         parsed_by: Which implementation produced this.
+        title: A short name for the occasion, such as "Dinner". Empty if the question gives none.
         rules: Rules that the result must keep.
         hours: The most hours of tasks, by person ID.
         budget: The group's spending limit.
@@ -103,6 +104,7 @@ class ParsedQuestion(Value):
     issues: tuple[Issue, ...]
     timezone: str
     parsed_by: Literal["rules", "model"]
+    title: str = ""
     rules: RoomRules = RoomRules()
     hours: dict[str, float] = Field(default_factory=dict)
     budget: Budget | None = None

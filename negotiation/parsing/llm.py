@@ -198,6 +198,9 @@ class QuestionDraft(Value):
     """The parsed question."""
 
     issues: list[DraftIssue]
+    title: str | None = Field(
+        default=None, description='the occasion as a calendar title, without a date: "Team dinner"'
+    )
     rules: RoomRules = RoomRules()
     max_hours: list[DraftHours] = Field(default=[], description="limits on one person's hours of tasks")
     budget: DraftBudget | None = Field(default=None, description="the most that the group will spend")
@@ -306,6 +309,7 @@ class _Converter:
             issues=issues,
             timezone=self._request.timezone,
             parsed_by="model",
+            title=draft.title or "",
             rules=draft.rules,
             hours=self._convert_hours(draft.max_hours),
             budget=Budget(limit=_convert_price(budget), quote=self._quote(budget.quote)) if budget else None,

@@ -43,9 +43,9 @@ type WinnerFunction = Callable[[BallotMatrix], str]
 
 _MAX_RIVALS = 3
 _FLIP_TEMPLATES = {
-    "swap": "{option} would win if {people} swapped their scores for it and the current winner.",
-    "absence": "{option} would win without the ballot of {people}.",
-    "veto": "{option} would win if {people} did not veto it.",
+    "swap": "{option} would win if {people} preferred it instead.",
+    "absence": "{option} would win if {people} abstained.",
+    "veto": "{option} would win if {people} did not rule it out.",
 }
 
 

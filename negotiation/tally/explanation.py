@@ -51,12 +51,7 @@ def state_outcome(config: RoomConfig, verdict: Verdict) -> str:
 
 def explain_published(inputs: TallyInput, verdict: Verdict) -> str:
     """Explain a verdict to a reader who cannot see every ballot. `inputs` must hold only the visible ones."""
-    sentences = [state_outcome(inputs.config, verdict)]
-    for reason, sentence in PENDING_SENTENCES.items():
-        if people := [each.person for each in verdict.pending if each.kind == reason]:
-            sentences.append(sentence.format(inputs.config.format_names(each or "somebody" for each in people)))
-    if any(each.kind == "unused" for each in verdict.pending):
-        sentences.append(describe_unused(inputs.config))
+    sentences = [state_outcome(inputs.config, verdict), *describe_pending(inputs.config, verdict)]
     if winner := verdict.winner:
         sentences += [
             *_describe_hours(inputs, winner),
@@ -74,10 +69,20 @@ def explain_published(inputs: TallyInput, verdict: Verdict) -> str:
     return " ".join(sentences)
 
 
+def describe_pending(config: RoomConfig, verdict: Verdict) -> list[str]:
+    """Return a sentence for each reason that makes the verdict provisional."""
+    sentences = [
+        sentence.format(config.format_names(people))
+        for reason, sentence in PENDING_SENTENCES.items()
+        if (people := [each.person or "somebody" for each in verdict.pending if each.kind == reason])
+    ]
+    return sentences + [describe_unused(config) for each in verdict.pending if each.kind == "unused"]
+
+
 def describe_unused(config: RoomConfig) -> str:
     """Name the parts of the question that the room did not apply."""
     unused = ", ".join(f"“{part}”" for part in config.unused)
-    return f"Not taken into account: {unused}. Whoever asked can confirm or correct this."
+    return f"Not taken into account: {unused}."
 
 
 def explain_verdict(inputs: TallyInput, verdict: Verdict) -> str:
@@ -137,6 +142,11 @@ def _describe_method(inputs: TallyInput, verdict: Verdict) -> str:
         return "It was the only option without a veto." if vetoed else "It was the only option."
     if inputs.config.mode != "bargain" or len(inputs.ballots) != 2:
         return f"It {_RULES[inputs.config.rule]}."
+    return describe_bargain(inputs, verdict)
+
+
+def describe_bargain(inputs: TallyInput, verdict: Verdict) -> str:
+    """Say how the alternating offers of two people ended."""
     offers = _pluralise(sum(move.kind == "offer" for move in inputs.moves), "offer")
     for move in inputs.moves:
         if move.kind == "accept" and verdict.winner and move.option == verdict.winner.id:

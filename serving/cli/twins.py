@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import TYPE_CHECKING, Annotated, Literal
 
+from rich.table import Table
 from typer import Argument, Option, Typer
 
 from serving.cli.console import Json, Url, build_table, open_client, report
@@ -162,19 +163,23 @@ def _report_room(client: "Client", room_id: str, explain: bool, as_json: bool) -
         print(f"Room: {room_id}", file=sys.stderr)
 
 
-def _describe_room(room: "models.RoomState", explain: bool) -> Iterator[str]:
+def _describe_room(room: "models.RoomState", explain: bool) -> Iterator[str | Table]:
     if room.waiting:
         yield f"Waiting for {room.waiting.what}. Continue on the web page."
     if (verdict := room.verdict) is None:
         return
-    if explain or verdict.winner is None:
+    if explain or (summary := verdict.summary) is None:
         yield verdict.explanation
     else:
-        label = {"tied": "Tie-break", "decided_by_few": "Decided by few votes"}.get(verdict.outcome, "Decided")
-        yield f"{label}{' provisionally' if verdict.provisional else ''}: {verdict.winner.label}"
-        vetoed = {total.option for total in room.totals if total.ruled_out}
-        if labels := [option.label for option in room.options if option.id in vetoed]:
-            yield f"Ruled out: {'; '.join(labels)}"
+        if sum(len(each.tasks) for each in summary.tasks) < len(room.issues) or verdict.outcome != "decided":
+            yield summary.decision
+        if summary.tasks:
+            rows = (
+                (each.name, "\n".join(each.tasks) or "-", f"{each.hours:g}" if each.hours else "")
+                for each in summary.tasks
+            )
+            yield build_table(("Person", "Tasks", "Hours"), rows)
+        yield from summary.why
     if verdict.provisional:
         yield "Someone has to confirm that this works for them: parley rooms questions ROOM PERSON"
 

@@ -7,7 +7,7 @@ from datetime import UTC, date, datetime, time, timedelta
 from typing import Literal
 from zoneinfo import ZoneInfo
 
-from negotiation.config import read_config
+from negotiation.config import RoomConfig, read_config
 from parley.ballots import Option
 from parley.identity import derive_id, sanitize_title
 from parley.records import Episode, EpisodeKind
@@ -53,7 +53,7 @@ def build_calendar_events(episodes: Sequence[Episode], person: str | None = None
             cancelled = change.payload["status"] == "cancelled"
         else:
             state = view.rewind_to(change.version).build_state()
-            decided = list(_build_verdict_events(state, ZoneInfo(config.proposal.timezone), change.occurred_at, person))
+            decided = list(_build_verdict_events(state, config, change.occurred_at, person))
         current = {uid: replace(event, status="CANCELLED") for uid, event in known.items()}
         current |= {event.uid: event for event in decided if not cancelled}
         for uid, event in current.items():
@@ -62,7 +62,9 @@ def build_calendar_events(episodes: Sequence[Episode], person: str | None = None
     return list(known.values())
 
 
-def _build_verdict_events(state: RoomState, zone: ZoneInfo, at: datetime, person: str | None) -> Iterator[FeedEvent]:
+def _build_verdict_events(
+    state: RoomState, config: RoomConfig, at: datetime, person: str | None
+) -> Iterator[FeedEvent]:
     """Yield one verdict's events. UIDs depend on the room and issue, so a new date moves the event."""
     positions = Counter[str]()
     tentative = state.verdict is not None and (state.verdict.outcome == "tied" or state.verdict.provisional)
@@ -75,9 +77,9 @@ def _build_verdict_events(state: RoomState, zone: ZoneInfo, at: datetime, person
             if start is not None and issue not in absent_from and person in (None, *people):
                 yield FeedEvent(
                     str(derive_id("calendar", state.room_id, issue, positions[issue])),
-                    sanitize_title(issue if several else state.question, "Decision"),
+                    sanitize_title(issue if several else config.title or state.question, "Decision"),
                     sanitize_title(state.labels.get(option.id, option.label), ""),
-                    *_convert_interval(start, end, zone),
+                    *_convert_interval(start, end, ZoneInfo(config.proposal.timezone)),
                     status="TENTATIVE" if tentative else "CONFIRMED",
                     changed_at=at,
                 )

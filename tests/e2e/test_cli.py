@@ -41,10 +41,14 @@ def test_decide_and_confirm_a_provisional_verdict(parley: Parley) -> None:
         parley(f"chat {person} '{message}'")
     assert "peanut" in parley("people show cli-ana")
     group = "--with cli-ana --with cli-ben"
-    assert parley(f"decide 'Dinner: satay or pizza?' {group}") == "Decided: pizza\nRuled out: satay\n"
+    assert parley(f"decide 'Dinner: satay or pizza?' {group}").splitlines() == [
+        "Decided: pizza.",
+        "It is the only option that nobody ruled out.",
+        "Not possible for somebody: satay.",
+    ]
 
     parley("chat cli-ben 'I love Thai food.'")
     room = json.loads(parley(f"decide Dinner? --option satay --option 'Thai food' {group} --json"))["room_id"]
-    assert parley(f"rooms show {room}").startswith("Decided provisionally: Thai food\n")
+    assert parley(f"rooms show {room}").startswith("Provisional: Thai food.\n")
     [question] = json.loads(parley(f"rooms questions {room} cli-ana --json"))
-    assert parley(f"rooms answer {room} cli-ana {question['id']} yes").startswith("Decided: Thai food\n")
+    assert parley(f"rooms answer {room} cli-ana {question['id']} yes").startswith("Decided: Thai food.\n")

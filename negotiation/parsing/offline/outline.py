@@ -62,6 +62,7 @@ class Outline:
         background: Other text before the first topic.
         remarks: Other text after the first topic.
         unclear: Lists that read like prose, so their items may be wrong.
+        title: The words before a list of times, or else the opening heading.
     """
 
     topics: list[IssueOutline] = field(default_factory=list[IssueOutline])
@@ -69,6 +70,7 @@ class Outline:
     background: list[str] = field(default_factory=list[str])
     remarks: list[str] = field(default_factory=list[str])
     unclear: list[str] = field(default_factory=list[str])
+    title: str = ""
 
 
 def build_outline(sentences: Sequence[str], today: date) -> Outline:
@@ -125,6 +127,8 @@ class _Reader:
         elif is_list and not is_heading:
             self._read_list(text)
         elif text:
+            if is_heading and not outline.topics:
+                outline.title = self._split_off_time(text)[0]
             (outline.headings if is_heading else outline.remarks if outline.topics else outline.background).append(text)
 
     def _read_question(self, text: str) -> None:
@@ -195,6 +199,7 @@ class _Reader:
                 for a, b in zip(times[::2], times[1::2], strict=True)
             ]
         self.outline.headings += filter(None, (lead, shared))
+        self.outline.title = lead or self.outline.title
         return times
 
     def _split_off_time(self, label: str) -> tuple[str, str]:

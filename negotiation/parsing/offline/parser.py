@@ -91,6 +91,7 @@ def parse_question(request: ParseRequest) -> ParsedQuestion:
         issues=merged or number_duplicates(issues),
         timezone=request.timezone,
         parsed_by="rules",
+        title="" if search(_COURTESY, outline.title) else outline.title[:1].upper() + outline.title[1:],
         rules=reader.rules,
         hours=reader.hours,
         budget=reader.budget,
@@ -111,7 +112,7 @@ def _adopt_given(outline: Outline, request: ParseRequest) -> Outline:
     labels = [item.label for topic in topics for item in topic.items]
     unclear = [text for text in outline.unclear if search(_RESTRICTS, text) and not any(x in text for x in labels)]
     headings = outline.headings + (plans + tasks if len(topics) == 1 else [])
-    return Outline(topics, headings, outline.background, outline.remarks, unclear)
+    return Outline(topics, headings, outline.background, outline.remarks, unclear, outline.title)
 
 
 def _make_given_topic(given: IssueRequest, listed: Sequence[ListItem], request: ParseRequest) -> IssueOutline:

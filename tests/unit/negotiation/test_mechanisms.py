@@ -150,10 +150,10 @@ async def test_certificate_lists_flips() -> None:
     result = await room(voter("ana", 4, 1, 5), voter("ben", 4, 3, 5), cleo, mode="poll")
     assert result.picks == {"A": "0"}
     assert [flip.text for flip in result.verdict.certificate.flips] == [
-        "A 1 would win if Ana swapped their scores for it and the current winner.",
-        "A 1 would win without the ballot of Ana.",
-        "A 1 would win without the ballot of Ben.",
-        "A 2 would win if Cleo did not veto it.",
+        "A 1 would win if Ana preferred it instead.",
+        "A 1 would win if Ana abstained.",
+        "A 1 would win if Ben abstained.",
+        "A 2 would win if Cleo did not rule it out.",
     ]
     assert (await room(voter("ana", 1, 4, 5), voter("ben", 4, 3, 5), cleo, mode="poll")).picks == {"A": "1"}
 

@@ -74,7 +74,8 @@ async def test_third_identical_failure_aborts_room() -> None:
     assert "karaoke" not in str([event.payload for event in await harness.events()])
     assert await harness.room(*make_voters()).run() == verdict  # for good: nobody is asked again
     state = view_openly(await harness.events()).build_state()
-    assert (state.phase, state.verdict) == ("done", verdict)
+    assert state.verdict and state.verdict.model_copy(update={"summary": None}) == verdict
+    assert state.phase == "done"
 
 
 async def test_aborts_when_commit_keeps_failing(
@@ -96,7 +97,8 @@ async def test_room_with_invalid_config_is_readable(refused: dict[str, object]) 
     opening, *events = await harness.events()
     stored = opening.payload | {"proposal": opening.payload["proposal"] | refused}
     state = view_openly([opening.model_copy(update={"payload": stored}), *events]).build_state()
-    assert (state.question, state.verdict, state.charter_hash) == ("Which one?", verdict, FILMS.hash)
+    assert state.verdict and state.verdict.model_copy(update={"summary": None}) == verdict
+    assert (state.question, state.charter_hash) == ("Which one?", FILMS.hash)
 
 
 async def test_outage_is_retried_with_backoff() -> None:

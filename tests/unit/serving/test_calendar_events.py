@@ -3,6 +3,7 @@
 from datetime import UTC, date, datetime
 from typing import Any
 
+import pytest
 from icalendar import Calendar
 
 from parley.records import EpisodeKind
@@ -33,6 +34,21 @@ async def test_all_day_event_uses_room_timezone_and_escapes_the_question() -> No
     )
     [event] = found[None]
     assert (event.start, event.end, event.summary) == (WHOLE_DAY, date(2026, 6, 14), "When? ATTENDEE:x")
+
+
+@pytest.mark.parametrize(
+    ("question", "title"),
+    [
+        ("Dinner on Thursday, Friday or Saturday?", "Dinner"),
+        ("Team dinner next week: Tuesday or Friday?", "Team dinner"),
+    ],
+)
+async def test_event_is_named_after_the_occasion(question: str, title: str) -> None:
+    issues = make_config(["ana", "ben"], {"question": question}, timezone="Pacific/Auckland").proposal.issues
+    likes = {issues[0].candidates[0].id: 5}
+    found = await build_calendars(ScriptedTwin("ana", likes), ScriptedTwin("ben", likes), question=question, issues=[])
+    [event] = found[None]
+    assert (event.summary, event.start.hour) == (title, 6)  # 18:00 in Auckland
 
 
 async def test_subgroups_each_get_their_own_time() -> None:

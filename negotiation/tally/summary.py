@@ -1,0 +1,140 @@
+"""Summarise a verdict as its decision and at most two sentences of why."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from itertools import islice
+
+from negotiation.options.assignment import list_tasks, sum_hours
+from negotiation.options.candidates import list_over_budget
+from negotiation.options.opinions import Opinions
+from negotiation.tally.explanation import describe_bargain, describe_pending, state_outcome
+from negotiation.tally.inputs import TallyInput
+from parley.ballots import NO_OPINION, Choice, IssueKind, Option, Verdict
+from parley.outcomes import Outcome, TaskShare, VerdictSummary
+
+_MAX_SENTENCES = 2
+_MAX_LISTED = 3
+_NEXT_STEPS: dict[Outcome, str] = {
+    "split": "Each group takes an option that works for all of its members.",
+    "no_opinion": "The room will recount when somebody answers or votes.",
+    "no_candidates": "Add options to the question, or answer the room's questions.",
+    "all_vetoed": "Ask again with other options, or once a limit has changed.",
+    "no_quorum": "The room will recount when more people vote.",
+    "set_aside": "See the server log, or ask again with fewer issues or options.",
+}
+
+
+def summarise_verdict(inputs: TallyInput, verdict: Verdict) -> VerdictSummary:
+    """Summarise a verdict for one reader. Both arguments must hold only what that reader may see."""
+    winner = verdict.winner
+    reasons = _explain_winner(inputs, verdict, winner) if winner else _explain_no_winner(inputs, verdict)
+    sentences = filter(None, (*describe_pending(inputs.config, verdict), *reasons))
+    return VerdictSummary(
+        decision=state_outcome(inputs.config, verdict),
+        why=tuple(islice(sentences, _MAX_SENTENCES)),
+        tasks=_list_task_shares(inputs, winner) if winner else (),
+    )
+
+
+def _explain_winner(inputs: TallyInput, verdict: Verdict, winner: Option) -> Iterator[str]:
+    """Yield sentences, the most informative first. One that does not apply is empty."""
+    yield _describe_vote(inputs, verdict, winner)
+    yield _describe_support(inputs, winner)
+    yield _describe_ruled_out(inputs, verdict)
+
+
+def _explain_no_winner(inputs: TallyInput, verdict: Verdict) -> Iterator[str]:
+    if verdict.outcome == "all_vetoed" and not inputs.options:
+        yield "The tasks do not fit into what people can take on."
+    elif verdict.outcome in ("all_vetoed", "no_candidates"):
+        yield _describe_ruled_out(inputs, verdict)
+    elif verdict.outcome == "no_quorum" and inputs.absences:
+        yield f"No answer came from {inputs.config.format_names(each.person for each in inputs.absences)}."
+    yield verdict.remedy.text if verdict.remedy else _NEXT_STEPS.get(verdict.outcome, "")
+
+
+def _describe_vote(inputs: TallyInput, verdict: Verdict, winner: Option) -> str:
+    kinds = {issue.kind for issue in inputs.proposal.issues}
+    if verdict.outcome == "tied":
+        return "The vote could not separate the best options."
+    if kinds == {IssueKind.ASSIGNMENT}:
+        return "This split weighs what each person likes and is good at against their workload."
+    if kinds == {IssueKind.SUBSET}:
+        return "Each item was voted on separately."
+    ruled_out = {*verdict.ruled_out, *(each.label for each in verdict.certificate.vetoes)}
+    if all(id == winner.id or label in ruled_out for id, label in inputs.labels.items()):
+        return "It is the only option that nobody ruled out." if ruled_out else "It was the only option left."
+    if inputs.config.mode == "bargain":
+        return describe_bargain(inputs, verdict) if inputs.moves else "It is the result of the twins' bargaining."
+    if inputs.config.rule == "least_cost":
+        return "It disturbs people's calendars the least."
+    if verdict.secret_ballots:
+        return "It won the vote."
+    voters = [
+        each
+        for each in verdict.certificate.regrets
+        if inputs.config.is_elector(each.person) and each.person not in verdict.without_opinion
+    ]
+    if not (satisfied := [each.person for each in voters if not each.points]):
+        return "It won the vote as a compromise between people's first choices."
+    if len(satisfied) == len(inputs.config.electors):
+        return "Nobody prefers another of the possible options."
+    return f"It won the vote, and is the best possible option for {_join([*map(inputs.get_name, satisfied)])}."
+
+
+def _describe_support(inputs: TallyInput, winner: Option) -> str:
+    """Give one reason each for a few supporters, preferring reasons that have not been given yet."""
+    opinions, given = Opinions(inputs.proposal, inputs.positions), dict[str, str]()
+    stances = {each.person: stance for each in inputs.ballots if (stance := each.find_stance(winner.id))}
+    for person in sorted(stances, key=lambda each: (-stances[each].score, each)):
+        delegated = {  # "would rather leave this to somebody else" says little about a split
+            reason
+            for choice in _list_assignments(inputs, winner)
+            for each in choice.candidates
+            if each.id != person and (stance := opinions.find_stance(person, choice.issue, each.id))
+            for reason in stance.reasons
+        }
+        reasons = [each for each in stances[person].reasons if each not in delegated]
+        if reasons and stances[person].score > NO_OPINION:
+            given[person] = min(reasons, key=lambda each: each in given.values())
+    clauses = [f"{inputs.get_name(person)} {reason}" for person, reason in given.items()]
+    return f"{_join(clauses[:_MAX_LISTED])}." if clauses else ""
+
+
+def _describe_ruled_out(inputs: TallyInput, verdict: Verdict) -> str:
+    """Whole plans are too long for a summary, so vetoes are listed only for a single choice."""
+    if labels := [each.label for issue in inputs.config.proposal.issues for each in list_over_budget(issue)]:
+        return f"Over budget: {_join(labels)}."
+    labels = sorted({*verdict.ruled_out, *(each.label for each in verdict.certificate.vetoes)})
+    is_single = len(inputs.proposal.issues) == 1 and not list_tasks(inputs.proposal)
+    return f"Not possible for somebody: {_join(labels)}." if labels and is_single else ""
+
+
+def _list_assignments(inputs: TallyInput, winner: Option) -> list[Choice]:
+    tasks = {task.name for task in list_tasks(inputs.proposal)}
+    return [choice for choice in winner.choices if choice.issue in tasks]
+
+
+def _list_task_shares(inputs: TallyInput, winner: Option) -> tuple[TaskShare, ...]:
+    """Return a row for everybody who could have got a task."""
+    tasks, assigned = list_tasks(inputs.proposal), defaultdict[str, list[str]](list)
+    for choice in _list_assignments(inputs, winner):
+        for assignee in choice.candidates:
+            assigned[assignee.id].append(choice.issue)
+    hours, measured = sum_hours(inputs.proposal, winner.choices), {task.name for task in tasks if task.hours}
+    return tuple(
+        TaskShare(
+            person=id,
+            name=name,
+            tasks=tuple(assigned[id]),
+            hours=hours.get(id) if measured.issuperset(assigned[id]) else None,
+        )
+        for id, name in {each.id: each.label for task in tasks for each in task.candidates}.items()
+    )
+
+
+def _join(items: Sequence[str]) -> str:
+    """Join one or more items: "a, b and c", or "a, b, c and 2 more"."""
+    more = len(items) - _MAX_LISTED
+    *others, last = (*items[:_MAX_LISTED], f"{more} more") if more > 1 else items
+    return f"{', '.join(others)} and {last}" if others else last

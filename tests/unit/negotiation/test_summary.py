@@ -1,0 +1,65 @@
+"""The short form of a verdict, as its readers get it."""
+
+from negotiation.config import IssueRequest
+from parley.ballots import IssueKind
+from parley.outcomes import VerdictSummary
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config, view_openly
+from tests.unit.privacy.group import Group
+
+
+async def summarise(*people: ScriptedTwin) -> VerdictSummary:
+    request = {"issues": [issue("drink", "tea", "ale", "gin")], "mode": "poll"}
+    harness = RoomHarness(make_config([each.person for each in people], request))
+    await harness.room(*people).run()
+    events = await harness.events()
+    assert not any("summary" in each.payload for each in events)
+    verdict = view_openly(events).build_state().verdict
+    assert verdict and verdict.summary
+    return verdict.summary
+
+
+async def read_summary(group: Group, room: str, person: str) -> VerdictSummary:
+    verdict = (await group.read(room, person)).verdict
+    assert verdict and verdict.summary
+    return verdict.summary
+
+
+async def test_somebody_without_an_opinion_is_not_called_a_supporter() -> None:
+    summary = await summarise(ScriptedTwin("ana", {"tea": 5}), ScriptedTwin("ben", {"tea": 4}), ScriptedTwin("cy"))
+    assert summary.decision == "Decided: tea."
+    assert summary.why == ("It won the vote, and is the best possible option for Ana and Ben.",)
+
+
+async def test_a_caveat_comes_first_and_only_two_sentences_are_kept() -> None:
+    ana = ScriptedTwin("ana", {"tea": 5}, frozenset({"ale", "gin"}), unchecked=frozenset({"tea"}))
+    summary = await summarise(ana, ScriptedTwin("ben", {"tea": 4}))
+    assert summary.decision == "Provisional: tea."
+    assert summary.why == ("It may not be possible for Ana.", "It is the only option that nobody ruled out.")
+
+
+async def test_a_deadlock_says_what_would_end_it() -> None:
+    ana, ben = ScriptedTwin("ana", {}, frozenset({"ale", "gin"})), ScriptedTwin("ben", {}, frozenset({"tea"}))
+    ruled_out, remedy = (await summarise(ana, ben)).why
+    assert ruled_out == "Not possible for somebody: ale, gin and tea."
+    assert remedy.startswith("It takes another option")
+
+
+async def test_a_reason_disappears_when_its_ballot_becomes_secret() -> None:
+    group = await Group.create(ana="I love pizza.", ben="I like pizza.")
+    await group.allow_everything("ana")
+    room = await group.decide("Pizza", "Sushi")
+    assert (await read_summary(group, room, "ben")).why[1] == "Ana likes pizza."
+    await group.allow("ana", open_ballot=False)
+    assert (await read_summary(group, room, "ben")).why == ("It won the vote.",)
+
+
+async def test_tasks_are_listed_by_person_with_reasons_for_their_own_share() -> None:
+    group = await Group.create(ana="I like cooking. I hate driving.", ben="I love driving.", cy="")
+    for person in group.twins:
+        await group.allow_everything(person)
+    hours = {"cooking": 3, "driving": None}
+    issues = [IssueRequest(name=name, kind=IssueKind.ASSIGNMENT, hours=each) for name, each in hours.items()]
+    summary = await read_summary(group, await group.decide(question="Who does what?", issues=issues), "cy")
+    rows = [(each.name, each.tasks, each.hours) for each in summary.tasks]
+    assert rows == [("Ana", ("cooking",), 3), ("Ben", ("driving",), None), ("Cy", (), None)]
+    assert "Ana likes cooking" in summary.why[1] and "Ben likes driving" in summary.why[1]
