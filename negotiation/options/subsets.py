@@ -1,18 +1,21 @@
 """Decide a subset issue, such as a menu, item by item.
 
-If more items are wanted than there are seats, sequential proportional approval (Thiele, 1895) selects them: people who
-are already served weigh less, so that a minority gets something too.
+While everything fits, a majority decides each item. If seats or money are short, the method of equal shares gives each
+group its part. Sequential proportional approval (Thiele, 1895) then spends what is left.
 """
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
+from math import inf
 
+from negotiation.options.equal_shares import select_by_equal_shares
 from negotiation.options.opinions import Opinions
 from parley.ballots import NO_OPINION, Candidate, Issue
 from parley.outcomes import Member
 
 DEFAULT_SEATS = 10
 
+_EPSILON = 1e-9
 _OPINION_MARGIN = 0.25  # Scores closer than this to neutral are neither support nor opposition.
 
 
@@ -22,11 +25,8 @@ def select_members(issue: Issue, opinions: Opinions) -> tuple[Member, ...]:
     A vetoed item is never in. The next best items fill any requested seats, or one seat of an empty set.
     """
     members = [_assess_member(issue, each, opinions) for each in sorted(issue.candidates, key=lambda each: each.id)]
-    wanted = [each for each in members if each.status == "in"]
-    selected = _select_proportionally(wanted if issue.personal else _add_minority_favourites(wanted, members), issue)
-    for each in sorted((each for each in members if not each.vetoed_by), key=_sum_net_score, reverse=True):
-        if len(selected) < (issue.seats or 1) and _is_affordable({*selected, each.id}, issue):
-            selected.add(each.id)
+    allowed = [each for each in members if not each.vetoed_by]
+    selected = _select_supported(allowed, issue, opinions.list_attendees(issue))
     if issue.seats is None and not issue.personal:
         selected = _add_acceptable_items(selected, members, issue)
     unselected = {"in": "optional", "optional": "optional"} if issue.seats is None else {}
@@ -34,6 +34,20 @@ def select_members(issue: Issue, opinions: Opinions) -> tuple[Member, ...]:
         each.model_copy(update={"status": "in" if each.id in selected else unselected.get(each.status, "out")})
         for each in members
     )
+
+
+def _select_supported(allowed: Sequence[Member], issue: Issue, voters: Sequence[str]) -> set[str]:
+    wanted = [each for each in allowed if each.status == "in"]
+    if not issue.personal:
+        wanted = _add_minority_favourites(wanted, allowed)
+    costs = _compute_costs(issue)
+    liked = [each for each in allowed if each in wanted or (costs[each.id] and _list_supporters(each.scores))]
+    if issue.personal and issue.seats is None:  # a contested item is offered as optional instead
+        liked = wanted
+    if len(wanted) < _count_seats(issue) and issue.seats is None and _is_affordable({each.id for each in liked}, issue):
+        return _complete({each.id for each in wanted}, allowed, (), issue)
+    bought = select_by_equal_shares(voters, {each.id: _compute_utilities(each) for each in liked}, costs)
+    return _complete(set(bought), allowed, liked, issue)
 
 
 def _assess_member(issue: Issue, candidate: Candidate, opinions: Opinions) -> Member:
@@ -65,7 +79,7 @@ def _add_minority_favourites(wanted: Sequence[Member], members: Sequence[Member]
     """For each person who likes none of `wanted`, add the most popular item that they do like."""
     added: dict[str, Member] = {}
     for person in sorted({supporter for each in members for supporter in _list_supporters(each.scores)}):
-        liked = [each for each in members if person in _list_supporters(each.scores) and not each.vetoed_by]
+        liked = [each for each in members if person in _list_supporters(each.scores)]
         if liked and not any(each in wanted for each in liked):
             best = max(liked, key=_sum_net_score)
             added[best.id] = best
@@ -95,21 +109,47 @@ def _sum_net_score(member: Member) -> float:
 
 
 def _is_affordable(ids: set[str], issue: Issue) -> bool:
-    return issue.budget is None or sum(each.price or 0 for each in issue.candidates if each.id in ids) <= issue.budget
+    total = sum(each.price or 0 for each in issue.candidates if each.id in ids)
+    return issue.budget is None or round(total, 9) <= issue.budget
 
 
-def _select_proportionally(wanted: Sequence[Member], issue: Issue) -> set[str]:
-    served, selected = Counter[str](), set[str]()
+def _count_seats(issue: Issue) -> float:
+    """A budget replaces the default limit on the number of items, if they have prices."""
+    is_budgeted = issue.budget is not None and any(each.price for each in issue.candidates)
+    return issue.seats or (inf if is_budgeted else DEFAULT_SEATS)
+
+
+def _compute_costs(issue: Issue) -> dict[str, float]:
+    """Return the fraction of the seats or of the budget that each item takes, whichever is larger."""
+    seats, budget = _count_seats(issue), inf if issue.budget is None else max(issue.budget, _EPSILON)
+    return {each.id: max(1 / seats, (each.price or 0) / budget) for each in issue.candidates}
+
+
+def _compute_utilities(member: Member) -> dict[str, float]:
+    """Return each supporter's score above neutral, scaled down by the opposition to the item.
+
+    Opposition thus changes which of its items a group buys first, but never the size of its share.
+    """
+    support = {person: member.scores[person] - NO_OPINION for person in _list_supporters(member.scores)}
+    total, opposition = sum(support.values()), sum(max(0.0, NO_OPINION - each) for each in member.scores.values())
+    return {person: each * total / (total + opposition) for person, each in support.items()}
+
+
+def _complete(selected: set[str], allowed: Sequence[Member], liked: Sequence[Member], issue: Issue) -> set[str]:
+    """Add `liked` items while they fit and do more good than harm, and any items until the seats are filled.
+
+    People weigh less the more items they already have.
+    """
+    served = Counter(who for each in allowed if each.id in selected for who in _list_supporters(each.scores))
 
     def gain(member: Member) -> float:
         return round(sum((score - NO_OPINION) / (1 + served[who]) for who, score in member.scores.items()), 9)
 
-    for _ in range(issue.seats or DEFAULT_SEATS):
-        affordable = (
-            each for each in wanted if each.id not in selected and _is_affordable({*selected, each.id}, issue)
-        )
-        if (best := max(affordable, key=gain, default=None)) is None:
+    while len(selected) < _count_seats(issue):
+        eligible = allowed if len(selected) < (issue.seats or 1) else [each for each in liked if gain(each) > 0]
+        fitting = (each for each in eligible if each.id not in selected and _is_affordable({*selected, each.id}, issue))
+        if (best := max(fitting, key=gain, default=None)) is None:
             break
-        selected.add(best.id)
+        selected = {*selected, best.id}
         served.update(_list_supporters(best.scores))
     return selected

@@ -6,6 +6,7 @@ Only options without a veto are counted. Ties go to the higher total score, then
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from functools import cached_property
+from itertools import combinations, product
 from random import Random
 
 import numpy as np
@@ -35,6 +36,11 @@ class BallotMatrix:
     def totals(self) -> FloatArray:
         """The total score of each option, rounded so that summation order cannot break a tie."""
         return np.round(self.scores.sum(axis=0), 9)
+
+    @cached_property
+    def five_stars(self) -> FloatArray:
+        """The number of people who give each option the highest score."""
+        return (self.scores.round(9) == 5).sum(axis=0).astype(np.float64)
 
     @cached_property
     def pairwise(self) -> FloatArray:
@@ -119,18 +125,13 @@ def select_winner(matrix: BallotMatrix, rule: Rule, tie_breaker: TieBreaker) -> 
 def tally_star(matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:
     """Apply STAR (score, then automatic runoff): of the two highest totals, the one more people prefer.
 
-    A tie for the runoff goes to the option that beats more of the tied ones, and a tied runoff to the higher total.
-    `tie_breaker` settles the rest.
+    Ties follow the Equal Vote Coalition's official protocol (starvoting.org/ties): head-to-head contests for a place in
+    the runoff, the higher total in the runoff, and then the most five-star scores. `tie_breaker` settles the rest.
     """
     if len(matrix.options) == 1:
         return RuleResult(matrix.options[0], matrix.options, float(len(matrix.people)))
-    every = range(len(matrix.options))
-    pairs = [
-        (first, second)
-        for first in _find_finalists(matrix, every)
-        for second in _find_finalists(matrix, [at for at in every if at != first])
-    ]
-    ordered = sorted(pairs, key=lambda pair: tuple(tie_breaker.get_rank(matrix.options[at]) for at in pair))
+    pairs = _list_finalist_pairs(matrix)
+    ordered = sorted(pairs, key=lambda pair: sorted(tie_breaker.get_rank(matrix.options[at]) for at in pair))
     winner, margin = _hold_runoff(matrix, ordered[0], tie_breaker)
     possible = {option for pair in pairs for option in _list_runoff_winners(matrix, pair)}
     tied = tuple(sorted(matrix.options[at] for at in possible))
@@ -139,25 +140,30 @@ def tally_star(matrix: BallotMatrix, tie_breaker: TieBreaker) -> RuleResult:
     return RuleResult(name, tied if margin == 0.0 else (name,), margin, tied if len(tied) > 1 else ())
 
 
-def _find_finalists(matrix: BallotMatrix, among: Sequence[int]) -> list[int]:
-    """Return the options that may take the next place in the runoff; several if they are tied."""
-    totals, pairwise = matrix.totals, matrix.pairwise
-    top = max(totals[at] for at in among)
-    tied = [at for at in among if totals[at] == top]
-    if len(tied) == 1:
-        return tied
-    beats = (pairwise > pairwise.T)[tied][:, tied].sum(axis=1)
-    return [tied[at] for at in np.flatnonzero(beats == beats.max())]
+def _list_finalist_pairs(matrix: BallotMatrix) -> list[tuple[int, int]]:
+    """Return the two options of the runoff; several pairs if the ballots leave a tie."""
+    advanced, tied = _advance([], range(len(matrix.options)), matrix.totals)
+    while len(advanced) + len(tied) > 2:
+        losses = (matrix.pairwise < matrix.pairwise.T)[:, tied].sum(axis=1)
+        if losses[tied].min() == losses[tied].max():
+            break
+        advanced, tied = _advance(advanced, tied, losses < losses[tied].max())
+    advanced, tied = _advance(advanced, tied, matrix.five_stars)
+    return list(product(advanced, tied) if advanced else combinations(tied, 2))
+
+
+def _advance(advanced: Sequence[int], tied: Sequence[int], values: FloatArray) -> tuple[list[int], list[int]]:
+    """Rank `tied` by `values`. Return the options that are above the runoff's second place, and those that share it."""
+    second = sorted((values[at] for at in tied), reverse=True)[1 - len(advanced)]
+    return [*advanced, *(at for at in tied if values[at] > second)], [at for at in tied if values[at] == second]
 
 
 def _list_runoff_winners(matrix: BallotMatrix, pair: tuple[int, int]) -> tuple[int, ...]:
-    """Return the winner of a runoff, or both options on a full tie. The first must have the higher total."""
-    first, second = pair
-    totals, pairwise = matrix.totals, matrix.pairwise
-    ahead, behind = pairwise[first, second], pairwise[second, first]
-    if ahead == behind and totals[first] == totals[second]:
-        return pair
-    return (first,) if ahead >= behind else (second,)
+    """Return the winner of a runoff, or both options on a full tie."""
+    ranks = {
+        at: (matrix.pairwise[at, rival], matrix.totals[at], matrix.five_stars[at]) for at, rival in (pair, pair[::-1])
+    }
+    return tuple(at for at in pair if ranks[at] == max(ranks.values()))
 
 
 def _hold_runoff(matrix: BallotMatrix, pair: tuple[int, int], tie_breaker: TieBreaker) -> tuple[int, float]:

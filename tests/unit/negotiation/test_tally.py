@@ -207,33 +207,6 @@ def test_schulze_matches_definition(rows: Scores) -> None:
 
 
 @settings(deadline=None)
-@given(matrices, st.integers(0, 99))
-def test_star_matches_definition(rows: Scores, seed: int) -> None:
-    names = tuple(rows[0])
-    order = get_tie_break_order(seed)
-    total = {name: sum(row[name] for row in rows) for name in names}
-
-    def seat(left: Sequence[str]) -> str:
-        top = [name for name in left if total[name] == max(total[each] for each in left)]
-        wins = {
-            name: sum(count_preferring(rows, name, each) > count_preferring(rows, each, name) for each in top)
-            for name in top
-        }
-        return min((name for name in top if wins[name] == max(wins.values())), key=order.index)
-
-    first = seat(names)
-    expected = first
-    if len(names) > 1:
-        second = seat([name for name in names if name != first])
-        ahead, behind = count_preferring(rows, first, second), count_preferring(rows, second, first)
-        if behind > ahead:
-            expected = second
-        elif ahead == behind and total[first] == total[second]:
-            expected = min(first, second, key=order.index)
-    assert tally_star(make_matrix(rows), make_tie_breaker(seed)).winner == expected
-
-
-@settings(deadline=None)
 @given(matrices)
 def test_a_condorcet_winner_wins_under_schulze(rows: Scores) -> None:
     winner = find_condorcet_winner(make_matrix(rows))

@@ -1,4 +1,4 @@
-"""What social choice asks of a rule, and agreement with pref_voting (tools/peers/pref_voting_winners.py)."""
+"""What social choice asks of a rule, and agreement with pref_voting and starvote (tools/peers)."""
 
 import json
 from collections.abc import Sequence
@@ -82,6 +82,25 @@ def test_star_winner_is_among_pref_voting_winners() -> None:
         each for each in RECORDED if not list_possible_winners(parse_rows(each["ballots"]), "star") <= set(each["star"])
     ] == []
     assert sum(len(each["star"]) == 1 for each in RECORDED) > 200
+
+
+def test_star_breaks_ties_like_starvote() -> None:
+    recorded = list(map(json.loads, Path(__file__).with_name("starvote_winners.jsonl").read_text().splitlines()))
+    ours = [sorted(list_possible_winners(parse_rows(each["ballots"]), "star")) for each in recorded]
+    assert ours == [each["winners"] for each in recorded]
+    assert len(ours) == 200
+
+
+@pytest.mark.parametrize(
+    ("ballots", "winners"),
+    [
+        ("520 023 123", {2}),  # 0 has the only five stars, but loses both of its contests
+        ("530 054 304", {0}),  # a cycle: 2 has no five stars, and 0 beats 1
+        ("420 042 204", {0, 1, 2}),
+    ],
+)
+def test_star_with_three_equal_totals(ballots: str, winners: set[int]) -> None:
+    assert list_possible_winners(parse_rows(ballots.split()), "star") == winners
 
 
 def test_condorcet_winner_matches_pref_voting() -> None:

@@ -1,0 +1,73 @@
+"""Fair sets, and agreement with pabutools (tools/peers/pabutools_equal_shares.py)."""
+
+import json
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from negotiation.options.equal_shares import select_by_equal_shares
+from negotiation.options.opinions import Opinions
+from negotiation.options.subsets import select_members
+from parley.ballots import Candidate, Issue, IssueKind, IssueStance, Position, Stance
+from tests.fakes.room_people import issue, make_config
+
+RECORDED = list(map(json.loads, Path(__file__).with_name("pabutools_selections.jsonl").read_text().splitlines()))
+PROPOSAL = make_config(["ana", "ben"], {"issues": [issue("set", "a", "b")]}).proposal
+
+
+def select(rows: Sequence[Sequence[float]], prices: Sequence[float] = (), **limits: Any) -> set[int]:
+    items = [Candidate(id=str(at), label=str(at), price=prices[at] if prices else None) for at in range(len(rows[0]))]
+    subset = Issue(name="set", kind=IssueKind.SUBSET, candidates=tuple(items), **limits)
+    positions: dict[str, Position] = {}
+    for number, row in enumerate(rows):
+        stances = tuple(
+            Stance(option=str(at), score=each, confidence=1, evidence=("e",)) for at, each in enumerate(row)
+        )
+        positions[f"p{number}"] = Position(person=f"p{number}", stances=(IssueStance(issue="set", stances=stances),))
+    proposal = PROPOSAL.model_copy(update={"issues": (subset,), "participants": tuple(positions)})
+    return {int(each.id) for each in select_members(subset, Opinions(proposal, positions)) if each.status == "in"}
+
+
+def test_equal_shares_matches_pabutools() -> None:
+    assert len(RECORDED) == 200
+    for each in RECORDED:
+        ballots = {str(voter): ballot for voter, ballot in enumerate(each["ballots"])}
+        costs = {str(at): price / each["budget"] for at, price in enumerate(each["prices"])}
+        utilities = {
+            item: {voter: mark for voter in ballots if (mark := int(ballots[voter][int(item)]))} for item in costs
+        }
+        assert sorted(map(int, select_by_equal_shares(ballots, utilities, costs))) == each["selected"]
+
+
+def test_completion_extends_equal_shares_until_nothing_fits() -> None:
+    for each in RECORDED:
+        rows, prices = [[2.5 + int(mark) / 2 for mark in ballot] for ballot in each["ballots"]], each["prices"]
+        selected = select(rows, prices, budget=each["budget"])
+        left = each["budget"] - sum(prices[at] for at in selected)
+        liked = {at for row in rows for at, score in enumerate(row) if score > 2.5}
+        assert selected >= set(each["selected"])
+        assert left >= 0 and all(prices[at] > left for at in liked - selected)
+
+
+@pytest.mark.parametrize("dislike", [2.5, 2.3, 2.25, 1, 0])
+@pytest.mark.parametrize(
+    "limits", [{}, {"seats": 10}, {"budget": 70}, {"seats": 10, "budget": 500}, {"seats": 10, "personal": True}]
+)
+def test_six_and_four_people_get_six_and_four_items(dislike: float, limits: dict[str, Any]) -> None:
+    majority = [5] * 10 + [dislike] * 10
+    selected = select([majority] * 6 + [majority[::-1]] * 4, [7] * 20, **limits)
+    assert (len(selected), sum(at >= 10 for at in selected)) == (10, 4)
+
+
+def test_majority_cannot_spend_the_minoritys_share() -> None:
+    assert select([[5, 4, 2.5]] * 3 + [[2.5, 2.5, 5]] * 2, [100, 60, 40], budget=100) == {1, 2}
+
+
+def test_share_is_spent_on_what_others_do_not_mind() -> None:
+    assert select([[5, 4.5, 2.5], [0, 2.5, 5]], seats=2) == {1, 2}
+
+
+def test_free_item_needs_a_majority() -> None:
+    assert select([[5, 4, 5, 5], [5, 4, 0, 2.5], [5, 4, 0, 2.5]], [10, 10, 0, 0], budget=10) == {0, 3}
