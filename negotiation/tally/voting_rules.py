@@ -147,7 +147,7 @@ def _list_finalist_pairs(matrix: BallotMatrix) -> list[tuple[int, int]]:
         losses = (matrix.pairwise < matrix.pairwise.T)[:, tied].sum(axis=1)
         if losses[tied].min() == losses[tied].max():
             break
-        advanced, tied = _advance(advanced, tied, losses < losses[tied].max())
+        advanced, tied = _advance(advanced, tied, (losses < losses[tied].max()).astype(np.float64))
     advanced, tied = _advance(advanced, tied, matrix.five_stars)
     return list(product(advanced, tied) if advanced else combinations(tied, 2))
 
