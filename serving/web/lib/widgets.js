@@ -54,7 +54,7 @@ export const section = (title, lead, ...children) => h("section", h("h2", title)
 
 /** `choices`: [value, label] pairs. */
 export const select = (name, choices, { chosen, ...attributes } = {}) =>
-  h("select", { name, ...attributes }, choices.map(([value, label]) => h("option", { value, selected: value === chosen }, label)));
+  h("select", { name, ...attributes }, choices.map(([value, label]) => h("option", { value: String(value), selected: value === chosen }, label)));
 
 /** A decorative bar for a fraction from 0 to 1. */
 export const bar = (fraction, kind = "") => h("span.bar", { class: kind, "--share": fraction, "aria-hidden": "true" });

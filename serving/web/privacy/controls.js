@@ -13,8 +13,8 @@ export const CATEGORIES = {
   tastes: { title: "Likes and dislikes" },
   time: { title: "Times and calendar" },
   money: { title: "Budget" },
-  work: { title: "Skills and workload" },
-  opinions: { title: "Opinions" },
+  work: { title: "Skills, workload and offers of help" },
+  opinions: { title: "Opinions, and what you know of places" },
   access: { title: "Access needs", sensitive: true },
   notes: { title: "Notes and past choices", sensitive: true },
 };

@@ -2,7 +2,7 @@
 
 import { download, get, path } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
-import { quietButton, section } from "../lib/widgets.js";
+import { quietButton } from "../lib/widgets.js";
 import { formatList, formatPercent, formatTime, joinParts, pluralise } from "../lib/format.js";
 import { renderQuotes } from "../twin/evidence.js";
 
@@ -16,16 +16,16 @@ export function renderCertificate(state) {
   const changes = [remedy, ...certificate.flips].filter(Boolean);
   const save = () => download(state.address, `room-${state.room_id}.json`);
   return [
-    changes.length > 0 && section("What would change it", "", h("ul.rows", changes.map(({ text }) => h("li", text)))),
-    section("How it was decided", state.verdict.secret_ballots ? "Only details that reveal no secret ballot are shown." : "Anybody can check this against the ballots.",
-      h("ul.rows",
-        renderTurnout(state, certificate),
-        renderSecrecy(state.verdict),
-        winner && certificate.margin !== null && renderStrength(state, certificate),
-        renderVetoes(state, certificate),
-        state.history.length > 1 && finding("", `${state.history.length} rounds`, ...state.history.map(({ at, winner }) => `${formatTime(at)}: ${winner ?? "no decision"}`)),
-        h("li", h("details", { id: "explanation" }, h("summary", "Full explanation"), h("p", explanation))),
-        h("li.spread", h("small", joinParts(`Configuration ${certificate.charter_hash.slice(0, 12)}`, RULES[certificate.rule])), quietButton("Download the record", save)))),
+    h("p.lead", state.verdict.secret_ballots ? "Only details that reveal no secret ballot are shown." : "Anybody can check this against the ballots."),
+    h("ul.rows",
+      renderTurnout(state, certificate),
+      renderSecrecy(state.verdict),
+      winner && certificate.margin !== null && renderStrength(state, certificate),
+      renderVetoes(state, certificate),
+      changes.length > 0 && finding("", "What would change it", ...changes.map(({ text }) => text)),
+      state.history.length > 1 && finding("", `${state.history.length} rounds`, ...state.history.map(({ at, winner }) => `${formatTime(at)}: ${winner ?? "no decision"}`)),
+      h("li", h("details", { id: "explanation" }, h("summary", "Full explanation"), h("p", explanation))),
+      h("li.spread", h("small", joinParts(`Configuration ${certificate.charter_hash.slice(0, 12)}`, RULES[certificate.rule])), quietButton("Download the record", save))),
   ];
 }
 

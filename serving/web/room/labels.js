@@ -2,7 +2,7 @@
 
 import { capitalise, formatList, joinParts } from "../lib/format.js";
 
-/** Return labels by option ID. Once there is a winner, sets are described by how they differ from it. */
+/** Return labels by option ID. Once there is a winner, sets and task splits are described by how they differ from it. */
 export function shortenLabels({ options, issues, labels, verdict }) {
   if (!verdict?.winner) return labels;
   const names = ({ candidates }) => candidates.map(({ label }) => label);
@@ -14,7 +14,8 @@ export function shortenLabels({ options, issues, labels, verdict }) {
     const { kind } = issues.find(({ name }) => name === choice.issue);
     const [these, won] = [choice, verdict.winner.choices.find(({ issue }) => issue === choice.issue)].map(names);
     if (kind === "subset") return joinParts(describeDifference("with", these, won), describeDifference("without", won, these));
-    return (kind === "assignment" ? `${choice.issue}: ` : "") + formatList(these);
+    if (kind === "assignment") return describeDifference(`${choice.issue}:`, these, won);
+    return formatList(these);
   };
   return Object.fromEntries(options.map(({ id, choices }) => [id, capitalise(joinParts(...choices.map(describeChoice))) || labels[id]]));
 }

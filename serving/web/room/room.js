@@ -4,11 +4,12 @@ import { renderPersonSwitcher } from "../account/welcome.js";
 import { get, path, post, put, streamEvents } from "../lib/api.js";
 import { fill, h, navigate, redraw, sleep } from "../lib/dom.js";
 import { renderFallbacks } from "../lib/fallbacks.js";
-import { actions, avatar, button, hue, section, toast } from "../lib/widgets.js";
+import { actions, button, toast } from "../lib/widgets.js";
 import { capitalise, formatList, formatTime } from "../lib/format.js";
 import { renderNotices } from "../privacy/notices.js";
 import { renderQuestion } from "../twin/questions.js";
 import { renderCertificate } from "./certificate.js";
+import { listMoves, renderMoves, renderVersions } from "./debate.js";
 import { canManage, correctButton } from "./issues.js";
 import { shortenLabels } from "./labels.js";
 import { isCancelled, manageButtons, renderDeletionReceipt } from "./manage.js";
@@ -25,20 +26,23 @@ const PHASES = [
   ["Count", ["tally", "ratify"]],
   ["Verdict", ["done"]],
 ];
-const VERBS = { open: "opens", support: "supports", object: "objects", concede: "concedes", ask: "asks", offer: "offers", accept: "accepts" };
 const MIN_REFRESH_MS = 250;
 const POLL_MS = 3000; // Even after a verdict, a vote or a correction can start a new round.
 
+/** A closed section, which is hidden while its first part is empty. */
+const fold = (title, ...parts) => h("details.fold", h("summary", h("h2", title)), parts);
+
 export async function roomView({ me, id, signal }) {
   const parts = { phases: h("ol.phases", { "aria-label": "Phases" }), verdict: h(".stack", { "aria-live": "polite" }), waiting: h(".stack") };
-  for (const name of ["questions", "notices", "standings", "reasons", "sets", "debate", "certificate", "manage"]) parts[name] = h("div");
-  const view = h("div");
+  for (const name of ["questions", "notices", "versions", "standings", "reasons", "sets", "debate", "certificate", "manage"]) parts[name] = h("div");
+  const [view, debate] = [h("div"), fold("Debate", parts.debate)];
   let state, following;
   const refresh = async () => {
     const before = state;
     state = await loadState(me, id, before);
     if (state === before) return state;
     draw(parts, state);
+    if (!before || !before.verdict !== !state.verdict) debate.open = !state.verdict;
     redraw(parts.manage, isCancelled(state), () => canManage(state) && manageButtons(state, remove));
     drawQuestions(state);
     return state;
@@ -70,10 +74,8 @@ export async function roomView({ me, id, signal }) {
     parts.phases,
     h(".stack", parts.verdict, parts.notices, parts.waiting, parts.questions),
     me.owner && !state.isParticipant && h("section.actions", renderPersonSwitcher("To vote, continue as", me.people.filter(({ uid }) => state.participants.includes(uid)))),
-    parts.standings,
-    parts.reasons,
-    parts.sets,
-    h(".columns.record", parts.debate, parts.certificate),
+    parts.versions,
+    h("section", fold("Scores", parts.standings, parts.reasons), fold("Item by item", parts.sets), debate, fold("How it was decided", parts.certificate)),
     parts.manage);
 }
 
@@ -119,7 +121,8 @@ function draw(parts, state) {
   redraw(parts.standings, [options, ballots, totals, absences, state.winner, totals.length || state.times], () => options.length > 0 && renderStandings(state));
   redraw(parts.reasons, [state.count, totals.length, findLatestBallot(state, me.uid)], () => state.isParticipant && totals.length > 0 && renderOwnReasons(state));
   redraw(parts.sets, [state.verdict?.members, state.verdict?.ruled_out], () => state.verdict?.members.length > 0 && renderSubsets(state));
-  redraw(parts.debate, state.talk, () => state.talk.length > 0 && renderDebate(state));
+  redraw(parts.versions, [state.versions, state.verdict], () => state.versions.length > 0 && !isCancelled(state) && renderVersions(state));
+  redraw(parts.debate, state.talk, () => listMoves(state).length > 0 && renderMoves(state, listMoves(state)));
   redraw(parts.certificate, state.verdict, () => hasVerdict && renderCertificate(state));
 }
 
@@ -150,13 +153,4 @@ function renderQuestions({ room_id, me }, questions) {
     dispatchEvent(new Event("room-changed"));
   };
   return h(".card.notice.stack", h("h2.kicker", "Questions for you"), questions.map((each) => renderQuestion(each, answer(each))));
-}
-
-function renderDebate({ talk, participants, name }) {
-  const line = ({ speaker, kind, text }) => {
-    const index = participants.indexOf(speaker);
-    const who = index < 0 ? "Chair" : `${name(speaker)}’s twin`;
-    return h("li", { class: hue(index) }, avatar(who, index), h("div", h("b", who), " ", h("small", VERBS[kind]), h("p", text)));
-  };
-  return section("Debate", "Scores change only in response to new evidence.", h("ol.stack.debate", talk.filter(({ kind }) => kind !== "pass").map(line)));
 }

@@ -1,7 +1,7 @@
 // The score table: options by people. Until all ballots are cast, it shows only who has voted.
 
 import { h } from "../lib/dom.js";
-import { bar, hue, personBadge, quietButton, section, tag } from "../lib/widgets.js";
+import { bar, hue, personBadge, quietButton, tag } from "../lib/widgets.js";
 import { formatList, formatNumber, formatPercent, joinParts } from "../lib/format.js";
 
 const INITIAL_ROWS = 5;
@@ -37,7 +37,8 @@ export function renderStandings(state) {
   });
   const head = (uid, index) => h("th", { scope: "col" }, personBadge(state.name(uid), index));
   const heads = [hasSecrets(state) && h("th", { scope: "col" }, "Everybody"), state.participants.map(head)];
-  return section("Scores", describeTable(state),
+  return h("div",
+    h("p.lead", describeTable(state)),
     h(".card.standings", h("table", h("thead", h("tr", h("th", { scope: "col" }, "Option"), heads)), body), rows.length > INITIAL_ROWS && more));
 }
 

@@ -3,8 +3,9 @@
 import { download, path, put } from "../lib/api.js";
 import { h } from "../lib/dom.js";
 import { renderFallbacks } from "../lib/fallbacks.js";
-import { actions, button, section, tag } from "../lib/widgets.js";
-import { capitalise, formatList, joinParts } from "../lib/format.js";
+import { actions, button, personBadge, tag } from "../lib/widgets.js";
+import { capitalise, formatList, formatNumber, joinParts } from "../lib/format.js";
+import { renderCommitments } from "./debate.js";
 import { canManage, correctButton } from "./issues.js";
 import { isCancelled } from "./manage.js";
 import { voteButton } from "./vote.js";
@@ -27,17 +28,21 @@ const STATUSES = { in: ["in", "good"], optional: ["optional", "fair"], out: ["ou
 const NO_OPINION = 2.5;
 
 export function renderVerdict(state) {
-  const { winner, explanation, subgroups, changed, pending = [] } = state.verdict;
+  const { winner, summary: { why, tasks }, subgroups, changed, pending = [] } = state.verdict;
   const { action, history } = state;
   const [before, now] = history.slice(-2).map((round) => round.winner ?? round.outcome);
   const [title, tone] = describeOutcome(state.verdict);
+  const assigned = tasks.flatMap((share) => share.tasks);
   const settled = winner
-    ? winner.choices.map(({ issue, candidates }) => [issue, candidates.map(({ label }) => label)])
+    ? winner.choices.filter(({ issue }) => !assigned.includes(issue)).map(({ issue, candidates }) => [issue, candidates.map(({ label }) => label)])
     : subgroups.map(({ people, label }) => [formatList(people.map(state.name)), [label]]);
   const hasTime = winner?.choices.some(({ candidates }) => candidates.some(({ start }) => start));
   return [
-    tone !== "good" && h(".card.notice", { class: tone }, h("h2", title), pending.length ? pending.map((each) => describePending(state, each)) : h("p", explanation)),
+    tone !== "good" && h(".card.notice", { class: tone }, h("h2", title), h("p", why.join(" "))),
     settled.length > 0 && h("dl.decision", settled.map(([heading, values]) => h("div", h("dt.kicker", heading), values.map((label) => h("dd", label))))),
+    tasks.length > 0 && renderTasks(state, tasks),
+    tone === "good" && h("p.why", why.join(" ")),
+    renderCommitments(state),
     renderFallbacks(state.verdict),
     action && h("p", tag(capitalise(action.status), action.status === "cancelled" ? "bad" : "good"), " ", action.note),
     changed && !isCancelled(state) && h("details", h("summary", `Recounted: the result ${before === now ? "is unchanged" : "has changed"}`), h("p", changed)),
@@ -49,14 +54,15 @@ export function renderVerdict(state) {
   ];
 }
 
-/** Why a verdict is provisional. */
-function describePending({ name, understanding }, { kind, person }) {
-  return h("p", {
-    constraint: `This may not be possible for ${person ? name(person) : "somebody"}, who has been asked.`,
-    import: `${name(person)}’s files are still being imported. The votes are recounted afterwards.`,
-    absent: `${name(person)}’s twin did not answer, so their limits were not checked.`,
-    unused: `Part of the question was not used: ${formatList((understanding.unused ?? []).map((part) => `“${part}”`))}`,
-  }[kind]);
+function renderTasks({ participants }, shares) {
+  const hasHours = shares.some(({ hours }) => hours);
+  const row = ({ person, name, tasks, hours }) =>
+    h("tr",
+      h("th", { scope: "row" }, personBadge(name, participants.indexOf(person))),
+      h("td", tasks.length ? h("ul", tasks.map((task) => h("li", capitalise(task)))) : h("small", "No task")),
+      hasHours && h("td", hours && formatNumber(hours)));
+  const heads = ["Person", "Tasks", hasHours && "Hours"].map((title) => title && h("th.kicker", { scope: "col" }, title));
+  return h(".card.tasks", h("table", { "aria-label": "Who does what" }, h("thead", h("tr", heads)), h("tbody", shares.map(row))));
 }
 
 /** For a subset issue, show each candidate with who was for and against it. */
@@ -69,5 +75,5 @@ export function renderSubsets({ verdict, name }) {
       h("small", joinParts(side("for:", who(1)), side("against:", who(-1)), side("ruled out by", vetoed_by), verdict.ruled_out.includes(label) && "does not work for somebody")));
   };
   const members = Object.keys(STATUSES).flatMap((status) => verdict.members.filter((each) => each.status === status));
-  return section("Item by item", "", h("ul.grid.members", members.map(member)));
+  return h("ul.grid.members", members.map(member));
 }

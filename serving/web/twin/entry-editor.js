@@ -2,7 +2,7 @@
 
 import { path, post, put } from "../lib/api.js";
 import { fill, h } from "../lib/dom.js";
-import { actions, field, input, openFormDialog, quietButton, select, submitButton, toast } from "../lib/widgets.js";
+import { actions, checkbox, field, input, openFormDialog, quietButton, select, submitButton, toast } from "../lib/widgets.js";
 import { capitalise, splitItems } from "../lib/format.js";
 
 export const DIETS = {
@@ -18,6 +18,7 @@ export const WEEKDAYS = { MO: "Monday", TU: "Tuesday", WE: "Wednesday", TH: "Thu
 const buildChoices = (...values) => Object.fromEntries(values.map((value) => [value, capitalise(value)]));
 export const CURRENCIES = Object.fromEntries(["EUR", "USD", "GBP", ...Intl.supportedValuesOf("currency")].map((code) => [code, code]));
 export const CATEGORIES = { "": "Anything", ...buildChoices("food", "drink", "activity", "place", "travel", "lodging", "task", "item") };
+const HELP_KINDS = { lift: "A lift", lodging: "A place to stay", childcare: "Childcare", equipment: "Equipment", other: "Other help" };
 
 // A control is a function from the current value to `{element, read}`; `read()` returns the edited value.
 
@@ -26,6 +27,12 @@ const optional = (label, attributes) => (value) => control(label, input("", { ma
 const required = (label, attributes) => optional(label, { required: true, ...attributes });
 const amount = (label) => required(label, { type: "number", min: 0, step: "any" });
 const phrases = (label) => (values = []) => control(`${label}, separated by commas`, input("", { value: values.join(", ") }), (text) => splitItems(text, ","));
+const text = (label, attributes) => (value) => control(label, input("", { maxlength: 300, value, ...attributes }), String);
+
+const flag = (label) => (checked) => {
+  const element = checkbox(label, { checked });
+  return { element, read: () => element.control.checked };
+};
 
 /** A current value that is not among the `choices` is offered too, so that saving does not change it. */
 const choice = (label, choices) => (value) => {
@@ -105,7 +112,27 @@ const TYPES = {
   }],
   opinion: ["Opinion", { statement: required("Statement"), agreement: choice("My view", [[1, "Agree"], [0.5, "Tend to agree"], [-0.5, "Tend to disagree"], [-1, "Disagree"]]) }],
   relationship: ["Relationship", { relation: required("Relation", { placeholder: "sister" }), name: optional("Name") }],
-  conditional: ["Condition", { subject: required("I can do", { placeholder: "trips out of town" }), condition: required("Only if", { placeholder: "somebody drives me" }) }],
+  conditional: ["Condition", {
+    subject: required("I can do", { placeholder: "trips out of town" }),
+    condition: required("Only if", { placeholder: "somebody drives me" }),
+    needs: choice("Others can help with", { "": "Nothing", ...HELP_KINDS }),
+  }],
+  offer: ["Help I can give", {
+    text: required("I can", { placeholder: "give people a lift" }),
+    kind: choice("Kind of help", HELP_KINDS),
+    subject: optional("Only for this option"),
+    capacity: optional("For how many people", { type: "number", min: 1, max: 100 }),
+    delegated: flag("My twin may promise this without asking me"),
+  }],
+  knowledge: ["Something I know about a place or thing", {
+    subject: required("Its name", { placeholder: "Café Lume" }),
+    text: text("What I know", { placeholder: "is closed for repairs" }),
+    available: choice("Can it be chosen?", [["", "I don’t know"], [false, "No: closed or sold out"], [true, "Yes"]]),
+    price: optional("Price per person", { type: "number", min: 0, step: "any" }),
+    currency: choice("Currency", { "": "Not specified", ...CURRENCIES }),
+    recurrences: list("Only at these times", "Add a repeating time", recurrence),
+    intervals: list("Only on these dates", "Add dates", interval),
+  }],
   constraint: ["Another hard limit", {
     text: required("The limit", { placeholder: "I do not fly" }),
     topic: choice("Topic", buildChoices("other", "food", "access", "time", "money", "travel")),

@@ -88,7 +88,7 @@ function renderEntry(me, entry, reload) {
     ? h("small", `until ${formatDate(entry.superseded_at)}`)
     : h("small", isGraded && joinParts(entry.polarity && `weight ${formatNumber(entry.strength * 10)} of 10`, `${formatPercent(entry.confidence)} confidence`));
   return h("li.stack.entry", { "aria-label": entry.object },
-    h(".spread", h("h3", describeEntry(entry)), entry.private && tag("private", "fair"), entry.confirmed ? tag("confirmed", "good") : tag("suggested"), details),
+    h(".spread", h("h3", describeEntry(entry)), entry.private && tag("private", "fair"), entry.value?.delegated && tag("promised without asking", "fair"), entry.confirmed ? tag("confirmed", "good") : tag("suggested"), details),
     entry.origin === "form" ? h("small", "Entered by you") : renderQuote(me, entry.evidence),
     entry.evidence.source === "calendar"
       ? h("small", "To change it, change your calendar.")

@@ -37,6 +37,9 @@ class Tab:
     def follow(self, name: str) -> None:
         self.page.get_by_role("link", name=name).first.click()
 
+    def unfold(self, title: str) -> None:
+        self.page.get_by_role("heading", name=title, exact=True).click()
+
     def type(self, label: str, text: str) -> None:
         self.page.get_by_label(label).last.fill(text)
 

@@ -147,8 +147,13 @@ def decide_barbecue(deployment: Deployment, tab: Tab) -> None:
     assert room["participants"] == [person.id for person in STORY.people]
     chosen = [each for choice in room["verdict"]["winner"]["choices"] for each in choice["candidates"]]
     expect(tab.page.get_by_role("definition")).to_have_text([each["label"] for each in chosen])
-    expect(tab.page.get_by_role("rowheader").first.locator("summary")).to_have_text(f"{chosen[0]['label']} chosen")
+    tab.expect_text(" ".join(room["verdict"]["summary"]["why"]))
+    expect(tab.page.get_by_role("table")).to_have_count(0)
     tab.check_layout("room", height=1000)
+    for title in ("Scores", "Item by item", "Debate", "How it was decided"):
+        tab.unfold(title)
+    expect(tab.page.get_by_role("rowheader").first.locator("summary")).to_have_text(f"{chosen[0]['label']} chosen")
+    tab.check_layout("unfolded")
     assert tab.page.locator(".score b").evaluate_all("all => all.every((each) => each.offsetHeight < 30)")  # one line
     messages = [move for move in room["talk"] if move["kind"] != "pass"]
     for each in (messages[-1], room["verdict"]["certificate"]["flips"][0]):
@@ -233,6 +238,7 @@ def test_room_waits_for_own_votes_and_updates_live(deployment: Deployment, tab: 
     tab.check_layout("vote")
     tab.press("Cast my vote")
     tab.expect_text(f"Waiting for “{MARKUP}”")
+    tab.unfold("Scores")
     scores = tab.page.get_by_role("row", name="Curry").locator(".score")
     expect(scores).to_have_count(0)
     tab.check_layout("waiting")

@@ -40,6 +40,7 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
     room = client.decide(project, "What shall we eat?", ["rosa", *others], issues=issues)["room_id"]
     page.goto(f"{server.url}/#/rooms/{room}")
     tab.expect_text("A decision may not work for you")
+    tab.unfold("Scores")
     expect(page.get_by_role("row", name="Shrimp salad").get_by_role("cell").first).to_have_text("ruled out")
     secret = page.get_by_role("row", name="Soup").get_by_role("cell", name="secret")
     expect(secret).to_have_count(2)

@@ -25,6 +25,8 @@ REQUIRED_FIELDS = {
     "conditional": {"I can do": "the lake", "Only if": "somebody drives me"},
     "constraint": {"The limit": "No ladders"},
     "fact": {"Fact": "I live in Porto"},
+    "knowledge": {"Its name": "Café Lume"},
+    "offer": {"I can": "drive people"},
 }
 
 
@@ -73,7 +75,7 @@ def test_a_provisional_verdict_asks_and_becomes_firm(server: RunningServer, clie
     room = client.open_room("pilars-lunch", "What shall we eat: zelnik or hummus?", ["pilar", "quim"])["room_id"]
     tab.page.goto(f"{server.url}/#/rooms/{room}")
     expect(tab.page.get_by_role("heading", name="Provisional")).to_be_visible()
-    tab.expect_text("This may not be possible for Pilar")
+    tab.expect_text("It may not be possible for Pilar")
     tab.check_layout("provisional")
     tab.press("Yes", tab.page.get_by_role("group", name="sesame"))
     tab.expect_text("Recounted")
@@ -86,7 +88,7 @@ def test_an_unused_part_of_a_question_is_shown_and_can_be_dropped(
     people = client.create_group("unused-part", {"uma": {"notes.md": "I love pizza."}, "vic": {}})
     room = client.open_room("unused-part", "Pizza or sushi? It must not be what we had last time.", people)["room_id"]
     tab.page.goto(f"{server.url}/#/rooms/{room}")
-    tab.expect_text("Part of the question was not used: “It must not")
+    tab.expect_text("Not taken into account: “It must not")
     tab.press("Decide without that part")
     tab.expect_text("Recounted")
     expect(tab.page.get_by_role("heading", name="Provisional")).to_have_count(0)
@@ -104,6 +106,11 @@ def test_every_type_can_be_created_and_edited(server: RunningServer, client: Api
         if name == "availability":
             tab.press("Add a repeating time")
             tab.check_layout("entry-editor")
+        elif name == "knowledge":
+            tab.page.get_by_label("Can it be chosen?").select_option(label="No: closed or sold out")
+        elif name == "offer":
+            tab.page.get_by_label("without asking me").check()
+            tab.check_layout("offer-editor")
         save_entry(tab, REQUIRED_FIELDS[name])
     tab.press("Edit", tab.item("kiwi"))
     save_entry(tab, {"Allergic to": "mango"})
@@ -112,6 +119,8 @@ def test_every_type_can_be_created_and_edited(server: RunningServer, client: Api
     values = list_values(client, "edith")
     assert sorted(value["type"] for value in values) == sorted(types)
     assert {"type": "allergy", "allergen": "mango"} in values
+    by_type = {value["type"]: value for value in values}
+    assert (by_type["knowledge"]["available"], by_type["offer"]["delegated"]) == (False, True)
 
 
 def test_fallbacks_are_shown(tab: Tab, tmp_path: Path) -> None:
