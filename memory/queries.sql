@@ -226,9 +226,31 @@ ORDER BY e.recorded_at DESC, e.stream LIMIT %(limit)s OFFSET %(offset)s;
 SELECT person FROM invitation WHERE project = %(project)s ORDER BY person;
 
 -- name: list_notes
-SELECT id, payload ->> 'text' FROM event
+SELECT id::text, payload FROM event
 WHERE stream = 'project/' || %(project)s AND kind = 'context' AND NOT payload ? 'sha256'
-ORDER BY version DESC LIMIT %(limit)s OFFSET %(offset)s;
+ORDER BY version;
+
+-- name: list_decisions
+SELECT v.id::text, v.payload,
+       ARRAY(SELECT DISTINCT b.payload ->> 'person' FROM event b
+             WHERE b.stream = e.stream AND b.kind = 'ballot' AND b.payload ? 'secret')
+FROM event e,
+     LATERAL (SELECT id, payload FROM event WHERE stream = e.stream AND kind = 'verdict' ORDER BY version DESC LIMIT 1) v
+WHERE e.key = 'charter' AND e.payload -> 'proposal' ->> 'project' = %(project)s AND e.stream <> 'room/' || %(room)s
+  AND v.payload ->> 'winner' IS NOT NULL
+  AND e.recorded_at <= ALL(SELECT recorded_at FROM event WHERE stream = 'room/' || %(room)s AND key = 'charter')
+ORDER BY e.recorded_at DESC, e.stream LIMIT %(limit)s;
+
+-- name: list_open_rooms
+SELECT e.stream
+FROM event e
+LEFT JOIN LATERAL (
+    SELECT payload FROM event WHERE stream = e.stream AND kind IN ('verdict', 'count') ORDER BY version DESC LIMIT 1
+) latest ON true
+WHERE e.key = 'charter' AND e.payload -> 'proposal' ->> 'project' = %(project)s
+  AND (latest.payload @> '{"provisional": true}'
+       OR latest.payload ->> 'winner' IS NULL AND latest.payload ->> 'outcome' IS DISTINCT FROM 'split')
+ORDER BY e.recorded_at DESC, e.stream LIMIT %(limit)s;
 
 -- ────────────────────────────────────────────────────────────────── outbox ──
 

@@ -183,7 +183,11 @@ class RoomConfig(RoomTerms):
         if self.redacted_from:
             return self.redacted_from
         terms = self.model_dump(
-            mode="json", exclude={**dict.fromkeys(_NOT_HASHED, True), "proposal": {"id", "room", "asked_at", "names"}}
+            mode="json",
+            exclude={
+                **dict.fromkeys(_NOT_HASHED, True),
+                "proposal": {"id", "room", "asked_at", "names", "project_context"},
+            },
         )
         terms["proposal"]["context"] = sorted(terms["proposal"]["context"])
         defaults = RoomTerms().model_dump(mode="json").items()  # Omitted, so that older rooms keep their hash.

@@ -16,6 +16,8 @@ from negotiation.options.candidates import fill_open_issues
 from negotiation.parsing.offline.completion import complete_proposal
 from negotiation.people.submissions import Submission
 from parley.ballots import Option, Position, Proposal, Verdict
+from parley.context import ProjectContext
+from parley.context_checks import apply_context, fill_shortlists
 from parley.outcomes import Question
 from parley.records import Episode, EpisodeKind, Value
 
@@ -136,15 +138,35 @@ class RoomHistory:
         for submission in self.get_submissions(record).values():
             if submission.kind == "understanding":
                 config = config.apply_review(submission.issues)
-        return config
+        context = self.get_context(record)
+        if context == config.proposal.project_context:
+            return config
+        return config.model_copy(update={"proposal": config.proposal.with_context(context)})
+
+    def get_context(self, record: RoundRecord | None = None) -> ProjectContext:
+        """Return the project context as it was last read up to a round, or in any round if None."""
+        rounds = self.rounds[: record.number if record else None]
+        read = [event.payload for each in rounds for key, event in each.events.items() if key.startswith("context:")]
+        opening = self.rounds[0].events["charter"].payload["proposal"].get("project_context", {})
+        return ProjectContext.model_validate(read[-1] if read else opening)
+
+    @property
+    def concessions(self) -> dict[str, int]:
+        """In how many earlier rooms each participant gave way. It derives from secret ballots: never publish it."""
+        events = (record.events["concessions"] for record in self.rounds if "concessions" in record.events)
+        return next((event.payload["rooms"] for event in events), {})
 
     def build_proposal(self, record: RoundRecord) -> Proposal:
+        """Build what a round votes on: all candidates that the project's context allows."""
+        return apply_context(self.merge_candidates(record))
+
+    def merge_candidates(self, record: RoundRecord) -> Proposal:
         """Build a round's proposal, with open issues filled by the candidates of twins and people."""
         twins = [position.candidates for position in record.read(Position, "candidates:").values()]
         people = [each.proposed for each in self.get_submissions(record).values()]
         config = self.get_config(record)
         typed = config.proposal.issues if config.typed_options else ()
-        return complete_proposal(fill_open_issues(config.proposal, [*twins, *people]), typed)
+        return complete_proposal(fill_open_issues(fill_shortlists(config.proposal), [*twins, *people]), typed)
 
     def get_questions(self, *records: RoundRecord) -> dict[str, Question]:
         """Return the questions that these rounds asked people, by question ID."""

@@ -14,6 +14,7 @@ from contextlib import suppress
 from typing import Self, override
 
 from negotiation.config import RoomConfig, read_config
+from negotiation.context.room_context import ProjectRecords, RoomContext
 from negotiation.debate import run_group_chat
 from negotiation.history import parse_payload
 from negotiation.journal import RoomJournal, RoomSuspended, RoundSuperseded
@@ -60,6 +61,7 @@ class Room:
         participants: The twins by person ID. People who have left the project are missing.
         journal: The room's event stream.
         debate: Passes moves between the twins.
+        project: Supplies the project's current context and its earlier rooms.
     """
 
     def __init__(
@@ -68,11 +70,14 @@ class Room:
         participants: Mapping[str, Participant],
         journal: RoomJournal,
         debate: DebateRunner = run_group_chat,
+        *,
+        project: ProjectRecords | None = None,
     ) -> None:
         self._config = config
         self._participants = participants
         self._journal = journal
         self._debate = debate
+        self._context = RoomContext(journal, project)
 
     async def run(self) -> Verdict:
         """Resume the room from its journal and run it to a verdict.
@@ -134,11 +139,12 @@ class Room:
         if history.is_cancelled:
             await self._commit_verdict(_build_cancellation(self._config))
             return
+        await self._context.load()
         if self._config.confirm and not any(
             each.kind == "understanding" for each in history.get_submissions().values()
         ):
             await self._journal.wait("understanding", self._config.wait_s)
-        verdict = await VotingRound(self._participants, self._journal, self._debate).run()
+        verdict = await VotingRound(self._participants, self._journal, self._debate, self._context).run()
         if verdict.questions and self._config.on_unknown == "wait":
             await self._journal.wait("answers", self._config.wait_s, verdict.questions)
         if history.has_new_submissions:

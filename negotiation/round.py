@@ -14,6 +14,7 @@ from typing import Any
 
 from pydantic import BaseModel
 
+from negotiation.context.room_context import RoomContext
 from negotiation.debate import Speak
 from negotiation.history import RoundRecord, parse_payload
 from negotiation.journal import RoomJournal, RoundSuperseded
@@ -35,6 +36,7 @@ from negotiation.validation import (
     validate_revision,
 )
 from parley.ballots import Absence, Ballot, BallotRound, IssueKind, Move, Option, Position, Proposal, Verdict
+from parley.context_checks import fill_shortlists
 from parley.errors import ErrorCode, TwinError, VoteError
 from parley.ports import Participant
 from parley.records import EpisodeKind
@@ -152,7 +154,10 @@ class _FormerMember:
 class VotingRound:
     """The journal's current round. Phases that are already journalled are read, not repeated."""
 
-    def __init__(self, participants: Mapping[str, Participant], journal: RoomJournal, debate: DebateRunner) -> None:
+    def __init__(
+        self, participants: Mapping[str, Participant], journal: RoomJournal, debate: DebateRunner, context: RoomContext
+    ) -> None:
+        self._context = context
         self._journal, self._debate = journal, debate
         *earlier, self._record = journal.history.rounds
         voters = {person for record in earlier for person in record.read(Ballot, "ballot:sealed:")}
@@ -170,7 +175,9 @@ class VotingRound:
             RoundSuperseded: A submission arrived before the ballots were cast.
             RoomSuspended: People's own votes are awaited.
         """
-        proposal = await self._collect_candidates()
+        await self._collect_candidates()
+        await self._context.judge_new_options()
+        proposal = self._add_terms(self._journal.history.build_proposal(self._record))
         twins = await self._collect_positions(proposal)
         positions = {person: self._mandates[person].apply_to_position(each, proposal) for person, each in twins.items()}
         pool = await self._build_pool(proposal, positions)
@@ -185,11 +192,11 @@ class VotingRound:
             )
         )
 
-    async def _collect_candidates(self) -> Proposal:
-        """Return the proposal with its open issues filled by the twins' candidates."""
-        proposal = self._add_terms(self._config.proposal)
+    async def _collect_candidates(self) -> None:
+        """Journal the twins' candidates for the open issues."""
+        proposal = self._add_terms(fill_shortlists(self._config.proposal))
         if not proposal.open_issues:
-            return self._add_terms(self._journal.history.build_proposal(self._record))
+            return
 
         async def ask(participant: Participant, person: str) -> Position:
             position = await self._call(participant, participant.take_position(proposal))
@@ -203,7 +210,6 @@ class VotingRound:
             )
 
         await self._collect("candidates", "candidates", EpisodeKind.POSITION, ask)
-        return self._add_terms(self._journal.history.build_proposal(self._record))
 
     def _add_terms(self, proposal: Proposal) -> Proposal:
         """Tell the twins how much the room shows, and to whom."""
@@ -371,15 +377,16 @@ class VotingRound:
 
     async def _tally(self, inputs: TallyInput) -> Verdict:
         if "tally" not in self._journal:
-            verdict = self._report_llm_use(build_verdict(inputs, self._submissions))
+            verdict = self._report_llm_use(build_verdict(self._context.complete(inputs), self._submissions))
             await self._journal.write(EpisodeKind.TALLY, "tally", _to_payload(verdict))
         return parse_payload(Verdict, self._journal["tally"])
 
     def _report_llm_use(self, verdict: Verdict) -> Verdict:
         """Add the fallbacks and rejections of parsing the question and of every twin."""
         positions = [each for phase in ("candidates:", "position:") for each in self._read(Position, phase).values()]
-        fallbacks = dict.fromkeys([*self._config.fallbacks, *(each.fallback for each in positions if each.fallback)])
-        rejected = sum((Counter(each.rejected) for each in positions), Counter(self._config.rejected))
+        reports = [*positions, self._journal.history.get_context()]
+        fallbacks = dict.fromkeys([*self._config.fallbacks, *(each.fallback for each in reports if each.fallback)])
+        rejected = sum((Counter(each.rejected) for each in reports), Counter(self._config.rejected))
         return verdict.model_copy(update={"fallbacks": tuple(fallbacks), "rejected": dict(rejected)})
 
     async def _collect(

@@ -10,6 +10,8 @@ from negotiation.config import ReadBy, RoomConfig
 from negotiation.options.candidates import list_over_budget
 from parley.attributes import RoomRules
 from parley.ballots import Candidate, Issue, IssueKind, Proposal
+from parley.context import ContextCheck, describe_checks
+from parley.context_checks import check_choices, fill_shortlists, list_violations
 from parley.fallback import Fallback
 from parley.records import Value
 from parley.text.locale import WEEKDAYS
@@ -28,13 +30,14 @@ class Understanding(Value):
         description="Parts of the question that the room does not apply; the verdict is provisional until the planner "
         "confirms or corrects the understanding.",
     )
+    context: tuple[ContextCheck, ...] = Field(default=(), description="The project context that bears on the question.")
     fallbacks: tuple[Fallback, ...] = ()
     rejected: dict[str, int] = Field(default_factory=dict, description="LLM results that code refused, by reason")
 
 
 def describe_understanding(config: RoomConfig) -> Understanding:
     """Describe the issues, rules and unused parts of a room's question."""
-    proposal = config.proposal
+    proposal = fill_shortlists(config.proposal)
     lines = [f"{issue.name}: {_describe_issue(issue, ZoneInfo(proposal.timezone))}" for issue in proposal.issues]
     lines += [
         f"{proposal.get_name(person)} has at most {hours:g} h" for person, hours in sorted(proposal.hours.items())
@@ -47,8 +50,11 @@ def describe_understanding(config: RoomConfig) -> Understanding:
     lines += [f"check: {each}" for issue in proposal.issues for each in _find_warnings(issue, proposal)]
     if any(each.start for issue in proposal.issues for each in issue.candidates):
         lines.append(f"times are those of {proposal.timezone}")
+    binding = (ContextCheck.cite(rule, "met") for rule in proposal.project_context.rules if rule.issues)
+    context = (*list_violations(proposal), *check_choices(proposal, ()))
+    lines += describe_checks([*context, *binding])
     report = config.model_dump(include={"read_by", "unused", "fallbacks", "rejected"})
-    return Understanding(text="\n".join(lines), issues=proposal.issues, rules=proposal.rules, **report)
+    return Understanding(text="\n".join(lines), issues=proposal.issues, rules=proposal.rules, context=context, **report)
 
 
 def _describe_rules(rules: RoomRules) -> Iterator[str]:

@@ -11,6 +11,7 @@ from typing import Any, Literal
 from pydantic import AwareDatetime, Field, model_validator
 
 from parley.attributes import ConstraintStatus, OptionAttributes, RoomRules
+from parley.context import ContextCheck, ProjectContext
 from parley.errors import ErrorCode
 from parley.fallback import Fallback
 from parley.identity import PersonId, ProjectId, ProposalId, RoomId, derive_id
@@ -119,6 +120,7 @@ class Proposal(Value):
     Attributes:
         asked_at: When the room opened.
         context: Project notes that all members may see.
+        project_context: The rules that the project's context sets for this question.
         names: Display names by person ID.
         hours: The most hours of tasks that each person may be assigned.
         bargaining: The debate consists of alternating offers.
@@ -137,6 +139,7 @@ class Proposal(Value):
     asked_at: AwareDatetime
     timezone: str = "UTC"
     context: tuple[str, ...] = ()
+    project_context: ProjectContext = Field(default=ProjectContext(), exclude_if=lambda each: each == ProjectContext())
     names: dict[PersonId, str] = Field(default_factory=dict, exclude_if=lambda names: not names)
     hours: dict[PersonId, float] = Field(default_factory=dict, exclude_if=lambda hours: not hours)
     bargaining: bool = Field(default=False, exclude_if=lambda bargaining: not bargaining)
@@ -145,6 +148,10 @@ class Proposal(Value):
     opened_by: PersonId | None = Field(default=None, exclude_if=lambda person: person is None)
     claims: tuple[Claim, ...] = Field(default=(), exclude_if=lambda claims: not claims)
     commitments: tuple[Commitment, ...] = Field(default=(), exclude_if=lambda commitments: not commitments)
+
+    def with_context(self, context: ProjectContext) -> "Proposal":
+        """Return a copy with another project context."""
+        return self.model_copy(update={"project_context": context})
 
     def get_name(self, person: str) -> str:
         """Return the display name for a person ID, or the capitalised ID if there is none."""
@@ -585,6 +592,7 @@ class Certificate(Value):
         dominated_by: An option that nobody scores lower than the winner and somebody scores higher.
         seed: The room's random seed.
         lot: The options in a random tie-break. Empty if there was none.
+        turn_taking: A tie was broken in favour of the people who gave way in earlier rooms. They are never named.
         charter_hash: The hash of the room's configuration.
         predicted_share: The share of ballots that are predicted, from 0 to 1.
         flips: Small changes that would give another winner.
@@ -608,6 +616,7 @@ class Certificate(Value):
     charter_hash: str
     predicted_share: float
     predictions: tuple[Prediction, ...] = ()
+    turn_taking: bool = False
     flips: tuple[Flip, ...] = ()
     struck: tuple[VetoRecord, ...] = ()
     gave_way: tuple[VetoRecord, ...] = ()
@@ -627,6 +636,7 @@ class Verdict(Value):
         rejected: The number of discarded LLM results, by reason.
         secret_ballots: The number of ballots hidden from the reader.
         ruled_out: What those ballots veto.
+        context: The project context that ruled out options, or bears on the winner.
         claims: What twins reported about the candidates.
         commitments: The help on which the winner depends.
         before_debate: If the debate changed the result, the label of the first ballot's winner, or "" if it had none.
@@ -650,6 +660,7 @@ class Verdict(Value):
     rejected: dict[str, int] = Field(default_factory=dict)
     secret_ballots: int = 0
     ruled_out: tuple[str, ...] = ()
+    context: tuple[ContextCheck, ...] = ()
     claims: tuple[Claim, ...] = ()
     commitments: tuple[Commitment, ...] = ()
     before_debate: str | None = None

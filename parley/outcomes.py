@@ -17,7 +17,7 @@ different options. `all_vetoed`: no option is feasible. `set_aside`: the room st
 """
 
 
-PendingReason = Literal["constraint", "import", "absent", "unused"]
+PendingReason = Literal["constraint", "import", "absent", "unused", "context"]
 
 
 class PendingCheck(Value):
@@ -26,6 +26,7 @@ class PendingCheck(Value):
     `constraint`: the winner may violate a hard constraint of `person`. `import`: their files are still being read.
     `absent`: their twin did not answer. `unused`: a part of the question was not understood; it has no `person`.
     Nor has a `constraint` of somebody whose ballot is secret.
+    `context`: the project's context may rule out the winner; see `Verdict.context`.
     """
 
     kind: PendingReason

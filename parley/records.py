@@ -41,6 +41,8 @@ class EpisodeKind(StrEnum):
     ERASED = "erased"
     # a room's phases
     CHARTER = "charter"
+    PROJECT_CONTEXT = "project_context"
+    CONCESSIONS = "concessions"
     POSITION = "position"
     POOL = "pool"
     BALLOT = "ballot"

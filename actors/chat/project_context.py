@@ -1,6 +1,7 @@
 """Keyword search over the texts that were shared with a project."""
 
 import asyncio
+from collections.abc import Sequence
 from datetime import datetime
 from typing import Any
 
@@ -8,6 +9,7 @@ from actors.dependencies import TwinDependencies
 from actors.profile.attribution import PROJECT
 from actors.profile.corrections import remove_withheld
 from memory.retrieval.keyword_index import KeywordIndex
+from parley.context import ContextSource
 from parley.errors import RequestError, RetrievalError, SyncError
 from parley.identity import project_address
 from parley.records import Authorship, Episode, EpisodeKind, Evidence, Span
@@ -68,6 +70,9 @@ class SharedContext:
     def _index_text(self, project: str, text: Episode) -> None:
         """Index one copy per file span, preferably the reader's. Text that several claim is the project's."""
         texts, index, id, payload = self._texts[project], self._indices[project], str(text.id), text.payload
+        for superseded in payload.get("replaces", ()):
+            texts.pop(superseded, None)
+            index.remove(superseded)
         location = (project, payload.get("sha256", id), payload.get("start"), payload.get("end"))
         if (earlier := texts.get(self._copies.get(location, id))) is not None:
             claimed = {
@@ -100,6 +105,22 @@ class SharedContext:
                 self._positions[project] = episodes[-1].version
         except SyncError as error:
             raise RetrievalError(f"the shared texts of {project} cannot be read: {error}", retryable=True) from error
+
+
+def search_shared_documents(events: Sequence[Episode], query: str, limit: int) -> list[ContextSource]:
+    """Return up to `limit` passages from a project's events, oldest first: the best matches, then the newest."""
+    corrections = (each.payload for each in events if each.kind is EpisodeKind.CORRECTION)
+    withheld = set[str]().union(*{(each["person"], each["entry"]): each["withheld"] for each in corrections}.values())
+    texts = {str(each.id): each for each in events if each.kind is EpisodeKind.CONTEXT and "sha256" in each.payload}
+    index = KeywordIndex()
+    for id, each in texts.items():
+        index.add(id, each.payload["text"])
+    found = list(dict.fromkeys([*index.search(query, limit=limit), *reversed(texts)]))[:limit]
+    return [
+        ContextSource(source=str(each.id), quote=text, origin="document", source_file=each.payload.get("name"))
+        for each in sorted((texts[id] for id in found), key=lambda each: (each.occurred_at, each.version))
+        if (text := remove_withheld(_redact_document(each).payload["text"], withheld))
+    ]
 
 
 def _redact_document(episode: Episode) -> Episode:

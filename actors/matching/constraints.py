@@ -14,8 +14,9 @@ from actors.matching.interface import Assessment, MatchOption, MatchRequest, Sco
 from actors.matching.wording import build_calendar_check, build_check, describe_contribution
 from parley.attributes import ConstraintCheck, ConstraintStatus, Price
 from parley.ballots import Candidate, IssueKind
+from parley.pricing import MAX_FIXED_PERIOD, WHOLE_DAY, convert_price
 from parley.profile.entries import Profile, ProfileEntry
-from parley.profile.values import AccessNeed, Availability, Capacity, Diet, PriceLimit, PriceUnit
+from parley.profile.values import AccessNeed, Availability, Capacity, Diet, PriceLimit
 from parley.schedule import Interval, Recurrence, expand
 
 WAKING_HOURS = (time(9), time(22))
@@ -27,16 +28,11 @@ MIN_FREE_STRETCH = timedelta(hours=4)
 MAX_ROUTINE_CONFLICT = timedelta(days=3, hours=1)
 """Weekly routines do not rule out anything longer than this. The extra hour allows for a clock change."""
 
-MAX_FIXED_PERIOD = timedelta(days=27)
-"""Anything longer, such as "July", is a period in which the exact days are still to be chosen."""
-
-WHOLE_DAY = timedelta(hours=20)
 DEFAULT_DURATION = timedelta(hours=2)
 HORIZON = timedelta(days=366)
 SAMPLED_OCCURRENCES = 8
 
 _TIME_WEIGHTS = {"preferred": 0.6, "avoided": -0.6, "available": 0.5, "only": 0.5}
-_UNIT_DAYS: dict[PriceUnit | None, int] = {"night": 1, "day": 1, "week": 7, "month": 30, "year": 365}
 
 type Span = tuple[datetime, datetime]
 """A half-open range in UTC."""
@@ -167,7 +163,7 @@ def check_price(
 def list_compared_amounts(limit: PriceLimit, candidate: Candidate, group_size: int) -> set[Decimal]:
     """Return every amount, in the limit's unit, on which the result of `check_price` can depend."""
     prices, people = _list_prices(candidate), max(1, group_size)
-    amounts = {amount for price in prices for amount in _convert_price(price, limit.per, candidate, people)}
+    amounts = {amount for price in prices for amount in convert_price(price, limit.per, candidate, people)}
     if limit.per == "person":
         amounts |= {price.amount / people for price in prices if price.per is None}
     return amounts
@@ -184,45 +180,12 @@ def _compare_prices(
 ) -> ConstraintCheck:
     comparable = [price for price in prices if len({price.currency, limit.currency} - {None}) < 2 or not price.amount]
     comparable = [price for price in comparable if price.per == limit.per] or comparable
-    ranges = [_convert_price(price, limit.per, candidate, people) for price in comparable]
+    ranges = [convert_price(price, limit.per, candidate, people) for price in comparable]
     if ranges and all(lowest > limit.amount for lowest, _ in ranges):
         fits_if_shared = all(price.per is None and price.amount / people <= limit.amount for price in comparable)
         return build_check(entry, candidate, "violated", disputed=fits_if_shared and limit.per == "person")
     fits = bool(ranges) and all(highest <= limit.amount for _, highest in ranges)
     return build_check(entry, candidate, "met" if fits else "unknown")
-
-
-def _convert_price(price: Price, unit: PriceUnit, candidate: Candidate, people: int) -> tuple[Decimal, Decimal]:
-    """Return the lowest and the highest amount that a price can come to in another unit."""
-    wants_total, is_total = unit in ("person", "group"), price.per in ("person", "group", None)
-    if price.per == unit or not price.amount or (price.per is None and wants_total):
-        return price.amount, price.amount
-    amount = price.amount * (people if unit == "group" else 1) / (people if price.per == "group" else 1)
-    paid, wanted = (_count_units(each, candidate, price.nights) for each in (price.per, unit))
-    if paid and wanted:
-        return amount * paid / wanted, amount * paid / wanted
-    if price.per in _UNIT_DAYS and unit in _UNIT_DAYS:
-        amount = amount * _UNIT_DAYS[unit] / _UNIT_DAYS[price.per]
-        return (amount if _UNIT_DAYS[unit] <= _UNIT_DAYS[price.per] else price.amount), amount
-    return (amount if wants_total else Decimal(0)), (amount if is_total else Decimal("Infinity"))
-
-
-def _count_units(unit: PriceUnit | None, candidate: Candidate, nights: int | None) -> Decimal | None:
-    """Count how often a price in this unit is paid, if the option's duration shows it."""
-    if unit in ("person", "group", None):
-        return Decimal(1)
-    if unit == "night" and nights:
-        return Decimal(nights)
-    if (
-        candidate.start is None
-        or candidate.end is None
-        or (length := candidate.end - candidate.start) > MAX_FIXED_PERIOD
-    ):
-        return None
-    if unit == "hour":
-        return Decimal(str(length / timedelta(hours=1))) if timedelta() < length < WHOLE_DAY else None
-    days = (candidate.end.date() - candidate.start.date()).days + (candidate.end.time() != time())
-    return max(Decimal(1), Decimal(days - (unit == "night")) / _UNIT_DAYS[unit])
 
 
 # Times

@@ -16,7 +16,9 @@ from actors.profile.disclosure import DisclosurePolicy
 from actors.voting.evaluation import Evaluation, Evaluator, StanceBuilder, build_request
 from actors.voting.voter import MAX_SUGGESTIONS
 from parley.attributes import ConstraintCheck
-from parley.ballots import Candidate, Issue, IssueKind, Option, Proposal, Stance
+from parley.ballots import Candidate, Choice, Issue, IssueKind, Option, Proposal, Stance
+from parley.context import ContextCheck, ProjectContext, describe_checks
+from parley.context_checks import add_facts, check_choices
 from parley.fallback import Fallback
 from parley.identity import derive_id
 from parley.profile.decisions import CHOSEN_SCORE, NOT_CHOSEN_SCORE, Decision, RatedOption
@@ -37,6 +39,7 @@ class RecommendationRequest(Value):
         plan: What "yes" means, if the options are yes and no.
         fallbacks: Set if they were parsed offline although an LLM is configured.
         rejected: The LLM parser's discarded results, by reason.
+        project_context: What the project has settled. Only the checks against it are stored.
     """
 
     id: str
@@ -48,6 +51,7 @@ class RecommendationRequest(Value):
     plan: Candidate | None = None
     fallbacks: tuple[Fallback, ...] = ()
     rejected: dict[str, int] = Field(default_factory=dict)
+    project_context: ProjectContext = Field(default=ProjectContext(), exclude=True)
 
 
 class Advice(Value):
@@ -57,6 +61,12 @@ class Advice(Value):
     stance: Stance
     checks: tuple[ConstraintCheck, ...] = ()
     candidate: Candidate | None = None  # None in events of earlier versions
+    context: tuple[ContextCheck, ...] = ()
+
+    @property
+    def is_ruled_out(self) -> bool:
+        """Whether the person's constraints or the project's context make it impossible."""
+        return self.stance.veto is not None or any(each.status == "violated" for each in self.context)
 
 
 class RecommendationRecord(Value):
@@ -96,6 +106,7 @@ def build_proposal(request: RecommendationRequest, person: str, timezone: str) -
         participants=(person,),
         asked_at=request.asked_at,
         timezone=timezone,
+        project_context=request.project_context,
     )
 
 
@@ -111,9 +122,8 @@ def build_candidates(labels: Iterable[str]) -> tuple[Candidate, ...]:
 
 def record_choice(record: RecommendationRecord, chosen: str, why: str, at: datetime) -> Decision:
     """Record that one option was chosen over the others. It may be one that was not shown."""
-    return record_scores(
-        record, {each.label: NOT_CHOSEN_SCORE for each in record.advice} | {chosen: CHOSEN_SCORE}, why, at
-    )
+    possible = (each for each in record.advice if all(check.status != "violated" for check in each.context))
+    return record_scores(record, {each.label: NOT_CHOSEN_SCORE for each in possible} | {chosen: CHOSEN_SCORE}, why, at)
 
 
 def record_scores(record: RecommendationRecord, scores: Mapping[str, float], why: str, at: datetime) -> Decision:
@@ -151,16 +161,18 @@ class Adviser:
             if request.options is None
             else Suggestions(candidates=issue.candidates)
         )
-        proposal = proposal.close([issue.model_copy(update={"candidates": options.candidates})])
+        proposal = add_facts(proposal.close([issue.model_copy(update={"candidates": options.candidates})]))
         evaluation = await self._evaluator.evaluate(profile, proposal, predictions)
-        advice = [_build_advice(evaluation, candidate) for candidate in options.candidates]
-        advice.sort(key=lambda each: (-each.stance.score, -each.stance.confidence, each.label))
-        fallbacks = [*request.fallbacks, options.fallback, evaluation.fallback]
+        advice = [_build_advice(evaluation, candidate) for each in proposal.issues for candidate in each.candidates]
+        advice.sort(key=lambda each: (each.is_ruled_out, -each.stance.score, -each.stance.confidence, each.label))
+        fallbacks = [*request.fallbacks, request.project_context.fallback, options.fallback, evaluation.fallback]
         return RecommendationRecord(
             request=request,
-            advice=tuple(each for each in advice if request.options is not None or each.stance.veto is None),
+            advice=tuple(each for each in advice if request.options is not None or not each.is_ruled_out),
             fallbacks=tuple(dict.fromkeys(each for each in fallbacks if each)),
-            rejected=dict(Counter(request.rejected) + Counter(evaluation.rejected)),
+            rejected=dict(
+                Counter(request.rejected) + Counter(request.project_context.rejected) + Counter(evaluation.rejected)
+            ),
         )
 
     async def score_reply(self, request: RecommendationRequest, reply: str) -> dict[str, float]:
@@ -202,9 +214,14 @@ class Adviser:
 
 def _build_advice(evaluation: Evaluation, candidate: Candidate) -> Advice:
     issue, key = evaluation.issues[ISSUE_NAME], (ISSUE_NAME, candidate.id)
+    stance = evaluation.stances[key]
+    context = check_choices(evaluation.proposal, [Choice(issue=issue.name, candidates=(candidate,))])
+    if reasons := describe_checks(each for each in context if each.status == "violated"):
+        stance = stance.model_copy(update={"score": 0.0, "confidence": 1.0, "reasons": (*reasons, *stance.reasons)})
     return Advice(
         label=candidate.label,
-        stance=evaluation.stances[key],
+        stance=stance,
+        context=tuple(context),
         checks=() if issue.declines(candidate) else evaluation.assessments[key].checks,
         candidate=evaluation.proposal.find_subject(issue, candidate),
     )

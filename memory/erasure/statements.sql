@@ -102,10 +102,16 @@ SELECT id FROM chat_message WHERE sender = %(person)s AND person <> %(person)s;
 SELECT answer.id FROM chat_message question JOIN chat_message answer USING (person, session_id, message_id)
 WHERE question.id = ANY(%(ids)s::uuid[]) AND answer.role = 'twin';
 
+-- Includes the entries that an erased one replaced, which would otherwise hold again.
 -- name: notes_of_project
-SELECT id FROM event
-WHERE stream = 'project/' || %(project)s AND kind = 'context' AND NOT payload ? 'sha256'
-  AND (%(id)s::text IS NULL OR id::text = %(id)s);
+WITH RECURSIVE note AS (
+    SELECT id, payload -> 'replaces' AS replaces FROM event
+    WHERE stream = 'project/' || %(project)s AND kind = 'context' AND NOT payload ? 'sha256'
+), erased AS (
+    SELECT * FROM note WHERE %(id)s::text IS NULL OR id::text = %(id)s
+    UNION SELECT note.* FROM note JOIN erased ON erased.replaces ? note.id::text
+)
+SELECT id FROM erased;
 
 -- name: room_configs
 SELECT id FROM event

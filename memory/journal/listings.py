@@ -1,4 +1,4 @@
-"""Paginated lists of a person's chat sessions and uploads, and of a project's rooms and notes."""
+"""Paginated lists of a person's chat sessions and uploads, and of a project's rooms."""
 
 from datetime import datetime
 
@@ -20,13 +20,6 @@ class ChatSessionPreview(Value):
     at: datetime
 
 
-class ProjectNote(Value):
-    """A note shared with all members of a project."""
-
-    id: str
-    text: str
-
-
 class Listings:
     """Reads one page of a list. All methods raise `SyncError` if Postgres fails."""
 
@@ -46,11 +39,6 @@ class Listings:
     async def list_rooms(self, project: str) -> list[str]:
         """List the stream addresses of a project's rooms, newest first."""
         return [stream for (stream,) in await self._postgres.fetch_all("list_rooms", project=project, **self._window)]
-
-    async def list_notes(self, project: str) -> list[ProjectNote]:
-        """List a project's notes, newest first."""
-        rows = await self._postgres.fetch_all("list_notes", project=project, **self._window)
-        return [ProjectNote(id=str(id), text=text) for id, text in rows]
 
 
 async def list_invitees(postgres: Postgres, project: str) -> list[str]:

@@ -13,6 +13,7 @@ from numpy.typing import NDArray
 
 from negotiation.options.opinions import Opinions, exceeds_ceiling, overlaps, share_attendee
 from parley.ballots import Choice, Option, make_option
+from parley.context_checks import has_joint_rules, keeps_context
 
 MAX_COMPOSED = 16
 MAX_COMBINATIONS = 20_000
@@ -57,6 +58,9 @@ def combine_choices(opinions: Opinions, choices: Sequence[Sequence[Choice]]) -> 
             [[i != j and exceeds_ceiling(one, other) for other in choices[j]] for one in choices[i]], dtype=bool
         )
         possible &= ~clash[grid[:, i], grid[:, j]]
+    if has_joint_rules(opinions.proposal):
+        for row in np.flatnonzero(possible):
+            possible[row] = keeps_context(opinions.proposal, [choices[i][at] for i, at in enumerate(grid[row])])
     return Combinations(tuple(tuple(issue_choices) for issue_choices in choices), grid[possible])
 
 

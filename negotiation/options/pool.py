@@ -11,6 +11,7 @@ from negotiation.options.opinions import Opinions, exceeds_ceiling, list_accepta
 from negotiation.options.schedule import build_cost_table, solve_schedule
 from negotiation.options.subsets import select_members
 from parley.ballots import Candidate, Choice, Issue, IssueKind, Option, Position, Proposal, Rule, make_option
+from parley.context_checks import keeps_context
 from parley.records import Value
 
 _MAX_ASSIGNMENTS = 8
@@ -43,6 +44,7 @@ def build_pool(proposal: Proposal, positions: Mapping[str, Position], rule: Rule
     allowed = (option for option in _collect_proposals(proposal, positions) if keeps_limits(opinions, option.choices))
     proposed = [adapted for option in allowed for adapted in _adapt_to_subsets(option, opinions)]
     options = sorted({option.id: option for option in [*proposed, *composed]}.values(), key=lambda each: each.id)
+    options = [each for each in options if keeps_context(proposal, each.choices)]
     rng.shuffle(options)
     return Pool(options=tuple(options), exact=exact)
 

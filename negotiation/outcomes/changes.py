@@ -10,6 +10,7 @@ _CAUSES = {
     "answer": "{} answered",
     "memory": "{}'s profile changed",
     "understanding": "the planner reviewed the question",
+    "context": "the project's context changed",
     "recount": "somebody requested it",
     "cancel": "the room was cancelled",
 }

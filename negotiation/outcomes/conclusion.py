@@ -12,6 +12,8 @@ from negotiation.people.submissions import Submission
 from negotiation.tally.certificate import tally_ballots
 from negotiation.tally.inputs import TallyInput
 from parley.ballots import Ballot, Certificate, IssueKind, Verdict, Winners
+from parley.context import describe_checks
+from parley.context_checks import check_choices, list_joint_violations
 from parley.outcomes import Outcome
 
 _MIN_CONFIDENCE = 0.1  # At or below this, a score rests on a remote similarity and is not an opinion.
@@ -37,6 +39,7 @@ def build_verdict(inputs: TallyInput, submissions: Mapping[str, Submission]) -> 
         verdict = _append_sentence(verdict, change.text, remedy=change)
     if verdict.winner is not None:
         verdict = _add_members(inputs, verdict)
+    verdict = _cite_context(inputs, verdict)
     confirmations = Confirmations(inputs, verdict, submissions)
     verdict = confirmations.mark_provisional()
     if asked := select_questions(
@@ -47,6 +50,17 @@ def build_verdict(inputs: TallyInput, submissions: Mapping[str, Submission]) -> 
             verdict, f"The room has asked {people}, and will recount when they answer.", questions=asked
         )
     return verdict
+
+
+def _cite_context(inputs: TallyInput, verdict: Verdict) -> Verdict:
+    """Add what the project's context ruled out, and what it says about the result."""
+    checks = [*inputs.excluded, *list_joint_violations(inputs.proposal)]
+    if checks and verdict.outcome == "no_candidates" and not inputs.unfilled_issues:
+        verdict = _remove_winner(verdict, "all_vetoed", "Nothing was decided: no option is possible.")
+    groups = {each.option for each in verdict.subgroups}
+    results = [each.choices for each in inputs.options if each == verdict.winner or each.id in groups]
+    checks += (check for choices in results or [()] for check in check_choices(inputs.proposal, choices))
+    return _append_sentence(verdict, " ".join(describe_checks(checks)), context=tuple(dict.fromkeys(checks)))
 
 
 def _has_opinion(ballot: Ballot, inputs: TallyInput) -> bool:
@@ -66,6 +80,8 @@ def _classify_outcome(inputs: TallyInput, verdict: Verdict, with_opinion: int) -
     electors, silent = len(inputs.config.electors), len(verdict.without_opinion)
     quorum, others = inputs.config.quorum, electors - silent
     needed = others // 2 + 1 if quorum == electors // 2 + 1 else ceil(quorum * others / electors)
+    if inputs.excluded and len(inputs.options) == 1:  # The project's context has left no choice.
+        return verdict
     if not with_opinion and silent >= quorum:
         return _remove_winner(verdict, "no_opinion", "Nothing was decided: nobody has given an opinion on this yet.")
     if with_opinion < needed:
@@ -103,6 +119,7 @@ def _remove_winner(verdict: Verdict, outcome: Outcome, explanation: str) -> Verd
     """Clear the winner and the certificate fields that depend on it."""
     nobody = Winners(star=None, schulze=None, approval=None, condorcet=None)
     blank = {"winners": nobody, "contested": False, "margin": 0.0, "regrets": (), "lot": (), "flips": ()}
+    blank |= {"turn_taking": False}
     certificate: Certificate = verdict.certificate.model_copy(update=blank | dict.fromkeys(("pareto", "dominated_by")))
     return verdict.model_copy(
         update={"outcome": outcome, "winner": None, "explanation": explanation, "certificate": certificate}

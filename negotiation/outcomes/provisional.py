@@ -7,8 +7,8 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from negotiation.options.opinions import Opinions
 from negotiation.people.mandate import Mandate
-from negotiation.people.submissions import NO, YES, Submission, format_refusal
-from negotiation.tally.explanation import PENDING_SENTENCES, describe_unused
+from negotiation.people.submissions import NO, YES, Submission, format_refusal, has_confirmed_context
+from negotiation.tally.explanation import CONTEXT_PENDING, PENDING_SENTENCES, describe_unused
 from negotiation.tally.inputs import TallyInput
 from parley.ballots import Candidate, Issue, IssueKind, Option, Verdict
 from parley.identity import derive_id
@@ -41,6 +41,10 @@ class Confirmations:
         if config.unused and (verdict.winner or verdict.subgroups):
             pending.append(PendingCheck(kind="unused"))
             sentences.append(describe_unused(config))
+        is_confirmed = has_confirmed_context(self._submissions.values())
+        if any(each.status == "unknown" for each in verdict.context) and not is_confirmed:
+            pending.append(PendingCheck(kind="context"))
+            sentences.append(CONTEXT_PENDING)
         if not pending:
             return verdict
         label = self._inputs.labels[verdict.winner.id] if verdict.winner else "the group splits"

@@ -7,8 +7,10 @@ from zoneinfo import ZoneInfo
 
 from pydantic import Field
 
+from negotiation.parsing.context_draft import DraftRule
 from parley.attributes import OptionAttributes, Price, RoomRules
 from parley.ballots import Issue, IssueKind
+from parley.context import ContextSource
 from parley.fallback import Fallback
 from parley.records import Value
 
@@ -50,6 +52,7 @@ class ParseRequest(Value):
         participants: Names by person ID.
         asked_at: The time that relative dates count from.
         timezone: The IANA time zone, unless the question names another.
+        context: Project context, which an LLM reads in the same call.
     """
 
     question: str
@@ -57,6 +60,7 @@ class ParseRequest(Value):
     participants: Mapping[str, str] = Field(default_factory=dict)
     asked_at: datetime
     timezone: str = "UTC"
+    context: tuple[ContextSource, ...] = ()
 
     @property
     def zone(self) -> ZoneInfo:
@@ -99,6 +103,7 @@ class ParsedQuestion(Value):
         unused: Parts of the question that may matter but are in none of the other fields.
         rejected: The number of LLM results that code refused or corrected, by reason.
         fallback: Set if an LLM is configured but the question was parsed offline.
+        context: The LLM's unverified rules from the request's context. None if it has not read it.
     """
 
     issues: tuple[Issue, ...]
@@ -111,6 +116,7 @@ class ParsedQuestion(Value):
     unused: tuple[str, ...] = ()
     rejected: dict[str, int] = Field(default_factory=dict)
     fallback: Fallback | None = None
+    context: tuple[DraftRule, ...] | None = None
 
 
 class QuestionParser(Protocol):

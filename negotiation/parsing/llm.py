@@ -7,9 +7,10 @@ from decimal import Decimal
 from typing import Annotated, Literal, override
 from zoneinfo import ZoneInfo
 
-from pydantic import Field
+from pydantic import Field, create_model
 
 from negotiation.parsing.budget import mark_as_budget
+from negotiation.parsing.context_draft import CONTEXT_PROMPT, DraftRule, write_sources
 from negotiation.parsing.given import check_given, check_time, get_given_kind, is_yes_no, merge_issue
 from negotiation.parsing.interface import (
     Budget,
@@ -210,6 +211,15 @@ class QuestionDraft(Value):
     unused: tuple[_Quote, ...] = ()
 
 
+_DraftWithContext = create_model(
+    "QuestionDraft", __base__=QuestionDraft, __doc__=QuestionDraft.__doc__, context=(tuple[DraftRule, ...] | None, None)
+)
+_PROMPT_WITH_CONTEXT = f"""{SYSTEM_PROMPT}
+
+{CONTEXT_PROMPT} Every other field comes from the question alone: keep the options that only the context rules out, \
+and add none from it. A reference to the context, such as "from the shortlist", is not `unused`."""
+
+
 class LlmQuestionParser(QuestionParser):
     """Asks the model, and once more if its answer fails a check. Raises LlmError after that."""
 
@@ -224,18 +234,23 @@ class LlmQuestionParser(QuestionParser):
         except LlmTruncated:
             if (halves := _halve(request.issues)) is None:
                 raise
-        first, second = [await self.parse(request.model_copy(update={"issues": half})) for half in halves]
+        first, second = [
+            await self.parse(request.model_copy(update={"issues": half, "context": ()})) for half in halves
+        ]
         return _join(first, second, is_one_issue=len(request.issues) == 1)
 
     async def _ask(self, request: ParseRequest) -> ParsedQuestion:
+        prompt, schema = (
+            (_PROMPT_WITH_CONTEXT, _DraftWithContext) if request.context else (SYSTEM_PROMPT, QuestionDraft)
+        )
         messages = [
-            ChatMessage(role="system", content=SYSTEM_PROMPT),
+            ChatMessage(role="system", content=prompt),
             ChatMessage(role="user", content=_write_input(request)),
         ]
         for attempt in range(2):
-            answer = await self._model.complete(messages, schema=QuestionDraft)
+            answer = await self._model.complete(messages, schema=schema)
             try:
-                return _Converter(request, attempt).convert(QuestionDraft.model_validate_json(answer))
+                return _Converter(request, attempt).convert(schema.model_validate_json(answer))
             except (ValueError, OverflowError, RequestError) as error:
                 messages = request_repair(messages, answer, str(error))
         raise LlmError("The model's answer did not match the question.")
@@ -271,6 +286,8 @@ def _write_input(request: ParseRequest) -> str:
             {"name": each.name, "type": _get_type(each, request), "options": list(map(_write_option, each.options))}
             for each in request.issues
         ]
+    if request.context:
+        content["context"] = write_sources(request.context)
     return json.dumps(content, ensure_ascii=False)
 
 
@@ -315,6 +332,7 @@ class _Converter:
             budget=Budget(limit=_convert_price(budget), quote=self._quote(budget.quote)) if budget else None,
             unused=tuple(self._quote(part) for part in draft.unused if not self._is_option_text(part)),
             rejected=dict(+self._rejected),
+            context=getattr(draft, "context", None),
         )
 
     def _convert_given(self, draft: DraftIssue, given: IssueRequest) -> Issue:

@@ -1,6 +1,6 @@
 """Submissions to a room: votes, answers, corrections, recounts and cancellations."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Literal
 
 from pydantic import Field
@@ -31,10 +31,10 @@ class Submission(Value):
     A later vote, or answer to the same question, replaces the earlier.
 
     `memory` means that the profile of `person` changed. `understanding` corrects the `issues`, or confirms them if
-    empty.
+    empty. `context` means that the project's context changed.
     """
 
-    kind: Literal["vote", "answer", "understanding", "memory", "recount", "cancel"]
+    kind: Literal["vote", "answer", "understanding", "memory", "context", "recount", "cancel"]
     person: str | None = None
     marks: tuple[Mark, ...] = ()
     scores: Mapping[str, float] = Field(default_factory=dict)  # of whole options, by id
@@ -42,6 +42,11 @@ class Submission(Value):
     approves: bool | None = None  # of the twin's vote
     proposed: Mapping[str, tuple[Candidate, ...]] = Field(default_factory=dict)  # for open issues
     issues: tuple[Issue, ...] = ()
+
+
+def has_confirmed_context(submissions: Iterable[Submission]) -> bool:
+    """Return whether the planner has reviewed the room since the project's context last changed."""
+    return [each.kind for each in submissions if each.kind in ("understanding", "context")][-1:] == ["understanding"]
 
 
 class BallotPaper:

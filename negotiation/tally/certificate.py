@@ -10,6 +10,7 @@ from negotiation.options.opinions import Opinions
 from negotiation.tally.bargain import build_table
 from negotiation.tally.explanation import explain_verdict
 from negotiation.tally.inputs import TallyInput
+from negotiation.tally.turn_taking import take_turns_on_tie
 from negotiation.tally.voting_rules import (
     BallotMatrix,
     FloatArray,
@@ -59,7 +60,7 @@ def tally_ballots(inputs: TallyInput) -> Verdict:
     matrix = build_matrix(ids, inputs.ballots)
     tie_breaker = TieBreaker(ids, config.make_rng("lot"))
     outcome = _determine_outcome(inputs, matrix)
-    result = _apply_rule(config, matrix, tie_breaker, inputs.moves) if outcome == "decided" else None
+    result = _apply_rule(inputs, matrix, tie_breaker, inputs.moves) if outcome == "decided" else None
     certificate = _build_certificate(inputs, matrix, result, tie_breaker)
     winner = None if result is None else next(option for option in inputs.options if option.id == result.winner)
     verdict = Verdict(outcome=outcome, winner=winner, explanation="", certificate=certificate)
@@ -67,15 +68,16 @@ def tally_ballots(inputs: TallyInput) -> Verdict:
 
 
 def _apply_rule(
-    config: RoomConfig, matrix: BallotMatrix, tie_breaker: TieBreaker, moves: Sequence[Move] = ()
+    inputs: TallyInput, matrix: BallotMatrix, tie_breaker: TieBreaker, moves: Sequence[Move] = ()
 ) -> RuleResult:
     """Requires a ballot and an option without a veto. A bargain has no margin."""
+    config = inputs.config
     if config.mode == "bargain" and (table := build_table(matrix, tie_breaker)) is not None:
         deal = table.find_agreement(moves) or table.compromise
         return RuleResult(deal, (deal,), 0.0, table.drawn if deal == table.compromise else ())
     result = select_winner(matrix, config.rule, tie_breaker)
     assert result is not None
-    return result
+    return take_turns_on_tie(result, matrix, config.rule, inputs.concessions, tie_breaker)
 
 
 def build_blank_certificate(config: RoomConfig, absences: Sequence[Absence], present: int) -> Certificate:
@@ -133,12 +135,13 @@ def _build_certificate(
         regrets=() if result is None else _compute_regrets(inputs.config, matrix, result.winner),
         seed=inputs.config.seed,
         lot=() if result is None else result.drawn,
+        turn_taking=result is not None and result.turn_taking,
         charter_hash=inputs.config.hash,
         predicted_share=sum(ballot.predicted for ballot in ballots) / len(ballots) if ballots else 0.0,
         predictions=_list_predictions(inputs),
         flips=()
         if result is None
-        else _find_flips(inputs, matrix, lambda other: _apply_rule(inputs.config, other, tie_breaker).winner),
+        else _find_flips(inputs, matrix, lambda other: _apply_rule(inputs, other, tie_breaker).winner),
         struck=_list_struck(inputs),
     )
 

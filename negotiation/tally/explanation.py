@@ -9,6 +9,7 @@ from negotiation.options.candidates import list_over_budget
 from negotiation.options.opinions import Opinions
 from negotiation.tally.inputs import TallyInput
 from parley.ballots import NO_OPINION, Ballot, IssueKind, Option, Rule, Verdict, VetoRecord, format_option
+from parley.context import describe_checks
 from parley.outcomes import Outcome, PendingReason
 
 _DISSENT_BELOW = 2.25  # an open question alone lowers a neutral 2.5 to 2.3, which is no dissent
@@ -34,6 +35,8 @@ _HEADLINES: dict[Outcome, str] = {
     "set_aside": "Nothing was decided: the room stopped after repeated errors",
     "cancelled": "The room was cancelled",
 }
+CONTEXT_PENDING = "The project's context may rule it out. Whoever asked can confirm it, or add a typed entry."
+TURN_TAKING = "A tie was broken in favour of those who gave way in earlier rooms."
 PENDING_SENTENCES: dict[PendingReason, str] = {
     "constraint": "It may not be possible for {}.",
     "import": "The files of {} are still being read.",
@@ -52,6 +55,9 @@ def state_outcome(config: RoomConfig, verdict: Verdict) -> str:
 def explain_published(inputs: TallyInput, verdict: Verdict) -> str:
     """Explain a verdict to a reader who cannot see every ballot. `inputs` must hold only the visible ones."""
     sentences = [state_outcome(inputs.config, verdict), *describe_pending(inputs.config, verdict)]
+    if verdict.certificate.turn_taking:
+        sentences.append(TURN_TAKING)
+    sentences += describe_checks(verdict.context)
     if winner := verdict.winner:
         sentences += [
             *_describe_hours(inputs, winner),
@@ -135,6 +141,8 @@ def _explain_decision(inputs: TallyInput, verdict: Verdict) -> list[str]:
 
 
 def _describe_method(inputs: TallyInput, verdict: Verdict) -> str:
+    if verdict.certificate.turn_taking:
+        return TURN_TAKING
     if all(issue.kind is IssueKind.SUBSET for issue in inputs.proposal.issues):
         return "Each item was voted on separately."
     vetoed = {each.option for each in verdict.certificate.vetoes}

@@ -1,7 +1,7 @@
 """The input of a tally: everything a verdict and its certificate are computed from."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property
 from math import isfinite
 
@@ -9,6 +9,7 @@ from negotiation.config import RoomConfig
 from negotiation.options.assignment import AssignmentResult, list_tasks, solve_assignment
 from negotiation.options.opinions import Opinions
 from parley.ballots import Absence, Ballot, Issue, Move, Option, Position, Proposal, format_option
+from parley.context import ContextCheck
 
 
 @dataclass(frozen=True)
@@ -19,6 +20,8 @@ class TallyInput:
         proposal: The proposal with its open issues filled or dropped.
         ballots: Each voter's final ballot.
         exact: The search for options finished within its limit.
+        excluded: Why the project's context removed candidates before the vote.
+        concessions: In how many earlier rooms each person gave way.
     """
 
     config: RoomConfig
@@ -29,6 +32,8 @@ class TallyInput:
     absences: Sequence[Absence] = ()
     exact: bool = True
     moves: Sequence[Move] = ()
+    excluded: Sequence[ContextCheck] = ()
+    concessions: Mapping[str, int] = field(default_factory=dict[str, int])
 
     @cached_property
     def overrun(self) -> AssignmentResult | None:
@@ -51,7 +56,8 @@ class TallyInput:
     def unfilled_issues(self) -> list[Issue]:
         """The issues that were dropped because nobody proposed a candidate."""
         filled = {issue.name for issue in self.proposal.issues}
-        return [issue for issue in self.config.proposal.issues if issue.name not in filled]
+        filled.update(choice.issue for option in self.options for choice in option.choices)  # by an erased shortlist
+        return [issue for issue in self.config.proposal.issues if issue.name not in filled and not issue.candidates]
 
     def get_name(self, person: str) -> str:
         """Return the display name for a person ID, or the ID if there is none."""

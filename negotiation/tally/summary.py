@@ -44,7 +44,7 @@ def _explain_winner(inputs: TallyInput, verdict: Verdict, winner: Option) -> Ite
 
 
 def _explain_no_winner(inputs: TallyInput, verdict: Verdict) -> Iterator[str]:
-    if verdict.outcome == "all_vetoed" and not inputs.options:
+    if verdict.outcome == "all_vetoed" and not inputs.options and list_tasks(inputs.proposal):
         yield "The tasks do not fit into what people can take on."
     elif verdict.outcome in ("all_vetoed", "no_candidates"):
         yield _describe_ruled_out(inputs, verdict)

@@ -57,12 +57,14 @@ class RuleResult:
         tied: All options that the rule ranks first, before any tie-break.
         margin: The lead over the runner-up, in votes (STAR, Schulze), approvals or cost.
         drawn: The options in the random tie-break. Empty if none was needed.
+        turn_taking: Concessions in earlier rooms broke or narrowed a tie.
     """
 
     winner: str
     tied: tuple[str, ...]
     margin: float
     drawn: tuple[str, ...] = ()
+    turn_taking: bool = False
 
 
 class TieBreaker:

@@ -71,6 +71,13 @@ def collect_stems(text: str) -> frozenset[str]:
     return frozenset(stem(word) for word in list_content_words(text))
 
 
+@lru_cache(maxsize=20_000)
+def collect_name_stems(name: str) -> frozenset[str]:
+    """Return the stems of a name, at least one. Only a leading article is dropped: "Plan A" is not "Plan"."""
+    first, *rest = split_words(name) or [name]
+    return frozenset(map(stem, rest if rest and first in ("a", "an", "the") else [first, *rest]))
+
+
 def measure_overlap(question: str, text: str) -> float:
     """Return the share of the question's stems that the text has, from 0 to 1. It is 0 without stems."""
     wanted = collect_stems(question)

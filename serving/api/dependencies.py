@@ -25,6 +25,7 @@ from serving.api.sse import StreamSlots
 from serving.auth.rate_limits import RateLimiter
 from serving.composition import Adapters, build_directory, build_stores, open_adapters
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
+from serving.project_context import ProjectContextService
 from serving.workers.hosts import erase
 
 _PROBE_UID = "healthz?"  # Not a valid ID, so it matches nobody.
@@ -55,6 +56,11 @@ class Replica:
     def parser(self) -> QuestionParser:
         """The question parser: LLM-backed if an LLM is configured, otherwise offline."""
         return build_parser(self.adapters.model_for("parse"))
+
+    @property
+    def context(self) -> ProjectContextService:
+        """Access to the context of projects."""
+        return ProjectContextService(self.adapters)
 
     def twin(self, person: str) -> TwinHandle:
         """Return a handle to the twin of the person with this UID."""

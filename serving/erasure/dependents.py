@@ -98,7 +98,7 @@ async def redact_room(
     if redaction.is_empty:
         return
     for episode in room:
-        await _replace(rewrite, episode, redaction.redact_payload(episode), redaction.redact_key(episode.key))
+        await replace_room_event(rewrite, episode, redaction.redact_payload(episode), redaction.redact_key(episode.key))
     twins = [twin_address(participant) for participant in room[0].payload["proposal"]["participants"]]
     for episode in await rewrite.fetch_events("twin_events_of_room", room=parse_owner(stream), twins=twins):
         await rewrite.replace(episode, redaction.redact_payload(episode))
@@ -111,10 +111,15 @@ async def redact_room_notes(rewrite: JournalRewrite, openings: Sequence[Episode]
             if episode.kind is EpisodeKind.CHARTER:
                 proposal = episode.payload["proposal"]
                 context = [text for text in proposal["context"] if text not in notes]
-                await _replace(rewrite, episode, episode.payload | {"proposal": proposal | {"context": context}})
+                await replace_room_event(
+                    rewrite, episode, episode.payload | {"proposal": proposal | {"context": context}}
+                )
 
 
-async def _replace(rewrite: JournalRewrite, episode: Episode, payload: Payload, key: str | None = None) -> None:
+async def replace_room_event(
+    rewrite: JournalRewrite, episode: Episode, payload: Payload, key: str | None = None
+) -> None:
+    """Overwrite an event. A room's configuration keeps its original hash."""
     if episode.kind is EpisodeKind.CHARTER and payload != episode.payload:
         payload = payload | {"redacted_from": episode.payload["hash"]}
     await rewrite.replace(episode, payload, key)

@@ -11,6 +11,7 @@ from memory.files.originals import OriginalStore
 from parley.errors import RequestError
 from parley.identity import project_address, room_address, twin_address
 from parley.records import Episode, EpisodeKind
+from serving.erasure.citations import erase_citations
 from serving.erasure.dependents import (
     ERASED_ANSWER,
     erase_dependents,
@@ -30,6 +31,7 @@ _MULTI_SENTENCE_KINDS = (
     EpisodeKind.CHAT_TURN,
     EpisodeKind.RETRACTED,
 )
+_CITED_KINDS = (EpisodeKind.CONTEXT, EpisodeKind.VERDICT)
 _KEPT_IN_ROOMS = (
     "Scores and vetoes in earlier rooms, which are no longer shown to others, and any option that such a room chose."
 )
@@ -95,6 +97,8 @@ class JournalErasure:
         for opening in openings if self._person else ():
             await redact_room(rewrite, opening.stream, self._person, self._forgotten_ids, pseudonymise=pending.gone)
         rooms = [opening for opening in openings if opening.stream in rewrite.touched]
+        changed = (id for ids in rewrite.touched.values() for id, kind in ids.items() if kind in _CITED_KINDS)
+        await erase_citations(rewrite, self._projects, set(changed))
         if rooms and self._person:
             self.remains += [_KEPT_OF_PERSON if pending.gone else _KEPT_IN_ROOMS, _DELIVERED]
         projects = {project for project in self._projects if project in rewrite.touched}
@@ -131,6 +135,7 @@ class JournalErasure:
             self.remains.append(_KEPT_BY_TWINS)
         self.remains.append(_DELIVERED)
         self._projects = [project_address(proposal["project"])]
+        await erase_citations(rewrite, self._projects, {str(each.id) for each in events if each.kind in _CITED_KINDS})
         rewrite.touched.setdefault(self._projects[0], {})  # so that its part of the graph is rebuilt
 
     async def _erase_person(self) -> None:

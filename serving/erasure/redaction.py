@@ -18,7 +18,7 @@ _TEXT_FIELDS = ("reasons", "unknowns", "reason", "text", "why", "note")
 _CODE_FIELDS = frozenset(
     ("kind", "rule", "round", "mode", "outcome", "status", "phase", "code", "disclosure", "autonomy", "on_unknown")
 ) | {"project", "room", "timezone", "what", "read_by", "model", "source", "whose", "dated_by", "shared_in", "job"}
-_CODE_FIELDS |= {"categories", "per", "currency", "rrule"}
+_CODE_FIELDS |= {"categories", "per", "currency", "rrule", "origin", "type"}
 _ID_FIELDS = frozenset(("id", "option", "candidate", "candidates"))
 _MAX_LENGTHS = {"label": 300, "reason": 200, "name": 200, "issue": 200}
 _MAX_MOVE_LENGTH = 600

@@ -48,15 +48,3 @@ async def list_memories(
 async def erase_memory(uid: Uid, id: MemoryId, replica: ReplicaDep) -> ErasureReceipt:
     """Erase a memory's sentences wherever the person wrote them. Files keep only their other text."""
     return await replica.erase(ErasureTarget(what="memory", of=uid, name=id))
-
-
-@router.delete("/projects/{id}/context")
-async def erase_all_context(id: Uid, replica: ReplicaDep) -> ErasureReceipt:
-    """Erase all of a project's notes, including copies in rooms and answers that quote them."""
-    return await replica.erase(ErasureTarget(what="context", of=id))
-
-
-@router.delete("/projects/{id}/context/{note}")
-async def erase_context(id: Uid, note: Uid, replica: ReplicaDep) -> ErasureReceipt:
-    """Erase one of a project's notes."""
-    return await replica.erase(ErasureTarget(what="context", of=id, name=note))

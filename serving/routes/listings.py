@@ -5,7 +5,7 @@ from typing import Annotated
 
 from fastapi import APIRouter, Depends, Query
 
-from memory.journal.listings import ChatSessionPreview, Listings, ProjectNote, list_invitees
+from memory.journal.listings import ChatSessionPreview, Listings, list_invitees
 from memory.journal.registry import Person
 from parley.errors import RequestError
 from parley.identity import SessionId
@@ -113,13 +113,6 @@ async def list_turns(uid: Uid, session_id: SessionId, replica: ReplicaDep, last:
         for turn in turns
         if turn.payload["message_id"] in own and turn.payload["role"] != "guest"
     ]
-
-
-@router.get("/projects/{id}/context")
-async def list_context(id: Uid, replica: ReplicaDep, listings: ListingsDep) -> list[ProjectNote]:
-    """List a project's notes, newest first. Shared documents are excluded."""
-    await replica.adapters.registry.get_project(id)
-    return await listings.list_notes(id)
 
 
 @router.get("/projects/{id}/rooms")

@@ -1,6 +1,5 @@
-"""Routes for projects and their members, planners and notes."""
+"""Routes for projects and their members and planners."""
 
-import hashlib
 from typing import Annotated
 
 from fastapi import APIRouter, Path, Response
@@ -8,13 +7,10 @@ from fastapi import APIRouter, Path, Response
 from memory.journal.membership import MembershipStore
 from memory.journal.planners import Planner, PlannerStore
 from memory.journal.registry import Project
-from parley.identity import new_transaction, project_address
-from parley.records import Draft, EpisodeKind
+from parley.identity import new_transaction
 from serving.api.dependencies import ReplicaDep, Uid
 from serving.auth.access import AccessDep
 from serving.schemas.people import (
-    ContextIn,
-    ContextOut,
     ProjectIn,
     ProjectOut,
 )
@@ -65,21 +61,6 @@ async def put_project(id: Uid, body: ProjectIn, replica: ReplicaDep, access: Acc
         return ProjectOut(id=id, title=body.title, members=members, invited=sorted({*body.members} - {*members}))
     await replica.adapters.registry.put_project(project, new_transaction())
     return ProjectOut(id=id, **body.model_dump())
-
-
-@router.post("/projects/{id}/context", status_code=201, responses={404: {}})
-async def add_context(id: Uid, body: ContextIn, replica: ReplicaDep, access: AccessDep) -> ContextOut:
-    """Add a note that all members can read. Adding the same text again has no effect."""
-    await replica.adapters.registry.get_project(id)
-    draft = Draft(
-        stream=project_address(id),
-        kind=EpisodeKind.CONTEXT,
-        key=f"context:{hashlib.sha256(body.text.encode()).hexdigest()}",
-        occurred_at=replica.adapters.clock.now(),
-        payload={"text": body.text} | ({"by": access.caller.person} if access.caller.person else {}),
-    )
-    [stored] = await replica.adapters.journal.append([draft], new_transaction())
-    return ContextOut(id=str(stored.id))
 
 
 @router.put("/projects/{id}/members/{uid}", status_code=204, response_class=Response, responses={404: {}})

@@ -7,14 +7,20 @@ from fastapi import APIRouter
 
 from actors.voting.answers import record_answer
 from actors.voting.recommendation import (
+    ISSUE_NAME,
     Advice,
     RecommendationRecord,
     RecommendationRequest,
     build_candidates,
+    build_proposal,
     record_choice,
     record_scores,
 )
+from memory.journal.registry import Person
+from negotiation.context.scope import name_issue
 from parley.ballots import NO_OPINION
+from parley.context import describe_checks
+from parley.context_checks import fill_shortlists
 from parley.errors import RequestError
 from parley.identity import new_transaction, parse_owner, twin_address
 from parley.log import bind_scope
@@ -52,6 +58,7 @@ async def recommend(body: RecommendationIn, replica: ReplicaDep) -> Recommendati
     )
     with bind_scope(twin=person.uid):
         request = await _parse_options(request, person.timezone, replica)
+        request = await _add_project_context(request, person, replica)
     return await _present(await replica.twin(person.uid).recommend(request), person.uid, replica)
 
 
@@ -140,6 +147,23 @@ async def _parse_options(request: RecommendationRequest, timezone: str, replica:
     )
 
 
+async def _add_project_context(
+    request: RecommendationRequest, person: Person, replica: Replica
+) -> RecommendationRequest:
+    """Read the project's context for the request. Without options, a shortlist supplies them."""
+    if not request.project or not (sources := await replica.context.load_sources(request.project, request.context)):
+        return request
+    members = (await replica.adapters.registry.get_project(request.project)).members
+    proposal = name_issue(build_proposal(request, person.uid, person.timezone))
+    context = await replica.context.reader.read(proposal.model_copy(update={"participants": members}), sources)
+    proposal = fill_shortlists(proposal.with_context(context))
+    if request.options is None and (listed := tuple(each.label for each in proposal.issues[0].candidates)):
+        request = await _parse_options(request.model_copy(update={"options": listed}), person.timezone, replica)
+        context = await replica.context.reader.judge_new_options(proposal)
+    rules = (rule.model_copy(update={"issues": (ISSUE_NAME,) if rule.issues else ()}) for rule in context.rules)
+    return request.model_copy(update={"project_context": context.model_copy(update={"rules": tuple(rules)})})
+
+
 async def _present(record: RecommendationRecord, uid: str, replica: Replica) -> RecommendationsOut:
     return RecommendationsOut(
         id=record.request.id,
@@ -151,13 +175,16 @@ async def _present(record: RecommendationRecord, uid: str, replica: Replica) -> 
 
 async def _present_advice(advice: Advice, uid: str, replica: Replica) -> Recommendation:
     stance = advice.stance
+    doubts = describe_checks(each for each in advice.context if each.status == "unknown")
+    is_violated = advice.is_ruled_out or any(check.status == "violated" for check in advice.checks)
     return Recommendation(
         option=advice.label,
         evidence=await load_evidence(
             replica, twin_address(uid), dict.fromkeys(stance.evidence + stance.unknown_constraints)
         ),
-        unknowns=[*(check.question for check in advice.checks if check.question), *stance.unknowns],
-        status="violated" if any(check.status == "violated" for check in advice.checks) else stance.status,
+        unknowns=[*(check.question for check in advice.checks if check.question), *stance.unknowns, *doubts],
+        status="violated" if is_violated else "unknown" if doubts else stance.status,
+        context=list(advice.context),
         checks=list(advice.checks),
         **stance.model_dump(include={"score", "confidence", "reasons", "predicted"}),
     )

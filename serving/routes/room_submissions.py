@@ -8,8 +8,9 @@ from fastapi import APIRouter
 
 from negotiation.config import parse_correction
 from negotiation.history import RoomHistory
-from negotiation.people.submissions import NO, YES, BallotPaper, Submission
+from negotiation.people.submissions import NO, YES, BallotPaper, Submission, has_confirmed_context
 from negotiation.understanding import Understanding, describe_understanding
+from parley.context_checks import fill_shortlists
 from parley.errors import RequestError
 from parley.identity import derive_id, new_transaction, twin_address
 from parley.outcomes import PendingReason, Question, QuestionPart
@@ -100,7 +101,7 @@ async def cancel_room(id: Uid, replica: ReplicaDep, access: AccessDep) -> Submis
 
 async def _ask_to_propose(person: str, history: RoomHistory, replica: Replica) -> list[Question]:
     """Ask about each private idea. The room holds none of them until its person approves it."""
-    proposal = history.get_config().proposal
+    proposal = fill_shortlists(history.get_config().proposal)
     record = next((each for each in reversed(history.rounds) if "pool" in each.events), None)
     if record is None or not proposal.open_issues or history.is_cancelled:
         return []
@@ -147,7 +148,7 @@ def _build_ballot_paper(history: RoomHistory) -> BallotPaper:
     """Use the latest round with options for the current issues, or else the issues alone."""
     proposal = history.get_config().proposal
     for record in reversed(history.rounds):
-        if record.options and history.get_config(record).proposal == proposal:
+        if record.options and history.get_config(record).proposal.issues == proposal.issues:
             return BallotPaper(history.build_proposal(record).issues, record.options)
     return BallotPaper(proposal.issues, ())
 
@@ -156,7 +157,9 @@ async def _submit(submission: Submission, history: RoomHistory, replica: Replica
     """Store a submission and what the twin learns from it, then start the room. Safe to retry."""
     own = [(id, each) for id, each in history.get_submissions().items() if each.person == submission.person]
     earlier = [(id, each) for id, each in own if each.kind == submission.kind]
-    if earlier and earlier[-1][1] == submission and (submission.kind != "recount" or history.has_new_submissions):
+    is_renewal = submission.kind == "understanding" and not has_confirmed_context(history.get_submissions().values())
+    is_renewal = is_renewal or (submission.kind == "recount" and not history.has_new_submissions)
+    if earlier and earlier[-1][1] == submission and not is_renewal:
         return SubmissionOut(id=earlier[-1][0])
     if history.is_cancelled:
         raise RequestError("The room was cancelled.", 409, "Open a new one: POST /rooms.")

@@ -16,12 +16,13 @@ from negotiation.config import (
     make_parse_request,
     read_config,
 )
+from negotiation.context.reader import build_context, fit_prompt
 from negotiation.publication import Reader
 from negotiation.tally.audit import EventLookup, find_own_event
 from negotiation.understanding import Understanding, describe_understanding
 from parley.ballots import Certificate
 from parley.errors import RequestError
-from parley.identity import PersonId, derive_id, new_transaction, project_address, room_address
+from parley.identity import PersonId, derive_id, new_transaction, room_address
 from parley.log import bind_scope
 from parley.records import Draft, Episode, EpisodeKind, Evidence
 from serving.api.dependencies import Replica, ReplicaDep, Uid
@@ -75,7 +76,12 @@ async def preview_room(body: RoomIn, replica: ReplicaDep) -> Understanding:
 
 async def _build_config(room: str, body: RoomIn, replica: Replica) -> RoomConfig:
     request, context = build_room_request(body), await _load_room_context(room, body, replica)
-    return build_room_config(request, context, await replica.parser.parse(make_parse_request(request, context)))
+    parse_request = make_parse_request(request, context)
+    sources = await replica.context.load_sources(body.project, body.question)
+    parsed = await replica.parser.parse(parse_request.model_copy(update={"context": fit_prompt(sources)}))
+    config = build_room_config(request, context, parsed)
+    read = build_context(config.proposal, sources, parsed.context)
+    return config.model_copy(update={"proposal": config.proposal.with_context(read)})
 
 
 def build_room_request(body: RoomIn) -> RoomRequest:
@@ -117,18 +123,11 @@ async def _load_room_context(room: str, body: RoomIn, replica: Replica) -> RoomE
         names={person.uid: person.name for person in people},
         asked_at=adapters.clock.now(),
         timezone=max(zones, key=zones.count),
-        context=await _load_notes(body.project, replica),
+        context=tuple(each.text for each in await replica.context.list_entries(project.id))[-_MAX_CONTEXT_NOTES:],
         answer_s=replica.settings.room.answer_s,
         speeches=replica.settings.room.speeches,
         model=replica.settings.model.name if replica.settings.has_model else None,
     )
-
-
-async def _load_notes(project: str, replica: Replica) -> tuple[str, ...]:
-    """Return the project's latest notes. Twins retrieve shared documents themselves."""
-    episodes = await read_stream(replica.adapters.journal, project_address(project))
-    notes = [episode for episode in episodes if episode.kind is EpisodeKind.CONTEXT and "sha256" not in episode.payload]
-    return tuple(str(episode.payload["text"]) for episode in notes[-_MAX_CONTEXT_NOTES:])
 
 
 @router.get("/rooms/{id}", responses={404: {}})

@@ -1,13 +1,14 @@
 """Schemas for people, projects and sign-in."""
 
 from datetime import date
-from typing import Annotated
+from typing import Annotated, Self
 
-from pydantic import ConfigDict, Field
+from pydantic import ConfigDict, Field, model_validator
 
 from memory.journal.membership import Invitation
+from parley.context import ContextValue
 from parley.cost import Cost
-from parley.identity import PersonId, ProjectId, Title
+from parley.identity import UID_PATTERN, PersonId, ProjectId, Title
 from serving.schemas.base import FreeText, Schema
 
 
@@ -51,10 +52,22 @@ class ProjectOut(ProjectIn):
 
 
 class ContextIn(Schema):
-    """A note that all members of the project can read."""
+    """An entry that all members can read: free `text`, which needs an LLM to bind, a typed `value`, or both."""
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"text": "Ana's garden seats eight people."}]})
-    text: FreeText = Field(min_length=1, max_length=20_000)
+    text: FreeText | None = Field(None, min_length=1, max_length=20_000, description="What verdicts quote.")
+    value: ContextValue | None = None
+    supersedes: str | None = Field(None, pattern=UID_PATTERN, description="The ID of an entry that this one replaces.")
+
+    @model_validator(mode="after")
+    def _check(self) -> Self:
+        if not (self.text or self.value):
+            raise ValueError("give text or value")
+        if self.value and len(self.text or "") > 500:
+            raise ValueError("the text of a typed entry can have at most 500 characters")
+        if self.value and "\\u0000" in self.value.model_dump_json():
+            raise ValueError("remove the NUL character from value")
+        return self
 
 
 class ContextOut(Schema):

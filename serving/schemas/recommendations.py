@@ -5,6 +5,7 @@ from typing import Literal, Self
 from pydantic import ConfigDict, Field, model_validator
 
 from parley.attributes import ConstraintCheck, ConstraintStatus
+from parley.context import ContextCheck
 from parley.fallback import Fallback
 from parley.identity import PersonId, ProjectId
 from parley.records import Evidence
@@ -35,8 +36,9 @@ class Recommendation(Schema):
     evidence: list[Evidence]
     unknowns: list[str]
     predicted: bool = Field(False, description="Whether it is inferred from similar preferences, choices or people.")
-    status: ConstraintStatus = Field("met", description="The worst status in `checks`. `unknown` may be impossible.")
+    status: ConstraintStatus = Field("met", description="The worst status in `checks` and `context`.")
     checks: list[ConstraintCheck] = Field([], description="One per hard constraint and conflicting appointment.")
+    context: list[ContextCheck] = Field([], description="The project context that bears on the option.")
 
 
 class RecommendationsOut(Schema):

@@ -33,6 +33,7 @@ from parley.settings import Settings
 from serving.composition import Adapters, build_directory, build_stores, open_adapters, open_twin_factory
 from serving.erasure.eraser import Eraser
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
+from serving.project_context import ProjectContextService
 from serving.workers.projector import Projector, ProjectorDependencies
 from serving.workers.recounts import RecountScheduler
 
@@ -194,7 +195,7 @@ async def _build_room(config: RoomConfig, adapters: Adapters, twins: Directory, 
         each.uid: AuditedParticipant(participants[each.uid], _AuditRecords(adapters, each), config, each.timezone)
         for each in people
     }
-    return Room(config, audited, journal)
+    return Room(config, audited, journal, project=ProjectContextService(adapters))
 
 
 class _AuditRecords:

@@ -91,6 +91,16 @@ def build_submission_draft(submission: Submission, name: str, history: RoomHisto
     )
 
 
+async def build_context_recounts(rooms: Sequence[str], change_id: str, journal: Journal, clock: Clock) -> list[Draft]:
+    """Build the submissions that tell these rooms, unless they are final, that their project's context changed."""
+    histories = [RoomHistory(await read_stream(journal, room)) for room in rooms]
+    return [
+        build_submission_draft(Submission(kind="context"), change_id, history, clock)
+        for history in histories
+        if history.last and not _is_final(history, clock.now())
+    ]
+
+
 @dataclass(frozen=True)
 class RecountScheduler:
     """Requests a new round in the rooms that a change to a profile affects.

@@ -5,6 +5,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 
+from negotiation.context.room_context import ProjectRecords
 from negotiation.config import IssueRequest, OptionRequest, RoomConfig, RoomEnvironment, RoomRequest, build_room_config
 from negotiation.history import RoomHistory
 from negotiation.journal import RoomJournal
@@ -176,10 +177,10 @@ class RoomHarness:
         self.leases = VolatileLeases()
         self.journal = VolatileJournal(self.clock, self.leases)
 
-    def room(self, *people: ScriptedTwin, owner: str = "first") -> Room:
+    def room(self, *people: ScriptedTwin, owner: str = "first", project: ProjectRecords | None = None) -> Room:
         room = self.config.proposal.room
         room_journal = RoomJournal(room, self.journal, self.leases, self.clock, owner)
-        return Room(self.config, {person.person: person for person in people}, room_journal)
+        return Room(self.config, {person.person: person for person in people}, room_journal, project=project)
 
     @property
     def paper(self) -> BallotPaper:

@@ -1,10 +1,11 @@
-// The project view: the room form, rooms, members and notes.
+// The project view: the room form, rooms, members and context.
 
-import { Problem, del, get, path, poll, post } from "../lib/api.js";
+import { Problem, del, get, path, poll } from "../lib/api.js";
 import { h, navigate, redraw } from "../lib/dom.js";
-import { actions, confirmErasure, form, input, openFormDialog, personBadge, quietButton, section, submitButton, tag } from "../lib/widgets.js";
+import { actions, openFormDialog, personBadge, quietButton, section, submitButton, tag } from "../lib/widgets.js";
 import { formatDate, formatList } from "../lib/format.js";
 import { describeOutcome } from "../room/verdict.js";
+import { renderContext } from "./context.js";
 import { renderParticipants, renderRoomForm } from "./new-room.js";
 import { renderPlanners } from "./planners.js";
 import { editProject } from "./projects.js";
@@ -24,12 +25,12 @@ export async function projectView({ me, id, signal }) {
     redraw(rooms, latest, () => latest.length > 0 && section("Rooms", "", h("ul.rows", renderRoomRows(id, latest, 0))));
     return current;
   };
-  const [{ title }, notesCard, plannersCard] = [await load(), await renderNotes(id), await renderPlanners(id, signal)];
+  const [{ title }, contextCard, plannersCard] = [await load(), await renderContext(id), await renderPlanners(id, signal)];
   poll(load, () => 4, signal);
   return [
     h("a.kicker.back", { href: "#/projects" }, "← All projects"),
     h("h1", title),
-    h(".columns", h("div", roomForm, rooms), h("aside.stack", people, notesCard, plannersCard)),
+    h(".columns", h("div", roomForm, rooms), h("aside.stack", people, contextCard, plannersCard)),
   ];
 }
 
@@ -56,22 +57,4 @@ function renderMembers(me, current) {
     current.invited.length > 0 && h("small", `Invited: ${formatList(current.invited)}`),
     h("a", { href: path`#/privacy/${current.id}` }, "What my twin may share here"),
     h(".actions.corrections", quietButton("Invite or rename", () => editProject(me, current)), quietButton("Leave", leave)));
-}
-
-async function renderNotes(project) {
-  const endpoint = path`projects/${project}/context`;
-  const list = h("ul.stack");
-  const erase = (id) => confirmErasure("this note", "It is erased for all members.", endpoint + path`/${id}`, load);
-  const load = async () => {
-    const found = await get(endpoint);
-    redraw(list, found, () => found.map(({ id, text }) => h("li.spread", h("p", text), quietButton("Erase", () => erase(id)))));
-  };
-  const add = async (data, element) => {
-    await post(endpoint, { text: data.get("text") });
-    element.reset();
-    await load();
-  };
-  await load();
-  const text = input("text", { required: true, "aria-label": "New note", placeholder: "The garden seats eight" });
-  return h(".card.stack", h("h2.kicker", "Shared notes"), list, form(add, h(".spread", text, h("button", "Add"))));
 }

@@ -1,0 +1,52 @@
+"""Reads a project's context entries, earlier verdicts and open rooms from the journal."""
+
+from typing import Any, NamedTuple
+
+from pydantic import Field
+
+from memory.postgres import Postgres
+from parley.context import ContextValue
+from parley.records import Value
+
+
+class ProjectNote(Value):
+    """An entry of a project's context, which all members can read."""
+
+    id: str
+    text: str
+    value: ContextValue | None = Field(default=None, description="Null for free text.")
+    superseded_by: str | None = Field(default=None, description="The ID of the entry that replaced it.")
+
+
+class StoredVerdict(NamedTuple):
+    """A room's latest verdict event, and the people who cast a secret ballot in the room."""
+
+    id: str
+    payload: dict[str, Any]
+    secret: list[str]
+
+
+class ContextStore:
+    """All methods raise `SyncError` if Postgres fails."""
+
+    def __init__(self, postgres: Postgres) -> None:
+        self._postgres = postgres
+
+    async def list_entries(self, project: str, *, superseded: bool = False) -> list[ProjectNote]:
+        """List the current entries, and optionally the superseded ones, oldest first."""
+        rows = await self._postgres.fetch_all("list_notes", project=project)
+        successors = {old: id for id, payload in rows for old in payload.get("replaces", ())}
+        return [
+            ProjectNote(id=id, text=payload["text"], value=payload.get("value"), superseded_by=successors.get(id))
+            for id, payload in rows
+            if superseded or id not in successors
+        ]
+
+    async def list_decisions(self, project: str, before_room: str, limit: int) -> list[StoredVerdict]:
+        """List the latest verdicts with a winner, oldest first, leaving out `before_room` and later rooms."""
+        rows = await self._postgres.fetch_all("list_decisions", project=project, room=before_room, limit=limit)
+        return [StoredVerdict(*row) for row in reversed(rows)]
+
+    async def list_open_rooms(self, project: str, limit: int) -> list[str]:
+        """List the addresses of the rooms that are running or have no firm result, newest first."""
+        return [room for (room,) in await self._postgres.fetch_all("list_open_rooms", project=project, limit=limit)]

@@ -1,0 +1,172 @@
+"""Read a project's context for one question: typed entries always, free text with an LLM."""
+
+import asyncio
+import json
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass
+from zoneinfo import ZoneInfo
+
+from negotiation.context.scope import binds_everything, find_issues
+from negotiation.context.verification import list_judgements, list_options, verify_rule
+from negotiation.parsing.context_draft import CONTEXT_PROMPT, ContextDraft, DraftRule, write_sources
+from parley.ballots import Proposal
+from parley.context import ContextCitation, ContextRule, ContextSource, ProjectBudget, ProjectContext
+from parley.errors import LlmError
+from parley.fallback import Fallback
+from parley.identity import derive_id
+from parley.ports import ChatMessage, ChatModel
+from parley.text.words import collect_name_stems
+
+VERDICT_SEPARATOR = " Decided: "
+"""Stands between the question and the result in the text of an earlier verdict."""
+
+MAX_PROMPT_CHARACTERS = 24_000
+"""The most context that the LLM is given. Notes beyond it are treated as they are offline."""
+
+
+@dataclass(frozen=True)
+class ContextReader:
+    """Makes at most one LLM call per method, of up to `timeout_s`. A failure is reported, not raised."""
+
+    model: ChatModel | None = None
+    timeout_s: float | None = None
+
+    async def read(self, proposal: Proposal, sources: Sequence[ContextSource]) -> ProjectContext:
+        """Find the rules that bind a proposal. `sources` are oldest first."""
+        if self.model is None or not sources:
+            return build_context(proposal, sources, None)
+        try:
+            return build_context(proposal, sources, await self._ask(self.model, proposal, fit_prompt(sources)))
+        except LlmError as error:
+            return _report(build_context(proposal, sources, None), error)
+
+    async def judge_new_options(self, proposal: Proposal) -> ProjectContext:
+        """Return the proposal's context with judgements on the options that were added since it was read."""
+        context = proposal.project_context
+        new = {label: key for label, key in _hash_labels(proposal).items() if key not in (context.judged or ())}
+        asked = [rule for rule in context.rules if _needs_judgement(rule, proposal, set(new))]
+        if self.model is None or context.judged is None or not asked:
+            return context
+        context = context.model_copy(update={"judged": (*context.judged, *new.values())})
+        try:
+            drafts = await self._ask(self.model, proposal, asked)
+        except LlmError as error:
+            return _report(context, error)
+
+        def extend(rule: ContextRule) -> ContextRule:
+            own = (draft for draft in drafts if rule in asked and draft.source == asked.index(rule) + 1)
+            added = (each for draft in own for each in list_judgements(draft, proposal) if each.label in new)
+            return rule.model_copy(update={"judgements": (*rule.judgements, *added)})
+
+        return context.model_copy(update={"rules": tuple(map(extend, context.rules))})
+
+    async def _ask(self, model: ChatModel, proposal: Proposal, sources: Sequence[ContextSource]) -> Sequence[DraftRule]:
+        messages = [
+            ChatMessage(role="system", content=f"A group will vote on the issues of a question. {CONTEXT_PROMPT}"),
+            ChatMessage(role="user", content=_write_input(proposal, sources)),
+        ]
+        try:
+            async with asyncio.timeout(self.timeout_s):
+                return ContextDraft.model_validate_json(await model.complete(messages, schema=ContextDraft)).context
+        except TimeoutError as cause:
+            raise LlmError("the model did not answer in time") from cause
+
+
+def fit_prompt(sources: Sequence[ContextSource]) -> tuple[ContextSource, ...]:
+    """Return the sources that the LLM is given, in order. Later ones take precedence."""
+    kept, left = list[ContextSource](), MAX_PROMPT_CHARACTERS
+    for source in reversed(sources):
+        if len(source.quote) <= left:
+            kept.append(source)
+            left -= len(source.quote)
+    return tuple(reversed(kept))
+
+
+def build_context(
+    proposal: Proposal, sources: Sequence[ContextSource], drafts: Sequence[DraftRule] | None
+) -> ProjectContext:
+    """Combine typed entries with the LLM's verified rules. Text whose rule fails verification counts as unread.
+
+    Args:
+        proposal: The question and its issues.
+        sources: The context, oldest first.
+        drafts: What the LLM found in `fit_prompt(sources)`, or None if none has read it.
+    """
+    numbers = {} if drafts is None else {each.source: at for at, each in enumerate(fit_prompt(sources), 1)}
+    rules, unread = list[ContextRule](), list[ContextCitation]()
+    rejected = Counter("context_not_in_source" for each in drafts or () if each.source not in numbers.values())
+    for source in sources:
+        found, is_unread = list[ContextRule](), source.source not in numbers and _is_worth_showing(source, proposal)
+        for draft in (each for each in drafts or () if each.source == numbers.get(source.source)):
+            try:
+                found.append(verify_rule(draft, source, proposal))
+            except ValueError:
+                rejected["context_not_in_source"] += 1
+                is_unread = True
+        if source.value and (not found or binds_everything(source.value)):
+            judgements = tuple(each for rule in found for each in rule.judgements)
+            rules.append(ContextRule(**dict(source), issues=find_issues(source.value, proposal), judgements=judgements))
+            continue
+        rules += (rule for rule in found if rule.issues)
+        if is_unread:
+            unread.append(ContextCitation(**source.model_dump(exclude={"value"})))
+    digest = compute_digest(proposal, sources)
+    if not (rules or unread):
+        return ProjectContext(digest=digest, rejected=dict(rejected))
+    return ProjectContext(
+        rules=tuple(rules),
+        unread=tuple(unread),
+        judged=None if drafts is None else tuple(_hash_labels(proposal).values()),
+        group_size=len(proposal.participants),
+        digest=digest,
+        rejected=dict(rejected),
+    )
+
+
+def compute_digest(proposal: Proposal, sources: Sequence[ContextSource]) -> str:
+    """Hash what a reading depends on. Other rooms' verdicts are left out: they never reopen this one."""
+    texts = [f"{each.source} {each.quote}" for each in sources if each.origin != "verdict"]
+    names = (issue.name for issue in proposal.issues)
+    return derive_id("context", *texts, *names, *_hash_labels(proposal)).hex if texts else ""
+
+
+def _is_worth_showing(source: ContextSource, proposal: Proposal) -> bool:
+    """Without an LLM, show notes, and a verdict whose result is part of an option, but not itself one."""
+    if source.origin != "verdict":
+        return source.origin == "entry"
+    result = collect_name_stems(source.quote.rpartition(VERDICT_SEPARATOR)[2])
+    labels = [*map(collect_name_stems, _hash_labels(proposal))]
+    return result not in labels and any(result < label for label in labels)
+
+
+def _needs_judgement(rule: ContextRule, proposal: Proposal, new: set[str]) -> bool:
+    """Code alone decides on prices, and on the options that a rule names exactly."""
+    bound = {each.label for one in proposal.issues if one.name in rule.issues for each in list_options(proposal, one)}
+    unnamed = (bound & new).difference(getattr(rule.value, "options", ()))
+    return bool(unnamed) and not isinstance(rule.value, ProjectBudget)
+
+
+def _hash_labels(proposal: Proposal) -> dict[str, str]:
+    labels = (each.label for issue in proposal.issues for each in list_options(proposal, issue))
+    return {label: derive_id("label", label).hex[:12] for label in labels}
+
+
+def _report(context: ProjectContext, error: LlmError) -> ProjectContext:
+    return context.model_copy(update={"fallback": Fallback(job="parse", reason=f"project context: {error}")})
+
+
+def _write_input(proposal: Proposal, sources: Sequence[ContextSource]) -> str:
+    issues = [
+        {
+            "name": issue.name,
+            "options": [
+                each.model_dump(mode="json", exclude={"id"}, exclude_defaults=True)
+                for each in list_options(proposal, issue)
+            ],
+        }
+        for issue in proposal.issues
+    ]
+    today = f"{proposal.asked_at.astimezone(ZoneInfo(proposal.timezone)):%A %Y-%m-%d}"
+    content = {"today": today, "question": proposal.question, "issues": issues, "context": write_sources(sources)}
+    return json.dumps(content, ensure_ascii=False)

@@ -1,0 +1,199 @@
+"""Project context: what a project has settled, and how it applies to one question."""
+
+from collections import defaultdict
+from collections.abc import Iterable
+from datetime import date
+from typing import Annotated, Literal, Self
+
+from pydantic import Field, model_validator
+
+from parley.attributes import ConstraintStatus, OptionAttributes, Price
+from parley.fallback import Fallback
+from parley.profile.values import Phrase
+from parley.records import Value
+
+
+class ProjectBudget(Value):
+    """The most that one decision may cost: for the whole group, unless `limit.per` says otherwise."""
+
+    type: Literal["budget"] = "budget"
+    limit: Price
+    topic: Phrase | None = Field(default=None, description='What it is for, such as "hotel". Null means everything.')
+
+
+class ProjectShortlist(Value):
+    """The only options for a topic. They also become the options of an open question about it."""
+
+    type: Literal["shortlist"] = "shortlist"
+    options: tuple[Phrase, ...] = Field(min_length=1, max_length=32)
+    topic: Phrase | None = Field(default=None, description='What is being chosen, such as "destination".')
+
+
+class ProjectDecision(Value):
+    """A choice that has been made. It rules out every other option for its topic."""
+
+    type: Literal["decision"] = "decision"
+    topic: Phrase
+    choice: Phrase
+
+    @property
+    def options(self) -> tuple[str, ...]:
+        """The decision as a shortlist of one."""
+        return (self.choice,)
+
+
+class ProjectExclusion(Value):
+    """Options that are not possible, always or on certain days. Without options, the days are ruled out."""
+
+    type: Literal["exclusion"] = "exclusion"
+    options: tuple[Phrase, ...] = Field(default=(), max_length=32)
+    first_day: date | None = None
+    last_day: date | None = Field(default=None, description="Inclusive.")
+
+    @model_validator(mode="after")
+    def _check(self) -> Self:
+        if not (self.options or self.first_day or self.last_day):
+            raise ValueError("give the options or the days that are ruled out")
+        if (self.first_day or date.min) > (self.last_day or date.max):
+            raise ValueError("last_day is before first_day")
+        return self
+
+
+class ProjectFact(Value):
+    """Something known about an option. Twins judge the option with the entry's text and these attributes."""
+
+    type: Literal["fact"] = "fact"
+    option: Phrase
+    attributes: OptionAttributes = OptionAttributes()
+
+
+ContextValue = Annotated[
+    ProjectBudget | ProjectShortlist | ProjectDecision | ProjectExclusion | ProjectFact, Field(discriminator="type")
+]
+
+
+class ContextCitation(Value):
+    """Words from a project's context.
+
+    Attributes:
+        source: The journal ID of the entry, document passage or earlier verdict.
+        origin: Which of these it is.
+        source_file: The name of the document.
+    """
+
+    source: str
+    quote: str
+    origin: Literal["entry", "document", "verdict"] = "entry"
+    source_file: str | None = None
+
+
+class ContextSource(ContextCitation):
+    """A piece of context. `value` is None for free text."""
+
+    value: ContextValue | None = None
+
+
+class RuleJudgement(Value):
+    """The LLM's finding on whether the option with this label keeps a rule."""
+
+    label: str
+    status: ConstraintStatus
+
+
+class ContextRule(ContextSource):
+    """Context that binds one question. Without a `value`, only the LLM can judge it.
+
+    Attributes:
+        issues: The names of the issues that it binds. Empty if that could not be determined.
+    """
+
+    issues: tuple[str, ...]
+    judgements: tuple[RuleJudgement, ...] = ()
+
+
+class ProjectContext(Value):
+    """A project's context as it was read for one question.
+
+    Attributes:
+        unread: Free text that no LLM has read.
+        judged: The options that the LLM has seen, as hashes of their labels. None if no LLM was used.
+        group_size: How many people share a group's budget.
+        digest: A hash of the context and the issues. They are read again when it changes.
+        rejected: The number of LLM results that code refused, by reason.
+    """
+
+    rules: tuple[ContextRule, ...] = ()
+    unread: tuple[ContextCitation, ...] = ()
+    judged: tuple[str, ...] | None = None
+    group_size: int = 1
+    digest: str = ""
+    fallback: Fallback | None = None
+    rejected: dict[str, int] = Field(default_factory=dict)
+
+
+ContextStatus = Literal["violated", "unknown", "met", "not_applied"]
+
+
+class ContextCheck(ContextCitation):
+    """What a piece of context means for the option `label`.
+
+    `unknown`: it may rule the option out. `not_applied`: it seems relevant, but had no effect; there is no label.
+    """
+
+    status: ContextStatus
+    label: str = ""
+
+    @classmethod
+    def cite(cls, citation: ContextCitation, status: ContextStatus, label: str = "") -> Self:
+        """Build the check that cites a rule or a note."""
+        return cls(**citation.model_dump(include=set(ContextCitation.model_fields)), status=status, label=label)
+
+
+_SENTENCES: dict[ContextStatus, str] = {
+    "unknown": "Check {labels} against the project's context: {quotes}.",
+    "violated": "The project's context rules out {labels}: {quotes}.",
+    "met": "Project context applied: {quotes}.",
+    "not_applied": "Project context that could not be applied: {quotes}.",
+}
+
+
+def describe_checks(checks: Iterable[ContextCheck]) -> list[str]:
+    """Return sentences that cite the checks, the most important first."""
+    checks, sentences, cited = list(checks), list[str](), set[str]()
+    for status, sentence in _SENTENCES.items():
+        quotes, labels = defaultdict[str, dict[str, None]](dict), defaultdict[str, list[str]](list)
+        for check in (each for each in checks if each.status == status):
+            quote = f"“{check.quote}”" + (f" ({check.source_file})" if check.source_file else "")
+            if "{labels}" in sentence:
+                quotes[check.label][quote] = None
+            elif quote not in cited:
+                quotes[""][quote] = None
+            cited.add(quote)
+        for label, own in quotes.items():
+            labels[" and ".join(own)].append(label)
+        sentences += (sentence.format(labels=", ".join(names), quotes=text) for text, names in labels.items())
+    return [each.removesuffix(".") if each.endswith(".”.") else each for each in sentences]
+
+
+def describe_context_value(value: ContextValue) -> str:
+    """Return a typed entry in words, such as "Budget for hotel: at most 90 EUR per night"."""
+    match value:
+        case ProjectBudget():
+            return f"Budget{f' for {value.topic}' if value.topic else ''}: at most {_describe_price(value.limit)}"
+        case ProjectShortlist():
+            return f"Shortlist{f' for {value.topic}' if value.topic else ''}: {', '.join(value.options)}"
+        case ProjectDecision():
+            return f"Decided on {value.topic}: {value.choice}"
+        case ProjectExclusion():
+            days = (f" {word} {day}" for word, day in (("from", value.first_day), ("until", value.last_day)) if day)
+            return f"Not possible: {', '.join(value.options) or 'anything'}{''.join(days)}"
+        case ProjectFact():
+            known = value.attributes
+            parts = [*map(_describe_price, known.prices), *known.contains, *(f"no {each}" for each in known.free_from)]
+            parts += (name if holds else f"not {name}" for name, holds in (*known.diets.items(), *known.access.items()))
+            return f"{value.option}: {', '.join(parts).replace('_', '-')}"
+
+
+def _describe_price(price: Price) -> str:
+    unit = "in total" if price.per == "group" else price.per and f"per {price.per}"
+    return " ".join(filter(None, (f"{price.amount.normalize():f}", price.currency, unit)))

@@ -1,0 +1,280 @@
+"""Check options against the project context of their proposal. Nothing here calls an LLM."""
+
+from collections.abc import Iterator, Sequence
+from datetime import date, timedelta
+from decimal import Decimal
+from itertools import islice, product
+from textwrap import shorten
+from zoneinfo import ZoneInfo
+
+from parley.attributes import Price
+from parley.ballots import Candidate, Choice, Issue, IssueKind, Proposal
+from parley.context import (
+    ContextCheck,
+    ContextRule,
+    ContextStatus,
+    ProjectBudget,
+    ProjectDecision,
+    ProjectExclusion,
+    ProjectFact,
+    ProjectShortlist,
+)
+from parley.pricing import MAX_FIXED_PERIOD, convert_price
+from parley.text.prices import parse_prices
+from parley.text.quotation import split_quotable
+from parley.text.words import collect_name_stems, collect_stems
+
+_MAX_UNREAD_SENTENCES = 5
+_MAX_COMBINATIONS = 500
+_MAX_EXAMPLES = 3
+_MAX_QUOTE_LENGTH = 300
+_UNKNOWN_COST = Decimal(0), Decimal("Infinity")
+
+type _Part = tuple[Issue, Candidate]
+
+
+def fill_shortlists(proposal: Proposal) -> Proposal:
+    """Return the proposal with the latest shortlist as the candidates of each issue that lists none."""
+    issues = {issue.name: issue for issue in proposal.issues}
+    for rule in proposal.project_context.rules:
+        if isinstance(rule.value, ProjectShortlist | ProjectDecision):
+            labels = {label.casefold()[:128]: label for label in rule.value.options}
+            listed = tuple(Candidate(id=id, label=label) for id, label in labels.items())
+            for issue in proposal.issues:
+                if issue.name in rule.issues and not issue.candidates:
+                    issues[issue.name] = issue.model_copy(update={"candidates": listed})
+    return proposal.model_copy(update={"issues": tuple(issues.values())})
+
+
+def add_facts(proposal: Proposal) -> Proposal:
+    """Return the proposal with the project's facts added to the candidates and plans that they are about."""
+    issues: list[Issue] = []
+    for issue in proposal.issues:
+        candidates = tuple(_add_facts(proposal, issue, each) for each in issue.candidates)
+        subject = issue.subject and _add_facts(proposal, issue, issue.subject)
+        issues.append(issue.model_copy(update={"candidates": candidates, "subject": subject}))
+    return proposal.model_copy(update={"issues": tuple(issues)})
+
+
+def apply_context(proposal: Proposal) -> Proposal:
+    """Add facts, and drop the candidates that the context rules out and the issues that are left without any."""
+    if not proposal.project_context.rules:
+        return proposal
+    issues: list[Issue] = []
+    for issue in add_facts(proposal).issues:
+        allowed = (each for each in issue.candidates if not _is_violated(check_candidate(proposal, issue, each)))
+        issues.append(_limit_set(proposal, issue.model_copy(update={"candidates": tuple(allowed)})))
+    return proposal.close(issues)
+
+
+def check_candidate(proposal: Proposal, issue: Issue, candidate: Candidate) -> list[ContextCheck]:
+    """Check one candidate, which need not be listed yet, against each rule that concerns it."""
+    return _check_rules(proposal, [(issue, candidate)])
+
+
+def check_choices(proposal: Proposal, choices: Sequence[Choice]) -> list[ContextCheck]:
+    """Check a whole option against the rules, and add the relevant context that could not be applied."""
+    parts = _list_parts(proposal, choices)
+    unplaced = (ContextCheck.cite(rule, "not_applied") for rule in proposal.project_context.rules if not rule.issues)
+    return [*_check_rules(proposal, parts), *unplaced, *_check_unread(proposal, _list_subjects(proposal, parts))]
+
+
+def has_joint_rules(proposal: Proposal) -> bool:
+    """Return whether the context could rule out a combination of candidates that are each allowed."""
+    priced = sum(any(x and x.attributes.prices for x in (*one.candidates, one.subject)) for one in proposal.issues)
+    return len(proposal.issues) > 1 and any(
+        (isinstance(value, ProjectBudget) and priced > 1)
+        or (isinstance(value, ProjectExclusion) and value.options and (value.first_day or value.last_day))
+        for value in (rule.value for rule in proposal.project_context.rules)
+    )
+
+
+def keeps_context(proposal: Proposal, choices: Sequence[Choice]) -> bool:
+    """Return whether choices are possible together: their total price, and each place on the chosen day."""
+    return not _is_violated(_check_rules(proposal, _list_parts(proposal, choices)))
+
+
+def list_violations(proposal: Proposal) -> list[ContextCheck]:
+    """Return why `apply_context` drops each candidate that it drops."""
+    checks = (check_candidate(proposal, issue, each) for issue in proposal.issues for each in issue.candidates)
+    return [check for each in checks for check in each if check.status == "violated"]
+
+
+def list_joint_violations(proposal: Proposal) -> list[ContextCheck]:
+    """Return a few examples of candidates that are allowed alone, but not together."""
+    if not has_joint_rules(proposal):
+        return []
+    combined = islice(product(*([(one, x) for x in one.candidates] for one in proposal.issues)), _MAX_COMBINATIONS)
+    checks = (check for parts in combined for check in _check_rules(proposal, parts) if check.status == "violated")
+    return list(dict.fromkeys(checks))[:_MAX_EXAMPLES]
+
+
+def _is_violated(checks: Sequence[ContextCheck]) -> bool:
+    return any(each.status == "violated" for each in checks)
+
+
+def _list_parts(proposal: Proposal, choices: Sequence[Choice]) -> list[_Part]:
+    issues = {issue.name: issue for issue in proposal.issues}
+    return [(issues[one.issue], each) for one in choices if one.issue in issues for each in one.candidates]
+
+
+def _list_subjects(proposal: Proposal, parts: Sequence[_Part]) -> list[_Part]:
+    """Replace a "yes" with its plan, leave out a "no", and add facts."""
+    return [
+        (issue, _add_facts(proposal, issue, proposal.find_subject(issue, each) if issue.is_yes_or_no else each))
+        for issue, each in parts
+        if not issue.declines(each)
+    ]
+
+
+def _check_rules(proposal: Proposal, parts: Sequence[_Part]) -> list[ContextCheck]:
+    subjects, checks = _list_subjects(proposal, parts), list[ContextCheck]()
+    day = next((each for issue, each in subjects if issue.kind is IssueKind.DAY), None)
+    for rule in proposal.project_context.rules:
+        bound = [(issue, each) for issue, each in subjects if issue.name in rule.issues]
+        if isinstance(rule.value, ProjectBudget):
+            checks += _check_budget(proposal, rule, rule.value.limit, bound)
+            continue
+        for _, each in bound:
+            when = day if day and not each.start and isinstance(rule.value, ProjectExclusion) else each
+            if status := _check_rule(proposal, rule, each, when):
+                checks.append(ContextCheck.cite(rule, status, " · ".join(dict.fromkeys((each.label, when.label)))))
+    return checks
+
+
+def _check_rule(proposal: Proposal, rule: ContextRule, candidate: Candidate, when: Candidate) -> ContextStatus | None:
+    """Return None if the rule says nothing about the candidate."""
+    judged = _find_judgement(rule, candidate)
+    match rule.value:
+        case ProjectShortlist() | ProjectDecision():
+            own, listed = collect_name_stems(candidate.label), [*map(collect_name_stems, rule.value.options)]
+            is_listed = any(each <= own or own <= each for each in listed)
+            return "met" if own in listed else judged or ("met" if is_listed else "violated")
+        case ProjectExclusion():
+            found = _check_names(rule.value.options, candidate, judged), _check_days(proposal, rule.value, when)
+            if "met" in found or not (rule.value.options or candidate.start):
+                return None
+            return "unknown" if "unknown" in found else "violated"
+        case ProjectFact():
+            return "met" if rule.quote in candidate.facts else None
+        case _:
+            return judged or "unknown"
+
+
+def _find_judgement(rule: ContextRule, candidate: Candidate) -> ContextStatus | None:
+    return next((each.status for each in rule.judgements if each.label == candidate.label), None)
+
+
+def _check_names(excluded: Sequence[str], candidate: Candidate, judged: ContextStatus | None) -> ContextStatus:
+    """No option text can talk the LLM out of a name in the label: if it disagrees, the result is unknown."""
+    own, names = collect_name_stems(candidate.label), [*map(collect_name_stems, excluded)]
+    if not names or own in names:
+        return "violated"
+    if any(name <= collect_name_stems(x) for name in names for x in (candidate.label, *candidate.attributes.contains)):
+        return "unknown" if judged == "met" else "violated"
+    described = collect_name_stems(candidate.description)
+    return judged or ("unknown" if any(own <= name or name <= described for name in names) else "met")
+
+
+def _check_days(proposal: Proposal, exclusion: ProjectExclusion, when: Candidate) -> ContextStatus:
+    first, last, zone = exclusion.first_day or date.min, exclusion.last_day or date.max, ZoneInfo(proposal.timezone)
+    if when.start and when.end:
+        start, end = (at.astimezone(zone).date() for at in (when.start, when.end - timedelta(seconds=1)))
+    else:
+        start, end = proposal.asked_at.astimezone(zone).date(), date.max
+    if end < first or last < start:
+        return "met"
+    return "violated" if end - start <= MAX_FIXED_PERIOD or first <= start <= end <= last else "unknown"
+
+
+def _check_budget(
+    proposal: Proposal, rule: ContextRule, limit: Price, parts: Sequence[_Part]
+) -> Iterator[ContextCheck]:
+    """Add up the parts. A missing price is unknown only in an issue whose other candidates have one."""
+    priced = [
+        each
+        for issue, each in parts
+        if each.attributes.prices or any(other.attributes.prices for other in issue.candidates)
+    ]
+    if priced := [each for each in priced if each.ceiling is None] or priced:
+        costs = [_estimate_cost(proposal, each, limit) for each in priced]
+        lowest, highest = sum(low for low, _ in costs), sum(high for _, high in costs)
+        status = "violated" if lowest > limit.amount else "met" if highest <= limit.amount else "unknown"
+        yield ContextCheck.cite(rule, status, " · ".join(each.label for each in priced))
+    elif any(issue.kind is not IssueKind.DAY for issue, _ in parts):
+        yield ContextCheck.cite(rule, "not_applied")
+
+
+def _estimate_cost(proposal: Proposal, candidate: Candidate, limit: Price) -> tuple[Decimal, Decimal]:
+    """Return the lowest and the highest cost in the limit's unit and currency."""
+    unit, people, prices = limit.per or "group", proposal.project_context.group_size, candidate.attributes.prices
+    comparable = [each for each in prices if len({each.currency, limit.currency} - {None}) < 2 or not each.amount]
+    if not comparable or any(each.disputed for each in prices):
+        return _UNKNOWN_COST
+    comparable = [each for each in comparable if each.per == unit] or comparable
+    lows, highs = zip(*(convert_price(each, unit, candidate, people) for each in comparable), strict=True)
+    return min(lows), max(highs)
+
+
+def _limit_set(proposal: Proposal, issue: Issue) -> Issue:
+    """Give a subset issue the tightest of its budgets, so that its members are selected within it."""
+    for rule in proposal.project_context.rules if issue.kind is IssueKind.SUBSET else ():
+        if isinstance(rule.value, ProjectBudget) and issue.name in rule.issues:
+            budget = float(rule.value.limit.amount)
+            costs = [float(_estimate_cost(proposal, each, rule.value.limit)[0]) for each in issue.candidates]
+            total = sum(each.price or 0 for each in issue.candidates)
+            if any(costs) and (issue.budget is None or budget * total < issue.budget * sum(costs)):
+                priced = (x.model_copy(update={"price": cost}) for x, cost in zip(issue.candidates, costs, strict=True))
+                issue = issue.model_copy(update={"candidates": tuple(priced), "budget": budget})
+    return issue
+
+
+def _add_facts(proposal: Proposal, issue: Issue, candidate: Candidate) -> Candidate:
+    """A fact's price replaces the candidate's. Other attributes are merged."""
+    for rule in proposal.project_context.rules:
+        if not isinstance(rule.value, ProjectFact) or issue.name not in rule.issues or rule.quote in candidate.facts:
+            continue
+        is_named = collect_name_stems(rule.value.option) <= collect_name_stems(candidate.label)
+        if is_named or _find_judgement(rule, candidate) == "met":
+            old, new = candidate.attributes, rule.value.attributes
+            merged = {
+                "prices": new.prices or old.prices,
+                "recurrence": new.recurrence or old.recurrence,
+                "categories": new.categories or old.categories,
+                "contains": (*new.contains, *old.contains)[:50],
+                "free_from": tuple(each for each in (*new.free_from, *old.free_from) if each not in new.contains)[:50],
+                "diets": old.diets | new.diets,
+                "access": old.access | new.access,
+            }
+            changes = {"facts": (*candidate.facts, rule.quote), "attributes": old.model_copy(update=merged)}
+            candidate = candidate.model_copy(update=changes)
+    return candidate
+
+
+def _check_unread(proposal: Proposal, chosen: Sequence[_Part]) -> list[ContextCheck]:
+    """Search unread notes for the question's words and for prices, without interpreting them."""
+    options = [each for issue in proposal.issues for each in (*issue.candidates, issue.subject) if each]
+    asked = collect_stems(" ".join([proposal.question, *(each.label for each in options)]))
+    has_prices = any(each.attributes.prices for each in options)
+    doubts, related = list[ContextCheck](), list[ContextCheck]()
+    for note in reversed(proposal.project_context.unread):
+        if note.origin == "verdict":
+            related.append(ContextCheck.cite(note, "not_applied"))
+            continue
+        for sentence in split_quotable(note.quote):
+            cited = note.model_copy(update={"quote": shorten(sentence, _MAX_QUOTE_LENGTH, placeholder="…")})
+            amounts = parse_prices(sentence) if has_prices else []
+            if labels := [each.label for issue, each in chosen if _may_rule_out(sentence, amounts, issue, each)]:
+                doubts += (ContextCheck.cite(cited, "unknown", label) for label in labels)
+            elif amounts or asked & collect_stems(sentence):
+                related.append(ContextCheck.cite(cited, "not_applied"))
+    related.sort(key=lambda each: -len(asked & collect_stems(each.quote)))
+    return [*doubts, *related][:_MAX_UNREAD_SENTENCES]
+
+
+def _may_rule_out(sentence: str, amounts: Sequence[Price], issue: Issue, candidate: Candidate) -> bool:
+    """Whether a sentence has a lower price, or at least half of the words that set the candidate apart."""
+    own = collect_stems(candidate.label)
+    own = own.difference(*(collect_stems(each.label) for each in issue.candidates if each.id != candidate.id)) or own
+    is_named = issue.kind is not IssueKind.ASSIGNMENT and 2 * len(own & collect_stems(sentence)) >= len(own) > 0
+    return is_named or any(each.amount < price.amount for each in amounts for price in candidate.attributes.prices)

@@ -1,0 +1,49 @@
+"""Removes erased project context from the rooms and recommendations that quote it."""
+
+from collections.abc import Collection, Sequence
+from copy import deepcopy
+
+from memory.erasure.rewrite import JournalRewrite
+from parley.records import Episode, EpisodeKind
+from serving.erasure.dependents import replace_room_event
+from serving.erasure.payloads import Payload, map_strings, walk_objects
+from serving.erasure.redaction import ERASED
+
+
+async def erase_citations(rewrite: JournalRewrite, projects: list[str], sources: Collection[str]) -> None:
+    """Erase every quote of these entries, passages and verdicts. Options that were voted on remain.
+
+    Args:
+        projects: The addresses of the projects that the sources belong to.
+        sources: The journal IDs of erased or redacted events.
+    """
+    if not sources:
+        return
+    rooms = {each.stream for each in await rewrite.fetch_events("room_configs", person="", projects=projects)}
+    streams = [*rooms, *await rewrite.fetch_ids("every_twin")]
+    citing = await rewrite.fetch_events("citing", ids=list(sources), streams=streams)
+    groups = [[each] for each in citing if each.kind is EpisodeKind.RECOMMENDATION]
+    rooms &= {each.stream for each in citing}
+    groups += [await rewrite.fetch_events("stream_events", stream=room) for room in rooms]
+    for events in groups:
+        for event, payload in zip(events, _redact(events, sources), strict=True):
+            await replace_room_event(rewrite, event, payload)
+
+
+def _redact(events: Sequence[Episode], sources: Collection[str]) -> list[Payload]:
+    payloads = deepcopy([each.payload for each in events])
+    cited = [each for each in walk_objects(payloads) if "origin" in each and each.get("source") in sources]
+    quotes = {each["quote"]: each["source_file"] for each in cited}
+    for part in walk_objects(payloads):
+        if "digest" in part and "unread" in part:
+            part["unread"] = [each for each in part["unread"] if each not in cited]
+            part["rules"] = [each for each in part["rules"] if each not in cited]
+    for citation in cited:
+        citation |= {"source": "", "quote": ERASED, "source_file": None}
+
+    def replace(field: str, text: str) -> str:
+        for quote, file in quotes.items():
+            text = text.replace(f"“{quote}” ({file})", ERASED).replace(f"“{quote}”", ERASED)
+        return ERASED if field == "facts" and text in quotes else text
+
+    return map_strings(payloads, replace)

@@ -1,0 +1,70 @@
+"""Gathers a project's context from its entries, shared documents and earlier rooms."""
+
+import asyncio
+from collections.abc import Sequence
+
+from actors.chat.project_context import search_shared_documents
+from memory.journal.project_context import ContextStore, ProjectNote, StoredVerdict
+from negotiation.context.reader import VERDICT_SEPARATOR, ContextReader
+from negotiation.history import parse_payload
+from negotiation.parsing.issues import make_yes_no
+from negotiation.tally.turn_taking import count_concessions
+from parley.ballots import Candidate, Choice, Option, Proposal, Verdict
+from parley.context import ContextCheck, ContextSource
+from parley.context_checks import check_choices
+from parley.identity import project_address
+from serving.composition import Adapters
+from serving.workers.recounts import read_stream
+
+_MAX_EARLIER_ROOMS = 20
+_MAX_PASSAGES = 8
+
+
+class ProjectContextService:
+    """Implements `ProjectRecords`. All methods raise `SyncError` if Postgres fails."""
+
+    def __init__(self, adapters: Adapters) -> None:
+        self._journal, self.store = adapters.journal, ContextStore(adapters.postgres)
+        # A person's response cache would keep the text of erased entries.
+        self.reader = ContextReader(adapters.model_for("parse", cached=False), adapters.settings.room.answer_s)
+
+    async def list_entries(self, project: str) -> list[ProjectNote]:
+        """List a project's current entries, oldest first."""
+        return await self.store.list_entries(project)
+
+    async def load_sources(self, project: str, question: str, room: str = "") -> Sequence[ContextSource]:
+        """Return document passages (only with an LLM), the firm verdicts before `room`, and then the entries."""
+        passages = await self._search_documents(project, question) if self.reader.model else []
+        verdicts = await self.store.list_decisions(project, room, _MAX_EARLIER_ROOMS)
+        entries = await self.list_entries(project)
+        return [
+            *passages,
+            *(_cite_verdict(each) for each in verdicts if not each.payload.get("provisional")),
+            *(ContextSource(source=each.id, quote=each.text, value=each.value) for each in entries),
+        ]
+
+    async def count_concessions(self, proposal: Proposal) -> dict[str, int]:
+        """Return in how many of the latest rooms each participant gave way. Empty if there are none."""
+        stored = await self.store.list_decisions(proposal.project, proposal.room, _MAX_EARLIER_ROOMS)
+        earlier = [(parse_payload(Verdict, each.payload), each.secret) for each in stored]
+        return count_concessions(proposal.participants, earlier) if earlier else {}
+
+    async def check_plan(self, proposal: Proposal, plan: Candidate) -> list[ContextCheck]:
+        """Check a plan against the context of the proposal's project, with at most one LLM call."""
+        issue = make_yes_no(plan)
+        proposal = proposal.model_copy(update={"issues": (issue,)})
+        context = await self.reader.read(proposal, await self.load_sources(proposal.project, plan.description))
+        accepted = Choice(issue=issue.name, candidates=issue.candidates[:1])
+        return check_choices(proposal.with_context(context), [accepted])
+
+    async def _search_documents(self, project: str, question: str) -> list[ContextSource]:
+        events = await read_stream(self._journal, project_address(project))
+        return await asyncio.to_thread(search_shared_documents, events, question, _MAX_PASSAGES)
+
+
+def _cite_verdict(verdict: StoredVerdict) -> ContextSource:
+    """Cite only the question and the result, which every member may read."""
+    winner = Option.model_validate(verdict.payload["winner"])
+    result = "; ".join(f"{each.issue}: {each.label}" for each in winner.choices) if winner.choices[1:] else winner.label
+    text = f"{verdict.payload['question'][:300]}{VERDICT_SEPARATOR}{result}"
+    return ContextSource(source=verdict.id, origin="verdict", quote=text)

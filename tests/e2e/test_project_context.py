@@ -1,0 +1,83 @@
+"""Project context over HTTP, with real twins in offline mode."""
+
+from typing import Any
+
+from tests.e2e.server import ApiClient, wait_for
+
+TRIP = "Disneyland Paris (£2600) or a cottage in Cornwall (£1500)?"
+
+
+def create_group(client: ApiClient, project: str, *tastes: str) -> list[str]:
+    people = client.create_group(project, {"ana": {}, "ben": {}})
+    for person, taste in zip(people, tastes, strict=True):
+        client.ask(person, taste)
+    return people
+
+
+def add(client: ApiClient, project: str, **body: object) -> str:
+    return client.http.post(f"/projects/{project}/context", json=body).raise_for_status().json()["id"]
+
+
+def budget(amount: int) -> dict[str, object]:
+    return {"type": "budget", "limit": {"amount": amount, "currency": "GBP"}}
+
+
+def recommend(client: ApiClient, person: str, project: str, question: str, *options: str) -> dict[str, Any]:
+    body = {"person": person, "project": project, "context": question, "options": options or None}
+    return client.http.post("/recommendations/generate", json=body).raise_for_status().json()
+
+
+def test_entries_are_superseded_and_safe_to_repeat(client: ApiClient) -> None:
+    client.create_group("ledger", {"ana": {}})
+    path = "/projects/ledger/context"
+    first, second, third, again = (add(client, "ledger", value=budget(each)) for each in (20, 30, 20, 20))
+    assert third == again
+    assert [each["text"] for each in client.http.get(path).json()] == ["Budget: at most 20 GBP"]
+    history = client.http.get(path, params={"superseded": True}).json()
+    assert [each.get("superseded_by") for each in history] == [None, third, second]
+    assert client.http.post(path, json={"text": "No limit.", "supersedes": first}).status_code == 409
+    assert client.http.post(path, json={"value": {"type": "exclusion"}}).status_code == 422
+
+
+def test_budget_reaches_an_open_room_a_plan_and_advice_until_erased(client: ApiClient) -> None:
+    people = create_group(client, "summer", *["I love Disneyland."] * 2)
+    note = add(client, "summer", text="Our budget is now £2000 at most.")
+    room = client.decide("summer", TRIP, people)
+    assert room["verdict"]["provisional"] and "now £2000" in room["verdict"]["explanation"]
+
+    entry = add(client, "summer", value=budget(2000), supersedes=note)
+    wait_for(lambda: "Cornwall" in client.room(room["room_id"])["winner"], "the room is recounted")
+    verdict = client.room(room["room_id"])["verdict"]
+    assert not verdict["provisional"] and "at most 2000 GBP" in verdict["explanation"]
+    assert "now £2000" not in client.ask(people[0], "What is our budget?")["answer"]
+    assert client.decide("summer", "Should we go to Disneyland for £2600?", people)["winner"] == "no"
+    advice = recommend(client, people[0], "summer", "Holiday", "Disneyland (£2600)", "Cornwall (£1500)")
+    last = advice["recommendations"][-1]
+    assert (last["option"], last["status"], last["context"][0]["source"]) == ("Disneyland (£2600)", "violated", entry)
+
+    client.http.delete(f"/projects/summer/context/{entry}").raise_for_status()
+    paths = f"/rooms/{room['room_id']}", f"/rooms/{room['room_id']}/events", f"/recommendations/{advice['id']}"
+    assert [path for path in paths if "at most" in client.http.get(path).raise_for_status().text] == []
+    assert client.http.get("/projects/summer/context").json() == []
+
+
+def test_shortlist_supplies_options_and_later_rooms_cite_the_verdict(client: ApiClient) -> None:
+    people = create_group(client, "listed", "I love beach holidays. I like Brittany.", "I love Brittany.")
+    options, question = ["Cornwall", "Snowdonia", "Brittany"], "Which destination should we book?"
+    entry = add(client, "listed", value={"type": "shortlist", "topic": "destination", "options": options})
+    assert (room := client.decide("listed", question, people))["winner"] == "Brittany"
+    assert {x["option"] for x in recommend(client, people[0], "listed", question)["recommendations"]} == set(options)
+    client.http.delete(f"/projects/listed/context/{entry}").raise_for_status()
+    assert client.room(room["room_id"])["winner"] == "Brittany"
+
+    later = client.decide("listed", "Hotel Brittany or Hotel Alpina?", people)
+    assert f"{question} Decided: Brittany" in later["verdict"]["explanation"]
+    client.http.delete(f"/rooms/{room['room_id']}").raise_for_status()
+    assert question not in str(client.room(later["room_id"]))
+
+
+def test_people_take_turns_in_ties(client: ApiClient) -> None:
+    people = create_group(client, "turns", "I love chess. I hate karaoke.", "I love karaoke. I hate chess.")
+    first, second = (client.decide("turns", "Chess or karaoke?", people, mode="poll") for _ in range(2))
+    assert first["verdict"]["outcome"] == "tied" and first["winner"] != second["winner"]
+    assert "gave way" in second["verdict"]["explanation"] and second["verdict"]["certificate"]["regrets"] == []

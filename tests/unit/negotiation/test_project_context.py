@@ -1,0 +1,182 @@
+"""Project context in rooms, and turn-taking in ties. Every model answer here is scripted."""
+
+from collections.abc import Sequence
+
+import pytest
+
+from negotiation.context.reader import ContextReader, build_context
+from negotiation.parsing.fallback import build_parser
+from negotiation.parsing.interface import ParseRequest
+from negotiation.people.submissions import Submission
+from negotiation.tally.turn_taking import count_concessions
+from parley.ballots import Proposal, Verdict
+from parley.context import ContextSource
+from parley.errors import LlmError
+from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_candidates, make_config, view_openly
+from tests.unit.negotiation.test_llm_parser import Json, ScriptedModel, choice
+
+PEOPLE = ("ana", "ben")
+TRIP = "Disneyland Paris (£2600) or Cornwall (£1500)?"
+SOLD_OUT, LIMIT = "Disneyland Paris is sold out for the whole summer.", "Our budget is now £2000 at most."
+LIKES = {"disneyland paris": 5, "cornwall": 3, "brittany": 4, "bali": 5, "yes": 5, "no": 0, "plane": 5, "bus": 4}
+
+
+class Project:
+    """Entries, as text or typed values, and the model's answers in order. A further call fails."""
+
+    def __init__(self, *entries: str | Json, answers: Sequence[Json | LlmError] | None = None) -> None:
+        self.reader = ContextReader(None if answers is None else ScriptedModel(*answers))
+        self.concessions: dict[str, int] = {}
+        fields = ({"quote": x} if isinstance(x, str) else {"quote": x["type"], "value": x} for x in entries)
+        self.sources = [ContextSource.model_validate({"source": str(at), **x}) for at, x in enumerate(fields)]
+
+    async def load_sources(self, project: str, question: str, room: str = "") -> list[ContextSource]:
+        return self.sources
+
+    async def count_concessions(self, proposal: Proposal) -> dict[str, int]:
+        return self.concessions
+
+
+def budget(amount: int, topic: str | None = None, **limit: str) -> Json:
+    return {"type": "budget", "limit": {"amount": amount, "currency": "GBP", **limit}, "topic": topic}
+
+
+def rule(type: str, quote: str, **fields: object) -> Json:
+    return {"context": [{"source": 1, "type": type, "quote": quote, "issues": [1], **fields}]}
+
+
+def listing(name: str, *labels: str, **fields: object) -> Json:
+    return {"name": name, "options": [{"id": x.split(" (")[0].lower(), "label": x} for x in labels], **fields}
+
+
+def open_room(question: str = TRIP, **request: object) -> RoomHarness:
+    return RoomHarness(make_config(PEOPLE, {"question": question, "mode": "poll", **request}))
+
+
+async def run(project: Project, harness: RoomHarness | None = None) -> Verdict:
+    twins = (
+        ScriptedTwin(each, LIKES, proposes={"destination": make_candidates("bali", "cornwall")}) for each in PEOPLE
+    )
+    return await (harness or open_room()).room(*twins, project=project).run()
+
+
+def get_result(verdict: Verdict) -> str:
+    return (verdict.winner.label if verdict.winner else verdict.outcome) + "?" * verdict.provisional
+
+
+@pytest.mark.parametrize(
+    ("entry", "result", "status"),
+    [
+        (budget(2000), "Cornwall", "violated"),
+        (budget(2600), "Disneyland Paris", "met"),
+        (budget(1000), "all_vetoed", "violated"),
+        (budget(2000, currency="EUR"), "Disneyland Paris?", "unknown"),
+        (budget(100, "gift"), "Disneyland Paris", "not_applied"),
+        ({"type": "exclusion", "options": ["disneyland"]}, "Cornwall", "violated"),
+        ({"type": "exclusion", "options": ["Disneyland"], "last_day": "2026-08-31"}, "Disneyland Paris?", "unknown"),
+        ({"type": "shortlist", "options": ["Cornwall", "Wales"]}, "Cornwall", "violated"),
+        ({"type": "shortlist", "options": ["Pizza"], "topic": "dinner"}, "Disneyland Paris", "not_applied"),
+        ({"type": "decision", "topic": "destination", "choice": "Cornwall"}, "Cornwall", "violated"),
+        (SOLD_OUT, "Disneyland Paris?", "unknown"),
+        (LIMIT, "Disneyland Paris?", "unknown"),
+        ("Cornwall is rainy.", "Disneyland Paris", "not_applied"),
+    ],
+)
+async def test_offline_context_binds_or_is_shown(entry: str | Json, result: str, status: str) -> None:
+    verdict = await run(project := Project(entry, "Grandma turns ninety."))
+    assert (get_result(verdict), verdict.context[0].status) == (result, status)
+    assert f"“{project.sources[0].quote}”" in verdict.explanation and "Grandma" not in verdict.explanation
+
+
+async def test_shortlist_fills_an_open_question() -> None:
+    project = Project({"type": "shortlist", "options": ["Cornwall", "Snowdonia", "Brittany"]})
+    verdict = await run(project, open_room("Which destination from the shortlist should we book?"))
+    assert get_result(verdict) == "Brittany"
+
+
+async def test_fact_changes_the_price_that_the_budget_sees() -> None:
+    fact: Json = {"type": "fact", "option": "Disneyland", "attributes": {"prices": [{"amount": 900, "per": "person"}]}}
+    assert get_result(await run(Project(fact, budget(1800)))) == "Disneyland Paris"
+    assert get_result(await run(Project(fact, budget(1799)))) == "Cornwall"
+
+
+async def test_budget_limits_the_sum_of_issues_and_of_a_set() -> None:
+    issues = [listing("place", "Bali (£900)", "Cornwall (£500)"), listing("way", "Plane (£400)", "Bus (£50)")]
+    verdict = await run(Project(budget(1000)), open_room("Which?", issues=issues))
+    assert get_result(verdict) == "Bali (£900) · Bus (£50)"
+    assert verdict.context[0].label == "Bali (£900) · Plane (£400)"
+    trips = listing("trips", "Bali (£500)", "Cornwall (£500)", "Brittany (£500)", kind="subset")
+    verdict = await run(Project(budget(1000)), open_room("Which?", issues=[trips]))
+    assert {each.id for each in verdict.members if each.status == "in"} == {"bali", "brittany"}
+
+
+async def test_closed_place_is_possible_on_another_day() -> None:
+    issues = [listing("place", "Bali", "Cornwall"), listing("day", "2026-06-13", "2026-06-20")]
+    harness = open_room("Where and when?", issues=issues)
+    verdict = await run(Project({"type": "exclusion", "options": ["Bali"], "last_day": "2026-06-19"}), harness)
+    assert get_result(verdict) == "Bali · 2026-06-20" and len((await harness.history()).current.options) == 3
+
+
+async def test_confirmation_holds_until_the_context_changes() -> None:
+    harness = open_room()
+    await harness.submit(Submission(kind="understanding"))
+    assert get_result(await run(Project(LIMIT), harness)) == "Disneyland Paris"
+    await harness.submit(Submission(kind="context"))
+    assert get_result(await run(Project(LIMIT, SOLD_OUT), harness)) == "Disneyland Paris?"
+
+
+@pytest.mark.parametrize(
+    ("answer", "result"),
+    [
+        (rule("budget", LIMIT, amount=2000, currency="GBP", met=["Disneyland Paris"]), "Cornwall"),
+        (rule("exclusion", SOLD_OUT, names=["Disneyland Paris"], met=["Disneyland Paris"]), "Cornwall"),
+        (rule("budget", LIMIT, amount=20000), "Disneyland Paris?"),
+        (rule("exclusion", SOLD_OUT, names=["Cornwall"]), "Disneyland Paris?"),
+        (rule("requirement", "No theme parks.", violated=["Disneyland Paris"]), "Disneyland Paris?"),
+        (LlmError("down"), "Disneyland Paris?"),
+    ],
+)
+async def test_llm_rules_bind_only_if_the_note_says_them(answer: Json | LlmError, result: str) -> None:
+    verdict = await run(Project(f"{SOLD_OUT} {LIMIT}", answers=[answer]))
+    assert get_result(verdict) == result
+    assert bool(verdict.rejected or verdict.fallbacks) == verdict.provisional
+
+
+async def test_proposed_options_are_judged_once() -> None:
+    note, harness = "Wir fliegen nicht.", open_room("Which destination should we book?")
+    answers = [rule("requirement", note), rule("requirement", note, violated=["bali"], met=["cornwall"])]
+    assert get_result(await run(Project(note, answers=answers), harness)) == "cornwall"
+    await harness.submit(Submission(kind="recount"))
+    assert get_result(await run(Project(note, answers=[]), harness)) == "cornwall"
+
+
+async def test_context_is_read_in_the_call_that_parses_the_question() -> None:
+    project, config = Project(LIMIT, answers=[]), open_room().config
+    model = ScriptedModel(choice({"label": "Cornwall"}) | rule("budget", LIMIT, amount=2000))
+    request = ParseRequest(question=TRIP, asked_at=OPENED_AT, context=tuple(project.sources))
+    context = build_context(config.proposal, project.sources, (await build_parser(model).parse(request)).context)
+    harness = RoomHarness(config.model_copy(update={"proposal": config.proposal.with_context(context)}))
+    assert get_result(await run(project, harness)) == "Cornwall"
+
+
+async def run_dispute(harness: RoomHarness, concessions: dict[str, int], bens_best: float = 5) -> Verdict:
+    (project := Project()).concessions = concessions
+    twins = ScriptedTwin("ana", {"tea": 5, "coffee": 1}), ScriptedTwin("ben", {"tea": 1, "coffee": bens_best})
+    return await harness.room(*twins, project=project).run()
+
+
+@pytest.mark.parametrize(("person", "favourite"), [("ana", "Tea"), ("ben", "Coffee")])
+async def test_tie_goes_to_who_gave_way_and_stays_so(person: str, favourite: str) -> None:
+    verdict = await run_dispute(harness := open_room("Tea or Coffee?"), {person: 1})
+    assert (get_result(verdict), verdict.certificate.turn_taking, verdict.certificate.lot) == (favourite, True, ())
+    await harness.submit(Submission(kind="recount"))
+    assert get_result(await run_dispute(harness, {"ana": 9, "ben": 9, person: 0})) == favourite
+    view = view_openly(await harness.events())
+    assert [view.publish_event(each) for each in view.episodes if each.kind == "concessions"] == [None]
+
+
+async def test_concessions_neither_outvote_nor_single_out_a_secret_ballot() -> None:
+    verdict = await run_dispute(open_room("Tea or Coffee?"), {"ben": 9}, bens_best=4)
+    assert get_result(verdict) == "Tea"
+    assert count_concessions(PEOPLE, [(verdict, ())]) == {"ana": 0, "ben": 1}
+    assert count_concessions(PEOPLE, [(verdict, ["ben"])]) == {"ana": 0, "ben": 0}
