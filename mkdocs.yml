@@ -29,6 +29,7 @@ nav:
       - how-to/connect-an-llm.md
       - how-to/import-data.md
       - how-to/correct-your-twin.md
+      - how-to/project-context.md
       - how-to/manage-data.md
       - how-to/deploy.md
       - how-to/sign-in.md

@@ -35,7 +35,7 @@ _HEADLINES: dict[Outcome, str] = {
     "set_aside": "Nothing was decided: the room stopped after repeated errors",
     "cancelled": "The room was cancelled",
 }
-CONTEXT_PENDING = "The project's context may rule it out. Whoever asked can confirm it, or add a typed entry."
+CONTEXT_PENDING = "The project's context may rule it out; whoever asked can confirm it."
 TURN_TAKING = "A tie was broken in favour of those who gave way in earlier rooms."
 PENDING_SENTENCES: dict[PendingReason, str] = {
     "constraint": "It may not be possible for {}.",
@@ -82,6 +82,7 @@ def describe_pending(config: RoomConfig, verdict: Verdict) -> list[str]:
         for reason, sentence in PENDING_SENTENCES.items()
         if (people := [each.person or "somebody" for each in verdict.pending if each.kind == reason])
     ]
+    sentences += (CONTEXT_PENDING for each in verdict.pending if each.kind == "context")
     return sentences + [describe_unused(config) for each in verdict.pending if each.kind == "unused"]
 
 

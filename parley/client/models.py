@@ -10,6 +10,7 @@ from pydantic import Field
 
 import parley.attributes
 import parley.ballots
+import parley.context
 import parley.cost
 import parley.disclosure
 import parley.fallback
@@ -898,10 +899,21 @@ class ProfileStats(Model):
 
 
 class ProjectNote(Model):
-    """A note shared with all members of a project."""
+    """An entry of a project's context, which all members can read."""
 
     id: str
     text: str
+    value: (
+        parley.context.ProjectBudget
+        | parley.context.ProjectShortlist
+        | parley.context.ProjectDecision
+        | parley.context.ProjectExclusion
+        | parley.context.ProjectFact
+        | None
+    ) = None
+    """Null for free text."""
+    superseded_by: str | None = None
+    """The ID of the entry that replaced it."""
 
 
 class ProjectOut(Model):
@@ -981,9 +993,11 @@ class Recommendation(Model):
     predicted: bool = False
     """Whether it is inferred from similar preferences, choices or people."""
     status: Literal["met", "violated", "unknown"] = "met"
-    """The worst status in `checks`. `unknown` may be impossible."""
+    """The worst status in `checks` and `context`."""
     checks: list[parley.attributes.ConstraintCheck] = Field(default_factory=list)
     """One per hard constraint and conflicting appointment."""
+    context: list[parley.context.ContextCheck] = Field(default_factory=list)
+    """The project context that bears on the option."""
 
 
 class RecommendationsOut(Model):
@@ -1280,6 +1294,8 @@ class Understanding(Model):
     """Parts of the question that the room does not apply; the verdict is provisional until the planner confirms or
     corrects the understanding.
     """
+    context: list[parley.context.ContextCheck] = Field(default_factory=list)
+    """The project context that bears on the question."""
     fallbacks: list[parley.fallback.Fallback] = Field(default_factory=list)
     rejected: dict[str, int] = Field(default_factory=dict)
     """LLM results that code refused, by reason"""

@@ -8,6 +8,7 @@ from datetime import datetime
 from typing import Any, Literal
 
 import parley.attributes
+import parley.context
 import parley.outcomes
 import parley.records
 from parley.client import models
@@ -92,18 +93,6 @@ class Operations:
         owner adds existing people directly.
         """
 
-    @operation("POST", "/projects/{id}/context")
-    def add_context(self, id: str, *, text: str) -> models.ContextOut:
-        """Add a note that all members can read. Adding the same text again has no effect."""
-
-    @operation("DELETE", "/projects/{id}/context")
-    def erase_all_context(self, id: str) -> models.ErasureReceipt:
-        """Erase all of a project's notes, including copies in rooms and answers that quote them."""
-
-    @operation("GET", "/projects/{id}/context", query=["limit", "offset"])
-    def list_context(self, id: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN) -> list[models.ProjectNote]:
-        """List a project's notes, newest first. Shared documents are excluded."""
-
     @operation("PUT", "/projects/{id}/members/{uid}")
     def join_project(self, id: str, uid: str) -> None:
         """Accept an invitation. Members and planners can then ask your twin and include it in rooms."""
@@ -111,6 +100,39 @@ class Operations:
     @operation("DELETE", "/projects/{id}/members/{uid}")
     def leave_project(self, id: str, uid: str) -> None:
         """Leave a project, or decline its invitation. What you shared with it stays until you erase it."""
+
+    @operation("POST", "/projects/{id}/context")
+    def add_context(
+        self,
+        id: str,
+        *,
+        text: str | None = NOT_GIVEN,
+        value: parley.context.ProjectBudget
+        | parley.context.ProjectShortlist
+        | parley.context.ProjectDecision
+        | parley.context.ProjectExclusion
+        | parley.context.ProjectFact
+        | None = NOT_GIVEN,
+        supersedes: str | None = NOT_GIVEN,
+    ) -> models.ContextOut:
+        """Add a note or a typed entry, and recount the project's open rooms. Adding it again has no effect.
+
+        A budget, shortlist or decision supersedes the earlier one for the same topic.
+        """
+
+    @operation("GET", "/projects/{id}/context", query=["limit", "offset", "superseded"])
+    def list_context(
+        self, id: str, *, limit: int = NOT_GIVEN, offset: int = NOT_GIVEN, superseded: bool = NOT_GIVEN
+    ) -> list[models.ProjectNote]:
+        """List a project's notes and typed entries, newest first. Shared documents are excluded."""
+
+    @operation("DELETE", "/projects/{id}/context")
+    def erase_all_context(self, id: str) -> models.ErasureReceipt:
+        """Erase all of a project's entries, including their quotes in rooms, recommendations and answers."""
+
+    @operation("DELETE", "/projects/{id}/context/{note}")
+    def erase_context(self, id: str, note: str) -> models.ErasureReceipt:
+        """Erase one entry with the earlier versions that it superseded, and recount the project's open rooms."""
 
     @operation("POST", "/upload", query=["dry_run"], files=["files"])
     def upload(
@@ -504,10 +526,6 @@ class Operations:
     @operation("DELETE", "/twin/{uid}/memories/{id}")
     def erase_memory(self, uid: str, id: str) -> models.ErasureReceipt:
         """Erase a memory's sentences wherever the person wrote them. Files keep only their other text."""
-
-    @operation("DELETE", "/projects/{id}/context/{note}")
-    def erase_context(self, id: str, note: str) -> models.ErasureReceipt:
-        """Erase one of a project's notes."""
 
     @operation("GET", "/people")
     def list_people(self) -> list[models.Person]:

@@ -65,7 +65,8 @@ def test_shortlist_supplies_options_and_later_rooms_cite_the_verdict(client: Api
     people = create_group(client, "listed", "I love beach holidays. I like Brittany.", "I love Brittany.")
     options, question = ["Cornwall", "Snowdonia", "Brittany"], "Which destination should we book?"
     entry = add(client, "listed", value={"type": "shortlist", "topic": "destination", "options": options})
-    assert (room := client.decide("listed", question, people))["winner"] == "Brittany"
+    room = client.decide("listed", question, people)
+    assert room["winner"] == "Brittany"
     assert {x["option"] for x in recommend(client, people[0], "listed", question)["recommendations"]} == set(options)
     client.http.delete(f"/projects/listed/context/{entry}").raise_for_status()
     assert client.room(room["room_id"])["winner"] == "Brittany"

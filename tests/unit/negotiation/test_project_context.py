@@ -16,9 +16,9 @@ from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_c
 from tests.unit.negotiation.test_llm_parser import Json, ScriptedModel, choice
 
 PEOPLE = ("ana", "ben")
-TRIP = "Disneyland Paris (£2600) or Cornwall (£1500)?"
-SOLD_OUT, LIMIT = "Disneyland Paris is sold out for the whole summer.", "Our budget is now £2000 at most."
-LIKES = {"disneyland paris": 5, "cornwall": 3, "brittany": 4, "bali": 5, "yes": 5, "no": 0, "plane": 5, "bus": 4}
+TRIP = "Disneyland (£2600) or Cornwall (£1500)?"
+SOLD_OUT, LIMIT = "Disneyland is sold out for the whole summer.", "Our budget is now £2000 at most."
+LIKES = {"disneyland": 5, "cornwall": 3, "brittany": 4, "bali": 5, "yes": 5, "no": 0, "plane": 5, "bus": 4}
 
 
 class Project:
@@ -68,18 +68,18 @@ def get_result(verdict: Verdict) -> str:
     ("entry", "result", "status"),
     [
         (budget(2000), "Cornwall", "violated"),
-        (budget(2600), "Disneyland Paris", "met"),
+        (budget(2600), "Disneyland", "met"),
         (budget(1000), "all_vetoed", "violated"),
-        (budget(2000, currency="EUR"), "Disneyland Paris?", "unknown"),
-        (budget(100, "gift"), "Disneyland Paris", "not_applied"),
+        (budget(2000, currency="EUR"), "Disneyland?", "unknown"),
+        (budget(100, "gift"), "Disneyland", "not_applied"),
         ({"type": "exclusion", "options": ["disneyland"]}, "Cornwall", "violated"),
-        ({"type": "exclusion", "options": ["Disneyland"], "last_day": "2026-08-31"}, "Disneyland Paris?", "unknown"),
+        ({"type": "exclusion", "options": ["Disneyland"], "last_day": "2026-08-31"}, "Disneyland?", "unknown"),
         ({"type": "shortlist", "options": ["Cornwall", "Wales"]}, "Cornwall", "violated"),
-        ({"type": "shortlist", "options": ["Pizza"], "topic": "dinner"}, "Disneyland Paris", "not_applied"),
+        ({"type": "shortlist", "options": ["Pizza"], "topic": "dinner"}, "Disneyland", "not_applied"),
         ({"type": "decision", "topic": "destination", "choice": "Cornwall"}, "Cornwall", "violated"),
-        (SOLD_OUT, "Disneyland Paris?", "unknown"),
-        (LIMIT, "Disneyland Paris?", "unknown"),
-        ("Cornwall is rainy.", "Disneyland Paris", "not_applied"),
+        (SOLD_OUT, "Disneyland?", "unknown"),
+        (LIMIT, "Disneyland?", "unknown"),
+        ("Cornwall is rainy.", "Disneyland", "not_applied"),
     ],
 )
 async def test_offline_context_binds_or_is_shown(entry: str | Json, result: str, status: str) -> None:
@@ -90,13 +90,13 @@ async def test_offline_context_binds_or_is_shown(entry: str | Json, result: str,
 
 async def test_shortlist_fills_an_open_question() -> None:
     project = Project({"type": "shortlist", "options": ["Cornwall", "Snowdonia", "Brittany"]})
-    verdict = await run(project, open_room("Which destination from the shortlist should we book?"))
+    verdict = await run(project, open_room("Which destination should we book from the shortlist?"))
     assert get_result(verdict) == "Brittany"
 
 
 async def test_fact_changes_the_price_that_the_budget_sees() -> None:
     fact: Json = {"type": "fact", "option": "Disneyland", "attributes": {"prices": [{"amount": 900, "per": "person"}]}}
-    assert get_result(await run(Project(fact, budget(1800)))) == "Disneyland Paris"
+    assert get_result(await run(Project(fact, budget(1800)))) == "Disneyland"
     assert get_result(await run(Project(fact, budget(1799)))) == "Cornwall"
 
 
@@ -120,20 +120,20 @@ async def test_closed_place_is_possible_on_another_day() -> None:
 async def test_confirmation_holds_until_the_context_changes() -> None:
     harness = open_room()
     await harness.submit(Submission(kind="understanding"))
-    assert get_result(await run(Project(LIMIT), harness)) == "Disneyland Paris"
+    assert get_result(await run(Project(LIMIT), harness)) == "Disneyland"
     await harness.submit(Submission(kind="context"))
-    assert get_result(await run(Project(LIMIT, SOLD_OUT), harness)) == "Disneyland Paris?"
+    assert get_result(await run(Project(LIMIT, SOLD_OUT), harness)) == "Disneyland?"
 
 
 @pytest.mark.parametrize(
     ("answer", "result"),
     [
-        (rule("budget", LIMIT, amount=2000, currency="GBP", met=["Disneyland Paris"]), "Cornwall"),
-        (rule("exclusion", SOLD_OUT, names=["Disneyland Paris"], met=["Disneyland Paris"]), "Cornwall"),
-        (rule("budget", LIMIT, amount=20000), "Disneyland Paris?"),
-        (rule("exclusion", SOLD_OUT, names=["Cornwall"]), "Disneyland Paris?"),
-        (rule("requirement", "No theme parks.", violated=["Disneyland Paris"]), "Disneyland Paris?"),
-        (LlmError("down"), "Disneyland Paris?"),
+        (rule("budget", LIMIT, amount=2000, currency="GBP", met=["Disneyland"]), "Cornwall"),
+        (rule("exclusion", SOLD_OUT, names=["Disneyland"], met=["Disneyland"]), "Cornwall"),
+        (rule("budget", LIMIT, amount=20000), "Disneyland?"),
+        (rule("exclusion", SOLD_OUT, names=["Cornwall"]), "Disneyland?"),
+        (rule("requirement", "No theme parks.", violated=["Disneyland"]), "Disneyland?"),
+        (LlmError("down"), "Disneyland?"),
     ],
 )
 async def test_llm_rules_bind_only_if_the_note_says_them(answer: Json | LlmError, result: str) -> None:
