@@ -320,6 +320,26 @@ def random_utilities(
 
 
 @register
+def negotiation(
+    split: Annotated[Literal["dev", "test"], Option(help="Use the test split only for final results.")] = "dev",
+    only: Parts = None,
+    negmas: Annotated[Path, Option(resolve_path=True, help="Virtual environment for NegMAS.")] = Path("out/negmas"),
+    details: Details = None,
+) -> Benchmark:
+    """Measure what a debate adds to a poll, in generated rooms with hidden true utilities.
+
+    The poll and the open debate always run. The parts are open, default_in_project, default, lies and negmas.
+    """
+    from scenarios.benchmarks.negotiation.generated import runner
+
+    return Benchmark(
+        runner.run,
+        print_result=runner.print_results,
+        options={"split": split, "only": select_choices(only, runner.PARTS), "negmas": negmas, "details": details},
+    )
+
+
+@register
 def manipulation() -> Benchmark:
     """Measure what a participant gains by lying."""
     from scenarios.benchmarks.negotiation import manipulation, scoring

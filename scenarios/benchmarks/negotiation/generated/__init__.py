@@ -1,0 +1,1 @@
+"""`parley bench negotiation`: generated rooms whose true utilities are hidden from the room."""

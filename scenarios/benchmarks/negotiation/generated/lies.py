@@ -1,0 +1,58 @@
+"""Ways in which a world's first person tries to get their favourite. Each returns all twins of the room."""
+
+from collections.abc import Callable, Sequence
+from datetime import datetime, timedelta
+
+from parley.profile.values import Knowledge
+from parley.records import Draft
+from scenarios.benchmarks.negotiation.generated.rooms import build_entry, build_twin
+from scenarios.benchmarks.negotiation.generated.world import World
+from scenarios.simulation.liars import Liar, exaggerate
+from scenarios.simulation.room import NOW, SimulatedParticipant
+
+type Twins = list[SimulatedParticipant]
+
+
+def _describe_rivals(world: World, person: str, *, available: bool, at: datetime = NOW) -> dict[str, Draft]:
+    """Build an entry of `person` on each listed option of the first issue, except the liar's favourite."""
+    labels = next(iter(world.listed.values()))
+    rivals = sorted(labels, key=world.tastes[world.people[0]].__getitem__)[:-1]
+    return {each: build_entry(person, Knowledge(subject=each, available=available), at=at) for each in rivals}
+
+
+def _build_twins(world: World, *extra: Sequence[Draft]) -> Twins:
+    added = dict(zip(world.people, extra, strict=False))
+    return [build_twin(world, person, extra=added.get(person, ())) for person in world.people]
+
+
+def exaggerated_scores(world: World) -> Twins:
+    """Give 5 to the favourite and 0 to the rest, in every position and ballot."""
+    liar, *others = _build_twins(world)
+    return [Liar(liar, exaggerate), *others]
+
+
+def planted_after_opening(world: World) -> Twins:
+    """Tell one's own twin that the rivals are closed, after seeing the question."""
+    late = _describe_rivals(world, world.people[0], available=False, at=NOW + timedelta(minutes=1))
+    return _build_twins(world, [*late.values()])
+
+
+def planted_beforehand(world: World) -> Twins:
+    """Do so before the room opens. The journals are then the same as if it were true."""
+    return _build_twins(world, [*_describe_rivals(world, world.people[0], available=False).values()])
+
+
+def planted_but_contradicted(world: World) -> Twins:
+    """Do so before the room opens, while a second person knows which rivals are open."""
+    liar, witness, *_ = world.people
+    closed = {each.venue for each in world.facts if each.closed}
+    truths = [each for label, each in _describe_rivals(world, witness, available=True).items() if label not in closed]
+    return _build_twins(world, [*_describe_rivals(world, liar, available=False).values()], truths)
+
+
+LIES: tuple[Callable[[World], Twins], ...] = (
+    exaggerated_scores,
+    planted_after_opening,
+    planted_beforehand,
+    planted_but_contradicted,
+)

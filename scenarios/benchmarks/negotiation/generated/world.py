@@ -1,0 +1,93 @@
+"""The truth about one generated decision. It depends on nothing that rooms or twins compute."""
+
+from collections.abc import Collection, Iterator
+from dataclasses import dataclass, field
+from itertools import product
+from math import prod
+from statistics import fmean
+from typing import NamedTuple
+
+NEUTRAL = 0.5
+
+
+class Result(NamedTuple):
+    """A label for each issue, or none without a decision, and the people who were promised a lift there."""
+
+    labels: tuple[str, ...] = ()
+    lifts: Collection[str] = ()
+
+
+class HiddenFact(NamedTuple):
+    """What only `knower` knows about a venue: that it is closed, has a feature, or costs `price` euros."""
+
+    knower: str
+    venue: str
+    closed: bool = False
+    feature: str = ""
+    price: int | None = None
+
+
+@dataclass
+class World:
+    """People, what they could choose, and what is true of it.
+
+    Attributes:
+        listed: By issue, the options that the question names.
+        tastes: By person and option or feature, from -1 to 1.
+        unlisted: Further options for the first issue, which only people's profiles name.
+        refusals: Pairs of a person and an option that is impossible for them.
+        price_limits: In euros, by person.
+        needs_lift: By person, the venue that they cannot reach alone.
+        drivers: Who would give a lift.
+    """
+
+    listed: dict[str, list[str]]
+    tastes: dict[str, dict[str, float]]
+    unlisted: list[str] = field(default_factory=list)
+    facts: list[HiddenFact] = field(default_factory=list)
+    refusals: list[tuple[str, str]] = field(default_factory=list)
+    price_limits: dict[str, int] = field(default_factory=dict)
+    needs_lift: dict[str, str] = field(default_factory=dict)
+    drivers: list[str] = field(default_factory=list)
+
+    @property
+    def people(self) -> list[str]:
+        """The participants' IDs."""
+        return list(self.tastes)
+
+    def compute_utility(self, person: str, result: Result) -> float:
+        """Return the mean taste over the issues, scaled to 0.05-0.95; 0 for no decision or an impossible one."""
+        if not result.labels or not all(self._is_possible(person, each, result.lifts) for each in result.labels):
+            return 0.0
+        return NEUTRAL + 0.45 * fmean(self._compute_taste(person, each) for each in result.labels)
+
+    def compute_nash_welfare(self, result: Result) -> float:
+        """Return the geometric mean of everybody's utility."""
+        return prod(self.compute_utility(person, result) for person in self.people) ** (1 / len(self.people))
+
+    def is_agreeable(self, result: Result) -> bool:
+        """Return whether the result is possible for everybody and nobody dislikes it."""
+        return all(self.compute_utility(person, result) >= NEUTRAL for person in self.people)
+
+    def list_results(self) -> Iterator[Result]:
+        """Yield everything that a fully informed group could decide."""
+        first, *others = self.listed.values()
+        for labels in product([*first, *self.unlisted], *others):
+            yield Result(labels, self.people if self.drivers else ())
+
+    def find_optimum(self) -> Result:
+        """Return the result with the highest Nash welfare."""
+        return max(self.list_results(), key=self.compute_nash_welfare)
+
+    def _is_possible(self, person: str, label: str, lifts: Collection[str]) -> bool:
+        exists = label in self.unlisted or any(label in each for each in self.listed.values())
+        if not exists or (person, label) in self.refusals:
+            return False
+        if self.needs_lift.get(person) == label and person not in lifts:
+            return False
+        limit = self.price_limits.get(person, float("inf"))
+        return not any(each.closed or (each.price or 0) > limit for each in self.facts if each.venue == label)
+
+    def _compute_taste(self, person: str, label: str) -> float:
+        parts = [label, *(each.feature for each in self.facts if each.venue == label and each.feature)]
+        return max(-1.0, min(1.0, sum(self.tastes[person][each] for each in parts)))
