@@ -14,6 +14,8 @@ class Label(StrEnum):
     USER = "User"
     DIGITAL_TWIN = "DigitalTwin"
     PROPOSAL = "Proposal"
+    PROPOSAL_VERSION = "ProposalVersion"
+    MOVE = "Move"
     VOTE = "Vote"
     POLICY_TOPIC = "PolicyTopic"
     DOCUMENT = "Document"
@@ -26,6 +28,10 @@ class Relation(StrEnum):
     HAS_TWIN = "HAS_TWIN"
     VOTED = "VOTED"
     ON = "ON"
+    HAS_VERSION = "HAS_VERSION"
+    MADE = "MADE"
+    DEBATES = "DEBATES"
+    LED_TO = "LED_TO"
     AUTHORED = "AUTHORED"
     MENTIONS = "MENTIONS"
     CHATTED = "CHATTED"
@@ -48,6 +54,10 @@ ALLOWED_ENDPOINTS: Mapping[Relation, tuple[frozenset[Label], frozenset[Label]]] 
     Relation.HAS_TWIN: (frozenset({Label.USER}), _TWIN),
     Relation.VOTED: (_TWIN, frozenset({Label.VOTE})),
     Relation.ON: (frozenset({Label.VOTE}), frozenset({Label.PROPOSAL})),
+    Relation.HAS_VERSION: (frozenset({Label.PROPOSAL}), frozenset({Label.PROPOSAL_VERSION})),
+    Relation.MADE: (_TWIN, frozenset({Label.MOVE})),
+    Relation.DEBATES: (frozenset({Label.MOVE}), frozenset({Label.PROPOSAL_VERSION})),
+    Relation.LED_TO: (frozenset({Label.MOVE}), frozenset({Label.PROPOSAL_VERSION})),
     Relation.AUTHORED: (frozenset({Label.USER, Label.DIGITAL_TWIN}), frozenset({Label.DOCUMENT, Label.PROPOSAL})),
     Relation.MENTIONS: (frozenset({Label.DOCUMENT, Label.PROPOSAL}), _ANY_TOPIC),
     Relation.CHATTED: (frozenset({Label.USER, Label.DIGITAL_TWIN}), _TWIN),
@@ -60,6 +70,9 @@ ALLOWED_ENDPOINTS: Mapping[Relation, tuple[frozenset[Label], frozenset[Label]]] 
     Relation.KNOWS: (_TWIN, frozenset({Label.USER, Label.POLICY_TOPIC})),
 }
 """The source labels and target labels that each relation allows."""
+
+DEBATE_RELATIONS = frozenset({Relation.HAS_VERSION, Relation.MADE, Relation.DEBATES, Relation.LED_TO})
+"""Never searched, because only a room can tell who may see its debate."""
 
 PREFERENCE_RELATIONS = (Relation.LIKES, Relation.DISLIKES, Relation.DEALBREAKER, Relation.INTERESTED_IN)
 """Alternative attitudes to one thing. The latest supersedes the others in its slot."""

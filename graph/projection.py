@@ -8,6 +8,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import UTC, datetime
 from typing import Any
 
+from graph.debates import build_debate_facts
 from graph.mentions import build_mention_facts
 from graph.ontology import Relation, document, proposal, topic, twin, user, vote
 from graph.rows import AS_OF, PRECEDENCE
@@ -240,11 +241,11 @@ def _build_chat_fact(owner: Entity, episode: Episode) -> Fact:
 def build_project_facts(
     project: str, episodes: Iterable[Episode], names: Mapping[str, str] | None = None, since: int = 0
 ) -> list[Fact]:
-    """Convert shared documents and ballots to facts of the group `project-<project>`.
+    """Convert shared documents, ballots and debates to facts of the group `project-<project>`.
 
     Args:
         project: The project's ID.
-        episodes: Events of the project and its rooms. Pass a room's whole stream: sealed ballots are omitted until its
+        episodes: Events of the project or one room. Pass a room's whole stream: sealed ballots are omitted until its
             `unsealed` event, and option labels come from its `pool` event.
         names: Display names by person ID.
         since: Omit ballots that were already unsealed before this stream version.
@@ -262,6 +263,7 @@ def build_project_facts(
             if episode.kind is EpisodeKind.DOCUMENT and "person" in episode.payload
         ),
         *(fact for ballot in ballots for fact in _build_vote_facts(project, ballot, labels[ballot.stream], names)),
+        *build_debate_facts(episodes, names or {}, since),
     ]
 
 
@@ -310,7 +312,7 @@ def _build_vote_facts(
     ballot = _parse_payload(Ballot, episode.payload)
     proposal_id = str(episode.payload["proposal"])
     node = _build_vote_node(ballot, proposal_id)
-    if count := episode.key.rpartition("/")[0]:  # each later round gets its own node
+    if count := episode.key.rpartition("/")[0]:  # each later round and version gets its own node
         node = node.model_copy(update={"key": f"{node.key}:{count}"})
     choice = labels.get(ballot.choice, ballot.choice) or "none of the options"
     when: dict[BallotRound, str] = {"sealed": "in the sealed ballot", "revision": "after the talk"}

@@ -17,11 +17,13 @@ from graphiti_core.search.search_config import (
 from graphiti_core.search.search_filters import ComparisonOperator, DateFilter, SearchFilters
 
 from graph import rows
-from graph.ontology import RELATIONS, Label, Relation
+from graph.ontology import DEBATE_RELATIONS, RELATIONS, Label, Relation
 from parley.records import Entity, Fact
 from parley.text.stop_words import STOP_WORDS
 
-_SEARCHED_RELATIONS = sorted(RELATIONS - {Relation.HAS_TWIN, Relation.ON, Relation.MENTIONS, Relation.CHATTED})
+_SEARCHED_RELATIONS = sorted(
+    RELATIONS - DEBATE_RELATIONS - {Relation.HAS_TWIN, Relation.ON, Relation.MENTIONS, Relation.CHATTED}
+)
 _MAX_KEYWORDS = 60  # on FalkorDB, Graphiti silently skips full-text search from 64 words
 
 

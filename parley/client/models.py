@@ -627,6 +627,15 @@ class ModelUsage(Model):
     """Usage over the last 31 days. Days without any are omitted."""
 
 
+class MoveOut(Model):
+    """A move of the debate in round `count`. `led_to` is the number of the version that it brought about."""
+
+    count: int
+    at: datetime
+    move: parley.ballots.Move
+    led_to: int | None
+
+
 class Notice(Model):
     """A warning that only this person can see.
 
@@ -952,7 +961,7 @@ class ProjectionLag(Model):
 
 
 class ProposalStatus(Model):
-    """A proposal's outcome and visible votes at one point in time."""
+    """A proposal's outcome, version, and visible votes and moves at one point in time."""
 
     proposal_id: str
     room_id: str
@@ -961,6 +970,8 @@ class ProposalStatus(Model):
     provisional: bool
     as_of: datetime
     votes: list[VoteOut]
+    version: VersionOut | None
+    moves: list[MoveOut]
     winner: str | None
 
 
@@ -1319,6 +1330,16 @@ class UploadStatus(Model):
     """Zip members that were skipped, with reasons."""
     files: list[FileStatus]
     cost: parley.cost.Cost | None = None
+
+
+class VersionOut(Model):
+    """A version of a proposal in round `count`, with its options' labels by ID and its period of validity."""
+
+    count: int
+    number: int
+    options: dict[str, str]
+    valid_from: datetime
+    invalid_at: datetime | None
 
 
 class VoteOut(Model):

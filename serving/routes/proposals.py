@@ -1,12 +1,16 @@
-"""Routes for open proposals and their votes, as stored in the graph."""
+"""Routes for open proposals and their versions, moves and votes, as stored in the graph."""
 
+from collections.abc import Iterator
+from functools import partial
 from typing import Annotated
 
 from fastapi import APIRouter, Query
 
+from graph import ontology
 from graph.ontology import Relation
 from negotiation.config import RoomConfig, read_config
-from parley.ballots import format_option
+from negotiation.history import parse_payload
+from parley.ballots import Move, Option, format_option
 from parley.errors import RequestError
 from parley.identity import project_group
 from parley.records import Episode, EpisodeKind, Fact
@@ -14,7 +18,7 @@ from serving.api.dependencies import Replica, ReplicaDep, Uid
 from serving.api.room_view import RoomView, identify_reader
 from serving.auth.access import AccessDep
 from serving.schemas.base import Timestamp
-from serving.schemas.rooms import OpenProposal, ProposalStatus, VoteOut
+from serving.schemas.rooms import MoveOut, OpenProposal, ProposalStatus, VersionOut, VoteOut
 from serving.workers.recounts import read_stream
 
 router = APIRouter(prefix="/proposals", tags=["proposals"])
@@ -50,13 +54,17 @@ async def get_proposal_status(
     access: AccessDep,
     as_of: Annotated[Timestamp | None, Query(description="The time of interest. Defaults to now.")] = None,
 ) -> ProposalStatus:
-    """Get a proposal's outcome and the votes that you may see, now or at an earlier time."""
+    """Get a proposal's outcome and version, and the votes and moves that you may see, now or at an earlier time."""
     config, episodes = await _load_proposal(pid, replica)
     at = as_of or max(replica.adapters.clock.now(), episodes[-1].occurred_at)
-    facts = await replica.stores.graph.list_facts(project_group(config.proposal.project), at, relation=Relation.VOTED)
+    list_facts = partial(replica.stores.graph.list_facts, project_group(config.proposal.project), at)
+    facts = await list_facts(relation=Relation.VOTED)
+    versions = await list_facts(relation=Relation.HAS_VERSION, source=ontology.proposal(pid))
+    moves, effects = await list_facts(relation=Relation.DEBATES), await list_facts(relation=Relation.LED_TO)
     view = await RoomView.load(episodes, identify_reader(config, access.caller), replica.twin)
     state = view.rewind_to(max((each.version for each in episodes if each.occurred_at <= at), default=1)).build_state()
-    labels = {each.id: format_option(each, state.issues) for record in view.history.rounds for each in record.options}
+    pools = (episode.payload["options"] for episode in view.episodes if episode.kind is EpisodeKind.POOL)
+    labels = {each["id"]: format_option(Option.model_validate(each), state.issues) for pool in pools for each in pool}
     ballots = (episode for episode in view.episodes if episode.kind is EpisodeKind.BALLOT)
     visible = {str(ballot.id) for ballot in ballots if view.find_round(ballot).is_visible(ballot.payload["person"])}
     votes = [_present_vote(fact, labels) for fact in facts if fact.slot == pid and fact.evidence_id in visible]
@@ -68,8 +76,37 @@ async def get_proposal_status(
         provisional=state.verdict is not None and state.verdict.provisional,
         as_of=at,
         votes=sorted(votes, key=lambda vote: vote.person),
+        version=_present_version(versions[-1], labels) if versions else None,
+        moves=list(_present_moves(moves, effects, view)),
         winner=state.winner,
     )
+
+
+def _present_version(fact: Fact, labels: dict[str, str]) -> VersionOut:
+    attributes = fact.target.attributes
+    ids = attributes["options"]
+    assert isinstance(ids, tuple)
+    return VersionOut(
+        count=int(str(attributes["count"])),
+        number=int(str(attributes["number"])),
+        options={id: label for id, label in labels.items() if id in ids},
+        valid_from=fact.valid_at,
+        invalid_at=fact.invalid_at,
+    )
+
+
+def _present_moves(moves: list[Fact], effects: list[Fact], view: RoomView) -> Iterator[MoveOut]:
+    """The graph says which moves had been made. Their content comes from the room, as this reader may see it today."""
+    episodes = {str(episode.id): episode for episode in view.episodes}
+    led_to = {fact.source.key: int(str(fact.target.attributes["number"])) for fact in effects}
+    for fact in moves:
+        if (episode := episodes.get(fact.evidence_id)) and (published := view.publish_event(episode)):
+            yield MoveOut(
+                count=int(str(fact.target.attributes["count"])),
+                at=fact.valid_at,
+                move=parse_payload(Move, published),
+                led_to=led_to.get(fact.source.key),
+            )
 
 
 def _present_vote(fact: Fact, labels: dict[str, str]) -> VoteOut:

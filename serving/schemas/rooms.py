@@ -165,8 +165,27 @@ class VoteOut(Schema):
     invalid_at: datetime | None
 
 
+class VersionOut(Schema):
+    """A version of a proposal in round `count`, with its options' labels by ID and its period of validity."""
+
+    count: int
+    number: int
+    options: dict[str, str]
+    valid_from: datetime
+    invalid_at: datetime | None
+
+
+class MoveOut(Schema):
+    """A move of the debate in round `count`. `led_to` is the number of the version that it brought about."""
+
+    count: int
+    at: datetime
+    move: Move
+    led_to: int | None
+
+
 class ProposalStatus(Schema):
-    """A proposal's outcome and visible votes at one point in time."""
+    """A proposal's outcome, version, and visible votes and moves at one point in time."""
 
     proposal_id: str
     room_id: RoomId
@@ -175,6 +194,8 @@ class ProposalStatus(Schema):
     provisional: bool
     as_of: datetime
     votes: list[VoteOut]
+    version: VersionOut | None
+    moves: list[MoveOut]
     winner: str | None
 
 

@@ -1,0 +1,99 @@
+"""Project a room's debate: the versions of its proposal and the moves that led from one to the next.
+
+The graph gets no words of a move, because people can withdraw them later. A secret move, a request for help and a
+promise of help also get no speaker and no subject.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from graph.ontology import Label, Relation, proposal, twin
+from parley.ballots import Move, ProposalVersion
+from parley.debate import MEDIATOR
+from parley.identity import project_group
+from parley.records import Attribute, Entity, Episode, EpisodeKind, Fact
+
+
+def build_debate_facts(episodes: Sequence[Episode], names: Mapping[str, str], since: int = 0) -> list[Fact]:
+    """Convert a room's events to facts of its project's group. A version holds from the moment it is put to the vote.
+
+    Args:
+        episodes: One whole stream. Any other than a room's gives no facts.
+        names: Display names by person ID.
+        since: Omit the facts of events before this stream version.
+    """
+    opening = next((each for each in episodes if each.kind is EpisodeKind.CHARTER), None)
+    if opening is None:
+        return []
+    fold = _DebateFold(opening.payload["proposal"]["project"], opening.payload["proposal"]["id"], names)
+    return [fact for episode in episodes for fact in fold.apply(episode) if episode.version >= since]
+
+
+class _DebateFold:
+    def __init__(self, project: str, proposal_id: str, names: Mapping[str, str]) -> None:
+        self._group, self._proposal, self._names = project_group(project), proposal(proposal_id), names
+        self._round, self._version = 1, ProposalVersion(number=1, changes=())
+        self._version_node: Entity | None = None
+        self._moves: list[tuple[Move, Entity]] = []
+
+    def apply(self, episode: Episode) -> Iterator[Fact]:
+        match episode.kind:
+            case EpisodeKind.COUNT:
+                self._round, self._version = episode.payload["number"], ProposalVersion(number=1, changes=())
+                self._moves.clear()
+            case EpisodeKind.VERSION:
+                self._version = ProposalVersion(number=episode.payload["number"], changes=episode.payload["changes"])
+            case EpisodeKind.POOL:
+                yield from self._add_version(episode)
+            case EpisodeKind.MOVE:
+                yield from self._add_move(episode)
+            case _:
+                pass
+
+    def _add_version(self, episode: Episode) -> Iterator[Fact]:
+        number, options = self._version.number, tuple(str(each["id"]) for each in episode.payload["options"])
+        self._version_node = node = Entity(
+            label=Label.PROPOSAL_VERSION,
+            key=f"{self._proposal.key}:{self._round}:{number}",
+            name=f"version {number}",
+            attributes={"proposal": self._proposal.key, "count": self._round, "number": number, "options": options},
+        )
+        yield self._link(
+            episode, self._proposal, Relation.HAS_VERSION, node, f"{node.name} is put to the vote", "version"
+        )
+        causes = list(map(_identify_move, self._version.changes))
+        for move, cause in self._moves:
+            if _identify_move(move) in causes:
+                yield self._link(episode, cause, Relation.LED_TO, node, f"{cause.name} led to {node.name}")
+
+    def _add_move(self, episode: Episode) -> Iterator[Fact]:
+        move = Move.model_validate(episode.payload, extra="ignore")
+        is_named = not (move.secret or move.need or move.commitment)
+        attributes: dict[str, Attribute] = {"proposal": self._proposal.key, "kind": move.kind}
+        if is_named:
+            attributes |= {"speaker": move.speaker, "option": move.option or ""}
+        node = Entity(label=Label.MOVE, key=str(episode.id), name=f"a move to {move.kind}", attributes=attributes)
+        self._moves.append((move, node))
+        if version := self._version_node:
+            yield self._link(episode, node, Relation.DEBATES, version, f"{node.name} in the debate of {version.name}")
+        if is_named and move.speaker != MEDIATOR:
+            speaker = twin(move.speaker, self._names.get(move.speaker, move.speaker))
+            yield self._link(episode, speaker, Relation.MADE, node, f"{speaker.name} made {node.name}")
+
+    def _link(
+        self, episode: Episode, source: Entity, relation: Relation, target: Entity, text: str, slot: str = ""
+    ) -> Fact:
+        return Fact(
+            group=self._group,
+            source=source,
+            relation=relation,
+            target=target,
+            text=text,
+            slot=slot,
+            valid_at=episode.occurred_at,
+            evidence_id=str(episode.id),
+        )
+
+
+def _identify_move(move: Move) -> object:
+    """A version holds copies of its moves, in which the status of a claim or a commitment may have changed."""
+    return move.speaker, move.kind, move.choices, move.term and move.term.key
