@@ -3,7 +3,7 @@
 from pathlib import Path
 from typing import Literal
 
-from pydantic import BaseModel, ConfigDict, Field, SecretStr
+from pydantic import BaseModel, ConfigDict, Field, SecretStr, field_validator
 
 EVIDENCE_TOKENS = 8_000
 
@@ -137,6 +137,12 @@ class ErasureSettings(SettingsGroup):
     empty_graph: str | None = Field(
         None, description="Command that restarts Neo4j empty, as it cannot compact. The graph is then rebuilt"
     )
+
+    @field_validator("empty_graph")
+    @classmethod
+    def _migrate_command(cls, command: str | None) -> str | None:
+        """Update the command that earlier versions printed, which would now succeed without deleting anything."""
+        return command and command.replace("-m graph.local_neo4j ", "-m serving neo4j ")
 
 
 class RaySettings(SettingsGroup):
