@@ -135,9 +135,8 @@ async def _wait_for_any(within_s: float, *tasks: "asyncio.Task[Any]") -> bool:
 
 def _abandon(task: "asyncio.Task[Any]") -> None:
     """Cancel a task and ignore its outcome."""
-    if not task.done():
-        task.cancel()
-        task.add_done_callback(_consume_exception)
+    task.cancel()
+    task.add_done_callback(_consume_exception)
 
 
 def _consume_exception(task: "asyncio.Task[Any]") -> None:
