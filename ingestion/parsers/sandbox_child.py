@@ -34,6 +34,8 @@ def _apply_limits(cpu: int, memory: int) -> None:
         (resource.RLIMIT_FSIZE, 0),
         (resource.RLIMIT_CORE, 0),
     ):
+        if kind == resource.RLIMIT_AS and sys.platform == "darwin":
+            continue  # macOS rejects a limit below the large address range that every process reserves.
         hard = resource.getrlimit(kind)[1]
         limit = requested if hard == resource.RLIM_INFINITY else min(requested, hard)
         resource.setrlimit(kind, (limit, limit))
