@@ -82,7 +82,7 @@ def _run_server(story: Story, console: Console, *, own_stores: bool = False) -> 
     _run_parley("stop", environment)
     shutil.rmtree(state, ignore_errors=True)
     try:
-        console.print("Starting Postgres, the graph database and Ray ...")
+        console.print("Starting the server ...")
         yield _run_parley("serve", environment)["url"]
     finally:
         with console.status("Stopping the server ..."):
@@ -102,6 +102,8 @@ def _remove_external_services(environment: Mapping[str, str]) -> dict[str, str]:
         "MEM0_API",
     )
     kept = {name: value for name, value in environment.items() if not name.upper().startswith(prefixes)}
+    if environment.get("PARLEY_RAY__ADDRESS") == "none":
+        kept["PARLEY_RAY__ADDRESS"] = "none"
     return kept | {"PARLEY_ENV_FILE": ""}
 
 
