@@ -203,9 +203,6 @@ FROM (SELECT u.stream FROM event u
 JOIN event b ON b.stream = room.stream AND b.kind = 'ballot' AND starts_with(b.key, 'ballot:sealed:')
 WHERE b.payload -> 'own' IS DISTINCT FROM 'true';
 
--- name: stream_addresses
-SELECT address FROM stream WHERE head > 0 AND starts_with(address, %(prefix)s) ORDER BY address;
-
 -- ──────────────────────────────────────────────────────────────── listings ──
 
 -- name: list_sessions

@@ -205,10 +205,6 @@ class PostgresJournal:
         """List the addresses of a person's rooms in their current projects, newest first."""
         return [address for (address,) in await self._postgres.fetch_all("rooms_of_person", person=person, limit=limit)]
 
-    async def list_streams(self, prefix: str = "") -> list[str]:
-        """List the addresses of non-empty streams that start with `prefix`, such as `room/`, sorted."""
-        return [address for (address,) in await self._postgres.fetch_all("stream_addresses", prefix=prefix)]
-
     def listen(self) -> AsyncGenerator[str]:
         """Yield a stream's address after each append, and "" whenever appends may have been missed."""
         return self._postgres.listen("journal")

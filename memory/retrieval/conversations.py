@@ -39,7 +39,21 @@ class MessageFeatures(NamedTuple):
     entity: float  # it names an entity that matches the question
 
 
-WEIGHTS = MessageFeatures(1.8, 1.4, 2.7, 1.7, 2.0, 2.4, 2.4, 6.0, 2.1, 0.9, -0.6, -0.5, 3.0)
+WEIGHTS = MessageFeatures(
+    dense=1.8,
+    keyword=1.4,
+    coverage=2.7,
+    answers=1.7,
+    neighbours=2.0,
+    session=2.4,
+    subject=2.4,
+    date_match=6.0,
+    has_time=2.1,
+    earliness=0.9,
+    is_question=-0.6,
+    about_listener=-0.5,
+    entity=3.0,
+)
 
 
 class SearchScores(NamedTuple):

@@ -1,4 +1,4 @@
-"""`python -m tests.architecture.dead_names`, of `make lint`: vulture, taught the uses that it cannot see by itself.
+"""Find unused names with vulture, counting uses in templates, JavaScript and SQL. Run by `make lint`.
 
 Its paths and the remaining exceptions are `[tool.vulture]` in pyproject.toml.
 """
@@ -28,8 +28,8 @@ class DeadNames(Vulture):
         super().visit_FunctionDef(node)
 
 
-def read_elsewhere() -> set[str]:
-    """What the generated client, a template, the web page or a query of payloads reads."""
+def find_external_uses() -> set[str]:
+    """Return the names used by the generated client, templates, the web page and SQL queries."""
     places = (
         (Path("parley/client").glob("models.py"), r"(?m)^    (\w+):"),
         (Path("parley/client").glob("operations.py"), r"= ([A-Z_]+)\b"),
@@ -44,7 +44,7 @@ def main() -> int:
     config = tomllib.loads(Path("pyproject.toml").read_text())["tool"]["vulture"]
     finder = DeadNames(ignore_names=config["ignore_names"], ignore_decorators=config["ignore_decorators"])
     finder.scavenge(config["paths"], exclude=config["exclude"])
-    finder.used_names.update(read_elsewhere())
+    finder.used_names.update(find_external_uses())
     return finder.report()
 
 

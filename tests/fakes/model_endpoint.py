@@ -95,11 +95,6 @@ class ModelEndpoint(LocalServer):
     def base_url(self) -> str:
         return f"{super().base_url}/v1"
 
-    @property
-    def remaining_replies(self) -> int:
-        """How many scripted replies are left; reading this ends the script."""
-        return 0 if self._replies is None else sum(1 for _ in self._replies)
-
     def reply_to(self, request: Request) -> Reply:
         with self._lock:
             self.requests.append(request)

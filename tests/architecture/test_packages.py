@@ -1,0 +1,45 @@
+"""Module names, and what our package names resolve to."""
+
+import subprocess
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+from parley.settings import REPOSITORY
+from serving.runtime.packages import PACKAGES
+
+VAGUE_NAMES = {"utils", "util", "helpers", "helper", "manager", "managers", "common", "misc", "tools"}
+
+
+def list_modules() -> Iterator[Path]:
+    """Yield every module that the wheel contains."""
+    for package in PACKAGES:
+        folder = REPOSITORY / package
+        yield from folder.rglob("*.py") if folder.is_dir() else [REPOSITORY / f"{package}.py"]
+
+
+def test_modules_are_named_after_what_they_hold() -> None:
+    parts = {part for file in list_modules() for part in file.relative_to(REPOSITORY).with_suffix("").parts}
+    assert len(parts) > 100 and parts & VAGUE_NAMES == set()
+
+
+def test_a_folder_that_shadows_one_of_our_packages_is_refused_by_name(tmp_path: Path) -> None:
+    (tmp_path / "memory").mkdir()
+    (tmp_path / "memory" / "__init__.py").touch()
+    # As Ray's workers do: the current folder comes first on the path.
+    code = (
+        f"import sys; sys.path[:0] = ['', {str(REPOSITORY)!r}]; "
+        "from serving.runtime.packages import check_packages; check_packages('driver')"
+    )
+    result = subprocess.run([sys.executable, "-c", code], cwd=tmp_path, capture_output=True, text=True)
+    assert result.returncode != 0
+    assert "ServerFailed" in result.stderr
+    assert f"memory is imported from {tmp_path}" in result.stderr
+    assert "Start from the repository's folder" in result.stderr
+
+
+def test_no_package_is_shadowed_by_default(tmp_path: Path) -> None:
+    ours = f"import sys; sys.path[:0] = ['', {str(REPOSITORY)!r}]"
+    code = f"{ours}; from serving.runtime.packages import find_shadowed_packages as find; print(find())"
+    result = subprocess.run([sys.executable, "-c", code], cwd=tmp_path, capture_output=True, text=True)
+    assert result.stdout.strip() == "{}", result.stderr
