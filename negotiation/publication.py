@@ -94,7 +94,7 @@ class PublishedRound:
         self._final = self._sealed | record.read(Ballot, "ballot:revision:")
 
     def is_visible(self, person: str | None) -> bool:
-        """Return whether the reader may see this participant's scores."""
+        """Return whether the reader may see this participant's scores. False if `person` is None."""
         return person is not None and (person == self._reader.person or self._is_open(person))
 
     def disclose[T: Position | Ballot](self, item: T) -> T:

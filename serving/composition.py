@@ -89,7 +89,10 @@ class Adapters:
         return ModelAbilities(self.postgres, self.settings)
 
     def model_for(self, job: LanguageJob, *, cached: bool = True) -> ChatModel | None:
-        """Return the model for a job, or None offline. It refuses a job whose ability test it failed."""
+        """Return the model for a job, or None offline. It refuses a job whose ability test it failed.
+
+        With `cached`, a repeated request gets the stored response.
+        """
         if self.model is None:
             return None
         model = CachedModel(self.model, self.ledger, self.settings.model.name) if cached else self.model

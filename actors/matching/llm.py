@@ -148,7 +148,7 @@ class PromptEvidence(NamedTuple):
 
 
 def present_entry(entry: ProfileEntry, timezone: str, *, with_quote: bool = True) -> PromptEvidence:
-    """Prepare a profile entry for a prompt."""
+    """Prepare a profile entry for a prompt. `with_quote` adds the person's own words."""
     description = describe_value(entry.value, timezone)
     fields = {"constraint" if entry.value.is_hard else "entry": description}
     if isinstance(value := entry.value, Preference | Opinion):

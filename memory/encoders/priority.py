@@ -15,7 +15,7 @@ _is_low_priority = ContextVar("is_low_priority", default=False)
 
 @contextmanager
 def low_priority(enabled: bool) -> Generator[None]:
-    """Lower the priority of `run_in_thread` calls in this block and in the tasks it starts."""
+    """If `enabled`, lower the priority of `run_in_thread` calls in this block and in the tasks it starts."""
     token = _is_low_priority.set(enabled)
     try:
         yield

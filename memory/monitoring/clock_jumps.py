@@ -13,7 +13,9 @@ class ClockJumpMonitor:
         self._last: datetime | None = None
 
     async def check(self) -> None:
-        """End such waits on the first call, and whenever the clock went backwards since the last one.
+        """Make waiting retries due now, and reset heartbeats that lie in the future.
+
+        This happens on the first call, and whenever the database's clock went backwards since the last one.
 
         Raises:
             SyncError: Postgres failed.

@@ -63,7 +63,7 @@ class Problem(BaseModel):
 
     @property
     def openai_error(self) -> dict[str, str | None]:
-        """The same error in the format of OpenAI's API."""
+        """This problem in the format of OpenAI's API."""
         kind = "server_error" if self.status >= 500 else "invalid_request_error"
         return {"message": f"{self.detail} {self.what_to_do}".strip(), "type": kind, "param": None, "code": self.code}
 

@@ -112,7 +112,10 @@ def _present_choice(id: str, decision: Decision, confirmed: bool) -> ProfileEntr
 def present_entry(
     entry: typed.ProfileEntry, timezone: str, mentions: int = 1, corrected: bool = False
 ) -> ProfileEntryOut:
-    """Convert an entry, which the person stated `mentions` times, to its API form."""
+    """Convert an entry, which the person stated `mentions` times, to its API form.
+
+    An entry that they `corrected` counts as confirmed.
+    """
     confirmed = corrected or entry.status == "confirmed"
     summary = summarise_value(entry.value, timezone)
     if entry.value.type in ("allergy", "diet") and f"{summary.object}s" in entry.quote.lower():

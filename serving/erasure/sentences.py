@@ -38,7 +38,10 @@ class SentenceRedactor:
         }
 
     def redact(self, payload: Payload, *, near: bool) -> Payload:
-        """Return a copy of the payload with the sentences blanked in its text fields."""
+        """Return a copy of the payload with the sentences blanked in its text fields.
+
+        Set `near` for the message or file that the sentences came from, where matching is less strict.
+        """
 
         def blank(field: str, text: str) -> str:
             return (
@@ -50,7 +53,10 @@ class SentenceRedactor:
         return map_strings(payload, blank)
 
     def find_spans(self, data: bytes, *, near: bool) -> list[tuple[int, int]]:
-        """Return the byte ranges [start, end) of the sentences in UTF-8 data."""
+        """Return the byte ranges [start, end) of the sentences in UTF-8 data.
+
+        Set `near` for the message or file that the sentences came from, where matching is less strict.
+        """
         if not any(word.encode() in data for word in self.words):
             return []
         text = data.decode(errors="surrogateescape")

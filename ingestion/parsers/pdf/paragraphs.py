@@ -39,7 +39,10 @@ def build_vocabulary(blocks: Iterable[Block]) -> set[str]:
 
 
 def render_blocks(blocks: Sequence[Block], vocabulary: Container[str]) -> str:
-    """Render blocks with blank lines between paragraphs, continuing sentences across columns."""
+    """Render blocks with blank lines between paragraphs, continuing sentences across columns.
+
+    `vocabulary` holds the document's words, which decide whether a hyphen at the end of a line is kept.
+    """
     text = ""
     for block in blocks:
         new = _render_paragraphs(block.lines, vocabulary) if isinstance(block, TextColumn) else "\n".join(block.rows)
