@@ -391,7 +391,7 @@ class Twin:
         return DisclosurePolicy(
             self._fold,
             project,
-            confided=project in await self._dependencies.people.get_trusted_projects(self.principal.uid),
+            trusted=project in await self._dependencies.people.get_trusted_projects(self.principal.uid),
         )
 
     # --- rooms; see `parley.ports.Participant`

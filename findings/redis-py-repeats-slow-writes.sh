@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# redis-py 8.1.0 with FalkorDB (falkordb-bin 1.4.1): one slow write, sent once, is made several times and told as failed.
+# redis-py 8.1.0 with FalkorDB (falkordb-bin 1.4.1): one slow write, sent once, is made several times and reported as failed.
 #
 # redis-py 8 gives up reading an answer after 5 seconds and then sends the command again, up to ten times, whatever the
 # command does. The server has not given up: every copy of the write is carried out. One GRAPH.QUERY that creates one
@@ -49,15 +49,15 @@ try:
     assert nodes(f"patient{steps}") == 1
     try:
         write(usual, "usual", steps)
-        told = "an answer"
+        result = "an answer"
     except redis.TimeoutError as error:
-        told = f"TimeoutError: {error}"
+        result = f"TimeoutError: {error}"
     seen = 0
     while (now := nodes("usual")) != seen or not now:  # the last copies are still under way
         seen = now
         time.sleep(2 * took)
-    print(f"redis {redis.__version__}: one write of {took:.0f} s, sent once. Told: {told}. Nodes: {now}.")
-    assert told.startswith("TimeoutError") and now > 1, "it has changed"
+    print(f"redis {redis.__version__}: one write of {took:.0f} s, sent once. Result: {result}. Nodes: {now}.")
+    assert result.startswith("TimeoutError") and now > 1, "it has changed"
 finally:
     server.terminate()
     server.wait()

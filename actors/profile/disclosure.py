@@ -62,14 +62,14 @@ class DisclosurePolicy:
     Args:
         fold: The person's journal.
         project: The project's ID.
-        confided: Private entries count in this project (`PUT /people/{uid}/confidences`).
+        trusted: Private entries count in this project (`PUT /people/{uid}/confidences`).
         settings: Used instead of the stored settings.
     """
 
     def __init__(
-        self, fold: ProfileFold, project: str, *, confided: bool = False, settings: DisclosureSettings | None = None
+        self, fold: ProfileFold, project: str, *, trusted: bool = False, settings: DisclosureSettings | None = None
     ) -> None:
-        self._fold, self._project, self._confided = fold, project, confided
+        self._fold, self._project, self._trusted = fold, project, trusted
         self.settings = settings or fold.state.disclosure.get(project, DisclosureSettings())
         self._whole = drop_credential_entries(fold.profile)
         self._entries = {entry.id: entry for entry in self._whole.entries}
@@ -122,7 +122,7 @@ class DisclosurePolicy:
         if decision := self._whole.decisions.get(evidence_id):
             if chosen := self.settings.entries.get(evidence_id):
                 return chosen
-            if decision.private and not self._confided:
+            if decision.private and not self._trusted:
                 return "unused"
             return "counts" if decision.answer else self._get_category_level("notes")
         return "counts"
@@ -172,7 +172,7 @@ class DisclosurePolicy:
         if chosen := self._find_choice(entry):
             return chosen
         level = self.settings.categories.get(categorise_entry(entry))
-        if level == "unused" or (entry.private and not (self._confided or _counts_although_private(entry))):
+        if level == "unused" or (entry.private and not (self._trusted or _counts_although_private(entry))):
             return "unused"
         return level or ("named" if self._fold.projects.get(entry.id) == self._project else "counts")
 

@@ -6,5 +6,5 @@ seed: 0
 what_if:
   schulze: {rule: schulze}
   approval: {rule: approval}
-  no talk: {mode: poll}
+  no debate: {mode: poll}
   one exaggerates: {liar: exaggerate}

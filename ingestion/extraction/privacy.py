@@ -29,7 +29,7 @@ class PrivacyFilter:
         """Mark the statement as private if the characters [start, end) are. An existing mark is never cleared."""
         if not overlaps(self._private, start, end):
             return statement
-        confided = statement.confided or overlaps(self._confided, start, end)
+        confided = statement.confided or overlaps(self._confidential_spans, start, end)
         topic = statement.private_about or _find_topic(_normalize(self._text[start:end]))
         return statement.model_copy(update={"private": True, "confided": confided, "private_about": topic})
 
@@ -38,8 +38,8 @@ class PrivacyFilter:
         return find_private_spans(self._text)
 
     @cached_property
-    def _confided(self) -> list[CharSpan]:
-        return find_confided_spans(self._text)
+    def _confidential_spans(self) -> list[CharSpan]:
+        return find_confidential_spans(self._text)
 
 
 def is_private(text: str) -> bool:
@@ -62,7 +62,7 @@ def find_private_spans(text: str) -> list[CharSpan]:
     return _find_spans(text, lambda sentence: _requests_secrecy(sentence) or _is_sensitive(sentence))
 
 
-def find_confided_spans(text: str) -> list[CharSpan]:
+def find_confidential_spans(text: str) -> list[CharSpan]:
     """Find only the credentials and the text for which the author requested secrecy."""
     return _find_spans(text, _requests_secrecy)
 

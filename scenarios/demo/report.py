@@ -122,7 +122,7 @@ def _build_context(record: RunRecord) -> dict[str, Any]:
         "rows": table[:MAX_VISIBLE_OPTIONS],
         "folded": table[MAX_VISIBLE_OPTIONS:],
         "turns": list_revisions(record),
-        "talk": [move for move in record.room.talk if move.kind != "pass"],
+        "debate": [move for move in record.room.talk if move.kind != "pass"],
         "verbs": VERBS,
         "labels": {option.id: option.label for option in record.room.options},
         "findings": explain_certificate(record),

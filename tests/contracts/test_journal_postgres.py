@@ -40,14 +40,14 @@ async def test_related_events_are_appended_atomically(journal: PostgresJournal) 
     stream = new_stream()
 
     def make_drafts(words: str) -> list[Draft]:
-        return [event(stream, "turn", text=words), event(stream, f"wish:{words}", text=words)]
+        return [event(stream, "turn", text=words), event(stream, f"preference:{words}", text=words)]
 
     kept = await asyncio.gather(
         *(journal.append_if_new(make_drafts(words), "t") for words in ("tea", "coffee", "cocoa"))
     )
     turn, preference = await journal.read(stream)
     assert sorted(kept) == [False, False, True]
-    assert preference.key == f"wish:{turn.payload['text']}"
+    assert preference.key == f"preference:{turn.payload['text']}"
 
 
 async def test_first_and_repeated_append_return_same_payload(journal: PostgresJournal) -> None:

@@ -1,4 +1,4 @@
-"""The network between the house and one service: a port on 127.0.0.1 that passes bytes on until it is cut."""
+"""A TCP proxy on 127.0.0.1 that simulates a network failure between the server and one service."""
 
 import socket
 import threading
@@ -10,7 +10,7 @@ from urllib.parse import urlsplit
 
 
 class Relay(ThreadingTCPServer):
-    """To a URL's port, or to a unix socket. `is_cut`: every connection ends at its next byte."""
+    """Forwards to a URL's port or a Unix socket. While `is_cut` is set, connections close at their next byte."""
 
     daemon_threads, request_queue_size = True, 128
 
@@ -33,7 +33,7 @@ class Relay(ThreadingTCPServer):
 
     @contextmanager
     def cut_at(self, word: str) -> Iterator[None]:
-        """The service is gone from the moment this word is on the line, in either direction, until the block ends."""
+        """Cut all connections once `word` is sent in either direction, until the block ends."""
         self._mark = word.encode()
         try:
             yield
@@ -46,18 +46,18 @@ class Relay(ThreadingTCPServer):
         port = urlsplit(self._target).port
         with socket.socket(socket.AF_INET if port else socket.AF_UNIX) as service, suppress(OSError):
             service.connect(("127.0.0.1", port) if port else self._target)
-            threading.Thread(target=self._pass_on, args=[service, request, True], daemon=True).start()
-            self._pass_on(request, service)
+            threading.Thread(target=self._forward, args=[service, request, True], daemon=True).start()
+            self._forward(request, service)
 
-    def _pass_on(self, source: socket.socket, sink: socket.socket, answers: bool = False) -> None:
-        """An answer breaks off right before the word; a request that has it does not arrive whole."""
+    def _forward(self, source: socket.socket, sink: socket.socket, is_response: bool = False) -> None:
+        """Copy bytes. A response is truncated just before the marker; a request chunk that has it is dropped."""
         with suppress(OSError):
             if sink.family == socket.AF_INET:
                 sink.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
             while (data := source.recv(1 << 20)) and not self.is_cut:
                 if (mark := self._mark) and mark in data:
                     self.is_cut = True
-                    sink.sendall(data[: data.index(mark)] if answers else b"")
+                    sink.sendall(data[: data.index(mark)] if is_response else b"")
                     break
                 sink.sendall(data)
         for end in (source, sink):

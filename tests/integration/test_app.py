@@ -37,7 +37,7 @@ class Broken:
 @pytest.fixture(scope="module")
 def app() -> FastAPI:
     app = create_app(Settings())
-    serve.ingress(app)(type("FrontDoor", (), {}))  # it makes the routes anew, and FastAPI the document
+    serve.ingress(app)(type("Api", (), {}))  # rebuilds the routes, as in production
     return app
 
 
@@ -50,7 +50,7 @@ async def client(app: FastAPI) -> AsyncIterator[httpx.AsyncClient]:
 
 
 async def test_every_error_response_is_documented(app: FastAPI, client: httpx.AsyncClient) -> None:
-    for error, status in ((SyncError("Postgres is away", retryable=True), 503), (RuntimeError("a bug"), 500)):
+    for error, status in ((SyncError("Postgres is unavailable", retryable=True), 503), (RuntimeError("a bug"), 500)):
         app.dependency_overrides[get_replica] = lambda error=error: Broken(error)
         for each in list_operations(app.openapi()):
             response = await client.request(each.method, each.format_path(task="trim"), **each.body)
@@ -102,7 +102,7 @@ async def test_streams_get_503_until_a_slot_is_free(client: httpx.AsyncClient, a
     slots = StreamSlots(1)
 
     async def events() -> AsyncGenerator[StreamEvent]:
-        yield StreamEvent("told", {})
+        yield StreamEvent("ping", {})
 
     @app.get("/listening", include_in_schema=False)
     async def listening() -> EventStream:
@@ -117,17 +117,19 @@ async def test_streams_get_503_until_a_slot_is_free(client: httpx.AsyncClient, a
 
 
 def test_serve_proxy_loads_the_gate_middleware() -> None:
-    from ray.serve._private.constants import RAY_SERVE_HTTP_PROXY_CALLBACK_IMPORT_PATH as TOLD
+    from ray.serve._private.constants import RAY_SERVE_HTTP_PROXY_CALLBACK_IMPORT_PATH as CALLBACK
     from ray.serve._private.http_util import validate_http_proxy_callback_return
     from ray.serve._private.utils import call_function_from_import_path
 
-    assert TOLD == "serving.api.gate.build_proxy_middleware"
-    found, *_ = validate_http_proxy_callback_return(call_function_from_import_path(TOLD))
+    assert CALLBACK == "serving.api.gate.build_proxy_middleware"
+    found, *_ = validate_http_proxy_callback_return(call_function_from_import_path(CALLBACK))
     assert found.cls is GateMiddleware
-    assert f"--env RAY_SERVE_HTTP_PROXY_CALLBACK_IMPORT_PATH={TOLD}" in (REPOSITORY / "ray_cluster.yaml").read_text()
+    assert (
+        f"--env RAY_SERVE_HTTP_PROXY_CALLBACK_IMPORT_PATH={CALLBACK}" in (REPOSITORY / "ray_cluster.yaml").read_text()
+    )
 
 
 def test_serve_run_takes_the_app() -> None:
-    from ray.serve._private.api import call_user_app_builder_with_args_if_necessary as built
+    from ray.serve._private.api import call_user_app_builder_with_args_if_necessary as build_app
 
-    assert isinstance(built(app_for_serve_run, {}), Application)
+    assert isinstance(build_app(app_for_serve_run, {}), Application)

@@ -52,9 +52,9 @@ async def test_failed_migration_is_named_and_rolled_back(conninfo: str, migratio
 
 
 async def test_migration_error_quotes_no_data(conninfo: str, migrations: Path) -> None:
-    (migrations / "9001_wishes.sql").write_text("CREATE TABLE wish (text text); INSERT INTO wish VALUES ('peanuts')")
-    (migrations / "9002_bad.sql").write_text("ALTER TABLE wish ADD CONSTRAINT short CHECK (length(text) < 3)")
-    (migrations / "9003_worse.sql").write_text("ALTER TABLE wish ALTER text TYPE int USING text::int")
+    (migrations / "9001_notes.sql").write_text("CREATE TABLE note (text text); INSERT INTO note VALUES ('peanuts')")
+    (migrations / "9002_bad.sql").write_text("ALTER TABLE note ADD CONSTRAINT short CHECK (length(text) < 3)")
+    (migrations / "9003_worse.sql").write_text("ALTER TABLE note ALTER text TYPE int USING text::int")
     with pytest.raises(ServerFailed, match=r"9002_bad\.sql failed.*CheckViolation: short$"):
         await Postgres(conninfo).open()
     (migrations / "9002_bad.sql").unlink()

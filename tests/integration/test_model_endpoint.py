@@ -36,7 +36,7 @@ async def connect_model(endpoint: ModelEndpoint, smaller: str | None = None) -> 
     settings = Settings(
         openai_base_url=endpoint.base_url,
         openai_api_key="sk-scripted",
-        model=ModelSettings(name="house-model", smaller=smaller, retries=1, timeout_s=5),
+        model=ModelSettings(name="main-model", smaller=smaller, retries=1, timeout_s=5),
     )
     model = OpenAIModel.from_settings(settings, Timing(sleep=no_wait))
     try:
@@ -55,7 +55,7 @@ async def test_complete_sends_whole_conversation() -> None:
             assert await model.complete(MESSAGES) == "Corn and halloumi."
     request = endpoint.requests[0]
     assert request.headers["authorization"] == "Bearer sk-scripted"
-    assert request.body["model"] == "house-model"
+    assert request.body["model"] == "main-model"
     assert request.body["max_tokens"] == 400
     assert [(each["role"], each["content"]) for each in request.body["messages"]] == [
         (each.role, each.content) for each in MESSAGES
@@ -132,7 +132,7 @@ async def test_permanent_failure_uses_smaller_model() -> None:
     with ModelEndpoint(replies) as endpoint:
         async with connect_model(endpoint, smaller="small-model") as model:
             assert await model.complete(MESSAGES) == "Corn, says the small one."
-    assert [each.body["model"] for each in endpoint.requests] == ["house-model", "small-model"]
+    assert [each.body["model"] for each in endpoint.requests] == ["main-model", "small-model"]
 
 
 async def test_wrong_key_is_not_retryable() -> None:

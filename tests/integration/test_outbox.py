@@ -76,7 +76,7 @@ async def test_failed_row_blocks_only_its_stream(
     await write(journal, other, ["x"])
     batch = await find_batch(outbox, stream)
     assert batch is not None
-    await outbox.record_failure(batch.ids[1], "the graph is away\x00")
+    await outbox.record_failure(batch.ids[1], "the graph is unavailable\x00")
     before_it = await find_batch(outbox, stream)
     assert before_it is not None
     assert [each.key for each in before_it.episodes] == ["a"]
@@ -118,11 +118,11 @@ async def test_lag_reports_backlog_and_last_error(journal: PostgresJournal, outb
     batch = await find_batch(outbox, stream)
     assert batch is not None
     for _ in range(20):  # more often than any row of another test
-        await outbox.record_failure(batch.ids[0], "the graph is away")
+        await outbox.record_failure(batch.ids[0], "the graph is unavailable")
     lag = await outbox.measure_lag()
     assert lag.rows == before + 2
     assert lag.attempts == 20
-    assert lag.last_error == "the graph is away"
+    assert lag.last_error == "the graph is unavailable"
     assert 0 <= lag.oldest_s < 3600
 
 

@@ -26,7 +26,7 @@ class FakeBackend:
         self.calls = 0
         self.closed = False
         self._failures = failures
-        self._error = error or NerError("as told")
+        self._error = error or NerError("scripted failure")
 
     def close(self) -> None:
         self.closed = True

@@ -101,7 +101,7 @@ async def test_room_with_invalid_config_is_readable(refused: dict[str, object]) 
 
 async def test_outage_is_retried_with_backoff() -> None:
     harness, pauses = RoomHarness(FILMS), list[float]()
-    rooms = [BrokenRoom(harness, SyncError("the journal is away", retryable=True)) for _ in range(7)]
+    rooms = [BrokenRoom(harness, SyncError("the journal is unavailable", retryable=True)) for _ in range(7)]
 
     @asynccontextmanager
     async def compose(_: str) -> AsyncGenerator[Room]:

@@ -132,18 +132,18 @@ class CrashingJournal:
     """Passes on `lives` appends, then dies before it writes, or right after."""
 
     def __init__(self, harness: RoomHarness, lives: int, after: bool) -> None:
-        self._house = harness
+        self._harness = harness
         self._lives = lives
         self._after = after
 
     def __getattr__(self, name: str) -> object:
-        return getattr(self._house.journal, name)
+        return getattr(self._harness.journal, name)
 
     async def append(self, drafts: Sequence[Draft], transaction_id: str, **more: object) -> object:
         self._lives -= 1
         if self._lives < 0 and not self._after:
             raise SimulatedCrash
-        written = await self._house.journal.append(drafts, transaction_id, **more)
+        written = await self._harness.journal.append(drafts, transaction_id, **more)
         if self._lives < 0:
             self._after = False  # no writes after the crash
             raise SimulatedCrash

@@ -1,1 +1,1 @@
-"""The shared words."""
+"""Tests of the shared types and utilities."""

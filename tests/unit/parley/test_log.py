@@ -62,13 +62,13 @@ def test_exception_includes_code_and_cause(log_file: Path) -> None:
         try:
             raise ConnectionError(errno.ECONNREFUSED, "refused")
         except ConnectionError as cause:
-            raise RetrievalError("the graph is away: refused", retryable=True, group="person-ana") from cause
+            raise RetrievalError("the graph is unavailable: refused", retryable=True, group="person-ana") from cause
     except RetrievalError:
         logger.exception("could not recall")
     error = read_last_line(log_file)["error"]
     assert isinstance(error, dict)
     assert (error["code"], error["retryable"], error["context"]) == ("RETRIEVAL_ERROR", True, {"group": "person-ana"})
-    assert error["message"] == "the graph is away"
+    assert error["message"] == "the graph is unavailable"
     assert (error["cause"]["type"], error["cause"]["message"]) == ("ConnectionError", "Connection refused")
 
 
@@ -76,7 +76,7 @@ WORDS = "I am allergic to peanuts"
 
 
 def refuse(value: str) -> str:
-    raise ValueError(f"{value} is not a wish")
+    raise ValueError(f"{value} is not a preference")
 
 
 def raise_llm_error(words: str) -> None:
@@ -129,6 +129,6 @@ async def test_unexpected_route_error_is_redacted(log_file: Path) -> None:
     app.get("/")(lambda: int(words))
     async with httpx.AsyncClient(transport=httpx.ASGITransport(app)) as client:
         with pytest.raises(RuntimeError, match="ValueError") as raised:
-            await client.get("http://house/")
+            await client.get("http://server/")
     assert read_last_line(log_file)["message"] == "unexpected error"
     assert words not in "".join(traceback.format_exception(raised.value)) + log_file.read_text(encoding="utf-8")

@@ -1,1 +1,1 @@
-"""The front door's parts, without a server."""
+"""Tests of the serving package that need no server."""

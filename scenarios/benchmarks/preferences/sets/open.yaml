@@ -1,4 +1,4 @@
-# The open half: misses may be looked at and the reader mended on it. Its twin, sealed.yaml, is not looked at.
+# The dev split: inspect errors and tune the extractor here. sealed.yaml is the test split.
 # What every key means: ../README.md. The texts and the people are ours and fictional.
 
 - id: o001

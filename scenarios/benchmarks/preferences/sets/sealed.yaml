@@ -1,4 +1,4 @@
-# SEALED: opened only for the final figure. Nobody tunes the reader on these; do not read them while working on it.
+# The test split, for final figures only. Do not read it or tune the extractor on it.
 # What every key means: ../README.md. The texts and the people are ours and fictional.
 
 - id: s001
