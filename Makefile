@@ -54,11 +54,12 @@ serve: .venv/.ready ## Start the server in the background
 stop: .venv/.ready ## Stop the server
 	@$(PARLEY) stop
 
-lint: .venv/.ready ## Check formatting, lint, dead code, types and import layers
+lint: .venv/.ready ## Check formatting, lint, dead code, types, import layers and the docs
 	@.venv/bin/ruff format --check . && .venv/bin/ruff check .
 	@$(PY) -m tests.architecture.dead_names
 	@.venv/bin/pyrefly check --summary=none
 	@.venv/bin/lint-imports --no-cache
+	@NO_MKDOCS_2_WARNING=1 .venv/bin/mkdocs build --strict
 
 check: .venv/.ready ## Run the linters and the fast unit tests
 	@$(MAKE) --no-print-directory -j2 --output-sync lint unit-tests

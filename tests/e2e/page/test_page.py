@@ -167,7 +167,7 @@ def correct_profile(deployment: Deployment, tab: Tab) -> None:
     tab.follow("Profile")
     tab.press("Keep private", tab.item("grilled halloumi"))
     expect(tab.item("grilled halloumi")).to_contain_text("Not private")
-    tab.check_layout("beliefs")
+    tab.check_layout("profile")
     tab.press("Not me", tab.item("grilled sardines"))
     expect(tab.item("grilled sardines")).to_have_count(0)
     assert "sardines" not in deployment.make_client("ana").ask("ana", STORY.people[0].ask)["answer"]
