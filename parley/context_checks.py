@@ -57,14 +57,14 @@ def add_facts(proposal: Proposal) -> Proposal:
 
 
 def apply_context(proposal: Proposal) -> Proposal:
-    """Add facts, and drop the candidates that the context rules out and the issues that are left without any."""
+    """Add facts, and drop the candidates that the context rules out. If an issue has none left, drop all."""
     if not proposal.project_context.rules:
         return proposal
     issues: list[Issue] = []
     for issue in add_facts(proposal).issues:
         allowed = (each for each in issue.candidates if not _is_violated(check_candidate(proposal, issue, each)))
         issues.append(_limit_set(proposal, issue.model_copy(update={"candidates": tuple(allowed)})))
-    return proposal.close(issues)
+    return proposal.close(issues if all(each.candidates for each in issues) else ())
 
 
 def check_candidate(proposal: Proposal, issue: Issue, candidate: Candidate) -> list[ContextCheck]:

@@ -7,11 +7,9 @@ from actors.chat.project_context import search_shared_documents
 from memory.journal.project_context import ContextStore, ProjectNote, StoredVerdict
 from negotiation.context.reader import VERDICT_SEPARATOR, ContextReader
 from negotiation.history import parse_payload
-from negotiation.parsing.issues import make_yes_no
 from negotiation.tally.turn_taking import count_concessions
-from parley.ballots import Candidate, Choice, Option, Proposal, Verdict
-from parley.context import ContextCheck, ContextSource
-from parley.context_checks import check_choices
+from parley.ballots import Option, Proposal, Verdict
+from parley.context import ContextSource
 from parley.identity import project_address
 from serving.composition import Adapters
 from serving.workers.recounts import read_stream
@@ -48,14 +46,6 @@ class ProjectContextService:
         stored = await self.store.list_decisions(proposal.project, proposal.room, _MAX_EARLIER_ROOMS)
         earlier = [(parse_payload(Verdict, each.payload), each.secret) for each in stored]
         return count_concessions(proposal.participants, earlier) if earlier else {}
-
-    async def check_plan(self, proposal: Proposal, plan: Candidate) -> list[ContextCheck]:
-        """Check a plan against the context of the proposal's project, with at most one LLM call."""
-        issue = make_yes_no(plan)
-        proposal = proposal.model_copy(update={"issues": (issue,)})
-        context = await self.reader.read(proposal, await self.load_sources(proposal.project, plan.description))
-        accepted = Choice(issue=issue.name, candidates=issue.candidates[:1])
-        return check_choices(proposal.with_context(context), [accepted])
 
     async def _search_documents(self, project: str, question: str) -> list[ContextSource]:
         events = await read_stream(self._journal, project_address(project))

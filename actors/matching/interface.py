@@ -35,6 +35,7 @@ class MatchRequest(Value):
         group_size: How many people share a group price.
         for_owner: The person asks for themselves, and nobody else sees the result. False in rooms.
         nameable: The IDs of the entries that a suggestion for a room may draw on.
+        project_rules: Quotes from the project's context that suggestions should keep.
         timeout_s: How long the LLM may take before the offline matcher is used.
     """
 
@@ -47,6 +48,7 @@ class MatchRequest(Value):
     group_size: int = 1
     for_owner: bool = False
     nameable: frozenset[str] = frozenset()
+    project_rules: tuple[str, ...] = ()
     timeout_s: float | None = None
 
 

@@ -257,6 +257,7 @@ class LlmMatcher:
             "issue": issue,
             "existing_options": [option.candidate.label for option in request.options],
             "limit": limit,
+            **({"further_terms_of_the_question": request.project_rules} if request.project_rules else {}),
         }
         answer = await _ask(self._model, SUGGEST_PROMPT, request, data, Ideas)
         candidates = (_convert_idea(idea) for idea in answer.ideas if _is_short(idea.label))

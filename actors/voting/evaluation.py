@@ -319,6 +319,7 @@ def build_request(profile: Profile, proposal: Proposal) -> MatchRequest:
         asked_at=proposal.asked_at,
         timezone=proposal.timezone,
         group_size=len(proposal.participants),
+        project_rules=tuple(rule.quote for rule in proposal.project_context.rules if rule.issues),
     )
 
 

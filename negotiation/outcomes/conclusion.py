@@ -55,8 +55,9 @@ def build_verdict(inputs: TallyInput, submissions: Mapping[str, Submission]) -> 
 def _cite_context(inputs: TallyInput, verdict: Verdict) -> Verdict:
     """Add what the project's context ruled out, and what it says about the result."""
     checks = [*inputs.excluded, *list_joint_violations(inputs.proposal)]
-    if checks and verdict.outcome == "no_candidates" and not inputs.unfilled_issues:
-        verdict = _remove_winner(verdict, "all_vetoed", "Nothing was decided: no option is possible.")
+    if checks and verdict.outcome == "no_candidates":
+        outcome = "no_candidates" if inputs.unfilled_issues else "all_vetoed"  # people can still propose something
+        verdict = _remove_winner(verdict, outcome, "Nothing was decided: no option is possible.")
     groups = {each.option for each in verdict.subgroups}
     results = [each.choices for each in inputs.options if each == verdict.winner or each.id in groups]
     checks += (check for choices in results or [()] for check in check_choices(inputs.proposal, choices))

@@ -209,6 +209,8 @@ class RoomView:
                 return {"person": person if is_public else None, "kind": payload["kind"]}
             case EpisodeKind.WAITING:  # its questions hold each twin's advice
                 return published_round.publish_waiting(parse_payload(Waiting, payload)).model_dump(mode="json")
+            case EpisodeKind.PROJECT_CONTEXT | EpisodeKind.CONCESSIONS:  # the verdict shows what came of them
+                return {}
             case kind:
                 return (
                     {name: value for name, value in payload.items() if name != "opener"}

@@ -24,17 +24,25 @@ CLAIMS = (
     claim("like", "like pizza", "pizza"),
     claim("constraint", "banned ladders", "No ladders"),
 )
+NO_RAW_FISH = "The hall does not allow raw fish."
 BUDGET = 50_000
 HALLUCINATED = "[999]"
 _ID = re.compile(r'"id": "(\d+)"([^\n]*)')
 
 
 def draft_question(request: Request) -> dict[str, Any]:
-    if "Sushi" in (asked := request.body["messages"][-1]["content"]):
+    if "Sushi" in (asked := request.body["messages"][-1]["content"].partition('"context":')[0]):
         drafted = [{"label": label} for label in ("Sushi", "Peanut curry", "Kare-kare") if label in asked]
     else:
         drafted = [{"label": "sushi"}, {"label": "the curry", "facts": ["peanuts"]}]
-    return {"issues": [{"type": "choice", "name": "dinner", "options": drafted}]}
+    return {"issues": [{"type": "choice", "name": "dinner", "options": drafted}]} | read_context(request)
+
+
+def read_context(request: Request) -> dict[str, Any]:
+    sources = json.loads(next(x for x in request.body["messages"] if x["role"] == "user")["content"]).get("context", ())
+    rule = {"type": "requirement", "quote": NO_RAW_FISH, "issues": [1], "violated": ["Sushi"], "met": ["Kare-kare"]}
+    rules = [rule | {"source": each["number"]} for each in sources if NO_RAW_FISH in each["text"]]
+    return {"context": rules} if sources else {}
 
 
 def score_options(request: Request) -> dict[str, Any]:
@@ -58,6 +66,7 @@ def extract_claims(request: Request) -> dict[str, Any]:
 
 
 SCRIPTS = {
+    "ContextDraft": read_context,
     "QuestionDraft": draft_question,
     "Scores": score_options,
     "Judgements": judge_option,
@@ -135,6 +144,17 @@ def test_one_trace_leads_from_a_request_through_twin_stores_and_model(client: Ap
     wanted["twin.reply"] = "POST /twin/{uid}/chat"
     wait_for(lambda: wanted.items() <= parents().items(), "the whole trace is exported")
     assert not any(word in each.body for each in collector.requests for word in (b"sushi", b"ana-dinner"))
+
+
+def test_shared_document_binds_a_room_without_another_call(client: ApiClient, endpoint: ModelEndpoint) -> None:
+    people = client.create_group("hall", {"eli": {"a.md": "I love sushi.\n"}, "fay": {}})
+    client.upload(people[1], {"rules.md": f"Doors open at six. {NO_RAW_FISH}\n"}, project="hall")
+    start = len(endpoint.requests)
+    room = client.decide("hall", "Sushi or Kare-kare?", people, mode="poll")
+    assert room["winner"] == "Kare-kare" and f"“{NO_RAW_FISH}” (rules.md)" in room["verdict"]["explanation"]
+    assert "ContextDraft" not in [each.schema_name for each in endpoint.requests[start:]]
+    advice = client.api.recommend(person=people[0], project="hall", context="Dinner", options=["Sushi", "Kare-kare"])
+    assert [(x.option, x.status) for x in advice.recommendations] == [("Kare-kare", "met"), ("Sushi", "violated")]
 
 
 def test_openai_stream_matches_the_stored_answer(client: ApiClient) -> None:

@@ -105,6 +105,7 @@ async def test_budget_limits_the_sum_of_issues_and_of_a_set() -> None:
     verdict = await run(Project(budget(1000)), open_room("Which?", issues=issues))
     assert get_result(verdict) == "Bali (£900) · Bus (£50)"
     assert verdict.context[0].label == "Bali (£900) · Plane (£400)"
+    assert get_result(await run(Project(budget(450)), open_room("Which?", issues=issues))) == "all_vetoed"
     trips = listing("trips", "Bali (£500)", "Cornwall (£500)", "Brittany (£500)", kind="subset")
     verdict = await run(Project(budget(1000)), open_room("Which?", issues=[trips]))
     assert {each.id for each in verdict.members if each.status == "in"} == {"bali", "brittany"}
@@ -172,7 +173,7 @@ async def test_tie_goes_to_who_gave_way_and_stays_so(person: str, favourite: str
     await harness.submit(Submission(kind="recount"))
     assert get_result(await run_dispute(harness, {"ana": 9, "ben": 9, person: 0})) == favourite
     view = view_openly(await harness.events())
-    assert [view.publish_event(each) for each in view.episodes if each.kind == "concessions"] == [None]
+    assert [list(view.publish_event(x) or ()) for x in view.episodes if x.kind == "concessions"] == [["at"]]
 
 
 async def test_concessions_neither_outvote_nor_single_out_a_secret_ballot() -> None:
