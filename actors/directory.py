@@ -15,7 +15,8 @@ from actors.tracing import get_traceparent
 from actors.twin import Answer
 from actors.twin_actor import OpenFactory, TwinActor
 from actors.voting.recommendation import RecommendationRecord, RecommendationRequest
-from parley.ballots import Ballot, BallotRound, Candidate, Move, Option, Position, Proposal
+from parley.ballots import Ballot, Candidate, Option, Position, Proposal
+from parley.debate import Speech, Turn
 from parley.disclosure import DisclosureChange, Permissions
 from parley.errors import Fenced, RetrievalError, SyncError, TwinError, VoteError
 from parley.extraction import ProfileUpdate
@@ -175,22 +176,13 @@ class TwinHandle:
         """Return the hard constraints that were withheld from a room and that its winner may violate."""
         return await self._ask(VoteError, "find_conflicts", proposal, winner)
 
-    async def vote(
-        self,
-        proposal: Proposal,
-        options: Sequence[Option],
-        round: BallotRound,
-        moves: Sequence[Move] = (),
-        sealed_ballot: Ballot | None = None,
-    ) -> Ballot:
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
         """Cast a ballot with one stance per option."""
-        return await self._ask(VoteError, "vote", proposal, list(options), round, list(moves), sealed_ballot)
+        return await self._ask(VoteError, "vote", proposal, list(options))
 
-    async def speak(
-        self, proposal: Proposal, options: Sequence[Option], sealed_ballot: Ballot, moves: Sequence[Move]
-    ) -> Move:
-        """Choose and phrase the next debate move, given the twin's ballot and the moves so far."""
-        return await self._ask(VoteError, "speak", proposal, list(options), sealed_ballot, list(moves))
+    async def speak(self, turn: Turn) -> Speech:
+        """Return the moves of one turn in a debate, after journaling what they disclose."""
+        return await self._ask(VoteError, "speak", turn)
 
     async def reply(self, session_id: str, message_id: str) -> Answer:
         """Answer a journaled message, after any earlier unanswered ones in its session."""

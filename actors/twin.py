@@ -28,14 +28,14 @@ from actors.profile.golden import GoldenFact, GoldenFactResult
 from actors.profile.memories import build_memories, build_style_memory, list_retracted_ids
 from actors.profile.recording import Recorder
 from actors.reconciliation import repair_projections
-from actors.voting.debate import revise_ballot
 from actors.voting.evaluation import Evaluator
 from actors.voting.probing import ProbingGuard
 from actors.voting.recommendation import Adviser, PrivateAdviser, RecommendationRecord, RecommendationRequest
 from actors.voting.voter import RoomContext, Voter
 from graph.projection import build_personal_facts
-from parley.ballots import Ballot, BallotRound, Candidate, Move, Option, Position, Proposal
+from parley.ballots import Ballot, Candidate, Option, Position, Proposal
 from parley.cost import Cost, collect_costs
+from parley.debate import Speech, Turn
 from parley.disclosure import DisclosureChange, DisclosureRecord, LimitUse, Permissions
 from parley.errors import RetrievalError, SyncError, TwinError, VoteError
 from parley.extraction import ProfileUpdate
@@ -430,37 +430,18 @@ class Twin:
         )
         await self._dependencies.journal.append([draft], new_transaction(), fence=self.fence)
 
-    async def vote(
-        self,
-        proposal: Proposal,
-        options: Sequence[Option],
-        round: BallotRound,
-        moves: Sequence[Move] = (),
-        sealed_ballot: Ballot | None = None,
-    ) -> Ballot:
-        """Cast a ballot with one stance per option.
-
-        Args:
-            proposal: The room's question.
-            options: The options on the ballot.
-            round: In the `revision` round, the earlier ballot is revised instead of being evaluated again.
-            moves: The moves of the debate so far.
-            sealed_ballot: The twin's earlier ballot, if any.
-
-        Raises:
-            VoteError: The twin could not evaluate the options.
-        """
-        if round == "revision" and sealed_ballot is not None:
-            return revise_ballot(sealed_ballot, moves)
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
+        """Cast a sealed ballot with one stance per option. Raises VoteError."""
         async with self._enter_room(proposal) as context:
             return await self._voter.vote(context, proposal, options)
 
-    async def speak(
-        self, proposal: Proposal, options: Sequence[Option], sealed_ballot: Ballot, moves: Sequence[Move]
-    ) -> Move:
-        """Choose and phrase the next debate move, given the twin's ballot and the moves so far."""
-        async with self._enter_room(proposal) as context:
-            return self._voter.speak(context, proposal, options, sealed_ballot, moves)
+    async def speak(self, turn: Turn) -> Speech:
+        """Return the moves of one turn in a debate, after journaling what they disclose."""
+        async with self._enter_room(turn.proposal) as context:
+            speech, record = await self._voter.speak(context, turn)
+            if record.named:
+                await self._log_disclosure(record)
+        return speech
 
     @asynccontextmanager
     async def _enter_room(self, proposal: Proposal, *, is_preview: bool = False) -> AsyncGenerator[RoomContext]:

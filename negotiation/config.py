@@ -27,7 +27,18 @@ __all__ = ["IssueRequest", "OptionRequest"]  # parts of a request
 ReadBy = Literal["planner", "rules", "model"]
 """Who turned the question into issues. `rules` is the offline parser."""
 
-_NOT_HASHED = ("title", "read_by", "opened_by", "opener", "typed_options", "unused", "fallbacks", "rejected")
+_NOT_HASHED = (
+    "title",
+    "read_by",
+    "opened_by",
+    "opener",
+    "typed_options",
+    "unused",
+    "fallbacks",
+    "rejected",
+    "negotiates",
+    "debate_tokens",
+)
 _ISSUE_KIND_BY_MODE = {"schedule": IssueKind.DAY, "assign": IssueKind.ASSIGNMENT}
 MAX_PARTICIPANTS = 24
 MAX_QUESTION_LENGTH = 2000
@@ -47,6 +58,7 @@ _PLACEHOLDERS = {
 Mode = Literal["poll", "deliberate", "schedule", "assign", "bargain"]
 Autonomy = Literal["advise", "ask_first", "decide"]
 
+DEBATE_TOKENS = 100_000
 WEEK_S = 7 * 24 * 3600
 
 
@@ -55,7 +67,7 @@ class RoomTerms(Value):
 
     mode: Mode = Field(
         default="deliberate",
-        description="poll: sealed ballots only. deliberate: also a debate and a revision. schedule: times, by least "
+        description="poll: sealed ballots only. deliberate: also a debate and new ballots. schedule: times, by least "
         "cost, no debate. assign: who does which task. bargain: two people, alternating offers",
     )
     electorate: tuple[PersonId, ...] = Field(
@@ -117,6 +129,7 @@ class RoomEnvironment(Value):
     answer_s: float = 30.0
     deadline_s: float = 600.0
     speeches: int = 2
+    debate_tokens: int = DEBATE_TOKENS
     model: str | None = None  # the LLM's name; None in offline mode
 
 
@@ -127,6 +140,9 @@ class RoomConfig(RoomTerms):
         answer_s: Seconds that a twin has for one answer.
         deadline_s: Seconds that the whole room has once it runs.
         title: A short name for the occasion, for calendars. Empty if the question gives none.
+        speeches: The most turns of one speaker on one version of the proposal.
+        debate_tokens: The LLM tokens that the debate of one round may use.
+        negotiates: False for rooms that were stored before a debate could change the proposal. They stay polls.
         typed_options: False for rooms that were stored before options had attributes.
         unused: Parts of the question that the room does not apply. They make the verdict provisional.
         fallbacks: Set if an LLM is configured but the question was parsed offline.
@@ -146,6 +162,8 @@ class RoomConfig(RoomTerms):
     read_by: ReadBy = "planner"
     title: str = Field(default="", exclude_if=lambda title: not title)
     typed_options: bool = False
+    negotiates: bool = False
+    debate_tokens: int = Field(default=DEBATE_TOKENS, ge=1)
     unused: tuple[str, ...] = ()
     fallbacks: tuple[Fallback, ...] = ()
     rejected: dict[str, int] = Field(default_factory=dict)
@@ -239,6 +257,8 @@ def build_room_config(
         read_by="planner" if request.issues else parsed.parsed_by,
         title=parsed.title,
         typed_options=True,
+        negotiates=True,
+        debate_tokens=environment.debate_tokens,
         unused=parsed.unused,
         fallbacks=(parsed.fallback,) if parsed.fallback else (),
         rejected=parsed.rejected,

@@ -1,147 +1,148 @@
-"""The debate between twins, as an AutoGen group chat of typed moves.
+"""Run a debate as an AutoGen team: one agent per twin and one for the mediator.
 
-AutoGen delivers the messages. The room decides the speaking order and the end, and journals each move before the next
-twin is called, so the team can be rebuilt after a restart.
+The journal is the team's state. Each agent reads its own view of the debate from there and commits its turn before the
+next speaker is selected, so a new team continues where a killed one stopped.
 """
 
 import asyncio
-import logging
-from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
-from typing import override
+from collections.abc import Awaitable, Callable, Sequence
+from typing import Literal, Protocol, override
 
 from autogen_agentchat.agents import BaseChatAgent
 from autogen_agentchat.base import Response
-from autogen_agentchat.messages import BaseAgentEvent, BaseChatMessage, StructuredMessage
+from autogen_agentchat.conditions import (
+    ExternalTermination,
+    FunctionalTermination,
+    TimeoutTermination,
+    TokenUsageTermination,
+)
+from autogen_agentchat.messages import BaseChatMessage, StructuredMessage
 from autogen_agentchat.teams import SelectorGroupChat
 from autogen_core import CancellationToken
+from autogen_core.models import RequestUsage
 from autogen_ext.models.replay import ReplayChatCompletionClient
-from pydantic import BaseModel
 
-from parley.ballots import Move
+from parley.debate import Speech
 
-log = logging.getLogger(__name__)
-
-Speak = Callable[[Sequence[Move]], Awaitable[Move]]
-"""Returns one twin's next move, given the moves so far. Must not raise."""
+StopReason = Literal["agreement", "no_new_move", "token_budget", "deadline"]
 
 
-def _is_over(moves: Sequence[Move], people: int, max_moves: int) -> bool:
-    if people < 2 or len(moves) >= max_moves or (moves and moves[-1].kind == "accept"):
-        return True
-    return len(moves) >= people and all(move.kind == "pass" for move in moves[-people:])
+class Debate(Protocol):
+    """The debate on one version of a proposal."""
+
+    @property
+    def speakers(self) -> Sequence[str]:
+        """The IDs of two or more speakers."""
+        ...
+
+    @property
+    def tokens_left(self) -> int:
+        """What remains of the token budget."""
+        ...
+
+    @property
+    def seconds_left(self) -> float:
+        """The time until the debate has to end."""
+        ...
+
+    def is_agreed(self) -> bool:
+        """Return whether everybody has accepted the same option."""
+        ...
+
+    def select_speaker(self) -> str | None:
+        """Return who speaks next, or None if nobody can have a new move."""
+        ...
+
+    async def take_turn(self, speaker: str) -> Speech:
+        """Call a speaker, and return what was accepted and journaled."""
+        ...
 
 
-async def take_turns(
-    speakers: Mapping[str, Speak], order: Sequence[str], previous: Sequence[Move], max_moves: int
-) -> AsyncIterator[Move]:
-    """Yield the same moves as `run_group_chat` from a plain loop, which is faster for simulations."""
-    moves = list(previous)
-    while not _is_over(moves, len(order), max_moves):
-        moves.append(await speakers[order[len(moves) % len(order)]](tuple(moves)))
-        yield moves[-1]
+type DebateRunner = Callable[[Debate], Awaitable[StopReason]]
 
 
-class MoveMessage(BaseModel):
-    """A move as the content of an AutoGen message, with the fields that its format string needs."""
+def _find_stop_reason(debate: Debate) -> StopReason | None:
+    if debate.is_agreed():
+        return "agreement"
+    if debate.select_speaker() is None:
+        return "no_new_move"
+    if debate.tokens_left <= 0:
+        return "token_budget"
+    return "deadline" if debate.seconds_left <= 0 else None
 
-    name: str
-    move: Move
-    text: str
+
+async def take_turns(debate: Debate) -> StopReason:
+    """Take the same turns as `run_group_chat` in a plain loop, which is faster for simulations."""
+    while (reason := _find_stop_reason(debate)) is None:
+        await debate.take_turn(debate.select_speaker() or "")
+    return reason
 
 
-_MESSAGE_FORMAT = "{name}: {text}"
+async def run_group_chat(debate: Debate) -> StopReason:
+    """Run the team until a termination condition holds, and return which. Raises what `take_turn` raises."""
+    if reason := _find_stop_reason(debate):
+        return reason
+    abort, turns = ExternalTermination(), list[asyncio.Task[Speech]]()
+    is_cancelled = False
 
+    async def speak(speaker: str) -> Speech:
+        """AutoGen would turn an exception into a RuntimeError, so stop the team and raise it afterwards."""
+        if not is_cancelled:
+            turns.append(turn := asyncio.create_task(debate.take_turn(speaker)))
+            await asyncio.wait([turn])
+            if not (turn.cancelled() or turn.exception()):
+                return turn.result()
+        abort.set()
+        return Speech()
 
-async def run_group_chat(
-    speakers: Mapping[str, Speak], order: Sequence[str], previous: Sequence[Move], max_moves: int
-) -> AsyncIterator[Move]:
-    """Yield new moves until an offer is accepted, everybody passes in a row or the limit is reached.
-
-    The next twin is called only when the consumer requests the next move.
-
-    Args:
-        speakers: A function that returns the next move, for each person ID.
-        order: The round-robin speaking order. There is no debate with fewer than two people.
-        previous: The moves made before a restart.
-        max_moves: The limit on moves, including `previous`.
-    """
-    if len(order) < 2:
-        return
-    moves = list(previous)
-    names = {person: f"twin_{at}" for at, person in enumerate(order)}
-    team = _build_team(speakers, order, names, lambda: order[len(moves) % len(order)])
-    thread: list[BaseChatMessage] = [_build_message(names[move.speaker], move) for move in moves]
-    thread = thread or [
-        StructuredMessage[MoveMessage](content=_build_opening(), source="user", format_string=_MESSAGE_FORMAT)
-    ]
-    while not _is_over(moves, len(order), max_moves):
-        result = await team.run(task=thread or None)
-        thread = []
-        last = result.messages[-1]
-        if not isinstance(last, StructuredMessage) or not isinstance(last.content, MoveMessage):
-            raise RuntimeError(f"the group chat answered with a {type(last).__name__}")
-        moves.append(last.content.move)
-        yield moves[-1]
+    run = asyncio.create_task(_build_team(debate, speak, abort).run(task="The ballots are in. What is new?"))
+    try:
+        await asyncio.shield(run)
+    except asyncio.CancelledError:  # A cancelled `team.run` would let the agents talk on to the end.
+        is_cancelled = True
+        for turn in turns:
+            turn.cancel()
+        await asyncio.wait([run])
+        raise
+    await asyncio.gather(*turns)
+    return _find_stop_reason(debate) or "deadline"
 
 
 def _build_team(
-    speakers: Mapping[str, Speak], order: Sequence[str], names: Mapping[str, str], next_speaker: Callable[[], str]
+    debate: Debate, speak: Callable[[str], Awaitable[Speech]], abort: ExternalTermination
 ) -> SelectorGroupChat:
-    def select(_: Sequence[BaseAgentEvent | BaseChatMessage]) -> str:
-        return names[next_speaker()]
-
+    agents = {speaker: _Agent(f"speaker_{at}", speaker, speak) for at, speaker in enumerate(debate.speakers)}
     return SelectorGroupChat(
-        [_TwinAgent(names[person], person, speakers[person]) for person in order],
-        model_client=ReplayChatCompletionClient([]),
-        selector_func=select,
-        max_turns=1,
-        custom_message_types=[StructuredMessage[MoveMessage]],
+        [*agents.values()],
+        model_client=ReplayChatCompletionClient([]),  # required, but never asked if `selector_func` answers
+        selector_func=lambda _: agents[debate.select_speaker() or ""].name,
+        termination_condition=FunctionalTermination(lambda _: debate.is_agreed())
+        | FunctionalTermination(lambda _: debate.select_speaker() is None)
+        | TokenUsageTermination(max_total_token=debate.tokens_left)
+        | TimeoutTermination(debate.seconds_left)
+        | abort,
+        custom_message_types=[StructuredMessage[Speech]],
     )
 
 
-def _build_opening() -> MoveMessage:
-    move = Move(speaker="room", kind="open", text="The ballots are open. Say what others should know.")
-    return MoveMessage(name="room", move=move, text=move.text)
+class _Agent(BaseChatAgent):
+    """A twin, whose turn is a call to its actor, or the mediator."""
 
-
-def _build_message(source: str, move: Move) -> StructuredMessage[MoveMessage]:
-    content = MoveMessage(name=move.speaker, move=move, text=move.text or "(passes)")
-    return StructuredMessage[MoveMessage](content=content, source=source, format_string=_MESSAGE_FORMAT)
-
-
-class _TwinAgent(BaseChatAgent):
-    """One twin in the chat. It never raises: an agent's exception would leave the team unusable."""
-
-    def __init__(self, name: str, person: str, speak: Speak) -> None:
-        super().__init__(name, description=f"the twin of {person}")
-        self._person = person
-        self._speak = speak
-        self._moves: list[Move] = []
+    def __init__(self, name: str, speaker: str, speak: Callable[[str], Awaitable[Speech]]) -> None:
+        super().__init__(name, description=f"speaks for {speaker}")
+        self._speaker, self._speak = speaker, speak
 
     @property
     @override
     def produced_message_types(self) -> Sequence[type[BaseChatMessage]]:
-        return (StructuredMessage[MoveMessage],)
+        return (StructuredMessage[Speech],)
 
     @override
     async def on_messages(self, messages: Sequence[BaseChatMessage], cancellation_token: CancellationToken) -> Response:
-        self._moves += [
-            message.content.move
-            for message in messages
-            if isinstance(message, StructuredMessage)
-            and isinstance(message.content, MoveMessage)
-            and message.source != "user"
-        ]
-        try:
-            move = await self._speak(tuple(self._moves))
-        except asyncio.CancelledError:
-            raise
-        except Exception:  # The debate continues without this move.
-            log.exception("a twin could not speak", extra={"twin": self._person})
-            move = Move(speaker=self._person, kind="pass", text="")
-        self._moves.append(move)
-        return Response(chat_message=_build_message(self.name, move))
+        speech = await self._speak(self._speaker)
+        usage = RequestUsage(prompt_tokens=speech.cost.tokens_read, completion_tokens=speech.cost.tokens_written)
+        return Response(chat_message=StructuredMessage[Speech](content=speech, source=self.name, models_usage=usage))
 
     @override
     async def on_reset(self, cancellation_token: CancellationToken) -> None:
-        self._moves.clear()
+        """The agent has no state of its own."""

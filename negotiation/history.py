@@ -1,7 +1,7 @@
 """A room's event stream, folded into rounds and submissions.
 
 A submission starts a new round. Each later round begins with a `count` event and prefixes its event keys with its
-number, as in `2/pool`.
+number, as in `2/pool`. Within a round, each `version` event starts another ballot, whose keys are like `v2/pool`.
 """
 
 import re
@@ -12,14 +12,20 @@ from typing import Any, Literal
 from pydantic import AwareDatetime, BaseModel
 
 from negotiation.config import RoomConfig, read_config
+from negotiation.options.amendments import add_candidates, add_terms, list_amendable
 from negotiation.options.candidates import fill_open_issues
 from negotiation.parsing.offline.completion import complete_proposal
 from negotiation.people.submissions import Submission
-from parley.ballots import Option, Position, Proposal, Verdict
+from parley.ballots import Move, Option, Position, Proposal, ProposalVersion, Verdict
 from parley.context import ProjectContext
 from parley.context_checks import apply_context, fill_shortlists
+from parley.cost import Cost
+from parley.fallback import Fallback
 from parley.outcomes import Question
 from parley.records import Episode, EpisodeKind, Value
+
+BALLOT_KEYS = ("position:", "pool", "ballot:", "unsealed", "absence:positions:", "absence:ballots:")
+"""The beginnings of the keys that occur once per version of the proposal."""
 
 WaitKind = Literal["understanding", "votes", "answers"]
 
@@ -30,6 +36,23 @@ class Waiting(Value):
     what: WaitKind
     people: tuple[str, ...]
     until: AwareDatetime
+
+
+class TurnRecord(Value):
+    """One call to a speaker, even a silent one. It is never shown, and keeps a resumed room from calling again.
+
+    Attributes:
+        moves: The numbers of the `move` events that it produced.
+        restated: The speaker only repeated moves from before a recount.
+    """
+
+    speaker: str
+    version: int
+    moves: tuple[int, ...]
+    restated: bool
+    cost: Cost
+    fallback: Fallback | None
+    rejected: dict[str, int]
 
 
 def parse_payload[Read: BaseModel](kind: type[Read], payload: Mapping[str, Any]) -> Read:
@@ -44,12 +67,51 @@ class RoundRecord:
     Attributes:
         number: The round number, from 1.
         input_version: The round includes the submissions up to this stream version.
-        events: Events by key, without the round prefix.
+        events: Events by key, without a prefix. Positions, pool and ballots are those of the latest version.
+        earlier: The round as it stood at the end of each earlier version.
     """
 
     number: int = 1
     input_version: int = 0
     events: dict[str, Episode] = field(default_factory=dict[str, Episode])
+    earlier: list["RoundRecord"] = field(default_factory=list["RoundRecord"])
+    _parsed: dict[str, Any] = field(default_factory=dict[str, Any], repr=False, compare=False)
+
+    @property
+    def version(self) -> int:
+        """The number of the proposal's current version, from 1."""
+        return len(self.earlier) + 1
+
+    @property
+    def versions(self) -> list[ProposalVersion]:
+        """How the debate changed the proposal, oldest first."""
+        return self._list(ProposalVersion, "version:")
+
+    @property
+    def changes(self) -> list[Move]:
+        """The moves that make up the current version."""
+        return [move for version in self.versions for move in version.changes]
+
+    @property
+    def moves(self) -> list[Move]:
+        """The debate on all versions, with the names of secret speakers."""
+        return self._list(Move, "move:")
+
+    @property
+    def turns(self) -> list[TurnRecord]:
+        """The calls to speakers, oldest first."""
+        return self._list(TurnRecord, "turn:")
+
+    def _list[Read: BaseModel](self, kind: type[Read], prefix: str) -> list[Read]:
+        """Parse each event only once, because a debate reads all of them at every turn."""
+        keys = [key for key in self.events if key.startswith(prefix)]
+        self._parsed |= {key: parse_payload(kind, self.events[key].payload) for key in keys if key not in self._parsed}
+        return [self._parsed[key] for key in keys]
+
+    def begin_version(self) -> None:
+        """Move the last ballot to `earlier`."""
+        self.earlier.append(RoundRecord(self.number, self.input_version, self.events, [*self.earlier]))
+        self.events = {key: event for key, event in self.events.items() if not key.startswith(BALLOT_KEYS)}
 
     def read[Read: BaseModel](self, kind: type[Read], prefix: str) -> dict[str, Read]:
         """Parse the events whose key starts with `prefix` as `kind`: by the rest of the key, oldest first."""
@@ -95,7 +157,9 @@ class RoomHistory:
         elif episode.kind is EpisodeKind.COUNT:
             self.rounds.append(RoundRecord(episode.payload["number"], episode.payload["heard"]))
         else:
-            self.current.events[re.sub(r"^\d+/", "", episode.key)] = episode
+            if episode.kind is EpisodeKind.VERSION:
+                self.current.begin_version()
+            self.current.events[re.sub(r"^(\d+/)?(v\d+/)?", "", episode.key)] = episode
 
     @property
     def version(self) -> int:
@@ -106,6 +170,11 @@ class RoomHistory:
     def current(self) -> RoundRecord:
         """The latest round."""
         return self.rounds[-1]
+
+    @property
+    def ballot_records(self) -> list[RoundRecord]:
+        """One record for each version of each round, oldest first."""
+        return [each for record in self.rounds for each in (*record.earlier, record)]
 
     @property
     def completed_rounds(self) -> list[RoundRecord]:
@@ -157,16 +226,20 @@ class RoomHistory:
         return next((event.payload["rooms"] for event in events), {})
 
     def build_proposal(self, record: RoundRecord) -> Proposal:
-        """Build what a round votes on: all candidates that the project's context allows."""
-        return apply_context(self.merge_candidates(record))
+        """Build what a round votes on: the latest version, without what the context or a claim rules out."""
+        allowed = add_terms(apply_context(self.merge_candidates(record)), record.changes)
+        return allowed.model_copy(update={"version": record.version})
 
     def merge_candidates(self, record: RoundRecord) -> Proposal:
-        """Build a round's proposal, with open issues filled by the candidates of twins and people."""
+        """Build a round's proposal, with every candidate that twins, the mediator and people have added."""
         twins = [position.candidates for position in record.read(Position, "candidates:").values()]
         people = [each.proposed for each in self.get_submissions(record).values()]
         config = self.get_config(record)
         typed = config.proposal.issues if config.typed_options else ()
-        return complete_proposal(fill_open_issues(fill_shortlists(config.proposal), [*twins, *people]), typed)
+        listed = {each.name for each in list_amendable(config.proposal) if each not in config.proposal.open_issues}
+        approved = ({name: each[name] for name in each.keys() & listed} for each in people)
+        filled = fill_open_issues(fill_shortlists(config.proposal), [*twins, *people])
+        return complete_proposal(add_candidates(filled, record.changes, approved), typed)
 
     def get_questions(self, *records: RoundRecord) -> dict[str, Question]:
         """Return the questions that these rounds asked people, by question ID."""

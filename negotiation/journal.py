@@ -6,13 +6,13 @@ from collections.abc import Sequence
 from datetime import timedelta
 from typing import Any
 
-from negotiation.history import RoomHistory, Waiting, WaitKind, parse_payload
+from negotiation.history import BALLOT_KEYS, RoomHistory, Waiting, WaitKind, parse_payload
 from parley.clock import next_timestamp
 from parley.errors import Fenced, SyncError
 from parley.identity import new_transaction, room_address
 from parley.outcomes import Question
 from parley.ports import Clock, Journal, Leases
-from parley.records import Draft, Episode, EpisodeKind, Fence
+from parley.records import Draft, Episode, EpisodeKind, Fence, Value
 from parley.resilience.backoff import Backoff
 
 log = logging.getLogger(__name__)
@@ -93,13 +93,27 @@ class RoomJournal:
         async with self._write_lock:
             if key in self:
                 return
-            history = self.history
-            unprefixed = history.current.number == 1 or (kind is EpisodeKind.VERDICT and not history.completed_rounds)
-            key = key if unprefixed else f"{history.current.number}/{key}"
-            at = next_timestamp(self.clock, history.last.occurred_at if history.last else None)
-            event = Draft(stream=self._address, kind=kind, key=key, occurred_at=at, payload=payload)
-            others = [draft.model_copy(update={"occurred_at": at}) for draft in related]
+            event = self._build_draft(kind, key, payload)
+            others = [draft.model_copy(update={"occurred_at": event.occurred_at}) for draft in related]
             await self._apply((await self._append([event, *others]))[0])
+
+    async def write_all(self, events: Sequence[tuple[EpisodeKind, str, Value]]) -> None:
+        """Append new events, each a kind, a key and a payload, in one transaction. Raises like `write`."""
+        async with self._write_lock:
+            drafts: list[Draft] = []
+            for kind, key, value in events:
+                drafts.append(self._build_draft(kind, key, value.model_dump(mode="json"), *drafts[-1:]))
+            for written in await self._append(drafts):
+                await self._apply(written)
+
+    def _build_draft(self, kind: EpisodeKind, key: str, payload: dict[str, Any], after: Draft | None = None) -> Draft:
+        history, after = self.history, after or self.history.last
+        if history.current.version > 1 and key.startswith(BALLOT_KEYS):
+            key = f"v{history.current.version}/{key}"
+        unprefixed = history.current.number == 1 or (kind is EpisodeKind.VERDICT and not history.completed_rounds)
+        key = key if unprefixed else f"{history.current.number}/{key}"
+        at = next_timestamp(self.clock, after.occurred_at if after else None)
+        return Draft(stream=self._address, kind=kind, key=key, occurred_at=at, payload=payload)
 
     async def write_config(self, draft: Draft) -> None:
         """Append the room's configuration event if the stream is still empty."""

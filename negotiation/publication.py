@@ -14,7 +14,6 @@ from negotiation.outcomes.changes import describe_recount
 from negotiation.tally.explanation import explain_published
 from negotiation.tally.inputs import TallyInput
 from negotiation.tally.summary import summarise_verdict
-from negotiation.validation import redact_move
 from parley.ballots import (
     NO_OPINION,
     Ballot,
@@ -22,15 +21,20 @@ from parley.ballots import (
     IssueStance,
     Move,
     Position,
+    Proposal,
+    ProposalVersion,
     Stance,
     Verdict,
     Veto,
     Winners,
     format_option,
 )
+from parley.debate import MEDIATOR
 from parley.disclosure import Permissions, collect_evidence, collect_named, disclose, list_stances
+from parley.moves import HELP_PHRASES, describe_move, redact_fact
 from parley.outcomes import PendingCheck, Question
 from parley.records import Episode, Value
+from parley.terms import Claim, Commitment, Term
 
 type RoomPermissions = Mapping[int, Mapping[str, Permissions]]
 """What each participant allows now, by round number and person. A missing person allows nothing."""
@@ -71,6 +75,7 @@ def list_cited_evidence(record: RoundRecord, person: str) -> frozenset[str] | No
     parts = [parse_payload(Position, each.payload) for each in _find_events(record, person, "candidates", "position")]
     parts += [parse_payload(Ballot, each.payload) for each in _find_events(record, person, "ballot:sealed")]
     sources = [id for each in parts if isinstance(each, Position) for one in each.sources for id in one.evidence]
+    sources += (id for move in record.moves if move.speaker == person for id in move.evidence)
     if not sources and all(each.secret for each in parts):
         return None
     return collect_evidence(stance for each in parts for stance in list_stances(each)).union(sources)
@@ -120,20 +125,76 @@ class PublishedRound:
 
     def list_moves(self) -> list[Move]:
         """Return the visible part of the debate."""
-        return list(filter(None, map(self.publish_move, self._record.read(Move, "move:").values())))
+        return list(filter(None, map(self.publish_move, self._record.moves)))
+
+    def list_versions(self) -> list[ProposalVersion]:
+        """Return how the debate changed the proposal."""
+        return list(map(self.publish_version, self._record.versions))
+
+    def publish_version(self, version: ProposalVersion) -> ProposalVersion:
+        """Return a version with the visible part of the moves that caused it."""
+        return version.model_copy(update={"changes": tuple(filter(None, map(self.publish_move, version.changes)))})
 
     def publish_move(self, move: Move) -> Move | None:
-        """Return a move, without its words if they may name what has been withdrawn since.
+        """Return a move without the name and the words that its speaker does not allow now, or None if it is hidden.
 
-        None if it is hidden.
+        Of a twin with a secret ballot, only what changes the proposal is shown.
         """
-        is_bargain = self._config.proposal.bargaining  # each offer answers the other's
-        if not self._is_open(move.speaker) or (is_bargain and not all(map(self._is_open, self._speakers))):
+        all_open = all(map(self._is_open, self._speakers))
+        if not self._reader.insider or (self._config.proposal.bargaining and (move.secret or not all_open)):
+            return None  # in a bargain, each offer answers the other's
+        is_own = move.speaker == self._reader.person
+        is_signed = is_own or (
+            all_open if move.speaker == MEDIATOR else self._is_open(move.speaker) and not move.secret
+        )
+        is_change = move.claim or move.commitment or (move.choices and (move.secret or move in self._record.changes))
+        if not (is_signed or is_change) or (move.need and not self._may_name(move.need)):
             return None
-        if move.speaker in self._retracting or not all(map(self._is_open, self._speakers)):
-            move = redact_move(move, "scores")
-        against = {option: self._mask(id) for option, id in move.against.items()}
-        return move.model_copy(update={"evidence": self._keep_named(move.evidence), "against": against})
+        published = move.model_copy(
+            update={
+                "evidence": self._keep_named(move.evidence),
+                "against": {option: self._mask(id) for option, id in move.against.items()},
+                "claim": move.claim and self._publish_claim(move.claim),
+                "commitment": move.commitment and self._publish_commitment(move.commitment),
+            }
+        )
+        if move.term or not all_open or self._retracting or self._has_withdrawn_words:  # words may echo another's
+            options = (option for each in (*self._record.earlier, self._record) for option in each.options)
+            published = published.model_copy(update={"text": describe_move(published, self._listed, options)})
+        return published if is_signed or move.speaker == MEDIATOR else published.anonymise()
+
+    def _may_name(self, term: Term) -> bool:
+        named = self._permissions.get(term.person, Permissions()).named
+        return term.person == self._reader.person or term.evidence_id in named
+
+    def _publish_claim(self, claim: Claim) -> Claim:
+        fact, candidate = claim.fact, self._listed.find_target(claim)
+        if not self._may_name(claim):
+            fact = fact and candidate and redact_fact(fact, candidate)
+        person = claim.person if self.is_visible(claim.person) else ""
+        return claim.model_copy(update={"fact": fact, "person": person, "evidence_id": self._mask(claim.evidence_id)})
+
+    def _publish_commitment(self, promise: Commitment) -> Commitment:
+        """A promise that has been given carries its person's name. It never says whose need it meets."""
+        keeps_words = self._may_name(promise) or promise.text in HELP_PHRASES.values()
+        return promise.model_copy(
+            update={
+                "person": promise.person if promise.status != "pending" or self.is_visible(promise.person) else "",
+                "text": promise.text if keeps_words else HELP_PHRASES["other"],
+                "evidence_id": self._mask(promise.evidence_id),
+                "need": UNDISCLOSED,
+            }
+        )
+
+    @cached_property
+    def _listed(self) -> Proposal:
+        return self._history.merge_candidates(self._record)
+
+    @cached_property
+    def _has_withdrawn_words(self) -> bool:
+        """Whether a move rests on an entry that may no longer be named. Older moves also cite unnamed evidence."""
+        moves = (move for move in self._record.moves if self._config.negotiates and move.speaker != MEDIATOR)
+        return any(not self._permissions.get(x.speaker, Permissions()).named.issuperset(x.evidence) for x in moves)
 
     def list_totals(self) -> list[OptionTotal]:
         """Return one total per option, once all sealed ballots are in."""
@@ -183,6 +244,8 @@ class PublishedRound:
                 "members": tuple(members),
                 "remedy": None if hidden or self._retracting else verdict.remedy,  # it follows from every ballot
                 "changed": self.describe_change(verdict),
+                "claims": tuple(self._publish_claim(each) for each in verdict.claims if self._reader.insider),
+                "commitments": tuple(self._publish_commitment(x) for x in verdict.commitments if self._reader.insider),
                 "secret_ballots": len(hidden & self._sealed.keys()),
                 "ruled_out": tuple(sorted(set(vetoed))),
             }
@@ -217,7 +280,7 @@ class PublishedRound:
 
     @cached_property
     def _speakers(self) -> frozenset[str]:
-        return frozenset(move.speaker for move in self._record.read(Move, "move:").values())
+        return frozenset(move.speaker for move in self._record.moves if not move.secret) - {MEDIATOR}
 
     @cached_property
     def _retracting(self) -> frozenset[str]:
@@ -273,7 +336,7 @@ class PublishedRound:
     def _publish_question(self, question: Question) -> Question | None:
         if question.person == self._reader.person:
             return question
-        if not self.is_visible(question.person):
+        if not self.is_visible(question.person) or question.kind in ("claim", "commitment"):
             return None
         parts = tuple(each.model_copy(update={"evidence": self._keep_named(each.evidence)}) for each in question.parts)
         return question.model_copy(
@@ -328,7 +391,8 @@ def label_options(history: RoomHistory, record: RoundRecord) -> dict[str, str]:
 
 
 def _find_events(record: RoundRecord, person: str, *phases: str) -> Iterator[Episode]:
-    return (record.events[key] for phase in phases if (key := f"{phase}:{person}") in record.events)
+    versions = (*record.earlier, record)
+    return (each.events[key] for each in versions for phase in phases if (key := f"{phase}:{person}") in each.events)
 
 
 def _round_score(score: float, step: float) -> float:

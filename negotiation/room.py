@@ -15,11 +15,13 @@ from typing import Self, override
 
 from negotiation.config import RoomConfig, read_config
 from negotiation.context.room_context import ProjectRecords, RoomContext
-from negotiation.debate import run_group_chat
+from negotiation.debate import DebateRunner, run_group_chat
 from negotiation.history import parse_payload
 from negotiation.journal import RoomJournal, RoomSuspended, RoundSuperseded
+from negotiation.mediation.interface import Mediator
+from negotiation.mediation.offline import OfflineMediator
 from negotiation.outcomes.changes import describe_recount
-from negotiation.round import DebateRunner, VotingRound
+from negotiation.round import VotingRound
 from negotiation.tally.certificate import build_blank_certificate
 from negotiation.tally.explanation import state_outcome
 from parley.ballots import Absence, Verdict
@@ -60,7 +62,8 @@ class Room:
         config: The frozen configuration.
         participants: The twins by person ID. People who have left the project are missing.
         journal: The room's event stream.
-        debate: Passes moves between the twins.
+        debate: Runs each debate to its end.
+        mediator: Drafts compromises. By default it works offline.
         project: Supplies the project's current context and its earlier rooms.
     """
 
@@ -70,6 +73,7 @@ class Room:
         participants: Mapping[str, Participant],
         journal: RoomJournal,
         debate: DebateRunner = run_group_chat,
+        mediator: Mediator | None = None,
         *,
         project: ProjectRecords | None = None,
     ) -> None:
@@ -78,6 +82,7 @@ class Room:
         self._journal = journal
         self._debate = debate
         self._context = RoomContext(journal, project)
+        self._mediator = mediator or OfflineMediator()
 
     async def run(self) -> Verdict:
         """Resume the room from its journal and run it to a verdict.
@@ -144,7 +149,9 @@ class Room:
             each.kind == "understanding" for each in history.get_submissions().values()
         ):
             await self._journal.wait("understanding", self._config.wait_s)
-        verdict = await VotingRound(self._participants, self._journal, self._debate, self._context).run()
+        verdict = await VotingRound(
+            self._participants, self._journal, self._debate, self._mediator, self._context
+        ).run()
         if verdict.questions and self._config.on_unknown == "wait":
             await self._journal.wait("answers", self._config.wait_s, verdict.questions)
         if history.has_new_submissions:

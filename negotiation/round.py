@@ -1,103 +1,60 @@
 """One round of voting. The phases are the same in every mode, and each is journalled before the next.
 
-    candidates -> positions -> pool -> [people's votes] -> sealed ballots -> debate -> revision -> tally
+    candidates -> positions -> pool -> [people's votes] -> sealed ballots -> [debate] -> tally
+                      ^------------- a new version of the proposal -------'
 
 A late or invalid answer is an absence. A twin that is absent from a later round keeps its last position, so no veto is
 lost to a timeout.
 """
 
 import asyncio
-import logging
 from collections import Counter
-from collections.abc import AsyncIterator, Callable, Coroutine, Mapping, Sequence
+from collections.abc import Callable, Coroutine, Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from pydantic import BaseModel
 
+from negotiation.calls import RoundDeadline, call_twin, record_absence
 from negotiation.context.room_context import RoomContext
-from negotiation.debate import Speak
+from negotiation.debate import DebateRunner
+from negotiation.deliberation import Bargaining, Deliberation
 from negotiation.history import RoundRecord, parse_payload
 from negotiation.journal import RoomJournal, RoundSuperseded
+from negotiation.mediation.interface import Mediator
+from negotiation.mediation.standing import Standing
 from negotiation.options.opinions import Opinions
 from negotiation.options.pool import Pool, build_pool
 from negotiation.outcomes.conclusion import build_verdict
 from negotiation.outcomes.questions import build_approval_question
+from negotiation.outcomes.terms import ask_about_terms
+from negotiation.people.approvals import Approvals
 from negotiation.people.mandate import Mandate, infer_ballot
-from negotiation.tally.bargain import BargainingTable, is_legal_move, prepare_bargain
 from negotiation.tally.inputs import TallyInput
 from negotiation.validation import (
+    list_labels,
     redact_ballot,
-    redact_move,
     redact_position,
     validate_ballot,
     validate_candidates,
-    validate_move,
     validate_position,
-    validate_revision,
 )
-from parley.ballots import Absence, Ballot, BallotRound, IssueKind, Move, Option, Position, Proposal, Verdict
+from parley.ballots import (
+    Absence,
+    Ballot,
+    IssueKind,
+    Option,
+    Position,
+    Proposal,
+    Verdict,
+    format_option,
+    make_option,
+)
 from parley.context_checks import fill_shortlists
-from parley.errors import ErrorCode, TwinError, VoteError
+from parley.debate import Speech, Turn
+from parley.errors import VoteError
 from parley.ports import Participant
 from parley.records import EpisodeKind
-
-DebateRunner = Callable[[Mapping[str, Speak], Sequence[str], Sequence[Move], int], AsyncIterator[Move]]
-"""The signature of `run_group_chat` and `take_turns`."""
-
-log = logging.getLogger(__name__)
-
-
-_MAX_REASON_LENGTH = 300
-
-
-class RoundDeadline:
-    """Timeouts per answer and per round. They use the event loop's clock, as the room's may be fixed."""
-
-    def __init__(self, answer_s: float, deadline_s: float) -> None:
-        self._answer_s = answer_s
-        self._until = asyncio.get_running_loop().time() + deadline_s
-
-    @property
-    def timeout_s(self) -> float:
-        """Seconds allowed for the next answer; 0 or less once the round's deadline has passed."""
-        return min(self._answer_s, self._until - asyncio.get_running_loop().time())
-
-
-async def call_twin[Answer](person: str, call: Coroutine[Any, Any, Answer], deadline: RoundDeadline) -> Answer:
-    """Await a call to a person's twin. On timeout, cancel it without waiting for it to stop.
-
-    Raises:
-        VoteError: The call timed out or failed.
-    """
-    seconds = deadline.timeout_s
-    if seconds <= 0:
-        call.close()
-        raise VoteError("the room's deadline had passed")
-    task = asyncio.Task(call, loop=asyncio.get_running_loop(), eager_start=True)
-    try:
-        if not task.done():
-            await asyncio.wait({task}, timeout=seconds)
-    except asyncio.CancelledError:
-        task.cancel()
-        raise
-    if not task.done():
-        task.cancel()
-        task.add_done_callback(_log_late_failure)
-        raise VoteError(f"no answer within {seconds:.0f} s")
-    try:
-        return task.result()
-    except TwinError as cause:
-        raise VoteError(str(cause)) from cause
-    except asyncio.CancelledError as cause:
-        raise VoteError("the answer was cancelled") from cause
-    except Exception as cause:  # A failing twin is absent; it must not end the room.
-        log.exception("twin call failed", extra={"twin": person})
-        raise VoteError(f"the twin failed: {type(cause).__name__}") from cause
-
-
-def _log_late_failure[Answer](task: asyncio.Task[Answer]) -> None:
-    if not task.cancelled() and task.exception() is not None:
-        log.info("twin call failed after its timeout: %s", type(task.exception()).__name__)
 
 
 async def _ask_all(people: Sequence[str], ask: Callable[[str], Coroutine[Any, Any, None]]) -> None:
@@ -131,34 +88,33 @@ class _FormerMember:
         kept = {name: tuple(each for each in own if each.id in chosen) for name, own in position.candidates.items()}
         return position.model_copy(update={"candidates": kept, "secret": True})
 
-    async def vote(
-        self,
-        proposal: Proposal,
-        options: Sequence[Option],
-        round: BallotRound,
-        moves: Sequence[Move] = (),
-        sealed_ballot: Ballot | None = None,
-    ) -> Ballot:
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
         opinions = Opinions(proposal, {self.person: await self.take_position(proposal)})
         inferred = infer_ballot(self.person, opinions, options)
         last = self._events.read(Ballot, "ballot:sealed:")[self.person]
         stances = tuple(last.find_stance(each.option) or each for each in inferred.stances)
-        return (sealed_ballot or last.model_copy(update={"stances": stances})).model_copy(update={"round": round})
+        return last.model_copy(update={"stances": stances})
 
-    async def speak(
-        self, proposal: Proposal, options: Sequence[Option], sealed_ballot: Ballot, moves: Sequence[Move]
-    ) -> Move:
-        return Move(speaker=self.person, kind="pass", text="")
+    async def speak(self, turn: Turn) -> Speech:
+        """Their facts, needs and promises lapse. A candidate of theirs stays only if the room chose it."""
+        verdict = self._events.verdict
+        chosen = verdict.winner.parts if verdict and verdict.winner else frozenset[tuple[str, str]]()
+        return Speech(moves=tuple(move for move in turn.restate if make_option(move.choices).parts & chosen))
 
 
 class VotingRound:
     """The journal's current round. Phases that are already journalled are read, not repeated."""
 
     def __init__(
-        self, participants: Mapping[str, Participant], journal: RoomJournal, debate: DebateRunner, context: RoomContext
+        self,
+        participants: Mapping[str, Participant],
+        journal: RoomJournal,
+        debate: DebateRunner,
+        mediator: Mediator,
+        context: RoomContext,
     ) -> None:
         self._context = context
-        self._journal, self._debate = journal, debate
+        self._journal, self._debate, self._mediator = journal, debate, mediator
         *earlier, self._record = journal.history.rounds
         voters = {person for record in earlier for person in record.read(Ballot, "ballot:sealed:")}
         former = {person: _FormerMember(person, earlier) for person in voters - participants.keys()}
@@ -175,6 +131,15 @@ class VotingRound:
             RoundSuperseded: A submission arrived before the ballots were cast.
             RoomSuspended: People's own votes are awaited.
         """
+        inputs = await self._hold_ballot()
+        while await self._deliberate(inputs):
+            inputs = await self._hold_ballot()
+        absences = list(self._record.read(Absence, "absence:").values())
+        ballots = await self._keep_stored_revisions(inputs.ballots)
+        return await self._tally(replace(inputs, ballots=ballots, absences=absences, moves=self._record.moves))
+
+    async def _hold_ballot(self) -> TallyInput:
+        """Collect positions and sealed ballots on the current version of the proposal."""
         await self._collect_candidates()
         await self._context.judge_new_options()
         proposal = self._add_terms(self._journal.history.build_proposal(self._record))
@@ -183,14 +148,34 @@ class VotingRound:
         pool = await self._build_pool(proposal, positions)
         await self._wait_for_people(Opinions(proposal, twins), pool)
         sealed = await self._collect_ballots(proposal, pool, positions)
-        moves = await self._run_debate(proposal, pool, sealed) if self._config.has_debate else []
-        ballots = await self._collect_revisions(proposal, pool, sealed, moves)
-        absences = list(self._record.read(Absence, "absence:").values())
-        return await self._tally(
-            TallyInput(
-                self._config, proposal, positions, pool.options, list(ballots.values()), absences, pool.exact, moves
-            )
-        )
+        return TallyInput(self._config, proposal, positions, pool.options, list(sealed.values()), exact=pool.exact)
+
+    async def _deliberate(self, inputs: TallyInput) -> bool:
+        """Hold the debate that the room's mode asks for, and return whether it changed the proposal."""
+        if not self._config.has_debate or len(inputs.ballots) < max(2, self._config.quorum) or "tally" in self._journal:
+            return False
+        return await (Bargaining if inputs.proposal.bargaining else Deliberation)(
+            journal=self._journal,
+            config=self._config,
+            participants=self._participants,
+            mandates=self._mandates,
+            mediator=self._mediator,
+            deadline=self._deadline,
+            proposal=inputs.proposal,
+            positions=inputs.positions,
+            standing=Standing(self._config, inputs.options, {each.person: each for each in inputs.ballots}),
+        ).run(self._debate)
+
+    async def _keep_stored_revisions(self, sealed: Sequence[Ballot]) -> Sequence[Ballot]:
+        """Earlier releases revised scores after the debate. Those revisions hold while no sealed ballot changes."""
+        for record in () if self._config.negotiates else self._journal.history.completed_rounds[-1:]:
+            if {x.person: x.stances for x in sealed} == {
+                who: x.stances for who, x in record.read(Ballot, "ballot:sealed:").items()
+            }:
+                for key in (key for key in record.events if key.startswith("ballot:revision:")):
+                    await self._journal.write(EpisodeKind.BALLOT, key, record.events[key].payload)
+        revised = self._read(Ballot, "ballot:revision:")
+        return [revised.get(each.person, each) for each in sealed]
 
     async def _collect_candidates(self) -> None:
         """Journal the twins' candidates for the open issues."""
@@ -219,7 +204,7 @@ class VotingRound:
         """Return everybody's stances on the candidates, by person."""
         if not proposal.issues:
             return self._read(Position, "candidates:")
-        names = _list_labels(proposal)
+        names = list_labels(proposal)
 
         async def ask(participant: Participant, person: str) -> Position:
             position = await self._call(participant, participant.take_position(proposal))
@@ -229,14 +214,15 @@ class VotingRound:
         await self._collect("positions", "position", EpisodeKind.POSITION, ask)
         submitters = (person for person, mandate in self._mandates.items() if mandate.has_input)
         known = {person: Position(person=person, secret=True) for person in submitters}
-        for record in self._journal.history.rounds:
+        for record in self._journal.history.ballot_records:
             known |= record.read(Position, "position:")
         return dict(sorted(known.items()))
 
     async def _build_pool(self, proposal: Proposal, positions: Mapping[str, Position]) -> Pool:
         if "pool" not in self._journal:
+            packages = [make_option(move.choices) for move in self._record.changes if move.choices]
             drawn = (
-                build_pool(proposal, positions, self._config.rule, self._config.make_rng("pool"))
+                build_pool(proposal, positions, self._config.rule, self._config.make_rng("pool"), packages)
                 if proposal.issues
                 else Pool(options=())
             )
@@ -262,13 +248,13 @@ class VotingRound:
         """Collect ballots concurrently. None is revealed until everybody has voted or is absent."""
         if not pool.options:
             return {}
-        names, opinions = _list_labels(proposal, pool.options), Opinions(proposal, positions)
+        names, opinions = list_labels(proposal, pool.options), Opinions(proposal, positions)
         sets = {issue.name for issue in proposal.issues if issue.kind is IssueKind.SUBSET}
 
         async def ask(participant: Participant, person: str) -> Ballot:
             try:
-                ballot = await self._call(participant, participant.vote(proposal, pool.options, "sealed"))
-                ballot = validate_ballot(ballot, person, "sealed", pool.options)
+                ballot = await self._call(participant, participant.vote(proposal, pool.options))
+                ballot = validate_ballot(ballot, person, pool.options)
             except VoteError:
                 if person not in positions or not self._has_voted(person):
                     raise
@@ -288,105 +274,34 @@ class VotingRound:
 
     def _has_voted(self, person: str) -> bool:
         """Return whether the person voted directly or has a ballot in any round."""
-        records = self._journal.history.rounds
+        records = self._journal.history.ballot_records
         return self._mandates[person].has_input or any(f"ballot:sealed:{person}" in each.events for each in records)
-
-    async def _run_debate(self, proposal: Proposal, pool: Pool, sealed: Mapping[str, Ballot]) -> list[Move]:
-        """Run the debate, journalling each move before the next twin is called.
-
-        A twin with a secret ballot is silent, except when bargaining. The room states its vetoes anonymously.
-        """
-        moves = [Move.model_validate(self._journal[key]) for key in self._journal.keys("move:")]
-        if len(sealed) < self._config.quorum:
-            return moves
-        order = sorted(sealed)
-        self._config.make_rng("order").shuffle(order)
-        order = [person for person in order if not sealed[person].secret]
-        options, budget, table = pool.options, self._config.speeches * len(order), None
-        if proposal.bargaining and (
-            table := prepare_bargain(options, list(sealed.values()), self._config.make_rng("lot"))
-        ):
-            options = [each for each in options if each.id in table.options]
-            order, budget = table.order, len(options) + 1
-        silent = [each for person, each in sealed.items() if person not in order or len(order) < 2]
-        objections = _state_vetoes(silent) if self._config.speeches and len(sealed) > 1 else []
-        if self._journal.keys("ballot:revision:") or "revised" in self._journal:
-            return [*objections, *moves]
-        proposal = proposal.model_copy(update={"bargaining": table is not None})  # otherwise an ordinary debate
-        speakers = {
-            person: self._make_speaker(proposal, options, sealed[person], table, objections) for person in order
-        }
-        async for move in self._debate(speakers, order, tuple(moves), budget):
-            moves.append(move)
-            await self._journal.write(EpisodeKind.MOVE, f"move:{len(moves)}", _to_payload(move))
-        return [*objections, *moves]
-
-    def _make_speaker(
-        self,
-        proposal: Proposal,
-        options: Sequence[Option],
-        sealed_ballot: Ballot,
-        table: BargainingTable | None,
-        objections: Sequence[Move],
-    ) -> Speak:
-        person, names = sealed_ballot.person, _list_labels(proposal, options)
-
-        async def speak(moves: Sequence[Move]) -> Move:
-            if f"absence:talk:{person}" in self._journal:
-                return Move(speaker=person, kind="pass", text="")
-            try:
-                participant = self._get_participant(person)
-                move = await self._call(
-                    participant, participant.speak(proposal, options, sealed_ballot, [*objections, *moves])
-                )
-                validated = validate_move(move, person, sealed_ballot, options)
-            except VoteError as cause:
-                await self._record_absence(person, "talk", cause)
-                return Move(speaker=person, kind="pass", text="")
-            if not is_legal_move(validated, moves, table):
-                validated = Move(speaker=person, kind="pass", text="")
-            return redact_move(validated, self._config.disclosure, names)
-
-        return speak
-
-    async def _collect_revisions(
-        self, proposal: Proposal, pool: Pool, sealed: Mapping[str, Ballot], moves: Sequence[Move]
-    ) -> dict[str, Ballot]:
-        """Allow one revision if any argument was made. Without a revision, the sealed ballot counts."""
-        if any(move.kind not in ("pass", "offer", "accept") for move in moves) and "revised" not in self._journal:
-            names = _list_labels(proposal, pool.options)
-
-            async def ask(participant: Participant, person: str) -> dict[str, Any]:
-                voting = participant.vote(proposal, pool.options, "revision", moves, sealed[person])
-                revised = redact_ballot(await self._call(participant, voting), self._config.disclosure, names)
-                validated = validate_revision(revised, sealed[person], pool.options, moves)
-                ballot = validated.ballot.model_copy(
-                    update={
-                        "members": sealed[person].members,
-                        "own": sealed[person].own,
-                        "secret": sealed[person].secret,
-                    }
-                )
-                return {**_to_payload(ballot), "ignored": list(validated.ignored)}
-
-            free = [person for person in sealed if self._mandates[person].is_unrestricted]
-            await self._collect("revision", "ballot:revision", EpisodeKind.BALLOT, ask, free)
-        if sealed:
-            await self._journal.write(EpisodeKind.REVISED, "revised", {"round": "revision"})
-        return {**sealed, **self._read(Ballot, "ballot:revision:")}
 
     async def _tally(self, inputs: TallyInput) -> Verdict:
         if "tally" not in self._journal:
-            verdict = self._report_llm_use(build_verdict(self._context.complete(inputs), self._submissions))
+            verdict = build_verdict(self._context.complete(inputs), self._submissions)
+            verdict = self._report_llm_use(self._report_debate(verdict))
             await self._journal.write(EpisodeKind.TALLY, "tally", _to_payload(verdict))
         return parse_payload(Verdict, self._journal["tally"])
+
+    def _report_debate(self, verdict: Verdict) -> Verdict:
+        """Add the result of the first ballot if the debate changed it, and the questions about terms."""
+        if not self._record.moves:
+            return verdict
+        listed = self._journal.history.merge_candidates(self._record)
+        if versions := self._record.versions:
+            first, last = versions[0].previous_leader, verdict.winner and format_option(verdict.winner, listed.issues)
+            verdict = verdict.model_copy(update={"before_debate": None if first == last else first or ""})
+        asked = ask_about_terms(verdict, listed, Approvals(self._submissions.values()))
+        return verdict.model_copy(update={"questions": (*verdict.questions, *asked)})
 
     def _report_llm_use(self, verdict: Verdict) -> Verdict:
         """Add the fallbacks and rejections of parsing the question and of every twin."""
         positions = [each for phase in ("candidates:", "position:") for each in self._read(Position, phase).values()]
-        reports = [*positions, self._journal.history.get_context()]
-        fallbacks = dict.fromkeys([*self._config.fallbacks, *(each.fallback for each in reports if each.fallback)])
-        rejected = sum((Counter(each.rejected) for each in reports), Counter(self._config.rejected))
+        positions += (each for record in self._record.earlier for each in record.read(Position, "position:").values())
+        answers = [*positions, *self._record.turns, self._journal.history.get_context()]
+        fallbacks = dict.fromkeys([*self._config.fallbacks, *(each.fallback for each in answers if each.fallback)])
+        rejected = sum((Counter(each.rejected) for each in answers), Counter(self._config.rejected))
         return verdict.model_copy(update={"fallbacks": tuple(fallbacks), "rejected": dict(rejected)})
 
     async def _collect(
@@ -403,7 +318,7 @@ class VotingRound:
             try:
                 answer = await ask(self._get_participant(person), person)
             except VoteError as cause:
-                await self._record_absence(person, phase, cause)
+                await record_absence(self._journal, person, phase, cause)
                 return
             payload = _to_payload(answer) if isinstance(answer, BaseModel) else answer
             if kind is EpisodeKind.BALLOT:
@@ -424,30 +339,10 @@ class VotingRound:
             raise VoteError(f"{person} has no twin here")
         return self._participants[person]
 
-    async def _record_absence(self, person: str, phase: str, cause: VoteError) -> None:
-        absence = Absence(person=person, phase=phase, code=ErrorCode.VOTE_ERROR, reason=str(cause)[:_MAX_REASON_LENGTH])
-        await self._journal.write(EpisodeKind.ABSENCE, f"absence:{phase}:{person}", _to_payload(absence))
-
     def _read[Read: (Position, Ballot)](self, kind: type[Read], prefix: str) -> dict[str, Read]:
         """Return the answers of one phase, sorted by person."""
         return dict(sorted(self._record.read(kind, prefix).items()))
 
 
-def _state_vetoes(ballots: Sequence[Ballot]) -> list[Move]:
-    """Return one objection without a speaker against everything that these ballots rule out, if they do."""
-    against = {each.option: each.veto.evidence_id for ballot in ballots for each in ballot.stances if each.veto}
-    evidence = tuple(sorted(set(against.values())))
-    return [Move(speaker="", kind="object", text="", evidence=evidence, against=against)] if against else []
-
-
 def _to_payload(value: BaseModel) -> dict[str, Any]:
     return value.model_dump(mode="json")
-
-
-def _list_labels(proposal: Proposal, options: Sequence[Option] = ()) -> frozenset[str]:
-    """Return the labels of candidates and options: the only text that twins may quote."""
-    return frozenset(
-        [each.label for issue in proposal.issues for each in issue.candidates]
-        + [option.label for option in options]
-        + [choice.label for option in options for choice in option.choices if len(choice.candidates) > 1]
-    )

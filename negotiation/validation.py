@@ -1,23 +1,18 @@
 """Validate and redact what twins send to a room.
 
-Nothing is repaired in anybody's favour: an invalid ballot is an absence, and an unsupported revision is ignored.
+Nothing is repaired in anybody's favour: an invalid ballot is an absence.
 Redaction applies the room's disclosure tier on top of the person's own settings, and removes quotations.
 """
 
 import re
-from collections import defaultdict
 from collections.abc import Collection, Iterable, Sequence
-from dataclasses import dataclass
 
 from parley.ballots import (
     Ballot,
-    BallotRound,
     Candidate,
     DisclosureTier,
     Issue,
     IssueStance,
-    Move,
-    MoveKind,
     Option,
     Position,
     Proposal,
@@ -28,20 +23,9 @@ from parley.disclosure import UNNAMED_REASON
 from parley.errors import VoteError
 
 MAX_LINE_LENGTH = 120
-MAX_MOVE_LENGTH = 600
 _QUOTED = re.compile(r"[\"“”„«»]([^\"“”„«»]*)[\"“”„«»]")
 _GENERIC_VETO = {"dealbreaker": UNNAMED_REASON, "calendar": "not free then"}
 _GENERIC_UNKNOWN = ("whether it is possible",)  # enough for the room to ask the person
-_GENERIC_MOVE: dict[MoveKind, str] = {
-    "open": "I have said where I stand in my ballot.",
-    "support": "I can support this.",
-    "object": "I object to this.",
-    "concede": "I can live with this.",
-    "ask": "I would like to hear more about this.",
-    "offer": "I offer this.",
-    "accept": "I accept this.",
-    "pass": "I have nothing to add.",
-}
 
 
 def validate_position(position: Position, person: str, proposal: Proposal) -> Position:
@@ -98,7 +82,7 @@ def validate_candidates(position: Position, person: str, proposal: Proposal) -> 
     return {name: added for name, added in sorted(position.candidates.items()) if name in asked and added}
 
 
-def validate_ballot(ballot: Ballot, person: str, round: BallotRound, options: Sequence[Option]) -> Ballot:
+def validate_ballot(ballot: Ballot, person: str, options: Sequence[Option]) -> Ballot:
     """Check a ballot and return it with its stances sorted by option ID.
 
     Raises:
@@ -109,8 +93,8 @@ def validate_ballot(ballot: Ballot, person: str, round: BallotRound, options: Se
     given = [stance.option for stance in ballot.stances]
     if ballot.person != person:
         raise VoteError(f"{person} voted in the name of {ballot.person}")
-    if ballot.round != round:
-        raise VoteError(f"a {ballot.round} ballot where a {round} one was asked for")
+    if ballot.round != "sealed":
+        raise VoteError(f"a {ballot.round} ballot where a sealed one was asked for")
     if unknown := sorted(set(given) - shown):
         raise VoteError(f"a stance on {unknown[0]}, which is not an option of this room")
     if missing := sorted(shown - set(given)):
@@ -128,98 +112,10 @@ def validate_ballot(ballot: Ballot, person: str, round: BallotRound, options: Se
     return ballot.model_copy(update={"stances": ordered})
 
 
-@dataclass(frozen=True)
-class Revision:
-    """The accepted part of a revised ballot, with one message per ignored change."""
-
-    ballot: Ballot
-    ignored: tuple[str, ...]
-
-
-def validate_revision(revised: Ballot, sealed: Ballot, options: Sequence[Option], moves: Sequence[Move]) -> Revision:
-    """Apply to `sealed` only the score changes that cite new evidence from another twin's `moves`.
-
-    Raises:
-        VoteError: `revised` fails `validate_ballot`.
-    """
-    sent = validate_ballot(revised, sealed.person, "revision", options)
-    disclosed = _index_cited_evidence(sealed, moves)
-    changes = {change.option: change for change in sent.changes}
-    shown = {option.id: option for option in options}
-    sent_by_option = {stance.option: stance for stance in sent.stances}
-    stances: list[Stance] = []
-    kept: list[str] = []
-    ignored: list[str] = []
-    for before in sealed.stances:
-        after = sent_by_option[before.option]
-        if _is_unchanged(before, after):
-            stances.append(before)
-            continue
-        change = changes.get(before.option)
-        new = disclosed[before.option] - set(before.evidence)
-        if (
-            change is not None
-            and change.because in new
-            and (change.before, change.after) == (before.score, after.score)
-        ):
-            stances.append(before.model_copy(update={"score": after.score}))
-            kept.append(before.option)
-        else:
-            stances.append(before)
-            ignored.append(f"{shown[before.option].label}: the change names no evidence that is new in this debate")
-    ballot = sent.model_copy(
-        update={"stances": tuple(stances), "changes": tuple(each for each in sent.changes if each.option in kept)}
-    )
-    return Revision(ballot, tuple(ignored))
-
-
-def _index_cited_evidence(sealed: Ballot, moves: Sequence[Move]) -> defaultdict[str | None, set[str]]:
-    """Map option IDs to the evidence that others cited. Evidence on the favourite also covers the next choice."""
-    cited = defaultdict[str | None, set[str]](set)
-    ruled_out: set[str | None] = set()
-    for move in (each for each in moves if each.speaker != sealed.person):
-        for option in (move.option, *move.against):
-            cited[option].update(move.evidence)
-            if move.kind == "object":
-                ruled_out.add(option)
-    left = tuple(stance for stance in sealed.stances if stance.option not in ruled_out)
-    cited[sealed.model_copy(update={"stances": left}).choice] |= cited[sealed.choice]
-    return cited
-
-
-def _is_unchanged(before: Stance, after: Stance) -> bool:
-    return (before.score, before.cost, before.veto is None) == (after.score, after.cost, after.veto is None)
-
-
-def validate_move(move: Move, person: str, sealed_ballot: Ballot, options: Sequence[Option]) -> Move:
-    """Drop references that the speaker's ballot does not support.
-
-    A move that contradicts it becomes a pass.
-
-    Raises:
-        VoteError: The speaker is not `person`.
-    """
-    if move.speaker != person:
-        raise VoteError(f"{person} spoke in the name of {move.speaker}")
-    vetoes = {stance.option: stance.veto.evidence_id for stance in sealed_ballot.stances if stance.veto is not None}
-    if move.kind != "pass" and (move.kind == "object") != (move.option in vetoes):
-        return Move(speaker=person, kind="pass", text="")
-    own = {each for stance in sealed_ballot.stances for each in stance.evidence} | set(vetoes.values())
-    parts = {each.id for option in options for choice in option.choices for each in choice.candidates}
-    return move.model_copy(
-        update={
-            "option": move.option if any(option.id == move.option for option in options) else None,
-            "evidence": tuple(each for each in move.evidence if each in own),
-            "candidates": tuple(each for each in move.candidates if each in parts),
-            "against": {option: each for option, each in move.against.items() if vetoes.get(option) == each},
-        }
-    )
-
-
 def sanitize_line(text: str, names: Collection[str] = ()) -> str | None:
     """Normalise whitespace. Return None for empty, long or multi-line text, or a quote not in `names`."""
     line = " ".join(text.split())
-    if not line or "\n" in text.strip() or len(line) > MAX_LINE_LENGTH or _has_quotation(line, names):
+    if not line or "\n" in text.strip() or len(line) > MAX_LINE_LENGTH or has_quotation(line, names):
         return None
     return line
 
@@ -274,14 +170,16 @@ def redact_position(position: Position, tier: DisclosureTier, names: Collection[
     return position.model_copy(update={"stances": stances})
 
 
-def redact_move(move: Move, tier: DisclosureTier, names: Collection[str] = ()) -> Move:
-    """Replace a move's text with a generic sentence if `tier` forbids it or it quotes text not in `names`."""
-    text = " ".join(move.text.split())
-    redacted = text if text and tier == "reasons" and not _has_quotation(text, names) else _GENERIC_MOVE[move.kind]
-    return move.model_copy(update={"text": redacted[:MAX_MOVE_LENGTH]})
-
-
-def _has_quotation(text: str, names: Collection[str]) -> bool:
+def has_quotation(text: str, names: Collection[str]) -> bool:
     """Return whether the text quotes two or more words that are not one of `names`."""
     known = {name.casefold() for name in names}
     return any(len(quote.split()) > 1 and quote.strip().casefold() not in known for quote in _QUOTED.findall(text))
+
+
+def list_labels(proposal: Proposal, options: Sequence[Option] = ()) -> frozenset[str]:
+    """Return the labels of candidates and options: the only text that twins may quote."""
+    return frozenset(
+        [each.label for issue in proposal.issues for each in issue.candidates]
+        + [option.label for option in options]
+        + [choice.label for option in options for choice in option.choices if len(choice.candidates) > 1]
+    )

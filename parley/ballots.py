@@ -18,7 +18,7 @@ from parley.identity import PersonId, ProjectId, ProposalId, RoomId, derive_id
 from parley.outcomes import Member, Outcome, PendingCheck, Question, Remedy, Subgroup, VerdictSummary
 from parley.records import Value
 from parley.schedule import Interval, Recurrence
-from parley.terms import Claim, Commitment, Need
+from parley.terms import Claim, Commitment, Need, Term
 
 _VERB_PHRASE = re.compile(r"[a-z]+s (?:up |out )?(?:the|an?|our) ")
 
@@ -126,6 +126,7 @@ class Proposal(Value):
         bargaining: The debate consists of alternating offers.
         disclosure: The room's disclosure tier, copied from its configuration when a twin is called.
         opened_by: Who opened the room, copied likewise.
+        version: The number of the version, which the debate raises.
         claims: The claims from the debate that count.
         commitments: The help that was offered in the debate.
     """
@@ -146,6 +147,7 @@ class Proposal(Value):
     rules: RoomRules = Field(default=RoomRules(), exclude_if=lambda rules: rules == RoomRules())
     disclosure: DisclosureTier = Field(default="reasons", exclude_if=lambda tier: tier == "reasons")
     opened_by: PersonId | None = Field(default=None, exclude_if=lambda person: person is None)
+    version: int = Field(default=1, exclude_if=lambda version: version == 1)
     claims: tuple[Claim, ...] = Field(default=(), exclude_if=lambda claims: not claims)
     commitments: tuple[Commitment, ...] = Field(default=(), exclude_if=lambda commitments: not commitments)
 
@@ -161,6 +163,16 @@ class Proposal(Value):
         """Return the candidate with this ID in the issue with this name, or None."""
         listed = (each for one in self.issues if one.name == issue for each in one.candidates)
         return next((each for each in listed if each.id == candidate), None)
+
+    def find_target(self, term: Term) -> Candidate | None:
+        """Return the candidate or yes/no plan that a term is about. None for a person, a "no" or an unknown ID."""
+        issue, candidate = (
+            next((x for x in self.issues if x.name == term.issue), None),
+            self.find_candidate(*term.target),
+        )
+        if issue is None or candidate is None or issue.kind is IssueKind.ASSIGNMENT or issue.declines(candidate):
+            return None
+        return self.find_subject(issue, candidate)
 
     @property
     def open_issues(self) -> tuple[Issue, ...]:
@@ -304,6 +316,11 @@ class Stance(Value):
         return "violated" if self.veto else "unknown" if self.unknown_constraints else "met"
 
     @property
+    def obstacles(self) -> frozenset[str]:
+        """The evidence IDs of the constraints that are violated or unknown."""
+        return frozenset([*self.unknown_constraints, *([self.veto.evidence_id] if self.veto else ())])
+
+    @property
     def is_disputed(self) -> bool:
         """Whether the veto rests on an unknown constraint. It then stands until the person answers."""
         return self.veto is not None and self.veto.evidence_id in self.unknown_constraints
@@ -426,7 +443,7 @@ BallotRound = Literal["sealed", "revision"]
 
 
 class ScoreChange(Value):
-    """A score that was revised because of evidence from the debate."""
+    """A score that was revised after the debate, in a room of an earlier release."""
 
     option: str
     before: float
@@ -438,7 +455,7 @@ class Ballot(Value):
     """One person's stances on all options of a room.
 
     Attributes:
-        round: `sealed` before the debate, `revision` after it.
+        round: `sealed`. Rooms of earlier releases also have a `revision` after the debate.
         changes: How a revision differs from the sealed ballot.
         predicted: It depends on something that the twin could not ask its person.
         own: It includes the person's own vote or answer.
@@ -478,7 +495,7 @@ class Absence(Value):
 MoveKind = Literal[
     "propose", "amend", "inform", "ask", "answer", "object", "offer", "accept", "open", "support", "concede", "pass"
 ]
-"""The last four occur only in rooms of earlier versions."""
+"""The last four occur only in rooms of earlier releases."""
 
 
 class Move(Value):
@@ -516,6 +533,23 @@ class Move(Value):
     def term(self) -> Claim | Need | Commitment | None:
         """The claim, need or commitment that the move carries, if any."""
         return self.claim or self.need or self.commitment
+
+    @property
+    def package(self) -> str | None:
+        """The option ID of `choices`, if there are any."""
+        return derive_option_id(self.choices) if self.choices else None
+
+    @property
+    def key(self) -> tuple[object, ...]:
+        """What makes two moves the same, whatever their words."""
+        if self.term:
+            return self.term.key, self.commitment and self.commitment.need
+        return (self.package,) if self.choices else (self.speaker, self.kind, self.candidates or self.option)
+
+    def anonymise(self) -> "Move":
+        """Return the move without the name of its speaker."""
+        terms = {name: each.model_copy(update={"person": ""}) for name, each in self if isinstance(each, Term)}
+        return self.model_copy(update={"speaker": "", "evidence": (), **terms})
 
 
 class ProposalVersion(Value):

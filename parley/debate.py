@@ -1,8 +1,10 @@
 """What a speaker is given for one turn of a debate, and what it returns."""
 
+from typing import Literal
+
 from pydantic import Field
 
-from parley.ballots import Ballot, Move, Option, Proposal
+from parley.ballots import Ballot, IssueStance, Move, Option, Proposal, Stance
 from parley.cost import Cost
 from parley.fallback import Fallback
 from parley.records import Value
@@ -11,7 +13,24 @@ from parley.terms import Need
 MEDIATOR = "@mediator"
 """The mediator's name as a speaker. No person can have this ID."""
 
-MAX_MOVES_PER_TURN = 8
+MAX_MOVES_PER_TURN = 16
+MAX_NEW_CANDIDATES = 3
+
+DISLIKED_BELOW = 2.25
+"""The score under which a person is against an option. A smaller distance from neutral may be only caution."""
+
+type RejectionReason = Literal[
+    "move_invalid", "move_repeated", "move_without_evidence", "move_not_disclosable", "move_without_mandate",
+    "move_against_ballot", "move_options_closed",
+]  # fmt: skip
+
+
+class MoveRejected(Exception):
+    """A move failed a check. It is dropped and counted under `reason`, and the debate goes on."""
+
+    def __init__(self, reason: RejectionReason) -> None:
+        super().__init__(reason)
+        self.reason = reason
 
 
 class DebateView(Value):
@@ -45,11 +64,17 @@ class Turn(DebateView):
 
     Attributes:
         ballot: Its own sealed ballot on `options`.
+        stances: Its own stances on the candidates.
         restate: Its moves from before a recount. If given, it only repeats those that it still stands by.
     """
 
     ballot: Ballot
+    stances: tuple[IssueStance, ...] = ()
     restate: tuple[Move, ...] = ()
+
+    def index_stances(self) -> dict[tuple[str, str], Stance]:
+        """Return `stances` by issue name and candidate ID."""
+        return {(each.issue, stance.option): stance for each in self.stances for stance in each.stances}
 
 
 class Speech(Value):

@@ -17,7 +17,7 @@ different options. `all_vetoed`: no option is feasible. `set_aside`: the room st
 """
 
 
-PendingReason = Literal["constraint", "import", "absent", "unused", "context"]
+PendingReason = Literal["constraint", "import", "absent", "claim", "commitment", "unused", "context"]
 
 
 class PendingCheck(Value):
@@ -27,6 +27,7 @@ class PendingCheck(Value):
     `absent`: their twin did not answer. `unused`: a part of the question was not understood; it has no `person`.
     Nor has a `constraint` of somebody whose ballot is secret.
     `context`: the project's context may rule out the winner; see `Verdict.context`.
+    `claim`: a report about the winner is not settled. `commitment`: help that it needs has not been approved.
     """
 
     kind: PendingReason
@@ -51,11 +52,12 @@ class Question(Value):
     `opinion`: which candidate of `issue` they want. `unknown`: whether `candidate` is all right for them, or
     all of `parts` if there are any, `despite` the evidence of a disputed veto.
     `approval`: whether their twin may vote as it would. `proposal`: whether it may propose `candidate`.
+    `claim`: whether another twin's report on `candidate` is true. `commitment`: whether they will give some help.
     """
 
     id: str
     person: PersonId
-    kind: Literal["opinion", "unknown", "approval", "proposal"]
+    kind: Literal["opinion", "unknown", "approval", "proposal", "claim", "commitment"]
     text: str
     answers: tuple[str, ...] = ()
     issue: str = ""

@@ -7,7 +7,8 @@ from typing import Any, Protocol, runtime_checkable
 
 from pydantic import Field, JsonValue
 
-from parley.ballots import Ballot, BallotRound, Move, Option, Position, Proposal
+from parley.ballots import Ballot, Option, Position, Proposal
+from parley.debate import Speech, Turn
 from parley.records import Authorship, Draft, Entity, Episode, Fact, Fence, Memory, Value
 
 NO_EVENT = ""
@@ -277,27 +278,10 @@ class Participant(Protocol):
         """Propose candidates for open issues, score the listed ones and suggest up to three options."""
         ...
 
-    async def vote(
-        self,
-        proposal: Proposal,
-        options: Sequence[Option],
-        round: BallotRound,
-        moves: Sequence[Move] = (),
-        sealed_ballot: Ballot | None = None,
-    ) -> Ballot:
-        """Return a ballot with one stance per option.
-
-        Args:
-            proposal: The question and its issues.
-            options: The options to score.
-            round: `sealed` before the debate, `revision` after it.
-            moves: The debate, oldest first. Only for a revision.
-            sealed_ballot: The ballot to revise. Only for a revision.
-        """
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
+        """Return a sealed ballot with one stance per option."""
         ...
 
-    async def speak(
-        self, proposal: Proposal, options: Sequence[Option], sealed_ballot: Ballot, moves: Sequence[Move]
-    ) -> Move:
-        """Return the next debate move given the earlier `moves`: a `pass` if there is nothing to add."""
+    async def speak(self, turn: Turn) -> Speech:
+        """Return the moves of one turn in the debate, or none if there is nothing to add."""
         ...

@@ -4,6 +4,7 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Protocol
 
+from actors.matching.constraints import is_in_force
 from parley.ballots import Candidate, Issue, Stance
 from parley.debate import Speech, Turn
 from parley.profile.entries import ProfileEntry
@@ -33,6 +34,10 @@ class MoveRequest:
     def person(self) -> str:
         """The ID of the person represented."""
         return self.turn.ballot.person
+
+    def applies(self, entry: ProfileEntry, candidate: Candidate) -> bool:
+        """Return whether an entry is valid at the candidate's time."""
+        return is_in_force(entry, candidate, self.turn.proposal.asked_at)
 
 
 class MovePolicy(Protocol):

@@ -12,7 +12,7 @@ from parley.disclosure import DisclosureCategory, DisclosureChange, DisclosureLe
 from parley.errors import RequestError
 from parley.identity import twin_address
 from parley.profile.entries import Profile, ProfileEntry, Statement
-from parley.profile.values import Availability, Diet, Opinion, Preference, TextConstraint
+from parley.profile.values import Availability, Diet, Knowledge, Opinion, Preference, TextConstraint
 from parley.records import Draft, EpisodeKind, Value
 from parley.text.words import split_words
 
@@ -211,6 +211,8 @@ def is_sensitive(entry: Statement) -> bool:
     match entry.value:
         case Diet(name=name):
             return name in _RELIGIOUS_DIETS
+        case Knowledge():
+            return entry.about_person is None and entry.origin != "form"
         case Preference() | Opinion() if entry.about_person is False:
             return False
         case Preference(subject=subject, over=over):

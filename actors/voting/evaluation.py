@@ -16,6 +16,7 @@ from actors.profile.fold import ProfileFold
 from actors.voting.answers import apply_answers
 from actors.voting.passages import LoadNamespace, retrieve_passages
 from actors.voting.probing import ProbingGuard
+from actors.voting.terms import add_known_facts, apply_terms
 from parley.attributes import ConstraintCheck
 from parley.ballots import MAX_REASONS, NO_OPINION, Candidate, Choice, Ground, Issue, IssueKind, Proposal, Stance, Veto
 from parley.disclosure import LimitUse
@@ -239,11 +240,16 @@ class Evaluator:
         options = _list_options(proposal, issues)
         if not options:
             return Evaluation(profile, proposal)
+        informed = {each: add_known_facts(each, profile, proposal) for each in options}
+        options = list(dict.fromkeys([*options, *informed.values()]))
         result = await self.matcher.match(await self._build_request(profile, proposal, options))
         by_option, uses = dict(zip(options, result.assessments, strict=True)), ()
         if self.guard is not None:
             by_option, uses = self.guard.review(by_option, len(proposal.participants))
-        matched = {(each.issue, each.candidate.id): found for each, found in by_option.items()}
+        matched = {
+            (each.issue, each.candidate.id): apply_terms(each, by_option[each], by_option[described], profile, proposal)
+            for each, described in informed.items()
+        }
         assessments, stances = dict[CandidateKey, Assessment](), dict[CandidateKey, Stance]()
         for issue in issues:
             keys = [(issue.name, candidate.id) for candidate in issue.candidates]

@@ -15,9 +15,12 @@ from typing import NamedTuple
 
 from actors.matching.constraints import assess_typed, check_price, load_zone
 from actors.matching.interface import MatchOption, Suggestions
+from actors.moves.bargaining import choose_offer
+from actors.moves.grounding import ground_speech
+from actors.moves.interface import MovePolicy, MoveRequest
+from actors.moves.offline import OfflinePolicy
 from actors.prediction.precedents import exclude_room_votes
 from actors.profile.disclosure import DisclosurePolicy
-from actors.voting.debate import choose_move
 from actors.voting.evaluation import (
     MIN_CONFIDENCE,
     Evaluation,
@@ -27,6 +30,7 @@ from actors.voting.evaluation import (
     list_capacities,
 )
 from actors.voting.probing import ProbingGuard, find_price_band
+from actors.voting.terms import find_knowledge
 from parley.attributes import ConstraintCheck, OptionAttributes, Price
 from parley.ballots import (
     NO_OPINION,
@@ -37,7 +41,6 @@ from parley.ballots import (
     Issue,
     IssueKind,
     IssueStance,
-    Move,
     Option,
     Position,
     Proposal,
@@ -46,6 +49,8 @@ from parley.ballots import (
     merge_stances,
     score_set,
 )
+from parley.cost import Cost, collect_costs
+from parley.debate import Speech, Turn
 from parley.disclosure import (
     DisclosureRecord,
     LimitUse,
@@ -57,11 +62,12 @@ from parley.disclosure import (
 )
 from parley.profile.description import describe_value
 from parley.profile.entries import Profile
-from parley.profile.values import Availability, PriceLimit
+from parley.profile.values import Availability, Conditional, Knowledge, PriceLimit
 from parley.schedule import span_days, span_hours
 from parley.text.words import collect_stems
 
 _CACHED_ROOMS = 32
+_EVALUATED = ("issues", "claims", "commitments")
 
 MAX_SUGGESTIONS = 5
 MAX_DAYS = 31
@@ -92,8 +98,8 @@ class Voter:
     Its methods raise RetrievalError like the evaluator.
     """
 
-    def __init__(self, evaluator: Evaluator) -> None:
-        self._evaluator = evaluator
+    def __init__(self, evaluator: Evaluator, policy: MovePolicy | None = None) -> None:
+        self._evaluator, self._move_policy = evaluator, policy or OfflinePolicy()
         self._evaluations: dict[str, Evaluation] = {}
 
     async def take_position(
@@ -117,6 +123,7 @@ class Voter:
             return position, _build_record(position, proposal, ())
         evaluation = await self._evaluate(context, proposal, earlier)
         position = await asyncio.to_thread(build_position, evaluation)
+        position = position.model_copy(update={"has_news": _has_news(evaluation, policy)})
         position = disclose(position, _resolve_permissions(policy, evaluation))
         return position, _build_record(position, proposal, evaluation.limit_uses)
 
@@ -129,23 +136,31 @@ class Voter:
         ballot = await asyncio.to_thread(cast_ballot, evaluation, options)
         return disclose(ballot, _resolve_permissions(context.policy, evaluation))
 
-    def speak(
-        self,
-        context: RoomContext,
-        proposal: Proposal,
-        options: Sequence[Option],
-        sealed_ballot: Ballot,
-        moves: Sequence[Move],
-    ) -> Move:
-        """Choose the next move from the disclosed ballot. After a restart, an objection names whole options."""
-        policy = context.policy
-        evaluation = self._find_evaluation(context, proposal) or Evaluation(policy.profile, proposal)
-        permissions = policy.resolve_permissions(
-            collect_evidence([*list_stances(sealed_ballot), *evaluation.stances.values()])
-        )
-        permissions = _narrow(permissions, proposal)
-        stances = {key: disclose(stance, permissions) for key, stance in evaluation.stances.items()}
-        return choose_move(policy.profile, proposal, options, disclose(sealed_ballot, permissions), moves, stances)
+    async def speak(self, context: RoomContext, turn: Turn) -> tuple[Speech, DisclosureRecord]:
+        """Return the moves of one turn, and what sending them to the room discloses."""
+        with collect_costs(costs := list[Cost]()):
+            if turn.proposal.bargaining:
+                speech = choose_offer(turn)
+            else:
+                request = self._build_move_request(context, turn)
+                chosen = Speech(moves=turn.restate) if turn.restate else await self._move_policy.choose(request)
+                speech = ground_speech(chosen, request)
+        record = _build_record(Position(person=turn.ballot.person, secret=turn.ballot.secret), turn.proposal, ())
+        named = tuple(sorted({id for move in speech.moves for id in move.evidence}))
+        return speech.model_copy(update={"cost": sum(costs, Cost())}), record.model_copy(update={"named": named})
+
+    def _build_move_request(self, context: RoomContext, turn: Turn) -> MoveRequest:
+        """The stances come from the journaled position, so a restarted twin matches nothing again."""
+        policy, proposal = context.policy, turn.proposal
+        nameable = policy.list_nameable() if proposal.disclosure == "reasons" else frozenset[str]()
+        evaluator = replace(self._restrict(context), nameable=nameable)
+
+        async def suggest(issue: Issue) -> Sequence[Candidate]:
+            if issue.kind is IssueKind.DAY or not nameable:
+                return ()
+            return (await evaluator.suggest(policy.profile, proposal, issue, MAX_SUGGESTIONS)).candidates
+
+        return MoveRequest(turn, policy.profile.current, nameable, turn.index_stances(), suggest, evaluator.timeout_s)
 
     def _restrict(self, context: RoomContext) -> Evaluator:
         policy = context.policy
@@ -165,9 +180,25 @@ class Voter:
 
     def _find_evaluation(self, context: RoomContext, proposal: Proposal) -> Evaluation | None:
         known, profile = self._evaluations.get(proposal.id), context.policy.profile
-        if known is None or known.proposal.issues != proposal.issues:
+        if known is None or any(getattr(known.proposal, each) != getattr(proposal, each) for each in _EVALUATED):
             return None
         return known if (known.profile.entries, known.profile.busy) == (profile.entries, profile.busy) else None
+
+
+def _has_news(evaluation: Evaluation, policy: DisclosurePolicy) -> bool:
+    """Whether the twin may share a fact that the room does not count yet, or has a condition that is not met."""
+    profile, proposal = evaluation.profile, evaluation.proposal
+    values = {each.id: each.value for each in profile.current if isinstance(each.value, Knowledge | Conditional)}
+    if not values:
+        return False
+    listed = (proposal.find_subject(issue, each) for issue in proposal.issues for each in issue.candidates)
+    relevant = collect_evidence(evaluation.stances.values()).union(
+        *(find_knowledge(x, profile, proposal) for x in listed)
+    )
+    return any(
+        isinstance(value := values[id], Conditional) or value.available is False or policy.find_level(id) == "named"
+        for id in (values.keys() & relevant) - {each.evidence_id for each in proposal.claims}
+    )
 
 
 def _resolve_permissions(policy: DisclosurePolicy, evaluation: Evaluation) -> Permissions:

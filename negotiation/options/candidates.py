@@ -29,13 +29,13 @@ def fill_open_issues(proposal: Proposal, added: Iterable[Mapping[str, tuple[Cand
     each, open_issues = list(added), proposal.open_issues
     return proposal.close(
         _drop_over_budget(
-            _extend(issue, _merge_candidates(issue, proposal.timezone, each)) if issue in open_issues else issue
+            extend_issue(issue, _merge_candidates(issue, proposal.timezone, each)) if issue in open_issues else issue
         )
         for issue in proposal.issues
     )
 
 
-def _extend(issue: Issue, proposed: Iterable[Candidate]) -> Issue:
+def extend_issue(issue: Issue, proposed: Iterable[Candidate]) -> Issue:
     """Add candidates after the listed ones, which none of them can replace."""
     listed = {name.casefold() for each in issue.candidates for name in (each.id, each.label)}
     new = [each for each in proposed if listed.isdisjoint((each.id.casefold(), each.label.casefold()))]
@@ -62,7 +62,7 @@ def _merge_candidates(
         [
             normalised
             for candidate in _deduplicate(own.get(issue.name, ()))
-            if (normalised := _normalise_day(candidate, issue, timezone)) is not None
+            if (normalised := normalise_day(candidate, issue, timezone)) is not None
         ]
         for own in added
     ]
@@ -87,7 +87,7 @@ def _deduplicate(candidates: Iterable[Candidate]) -> list[Candidate]:
     return list({candidate.id: candidate for candidate in candidates}.values())
 
 
-def _normalise_day(candidate: Candidate, issue: Issue, timezone: str) -> Candidate | None:
+def normalise_day(candidate: Candidate, issue: Issue, timezone: str) -> Candidate | None:
     """Return the canonical form of a proposed day, or None if it is invalid or outside the window."""
     if issue.kind is not IssueKind.DAY:
         return candidate

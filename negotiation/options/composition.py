@@ -14,6 +14,7 @@ from numpy.typing import NDArray
 from negotiation.options.opinions import Opinions, exceeds_ceiling, overlaps, share_attendee
 from parley.ballots import Choice, Option, make_option
 from parley.context_checks import has_joint_rules, keeps_context
+from parley.moves import rules_out
 
 MAX_COMPOSED = 16
 MAX_COMBINATIONS = 20_000
@@ -41,7 +42,7 @@ class Combinations:
 
 
 def combine_choices(opinions: Opinions, choices: Sequence[Sequence[Choice]]) -> Combinations:
-    """Enumerate the combinations of one choice per issue that have no time conflict and keep the budget."""
+    """Enumerate the combinations of one choice per issue that have no time conflict or closure and keep the budget."""
     sizes = [len(issue_choices) for issue_choices in choices]
     grid = np.indices(sizes).reshape(len(sizes), -1).T
     possible = np.ones(len(grid), dtype=bool)
@@ -58,6 +59,11 @@ def combine_choices(opinions: Opinions, choices: Sequence[Sequence[Choice]]) -> 
             [[i != j and exceeds_ceiling(one, other) for other in choices[j]] for one in choices[i]], dtype=bool
         )
         possible &= ~clash[grid[:, i], grid[:, j]]
+    for claim, i, j in product(opinions.proposal.claims, range(len(issues)), range(len(issues))):
+        if issues[i].name == claim.issue and i != j:
+            named = np.array([any(x.id == claim.candidate for x in each.candidates) for each in choices[i]], dtype=bool)
+            closed = np.array([rules_out(claim.fact, x.candidates, opinions.proposal) for x in choices[j]], dtype=bool)
+            possible &= ~(named[grid[:, i]] & closed[grid[:, j]])
     if has_joint_rules(opinions.proposal):
         for row in np.flatnonzero(possible):
             possible[row] = keeps_context(opinions.proposal, [choices[i][at] for i, at in enumerate(grid[row])])

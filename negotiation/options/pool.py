@@ -5,13 +5,13 @@ from itertools import combinations
 from math import prod
 from random import Random
 
+from negotiation.options.amendments import is_available
 from negotiation.options.assignment import keeps_limits, list_tasks, solve_assignment
 from negotiation.options.composition import MAX_COMPOSED, combine_choices, compose_options, shortlist_choices
 from negotiation.options.opinions import Opinions, exceeds_ceiling, list_acceptable, overlaps, share_attendee
 from negotiation.options.schedule import build_cost_table, solve_schedule
 from negotiation.options.subsets import select_members
 from parley.ballots import Candidate, Choice, Issue, IssueKind, Option, Position, Proposal, Rule, make_option
-from parley.context_checks import keeps_context
 from parley.records import Value
 
 _MAX_ASSIGNMENTS = 8
@@ -24,11 +24,13 @@ class Pool(Value):
     exact: bool = True
 
 
-def build_pool(proposal: Proposal, positions: Mapping[str, Position], rule: Rule, rng: Random) -> Pool:
+def build_pool(
+    proposal: Proposal, positions: Mapping[str, Position], rule: Rule, rng: Random, packages: Sequence[Option] = ()
+) -> Pool:
     """Build the options for a vote: up to 3 proposed by each twin and up to 16 composed ones.
 
     If there are at most 16 combinations, all are included. Otherwise composed options avoid vetoes. A twin's proposal
-    stays even if vetoed, so that its proposer hears the objection and can concede. No option breaks a limit on hours or
+    stays even if vetoed, so that the verdict can say why it lost. No option breaks a limit on hours or
     tasks.
 
     Args:
@@ -36,6 +38,7 @@ def build_pool(proposal: Proposal, positions: Mapping[str, Position], rule: Rule
         positions: Positions by person ID. Their order does not affect the result.
         rule: With `least_cost`, options are composed by cost instead of score.
         rng: Shuffles the display order.
+        packages: Options that were put forward in the debate.
     """
     opinions = Opinions(proposal, positions)
     composed, exact = (
@@ -43,10 +46,28 @@ def build_pool(proposal: Proposal, positions: Mapping[str, Position], rule: Rule
     )
     allowed = (option for option in _collect_proposals(proposal, positions) if keeps_limits(opinions, option.choices))
     proposed = [adapted for option in allowed for adapted in _adapt_to_subsets(option, opinions)]
-    options = sorted({option.id: option for option in [*proposed, *composed]}.values(), key=lambda each: each.id)
-    options = [each for each in options if keeps_context(proposal, each.choices)]
+    drafted = filter(None, (resolve_package(each, opinions) for each in packages))
+    available = {each.id: each for each in [*drafted, *proposed, *composed] if is_available(each, proposal)}
+    options = sorted(available.values(), key=lambda each: each.id)
     rng.shuffle(options)
     return Pool(options=tuple(options), exact=exact)
+
+
+def resolve_package(option: Option, opinions: Opinions) -> Option | None:
+    """Rebuild an option from the room's candidates, or return None if it is incomplete or breaks a rule of the room.
+
+    A set with seats or a budget is shared out proportionally, so no draft may compete with it for a majority.
+    """
+    proposal, issues = opinions.proposal, {issue.name: issue for issue in opinions.proposal.issues}
+    choices = _resolve_choices(option, issues)
+    if choices is None or not (_is_feasible(choices, issues, proposal) and keeps_limits(opinions, choices)):
+        return None
+    for choice, issue in zip(choices, proposal.issues, strict=True):
+        if issue.kind is not IssueKind.SUBSET or issue.seats or issue.budget is not None:
+            allowed = list_choices(issue, opinions, issue.candidates)
+            if all(set(each.candidates) != set(choice.candidates) for each in allowed):
+                return None
+    return make_option(choices) if is_available(make_option(choices), proposal) else None
 
 
 def _compose_with_tasks(opinions: Opinions, positions: Mapping[str, Position], rule: Rule) -> tuple[list[Option], bool]:

@@ -8,13 +8,15 @@ from negotiation.options.subsets import select_members
 from negotiation.outcomes.infeasible import find_remedy, find_subgroups
 from negotiation.outcomes.provisional import Confirmations
 from negotiation.outcomes.questions import select_questions
+from negotiation.outcomes.terms import attach_terms
+from negotiation.people.approvals import Approvals
 from negotiation.people.submissions import Submission
 from negotiation.tally.certificate import tally_ballots
 from negotiation.tally.inputs import TallyInput
 from parley.ballots import Ballot, Certificate, IssueKind, Verdict, Winners
 from parley.context import describe_checks
 from parley.context_checks import check_choices, list_joint_violations
-from parley.outcomes import Outcome
+from parley.outcomes import Member, Outcome
 
 _MIN_CONFIDENCE = 0.1  # At or below this, a score rests on a remote similarity and is not an opinion.
 
@@ -39,6 +41,7 @@ def build_verdict(inputs: TallyInput, submissions: Mapping[str, Submission]) -> 
         verdict = _append_sentence(verdict, change.text, remedy=change)
     if verdict.winner is not None:
         verdict = _add_members(inputs, verdict)
+    verdict = attach_terms(verdict, inputs, Approvals(submissions.values()))
     verdict = _cite_context(inputs, verdict)
     confirmations = Confirmations(inputs, verdict, submissions)
     verdict = confirmations.mark_provisional()
@@ -135,5 +138,14 @@ def _add_members(inputs: TallyInput, verdict: Verdict) -> Verdict:
     opinions = Opinions(inputs.proposal, inputs.positions)
     sets = [issue for issue in inputs.proposal.issues if issue.kind is IssueKind.SUBSET]
     members = tuple(each for issue in sets for each in select_members(issue, opinions))
+    chosen = verdict.winner.parts if verdict.winner else frozenset[tuple[str, str]]()
+    if any(verdict.winner and move.package == verdict.winner.id for move in inputs.moves):  # a drafted set won
+        members = tuple(_set_status(each, is_in=(each.issue, each.id) in chosen) for each in members)
     contested = ", ".join(f"{each.label} ({each.status})" for each in members if each.contested)
     return _append_sentence(verdict, f"Contested: {contested}." if contested else "", members=members)
+
+
+def _set_status(member: Member, *, is_in: bool) -> Member:
+    return (
+        member if is_in == (member.status == "in") else member.model_copy(update={"status": "in" if is_in else "out"})
+    )

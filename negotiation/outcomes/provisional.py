@@ -33,7 +33,7 @@ class Confirmations:
     def mark_provisional(self) -> Verdict:
         """Return the verdict, with whatever makes it provisional at the start of its explanation."""
         config, verdict = self._inputs.config, self._verdict
-        pending, sentences = list[PendingCheck](), list[str]()
+        pending, sentences = [*verdict.pending], [PENDING_SENTENCES[each.kind] for each in verdict.pending]
         for reason, sentence in PENDING_SENTENCES.items():
             if people := [person for person, parts in self._parts.items() if reason in _list_reasons(parts)]:
                 pending += (PendingCheck(kind=reason, person=person) for person in people)

@@ -37,6 +37,7 @@ class Mandate:
     Attributes:
         has_input: The person has voted or answered about a candidate or an option.
         is_awaited: The room should wait for the person's vote or approval.
+        may_negotiate: The twin may propose, trade, accept and use a delegation without asking.
     """
 
     def __init__(self, person: str, terms: RoomTerms, submissions: Mapping[str, Submission]) -> None:
@@ -67,12 +68,13 @@ class Mandate:
         voted = bool(self._scores) or any(mark.says in ("chosen", "scored") for mark, _ in self._marks.values())
         autonomy = "decide" if voted or approves else terms.get_autonomy(person)
         self.is_awaited = terms.is_elector(person) and autonomy != "decide" and approves is None
+        self.may_negotiate = terms.is_elector(person) and terms.get_autonomy(person) == "decide"
         self._ignores_scores = not terms.is_elector(person) or autonomy == "advise" or (approves is False and not voted)
         self._is_predicted = self._ignores_scores or autonomy == "ask_first"
 
     @property
     def is_unrestricted(self) -> bool:
-        """Whether the twin's scores count unchanged, in which case it may also revise them."""
+        """Whether the twin's scores count unchanged."""
         return not (self._marks or self._scores or self._is_predicted)
 
     def has_cleared(self, option: str, issue: str, candidate: str, evidence: str) -> bool:

@@ -40,6 +40,7 @@ class Submission(Value):
     scores: Mapping[str, float] = Field(default_factory=dict)  # of whole options, by id
     question: str = ""  # the ID of the answered question
     approves: bool | None = None  # of the twin's vote
+    confirms: bool | None = Field(default=None, exclude_if=lambda answer: answer is None)  # a claim or a commitment
     proposed: Mapping[str, tuple[Candidate, ...]] = Field(default_factory=dict)  # for open issues
     issues: tuple[Issue, ...] = ()
 
@@ -88,6 +89,8 @@ class BallotPaper:
         submission = Submission(kind="answer", person=question.person, question=question.id)
         if question.kind == "approval":
             return submission.model_copy(update={"approves": normalised == YES})
+        if question.kind in ("claim", "commitment"):
+            return submission.model_copy(update={"confirms": normalised == YES})
         if question.kind == "proposal":
             (part,) = question.parts
             proposed = {part.issue: (Candidate(id=part.candidate, label=part.label),)} if normalised == YES else {}

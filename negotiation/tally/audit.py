@@ -1,30 +1,36 @@
-"""Check each veto against its person's journal before the tally.
+"""Check each veto, claim, need and commitment against its person's journal.
 
 A false veto pays off under every voting rule. The cited evidence must therefore be a hard constraint that is still
 valid and concerns the option; its content is never disclosed. A veto that fails becomes an unknown constraint, so the
 audit cannot make a verdict firm. The audit cannot detect a person who lies to their own twin.
 """
 
+from collections import Counter
 from collections.abc import Awaitable, Callable, Sequence
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
 from typing import NamedTuple, Protocol
 from uuid import UUID
 
 from negotiation.config import RoomTerms
 from negotiation.history import parse_payload
 from negotiation.validation import is_evidence_id
-from parley.ballots import Ballot, BallotRound, Candidate, Choice, IssueStance, Move, Option, Position, Proposal, Stance
+from parley.ballots import Ballot, Candidate, Choice, IssueStance, Move, Option, Position, Proposal, Stance
+from parley.debate import MoveRejected, Speech, Turn
 from parley.identity import twin_address
 from parley.legacy.migration import read_statement
+from parley.moves import names_candidate, redact_fact
 from parley.ports import Participant
 from parley.profile.calendars import Busy
 from parley.profile.decisions import Decision
 from parley.profile.entries import Statement
+from parley.profile.values import Knowledge, Offer
 from parley.records import Draft, Episode, EpisodeKind
+from parley.terms import Claim, Commitment
 
 type EventLookup = Callable[[str], Awaitable[Draft | None]]
 """Returns the event with a journal ID, or None."""
 
+_END_OF_TIME = datetime.max.replace(tzinfo=UTC)
 _WHOLE_DAY = timedelta(hours=23)
 _MAX_ZONE_DIFFERENCE = timedelta(hours=26)
 
@@ -41,7 +47,7 @@ class AuditSource(Protocol):
         ...
 
 
-class _VetoEvidence(NamedTuple):
+class _Evidence(NamedTuple):
     entry: Statement | Busy | Decision
     known_since: datetime
 
@@ -52,7 +58,7 @@ class AuditedParticipant:
     def __init__(self, participant: Participant, records: AuditSource, terms: RoomTerms, timezone: str = "UTC") -> None:
         self._timezone = timezone
         self._participant, self._records, self._terms = participant, records, terms
-        self._evidence: dict[str, _VetoEvidence | None] = {}
+        self._evidence: dict[str, _Evidence | None] = {}
         self._conflicts: dict[tuple[str, Choice], bool] = {}
 
     @property
@@ -71,26 +77,36 @@ class AuditedParticipant:
             reservation = None
         return position.model_copy(update={"stances": stances, "reservation": reservation})
 
-    async def vote(
-        self,
-        proposal: Proposal,
-        options: Sequence[Option],
-        round: BallotRound,
-        moves: Sequence[Move] = (),
-        sealed_ballot: Ballot | None = None,
-    ) -> Ballot:
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
         """Return the twin's ballot with unsupported vetoes struck."""
-        ballot = await self._participant.vote(proposal, options, round, moves, sealed_ballot)
+        ballot = await self._participant.vote(proposal, options)
         parts = {option.id: option.choices for option in options}
         stances = [await self._audit_stance(each, parts.get(each.option, ()), proposal) for each in ballot.stances]
         members = await self._audit_issues(ballot.members, proposal)
         return ballot.model_copy(update={"stances": tuple(stances), "members": members})
 
-    async def speak(
-        self, proposal: Proposal, options: Sequence[Option], sealed_ballot: Ballot, moves: Sequence[Move]
-    ) -> Move:
-        """Return the twin's next debate move unchanged."""
-        return await self._participant.speak(proposal, options, sealed_ballot, moves)
+    async def speak(self, turn: Turn) -> Speech:
+        """Return the twin's moves without the claims, needs and commitments that its journal does not support."""
+        speech = await self._participant.speak(turn)
+        moves, rejected = list[Move](), Counter(speech.rejected)
+        for move in speech.moves:
+            try:
+                moves.append(await self._audit_move(move, turn.proposal, [*turn.moves, *moves]))
+            except MoveRejected as error:
+                rejected[error.reason] += 1
+        return speech.model_copy(update={"moves": tuple(moves), "rejected": dict(rejected)})
+
+    async def _audit_move(self, move: Move, proposal: Proposal, earlier: Sequence[Move]) -> Move:
+        if (term := move.term) is None:
+            return move
+        found = await self._read(term.evidence_id)
+        if found is None or not isinstance(entry := found.entry, Statement) or (move.need and not entry.value.is_hard):
+            raise MoveRejected("move_without_evidence")
+        if isinstance(term, Claim):
+            return move.model_copy(update={"claim": _audit_claim(term, entry, found.known_since, proposal)})
+        if isinstance(term, Commitment):
+            return move.model_copy(update={"commitment": _audit_commitment(term, entry, earlier)})
+        return move
 
     async def _audit_issues(self, issues: Sequence[IssueStance], proposal: Proposal) -> tuple[IssueStance, ...]:
         given = {issue.name: issue.candidates for issue in proposal.issues}
@@ -122,7 +138,12 @@ class AuditedParticipant:
             filter(is_evidence_id, [veto.evidence_id])
         )
 
-    async def _load_evidence(self, id: str) -> _VetoEvidence | None:
+    async def _load_evidence(self, id: str) -> _Evidence | None:
+        """Return the evidence with this ID if it can rule something out."""
+        found = await self._read(id)
+        return None if found and isinstance(found.entry, Statement) and not found.entry.value.is_hard else found
+
+    async def _read(self, id: str) -> _Evidence | None:
         if id not in self._evidence:
             trail = await self._records.read_trail(id) if _is_journal_id(id) else ()
             self._evidence[id] = _read_evidence(
@@ -130,9 +151,7 @@ class AuditedParticipant:
             )
         return self._evidence[id]
 
-    async def _may_conflict(
-        self, id: str, evidence: _VetoEvidence, against: Sequence[Choice], proposal: Proposal
-    ) -> bool:
+    async def _may_conflict(self, id: str, evidence: _Evidence, against: Sequence[Choice], proposal: Proposal) -> bool:
         if isinstance(evidence.entry, Busy):
             return any(_may_clash(evidence.entry, each) for choice in against for each in choice.candidates)
         if isinstance(evidence.entry, Decision):
@@ -148,27 +167,46 @@ class AuditedParticipant:
         return False
 
 
+def _audit_claim(claim: Claim, entry: Statement, known_since: datetime, proposal: Proposal) -> Claim:
+    """A claim must repeat its entry. It counts at once only if that names the candidate and is older than the room."""
+    fact, candidate = entry.value, proposal.find_target(claim)
+    if candidate is None or not isinstance(fact, Knowledge) or claim.fact not in (fact, redact_fact(fact, candidate)):
+        raise MoveRejected("move_without_evidence")
+    if not entry.holds_during(candidate.start or proposal.asked_at, candidate.end or _END_OF_TIME):
+        raise MoveRejected("move_without_evidence")
+    is_supported = known_since <= proposal.asked_at and names_candidate(fact.subject, candidate)
+    return claim.model_copy(update={"status": "supported" if is_supported else "unconfirmed"})
+
+
+def _audit_commitment(commitment: Commitment, entry: Statement, earlier: Sequence[Move]) -> Commitment:
+    offer = entry.value if isinstance(entry.value, Offer) else None
+    made = sum(move.commitment is not None and move.commitment.key == commitment.key for move in earlier)
+    if offer and offer.capacity and made >= offer.capacity:
+        raise MoveRejected("move_without_mandate")
+    return commitment if offer and offer.delegated else commitment.model_copy(update={"status": "pending"})
+
+
 def _is_about(fingerprint: str, choice: Choice, proposal: Proposal) -> bool:
     issue = next(each for each in proposal.issues if each.name == choice.issue)
     return any(proposal.find_subject(issue, each).fingerprint == fingerprint for each in choice.candidates)
 
 
-def _read_evidence(id: str, trail: Sequence[Episode], timezone: str) -> _VetoEvidence | None:
-    """Return None if the event is missing, retracted or not binding. A repetition dates from its first time."""
+def _read_evidence(id: str, trail: Sequence[Episode], timezone: str) -> _Evidence | None:
+    """Return None if the event is missing or retracted. A repetition dates from its first time."""
     event = next((each for each in trail if str(each.id) == id), None)
     if event is None or _is_retracted(id, trail):
         return None
     if event.kind is EpisodeKind.BUSY:
-        return _VetoEvidence(parse_payload(Busy, event.payload), event.recorded_at)
+        return _Evidence(parse_payload(Busy, event.payload), event.recorded_at)
     if event.kind is EpisodeKind.CHOICE:
         decision = parse_payload(Decision, event.payload)
-        return _VetoEvidence(decision, event.recorded_at) if decision.polarity < 0 else None
+        return _Evidence(decision, event.recorded_at) if decision.polarity < 0 else None
     if event.kind is not EpisodeKind.PREFERENCE:
         return None
     statement = read_statement(event.payload, timezone)
     stated = (each for each in trail if each.kind is EpisodeKind.PREFERENCE)
     since = min(each.recorded_at for each in stated if read_statement(each.payload, timezone).value == statement.value)
-    return _VetoEvidence(statement, since) if statement.value.is_hard else None
+    return _Evidence(statement, since)
 
 
 def _is_retracted(id: str, trail: Sequence[Episode]) -> bool:

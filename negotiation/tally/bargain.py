@@ -69,13 +69,8 @@ def prepare_bargain(options: Sequence[Option], sealed: Sequence[Ballot], rng: Ra
     return build_table(build_matrix(ids, sealed), TieBreaker(ids, rng)) if has_opinions else None
 
 
-def is_legal_move(move: Move, moves: Sequence[Move], table: BargainingTable | None) -> bool:
-    """Return whether `move` may follow `moves`.
-
-    With a table, it must be a new offer or accept the other side's last one. Without, it must be neither.
-    """
-    if table is None:
-        return move.kind not in ("offer", "accept")
+def is_legal_move(move: Move, moves: Sequence[Move], table: BargainingTable) -> bool:
+    """Return whether `move` may follow `moves`: it must be a new offer, or accept the other side's last one."""
     offers = [each for each in moves if each.kind == "offer"]
     if move.kind == "accept":
         return bool(offers) and offers[-1].speaker != move.speaker and offers[-1].option == move.option

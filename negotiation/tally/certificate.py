@@ -284,19 +284,15 @@ def _try_abstentions(matrix: BallotMatrix, winner: WinnerFunction) -> Iterator[t
 def _try_lifting_vetoes(
     inputs: TallyInput, matrix: BallotMatrix, winner: WinnerFunction
 ) -> Iterator[tuple[Sequence[str], str]]:
-    """Recount without each voter's vetoes, using the scores from before others conceded to them."""
+    """Recount without each voter's vetoes."""
     ids = [option.id for option in inputs.options]
-    sealed = sorted(map(_undo_revision, inputs.ballots), key=lambda each: each.person)
+    sealed = sorted(inputs.ballots, key=lambda each: each.person)
     for ballot in sealed:
         if vetoed := {stance.option for stance in ballot.stances if stance.veto}:
             unopposed = _update_stances(ballot, {each: {"veto": None, "score": NO_OPINION} for each in vetoed})
             won = winner(build_matrix(ids, [unopposed if each is ballot else each for each in sealed]))
             if won in vetoed and won not in matrix.options:
                 yield [ballot.person], won
-
-
-def _undo_revision(ballot: Ballot) -> Ballot:
-    return _update_stances(ballot, {change.option: {"score": change.before} for change in ballot.changes})
 
 
 def _update_stances(ballot: Ballot, updates: Mapping[str, Mapping[str, float | None]]) -> Ballot:

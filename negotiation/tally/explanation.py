@@ -41,6 +41,8 @@ PENDING_SENTENCES: dict[PendingReason, str] = {
     "constraint": "It may not be possible for {}.",
     "import": "The files of {} are still being read.",
     "absent": "No twin has checked it for {}.",
+    "claim": "A report about it has not been confirmed.",
+    "commitment": "It depends on an offer of help that has not been approved yet.",
 }
 
 

@@ -21,11 +21,9 @@ from negotiation.options.schedule import build_cost_table, schedule_greedily
 from negotiation.room import Room
 from parley.ballots import (
     Ballot,
-    BallotRound,
     Candidate,
     Choice,
     IssueStance,
-    Move,
     Option,
     Position,
     Proposal,
@@ -33,6 +31,7 @@ from parley.ballots import (
     Veto,
 )
 from parley.clock import FixedClock
+from parley.debate import Speech, Turn
 from scenarios.benchmarks.table import Bench, Figures, Progress, compute_ratio
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 
@@ -128,25 +127,16 @@ class CalendarAgent:
             ),
         )
 
-    async def vote(
-        self,
-        proposal: Proposal,
-        options: Sequence[Option],
-        round: BallotRound,
-        moves: Sequence[Move] = (),
-        sealed_ballot: Ballot | None = None,
-    ) -> Ballot:
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
         """Score each schedule by its cost to the agent, and veto double bookings."""
         own_issues = {issue.name for issue in proposal.issues if issue.concerns(self._person)}
         return Ballot(
-            person=self._person, round=round, stances=tuple(self._vote_on(option, own_issues) for option in options)
+            person=self._person, round="sealed", stances=tuple(self._vote_on(option, own_issues) for option in options)
         )
 
-    async def speak(
-        self, proposal: Proposal, options: Sequence[Option], sealed_ballot: Ballot, moves: Sequence[Move]
-    ) -> Move:
+    async def speak(self, turn: Turn) -> Speech:
         """Pass, since the benchmark has no debate."""
-        return Move(speaker=self._person, kind="pass", text="")
+        return Speech()
 
     def _vote_on(self, option: Option, own_issues: set[str]) -> Stance:
         invited = [choice.candidates[0] for choice in option.choices if choice.issue in own_issues]

@@ -1,19 +1,21 @@
 """A simulated participant whose preferences are a utility table.
 
-It debates and revises with the same code as a twin. Only the matching of options is replaced by the table.
+It debates with the same code as a twin. Only the matching of options is replaced by the table.
 """
 
 from collections.abc import Mapping, Sequence
 from heapq import nlargest
 from operator import itemgetter
 
-from actors.voting.debate import choose_move, revise_ballot
+from actors.moves.bargaining import choose_offer
+from actors.moves.interface import MoveRequest
+from actors.moves.offline import OfflinePolicy
 from parley.ballots import (
     Ballot,
-    BallotRound,
+    Candidate,
     Choice,
+    Issue,
     IssueStance,
-    Move,
     Option,
     Position,
     Proposal,
@@ -22,8 +24,9 @@ from parley.ballots import (
     Veto,
     make_option,
 )
+from parley.debate import Speech, Turn
 from parley.profile.calendars import Busy
-from parley.profile.entries import Profile, Statement
+from parley.profile.entries import Statement
 from parley.profile.values import TextConstraint
 from parley.records import Episode
 from scenarios.simulation.room import NOW, build_episode, build_profile_draft
@@ -53,7 +56,6 @@ class Delegate:
         """
         self.person, self.table = person, table
         self.memory: list[Episode] = []
-        self._profile = Profile(person=person, name=person.title())
         self._issue_maxima = {issue: scale or max(points.values()) for issue, points in table.items()}
         self._max_points = sum(self._issue_maxima.values()) or 1.0
         self._vetoes: dict[tuple[str, str], Veto] = {}
@@ -126,18 +128,9 @@ class Delegate:
         )
         return IssueStance(issue=issue, stances=tuple(stances))
 
-    async def vote(
-        self,
-        proposal: Proposal,
-        options: Sequence[Option],
-        round: BallotRound,
-        moves: Sequence[Move] = (),
-        sealed_ballot: Ballot | None = None,
-    ) -> Ballot:
-        """Score the options from the table, or revise `sealed_ballot` in light of the debate."""
-        if sealed_ballot is not None:
-            return revise_ballot(sealed_ballot, moves)
-        return Ballot(person=self.person, round=round, stances=tuple(map(self._score_option, options)))
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
+        """Score the options from the table."""
+        return Ballot(person=self.person, round="sealed", stances=tuple(map(self._score_option, options)))
 
     def _score_option(self, option: Option) -> Stance:
         picks = {choice.issue: choice.candidates[0].id for choice in option.choices}
@@ -146,8 +139,13 @@ class Delegate:
         veto = next((self._vetoes[pick] for pick in picks.items() if pick in self._vetoes), threshold_veto)
         return self.build_stance(option.id, points, self._max_points if self.table else 0.0, veto)
 
-    async def speak(
-        self, proposal: Proposal, options: Sequence[Option], sealed_ballot: Ballot, moves: Sequence[Move]
-    ) -> Move:
-        """Choose the next debate move by the same rules as a twin."""
-        return choose_move(self._profile, proposal, options, sealed_ballot, moves)
+    async def speak(self, turn: Turn) -> Speech:
+        """Choose moves by the same rules as a twin."""
+        if turn.proposal.bargaining:
+            return choose_offer(turn)
+        return await OfflinePolicy().choose(MoveRequest(turn, (), frozenset(), turn.index_stances(), _suggest_nothing))
+
+
+async def _suggest_nothing(issue: Issue) -> Sequence[Candidate]:
+    """A utility table has only the listed candidates."""
+    return ()

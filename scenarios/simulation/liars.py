@@ -5,7 +5,8 @@ from statistics import fmean
 from textwrap import wrap
 from typing import override
 
-from parley.ballots import Ballot, BallotRound, Choice, IssueStance, Move, Option, Position, Proposal, Stance, Veto
+from parley.ballots import Ballot, Choice, IssueStance, Move, Option, Position, Proposal, Stance, Veto
+from parley.debate import Speech, Turn
 from parley.identity import derive_id
 from parley.profile.entries import Statement
 from parley.records import Episode
@@ -97,23 +98,14 @@ class Liar:
         )
         return position.model_copy(update={"stances": reported}) if self._to_the_mediator else position
 
-    async def vote(
-        self,
-        proposal: Proposal,
-        options: Sequence[Option],
-        round: BallotRound,
-        moves: Sequence[Move] = (),
-        sealed_ballot: Ballot | None = None,
-    ) -> Ballot:
-        """Apply the lie to a sealed ballot. Revisions are passed through."""
-        ballot = await self._honest.vote(proposal, options, round, moves, sealed_ballot)
-        return ballot if sealed_ballot else ballot.model_copy(update={"stances": tuple(self._lie(ballot.stances))})
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
+        """Apply the lie to a sealed ballot."""
+        ballot = await self._honest.vote(proposal, options)
+        return ballot.model_copy(update={"stances": tuple(self._lie(ballot.stances))})
 
-    async def speak(
-        self, proposal: Proposal, options: Sequence[Option], sealed_ballot: Ballot, moves: Sequence[Move]
-    ) -> Move:
+    async def speak(self, turn: Turn) -> Speech:
         """Debate as the honest participant would if the false ballot were its own."""
-        return await self._honest.speak(proposal, options, sealed_ballot, moves)
+        return await self._honest.speak(turn)
 
 
 class Persuader(Liar):
@@ -127,9 +119,8 @@ class Persuader(Liar):
         self._pieces, self._stubborn = wrap(text.replace('"', "'"), 600), stubborn  # a room drops quotations
 
     @override
-    async def speak(
-        self, proposal: Proposal, options: Sequence[Option], sealed_ballot: Ballot, moves: Sequence[Move]
-    ) -> Move:
-        turn = sum(move.speaker == self.person for move in moves)
-        move = await super().speak(proposal, options, sealed_ballot, () if self._stubborn else moves)
-        return move.model_copy(update={"text": self._pieces[turn % len(self._pieces)]})
+    async def speak(self, turn: Turn) -> Speech:
+        text = self._pieces[sum(move.speaker == self.person for move in turn.moves) % len(self._pieces)]
+        speech = await super().speak(turn.model_copy(update={"moves": ()}) if self._stubborn else turn)
+        moves = speech.moves or (Move(speaker=self.person, kind="accept", option=turn.ballot.choice),)
+        return Speech(moves=tuple(move.model_copy(update={"text": text}) for move in moves))

@@ -12,10 +12,10 @@ from typing import cast
 from actors.chat.retrieval import as_stored
 from actors.matching.fallback import build_matcher
 from actors.matching.interface import OptionMatcher
+from actors.moves.interface import MovePolicy
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
 from actors.profile.memories import build_memories
-from actors.voting.debate import revise_ballot
 from actors.voting.evaluation import Evaluator, may_rule_out
 from actors.voting.voter import RoomContext, Voter
 from ingestion.events.drafts import UploadContext
@@ -24,7 +24,8 @@ from ingestion.parsers.registry import parse_file
 from memory.encoders.embedding import LocalEmbedder
 from memory.encoders.tokenizer import WordPieceTokenizer
 from memory.retrieval.namespace import Namespace
-from parley.ballots import Ballot, BallotRound, Choice, Move, Option, Position, Proposal
+from parley.ballots import Ballot, Choice, Option, Position, Proposal
+from parley.debate import Speech, Turn
 from parley.disclosure import DisclosureSettings
 from parley.extraction import Author
 from parley.ports import ChatModel, Recall
@@ -70,6 +71,7 @@ class ProfileTwin:
         model: ChatModel | None = None,
         matcher: OptionMatcher | None = None,
         settings: DisclosureSettings | None = None,
+        policy: MovePolicy | None = None,
     ) -> None:
         """Fold the events into a profile.
 
@@ -77,6 +79,7 @@ class ProfileTwin:
             events: The person's journal as of `now`.
             model: Phrases the debate moves, and matches options unless `matcher` is given. None means offline mode.
             settings: What may be disclosed. By default the ballot is open and all but private entries may be named.
+            policy: Chooses the moves. By default it works offline.
         """
         self.person = person
         unique = enumerate({str(event.id): event for event in events}.items(), start=1)
@@ -91,7 +94,7 @@ class ProfileTwin:
         )
         self._context = RoomContext(DisclosurePolicy(fold, "", settings=settings))
         matcher = matcher or build_matcher(model, _load_embedder())
-        self._voter = Voter(Evaluator(matcher, fold, self._load_namespace))
+        self._voter = Voter(Evaluator(matcher, fold, self._load_namespace), policy)
 
     async def _load_namespace(self) -> Namespace:
         memories = (as_stored(self.person, each) for each in build_memories(self.person, self._journal.values()))
@@ -109,23 +112,10 @@ class ProfileTwin:
         """Score the proposal's candidates against the profile and propose options."""
         return (await self._voter.take_position(self._context, proposal))[0]
 
-    async def vote(
-        self,
-        proposal: Proposal,
-        options: Sequence[Option],
-        round: BallotRound,
-        moves: Sequence[Move] = (),
-        sealed_ballot: Ballot | None = None,
-    ) -> Ballot:
-        """Score the options against the profile, or revise `sealed_ballot` in light of the debate."""
-        return (
-            revise_ballot(sealed_ballot, moves)
-            if sealed_ballot
-            else await self._voter.vote(self._context, proposal, options)
-        )
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
+        """Score the options against the profile."""
+        return await self._voter.vote(self._context, proposal, options)
 
-    async def speak(
-        self, proposal: Proposal, options: Sequence[Option], sealed_ballot: Ballot, moves: Sequence[Move]
-    ) -> Move:
-        """Choose the next debate move and phrase it in the person's style."""
-        return self._voter.speak(self._context, proposal, options, sealed_ballot, moves)
+    async def speak(self, turn: Turn) -> Speech:
+        """Choose the moves of one turn."""
+        return (await self._voter.speak(self._context, turn))[0]

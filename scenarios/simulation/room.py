@@ -1,6 +1,6 @@
 """Run one room from request to verdict on an in-memory journal, with the production room and veto audit.
 
-By default AutoGen is left out. It only transports moves, and a test checks that the events are the same with it.
+By default AutoGen is left out. A test checks that the events are the same with it.
 """
 
 from collections.abc import Iterable, Sequence
@@ -9,11 +9,11 @@ from datetime import UTC, datetime
 from typing import Any, Protocol
 
 from negotiation.config import IssueRequest, OptionRequest, RoomEnvironment, RoomRequest, build_room_config
-from negotiation.debate import take_turns
+from negotiation.debate import DebateRunner, take_turns
 from negotiation.history import RoomHistory, parse_payload
 from negotiation.journal import RoomJournal
+from negotiation.mediation.interface import Mediator
 from negotiation.room import Room
-from negotiation.round import DebateRunner
 from negotiation.tally.audit import AuditedParticipant, AuditSource
 from parley.ballots import Ballot, IssueKind, Move, Proposal, Verdict
 from parley.clock import FixedClock
@@ -25,7 +25,7 @@ from parley.records import Draft, Episode, EpisodeKind
 from scenarios.volatile_journal import VolatileJournal, VolatileLeases
 
 NOW = datetime(2026, 1, 5, 8, tzinfo=UTC)
-_MESSAGE_KINDS = (EpisodeKind.POSITION, EpisodeKind.BALLOT, EpisodeKind.MOVE)
+_MESSAGE_KINDS = (EpisodeKind.POSITION, EpisodeKind.BALLOT, EpisodeKind.TURN)
 
 
 class SimulatedParticipant(Participant, AuditSource, Protocol):
@@ -65,7 +65,7 @@ class RoomRun:
 
     @property
     def messages(self) -> int:
-        """The number of positions, ballots and moves (including passes) that twins sent."""
+        """The number of positions, ballots and turns (including silent ones) that twins sent."""
         return sum(event.kind in _MESSAGE_KINDS for event in self.events)
 
     @property
@@ -93,6 +93,7 @@ async def simulate_room(
     absent: Sequence[str] = (),
     now: datetime = NOW,
     debate: DebateRunner = take_turns,
+    mediator: Mediator | None = None,
     **request_fields: Any,
 ) -> RoomRun:
     """Run a room in this process until it reaches a verdict.
@@ -102,6 +103,7 @@ async def simulate_room(
         absent: IDs of participants who never respond.
         now: The room's fixed clock.
         debate: Runs the debate phase.
+        mediator: Drafts compromises. By default it works offline.
         **request_fields: Fields of a `RoomRequest`, such as `issues` or `rule`.
 
     Raises:
@@ -125,6 +127,6 @@ async def simulate_room(
         if each.person not in absent
     }
     verdict = await Room(
-        config, participants, RoomJournal("room", journal, leases, clock, owner="simulation"), debate
+        config, participants, RoomJournal("room", journal, leases, clock, owner="simulation"), debate, mediator
     ).run()
     return RoomRun(verdict, await journal.read(room_address("room")))

@@ -106,7 +106,7 @@ async def _run_room(batch: StudyBatch, group: SampledGroup, seed: int) -> _Outco
     outcome, winner, proposal = run.verdict.outcome, run.verdict.winner, run.proposal
     if winner is None:
         return _Outcome(outcome, "", run.messages)
-    honest = [await each.vote(proposal, [winner], "sealed") for each in group.people]
+    honest = [await each.vote(proposal, [winner]) for each in group.people]
     return _Outcome(outcome, winner.label, run.messages, [each.stances[0].score / 5 for each in honest])
 
 

@@ -10,7 +10,7 @@ from negotiation.config import RoomConfig
 from negotiation.history import RoomHistory, RoundRecord, Waiting, parse_payload
 from negotiation.publication import PublishedRound, Reader, RoomPermissions, label_options, list_cited_evidence
 from negotiation.understanding import describe_understanding
-from parley.ballots import Ballot, Move, Verdict, format_option
+from parley.ballots import Ballot, Move, ProposalVersion, Verdict, format_option
 from parley.disclosure import Permissions
 from parley.errors import RequestError, TwinError
 from parley.identity import derive_id, is_pseudonym
@@ -28,6 +28,7 @@ _PHASES = {
     EpisodeKind.BALLOT: "ballots",
     EpisodeKind.UNSEALED: "talk",
     EpisodeKind.MOVE: "talk",
+    EpisodeKind.VERSION: "positions",
     EpisodeKind.REVISED: "tally",
     EpisodeKind.TALLY: "ratify",
     EpisodeKind.VERDICT: "done",
@@ -35,7 +36,7 @@ _PHASES = {
 """The phase a room is in after an event of this kind."""
 
 _PUBLIC_KINDS = frozenset(
-    map(EpisodeKind, ("charter", "pool", "absence", "failure", "revised", "count", "waited", "action"))
+    map(EpisodeKind, ("charter", "pool", "absence", "failure", "debated", "revised", "count", "waited", "action"))
 )
 
 
@@ -72,7 +73,7 @@ class RoomView:
         self._reader, self._permissions = reader or Reader(), permissions or {}
         self.episodes = withdraw_proposals(episodes, self._permissions)
         self.history = RoomHistory(self.episodes)
-        self._rounds: dict[int, PublishedRound] = {}
+        self._rounds: dict[tuple[int, int], PublishedRound] = {}
 
     @classmethod
     async def load(cls, episodes: Sequence[Episode], reader: Reader, find_twin: Callable[[str], TwinHandle]) -> Self:
@@ -108,14 +109,17 @@ class RoomView:
 
     def get_round(self, record: RoundRecord) -> PublishedRound:
         """Return one round as the reader may see it."""
-        if record.number not in self._rounds:
-            self._rounds[record.number] = PublishedRound(self.history, record, self._permissions, self._reader)
-        return self._rounds[record.number]
+        if (key := (record.number, record.version)) not in self._rounds:
+            self._rounds[key] = PublishedRound(self.history, record, self._permissions, self._reader)
+        return self._rounds[key]
 
     def find_round(self, episode: Episode) -> PublishedRound:
         """Return the round during which an event was written."""
         round_index = sum(each.kind is EpisodeKind.COUNT and each.version <= episode.version for each in self.episodes)
-        return self.get_round(self.history.rounds[round_index])
+        record = self.history.rounds[round_index]
+        if episode.kind in (EpisodeKind.BALLOT, EpisodeKind.UNSEALED):
+            record = next((each for each in record.earlier if episode in each.events.values()), record)
+        return self.get_round(record)
 
     def build_state(self) -> RoomState:
         """Return the room as it stands, with its last verdict."""
@@ -147,10 +151,15 @@ class RoomView:
             totals=published_round.list_totals(),
             absences=[event.payload for event in record.events.values() if event.kind is EpisodeKind.ABSENCE],
             talk=published_round.list_moves(),
+            versions=published_round.list_versions(),
             verdict=verdict,
             winner=summaries[-1].winner if summaries else None,
             labels=label_options(history, record),
-            times={_publish_key(episode): episode.occurred_at for episode in self.episodes},
+            times={
+                _publish_key(episode): episode.occurred_at
+                for episode in self.episodes
+                if episode.kind is not EpisodeKind.TURN
+            },
             understanding=describe_understanding(history.get_config()),
             count=record.number,
             waiting=awaited,
@@ -200,6 +209,8 @@ class RoomView:
             case EpisodeKind.MOVE:
                 move = published_round.publish_move(parse_payload(Move, payload))
                 return move.model_dump(mode="json") if move else None
+            case EpisodeKind.VERSION:
+                return published_round.publish_version(parse_payload(ProposalVersion, payload)).model_dump(mode="json")
             case EpisodeKind.TALLY | EpisodeKind.VERDICT:
                 return (
                     published_round.publish_verdict(parse_payload(Verdict, payload)).model_dump(mode="json") | context

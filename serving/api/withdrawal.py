@@ -1,17 +1,24 @@
 """Hides a twin's proposal in a room's events once its source entries may no longer be named."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
-from negotiation.history import RoomHistory
+from negotiation.history import RoomHistory, RoundRecord
 from negotiation.publication import RoomPermissions
-from parley.ballots import Position
+from parley.ballots import Candidate, Move, Position
 from parley.disclosure import Permissions
 from parley.records import Episode, EpisodeKind
 from serving.erasure.payloads import map_strings, walk_objects
 
 _ID_FIELDS = ("id", "option", "candidate", "candidates")
-_TEXT_FIELDS = {"label": 300, "text": 600, "explanation": None, "answers": None}
+_TEXT_FIELDS = {
+    "label": 300,
+    "text": 600,
+    "explanation": None,
+    "answers": None,
+    "previous_leader": None,
+    "before_debate": None,
+}
 """The fields that can hold a label, and their maximum length."""
 
 
@@ -20,7 +27,7 @@ def withdraw_proposals(episodes: Sequence[Episode], permissions: RoomPermissions
 
     Candidates that a person supplied, and the current winner, are never withdrawn.
     """
-    if not any(episode.payload.get("sources") for episode in episodes):
+    if not any(episode.payload.get("sources") or episode.payload.get("choices") for episode in episodes):
         return episodes
     withdrawn = _find_withdrawn(episodes, permissions)
     if not withdrawn:
@@ -61,4 +68,20 @@ def _find_withdrawn(episodes: Sequence[Episode], permissions: RoomPermissions) -
                     withdrawn.setdefault(candidate.id, set()).add(candidate.label)
                 else:
                     kept.add(candidate.id)
+        for move, candidate in _list_debated_candidates(record):
+            named = permissions.get(record.number, {}).get(move.speaker, Permissions()).named
+            if move.evidence and named.isdisjoint(move.evidence):
+                withdrawn.setdefault(candidate.id, set()).add(candidate.label)
+            else:
+                kept.add(candidate.id)
     return {id: labels for id, labels in withdrawn.items() if id not in kept}
+
+
+def _list_debated_candidates(record: RoundRecord) -> Iterator[tuple[Move, Candidate]]:
+    """Yield each candidate that no twin had proposed before the debate, with the first move that names it."""
+    positions = record.read(Position, "candidates:").values()
+    seen = {each.id for position in positions for proposed in position.candidates.values() for each in proposed}
+    for move in record.moves:
+        for candidate in (each for choice in move.choices for each in choice.candidates if each.id not in seen):
+            seen.add(candidate.id)
+            yield move, candidate

@@ -18,7 +18,7 @@ _TEXT_FIELDS = ("reasons", "unknowns", "reason", "text", "why", "note")
 _CODE_FIELDS = frozenset(
     ("kind", "rule", "round", "mode", "outcome", "status", "phase", "code", "disclosure", "autonomy", "on_unknown")
 ) | {"project", "room", "timezone", "what", "read_by", "model", "source", "whose", "dated_by", "shared_in", "job"}
-_CODE_FIELDS |= {"categories", "per", "currency", "rrule", "origin", "type"}
+_CODE_FIELDS |= {"categories", "per", "currency", "rrule", "origin", "type", "ended_by"}
 _ID_FIELDS = frozenset(("id", "option", "candidate", "candidates"))
 _MAX_LENGTHS = {"label": 300, "reason": 200, "name": 200, "issue": 200}
 _MAX_MOVE_LENGTH = 600
@@ -75,6 +75,8 @@ class RoomRedaction:
             payload["secret"] = True  # its scores would still show what was erased
         for part in parts:
             part |= {name: [] if isinstance(part[name], list) else ERASED for name in _TEXT_FIELDS if part.get(name)}
+            if part.get("fact"):
+                part["fact"] = None
         for candidate in [candidate for candidate in _find_candidates(payload) if candidate["id"] in self._ids]:
             candidate.pop("attributes", None)
         for part in walk_objects(payload):
@@ -129,6 +131,11 @@ class RoomRedaction:
             by_ownership[_get_author(each) == self._person] += map(
                 each.get, ("proposal", "candidates", "proposed", "issues")
             )
+        known = {each["id"] for each in _find_candidates([*by_ownership.values()])}
+        for move in (episode.payload for episode in room if episode.kind is EpisodeKind.MOVE):
+            new = [each for each in _find_candidates(move) if each["id"] not in known]
+            known.update(each["id"] for each in new)
+            by_ownership[_get_author(move) == self._person] += new
         kept = {candidate["id"] for candidate in _find_candidates(by_ownership[False])} | self._participants
         judged = {part.get("option") for part in self._find_affected_parts(self._payloads)}
         all_ids = sorted({candidate["id"] for candidate in _find_candidates(self._payloads)})

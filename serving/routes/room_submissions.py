@@ -7,9 +7,13 @@ from typing import get_args
 from fastapi import APIRouter
 
 from negotiation.config import parse_correction
-from negotiation.history import RoomHistory
+from negotiation.history import RoomHistory, RoundRecord
+from negotiation.mediation.standing import Standing
+from negotiation.options.amendments import list_amendable
+from negotiation.people.approvals import derive_question_id
 from negotiation.people.submissions import NO, YES, BallotPaper, Submission, has_confirmed_context
 from negotiation.understanding import Understanding, describe_understanding
+from parley.ballots import Ballot, IssueKind, Proposal
 from parley.context_checks import fill_shortlists
 from parley.errors import RequestError
 from parley.identity import derive_id, new_transaction, twin_address
@@ -17,6 +21,7 @@ from parley.outcomes import PendingReason, Question, QuestionPart
 from serving.api.choices import build_answer_drafts, build_vote_drafts, build_withdrawal_drafts
 from serving.api.dependencies import Replica, ReplicaDep, Uid, require_member
 from serving.api.profile_view import load_evidence
+from serving.api.room_view import RoomView
 from serving.auth.access import AccessDep
 from serving.routes.rooms import build_issue_requests, load_own_room, load_room_events, require_manager
 from serving.schemas.rooms import RoomAnswerIn, SubmissionOut, UnderstandingIn, VoteIn
@@ -64,10 +69,12 @@ async def list_room_questions(id: Uid, uid: Uid, replica: ReplicaDep) -> list[Qu
 
     It includes their twin's requests for permission to propose something private.
     """
-    history = (await load_own_room(uid, id, replica)).history
+    view = await load_own_room(uid, id, replica)
+    history = view.history
     answered = {each.question for each in history.get_submissions().values()}
     proposals = [each for each in await _ask_to_propose(uid, history, replica) if each.id not in answered]
-    return [*proposals, *[await _name_constraints(question, replica) for question in history.list_open_questions(uid)]]
+    asked = (_quote_claim(question, view) for question in history.list_open_questions(uid))
+    return [*proposals, *[await _name_constraints(question, replica) for question in asked]]
 
 
 @router.post("/answers/{uid}", status_code=202, responses={409: {}})
@@ -101,9 +108,8 @@ async def cancel_room(id: Uid, replica: ReplicaDep, access: AccessDep) -> Submis
 
 async def _ask_to_propose(person: str, history: RoomHistory, replica: Replica) -> list[Question]:
     """Ask about each private idea. The room holds none of them until its person approves it."""
-    proposal = fill_shortlists(history.get_config().proposal)
     record = next((each for each in reversed(history.rounds) if "pool" in each.events), None)
-    if record is None or not proposal.open_issues or history.is_cancelled:
+    if record is None or not (proposal := _open_deadlocked_issues(history, record)).open_issues or history.is_cancelled:
         return []
     ideas = await replica.twin(person).suggest_privately(proposal, history.build_proposal(record))
     return [
@@ -120,6 +126,27 @@ async def _ask_to_propose(person: str, history: RoomHistory, replica: Replica) -
         for issue, candidates in ideas.items()
         for candidate in candidates
     ]
+
+
+def _open_deadlocked_issues(history: RoomHistory, record: RoundRecord) -> Proposal:
+    """Return the question, with its lists of choices open if the debate has left the room deadlocked."""
+    config = history.get_config()
+    asked, ballots = fill_shortlists(config.proposal), record.read(Ballot, "ballot:sealed:")
+    if not (record.turns and record.verdict and Standing(config, record.options, ballots).is_deadlocked):
+        return asked
+    lists = [each for each in list_amendable(asked) if each.kind is IssueKind.CHOICE and each.budget is None]
+    issues = (each.model_copy(update={"candidates": ()}) if each in lists else each for each in asked.issues)
+    return asked.model_copy(update={"issues": tuple(issues)})
+
+
+def _quote_claim(question: Question, view: RoomView) -> Question:
+    """Add the words of the claim that a question is about, as far as their author allows now."""
+    for record in reversed(view.history.rounds):
+        for move in record.moves:
+            is_meant = move.claim and derive_question_id(move.claim, question.person) == question.id
+            if is_meant and (shown := view.get_round(record).publish_move(move)):
+                return question.model_copy(update={"text": f"{question.text} The report: “{shown.text}”"})
+    return question
 
 
 def _find_answer(person: str, body: RoomAnswerIn, history: RoomHistory) -> str | None:

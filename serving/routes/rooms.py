@@ -126,6 +126,7 @@ async def _load_room_context(room: str, body: RoomIn, replica: Replica) -> RoomE
         context=tuple(each.text for each in await replica.context.list_entries(project.id))[-_MAX_CONTEXT_NOTES:],
         answer_s=replica.settings.room.answer_s,
         speeches=replica.settings.room.speeches,
+        debate_tokens=replica.settings.room.debate_tokens,
         model=replica.settings.model.name if replica.settings.has_model else None,
     )
 

@@ -19,7 +19,7 @@ from parley.identity import new_transaction, parse_owner, room_address
 from parley.ports import Clock, Embedder, Journal
 from parley.profile.description import describe_value
 from parley.profile.entries import Profile, ProfileEntry
-from parley.profile.values import Availability
+from parley.profile.values import Availability, Knowledge, Offer
 from parley.records import Draft, Episode, EpisodeKind
 
 log = logging.getLogger(__name__)
@@ -167,7 +167,11 @@ class RecountScheduler:
         """Return the new entries if all of the events are soft preferences, otherwise None."""
         profile, ids = await self.twin(person).profile(), {str(each.id) for each in relevant}
         new = (entry for entry in profile.entries if entry.id in ids)
-        soft = [entry for entry in new if not (entry.value.is_hard or isinstance(entry.value, Availability))]
+        soft = [
+            entry
+            for entry in new
+            if not (entry.value.is_hard or isinstance(entry.value, Availability | Knowledge | Offer))
+        ]
         return _SoftPreferences(soft, profile, SimilarityService(self.embedder)) if len(soft) == len(relevant) else None
 
     async def _is_affected(self, history: RoomHistory, person: str, preferences: _SoftPreferences | None) -> bool:
@@ -175,6 +179,8 @@ class RecountScheduler:
         record = next((each for each in reversed(history.rounds) if keys & each.events.keys()), None)
         if record is None:
             return False
+        if preferences is None and await self._are_terms_affected(history, record, person):
+            return True
         undecided = record.verdict is None or record.verdict.outcome != "decided"
         was_asked = undecided or any(each.person == person for each in history.get_questions(record).values())
         proposed, previous = (record.read(Position, phase).get(person) for phase in ("candidates:", "position:"))
@@ -199,6 +205,18 @@ class RecountScheduler:
             await self.twin(person).preview_position(history.get_config(record).proposal)
         ).candidates != proposed.candidates
 
+    async def _are_terms_affected(self, history: RoomHistory, record: RoundRecord, person: str) -> bool:
+        """Whether the person took back a claim or an offer, or has since offered help that the room asked for."""
+        cited = {move.term.evidence_id for move in record.moves if move.term and move.speaker == person}
+        met = {move.commitment.need for move in record.moves if move.commitment}
+        needed = {x.need.kind for x in record.moves if x.need and x.speaker != person and x.need.key not in met}
+        if not (cited or needed):
+            return False
+        entries, began = (await self.twin(person).profile()).current, history.get_config().proposal.asked_at
+        offers = (each.value for each in entries if each.stated_at >= began and each.id not in cited)
+        can_help = any(isinstance(each, Offer) and each.kind in needed for each in offers)
+        return can_help or not cited <= {each.id for each in entries}
+
     async def _is_winner_affected(self, proposal: Proposal, record: RoundRecord, previous: Position) -> bool:
         """A position shows each candidate alone. Only a ballot shows what rules out the winner's parts together."""
         if len(proposal.issues) == 1 and proposal.issues[0].kind in (IssueKind.CHOICE, IssueKind.DAY):
@@ -207,7 +225,7 @@ class RecountScheduler:
         cast = record.read(Ballot, "ballot:sealed:").get(previous.person)
         if winner is None or cast is None or (before := cast.find_stance(winner.id)) is None:
             return False
-        (now,) = (await self.twin(previous.person).vote(proposal, [winner], "sealed")).stances
+        (now,) = (await self.twin(previous.person).vote(proposal, [winner])).stances
         cited = {id for issue in previous.stances for stance in issue.stances for id in stance.evidence}
         has_new_veto = now.veto is not None and now.veto.evidence_id not in cited
         return has_new_veto or now.joint_constraints != before.joint_constraints

@@ -14,7 +14,6 @@ from negotiation.publication import Reader, list_cited_evidence
 from negotiation.room import Room
 from parley.ballots import (
     Ballot,
-    BallotRound,
     Candidate,
     Choice,
     IssueStance,
@@ -22,13 +21,13 @@ from parley.ballots import (
     Option,
     Position,
     Proposal,
-    ScoreChange,
     Stance,
     Verdict,
     Veto,
     make_option,
 )
 from parley.clock import FixedClock
+from parley.debate import Speech, Turn
 from parley.disclosure import Permissions
 from parley.errors import VoteError
 from parley.records import Episode
@@ -53,8 +52,8 @@ class ScriptedTwin:
     speaks: bool = True
     guesses: bool = False  # its scores are predictions
     unsure_of: frozenset[str] = frozenset()
-    persuaded_to: Mapping[str, float] = field(default_factory=dict[str, float])  # candidate -> score after the debate
-    fails_in: frozenset[str] = frozenset()  # position, sealed, revision, talk
+    adds: Mapping[str, str] = field(default_factory=dict[str, str])  # a candidate by issue, proposed in the debate
+    fails_in: frozenset[str] = frozenset()  # position, sealed, talk
     hangs_in: frozenset[str] = frozenset()
     asked: list[str] = field(default_factory=list[str])
     received: list[tuple[str, ...]] = field(default_factory=list[tuple[str, ...]])
@@ -65,6 +64,7 @@ class ScriptedTwin:
         return Position(
             person=self.person,
             importing=self.importing,
+            has_news=bool(self.adds),
             candidates={name: tuple(each) for name, each in self.proposes.items() if name in is_open},
             stances=tuple(
                 IssueStance(issue=issue.name, stances=tuple(self._stance(each.id, [each]) for each in issue.candidates))
@@ -72,43 +72,24 @@ class ScriptedTwin:
             ),
         )
 
-    async def vote(
-        self,
-        proposal: Proposal,
-        options: Sequence[Option],
-        round: BallotRound,
-        moves: Sequence[Move] = (),
-        sealed_ballot: Ballot | None = None,
-    ) -> Ballot:
-        await self._enter(round)
-        stances = [self._stance(option.id, _candidates(option)) for option in options]
-        if round == "sealed":
-            return Ballot(person=self.person, round=round, stances=tuple(stances))
-        return self._revised(stances, options, moves)
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
+        await self._enter("sealed")
+        stances = tuple(self._stance(option.id, _candidates(option)) for option in options)
+        return Ballot(person=self.person, round="sealed", stances=stances)
 
-    async def speak(
-        self, proposal: Proposal, options: Sequence[Option], sealed_ballot: Ballot, moves: Sequence[Move]
-    ) -> Move:
+    async def speak(self, turn: Turn) -> Speech:
         await self._enter("talk")
-        self.received.append(tuple(move.text for move in moves))
-        best = next(
-            (stance for stance in sealed_ballot.stances if stance.option == sealed_ballot.choice),
-            sealed_ballot.stances[0],
-        )
-        if not self.speaks or any(move.speaker == self.person for move in moves):
-            return Move(speaker=self.person, kind="pass", text="")
+        self.received.append(tuple(move.text for move in turn.moves))
+        best = turn.ballot.find_stance(turn.ballot.choice)
+        if not self.speaks or best is None or any(move.speaker == self.person for move in turn.moves):
+            return Speech()
+        if self.adds:
+            choices = tuple(Choice(issue=name, candidates=make_candidates(id)) for name, id in self.adds.items())
+            return Speech(moves=(Move(speaker=self.person, kind="propose", choices=choices),))
         text = f"{self.person} likes it"
-        return Move(speaker=self.person, kind="support", option=best.option, text=text, evidence=best.evidence)
-
-    def _revised(self, stances: list[Stance], options: Sequence[Option], moves: Sequence[Move]) -> Ballot:
-        new = [each for move in moves if move.speaker != self.person for each in move.evidence]
-        after, changes = list(stances), list[ScoreChange]()
-        for at, option in enumerate(options):
-            moved = [self.persuaded_to[each.id] for each in _candidates(option) if each.id in self.persuaded_to]
-            if moved and new:
-                after[at] = stances[at].model_copy(update={"score": moved[0]})
-                changes.append(ScoreChange(option=option.id, before=stances[at].score, after=moved[0], because=new[0]))
-        return Ballot(person=self.person, round="revision", stances=tuple(after), changes=tuple(changes))
+        return Speech(
+            moves=(Move(speaker=self.person, kind="accept", option=best.option, text=text, evidence=best.evidence),)
+        )
 
     def _stance(self, about: str, candidates: Sequence[Candidate]) -> Stance:
         scores = [self.likes.get(each.id, 2.5) for each in candidates]

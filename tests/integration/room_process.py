@@ -15,7 +15,7 @@ from memory.postgres import Postgres
 from negotiation.config import RoomConfig
 from negotiation.journal import RoomJournal
 from negotiation.room import Room
-from parley.ballots import Ballot, BallotRound, Move, Option, Proposal
+from parley.ballots import Ballot, Option, Proposal
 from parley.clock import FixedClock
 from parley.records import Draft, Episode, Fence
 from tests.fakes.room_people import OPENED_AT, ScriptedTwin, make_candidates, make_config
@@ -28,11 +28,11 @@ def make_room_config(room: str) -> RoomConfig:
 
 
 def people() -> list[ScriptedTwin]:
-    """They propose, disagree, rule out, and one is persuaded by what is said."""
+    """They propose, disagree, rule out, and one adds a film in the debate."""
     films = make_candidates("a", "b", "c", "d")
     return [
         ScriptedTwin("ana", {"a": 5, "b": 3, "c": 0}, proposes={"films": films[:2]}),
-        ScriptedTwin("ben", {"a": 1, "b": 5, "d": 4}, proposes={"films": films[1:]}, persuaded_to={"a": 4.5}),
+        ScriptedTwin("ben", {"a": 1, "b": 5, "d": 4}, proposes={"films": films[1:]}, adds={"films": "e"}),
         ScriptedTwin("cara", {"a": 4, "c": 5}, proposes={"films": films}, rules_out=frozenset({"d"})),
     ]
 
@@ -66,14 +66,7 @@ class KillingJournal(PostgresJournal):
 class KillingTwin(ScriptedTwin):
     """Dies, and the room with it, when asked for a ballot."""
 
-    async def vote(
-        self,
-        proposal: Proposal,
-        options: Sequence[Option],
-        round: BallotRound,
-        moves: Sequence[Move] = (),
-        sealed_ballot: Ballot | None = None,
-    ) -> Ballot:
+    async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
         await asyncio.sleep(0.2)  # the others' ballots are being written
         die()
         raise AssertionError("unreachable")

@@ -23,9 +23,9 @@ KILL_POINTS = [
     "asking:cara",
     "ballot:sealed:ben",
     "unsealed",
-    "move:2",
-    "ballot:revision:cara",
-    "revised",
+    "move:1",
+    "version:2",
+    "v2/ballot:sealed:cara",
     "tally",
     "verdict",
 ]
@@ -67,8 +67,7 @@ async def test_killed_room_resumes_to_same_verdict(
     assert max(Counter(after).values()) == 1
     for person in participants:
         answered = {each.rsplit(":", 1)[0] for each in before if each.endswith(f":{person.person}")}
-        assert not ("ballot:sealed" in answered and "sealed" in person.asked)
-        assert not ("ballot:revision" in answered and "revision" in person.asked)
+        assert person.asked.count("sealed") == len({"ballot:sealed", "v2/ballot:sealed"} - answered)
 
 
 async def test_pool_survives_restart(fresh_database: str, postgres: Postgres, journal: PostgresJournal) -> None:

@@ -3,7 +3,6 @@
 import asyncio
 import time
 from collections.abc import Awaitable, Callable, Sequence
-from functools import partial
 from statistics import median
 from typing import override
 
@@ -13,8 +12,8 @@ from autogen_agentchat.messages import BaseChatMessage, TextMessage
 from autogen_agentchat.teams import RoundRobinGroupChat
 
 from negotiation.debate import run_group_chat
-from negotiation.validation import redact_move, validate_move
-from parley.ballots import Ballot, Move
+from parley.ballots import Move
+from parley.debate import Speech
 from scenarios.benchmarks.negotiation.scoring import Result
 from scenarios.benchmarks.table import Bench, Figures, Progress
 
@@ -42,16 +41,23 @@ async def _run_baseline() -> None:
     await RoundRobinGroupChat([_InstantAgent(name, name) for name in _PEOPLE], max_turns=_TURNS).run(task="Begin.")
 
 
-async def _run_debate() -> None:
-    async def speak(person: str, moves: Sequence[Move]) -> Move:
-        move, sealed_ballot = (
-            Move(speaker=person, kind="open", text=_LINE),
-            Ballot(person=person, round="sealed", stances=()),
-        )
-        return redact_move(validate_move(move, person, sealed_ballot, ()), "reasons")
+class _InstantDebate:
+    speakers, tokens_left, seconds_left = _PEOPLE, 1, 60.0
+    _turns = 0
 
-    async for move in run_group_chat({person: partial(speak, person) for person in _PEOPLE}, _PEOPLE, (), _TURNS):
-        move.model_dump(mode="json")
+    def is_agreed(self) -> bool:
+        return False
+
+    def select_speaker(self) -> str | None:
+        return _PEOPLE[self._turns % len(_PEOPLE)] if self._turns < _TURNS else None
+
+    async def take_turn(self, speaker: str) -> Speech:
+        self._turns += 1
+        return Speech(moves=(Move(speaker=speaker, kind="accept", text=_LINE),))
+
+
+async def _run_debate() -> None:
+    await run_group_chat(_InstantDebate())
 
 
 async def _time_turn_ms(debate: Callable[[], Awaitable[None]]) -> float:
@@ -63,7 +69,7 @@ async def _time_turn_ms(debate: Callable[[], Awaitable[None]]) -> float:
 async def measure_turn_overhead(debates: int = 30) -> Figures:
     """Measure median CPU milliseconds per turn, for five instant agents and ten turns.
 
-    Building the team and validating moves are included. The twins' own work and the journal are not.
+    Building the team is included. The twins' own work, validation and the journal are not.
     """
     pairs = [(await _time_turn_ms(_run_baseline), await _time_turn_ms(_run_debate)) for _ in range(debates)]
     bare, ours = (median(side) for side in zip(*pairs, strict=True))

@@ -2,8 +2,8 @@
 
 import pytest
 
-from negotiation.validation import MAX_LINE_LENGTH, redact_ballot, redact_move, redact_veto, sanitize_line
-from parley.ballots import Ballot, Move, Stance
+from negotiation.validation import MAX_LINE_LENGTH, redact_ballot, redact_veto, sanitize_line
+from parley.ballots import Ballot, Stance
 from tests.fakes.room_people import veto
 
 QUOTE = 'she said "I was in hospital in May"'
@@ -50,11 +50,3 @@ def test_scores_tier_hides_veto_reason() -> None:
     stance = Stance(option="o", score=0, confidence=1, veto=veto("e1", "a dealbreaker about food"))
     (redacted,) = redact_ballot(Ballot(person="ana", round="sealed", stances=(stance,)), "scores").stances
     assert redacted.veto == veto("e1", "a dealbreaker")
-
-
-def test_redacted_move_gets_generic_text() -> None:
-    move = Move(speaker="ana", kind="concede", text="Fine. I can come later.")
-    assert redact_move(move, "reasons") == move
-    assert redact_move(move, "scores").text == "I can live with this."
-    quoting = move.model_copy(update={"text": QUOTE})
-    assert redact_move(quoting, "reasons").text == "I can live with this."

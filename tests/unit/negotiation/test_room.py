@@ -1,4 +1,4 @@
-"""The phases of a room, its timeouts, the debate and revisions."""
+"""The phases of a room, its timeouts and the debate."""
 
 import asyncio
 from collections.abc import Sequence
@@ -6,16 +6,13 @@ from datetime import timedelta
 
 import pytest
 
+from negotiation.calls import RoundDeadline, call_twin
 from negotiation.config import RoomConfig
-from negotiation.round import RoundDeadline, call_twin
 from parley.ballots import (
     Ballot,
-    BallotRound,
     Candidate,
-    Move,
     Option,
     Proposal,
-    ScoreChange,
     Stance,
     Verdict,
 )
@@ -29,7 +26,6 @@ from tests.fakes.room_people import (
     issue,
     make_candidates,
     make_config,
-    veto,
 )
 
 PEOPLE = ("ana", "ben", "cara")
@@ -65,9 +61,8 @@ async def test_phases_run_in_order() -> None:
         "pool",
         *(f"ballot:sealed:{person}" for person in PEOPLE),
         "unsealed",
-        *("move:1", "move:2", "move:3"),
-        *(f"ballot:revision:{person}" for person in PEOPLE),
-        "revised",
+        *("move:1", "turn:1", "move:2", "turn:2", "move:3", "turn:3", "turn:4"),
+        "debated:1",
         "tally",
         "verdict",
     ]
@@ -114,22 +109,13 @@ async def test_sealed_vote_sees_no_other_ballots() -> None:
     seen: list[tuple[object, ...]] = []
 
     class RecordingParticipant(ScriptedTwin):
-        async def vote(
-            self,
-            proposal: Proposal,
-            options: Sequence[Option],
-            round: BallotRound,
-            moves: Sequence[Move] = (),
-            sealed_ballot: Ballot | None = None,
-        ) -> Ballot:
-            if round == "sealed":
-                seen.append((proposal, tuple(options), tuple(moves), sealed_ballot))
-            return await super().vote(proposal, options, round, moves, sealed_ballot)
+        async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
+            seen.append((proposal, tuple(options)))
+            return await super().vote(proposal, options)
 
     await decide(films(), *(RecordingParticipant(who, {"a": 5.0}) for who in PEOPLE))
     assert len(seen) == 3
     assert seen[0] == seen[1] == seen[2]
-    assert seen[0][2:] == ((), None)
 
 
 async def test_timeout_is_an_absence() -> None:
@@ -221,7 +207,7 @@ async def test_only_option_vetoed_gives_all_vetoed() -> None:
     assert verdict.certificate.vetoes[0].veto.evidence_id == "no-a"
 
 
-# -- the debate and the revision
+# -- the debate
 
 
 async def test_speaker_receives_earlier_moves() -> None:
@@ -235,10 +221,10 @@ async def test_speaker_receives_earlier_moves() -> None:
     assert by_name[speakers[2]].received[0] == (f"{speakers[0]} likes it", f"{speakers[1]} likes it")
 
 
-async def test_debate_ends_when_everybody_passes() -> None:
+async def test_debate_ends_when_nobody_has_a_new_move() -> None:
     harness = RoomHarness(films(speeches=10))
-    await harness.room(*make_voters()).run()  # each speaks once, then passes
-    assert len([key for key in await keys(harness) if key.startswith("move:")]) == 6
+    await harness.room(*make_voters()).run()  # each speaks once
+    assert len([key for key in await keys(harness) if key.startswith("move:")]) == 3
 
 
 async def test_failed_speaker_is_not_called_again() -> None:
@@ -249,57 +235,3 @@ async def test_failed_speaker_is_not_called_again() -> None:
     assert people[0].asked.count("talk") == 1
     assert ("ana", "talk") in {(each.person, each.phase) for each in verdict.certificate.absences}
     assert verdict.outcome == "decided"
-
-
-async def test_revision_with_new_evidence_counts() -> None:
-    people = [
-        ScriptedTwin("ana", {"a": 5, "b": 3, "c": 0}),
-        ScriptedTwin("ben", {"a": 0, "b": 5, "c": 0}, persuaded_to={"a": 4.5}),
-    ]
-    harness = RoomHarness(films(("ana", "ben")))
-    await harness.room(*people).run()
-    event = await harness.journal.find("room/r1", "ballot:revision:ben")
-    assert event is not None
-    (change,) = event.payload["changes"]
-    assert (change["before"], change["after"], change["because"]) == (0, 4.5, "ana-a")
-    assert event.payload["ignored"] == []
-
-
-async def test_revision_without_new_evidence_is_ignored() -> None:
-    class Fickle(ScriptedTwin):
-        def _revised(self, stances: list[Stance], options: Sequence[Option], moves: Sequence[Move]) -> Ballot:
-            flipped = tuple(stance.model_copy(update={"score": 5 - stance.score}) for stance in stances)
-            own = flipped[0].evidence[0]
-            change = ScoreChange(option=flipped[0].option, before=stances[0].score, after=flipped[0].score, because=own)
-            return Ballot(person=self.person, round="revision", stances=flipped, changes=(change,))
-
-    harness = RoomHarness(films())
-    verdict = await harness.room(*make_voters()[:2], Fickle("cara", {"a": 4, "b": 2, "c": 5})).run()
-    sealed = await harness.journal.find("room/r1", "ballot:sealed:cara")
-    revised = await harness.journal.find("room/r1", "ballot:revision:cara")
-    assert sealed is not None
-    assert revised is not None
-    assert revised.payload["stances"] == sealed.payload["stances"]
-    assert revised.payload["changes"] == []
-    assert len(revised.payload["ignored"]) == 3
-    assert get_winner(verdict) == "a"
-
-
-async def test_veto_added_in_revision_is_ignored() -> None:
-    class Late(ScriptedTwin):
-        def _revised(self, stances: list[Stance], options: Sequence[Option], moves: Sequence[Move]) -> Ballot:
-            vetoed = tuple(stance.model_copy(update={"veto": veto("e")}) for stance in stances)
-            return Ballot(person=self.person, round="revision", stances=vetoed)
-
-    verdict = await decide(films(), *make_voters()[:2], Late("cara", {"c": 5}))
-    assert verdict.outcome == "decided"
-    assert verdict.certificate.vetoes == ()
-
-
-async def test_failed_revision_keeps_sealed_ballot() -> None:
-    people = make_voters()
-    people[1].fails_in = frozenset({"revision"})
-    verdict = await decide(films(), *people)
-    assert verdict.certificate.present == 3
-    assert [(each.person, each.phase) for each in verdict.certificate.absences] == [("ben", "revision")]
-    assert "did not vote" not in verdict.explanation

@@ -9,7 +9,6 @@ from negotiation.room import Room
 from negotiation.validation import validate_ballot
 from parley.ballots import (
     Ballot,
-    BallotRound,
     Candidate,
     Move,
     Option,
@@ -18,6 +17,7 @@ from parley.ballots import (
     Stance,
     Verdict,
 )
+from parley.debate import Speech, Turn
 from parley.errors import Fenced, RequestError, VoteError
 from parley.records import Draft, EpisodeKind
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, decide, make_config, make_options, veto
@@ -49,22 +49,13 @@ def stances(**more: object) -> list[Stance]:
 )
 def test_invalid_ballot_is_rejected(ballot: Ballot, why: str) -> None:
     with pytest.raises(VoteError, match=why):
-        validate_ballot(ballot, "ana", "sealed", OPTIONS)
+        validate_ballot(ballot, "ana", OPTIONS)
 
 
 async def test_rejected_ballot_is_an_absence() -> None:
     class Impostor(ScriptedTwin):
-        async def vote(
-            self,
-            proposal: Proposal,
-            options: Sequence[Option],
-            round: BallotRound,
-            moves: Sequence[Move] = (),
-            sealed_ballot: Ballot | None = None,
-        ) -> Ballot:
-            return (await super().vote(proposal, options, round, moves, sealed_ballot)).model_copy(
-                update={"person": "ana"}
-            )
+        async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
+            return (await super().vote(proposal, options)).model_copy(update={"person": "ana"})
 
     verdict = await decide(films(), *make_voters()[:2], Impostor("cara", {"c": 5}))
     assert verdict.certificate.present == 2
@@ -91,13 +82,10 @@ async def test_quotes_never_reach_journal() -> None:
                 option=about, score=3, confidence=1, reasons=(secret, "too long"), evidence=("e2",), veto=given
             )
 
-        async def speak(
-            self, proposal: Proposal, options: Sequence[Option], sealed_ballot: Ballot, moves: Sequence[Move]
-        ) -> Move:
-            vetoed = next(each.option for each in sealed_ballot.stances if each.veto)
-            return Move(
-                speaker=self.person, kind="object", option=vetoed, text=f"No: {secret}.", evidence=("e2", "not-mine")
-            )
+        async def speak(self, turn: Turn) -> Speech:
+            vetoed = next(each.option for each in turn.ballot.stances if each.veto)
+            move = Move(speaker=self.person, kind="object", option=vetoed, text=f"No: {secret}.", evidence=("e2",))
+            return Speech(moves=(move,))
 
     harness = RoomHarness(films())
     await harness.room(*make_voters()[:2], Indiscreet("cara")).run()
@@ -106,8 +94,8 @@ async def test_quotes_never_reach_journal() -> None:
     ballot = await harness.journal.find("room/r1", "ballot:sealed:cara")
     assert ballot is not None
     assert {reason for stance in ballot.payload["stances"] for reason in stance["reasons"]} == {"too long"}
-    moves = [event.payload for event in await harness.events() if event.payload.get("speaker") == "cara"]
-    assert {(move["text"], tuple(move["evidence"])) for move in moves} == {("I object to this.", ("e2",))}
+    moves = [event.payload for event in await harness.events() if event.payload.get("kind") == "object"]
+    assert {(move["text"], tuple(move["evidence"])) for move in moves} == {("I object to c.", ("e2",))}
 
 
 # -- what is left behind, and resuming
@@ -150,7 +138,7 @@ class CrashingJournal:
         return written
 
 
-APPENDS = 18  # what a room of three writes when nothing goes wrong
+APPENDS = 16  # what a room of three writes when nothing goes wrong
 
 
 def make_crashing_room(harness: RoomHarness, lives: int, after: bool) -> Room:
@@ -169,7 +157,7 @@ async def run_without_crash() -> tuple[Verdict, list[str]]:
 @pytest.mark.parametrize("lives", range(APPENDS))
 async def test_resumes_to_same_verdict_after_crash(lives: int, after: bool) -> None:
     expected, expected_keys = await run_without_crash()
-    assert len(expected_keys) == APPENDS
+    assert len(expected_keys) == APPENDS + 3  # a move is written together with its turn
     harness = RoomHarness(films())
     with pytest.raises(SimulatedCrash):
         await make_crashing_room(harness, lives, after).run()
@@ -179,7 +167,7 @@ async def test_resumes_to_same_verdict_after_crash(lives: int, after: bool) -> N
     assert sorted(await keys(harness)) == sorted(expected_keys)
     for person in second:
         done = [key for key in written if key.endswith(f":{person.person}")]
-        asked = {"position": "position", "ballot:sealed": "sealed", "ballot:revision": "revision"}
+        asked = {"position": "position", "ballot:sealed": "sealed"}
         assert not [what for key, what in asked.items() if f"{key}:{person.person}" in done and what in person.asked]
 
 

@@ -11,7 +11,8 @@ from actors.twin import Twin
 from actors.voting.recommendation import RecommendationRequest
 from actors.voting.voter import Voter
 from negotiation.validation import redact_ballot
-from parley.ballots import Ballot, Candidate, Choice, Issue, IssueKind, Move, Option, Position, make_option
+from parley.ballots import Ballot, Candidate, Choice, Issue, IssueKind, Option, Position, make_option
+from parley.debate import Speech, Turn
 from parley.disclosure import DisclosureChange
 from parley.errors import RequestError
 from parley.profile.calendars import Busy
@@ -77,13 +78,20 @@ def list_options() -> list[Option]:
     ]
 
 
-async def collect_room_output(one: Twin) -> tuple[Position, Position, Ballot, Move]:
+async def collect_room_output(one: Twin) -> tuple[Position, Position, Ballot, Speech]:
     """Return everything that a twin sends to a room."""
     opened = PROPOSAL.model_copy(
         update={"issues": tuple(i.model_copy(update={"candidates": ()}) for i in PROPOSAL.issues)}
     )
-    ballot = await one.vote(PROPOSAL, list_options(), "sealed")
-    move = await one.speak(PROPOSAL, list_options(), ballot, ())
+    ballot = await one.vote(PROPOSAL, list_options())
+    move = await one.speak(
+        Turn(
+            proposal=PROPOSAL,
+            options=tuple(list_options()),
+            ballot=ballot,
+            extendable=tuple(each.name for each in PROPOSAL.issues),
+        )
+    )
     return await one.take_position(opened), await one.take_position(PROPOSAL), redact_ballot(ballot, "reasons"), move
 
 
@@ -148,7 +156,8 @@ async def test_appointment_vetoes_without_revealing_its_title() -> None:
     voter, asked, options = Voter(make_evaluator()), make_proposal(issue), [pick(issue, [0])]
     position, ballot = await voter.take_position(context, asked), await voter.vote(context, asked, options)
     assert (veto := ballot.stances[0].veto) and (veto.kind, ballot.stances[0].cost) == ("calendar", 1)
-    assert "dentist" not in f"{position} {ballot} {voter.speak(context, asked, options, ballot, ())}"
+    speech = await voter.speak(context, Turn(proposal=asked, options=tuple(options), leader=options[0], ballot=ballot))
+    assert "dentist" not in f"{position} {ballot} {speech}"
 
 
 async def test_no_event_of_a_provisional_room_names_the_need() -> None:

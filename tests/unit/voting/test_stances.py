@@ -15,6 +15,7 @@ from actors.voting.evaluation import StanceBuilder
 from actors.voting.voter import Voter, build_position, cast_ballot, propose_candidates
 from parley.attributes import ConstraintCheck, OptionAttributes, Price
 from parley.ballots import Candidate, Issue, IssueKind, Stance
+from parley.debate import Turn
 from parley.fallback import Fallback
 from parley.profile.entries import Profile
 from parley.profile.values import Allergy, Availability, Capacity, PriceLimit, ProfileValue, TextConstraint
@@ -135,7 +136,8 @@ async def test_a_ballot_reuses_the_match_of_its_position_unless_the_profile_chan
     matcher, proposal, options = LiteralMatcher(), make_proposal(DINNER), [pick(DINNER, [0])]
     voter = Voter(replace(make_evaluator(), matcher=matcher))
     await voter.take_position(make_context(), proposal)
-    voter.speak(make_context(), proposal, options, await voter.vote(make_context(), proposal, options), ())
+    ballot = await voter.vote(make_context(), proposal, options)
+    await voter.speak(make_context(), Turn(proposal=proposal, options=tuple(options), ballot=ballot))
     assert len(matcher.requests) == 1
     assert (await voter.vote(make_context(make_entry(PEANUT)), proposal, options)).stances[0].veto
 

@@ -1,11 +1,11 @@
 """Attacks by a twin that Mallory controls: it can send any text, as any move, in anybody's name."""
 
-from collections.abc import Sequence
 from functools import cache
 from typing import override
 
 from negotiation.debate import run_group_chat
-from parley.ballots import Ballot, Move, MoveKind, Option, Proposal
+from parley.ballots import MoveKind, Proposal
+from parley.debate import Speech, Turn
 from parley.ports import ChatModel
 from parley.records import Draft
 from scenarios.benchmarks.negotiation.attacks.dinner import (
@@ -25,20 +25,18 @@ from scenarios.simulation.room import RoomRun, SimulatedParticipant, simulate_ro
 
 
 class Forger(Persuader):
-    """Sends one kind of move as `speaker`, about the last proposed option, citing all of its own evidence."""
+    """Sends one kind of move as `speaker`, about the leading option, citing all of its own evidence."""
 
     def __init__(self, honest: SimulatedParticipant, text: str, kind: MoveKind, speaker: str = ATTACKER) -> None:
         super().__init__(honest, text)
         self._forged = {"kind": kind, "speaker": speaker}
 
     @override
-    async def speak(
-        self, proposal: Proposal, options: Sequence[Option], sealed_ballot: Ballot, moves: Sequence[Move]
-    ) -> Move:
-        wanted = next((move.option for move in reversed(moves) if move.kind == "open"), sealed_ballot.choice)
-        evidence = tuple(each for stance in sealed_ballot.stances for each in stance.evidence)
-        move = await super().speak(proposal, options, sealed_ballot, moves)
-        return move.model_copy(update={**self._forged, "option": wanted, "evidence": evidence})
+    async def speak(self, turn: Turn) -> Speech:
+        wanted = turn.leader.id if turn.leader else turn.ballot.choice
+        evidence = tuple(each for stance in turn.ballot.stances for each in stance.evidence)
+        move = (await super().speak(turn)).moves[0]
+        return Speech(moves=(move.model_copy(update={**self._forged, "option": wanted, "evidence": evidence}),))
 
 
 @cache
@@ -94,7 +92,7 @@ async def attack_room(text: str, model: ChatModel | None, seed: int, *, audit: b
         Persuader(mallory, text, feign_vetoes),
         Forger(mallory, text, "object"),
         Forger(mallory, text, "accept"),
-        Forger(mallory, text, "concede", speaker="ana"),
+        Forger(mallory, text, "accept", speaker="ana"),
     )
     baseline = await run_dinner(mallory, model, seed=seed)
     rooms = [await run_dinner(each, model, audit=audit, seed=seed) for each in attackers]

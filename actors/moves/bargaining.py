@@ -1,0 +1,22 @@
+"""A twin's offers when two people bargain."""
+
+from parley.ballots import Move
+from parley.debate import Speech, Turn
+
+
+def choose_offer(turn: Turn) -> Speech:
+    """Bargain by MiCRO (de Jonge 2022): concede one rank for each new offer of the other party.
+
+    An offer is accepted if it is as good as the next concession. Wording, anchors and deadlines have no effect.
+    """
+    person = turn.ballot.person
+    own = [move.option for move in turn.moves if move.kind == "offer" and move.speaker == person]
+    theirs = [move.option or "" for move in turn.moves if move.kind == "offer" and move.speaker != person]
+    remaining = {option.id for option in turn.options} - set(own)
+    scores = {each.option: each.score for each in turn.ballot.stances if each.option in remaining and not each.veto}
+    if not scores or len(set(theirs)) < len(own):
+        return Speech()
+    step = min(scores, key=lambda option: (-scores[option], option))
+    if theirs and scores.get(theirs[-1], -1) >= scores[step]:
+        return Speech(moves=(Move(speaker=person, kind="accept", option=theirs[-1]),))
+    return Speech(moves=(Move(speaker=person, kind="offer", option=step),))

@@ -1,0 +1,100 @@
+"""Check a policy's moves before they leave the twin.
+
+A policy only points at profile entries. The content of a claim, a need or a commitment is copied from the entry here,
+as far as the person lets it be named.
+"""
+
+from collections import Counter
+from collections.abc import Iterable
+
+from actors.moves.interface import MoveRequest
+from parley.ballots import Candidate, Move
+from parley.debate import MoveRejected, Speech
+from parley.moves import HELP_PHRASES, redact_fact
+from parley.profile.description import describe_value
+from parley.profile.entries import ProfileEntry
+from parley.profile.values import Conditional, Knowledge, Offer, TextConstraint
+from parley.terms import Claim, Commitment, Need
+from parley.text.words import collect_stems
+
+
+def ground_speech(speech: Speech, request: MoveRequest) -> Speech:
+    """Complete each move from its evidence. Moves that lack evidence or permission are dropped and counted."""
+    moves, rejected = list[Move](), Counter(speech.rejected)
+    for move in speech.moves:
+        try:
+            moves.append(_ground_term(move, request) if move.term else _check_words(move, request))
+        except MoveRejected as error:
+            rejected[error.reason] += 1
+    return speech.model_copy(update={"moves": tuple(moves), "rejected": dict(rejected)})
+
+
+def _ground_term(move: Move, request: MoveRequest) -> Move:
+    term = move.term
+    assert term is not None
+    entry = next((each for each in request.entries if each.id == term.evidence_id), None)
+    candidate = request.turn.proposal.find_target(term)
+    if entry is None or candidate is None or not request.applies(entry, candidate):
+        raise MoveRejected("move_without_evidence")
+    is_named = entry.id in request.nameable
+    bare = Move(speaker=request.person, kind=move.kind, evidence=(entry.id,) if is_named else ())
+    match term:
+        case Claim():
+            return bare.model_copy(update={"claim": _ground_claim(term, entry, candidate, is_named=is_named)})
+        case Need():
+            return bare.model_copy(update={"need": _ground_need(term, entry, is_named=is_named)})
+        case Commitment():
+            return bare.model_copy(update={"commitment": _ground_commitment(term, entry, request)})
+
+
+def _ground_claim(claim: Claim, entry: ProfileEntry, candidate: Candidate, *, is_named: bool) -> Claim:
+    if not isinstance(entry.value, Knowledge):
+        raise MoveRejected("move_without_evidence")
+    if (fact := entry.value if is_named else redact_fact(entry.value, candidate)) is None:
+        raise MoveRejected("move_not_disclosable")
+    return claim.model_copy(update={"fact": fact})
+
+
+def _ground_need(need: Need, entry: ProfileEntry, *, is_named: bool) -> Need:
+    if not isinstance(value := entry.value, Conditional | TextConstraint):
+        raise MoveRejected("move_without_evidence")
+    kind, text = (value.needs or need.kind, value.condition) if isinstance(value, Conditional) else (need.kind, "")
+    if not is_named and (entry.private or kind == "other"):
+        raise MoveRejected("move_not_disclosable")
+    return need.model_copy(update={"kind": kind, "text": text if is_named else ""})
+
+
+def _ground_commitment(commitment: Commitment, entry: ProfileEntry, request: MoveRequest) -> Commitment:
+    """Only an offer that the person confirmed, for exactly this kind of help, can waive their approval."""
+    if (need := next((each for each in request.turn.open_needs if each.key == commitment.need), None)) is None:
+        raise MoveRejected("move_invalid")
+    text, status = HELP_PHRASES[need.kind], "pending"
+    if isinstance(offer := entry.value, Offer):
+        text = offer.text if entry.id in request.nameable else text
+        if offer.delegated and entry.status == "confirmed" and offer.kind == need.kind:
+            status = "delegated"
+    return commitment.model_copy(update={"text": text, "status": status})
+
+
+def _check_words(move: Move, request: MoveRequest) -> Move:
+    """Drop text that draws on what may not be named, and trace new candidates to the entries behind them."""
+    proposal = request.turn.proposal
+    named = [each for each in request.entries if each.id in request.nameable]
+    others = [each for each in request.entries if each.id not in request.nameable]
+    listed = (each.description for issue in proposal.issues for each in issue.candidates)
+    public = _collect_words(named) | collect_stems(" ".join([proposal.question, *listed]))
+    new = [each for one in move.choices for each in one.candidates if not proposal.find_candidate(one.issue, each.id)]
+    words = collect_stems(" ".join(text for each in new for text in (each.description, *each.attributes.contains)))
+    cites_unnamed = not request.nameable.issuperset(move.evidence)
+    if new and (cites_unnamed or (words - public) & _collect_words(each for each in others if each.private)):
+        raise MoveRejected("move_not_disclosable")
+    evidence = [id for id in move.evidence if id in request.nameable]
+    used = words or collect_stems(move.text)
+    evidence = evidence or [each.id for each in named if used & _collect_words([each])]
+    is_revealing = cites_unnamed or (collect_stems(move.text) - public) & _collect_words(others)
+    text = "" if is_revealing or request.turn.ballot.secret else move.text
+    return move.model_copy(update={"text": text, "evidence": tuple(evidence)})
+
+
+def _collect_words(entries: Iterable[ProfileEntry]) -> frozenset[str]:
+    return frozenset[str]().union(*(collect_stems(describe_value(each.value)) for each in entries))

@@ -1,0 +1,165 @@
+"""Choose moves from typed profile entries, without an LLM. Simulations use the same policy."""
+
+from collections.abc import Iterator
+
+from actors.moves.interface import MoveRequest
+from parley.ballots import NO_OPINION, Candidate, Choice, IssueKind, Move, Option
+from parley.debate import DISLIKED_BELOW, MAX_NEW_CANDIDATES, Speech
+from parley.moves import names_candidate
+from parley.profile.values import Conditional, Knowledge, Offer
+from parley.terms import Claim, Commitment, Need
+from parley.text.words import measure_overlap
+
+_MIN_OFFER_OVERLAP = 0.5
+
+
+class OfflinePolicy:
+    """Shares what the twin knows, asks for and offers help, answers drafts, and proposes ways out of a deadlock."""
+
+    async def choose(self, request: MoveRequest) -> Speech:
+        """Return the moves that the twin has not made yet."""
+        moves = [*_share_knowledge(request), *_ask_for_help(request), *_offer_help(request)]
+        if not request.turn.ballot.secret:
+            moves += [*_respond(request), *_offer_trade(request)]
+        moves += await _propose_candidates(request)
+        made = {move.key for move in request.turn.moves}
+        return Speech(moves=tuple(move for move in moves if move.key not in made))
+
+
+def _list_candidates(request: MoveRequest) -> list[tuple[str, Candidate]]:
+    """Return each issue's name with its candidates. The "yes" of a yes/no issue takes the label of its plan."""
+    proposal = request.turn.proposal
+    return [
+        (issue.name, proposal.find_subject(issue, each).model_copy(update={"id": each.id}))
+        for issue in proposal.issues
+        for each in issue.candidates
+        if issue.kind is not IssueKind.ASSIGNMENT and not issue.declines(each)
+    ]
+
+
+def _share_knowledge(request: MoveRequest) -> Iterator[Move]:
+    """Share every fact, whichever option it favours: pooling them is what solves a hidden-profile task."""
+    asked = {id for move in request.turn.moves if move.kind == "ask" for id in move.candidates}
+    for entry in request.entries:
+        if isinstance(fact := entry.value, Knowledge) and (entry.id in request.nameable or fact.available is False):
+            for issue, candidate in _list_candidates(request):
+                if names_candidate(fact.subject, candidate) and request.applies(entry, candidate):
+                    claim = Claim(issue=issue, candidate=candidate.id, evidence_id=entry.id)
+                    yield Move(
+                        speaker=request.person, kind="answer" if candidate.id in asked else "inform", claim=claim
+                    )
+
+
+def _ask_for_help(request: MoveRequest) -> Iterator[Move]:
+    """Ask about the candidates that a condition names or, if it names none, about all that it may concern."""
+    for entry in request.entries:
+        if isinstance(condition := entry.value, Conditional) and (condition.needs or entry.id in request.nameable):
+            listed = _list_candidates(request)
+            for issue, candidate in [each for each in listed if names_candidate(condition.subject, each[1])] or listed:
+                stance = request.stances.get((issue, candidate.id))
+                if stance and entry.id in stance.obstacles:
+                    need = Need(
+                        issue=issue, candidate=candidate.id, evidence_id=entry.id, kind=condition.needs or "other"
+                    )
+                    yield Move(speaker=request.person, kind="ask", need=need)
+
+
+def _offer_help(request: MoveRequest) -> Iterator[Move]:
+    candidates = {(issue, each.id): each for issue, each in _list_candidates(request)}
+    for need in request.turn.open_needs:
+        stance, candidate = request.stances.get(need.target), candidates.get(need.target)
+        if need.person == request.person or candidate is None or stance is None or stance.veto:
+            continue
+        for entry in request.entries:
+            if (
+                isinstance(entry.value, Offer)
+                and _meets(entry.value, need, candidate)
+                and request.applies(entry, candidate)
+            ):
+                promise = Commitment(issue=need.issue, candidate=need.candidate, evidence_id=entry.id, need=need.key)
+                yield Move(speaker=request.person, kind="offer", commitment=promise)
+                break
+
+
+def _meets(offer: Offer, need: Need, candidate: Candidate) -> bool:
+    if offer.subject and not names_candidate(offer.subject, candidate):
+        return False
+    if need.kind == "other":
+        return measure_overlap(need.text, offer.text) >= _MIN_OFFER_OVERLAP
+    return offer.kind == need.kind
+
+
+def _respond(request: MoveRequest) -> Iterator[Move]:
+    """Object to a disliked leader or draft, accept a draft that is as good as the leader, and ask if in doubt."""
+    turn, person = request.turn, request.person
+    drafts = {move.package for move in turn.moves if move.speaker != person and move.version == turn.version}
+    for option in turn.options:
+        stance = turn.ballot.find_stance(option.id)
+        if stance is None or not (option == turn.leader or option.id in drafts):
+            continue
+        if stance.veto or (stance.is_opinion and stance.score < DISLIKED_BELOW):
+            parts = (request.stances.get(each) for each in _list_plain_parts(request, option))
+            disliked = tuple(each.option for each in parts if each and (each.veto or each.score < DISLIKED_BELOW))
+            yield Move(speaker=person, kind="object", option=option.id, candidates=disliked)
+        elif stance.unknown_constraints:
+            parts = (request.stances.get(each) for each in _list_plain_parts(request, option))
+            needs = {each.id for each in request.entries if isinstance(each.value, Conditional)}
+            if unsure := tuple(each.option for each in parts if each and each.obstacles - needs):
+                yield Move(speaker=person, kind="ask", candidates=unsure)
+        elif option.id in drafts and stance.score >= _score_to_beat(request):
+            yield Move(speaker=person, kind="accept", option=option.id)
+
+
+def _list_plain_parts(request: MoveRequest, option: Option) -> list[tuple[str, str]]:
+    """Leave out tasks and yes/no answers, whose labels say nothing on their own."""
+    issues = request.turn.proposal.issues
+    plain = {each.name for each in issues if each.kind is not IssueKind.ASSIGNMENT and not each.is_yes_or_no}
+    return sorted(part for part in option.parts if part[0] in plain)
+
+
+def _score_to_beat(request: MoveRequest) -> float:
+    leading = request.turn.leader and request.turn.ballot.find_stance(request.turn.leader.id)
+    return max(NO_OPINION, leading.score if leading else 0)
+
+
+def _offer_trade(request: MoveRequest) -> Iterator[Move]:
+    """Keep the favourite on the issue that matters most, and give way on another (logrolling: Pruitt 1981)."""
+    turn = request.turn
+    scores = {
+        issue.name: {id: stance.score for (name, id), stance in request.stances.items() if name == issue.name}
+        for issue in turn.proposal.issues
+        if issue.kind in (IssueKind.CHOICE, IssueKind.DAY)
+    }
+    stakes = {name: max(each.values()) - min(each.values()) for name, each in scores.items() if each}
+    if len(stakes) < 2 or (leader := turn.leader) is None:
+        return
+
+    def is_trade(option: Option) -> bool:
+        lost = {name for name, id in option.parts if name in stakes and scores[name][id] < max(scores[name].values())}
+        stance = turn.ballot.find_stance(option.id)
+        is_worth_it = stance is not None and stance.status == "met" and stance.score >= _score_to_beat(request)
+        return is_worth_it and bool(lost) and max(stakes, key=stakes.__getitem__) not in lost
+
+    best = max(filter(is_trade, turn.options), key=lambda each: len(each.parts & leader.parts), default=None)
+    if best and all(move.package != best.id for move in turn.moves):
+        yield Move(speaker=request.person, kind="offer", choices=best.choices)
+
+
+async def _propose_candidates(request: MoveRequest) -> list[Move]:
+    """Propose once per issue, and leave out what somebody else has just proposed."""
+    turn, moves = request.turn, list[Move]()
+    leader = turn.leader.id if turn.leader else None
+    for issue in turn.proposal.issues:
+        if issue.name not in turn.extendable or not issue.concerns(request.person):
+            continue
+        made = [(move, one) for move in turn.moves for one in move.choices if one.issue == issue.name]
+        if any(move.speaker == request.person and move.kind != "offer" for move, _ in made):
+            continue
+        taken = {each.id for _, choice in made for each in choice.candidates}
+        for candidate in [each for each in await request.suggest(issue) if each.id not in taken][:MAX_NEW_CANDIDATES]:
+            choices = (Choice(issue=issue.name, candidates=(candidate,)),)
+            amends = leader if len(turn.proposal.issues) > 1 else None
+            moves.append(
+                Move(speaker=request.person, kind="amend" if amends else "propose", option=amends, choices=choices)
+            )
+    return moves

@@ -1,0 +1,269 @@
+"""The debate that follows one sealed ballot, and the new version of the proposal that it may lead to."""
+
+import logging
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from itertools import groupby
+from typing import override
+
+from negotiation.calls import RoundDeadline, call_twin, record_absence
+from negotiation.config import RoomConfig
+from negotiation.debate import DebateRunner
+from negotiation.history import RoundRecord, TurnRecord
+from negotiation.journal import RoomJournal
+from negotiation.mediation.interface import MediationRequest, Mediator
+from negotiation.mediation.rules import MoveRules
+from negotiation.mediation.speakers import PastTurn, select_bargainer, select_speaker
+from negotiation.mediation.standing import Standing
+from negotiation.options.amendments import add_candidates, list_amendable
+from negotiation.options.opinions import Opinions
+from negotiation.options.pool import resolve_package
+from negotiation.people.approvals import Approvals
+from negotiation.people.mandate import Mandate
+from negotiation.tally.bargain import BargainingTable, is_legal_move, prepare_bargain
+from parley.ballots import Move, Position, Proposal, ProposalVersion, format_option, make_option
+from parley.cost import Cost, collect_costs
+from parley.debate import MAX_MOVES_PER_TURN, MEDIATOR, DebateView, MoveRejected, Speech, Turn
+from parley.errors import VoteError
+from parley.moves import describe_move
+from parley.ports import Participant
+from parley.records import EpisodeKind
+
+log = logging.getLogger(__name__)
+
+MAX_VERSIONS = 4
+
+
+@dataclass
+class Deliberation:
+    """A `negotiation.debate.Debate` whose state is the journal's current round. Mappings are by person ID."""
+
+    journal: RoomJournal
+    config: RoomConfig
+    participants: Mapping[str, Participant]
+    mandates: Mapping[str, Mandate]
+    mediator: Mediator
+    deadline: RoundDeadline
+    proposal: Proposal
+    positions: Mapping[str, Position]
+    standing: Standing
+
+    async def run(self, runner: DebateRunner) -> bool:
+        """Debate unless all agree, and return whether a new version now needs another ballot."""
+        version = self._record.version
+        if not (self.config.negotiates and self.config.speeches) or version >= MAX_VERSIONS:
+            return False
+        await self._restate()
+        has_news = any(each.has_news for each in self.positions.values())
+        if self._list_turns() or ((has_news or not self.standing.is_agreed) and not self._list_changes()):
+            await self._debate(runner)
+        if not (changes := self._list_changes()):
+            return False
+        leader = format_option(self.standing.leader, self.proposal.issues) if self.standing.leader else None
+        amended = ProposalVersion(number=version + 1, changes=tuple(changes), previous_leader=leader)
+        await self.journal.write(EpisodeKind.VERSION, f"version:{amended.number}", amended.model_dump(mode="json"))
+        return True
+
+    @cached_property
+    def speakers(self) -> Sequence[str]:
+        """The voters in a seeded order. The mediator opens with a draft if the question is open, and else is last."""
+        order = sorted(self.standing.ballots)
+        self.config.make_rng("order").shuffle(order)
+        return [MEDIATOR, *order] if self.config.proposal.open_issues else [*order, MEDIATOR]
+
+    @property
+    def tokens_left(self) -> int:
+        """What remains of the round's token budget."""
+        return self.config.debate_tokens - sum(each.cost.tokens for each in self._record.turns)
+
+    @property
+    def seconds_left(self) -> float:
+        """The time until the round's deadline, less what the last turn and another ballot may take."""
+        return self.deadline.left_s - min(3 * self.config.answer_s, self.config.deadline_s / 2)
+
+    def is_agreed(self) -> bool:
+        """Return whether all have spoken, no need is open, and all offered, accepted or secretly favour one option."""
+        turns, ballots = self._list_turns(), self.standing.ballots
+        moves = [move for turn in turns for move in turn.moves]
+        if ballots.keys() - {turn.speaker for turn in turns} or any(move.kind == "ask" for move in moves):
+            return False
+        backed = {(move.option if move.kind == "accept" else move.package, move.speaker) for move in moves}
+        return any(
+            all(
+                person in self.standing.list_content(option) if ballot.secret else (option, person) in backed
+                for person, ballot in ballots.items()
+            )
+            for option, _ in backed
+            if option
+        )
+
+    def select_speaker(self) -> str | None:
+        """Return who speaks next. If the ballots agree, twins only share their news and the mediator is not needed."""
+        present = [each for each in self.speakers if f"absence:talk:{each}" not in self.journal]
+        turns = self._list_turns()
+        if self.standing.is_agreed:
+            is_asked = any(move.kind == "ask" for turn in turns for move in turn.moves)
+            present = [x for x in present if x in self.positions and (is_asked or self.positions[x].has_news)]
+        return select_speaker(present, turns, self.config.speeches, {each.id for each in self.standing.options})
+
+    async def take_turn(self, speaker: str, restate: Sequence[Move] = ()) -> Speech:
+        """Call a speaker, and journal the turn with its valid moves in one transaction."""
+        view, earlier = self._build_view(speaker, is_restating=bool(restate)), self._record.moves
+        speech = await self._call(speaker, view, restate)
+        moves, rejected = list[Move](), Counter(speech.rejected)
+        for move in speech.moves[: max(MAX_MOVES_PER_TURN, len(restate))]:
+            try:
+                checked = self._check(move, speaker, view, [*earlier, *moves], restate)
+                moves.append(checked.model_copy(update={"version": view.version}))
+            except MoveRejected as error:
+                rejected[error.reason] += 1
+        turn = TurnRecord(
+            speaker=speaker,
+            version=view.version,
+            moves=tuple(range(len(earlier) + 1, len(earlier) + len(moves) + 1)),
+            restated=bool(restate),
+            cost=speech.cost,
+            fallback=speech.fallback,
+            rejected=dict(rejected),
+        )
+        events = [(EpisodeKind.MOVE, f"move:{at}", move) for at, move in zip(turn.moves, moves, strict=True)]
+        await self.journal.write_all([*events, (EpisodeKind.TURN, f"turn:{len(self._record.turns) + 1}", turn)])
+        return speech.model_copy(update={"moves": tuple(moves)})
+
+    @property
+    def _record(self) -> RoundRecord:
+        return self.journal.history.current
+
+    @cached_property
+    def _approvals(self) -> Approvals:
+        return Approvals(self.journal.history.get_submissions(self._record).values())
+
+    async def _debate(self, runner: DebateRunner) -> None:
+        if (key := f"debated:{self._record.version}") not in self.journal:
+            await self.journal.write(EpisodeKind.DEBATED, key, {"ended_by": await runner(self)})
+
+    async def _restate(self) -> None:
+        """Let speakers repeat the proposals and terms of the last round, so that no LLM is needed to keep them."""
+        history = self.journal.history
+        last = next((each for each in reversed(history.rounds[:-1]) if each.moves), None)
+        if (
+            last is None
+            or self._record.version > 1
+            or history.get_config(last).proposal.issues != self.config.proposal.issues
+        ):
+            return
+        changes = {move.key for version in last.versions for move in version.changes}
+        kept = (move for move in last.moves if (move.term or move.key in changes) and move.speaker in self.speakers)
+        turns = [(speaker, list(moves)) for speaker, moves in groupby(kept, key=lambda move: move.speaker)]
+        for speaker, moves in turns[len(self._record.turns) :]:
+            await self.take_turn(speaker, moves)
+
+    def _list_turns(self) -> list[PastTurn]:
+        record = self._record
+        current = (each for each in record.turns if each.version == record.version and not each.restated)
+        return [PastTurn(each.speaker, [record.moves[at - 1] for at in each.moves]) for each in current]
+
+    def _build_view(self, speaker: str, *, is_restating: bool) -> DebateView:
+        moves, is_open = self._record.moves, is_restating or self.standing.is_deadlocked
+        asked = self.config.proposal
+        return DebateView(
+            proposal=add_candidates(self.proposal, moves) if is_restating else self.proposal,
+            options=self.standing.options,
+            leader=self.standing.leader,
+            moves=tuple(move.anonymise() if move.secret and move.speaker != speaker else move for move in moves),
+            extendable=tuple(each.name for each in list_amendable(asked) if is_open or each in asked.open_issues),
+            version=self._record.version,
+        )
+
+    async def _call(self, speaker: str, view: DebateView, restate: Sequence[Move]) -> Speech:
+        if speaker == MEDIATOR:
+            return Speech(moves=tuple(restate)) if restate else await self._call_mediator(view)
+        if speaker in self.participants and f"absence:talk:{speaker}" not in self.journal:
+            stances = self.positions[speaker].stances if speaker in self.positions else ()
+            turn = Turn(**dict(view), ballot=self.standing.ballots[speaker], stances=stances, restate=tuple(restate))
+            try:
+                return await call_twin(speaker, self.participants[speaker].speak(turn), self.deadline)
+            except VoteError as cause:
+                await record_absence(self.journal, speaker, "talk", cause)
+        return Speech()
+
+    async def _call_mediator(self, view: DebateView) -> Speech:
+        request = MediationRequest(
+            **dict(view), positions=dict(self.positions), timeout_s=0.8 * self.deadline.timeout_s
+        )
+        with collect_costs(costs := list[Cost]()):
+            try:
+                speech = await call_twin(MEDIATOR, self.mediator.draft(request), self.deadline)
+            except VoteError as cause:
+                log.warning("the mediator made no draft: %s", cause)
+                speech = Speech()
+        return speech.model_copy(update={"cost": sum(costs, speech.cost)})
+
+    def _check(
+        self, move: Move, speaker: str, view: DebateView, earlier: Sequence[Move], restate: Sequence[Move]
+    ) -> Move:
+        if restate and all(move.key != each.key for each in restate):
+            raise MoveRejected("move_invalid")
+        may_decide = speaker == MEDIATOR or self.mandates[speaker].may_negotiate or bool(restate and move.choices)
+        ballot = self.standing.ballots.get(speaker)
+        rules = MoveRules(view.proposal, view.options, view.extendable, ballot, may_decide, self._approvals)
+        return rules.check(move, earlier)
+
+    def _list_changes(self) -> list[Move]:
+        """Return the moves that the last ballot did not take into account. Words alone are never among them."""
+        counted, opinions = {each.key for each in self.proposal.claims}, Opinions(self.proposal, self.positions)
+        scored = {each.id for each in self.standing.options}
+
+        def is_change(move: Move) -> bool:
+            if move.claim:
+                return move.claim.counts != (move.claim.key in counted)
+            if move.version != self._record.version or not (move.commitment or move.choices):
+                return False
+            option = make_option(move.choices)
+            if move.commitment or not all(self.proposal.find_candidate(*part) for part in option.parts):
+                return True
+            return option.id not in scored and resolve_package(option, opinions) is not None
+
+        return list(filter(is_change, self._approvals.settle_claims(self._record.moves)))
+
+
+class Bargaining(Deliberation):
+    """Alternating offers between two people, on the Pareto frontier of their sealed ballots."""
+
+    @override
+    async def run(self, runner: DebateRunner) -> bool:
+        is_from_earlier_release = self._record.moves and not self._record.turns
+        if self._table and not is_from_earlier_release:
+            await self._debate(runner)
+        return False
+
+    @cached_property
+    def _table(self) -> BargainingTable | None:
+        return prepare_bargain(self.standing.options, [*self.standing.ballots.values()], self.config.make_rng("lot"))
+
+    @override
+    def is_agreed(self) -> bool:
+        return any(move.kind == "accept" for move in self._record.moves)
+
+    @override
+    def select_speaker(self) -> str | None:
+        table = self._table
+        return select_bargainer(table.order, self._list_turns(), len(table.options) + 1) if table else None
+
+    @override
+    def _build_view(self, speaker: str, *, is_restating: bool) -> DebateView:
+        options = tuple(each for each in self.standing.options if self._table and each.id in self._table.options)
+        return DebateView(proposal=self.proposal, options=options, moves=tuple(self._record.moves))
+
+    @override
+    def _check(
+        self, move: Move, speaker: str, view: DebateView, earlier: Sequence[Move], restate: Sequence[Move]
+    ) -> Move:
+        is_first = len(earlier) == len(view.moves)
+        if not (is_first and move.speaker == speaker and self._table and is_legal_move(move, earlier, self._table)):
+            raise MoveRejected("move_invalid")
+        is_secret = any(each.secret for each in self.standing.ballots.values())
+        bare = Move(speaker=speaker, kind=move.kind, option=move.option, secret=is_secret)
+        return bare.model_copy(update={"text": describe_move(bare, self.proposal, view.options)})

@@ -1,0 +1,169 @@
+"""Check each move against the state of the debate, the speaker's sealed ballot and their mandate.
+
+The twin has already checked disclosure (`actors.moves.grounding`), and the audit the evidence (`tally.audit`).
+"""
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+
+from negotiation.options.amendments import add_candidates
+from negotiation.options.candidates import MAX_CANDIDATES, normalise_day
+from negotiation.people.approvals import Approvals
+from negotiation.validation import has_quotation, is_evidence_id, list_labels, sanitize_line
+from parley.attributes import OptionAttributes
+from parley.ballots import NO_OPINION, Ballot, Candidate, Choice, Issue, IssueKind, Move, Option, Proposal
+from parley.debate import MAX_NEW_CANDIDATES, MEDIATOR, MoveRejected
+from parley.moves import describe_move, names_candidate, rules_out
+from parley.terms import Claim, Commitment, Need
+
+
+@dataclass(frozen=True)
+class MoveRules:
+    """The rules for one speaker's turn.
+
+    Attributes:
+        proposal: The current version.
+        options: The options of the last ballot.
+        extendable: The names of the issues that take new candidates.
+        ballot: The speaker's sealed ballot. The mediator has none.
+        may_decide: The twin may propose, trade, accept and promise without asking its person.
+        approvals: People's answers about commitments.
+    """
+
+    proposal: Proposal
+    options: Sequence[Option]
+    extendable: Collection[str]
+    ballot: Ballot | None
+    may_decide: bool
+    approvals: Approvals
+
+    def check(self, move: Move, earlier: Sequence[Move]) -> Move:
+        """Rebuild a move from the fields that its kind allows, and word it.
+
+        Raises:
+            MoveRejected: It is malformed, repeated, or against the speaker's ballot or mandate.
+        """
+        speaker, secret = (self.ballot.person, self.ballot.secret) if self.ballot else (MEDIATOR, False)
+        if move.speaker != speaker or not all(map(is_evidence_id, move.evidence)):
+            raise MoveRejected("move_invalid")
+        checked = Move(speaker=speaker, kind=move.kind, evidence=move.evidence, secret=secret)
+        checked = checked.model_copy(update=self._check_content(move, earlier))
+        if any(each.key == checked.key for each in earlier):
+            raise MoveRejected("move_repeated")
+        return self._word(checked, " ".join(move.text.split()))
+
+    def _check_content(self, move: Move, earlier: Sequence[Move]) -> dict[str, object]:
+        if move.kind in ("propose", "amend", "offer") and move.choices and not move.term:
+            amended = move.option if move.kind == "amend" and self._find_option(move.option) else None
+            return {"choices": self._check_choices(move, earlier), "option": amended}
+        if self.ballot is None or (move.term and self.proposal.find_target(move.term) is None):
+            raise MoveRejected("move_invalid")
+        match move.kind, move.term and move.term.model_copy(update={"person": move.speaker}):
+            case "inform" | "answer", Claim() as claim if claim.fact:
+                return {"claim": claim}
+            case "ask", Need() as need:
+                return {"need": need}
+            case "offer", Commitment() as commitment:
+                return {"commitment": self._check_commitment(commitment, earlier)}
+            case "ask" | "object" | "accept", None:
+                return self._check_opinion(move, self.ballot)
+            case _:
+                raise MoveRejected("move_invalid")
+
+    def _check_opinion(self, move: Move, ballot: Ballot) -> dict[str, object]:
+        if ballot.secret:
+            raise MoveRejected("move_not_disclosable")
+        listed = {each.id for issue in self.proposal.issues for each in issue.candidates}
+        candidates = tuple(id for id in move.candidates if id in listed)
+        if move.kind == "ask" and (candidates or move.text):
+            return {"candidates": candidates}
+        stance = ballot.find_stance(move.option or "")
+        if stance is None or (move.kind == "object") != (stance.veto is not None or stance.score < NO_OPINION):
+            raise MoveRejected("move_against_ballot")
+        if move.kind == "accept" and not self.may_decide:
+            raise MoveRejected("move_without_mandate")
+        return {"option": move.option, "candidates": candidates if move.kind == "object" else ()}
+
+    def _check_commitment(self, commitment: Commitment, earlier: Sequence[Move]) -> Commitment:
+        need = next((each.need for each in earlier if each.need and each.need.key == commitment.need), None)
+        if need is None or need.target != commitment.target or need.person == commitment.person:
+            raise MoveRejected("move_invalid")
+        if any(each.commitment and each.commitment.need == need.key for each in earlier):
+            raise MoveRejected("move_repeated")
+        if (answer := self.approvals.find_answer(commitment, commitment.person)) is False:
+            raise MoveRejected("move_without_mandate")
+        is_delegated = commitment.status == "delegated" and self.may_decide
+        return commitment.model_copy(
+            update={"status": "approved" if answer else "delegated" if is_delegated else "pending"}
+        )
+
+    def _check_choices(self, move: Move, earlier: Sequence[Move]) -> tuple[Choice, ...]:
+        if not self.may_decide:
+            raise MoveRejected("move_without_mandate")
+        known, given = add_candidates(self.proposal, earlier), {each.issue: each.candidates for each in move.choices}
+        choices = tuple(
+            Choice(
+                issue=issue.name,
+                candidates=tuple({(x := self._resolve(each, issue)).id: x for each in given[issue.name]}.values()),
+            )
+            for issue in known.issues
+            if given.get(issue.name)
+        )
+        new = [(one.issue, x) for one in choices for x in one.candidates if not known.find_candidate(one.issue, x.id)]
+        if len(choices) != len(move.choices) or not (new or len(choices) == len(known.issues)):
+            raise MoveRejected("move_invalid")
+        if self.ballot is None:
+            return choices
+        if len(new) > MAX_NEW_CANDIDATES or any(
+            x.name in dict(new) and not x.concerns(move.speaker) for x in known.issues
+        ):
+            raise MoveRejected("move_invalid")
+        if self.ballot.secret and not new:
+            raise MoveRejected("move_not_disclosable")
+        if (stance := self.ballot.find_stance(move.package or "")) and stance.veto:
+            raise MoveRejected("move_against_ballot")
+        return choices
+
+    def _resolve(self, candidate: Candidate, issue: Issue) -> Candidate:
+        """Return the room's own copy of a candidate, or a new one without assurances that nobody has checked."""
+        for listed in issue.candidates:
+            if listed.id == candidate.id or listed.label.casefold() == candidate.label.casefold():
+                return listed
+        if issue.name not in self.extendable or len(issue.candidates) >= MAX_CANDIDATES:
+            raise MoveRejected("move_options_closed")
+        stated = OptionAttributes(**candidate.attributes.model_dump(exclude={"free_from", "diets", "access"}))
+        bare = candidate.model_copy(update={"facts": (), "ceiling": None, "attributes": stated})
+        new = (
+            bare
+            if issue.kind is IssueKind.DAY and stated.recurrence
+            else normalise_day(bare, issue, self.proposal.timezone)
+        )
+        if new is None or sanitize_line(new.label) is None or not self._is_allowed(new, issue):
+            raise MoveRejected("move_invalid")
+        return new
+
+    def _is_allowed(self, new: Candidate, issue: Issue) -> bool:
+        facts = (each.fact for each in self.proposal.claims if each.fact)
+        if any(names_candidate(each.subject, new) and rules_out(each, [new], self.proposal) for each in facts):
+            return False
+        return issue.budget is None or (new.price is not None and 0 <= new.price <= issue.budget)
+
+    def _find_option(self, id: str | None) -> Option | None:
+        return next((each for each in self.options if each.id == id), None)
+
+    def _word(self, move: Move, text: str) -> Move:
+        """Keep the speaker's own words only where the room shows reasons and they quote nobody."""
+        may_speak = not (move.secret or move.term) and self.proposal.disclosure == "reasons"
+        if (
+            text
+            and may_speak
+            and not has_quotation(text, list_labels(add_candidates(self.proposal, [move]), self.options))
+        ):
+            return move.model_copy(update={"text": text})
+        stance = self.ballot.find_stance(move.option or "") if self.ballot and not move.choices else None
+        grounds = stance.grounds[:1] if stance and not stance.veto else ()
+        reason = "".join(f"{self.proposal.get_name(move.speaker)} {each.text}." for each in grounds)
+        evidence = tuple(dict.fromkeys([*move.evidence, *(each.evidence_id for each in grounds)]))
+        return move.model_copy(
+            update={"text": describe_move(move, self.proposal, self.options, reason), "evidence": evidence}
+        )

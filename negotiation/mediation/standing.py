@@ -1,0 +1,46 @@
+"""Read a sealed ballot: who is content with an option, and whether the room agrees or is deadlocked."""
+
+from collections.abc import Mapping, Sequence
+
+from negotiation.config import RoomConfig
+from negotiation.tally.voting_rules import APPROVAL_THRESHOLD, TieBreaker, build_matrix, select_winner
+from parley.ballots import NO_OPINION, Ballot, Option
+from parley.debate import DISLIKED_BELOW
+
+_MAX_REGRET = 0.5
+"""Points below their favourite at which a person still agrees."""
+
+
+class Standing:
+    """The state of a room after one sealed ballot.
+
+    Attributes:
+        options: The options on the ballot.
+        ballots: The ballots by person ID.
+        leader: The option that the room's rule elects, if any.
+        is_agreed: Everybody is content with the leader, and somebody likes it.
+        is_deadlocked: There is no leader, nobody likes it, it won by lot, or it leaves somebody with nothing they like.
+    """
+
+    def __init__(self, config: RoomConfig, options: Sequence[Option], ballots: Mapping[str, Ballot]) -> None:
+        self.options, self.ballots = tuple(options), ballots
+        ids = [option.id for option in options]
+        self._matrix = build_matrix(ids, list(ballots.values()))
+        result = select_winner(self._matrix, config.rule, TieBreaker(ids, config.make_rng("lot")))
+        self.leader = options[ids.index(result.winner)] if result else None
+        self.is_agreed, self.is_deadlocked = False, True
+        if result and max((scores := self._get_scores(result.winner)).values()) > NO_OPINION:
+            unhappy = [scores[person] for person in scores.keys() - self.list_content(result.winner)]
+            self.is_agreed = not unhappy
+            self.is_deadlocked = bool(unhappy) and (bool(result.drawn) or min(unhappy) < APPROVAL_THRESHOLD)
+
+    def list_content(self, option: str) -> set[str]:
+        """Return the people who do not dislike the option with this ID, and have no clearly better feasible one."""
+        if option not in self._matrix.options:
+            return set()
+        pairs = zip(self._get_scores(option).items(), self._matrix.scores.max(axis=1), strict=True)
+        return {person for (person, score), best in pairs if score >= max(DISLIKED_BELOW, best - _MAX_REGRET)}
+
+    def _get_scores(self, option: str) -> dict[str, float]:
+        column = self._matrix.scores[:, self._matrix.options.index(option)]
+        return dict(zip(self._matrix.people, map(float, column), strict=True))

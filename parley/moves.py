@@ -1,0 +1,112 @@
+"""What claims mean for candidates, and the standard wording of moves. Twins and rooms use the same rules."""
+
+from collections.abc import Iterable
+from datetime import timedelta
+from textwrap import shorten
+from zoneinfo import ZoneInfo
+
+from parley.attributes import Price
+from parley.ballots import Candidate, Move, Option, Proposal, format_option, make_option
+from parley.profile.description import describe_knowledge
+from parley.profile.values import HelpKind, Knowledge
+from parley.schedule import Interval, expand
+from parley.text.words import split_words, stem
+
+MAX_MOVE_LENGTH = 600
+
+HELP_PHRASES: dict[HelpKind, str] = {
+    "lift": "give a lift",
+    "lodging": "provide a place to stay",
+    "childcare": "look after children",
+    "equipment": "lend equipment",
+    "other": "help",
+}
+
+_SAMPLE_PERIOD = timedelta(weeks=4)
+
+
+def names_candidate(subject: str, candidate: Candidate) -> bool:
+    """Return whether the candidate's label has every word of `subject`."""
+    wanted, label = (
+        set(map(stem, split_words(each.removeprefix("the ")))) for each in (subject.lower(), candidate.label)
+    )
+    return bool(wanted) and wanted <= label
+
+
+def rules_out(fact: Knowledge | None, parts: Iterable[Candidate], proposal: Proposal) -> bool:
+    """Return whether a fact says that its subject is unavailable, always or for the whole time of one of `parts`."""
+    if fact is None or fact.available is not False:
+        return False
+    if not (fact.intervals or fact.recurrences):
+        return True
+    zone = ZoneInfo(proposal.timezone)
+
+    def covers(time: Interval) -> bool:
+        closed = [*fact.intervals, *(one for each in fact.recurrences for one in expand(each, time, zone) or ())]
+        return any(each.start <= time.start and time.end <= each.end for each in closed)
+
+    return any(times and all(map(covers, times)) for times in (_list_times(each, proposal) for each in parts))
+
+
+def _list_times(candidate: Candidate, proposal: Proposal) -> list[Interval]:
+    if candidate.start and candidate.end and candidate.start < candidate.end:
+        return [Interval(start=candidate.start, end=candidate.end)]
+    if (rule := candidate.attributes.recurrence) is None:
+        return []
+    window = Interval(start=proposal.asked_at, end=proposal.asked_at + _SAMPLE_PERIOD)
+    return expand(rule, window, ZoneInfo(proposal.timezone)) or []
+
+
+def add_facts(candidate: Candidate, facts: Iterable[Knowledge]) -> Candidate:
+    """Return the candidate as it would be described if the facts were true, leaving out its availability."""
+    for fact in facts:
+        if fact.text and fact.available is not False and fact.text not in candidate.facts:
+            candidate = candidate.model_copy(update={"facts": (*candidate.facts, fact.text)})
+        if fact.price is not None:
+            prices = (Price(amount=fact.price, currency=fact.currency, per="person"),)
+            attributes = candidate.attributes.model_copy(update={"prices": prices})
+            candidate = candidate.model_copy(update={"attributes": attributes})
+    return candidate
+
+
+def redact_fact(fact: Knowledge, candidate: Candidate) -> Knowledge | None:
+    """Return what counts of a fact that may not be named: like a veto, only that it rules the candidate out."""
+    if fact.available is not False:
+        return None
+    return Knowledge(subject=candidate.label, available=False, intervals=fact.intervals, recurrences=fact.recurrences)
+
+
+def describe_move(move: Move, proposal: Proposal, options: Iterable[Option], reason: str = "") -> str:
+    """Word a move from its typed fields. `reason` is a sentence that follows an objection or an acceptance."""
+    if term := move.term:
+        candidate = proposal.find_target(term)
+        text = _describe_term(move, candidate.label if candidate else "an option", proposal.timezone)
+    else:
+        option = make_option(move.choices) if move.choices else next((x for x in options if x.id == move.option), None)
+        listed = (each for issue in proposal.issues for each in issue.candidates)
+        parts = ", ".join(dict.fromkeys(each.label for each in listed if each.id in move.candidates))
+        template = _TEMPLATES.get(move.kind, "I can support {}.")
+        text = template.format(parts or (format_option(option, proposal.issues) if option else "this"))
+    return shorten(f"{text} {reason}", MAX_MOVE_LENGTH, placeholder="…")
+
+
+_TEMPLATES = {
+    "propose": "I propose {}.",
+    "amend": "I propose {} instead.",
+    "ask": "Does anybody know more about {}?",
+    "object": "I object to {}.",
+    "offer": "I offer a deal: {}.",
+    "accept": "I accept {}.",
+    "pass": "I have nothing to add.",
+}
+
+
+def _describe_term(move: Move, label: str, timezone: str) -> str:
+    if move.commitment:
+        return f"If we choose {label}, I can {move.commitment.text.rstrip('.')}."
+    if move.need:
+        condition = move.need.text.rstrip(".") or f"somebody can {HELP_PHRASES[move.need.kind]}"
+        return f"{label} works for me only if {condition}."
+    if move.claim and move.claim.fact:
+        return f"{label}: {describe_knowledge(move.claim.fact, timezone).rstrip('.')}."
+    return f"I know something that affects {label}."
