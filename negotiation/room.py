@@ -14,7 +14,7 @@ from contextlib import suppress
 from typing import Self, override
 
 from negotiation.config import RoomConfig, read_config
-from negotiation.context.room_context import ProjectRecords, RoomContext
+from negotiation.context.round_context import ProjectRecords, RoundContext
 from negotiation.debate import DebateRunner, run_group_chat
 from negotiation.history import parse_payload
 from negotiation.journal import RoomJournal, RoomSuspended, RoundSuperseded
@@ -81,7 +81,7 @@ class Room:
         self._participants = participants
         self._journal = journal
         self._debate = debate
-        self._context = RoomContext(journal, project)
+        self._context = RoundContext(journal, project)
         self._mediator = mediator or OfflineMediator()
 
     async def run(self) -> Verdict:

@@ -16,7 +16,7 @@ from typing import Any
 from pydantic import BaseModel
 
 from negotiation.calls import RoundDeadline, call_twin, record_absence
-from negotiation.context.room_context import RoomContext
+from negotiation.context.round_context import RoundContext
 from negotiation.debate import DebateRunner
 from negotiation.deliberation import Bargaining, Deliberation
 from negotiation.history import RoundRecord, parse_payload
@@ -111,7 +111,7 @@ class VotingRound:
         journal: RoomJournal,
         debate: DebateRunner,
         mediator: Mediator,
-        context: RoomContext,
+        context: RoundContext,
     ) -> None:
         self._context = context
         self._journal, self._debate, self._mediator = journal, debate, mediator

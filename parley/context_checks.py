@@ -62,13 +62,12 @@ def apply_context(proposal: Proposal) -> Proposal:
         return proposal
     issues: list[Issue] = []
     for issue in add_facts(proposal).issues:
-        allowed = (each for each in issue.candidates if not _is_violated(check_candidate(proposal, issue, each)))
+        allowed = (each for each in issue.candidates if not _is_violated(_check_candidate(proposal, issue, each)))
         issues.append(_limit_set(proposal, issue.model_copy(update={"candidates": tuple(allowed)})))
     return proposal.close(issues if all(each.candidates for each in issues) else ())
 
 
-def check_candidate(proposal: Proposal, issue: Issue, candidate: Candidate) -> list[ContextCheck]:
-    """Check one candidate, which need not be listed yet, against each rule that concerns it."""
+def _check_candidate(proposal: Proposal, issue: Issue, candidate: Candidate) -> list[ContextCheck]:
     return _check_rules(proposal, [(issue, candidate)])
 
 
@@ -96,7 +95,7 @@ def keeps_context(proposal: Proposal, choices: Sequence[Choice]) -> bool:
 
 def list_violations(proposal: Proposal) -> list[ContextCheck]:
     """Return why `apply_context` drops each candidate that it drops."""
-    checks = (check_candidate(proposal, issue, each) for issue in proposal.issues for each in issue.candidates)
+    checks = (_check_candidate(proposal, issue, each) for issue in proposal.issues for each in issue.candidates)
     return [check for each in checks for check in each if check.status == "violated"]
 
 
@@ -206,14 +205,16 @@ def _check_budget(
 
 
 def _estimate_cost(proposal: Proposal, candidate: Candidate, limit: Price) -> tuple[Decimal, Decimal]:
-    """Return the lowest and the highest cost in the limit's unit and currency."""
+    """Return the lowest and the highest cost in the limit's unit. A twin's claim can only raise the highest."""
     unit, people, prices = limit.per or "group", proposal.project_context.group_size, candidate.attributes.prices
     comparable = [each for each in prices if len({each.currency, limit.currency} - {None}) < 2 or not each.amount]
     if not comparable or any(each.disputed for each in prices):
         return _UNKNOWN_COST
     comparable = [each for each in comparable if each.per == unit] or comparable
     lows, highs = zip(*(convert_price(each, unit, candidate, people) for each in comparable), strict=True)
-    return min(lows), max(highs)
+    claims = (each.fact for each in proposal.claims if each.candidate == candidate.id and each.fact)
+    claimed = (Price(amount=each.price, per="person") for each in claims if each.price is not None)
+    return min(lows), max([*highs, *(convert_price(each, unit, candidate, people)[1] for each in claimed)])
 
 
 def _limit_set(proposal: Proposal, issue: Issue) -> Issue:

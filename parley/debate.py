@@ -21,7 +21,7 @@ DISLIKED_BELOW = 2.25
 
 type RejectionReason = Literal[
     "move_invalid", "move_repeated", "move_without_evidence", "move_not_disclosable", "move_without_mandate",
-    "move_against_ballot", "move_options_closed",
+    "move_against_ballot", "move_against_context", "move_options_closed",
 ]  # fmt: skip
 
 

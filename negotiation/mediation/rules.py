@@ -12,6 +12,7 @@ from negotiation.people.approvals import Approvals
 from negotiation.validation import has_quotation, is_evidence_id, list_labels, sanitize_line
 from parley.attributes import OptionAttributes
 from parley.ballots import NO_OPINION, Ballot, Candidate, Choice, Issue, IssueKind, Move, Option, Proposal
+from parley.context_checks import keeps_context
 from parley.debate import MAX_NEW_CANDIDATES, MEDIATOR, MoveRejected
 from parley.moves import describe_move, names_candidate, rules_out
 from parley.terms import Claim, Commitment, Need
@@ -140,6 +141,8 @@ class MoveRules:
         )
         if new is None or sanitize_line(new.label) is None or not self._is_allowed(new, issue):
             raise MoveRejected("move_invalid")
+        if not keeps_context(self.proposal, [Choice(issue=issue.name, candidates=(new,))]):
+            raise MoveRejected("move_against_context")
         return new
 
     def _is_allowed(self, new: Candidate, issue: Issue) -> bool:

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 
 from negotiation.config import IssueRequest, OptionRequest, RoomConfig, RoomEnvironment, RoomRequest, build_room_config
-from negotiation.context.room_context import ProjectRecords
+from negotiation.context.round_context import ProjectRecords
 from negotiation.history import RoomHistory
 from negotiation.journal import RoomJournal
 from negotiation.people.submissions import BallotPaper, Submission

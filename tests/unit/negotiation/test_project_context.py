@@ -12,7 +12,9 @@ from negotiation.tally.turn_taking import count_concessions
 from parley.ballots import Proposal, Verdict
 from parley.context import ContextSource
 from parley.errors import LlmError
+from parley.profile.values import Knowledge
 from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_candidates, make_config, view_openly
+from tests.unit.negotiation.test_debate import DINNER, Negotiation, deadlock, museum_fans
 from tests.unit.negotiation.test_llm_parser import Json, ScriptedModel, choice
 
 PEOPLE = ("ana", "ben")
@@ -158,6 +160,25 @@ async def test_context_is_read_in_the_call_that_parses_the_question() -> None:
     context = build_context(config.proposal, project.sources, (await build_parser(model).parse(request)).context)
     harness = RoomHarness(config.model_copy(update={"proposal": config.proposal.with_context(context)}))
     assert get_result(await run(project, harness)) == "Cornwall"
+
+
+async def test_options_proposed_in_the_debate_are_bound() -> None:
+    async def list_options(project: Project) -> set[str]:
+        harness = Negotiation(deadlock(), DINNER)
+        await harness.room(*harness.twins.values(), project=project).run()
+        return {each.label for each in (await harness.history()).current.options}
+
+    note = "Nothing Mexican."
+    answers = [rule("requirement", note, met=["Pizza", "Sushi"]), rule("requirement", note, violated=["Tacos"])]
+    assert await list_options(Project()) == {"Pizza", "Sushi", "Tacos"}
+    assert await list_options(Project({"type": "exclusion", "options": ["taco"]})) == {"Pizza", "Sushi"}
+    assert await list_options(Project(note, answers=answers)) == {"Pizza", "Sushi"}
+
+
+async def test_claimed_price_over_the_budget_makes_the_verdict_provisional() -> None:
+    twins = museum_fans(Knowledge(subject="Museum", price=50, currency="GBP"))
+    harness = Negotiation(twins, listing("outing", "Lake (£5)", "Museum (£10)"))
+    assert get_result(await harness.room(*twins, project=Project(budget(100))).run()) == "Museum (£10)?"
 
 
 async def run_dispute(harness: RoomHarness, concessions: dict[str, int], bens_best: float = 5) -> Verdict:

@@ -31,7 +31,7 @@ class ProjectRecords(Protocol):
 
 
 @dataclass(frozen=True)
-class RoomContext:
+class RoundContext:
     """The project context of the journal's current round. Without `project`, the configuration's is final."""
 
     journal: RoomJournal
@@ -40,7 +40,7 @@ class RoomContext:
     async def load(self) -> None:
         """Read the context again if it has changed, unless a twin has already answered in this round."""
         journal, history = self.journal, self.journal.history
-        if self.project is None or any(map(journal.keys, ("candidates:", "position:", "pool"))):
+        if self.project is None or any(map(journal.keys, ("candidates:", "position:", "pool", "version:"))):
             return
         proposal = history.get_config(history.current).proposal
         sources = await self.project.load_sources(proposal.project, proposal.question, proposal.room)
