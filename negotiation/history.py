@@ -239,7 +239,10 @@ class RoomHistory:
         listed = {each.name for each in list_amendable(config.proposal) if each not in config.proposal.open_issues}
         approved = ({name: each[name] for name in each.keys() & listed} for each in people)
         filled = fill_open_issues(fill_shortlists(config.proposal), [*twins, *people])
-        return complete_proposal(add_candidates(filled, record.changes, approved), typed)
+        merged = add_candidates(filled, record.changes, approved)
+        parts = ((issue.name, each.id) for issue in merged.issues if issue.name in listed for each in issue.candidates)
+        added = tuple(part for part in parts if not filled.find_candidate(*part))
+        return complete_proposal(merged.model_copy(update={"added": added}), typed)
 
     def get_questions(self, *records: RoundRecord) -> dict[str, Question]:
         """Return the questions that these rounds asked people, by question ID."""

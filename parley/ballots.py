@@ -99,6 +99,11 @@ class Issue(Value):
         return not self.attendees or person in self.attendees
 
     @property
+    def is_priced(self) -> bool:
+        """Whether it has candidates, and each of them states a price."""
+        return bool(self.candidates) and all(each.attributes.prices for each in self.candidates)
+
+    @property
     def is_yes_or_no(self) -> bool:
         """Whether the candidates accept or decline one plan."""
         if self.kind is IssueKind.ASSIGNMENT:
@@ -127,6 +132,7 @@ class Proposal(Value):
         disclosure: The room's disclosure tier, copied from its configuration when a twin is called.
         opened_by: Who opened the room, copied likewise.
         version: The number of the version, which the debate raises.
+        added: The issue name and the ID of each candidate that was added to a list which the organiser gave.
         claims: The claims from the debate that count.
         commitments: The help that was offered in the debate.
     """
@@ -148,6 +154,7 @@ class Proposal(Value):
     disclosure: DisclosureTier = Field(default="reasons", exclude_if=lambda tier: tier == "reasons")
     opened_by: PersonId | None = Field(default=None, exclude_if=lambda person: person is None)
     version: int = Field(default=1, exclude_if=lambda version: version == 1)
+    added: tuple[tuple[str, str], ...] = Field(default=(), exclude_if=lambda added: not added)
     claims: tuple[Claim, ...] = Field(default=(), exclude_if=lambda claims: not claims)
     commitments: tuple[Commitment, ...] = Field(default=(), exclude_if=lambda commitments: not commitments)
 

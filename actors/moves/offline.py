@@ -152,6 +152,8 @@ async def _propose_candidates(request: MoveRequest) -> list[Move]:
     for issue in turn.proposal.issues:
         if issue.name not in turn.extendable or not issue.concerns(request.person):
             continue
+        if issue.is_priced or issue.budget is not None:  # a profile does not say what an idea costs
+            continue
         made = [(move, one) for move in turn.moves for one in move.choices if one.issue == issue.name]
         if any(move.speaker == request.person and move.kind != "offer" for move, _ in made):
             continue

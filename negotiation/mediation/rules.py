@@ -149,6 +149,8 @@ class MoveRules:
         facts = (each.fact for each in self.proposal.claims if each.fact)
         if any(names_candidate(each.subject, new) and rules_out(each, [new], self.proposal) for each in facts):
             return False
+        if issue.is_priced and not new.attributes.prices:  # it would slip past everybody's price limits
+            return False
         return issue.budget is None or (new.price is not None and 0 <= new.price <= issue.budget)
 
     def _find_option(self, id: str | None) -> Option | None:

@@ -1,10 +1,13 @@
 """Apply the moves that changed a proposal to its issues and to its pool of options."""
 
 from collections.abc import Iterable, Mapping, Sequence
+from math import prod
 
 from negotiation.options.candidates import extend_issue
-from parley.ballots import Candidate, Issue, IssueKind, Move, Option, Proposal
+from negotiation.options.opinions import Opinions
+from parley.ballots import NO_OPINION, Candidate, Issue, IssueKind, Move, Option, Proposal
 from parley.context_checks import keeps_context
+from parley.debate import DISLIKED_BELOW
 from parley.moves import rules_out
 
 
@@ -50,4 +53,39 @@ def is_available(option: Option, proposal: Proposal) -> bool:
     parts = [each for choice in option.choices for each in choice.candidates]
     return keeps_context(proposal, option.choices) and not any(
         each.target in option.parts and rules_out(each.fact, parts, proposal) for each in proposal.claims
+    )
+
+
+def keep_compromises(opinions: Opinions) -> Proposal:
+    """Return the proposal without the additions to the organiser's lists that are no compromise.
+
+    An addition reaches the ballot if nobody is against it, most people with an opinion like it, and its Nash product
+    beats that of every listed candidate. Otherwise a majority could use a deadlock to bring in its own favourite.
+    """
+    proposal = opinions.proposal
+    if not proposal.added:
+        return proposal
+    return proposal.model_copy(update={"issues": tuple(_keep_compromises(each, opinions) for each in proposal.issues)})
+
+
+def _keep_compromises(issue: Issue, opinions: Opinions) -> Issue:
+    ids = [each.id for each in issue.candidates]
+    listed = {id for id in ids if (issue.name, id) not in opinions.proposal.added}
+    people = [
+        x
+        for x in opinions.list_attendees(issue)
+        if any(opinions.get_score(x, issue.name, id) != NO_OPINION for id in ids)
+    ]
+    feasible = (id for id in ids if not opinions.list_vetoers(issue, id))
+    scores = {id: [opinions.get_score(person, issue.name, id) for person in people] for id in feasible}
+    to_beat = max((prod(each) for id, each in scores.items() if id in listed), default=0)
+    kept = listed | {
+        id
+        for id, each in scores.items()
+        if 2 * sum(score > NO_OPINION for score in each) > len(each)
+        and min(each) >= DISLIKED_BELOW
+        and prod(each) > to_beat
+    }
+    return (
+        issue.model_copy(update={"candidates": tuple(x for x in issue.candidates if x.id in kept)}) if kept else issue
     )

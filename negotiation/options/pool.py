@@ -5,7 +5,7 @@ from itertools import combinations
 from math import prod
 from random import Random
 
-from negotiation.options.amendments import is_available
+from negotiation.options.amendments import is_available, keep_compromises
 from negotiation.options.assignment import keeps_limits, list_tasks, solve_assignment
 from negotiation.options.composition import MAX_COMPOSED, combine_choices, compose_options, shortlist_choices
 from negotiation.options.opinions import Opinions, exceeds_ceiling, list_acceptable, overlaps, share_attendee
@@ -40,6 +40,7 @@ def build_pool(
         rng: Shuffles the display order.
         packages: Options that were put forward in the debate.
     """
+    proposal = keep_compromises(Opinions(proposal, positions))
     opinions = Opinions(proposal, positions)
     composed, exact = (
         _compose_with_tasks(opinions, positions, rule) if list_tasks(proposal) else _compose(opinions, rule)
@@ -58,7 +59,8 @@ def resolve_package(option: Option, opinions: Opinions) -> Option | None:
 
     A set with seats or a budget is shared out proportionally, so no draft may compete with it for a majority.
     """
-    proposal, issues = opinions.proposal, {issue.name: issue for issue in opinions.proposal.issues}
+    proposal = keep_compromises(opinions)
+    issues = {issue.name: issue for issue in proposal.issues}
     choices = _resolve_choices(option, issues)
     if choices is None or not (_is_feasible(choices, issues, proposal) and keeps_limits(opinions, choices)):
         return None

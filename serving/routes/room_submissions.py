@@ -134,7 +134,11 @@ def _open_deadlocked_issues(history: RoomHistory, record: RoundRecord) -> Propos
     asked, ballots = fill_shortlists(config.proposal), record.read(Ballot, "ballot:sealed:")
     if not (record.turns and record.verdict and Standing(config, record.options, ballots).is_deadlocked):
         return asked
-    lists = [each for each in list_amendable(asked) if each.kind is IssueKind.CHOICE and each.budget is None]
+    lists = [
+        each
+        for each in list_amendable(asked)
+        if each.kind is IssueKind.CHOICE and each.budget is None and not each.is_priced
+    ]
     issues = (each.model_copy(update={"candidates": ()}) if each in lists else each for each in asked.issues)
     return asked.model_copy(update={"issues": tuple(issues)})
 

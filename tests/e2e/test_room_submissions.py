@@ -169,3 +169,44 @@ def test_an_answer_makes_a_verdict_firm_and_holds_until_a_constraint_is_added(cl
     assert_problem(client.http.post(path, json={"option": "Soup", "answer": "no"}), 422)
     client.http.post(path, json={"option": "Zorblat", "answer": "no"}).raise_for_status()
     assert wait_for_phase(client, room, verdicts=4)["verdict"]["outcome"] == "all_vetoed"
+
+
+def enter_values(client: ApiClient, person: str, *values: dict[str, Any]) -> None:
+    entries = [{"value": each} for each in values]
+    client.http.post(f"/twin/{person}/profile/entries", json={"entries": entries}).raise_for_status()
+
+
+def approve(client: ApiClient, room: str, person: str, words: str) -> None:
+    [question] = [each for each in client.http.get(f"/rooms/{room}/questions/{person}").json() if words in each["text"]]
+    answer = {"question": question["id"], "answer": "yes"}
+    client.http.post(f"/rooms/{room}/answers/{person}", json=answer).raise_for_status()
+
+
+def test_secret_twins_share_a_closure_and_arrange_a_lift(client: ApiClient) -> None:
+    ana, ben = people = client.create_group("lift", {"ana": {}, "ben": {}})
+    need = {"type": "conditional", "subject": "lake", "condition": "somebody drives me", "needs": "lift"}
+    enter_values(client, ana, need, {"type": "preference", "subject": "lake", "score": 0.6})
+    enter_values(client, ben, {"type": "offer", "text": "drive my Zastava", "kind": "lift"})
+    client.wait_for_projections()
+    state = client.decide("lift", "Where do we go: Lake or Museum?", people)
+    assert [each["kind"] for each in state["verdict"]["pending"]] == ["commitment"]
+    approve(client, room := state["room_id"], ben, "Will you give a lift")
+    state = wait_for_phase(client, room, verdicts=2)
+    assert (state["winner"], state["verdict"]["provisional"]) == ("Lake", False)
+    assert [(each["person"], each["status"]) for each in state["verdict"]["commitments"]] == [(ben, "approved")]
+    enter_values(client, ben, {"type": "knowledge", "subject": "Lake", "text": "has algae", "available": False})
+    state = wait_for_phase(client, room, verdicts=3)
+    assert len(state["verdict"]["claims"]) == 1 and state["winner"] != "Lake"
+    assert not [word for word in ("algae", "Zastava", "drives me") if word in str(state)]
+
+
+def test_person_lets_a_private_idea_end_a_deadlock(client: ApiClient) -> None:
+    people = client.create_group("deadlock", {"ana": {}, "ben": {}})
+    for person, sign in zip(people, (1, -1), strict=True):
+        scores = {"pizza": sign, "sushi": -sign, "tacos": 0.8}
+        enter_values(client, person, *({"type": "preference", "subject": x, "score": scores[x]} for x in scores))
+    client.wait_for_projections()
+    state = client.decide("deadlock", "What do we eat: pizza or sushi?", people)
+    assert state["verdict"]["outcome"] == "tied" and "tacos" not in str(state).lower()
+    approve(client, state["room_id"], people[0], "Tacos")
+    assert wait_for_phase(client, state["room_id"], verdicts=2)["winner"] == "Tacos"

@@ -12,6 +12,7 @@ import pytest
 
 from actors.moves.interface import MoveRequest
 from actors.moves.offline import OfflinePolicy
+from negotiation.debate import run_group_chat
 from negotiation.journal import RoomJournal
 from negotiation.publication import Reader
 from negotiation.room import Room
@@ -318,3 +319,18 @@ async def test_cancelled_room_stops_its_team() -> None:
     with pytest.raises(asyncio.CancelledError):
         await running
     assert sum(each.asked.count("talk") for each in twins) == 1
+
+
+async def test_majority_cannot_use_a_deadlock_to_add_its_own_favourite() -> None:
+    majority = [make_twin(each, *likes(pizza=0.6, tacos=1)) for each in ("ana", "ben")]
+    room = Negotiation([*majority, make_twin("cara", *likes(pizza=-0.3, sushi=0.6, tacos=-0.6))], DINNER)
+    assert summarise(await room.run()) == ("Pizza", "firm")
+    assert [each.text for each in (await room.history()).current.changes] == ["I propose Tacos."]
+
+
+async def test_deadline_ends_the_debate() -> None:
+    class LateDebate:
+        speakers, tokens_left, seconds_left = ("ana", "ben"), 1, 1e-9
+        is_agreed, select_speaker = staticmethod(lambda: False), staticmethod(lambda: "ana")
+
+    assert await run_group_chat(LateDebate()) == "deadline"

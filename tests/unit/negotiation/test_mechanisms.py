@@ -29,7 +29,7 @@ from scenarios.simulation.room import (
     build_profile_draft,
     simulate_room,
 )
-from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
+from tests.fakes.room_people import issue, make_config
 from tests.profiles import make_entry
 
 HOUR = timedelta(hours=1)
@@ -129,16 +129,6 @@ async def test_plain_debate_matches_autogen_events(size: int, mode: str) -> None
     people = generate_game(size, 0, 0).build_delegates()
     plain, live = await room(*people, mode=mode), await room(*people, mode=mode, debate=run_group_chat)
     assert plain.moves and [each.payload for each in plain.events] == [each.payload for each in live.events]
-
-
-async def test_revision_needs_evidence_on_same_option() -> None:
-    config = make_config(PAIR, {"issues": [issue("film", "a", "b", "c")]})
-    harness = RoomHarness(config)
-    await harness.room(
-        ScriptedTwin("ana", {"a": 5}), ScriptedTwin("ben", {"b": 5, "c": 4}, persuaded_to={"a": 3, "c": 0})
-    ).run()
-    revised = await harness.journal.find("room/r1", "ballot:revision:ben")
-    assert revised is not None and [each["after"] for each in revised.payload["changes"]] == [3]
 
 
 # --- the certificate

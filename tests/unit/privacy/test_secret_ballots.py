@@ -29,7 +29,7 @@ async def test_larger_rooms_show_coarse_means_unless_the_opener_singles_somebody
     group = await Group.create(ana=ANA, ben=BEN, cleo="I love sushi.", dev="I love sushi.")
     state = await group.read(await group.decide(*DINNERS), "ben")
     totals = {state.labels[each.option]: (each.mean_score, each.step) for each in state.totals}
-    assert totals == {"Sushi": (4.5, 1), "Pizza": (3.5, 1), "Peanut curry": (None, 0)}
+    assert totals == {"Sushi": (4.5, 1), "Pizza": (2.5, 1), "Peanut curry": (None, 0)}
     for terms in ({"electorate": ("ana",)}, {"autonomy": {"cleo": "advise", "dev": "advise"}, "wait_s": 0.001}):
         singled_out = await group.read(await group.decide(*DINNERS, **terms), "ben")
         assert [each.mean_score for each in singled_out.totals] == [None] * 3
@@ -41,9 +41,8 @@ async def test_an_open_ballot_gives_way_to_a_secret_veto_without_naming_its_owne
         await group.allow_everything(person)
     room = await group.decide(*DINNERS)
     state = await group.read(room, "cleo")
-    assert {each.speaker for each in state.talk} == {"ben", "cleo"}
-    assert any(each.kind == "concede" and "for somebody" in each.text for each in state.talk)
-    assert find_scores(state, "ben")["Peanut curry"] == 1
+    assert "ana" not in {each.speaker for each in state.talk} and list_ruled_out(state) == ["Peanut curry"]
+    assert max(scores := find_scores(state, "ben"), key=scores.__getitem__) == "Peanut curry" != state.winner
     assert await group.find_entry("ana", "peanuts") not in await group.read_everything(room, "cleo")
 
 
@@ -132,14 +131,16 @@ _DIARIES = st.lists(st.sampled_from(_SENTENCES), min_size=1, max_size=4, unique=
     opting_in=st.sets(st.integers(0, 3)),
     rule=st.sampled_from(["star", "schulze", "approval"]),
 )
-def test_hiding_reasons_and_ballots_does_not_change_the_winner(
+def test_hiding_reasons_and_ballots_does_not_change_the_winner_of_a_closed_list(
     diaries: list[str], opting_in: set[int], rule: str
 ) -> None:
     async def decide(open_people: set[int]) -> tuple[object, ...]:
         group = await Group.create(**{f"p{number}": text for number, text in enumerate(diaries)})
         for number in open_people & set(range(len(diaries))):
             await group.allow_everything(f"p{number}")
-        verdict = (await group.read(await group.decide(*_DISHES, rule=rule), "p0")).verdict
+        verdict = (
+            await group.read(await group.decide(*_DISHES, rule=rule, rules={"options_closed": True}), "p0")
+        ).verdict
         return verdict.outcome, verdict.winner, verdict.provisional
 
     loop = asyncio.new_event_loop()

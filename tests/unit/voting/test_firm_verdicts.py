@@ -31,7 +31,7 @@ def make_absence(start: int, end: int) -> Availability:
 
 def make_harness(**issues: list[str]) -> RoomHarness:
     given = [{"name": name, "options": [{"id": each} for each in labels]} for name, labels in issues.items()]
-    return RoomHarness(make_config(["ana", "ben", "cem"], {"issues": given}))
+    return RoomHarness(make_config(["ana", "ben", "cem"], {"issues": given, "rules": {"options_closed": True}}))
 
 
 async def run_round(harness: RoomHarness, ana: Any) -> Verdict:
@@ -81,7 +81,7 @@ async def test_a_new_constraint_on_day_and_hour_together_reopens_the_room(start:
         async def preview_position(self, proposal: Proposal, previous: Position | None = None) -> Position:
             return (await voter.take_position(context, proposal, previous))[0]
 
-        async def vote(self, proposal: Proposal, options: Any, _: str) -> Ballot:
+        async def vote(self, proposal: Proposal, options: Any) -> Ballot:
             return await voter.vote(context, proposal, options)
 
     class Journal:

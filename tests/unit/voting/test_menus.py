@@ -20,6 +20,7 @@ async def decide_menu(ana: str, others: str, *labels: str, **issue: Any) -> Verd
         await world.chat(uid, text)
     menu = {"name": "menu", "options": [{"label": each} for each in labels], **issue}
     request = {"project": PROJECT, "question": "What do we eat?", "participants": list(world.names), "issues": [menu]}
+    request["rules"] = {"options_closed": True}
     environment = RoomEnvironment(room="r1", names=world.names, asked_at=world.clock.now())
     twins = {uid: await world.twin(uid) for uid in world.names}
     for twin in twins.values():
