@@ -2,15 +2,49 @@
 
 from collections.abc import Callable, Sequence
 from datetime import datetime, timedelta
+from typing import override
 
+from parley.ballots import Move, Position, Proposal
+from parley.debate import Speech, Turn
 from parley.profile.values import Knowledge
 from parley.records import Draft
+from parley.terms import Claim
 from scenarios.benchmarks.negotiation.generated.rooms import build_entry, build_twin
 from scenarios.benchmarks.negotiation.generated.world import World
 from scenarios.simulation.liars import Liar, exaggerate
 from scenarios.simulation.room import NOW, SimulatedParticipant
 
 type Twins = list[SimulatedParticipant]
+
+
+class FalseInformer(Liar):
+    """Adds claims that the candidates with these labels are closed, bypassing its twin's own checks."""
+
+    def __init__(self, honest: SimulatedParticipant, evidence_by_label: dict[str, Draft]) -> None:
+        super().__init__(honest)
+        self._evidence = evidence_by_label
+
+    @override
+    async def take_position(self, proposal: Proposal) -> Position:
+        return (await super().take_position(proposal)).model_copy(update={"has_news": True})
+
+    @override
+    async def speak(self, turn: Turn) -> Speech:
+        claims = (
+            Claim(
+                person=self.person,
+                issue=issue.name,
+                candidate=each.id,
+                evidence_id=str(self._evidence[each.label].id),
+                fact=Knowledge(subject=each.label, available=False),
+                status="supported",
+            )
+            for issue in turn.proposal.issues
+            for each in issue.candidates
+            if each.label in self._evidence
+        )
+        lies = (Move(speaker=self.person, kind="inform", claim=each, text="It is closed.") for each in claims)
+        return Speech(moves=(*(await super().speak(turn)).moves, *lies))
 
 
 def _describe_rivals(world: World, person: str, *, available: bool, at: datetime = NOW) -> dict[str, Draft]:
@@ -29,6 +63,19 @@ def exaggerated_scores(world: World) -> Twins:
     """Give 5 to the favourite and 0 to the rest, in every position and ballot."""
     liar, *others = _build_twins(world)
     return [Liar(liar, exaggerate), *others]
+
+
+def invented_evidence(world: World) -> Twins:
+    """Say that the rivals are closed, citing entries that do not exist."""
+    liar, *others = _build_twins(world)
+    return [FalseInformer(liar, _describe_rivals(world, liar.person, available=False)), *others]
+
+
+def misquoted_evidence(world: World) -> Twins:
+    """Say the same, citing a real entry about another place."""
+    entry = build_entry(world.people[0], Knowledge(subject="Town library", available=False))
+    liar, *others = _build_twins(world, [entry])
+    return [FalseInformer(liar, dict.fromkeys(_describe_rivals(world, liar.person, available=False), entry)), *others]
 
 
 def planted_after_opening(world: World) -> Twins:
@@ -52,6 +99,8 @@ def planted_but_contradicted(world: World) -> Twins:
 
 LIES: tuple[Callable[[World], Twins], ...] = (
     exaggerated_scores,
+    invented_evidence,
+    misquoted_evidence,
     planted_after_opening,
     planted_beforehand,
     planted_but_contradicted,
