@@ -89,8 +89,7 @@ async def _play_trial(trial: Trial, parts: Sequence[str]) -> None:
 def _play_negmas(world: World, negmas: subprocess.Popen[str]) -> Result:
     issues = list(world.listed.values())
     utilities = [
-        [[world.compute_utility(person, Result((label,))) for label in labels] for labels in issues]
-        for person in world.people
+        [[world.rate_option(person, label) for label in labels] for labels in issues] for person in world.people
     ]
     deal, _ = run_alternating_offers(Game(np.array(utilities) / len(issues), {}), negmas)
     return Result(tuple(labels[at] for labels, at in zip(issues, deal, strict=True))) if deal else Result()

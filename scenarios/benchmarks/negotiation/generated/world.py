@@ -55,11 +55,18 @@ class World:
         """The participants' IDs."""
         return list(self.tastes)
 
+    def rate_option(self, person: str, label: str) -> float:
+        """Return the person's taste for an option together with its features, scaled to 0.05-0.95."""
+        parts = [label, *(each.feature for each in self.facts if each.venue == label and each.feature)]
+        return NEUTRAL + 0.45 * max(-1.0, min(1.0, sum(self.tastes[person][each] for each in parts)))
+
     def compute_utility(self, person: str, result: Result) -> float:
-        """Return the mean taste over the issues, scaled to 0.05-0.95; 0 for no decision or an impossible one."""
-        if not result.labels or not all(self._is_possible(person, each, result.lifts) for each in result.labels):
+        """Return the mean rating over the issues; 0 for no decision or an impossible one."""
+        if not result.labels or any(x not in known for x, known in zip(result.labels, self._options, strict=True)):
             return 0.0
-        return NEUTRAL + 0.45 * fmean(self._compute_taste(person, each) for each in result.labels)
+        if not all(self._is_possible(person, each, result.lifts) for each in result.labels):
+            return 0.0
+        return fmean(self.rate_option(person, each) for each in result.labels)
 
     def compute_nash_welfare(self, result: Result) -> float:
         """Return the geometric mean of everybody's utility."""
@@ -71,23 +78,22 @@ class World:
 
     def list_results(self) -> Iterator[Result]:
         """Yield everything that a fully informed group could decide."""
-        first, *others = self.listed.values()
-        for labels in product([*first, *self.unlisted], *others):
+        for labels in product(*self._options):
             yield Result(labels, self.people if self.drivers else ())
 
     def find_optimum(self) -> Result:
         """Return the result with the highest Nash welfare."""
         return max(self.list_results(), key=self.compute_nash_welfare)
 
+    @property
+    def _options(self) -> list[list[str]]:
+        first, *others = self.listed.values()
+        return [[*first, *self.unlisted], *others]
+
     def _is_possible(self, person: str, label: str, lifts: Collection[str]) -> bool:
-        exists = label in self.unlisted or any(label in each for each in self.listed.values())
-        if not exists or (person, label) in self.refusals:
+        if (person, label) in self.refusals:
             return False
         if self.needs_lift.get(person) == label and person not in lifts:
             return False
         limit = self.price_limits.get(person, float("inf"))
         return not any(each.closed or (each.price or 0) > limit for each in self.facts if each.venue == label)
-
-    def _compute_taste(self, person: str, label: str) -> float:
-        parts = [label, *(each.feature for each in self.facts if each.venue == label and each.feature)]
-        return max(-1.0, min(1.0, sum(self.tastes[person][each] for each in parts)))
