@@ -42,6 +42,11 @@ class Problem(ClientError):
         self.status = status
         self.code, self.detail, self.what_to_do = (str(body.get(key, "")) for key in ("code", "detail", "what_to_do"))
 
+    @property
+    def is_transient(self) -> bool:
+        """Whether the server is overloaded or starting. Until it has routes, Ray Serve sends a 404 without a code."""
+        return self.status == 503 or (self.status == 404 and not self.code)
+
     @override
     def __str__(self) -> str:
         return f"{self.args[0]} failed with {self.status} {self.code}: {self.detail} {self.what_to_do}".strip()

@@ -77,7 +77,7 @@ class _StreamState:
 
     def __exit__(self, _: object, error: BaseException | None, __: object) -> bool:
         if error is not None:
-            is_transient = error.status == 503 if isinstance(error, Problem) else isinstance(error, ClientError)
+            is_transient = error.is_transient if isinstance(error, Problem) else isinstance(error, ClientError)
             return is_transient and "last-event-id" in self._call.headers
         if not (self._whole or self._resumes):
             raise ClientError(f"{self._call} ended before the response was complete")

@@ -69,7 +69,8 @@ def retry_request[T](request: Callable[[], T]) -> T:
         try:
             return request()
         except ClientError as error:
-            if time.monotonic() > deadline or (isinstance(error, Problem) and error.status < 500):
+            is_final = isinstance(error, Problem) and error.status < 500 and not error.is_transient
+            if is_final or time.monotonic() > deadline:
                 raise
         time.sleep(0.1)
 

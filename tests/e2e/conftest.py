@@ -44,13 +44,13 @@ class Startup:
 
 
 def poll_until_up(port: int) -> list[httpx.Response]:
-    """Return every response of a starting server, up to the first that is not a 503."""
+    """Return every response of a starting server, up to the first that is not a 404 or 503."""
     responses: list[httpx.Response] = []
 
     def send() -> bool:
         with suppress(httpx.TransportError):  # not listening yet
             responses.append(http.put("/people/early", json={"name": "Early"}))
-        return bool(responses) and responses[-1].status_code != 503
+        return bool(responses) and responses[-1].status_code not in (404, 503)
 
     with httpx.Client(base_url=f"http://127.0.0.1:{port}", timeout=90, trust_env=False) as http:
         wait_for(send, "the server is up", 300)
