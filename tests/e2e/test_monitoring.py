@@ -10,7 +10,7 @@ from prometheus_client.parser import text_string_to_metric_families
 
 from graph import embedded_falkordb
 from memory import embedded_postgres
-from parley.client.models import GoldenFact, Reconciled
+from parley.client.models import GoldenFact, ReconciliationReport
 from parley.settings import REPOSITORY
 from tests.e2e.server import ApiClient, RunningServer, make_options, wait_for
 from tests.e2e.stores import facts, memories
@@ -55,7 +55,7 @@ def test_requests_are_counted_by_route_without_paths(client: ApiClient) -> None:
     assert read_metric(client, "entity_f1", type="place") == 0.75
 
 
-def run_reconciliation(client: ApiClient, person: str) -> Reconciled:
+def run_reconciliation(client: ApiClient, person: str) -> ReconciliationReport:
     before = wait_for(lambda: client.api.get_health().last_success["reconcile"], "the one that was due at the start")
     client.api.run_task("reconcile")
     wait_for(lambda: client.api.get_health().last_success["reconcile"] > before, "all are reconciled")

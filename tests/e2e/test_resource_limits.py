@@ -90,7 +90,7 @@ def test_endless_body_is_rejected_and_disconnected(owner: ApiClient, small_serve
 def test_oversized_websocket_message_closes_the_connection(owner: ApiClient, small_server: RunningServer) -> None:
     with connect(f"ws{small_server.url[4:]}/twin/{owner.create_person('dan')}/ws", proxy=None) as connection:
         connection.send(" " * (3 << 20))
-        with pytest.raises(ConnectionClosedError, match="Too much waits"):
+        with pytest.raises(ConnectionClosedError, match="Too many pending messages"):
             connection.recv(90)
 
 

@@ -84,10 +84,11 @@ async def test_room_stream_resumes(server: ScriptedServer) -> None:
         make_event("charter", "1"),
         httpx.ReadError("reset"),
         httpx.Response(503),
+        httpx.Response(404, text="Path not found"),
         make_event("verdict", "2"),
     ]
     assert [each.kind for each in await resolve(server.api.stream_room_events("r1"))] == ["charter", "verdict"]
-    assert [each.headers.get("last-event-id") for each in server.sent] == [None, "1", "1", "1"]
+    assert [each.headers.get("last-event-id") for each in server.sent] == [None, "1", "1", "1", "1"]
 
 
 async def test_failed_chat_stream_is_not_retried(
