@@ -41,6 +41,7 @@ nav:
       - reference/profile.md
       - reference/chat.md
       - reference/rooms.md
+      - reference/debate.md
       - reference/decision-graph.md
       - Hard constraints: reference/constraints.md
       - reference/privacy.md

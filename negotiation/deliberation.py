@@ -175,6 +175,7 @@ class Deliberation:
             moves=tuple(move.anonymise() if move.secret and move.speaker != speaker else move for move in moves),
             extendable=tuple(each.name for each in list_amendable(asked) if is_open or each in asked.open_issues),
             version=self._record.version,
+            is_amended=bool(self._list_changes()),
         )
 
     async def _call(self, speaker: str, view: DebateView, restate: Sequence[Move]) -> Speech:

@@ -43,6 +43,7 @@ class DebateView(Value):
         moves: The debate so far. Other people's secret moves have no speaker.
         extendable: The names of the issues that take new candidates now.
         version: The number of the current version, from 1.
+        is_amended: A move has already made another ballot necessary, so the last one is out of date.
     """
 
     proposal: Proposal
@@ -51,6 +52,7 @@ class DebateView(Value):
     moves: tuple[Move, ...] = ()
     extendable: tuple[str, ...] = ()
     version: int = 1
+    is_amended: bool = False
 
     @property
     def open_needs(self) -> list[Need]:

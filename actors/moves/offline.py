@@ -3,10 +3,10 @@
 from collections.abc import Iterator
 
 from actors.moves.interface import MoveRequest
-from parley.ballots import NO_OPINION, Candidate, Choice, IssueKind, Move, Option
+from parley.ballots import NO_OPINION, Candidate, Choice, Issue, IssueKind, Move, Option
 from parley.debate import DISLIKED_BELOW, MAX_NEW_CANDIDATES, Speech
 from parley.moves import names_candidate
-from parley.profile.values import Conditional, Knowledge, Offer
+from parley.profile.values import Conditional, Knowledge, Offer, Preference
 from parley.terms import Claim, Commitment, Need
 from parley.text.words import measure_overlap
 
@@ -18,11 +18,13 @@ class OfflinePolicy:
 
     async def choose(self, request: MoveRequest) -> Speech:
         """Return the moves that the twin has not made yet."""
+        made = {move.key for move in request.turn.moves}
         moves = [*_share_knowledge(request), *_ask_for_help(request), *_offer_help(request)]
-        if not request.turn.ballot.secret:
+        if not (
+            request.turn.ballot.secret or request.turn.is_amended or any(x.claim and x.key not in made for x in moves)
+        ):
             moves += [*_respond(request), *_offer_trade(request)]
         moves += await _propose_candidates(request)
-        made = {move.key for move in request.turn.moves}
         return Speech(moves=tuple(move for move in moves if move.key not in made))
 
 
@@ -157,11 +159,21 @@ async def _propose_candidates(request: MoveRequest) -> list[Move]:
         made = [(move, one) for move in turn.moves for one in move.choices if one.issue == issue.name]
         if any(move.speaker == request.person and move.kind != "offer" for move, _ in made):
             continue
-        taken = {each.id for _, choice in made for each in choice.candidates}
-        for candidate in [each for each in await request.suggest(issue) if each.id not in taken][:MAX_NEW_CANDIDATES]:
+        parts = (*turn.proposal.issues, *(choice for move in (*turn.moves, *moves) for choice in move.choices))
+        taken = {each.label.casefold() for part in parts for each in part.candidates}
+        ideas = (each for each in await request.suggest(issue) if each.label.casefold() not in taken)
+        for candidate in [each for each in ideas if _is_of_kind(each, issue, request)][:MAX_NEW_CANDIDATES]:
             choices = (Choice(issue=issue.name, candidates=(candidate,)),)
             amends = leader if len(turn.proposal.issues) > 1 else None
             moves.append(
                 Move(speaker=request.person, kind="amend" if amends else "propose", option=amends, choices=choices)
             )
     return moves
+
+
+def _is_of_kind(idea: Candidate, issue: Issue, request: MoveRequest) -> bool:
+    """Return False if the person files the idea under another category than the issue's candidates."""
+    tastes = [each.value for each in request.entries if isinstance(each.value, Preference) and each.value.category]
+    own = {each.category for each in tastes if names_candidate(each.subject, idea)}
+    listed = {each.category for each in tastes for one in issue.candidates if names_candidate(each.subject, one)}
+    return not (own and listed) or not own.isdisjoint(listed)

@@ -16,7 +16,7 @@ class OfflineMediator:
     async def draft(self, request: MediationRequest) -> Speech:
         """Return a draft that has not been put forward yet, or no move."""
         issues = [each for each in request.proposal.issues if each.kind is not IssueKind.ASSIGNMENT]
-        if request.leader is None or not (request.extendable or len(issues) > 1):
+        if request.leader is None or request.is_amended or not (request.extendable or len(issues) > 1):
             return Speech()
         opinions = Opinions(request.proposal, request.positions)
         options = {each.id: each for each in _list_drafts(request, request.leader, opinions)}

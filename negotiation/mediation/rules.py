@@ -146,6 +146,12 @@ class MoveRules:
         return new
 
     def _is_allowed(self, new: Candidate, issue: Issue) -> bool:
+        if any(
+            names_candidate(new.label, x) and names_candidate(x.label, new)
+            for one in self.proposal.issues
+            for x in one.candidates
+        ):
+            return False
         facts = (each.fact for each in self.proposal.claims if each.fact)
         if any(names_candidate(each.subject, new) and rules_out(each, [new], self.proposal) for each in facts):
             return False

@@ -1,11 +1,14 @@
 """Read a sealed ballot: who is content with an option, and whether the room agrees or is deadlocked."""
 
 from collections.abc import Mapping, Sequence
+from statistics import fmean
 
 from negotiation.config import RoomConfig
 from negotiation.tally.voting_rules import APPROVAL_THRESHOLD, TieBreaker, build_matrix, select_winner
 from parley.ballots import NO_OPINION, Ballot, Option
 from parley.debate import DISLIKED_BELOW
+
+_LUKEWARM_BELOW = 3.25  # halfway between no opinion and "I like it"
 
 _MAX_REGRET = 0.5
 """Points below their favourite at which a person still agrees."""
@@ -18,8 +21,8 @@ class Standing:
         options: The options on the ballot.
         ballots: The ballots by person ID.
         leader: The option that the room's rule elects, if any.
-        is_agreed: Everybody is content with the leader, and somebody likes it.
-        is_deadlocked: There is no leader, nobody likes it, it won by lot, or it leaves somebody with nothing they like.
+        is_agreed: Everybody is content with the leader, and those with an opinion like it on average.
+        is_deadlocked: There is no leader, or it is lukewarm, won by lot, or leaves somebody with nothing they like.
     """
 
     def __init__(self, config: RoomConfig, options: Sequence[Option], ballots: Mapping[str, Ballot]) -> None:
@@ -29,10 +32,11 @@ class Standing:
         result = select_winner(self._matrix, config.rule, TieBreaker(ids, config.make_rng("lot")))
         self.leader = options[ids.index(result.winner)] if result else None
         self.is_agreed, self.is_deadlocked = False, True
-        if result and max((scores := self._get_scores(result.winner)).values()) > NO_OPINION:
+        if result and max((scores := self._get_scores(result.winner)).values()) >= APPROVAL_THRESHOLD:
             unhappy = [scores[person] for person in scores.keys() - self.list_content(result.winner)]
-            self.is_agreed = not unhappy
-            self.is_deadlocked = bool(unhappy) and (bool(result.drawn) or min(unhappy) < APPROVAL_THRESHOLD)
+            is_lukewarm = fmean([each for each in scores.values() if each != NO_OPINION]) < _LUKEWARM_BELOW
+            is_divisive = bool(unhappy) and (bool(result.drawn) or min(unhappy) < APPROVAL_THRESHOLD)
+            self.is_agreed, self.is_deadlocked = not (unhappy or is_lukewarm), is_lukewarm or is_divisive
 
     def list_content(self, option: str) -> set[str]:
         """Return the people who do not dislike the option with this ID, and have no clearly better feasible one."""

@@ -51,7 +51,7 @@ async def test_diet_vetoes_a_menu_only_without_an_alternative(
     ("other", "remedy"),
     [
         ("Sushi (€40)", "The smallest change: Sushi (€40) would be possible if Ana could go beyond a limit"),
-        ("Peanut soup", "It takes another option: the nearest, Peanut soup, is possible only without Ana."),
+        ("Peanut soup", "It takes another option: the nearest, Chicken with peanuts, is possible only without Ana."),
     ],
 )
 async def test_nobody_is_asked_to_waive_an_allergy(other: str, remedy: str) -> None:
