@@ -472,9 +472,7 @@ class Operations:
 
     @operation("GET", "/proposals/{pid}/status", query=["as_of"])
     def get_proposal_status(self, pid: str, *, as_of: datetime | None = NOT_GIVEN) -> models.ProposalStatus:
-        """Get a proposal's outcome and version, and the votes and moves that you may see, now or at an earlier
-        time.
-        """
+        """Get a proposal's outcome, version, and visible votes and moves, now or at an earlier time."""
 
     @operation("GET", "/people/{uid}/projects/{id}/disclosure")
     def get_disclosure(self, uid: str, id: str) -> models.DisclosureOverview:

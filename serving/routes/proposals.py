@@ -54,7 +54,7 @@ async def get_proposal_status(
     access: AccessDep,
     as_of: Annotated[Timestamp | None, Query(description="The time of interest. Defaults to now.")] = None,
 ) -> ProposalStatus:
-    """Get a proposal's outcome and version, and the votes and moves that you may see, now or at an earlier time."""
+    """Get a proposal's outcome, version, and visible votes and moves, now or at an earlier time."""
     config, episodes = await _load_proposal(pid, replica)
     at = as_of or max(replica.adapters.clock.now(), episodes[-1].occurred_at)
     list_facts = partial(replica.stores.graph.list_facts, project_group(config.proposal.project), at)

@@ -124,7 +124,7 @@ def assert_ballots_stay_sealed(events: Sequence[Episode]) -> None:
         so_far = events[: event.version]
         assert not (opened and ":sealed:" in event.key)
         opened = event.kind is EpisodeKind.UNSEALED or (opened and event.kind is not EpisodeKind.COUNT)
-        before, shown = shown, len(build_project_facts("p", so_far))
+        before, shown = shown, sum(each.relation in ("VOTED", "ON") for each in build_project_facts("p", so_far))
         if not opened:
             published = json.dumps(view_openly(so_far).publish_event(event))
             assert '"score"' not in published and "would vote" not in published and shown == before
