@@ -14,6 +14,7 @@ from actors.runtime import Actor, get_actor
 from actors.tracing import get_traceparent
 from actors.twin import Answer
 from actors.twin_actor import OpenFactory, TwinActor
+from actors.voting.brief import MemberBrief
 from actors.voting.recommendation import RecommendationRecord, RecommendationRequest
 from parley.ballots import Ballot, Candidate, Option, Position, Proposal
 from parley.debate import Speech, Turn
@@ -167,6 +168,10 @@ class TwinHandle:
     async def resolve_permissions(self, project: str, evidence: Sequence[frozenset[str]]) -> list[Permissions]:
         """Return what the person allows now, for each of several ballots with these evidence IDs."""
         return await self._ask(RetrievalError, "resolve_permissions", project, list(evidence))
+
+    async def brief(self, project: str, topic: str) -> MemberBrief:
+        """Return what the person discloses on a topic, after journaling it."""
+        return await self._ask(RetrievalError, "brief", project, topic)
 
     async def suggest_privately(self, asked: Proposal, filled: Proposal) -> dict[str, tuple[Candidate, ...]]:
         """Suggest candidates by issue name, for the person's eyes only."""

@@ -28,6 +28,7 @@ from actors.profile.golden import GoldenFact, GoldenFactResult
 from actors.profile.memories import build_memories, build_style_memory, list_retracted_ids
 from actors.profile.recording import Recorder
 from actors.reconciliation import repair_projections
+from actors.voting.brief import MemberBrief, write_brief
 from actors.voting.evaluation import Evaluator
 from actors.voting.probing import ProbingGuard
 from actors.voting.recommendation import Adviser, PrivateAdviser, RecommendationRecord, RecommendationRequest
@@ -36,7 +37,7 @@ from graph.projection import build_personal_facts
 from parley.ballots import Ballot, Candidate, Option, Position, Proposal
 from parley.cost import Cost, collect_costs
 from parley.debate import Speech, Turn
-from parley.disclosure import DisclosureChange, DisclosureRecord, LimitUse, Permissions
+from parley.disclosure import BRIEF_PREFIX, DisclosureChange, DisclosureRecord, LimitUse, Permissions
 from parley.errors import RetrievalError, SyncError, TwinError, VoteError
 from parley.extraction import ProfileUpdate
 from parley.identity import derive_id, make_chat_key, new_transaction, person_group, twin_address
@@ -370,6 +371,15 @@ class Twin:
         await self._catch_up()
         policy = await self._load_policy(project)
         return [policy.resolve_permissions(each) for each in evidence]
+
+    async def brief(self, project: str, topic: str) -> MemberBrief:
+        """Return what the person discloses on a topic, after journaling it."""
+        await self._refresh()
+        brief = await write_brief(await self._load_policy(project), topic, self._similarity, self._dependencies.model)
+        if named := sorted(each.id for each in (*brief.needs, *brief.wants)):
+            name = BRIEF_PREFIX + derive_id("brief", project, self._dependencies.clock.now().date()).hex[:16]
+            await self._log_disclosure(DisclosureRecord(project=project, room=name, audience=(), named=tuple(named)))
+        return brief
 
     async def suggest_privately(self, asked: Proposal, filled: Proposal) -> dict[str, tuple[Candidate, ...]]:
         """Suggest candidates by issue name, for the person's eyes only.

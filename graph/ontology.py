@@ -34,6 +34,7 @@ class Relation(StrEnum):
     LED_TO = "LED_TO"
     AUTHORED = "AUTHORED"
     MENTIONS = "MENTIONS"
+    REVISES = "REVISES"
     CHATTED = "CHATTED"
     LIKES = "LIKES"
     DISLIKES = "DISLIKES"
@@ -60,6 +61,7 @@ ALLOWED_ENDPOINTS: Mapping[Relation, tuple[frozenset[Label], frozenset[Label]]] 
     Relation.LED_TO: (frozenset({Label.MOVE}), frozenset({Label.PROPOSAL_VERSION})),
     Relation.AUTHORED: (frozenset({Label.USER, Label.DIGITAL_TWIN}), frozenset({Label.DOCUMENT, Label.PROPOSAL})),
     Relation.MENTIONS: (frozenset({Label.DOCUMENT, Label.PROPOSAL}), _ANY_TOPIC),
+    Relation.REVISES: (frozenset({Label.PROPOSAL}), frozenset({Label.PROPOSAL})),
     Relation.CHATTED: (frozenset({Label.USER, Label.DIGITAL_TWIN}), _TWIN),
     Relation.LIKES: (_TWIN, _ANY_TOPIC),
     Relation.DISLIKES: (_TWIN, _ANY_TOPIC),
@@ -71,7 +73,7 @@ ALLOWED_ENDPOINTS: Mapping[Relation, tuple[frozenset[Label], frozenset[Label]]] 
 }
 """The source labels and target labels that each relation allows."""
 
-DEBATE_RELATIONS = frozenset({Relation.HAS_VERSION, Relation.MADE, Relation.DEBATES, Relation.LED_TO})
+DEBATE_RELATIONS = frozenset({Relation.HAS_VERSION, Relation.MADE, Relation.DEBATES, Relation.LED_TO, Relation.REVISES})
 """Never searched, because only a room can tell who may see its debate."""
 
 PREFERENCE_RELATIONS = (Relation.LIKES, Relation.DISLIKES, Relation.DEALBREAKER, Relation.INTERESTED_IN)

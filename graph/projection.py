@@ -13,7 +13,7 @@ from graph.mentions import build_mention_facts
 from graph.ontology import Relation, document, proposal, topic, twin, user, vote
 from graph.rows import AS_OF, PRECEDENCE
 from parley.ballots import Ballot, BallotRound, Option, Proposal, Verdict
-from parley.identity import person_group, project_group, twin_address
+from parley.identity import derive_id, person_group, project_group, twin_address
 from parley.legacy.migration import read_correction, read_statement
 from parley.legacy.summary import EntryKind, ValueSummary, summarise_value
 from parley.profile.calendars import Busy
@@ -255,6 +255,7 @@ def build_project_facts(
     ballots = [each for each in _select_unsealed_ballots(episodes) if each.id not in shared]
     labels = {room: _read_option_labels(room, episodes) for room in {each.stream for each in ballots}}
     return [
+        *(fact for each in episodes if each.version >= since for fact in _build_revision_facts(project, each)),
         *(
             _build_authored_fact(
                 project_group(project), _build_twin_node(str(episode.payload["person"]), names), episode
@@ -286,6 +287,26 @@ def build_project_entities(project: str, episodes: Iterable[Episode]) -> list[En
             question = str(episode.payload.get("question", ""))
             entities.append(_build_proposal_node(str(episode.payload["proposal"]), question, episode, **outcome))
     return entities
+
+
+def _build_revision_facts(project: str, episode: Episode) -> list[Fact]:
+    """Link a plan to its previous version, if the event opens the room of a revision."""
+    if episode.kind is not EpisodeKind.CHARTER or not episode.payload["proposal"].get("issues"):
+        return []
+    submitted = Proposal.model_validate(episode.payload["proposal"])
+    if submitted.plan is None or submitted.plan.revises is None:
+        return []
+    link = Fact(
+        group=project_group(project),
+        source=proposal(submitted.id),
+        relation=Relation.REVISES,
+        target=proposal(derive_id("proposal", submitted.plan.revises).hex),
+        text=f"version {submitted.plan.version} of a plan",
+        slot="",
+        valid_at=episode.occurred_at,
+        evidence_id=str(episode.id),
+    )
+    return [link]
 
 
 def _build_proposal_node(name: str, question: str, episode: Episode, **attributes: Attribute) -> Entity:

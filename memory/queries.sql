@@ -450,6 +450,17 @@ DELETE FROM project_member WHERE project = %(id)s AND person = %(person)s;
 -- name: planners
 SELECT planner, admitted_by FROM project_planner WHERE project = %(id)s ORDER BY planner;
 
+-- name: claim_message
+INSERT INTO message_receipt (key, digest) VALUES (%(key)s, %(digest)s)
+ON CONFLICT (key) DO UPDATE SET key = excluded.key
+RETURNING digest, done, task;
+
+-- name: complete_message
+UPDATE message_receipt SET done = true, task = %(task)s, context = %(context)s WHERE key = %(key)s AND NOT done;
+
+-- name: context_of_task
+SELECT context FROM message_receipt WHERE task = %(task)s AND context <> '' ORDER BY key LIMIT 1;
+
 -- name: admitting_projects
 SELECT project FROM project_planner WHERE planner = %(planner)s;
 

@@ -247,7 +247,7 @@ def build_room_config(
         **request.model_dump(include=set(RoomTerms.model_fields)),
         rule=request.rule or ("least_cost" if request.mode == "schedule" else "star"),
         quorum=_resolve_quorum(request),
-        answer_s=environment.answer_s,
+        answer_s=environment.answer_s * (plan.time_factor if (plan := parsed.issues[0].plan) else 1),
         deadline_s=_resolve_deadline(request, environment),
         seed=0 if request.seed is None else request.seed,
         disclosure=request.disclosure,
@@ -323,6 +323,10 @@ async def parse_correction(
         participants=config.names,
         **config.proposal.model_dump(include={"question", "asked_at", "timezone"}),
     )
+    if config.proposal.plan:
+        raise RequestError(
+            "A plan cannot be corrected in place.", 409, "Submit a revision: POST /plans with `revises`."
+        )
     parsed = await parser.parse(parse_request)
     _check_issues(parsed.issues, parse_request, config)
     return parsed

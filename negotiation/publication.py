@@ -222,7 +222,7 @@ class PublishedRound:
         hidden = self._hidden
         vetoed = (each.label for each in verdict.certificate.vetoes if each.person in hidden)
         pending = (
-            PendingCheck(kind=each.kind) if each.kind == "constraint" and each.person in hidden else each
+            PendingCheck(kind=each.kind) if each.kind in ("constraint", "unchecked") and each.person in hidden else each
             for each in verdict.pending
         )
         members = (

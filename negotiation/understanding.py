@@ -84,6 +84,9 @@ def _find_wrong_weekday(candidate: Candidate, start: datetime, zone: ZoneInfo) -
 
 
 def _describe_issue(issue: Issue, zone: ZoneInfo) -> str:
+    if issue.plan:
+        items = "; ".join(_describe_candidate(each, zone) for each in issue.plan.items) or "no known items"
+        return f"a plan of {items}" + (", and text that was not read" if issue.plan.unread else "")
     many = str(issue.seats or "some") if issue.kind is IssueKind.SUBSET else "one"
     details = [f"takes {issue.hours:g} h"] if issue.hours else []
     if issue.subject and issue.subject.start and issue.subject.end:

@@ -24,6 +24,12 @@ class Price(Value):
     nights: int | None = Field(default=None, ge=1, le=366)
     disputed: bool = False
 
+    @property
+    def description(self) -> str:
+        """The price in words, such as "30 EUR per person"."""
+        amount = f"{self.amount:.2f}".removesuffix(".00")
+        return " ".join(filter(None, (amount, self.currency, self.per and f"per {self.per}")))
+
 
 class OptionAttributes(Value):
     """What is stated about an option. Whatever is missing is unknown, not absent.

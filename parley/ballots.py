@@ -64,6 +64,56 @@ class Candidate(Value):
         return derive_id("candidate", "".join(filter(str.isalnum, self.description.casefold())) or self.description).hex
 
 
+MAX_PLAN_ITEMS = 48
+PLAN_DATES, PLAN_TOTAL, PLAN_SUM = "dates", "total", "sum"
+"""The IDs of the items for a whole plan's time, its stated price, or else the sum of its items' prices."""
+
+
+class Plan(Value):
+    """A whole proposal, which twins judge item by item.
+
+    Attributes:
+        text: What the planner wrote.
+        items: What people would do, eat or use, then the plan's dates and total price.
+        unread: The parts of the text that no twin can check.
+        revises: The room of the previous version.
+    """
+
+    text: str = ""
+    items: tuple[Candidate, ...] = ()
+    unread: tuple[str, ...] = ()
+    revises: RoomId | None = None
+    version: int = 1
+
+    @property
+    def contents(self) -> tuple[Candidate, ...]:
+        """The items other than the dates and the total."""
+        return tuple(each for each in self.items if each.id not in (PLAN_DATES, PLAN_TOTAL, PLAN_SUM))
+
+    @property
+    def dates(self) -> Candidate | None:
+        """When the whole plan takes place."""
+        return self._find_item(PLAN_DATES)
+
+    @property
+    def stated_total(self) -> Candidate | None:
+        """The price that the planner gave for the whole plan."""
+        return self._find_item(PLAN_TOTAL)
+
+    @property
+    def total(self) -> Candidate | None:
+        """The stated total, or else the sum of the items."""
+        return self.stated_total or self._find_item(PLAN_SUM)
+
+    @property
+    def time_factor(self) -> int:
+        """How many times the usual time a twin gets to judge it."""
+        return 1 + len(self.items) // 6
+
+    def _find_item(self, id: str) -> Candidate | None:
+        return next((each for each in self.items if each.id == id), None)
+
+
 class Issue(Value):
     """One question within a proposal, such as the day or the place.
 
@@ -78,6 +128,7 @@ class Issue(Value):
         hours: The effort of a task.
         budget: The limit on the total price of a subset.
         subject: What is scored in place of the candidates: the task of an assignment, or the plan of a yes/no issue.
+        plan: The items of `subject`, if the issue is a whole proposal. It is then the only issue of its room.
         occasion: The fixed time at which any candidate takes place. Candidates proposed in the room inherit it.
     """
 
@@ -92,6 +143,7 @@ class Issue(Value):
     hours: float | None = Field(default=None, gt=0, exclude_if=lambda hours: hours is None)
     budget: float | None = Field(default=None, exclude_if=lambda budget: budget is None)
     subject: Candidate | None = Field(default=None, exclude_if=lambda subject: subject is None)
+    plan: Plan | None = Field(default=None, exclude_if=lambda plan: plan is None)
     occasion: Interval | Recurrence | None = Field(default=None, exclude_if=lambda occasion: occasion is None)
 
     def concerns(self, person: str) -> bool:
@@ -182,6 +234,11 @@ class Proposal(Value):
         return self.find_subject(issue, candidate)
 
     @property
+    def plan(self) -> Plan | None:
+        """The plan that the room reviews, if it is such a room."""
+        return self.issues[0].plan if self.issues else None
+
+    @property
     def open_issues(self) -> tuple[Issue, ...]:
         """The issues to which twins may add candidates."""
         extendable = (IssueKind.CHOICE, IssueKind.SUBSET) if self.rules.other_options_welcome else ()
@@ -204,6 +261,10 @@ class Proposal(Value):
             )
             return candidate.id == person or by_name
         return not issue.declines(candidate)
+
+    def list_checked(self, issue: Issue, candidate: Candidate) -> tuple[Candidate, ...]:
+        """Return what a veto of a candidate can be about: a plan's items, or else the subject."""
+        return issue.plan.items if issue.plan else (self.find_subject(issue, candidate),)
 
     def find_subject(self, issue: Issue, candidate: Candidate) -> Candidate:
         """Return what is scored for a candidate: the task, the yes/no plan, or the candidate itself."""
@@ -413,6 +474,20 @@ class CandidateSource(Value):
     evidence: tuple[str, ...]
 
 
+ObjectionKind = Literal["violated", "unknown", "unavailable", "dislike"]
+"""The item breaks a hard constraint, may break one, is known to be closed, or is disliked."""
+
+
+class Objection(Value):
+    """What speaks against the plan item `candidate`. Its words leave the twin only if the evidence may be named."""
+
+    candidate: str
+    evidence_id: str
+    kind: ObjectionKind
+    reason: str = ""
+    suggestion: str = ""
+
+
 class Position(Value):
     """A twin's input to a room before options are composed.
 
@@ -437,6 +512,7 @@ class Position(Value):
     importance: dict[str, float] = Field(default_factory=dict)
     hours: float | None = Field(default=None, ge=0)
     reservation: Reservation | None = None
+    objections: tuple[Objection, ...] = Field(default=(), exclude_if=lambda objections: not objections)
     max_tasks: int | None = Field(default=None, ge=0, exclude_if=lambda count: count is None)
     importing: bool = Field(default=False, exclude_if=lambda importing: not importing)
     fallback: Fallback | None = Field(default=None, exclude_if=lambda fallback: fallback is None)

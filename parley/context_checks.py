@@ -52,7 +52,9 @@ def add_facts(proposal: Proposal) -> Proposal:
     for issue in proposal.issues:
         candidates = tuple(_add_facts(proposal, issue, each) for each in issue.candidates)
         subject = issue.subject and _add_facts(proposal, issue, issue.subject)
-        issues.append(issue.model_copy(update={"candidates": candidates, "subject": subject}))
+        items = tuple(_add_facts(proposal, issue, each) for each in issue.plan.items) if issue.plan else ()
+        plan = issue.plan and issue.plan.model_copy(update={"items": items})
+        issues.append(issue.model_copy(update={"candidates": candidates, "subject": subject, "plan": plan}))
     return proposal.model_copy(update={"issues": tuple(issues)})
 
 
@@ -147,7 +149,8 @@ def _check_rule(proposal: Proposal, rule: ContextRule, candidate: Candidate, whe
     match rule.value:
         case ProjectShortlist() | ProjectDecision():
             own, listed = collect_name_stems(candidate.label), [*map(collect_name_stems, rule.value.options)]
-            is_listed = any(each <= own or own <= each for each in listed)
+            named = [own, *map(collect_name_stems, candidate.attributes.contains)]  # a plan contains its items
+            is_listed = any(each <= name or own <= each for each in listed for name in named)
             return "met" if own in listed else judged or ("met" if is_listed else "violated")
         case ProjectExclusion():
             found = _check_names(rule.value.options, candidate, judged), _check_days(proposal, rule.value, when)
@@ -232,6 +235,7 @@ def _limit_set(proposal: Proposal, issue: Issue) -> Issue:
 
 def _add_facts(proposal: Proposal, issue: Issue, candidate: Candidate) -> Candidate:
     """A fact's price replaces the candidate's. Other attributes are merged."""
+    is_plan = issue.plan is not None and candidate == issue.subject  # its total is not the price of one item
     for rule in proposal.project_context.rules:
         if not isinstance(rule.value, ProjectFact) or issue.name not in rule.issues or rule.quote in candidate.facts:
             continue
@@ -239,7 +243,7 @@ def _add_facts(proposal: Proposal, issue: Issue, candidate: Candidate) -> Candid
         if is_named or _find_judgement(rule, candidate) == "met":
             old, new = candidate.attributes, rule.value.attributes
             merged = {
-                "prices": new.prices or old.prices,
+                "prices": old.prices if is_plan else new.prices or old.prices,
                 "recurrence": new.recurrence or old.recurrence,
                 "categories": new.categories or old.categories,
                 "contains": (*new.contains, *old.contains)[:50],

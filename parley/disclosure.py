@@ -79,6 +79,10 @@ class LimitUse(Value):
     suspended: bool = False
 
 
+BRIEF_PREFIX = "brief-"
+"""Starts the `room` of a `DisclosureRecord` that is about a planner's brief."""
+
+
 class DisclosureRecord(Value):
     """What a twin sent to one room: the payload of a `disclosure` event.
 
@@ -120,7 +124,12 @@ def disclose[T: Position | Ballot | Stance](item: T, permissions: Permissions) -
     secret = item.secret or not permissions.open_ballot
     permissions = Permissions() if secret else permissions
     if isinstance(item, Position):
-        return item.model_copy(update={"secret": secret, "stances": _disclose_issues(item.stances, permissions)})
+        objections = tuple(
+            each if each.evidence_id in permissions.named else each.model_copy(update={"reason": "", "suggestion": ""})
+            for each in item.objections
+        )
+        issues = _disclose_issues(item.stances, permissions)
+        return item.model_copy(update={"secret": secret, "stances": issues, "objections": objections})
     stances = tuple(_disclose_stance(each, permissions) for each in item.stances)
     members = _disclose_issues(item.members, permissions)
     return item.model_copy(update={"secret": secret, "stances": stances, "members": members})

@@ -17,7 +17,7 @@ different options. `all_vetoed`: no option is feasible. `set_aside`: the room st
 """
 
 
-PendingReason = Literal["constraint", "import", "absent", "claim", "commitment", "unused", "context"]
+PendingReason = Literal["constraint", "import", "absent", "claim", "commitment", "unused", "context", "unchecked"]
 
 
 class PendingCheck(Value):
@@ -28,6 +28,7 @@ class PendingCheck(Value):
     Nor has a `constraint` of somebody whose ballot is secret.
     `context`: the project's context may rule out the winner; see `Verdict.context`.
     `claim`: a report about the winner is not settled. `commitment`: help that it needs has not been approved.
+    `unchecked`: their twin could not judge all of a plan. It has no `person` for a secret ballot either.
     """
 
     kind: PendingReason

@@ -16,6 +16,7 @@ from serving.api.dependencies import Replica
 from serving.api.gate import UPLOAD_BUFFER_DIR, build_middleware
 from serving.auth.access import enforce_access
 from serving.integrations import calendars, mcp_endpoint, webhooks, websocket
+from serving.integrations.a2a import routes as a2a
 from serving.integrations.openai_compat import routes as openai_compat
 from serving.monitoring.requests import MetricsMiddleware, RequestCounter
 from serving.routes import (
@@ -31,6 +32,7 @@ from serving.routes import (
     monitoring,
     oauth,
     people,
+    plans,
     portability,
     profiles,
     projects,
@@ -57,6 +59,7 @@ ROUTE_MODULES = (
     recommendations,
     questions,
     rooms,
+    plans,
     room_submissions,
     actions,
     proposals,
@@ -72,6 +75,7 @@ ROUTE_MODULES = (
     openai_compat,
     websocket,
     mcp_endpoint,
+    a2a,
 )
 
 

@@ -133,6 +133,15 @@ class DisclosurePolicy:
         """Return the IDs of the current entries that may be named."""
         return frozenset(entry.id for entry in self.profile.current if self.find_level(entry.id) == "named")
 
+    def list_attributable(self) -> list[ProfileEntry]:
+        """Return the nameable entries that others may know to be this person's.
+
+        With a secret ballot, those are only the entries of files that were shared with the project.
+        """
+        nameable = self.list_nameable()
+        entries = (entry for entry in self.profile.current if entry.id in nameable)
+        return [x for x in entries if self.settings.open_ballot or self._fold.projects.get(x.id) == self._project]
+
     def resolve_permissions(self, evidence: Iterable[str]) -> Permissions:
         """Return what may be disclosed of a ballot that rests on this evidence.
 

@@ -4,21 +4,36 @@ A stance has a score from 0 to 5, an optional veto, and the constraints that cou
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from math import prod
 
 from actors.matching.constraints import assess_typed, has_time
 from actors.matching.interface import Assessment, MatchOption, MatchRequest, OptionMatcher, Suggestions
+from actors.matching.similarity import run_scoring
 from actors.prediction.crowd import format_issue_question
 from actors.prediction.predictor import Predictor, VotePredictions
 from actors.profile.fold import ProfileFold
+from actors.voting import plans
 from actors.voting.answers import apply_answers
 from actors.voting.passages import LoadNamespace, retrieve_passages
 from actors.voting.probing import ProbingGuard
 from actors.voting.terms import add_known_facts, apply_terms
 from parley.attributes import ConstraintCheck
-from parley.ballots import MAX_REASONS, NO_OPINION, Candidate, Choice, Ground, Issue, IssueKind, Proposal, Stance, Veto
+from parley.ballots import (
+    MAX_REASONS,
+    NO_OPINION,
+    Candidate,
+    Choice,
+    Ground,
+    Issue,
+    IssueKind,
+    Objection,
+    Plan,
+    Proposal,
+    Stance,
+    Veto,
+)
 from parley.disclosure import LimitUse
 from parley.fallback import Fallback
 from parley.profile.description import describe_value
@@ -45,6 +60,9 @@ _DIETS_OF_CONVICTION = ("vegetarian", "vegan", "pescatarian", "halal", "kosher",
 
 CAUTION_PENALTY = 0.2
 """Points that an unknown constraint or being a second choice costs: enough to lose a tie, too few for an objection."""
+
+PLAN_ACCEPTED = 3.0
+"""The lowest score of a plan that a twin has nothing against."""
 
 UNKNOWN_TIME = "whether that time is possible"
 
@@ -194,6 +212,7 @@ class Evaluation:
     fallback: Fallback | None = None
     rejected: Mapping[str, int] = field(default_factory=dict[str, int])
     limit_uses: Sequence[LimitUse] = ()
+    objections: Sequence[Objection] = ()
 
     @property
     def issues(self) -> dict[str, Issue]:
@@ -240,6 +259,8 @@ class Evaluator:
         options = _list_options(proposal, issues)
         if not options:
             return Evaluation(profile, proposal)
+        if proposal.plan:
+            return await self._evaluate_plan(profile, proposal, proposal.plan)
         informed = {each: add_known_facts(each, profile, proposal) for each in options}
         options = list(dict.fromkeys([*options, *informed.values()]))
         result = await self.matcher.match(await self._build_request(profile, proposal, options))
@@ -268,6 +289,23 @@ class Evaluator:
         """Propose at most `limit` candidates that the issue does not have yet."""
         request = await self._build_request(profile, proposal, _list_options(proposal, [issue]))
         return await self.matcher.suggest(request, issue.name, limit)
+
+    async def _evaluate_plan(self, profile: Profile, proposal: Proposal, plan: Plan) -> Evaluation:
+        """The items are matched and guarded like the options of one room, so a plan reveals no more than those."""
+        informed = {each: add_known_facts(each, profile, proposal) for each in plans.list_plan_options(plan)}
+        options, people = list(dict.fromkeys([*informed, *informed.values()])), len(proposal.participants)
+        request = await self._build_request(profile, proposal, options)
+        timeout_s = self.timeout_s and self.timeout_s * plan.time_factor
+        result = await self.matcher.match(request.model_copy(update={"question": "", "timeout_s": timeout_s}))
+        total = plans.assess_total(plan, profile, people)
+        found, uses = dict(zip(options, result.assessments, strict=True)) | total, ()
+        if self.guard is not None:
+            found, uses = self.guard.review(found, people)
+        by_item = {
+            x: apply_terms(x, found[x], found[informed.get(x, x)], profile, proposal) for x in (*informed, *total)
+        }
+        evaluation = Evaluation(profile, proposal, fallback=result.fallback, rejected=result.rejected, limit_uses=uses)
+        return await run_scoring(_judge_plan, evaluation, plan, by_item)
 
     async def _build_request(
         self, profile: Profile, proposal: Proposal, options: Sequence[MatchOption]
@@ -364,6 +402,31 @@ def _settle_checks(
     return assessment.model_copy(update={"checks": settled})
 
 
+def _judge_plan(evaluation: Evaluation, plan: Plan, by_item: plans.ItemAssessments) -> Evaluation:
+    """Add stances and objections. A twin that could not read the plan, or knows nothing, leaves it to its person."""
+    profile, proposal = evaluation.profile, evaluation.proposal
+    builder, (issue,) = StanceBuilder(profile), proposal.issues
+    by_item = plans.drop_settled_doubts(by_item, profile)
+    by_item = {x: _settle_checks(each, issue, x.candidate, profile, proposal.asked_at) for x, each in by_item.items()}
+    objections: list[Objection] = []
+    for option, each in by_item.items():
+        objections += plans.list_objections(
+            option.candidate, each, profile, is_vetoed=bool(builder.build("", each).veto)
+        )
+    whole = plans.merge_assessments(by_item)
+    yes = builder.build("yes", whole)
+    is_disliked = yes.score < NO_OPINION and any(each.kind != "unknown" for each in objections)
+    if not (yes.veto or is_disliked):
+        yes = yes.model_copy(update={"score": max(yes.score, PLAN_ACCEPTED), "confidence": max(yes.confidence, 0.5)})
+    if plan.unread or not (profile.constraints or whole.contributions or objections):
+        yes = yes.add_unknown_constraints(["unchecked"])
+    cited = dict.fromkeys([*yes.evidence, *(each.evidence_id for each in objections)])
+    yes = yes.model_copy(update={"evidence": tuple(cited)})
+    no = derive_refusal(yes, "no").model_copy(update={"reasons": (), "grounds": ()})  # the objections say why
+    stances = {(issue.name, "yes"): yes, (issue.name, "no"): no}
+    return replace(evaluation, assessments=dict.fromkeys(stances, whole), stances=stances, objections=objections)
+
+
 def _take_stance(
     builder: StanceBuilder, proposal: Proposal, issue: Issue, candidate: Candidate, assessment: Assessment, person: str
 ) -> Stance:
@@ -403,7 +466,10 @@ def may_rule_out(statement: Statement, choice: Choice, proposal: Proposal, perso
     request = build_request(Profile(person=person, name=person, timezone=timezone, entries=(entry,)), proposal)
     issue = next(each for each in proposal.issues if each.name == choice.issue)
     subjects = (
-        proposal.find_subject(issue, each) for each in choice.candidates if proposal.commits(person, issue, each)
+        item
+        for each in choice.candidates
+        if proposal.commits(person, issue, each)
+        for item in proposal.list_checked(issue, each)
     )
     assessments = (
         assess_typed(request, MatchOption(issue=issue.name, kind=issue.kind, candidate=each)) for each in subjects

@@ -50,10 +50,11 @@ def apply_terms(
         if isinstance(entry.value, Conditional | TextConstraint)
         and each.need == Need(issue=each.issue, candidate=each.candidate, evidence_id=entry.id).key
     }
+    dates = proposal.plan.dates if proposal.plan and not option.candidate.start else None
     closures = (
         ConstraintCheck(evidence_id=id, status="violated", reason="knows that it is not available")
         for id, fact in find_knowledge(option.candidate, profile, proposal).items()
-        if rules_out(fact, [option.candidate], proposal)
+        if rules_out(fact, [option.candidate, *filter(None, [dates])], proposal)
     )
     return informed.model_copy(update={"checks": (*(x for x in checks if x.evidence_id not in helped), *closures)})
 

@@ -215,6 +215,7 @@ def _narrow(permissions: Permissions, proposal: Proposal) -> Permissions:
 
 def _build_record(position: Position, proposal: Proposal, limits: Sequence[LimitUse]) -> DisclosureRecord:
     named = collect_named(list_stances(position)).union(*(source.evidence for source in position.sources))
+    named |= {each.evidence_id for each in position.objections if each.reason}
     audience = {*proposal.participants, proposal.opened_by or position.person} - {position.person}
     return DisclosureRecord(
         project=proposal.project,
@@ -269,6 +270,7 @@ def build_position(evaluation: Evaluation) -> Position:
         proposals=_propose_options(evaluation),
         importance=weigh_issues(evaluation),
         hours=hours,
+        objections=tuple(evaluation.objections),
         max_tasks=0 if hours == 0 else None if tasks is None else int(tasks),
         fallback=evaluation.fallback,
         rejected=dict(evaluation.rejected),

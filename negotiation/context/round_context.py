@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Protocol
 
-from negotiation.context.reader import ContextReader, compute_digest
+from negotiation.context.reader import VERDICT_SEPARATOR, ContextReader, compute_digest
 from negotiation.journal import RoomJournal
 from negotiation.tally.inputs import TallyInput
 from parley.ballots import Proposal
@@ -44,6 +44,8 @@ class RoundContext:
             return
         proposal = history.get_config(history.current).proposal
         sources = await self.project.load_sources(proposal.project, proposal.question, proposal.room)
+        if proposal.plan:  # the answer to an earlier version does not bind a revision
+            sources = [each for each in sources if each.quote.rpartition(VERDICT_SEPARATOR)[2] not in ("yes", "no")]
         known, names = proposal.project_context, {issue.name for issue in proposal.issues}
         is_stale = known.digest != compute_digest(proposal, sources) or (known.fallback and history.current.number > 1)
         if (is_stale or any(set(rule.issues) - names for rule in known.rules)) and not journal.keys("context:"):

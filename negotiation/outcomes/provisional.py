@@ -17,6 +17,7 @@ from parley.outcomes import PendingCheck, PendingReason, Question, QuestionPart
 _QUESTION_HINTS: dict[PendingReason, str] = {
     "constraint": "It may conflict with one of your constraints.",
     "import": "Your files are still being read.",
+    "unchecked": "Your twin could not check all of the plan, so please read it.",
     "absent": "Your twin did not answer.",
 }
 

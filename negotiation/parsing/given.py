@@ -29,6 +29,12 @@ def is_yes_no(labels: Iterable[str]) -> bool:
     return {"yes", "no"} <= {label.casefold() for label in labels} <= {"yes", "no", "maybe", "abstain"}
 
 
+def may_be_proposal(request: ParseRequest) -> bool:
+    """Whether the question is for a group, and gives no options other than to accept and to reject."""
+    labels = [{option.name.casefold() for option in issue.options} for issue in request.issues]
+    return bool(request.participants) and labels in ([], [{"yes", "no"}], [{"accept", "reject"}])
+
+
 def merge_issue(given: IssueRequest, parsed: Issue, request: ParseRequest) -> Issue:
     """Fill in what the planner left out.
 

@@ -3,12 +3,13 @@
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from datetime import date, time, timedelta
-from typing import NamedTuple
+from textwrap import shorten
+from typing import Literal, NamedTuple
 from zoneinfo import ZoneInfo
 
 from negotiation.options.candidates import MAX_CANDIDATES
 from negotiation.parsing.given import MAX_DURATION
-from negotiation.parsing.interface import ParseRequest
+from negotiation.parsing.interface import Intent, ParsedQuestion, ParseRequest
 from parley.attributes import OptionAttributes
 from parley.ballots import Candidate, Issue, IssueKind
 from parley.errors import RequestError
@@ -81,6 +82,14 @@ def make_yes_no(plan: Candidate) -> Issue:
     """Build the question of whether to carry out a plan."""
     answers = tuple(Candidate(id=answer, label=answer) for answer in ("yes", "no"))
     return Issue(name=plan.label[:190], candidates=answers, subject=_make_subject(plan))
+
+
+def make_proposal_question(
+    intent: Intent, request: ParseRequest, parsed_by: Literal["rules", "model"]
+) -> ParsedQuestion:
+    """Mark a question as being about a whole proposal, whose items `negotiation.plans` then reads."""
+    issue = make_yes_no(Candidate(id="plan", label=shorten(request.question, 190, placeholder="…")))
+    return ParsedQuestion(issues=(issue,), timezone=request.timezone, parsed_by=parsed_by, intent=intent)
 
 
 def make_open_time(name: str, window: TimeWindow, request: ParseRequest) -> Issue:

@@ -11,9 +11,10 @@ from pydantic import Field, create_model
 
 from negotiation.parsing.budget import mark_as_budget
 from negotiation.parsing.context_draft import CONTEXT_PROMPT, DraftRule, write_sources
-from negotiation.parsing.given import check_given, check_time, get_given_kind, is_yes_no, merge_issue
+from negotiation.parsing.given import check_given, check_time, get_given_kind, is_yes_no, may_be_proposal, merge_issue
 from negotiation.parsing.interface import (
     Budget,
+    Intent,
     IssueRequest,
     OptionRequest,
     ParsedQuestion,
@@ -26,6 +27,7 @@ from negotiation.parsing.issues import (
     make_candidate,
     make_choice,
     make_open_time,
+    make_proposal_question,
     make_task,
     make_yes_no,
     number_duplicates,
@@ -198,6 +200,11 @@ DraftIssue = DraftChoice | DraftOpenTime | DraftTask | DraftYesNo
 class QuestionDraft(Value):
     """The parsed question."""
 
+    intent: Intent = Field(
+        default="decision",
+        description="proposal: it submits one plan of several parts for acceptance. revision: it changes an earlier "
+        "proposal. feedback: it asks what to change in an earlier proposal. For these three, add no issues",
+    )
     issues: list[DraftIssue]
     title: str | None = Field(
         default=None, description='the occasion as a calendar title, without a date: "Team dinner"'
@@ -254,6 +261,12 @@ class LlmQuestionParser(QuestionParser):
             except (ValueError, OverflowError, RequestError) as error:
                 messages = request_repair(messages, answer, str(error))
         raise LlmError("The model's answer did not match the question.")
+
+
+def convert_option(draft: DraftOption, request: ParseRequest) -> Candidate:
+    """Convert one option that `request.question` describes. Raises ValueError with what the model has to correct."""
+    choice = DraftChoice(type="choice", name="option", options=(draft,))
+    return _Converter(request, 0).convert(QuestionDraft(issues=[choice])).issues[0].candidates[0]
 
 
 def _halve(issues: tuple[IssueRequest, ...]) -> list[tuple[IssueRequest, ...]] | None:
@@ -316,6 +329,10 @@ class _Converter:
         if draft.timezone:
             self._request = self._request.model_copy(update={"timezone": _load_zone(draft.timezone).key})
         given, budget = self._request.issues, draft.budget
+        if draft.intent != "decision" and may_be_proposal(self._request):
+            return make_proposal_question(draft.intent, self._request, "model").model_copy(
+                update={"title": draft.title or ""}
+            )
         if not draft.issues or (given and len(draft.issues) != len(given)):
             raise ValueError(f"return {len(given) or 'one or more'} issues")
         if given:

@@ -188,7 +188,9 @@ def _audit_commitment(commitment: Commitment, entry: Statement, earlier: Sequenc
 
 def _is_about(fingerprint: str, choice: Choice, proposal: Proposal) -> bool:
     issue = next(each for each in proposal.issues if each.name == choice.issue)
-    return any(proposal.find_subject(issue, each).fingerprint == fingerprint for each in choice.candidates)
+    return any(
+        item.fingerprint == fingerprint for each in choice.candidates for item in proposal.list_checked(issue, each)
+    )
 
 
 def _read_evidence(id: str, trail: Sequence[Episode], timezone: str) -> _Evidence | None:

@@ -40,6 +40,7 @@ TURN_TAKING = "A tie was broken in favour of those who gave way in earlier rooms
 PENDING_SENTENCES: dict[PendingReason, str] = {
     "constraint": "It may not be possible for {}.",
     "import": "The files of {} are still being read.",
+    "unchecked": "Not all of the plan could be checked for {}.",
     "absent": "No twin has checked it for {}.",
     "claim": "A report about it has not been confirmed.",
     "commitment": "It depends on an offer of help that has not been approved yet.",

@@ -38,6 +38,9 @@ def summarise_verdict(inputs: TallyInput, verdict: Verdict) -> VerdictSummary:
 
 def _explain_winner(inputs: TallyInput, verdict: Verdict, winner: Option) -> Iterator[str]:
     """Yield sentences, the most informative first. One that does not apply is empty."""
+    if inputs.proposal.plan and "yes" in {*verdict.ruled_out, *(each.label for each in verdict.certificate.vetoes)}:
+        yield "The plan is not possible for everybody as it stands."
+        return
     yield _describe_vote(inputs, verdict, winner)
     yield _describe_support(inputs, winner)
     yield _describe_ruled_out(inputs, verdict)

@@ -83,6 +83,39 @@ class Availability(Model):
     timezone: str | None = None
 
 
+class Brief(Model):
+    """What a planner should know before drafting a plan."""
+
+    members: list[MemberBrief]
+    context: list[ProjectNote]
+    """The project's budget, shortlist, facts and notes."""
+
+
+class BriefEntry(Model):
+    """A profile entry without the words or the file that it came from."""
+
+    id: str
+    description: str
+    value: (
+        Allergy
+        | Diet
+        | AccessNeed
+        | Availability
+        | PriceLimitOutput
+        | Capacity
+        | Skill
+        | Preference
+        | Opinion
+        | Relationship
+        | Conditional
+        | TextConstraint
+        | PersonalFact
+        | KnowledgeOutput
+        | Offer
+    )
+    valid_until: datetime | None = None
+
+
 class CalendarFeed(Model):
     """A calendar subscription."""
 
@@ -599,6 +632,8 @@ class LoggedDisclosure(Model):
     at: datetime
     question: str | None
     """Null if the room was deleted."""
+    brief: bool = False
+    """Not a room, but one day's briefs for members and planners."""
     audience: list[str]
     """Who could read it, beside a planner that opened the room."""
     open_ballot: bool
@@ -614,6 +649,21 @@ class Manner(Model):
     length: float = 0.0
     formality: float = 0.0
     greeting: float = 0.0
+
+
+class MemberBrief(Model):
+    """What one member discloses. Empty lists do not mean that they have no constraints.
+
+    Attributes:     needs: All disclosed hard constraints, whatever the topic.     wants: Disclosed tastes,
+    opinions and skills, the most relevant first.     available: False if their twin could not be reached.
+    """
+
+    person: str
+    name: str
+    needs: list[BriefEntry] = Field(default_factory=list)
+    wants: list[BriefEntry] = Field(default_factory=list)
+    available: bool = True
+    fallback: parley.fallback.Fallback | None = None
 
 
 class ModelUsage(Model):
@@ -776,6 +826,24 @@ class PersonalFact(Model):
     type: Literal["fact"] = "fact"
     text: str
     attribute: str | None = None
+
+
+class PlanReview(Model):
+    """A plan, and the responses to it."""
+
+    text: str = ""
+    items: list[parley.ballots.Candidate] = Field(default_factory=list)
+    unread: list[str] = Field(default_factory=list)
+    revises: str | None = None
+    version: int = 1
+    room_id: str
+    title: str
+    status: Literal["in_review", "accepted", "needs_revision", "awaiting_people", "cancelled", "failed"] = "in_review"
+    responses: list[TwinResponse] = Field(default_factory=list)
+    blocked: list[PublishedObjection] = Field(default_factory=list)
+    """The items that secret ballots rule out."""
+    explanation: str = ""
+    """The room's verdict, which cites the project's context."""
 
 
 class Planner(Model):
@@ -975,6 +1043,18 @@ class ProposalStatus(Model):
     winner: str | None
 
 
+class PublishedObjection(Model):
+    """What speaks against one item. `reason` and `change` are empty unless the person lets their twin name them."""
+
+    item: str
+    """The item's ID."""
+    label: str
+    kind: Literal["violated", "unknown", "unavailable", "dislike"]
+    reason: str = ""
+    change: str = ""
+    """The smallest change that removes this objection."""
+
+
 class RatingOut(Model):
     """A recorded rating."""
 
@@ -1120,6 +1200,8 @@ class RoomState(Model):
     """The number of the round shown, which is that of the latest verdict."""
     waiting: Waiting | None
     history: list[RoundSummary]
+    review: PlanReview | None = None
+    """Each twin's response, if the room is about a plan."""
     cost: parley.cost.Cost | None = None
     fallbacks: list[parley.fallback.Fallback] = Field(default_factory=list)
     """Jobs that were done offline although an LLM is configured."""
@@ -1291,6 +1373,16 @@ class TwinQuestions(Model):
     """A twin's next questions, most useful first."""
 
     questions: list[TwinQuestion]
+
+
+class TwinResponse(Model):
+    """One twin's response. `accept_if`: it accepts once each objection's `change` is made."""
+
+    person: str
+    response: Literal["accept", "accept_if", "reject", "unknown", "secret"]
+    objections: list[PublishedObjection] = Field(default_factory=list)
+    asked: bool = False
+    """The person has a question to answer."""
 
 
 class Understanding(Model):

@@ -9,8 +9,9 @@ from actors.prediction.crowd import format_issue_question
 from actors.voting.answers import record_answer
 from actors.voting.recommendation import rate_option
 from ingestion.extraction.privacy import is_private
+from negotiation.history import RoomHistory
 from negotiation.people.submissions import Submission
-from parley.ballots import Candidate, Issue, IssueKind, Option, Proposal, Stance
+from parley.ballots import Candidate, Issue, IssueKind, Option, Position, Proposal, Stance
 from parley.clock import next_timestamp
 from parley.errors import VoteError
 from parley.identity import derive_id, room_address, twin_address
@@ -60,7 +61,7 @@ async def build_answer_drafts(replica: Replica, answer: Submission, proposal: Pr
 
     One "no" to several things does not say which of them is impossible, so it holds only in its room.
     """
-    if sum(mark.says == "impossible" for mark in answer.marks) > 1:
+    if proposal.plan or sum(mark.says == "impossible" for mark in answer.marks) > 1:
         return []
     uid, drafts = answer.person or "", list[Draft]()
     subjects = {
@@ -77,6 +78,29 @@ async def build_answer_drafts(replica: Replica, answer: Submission, proposal: Pr
     return drafts
 
 
+async def build_plan_answer_drafts(replica: Replica, answer: Submission, history: RoomHistory) -> list[Draft]:
+    """Remember an answer about a plan for each item in doubt, so that a revision which keeps it does not ask again.
+
+    A "no" does not say which item is impossible. It only takes back an earlier "yes" in the same room.
+    """
+    uid, proposal = answer.person or "", history.get_config().proposal
+    if proposal.plan is None or answer.kind != "answer":
+        return []
+    if any(mark.says == "impossible" for mark in answer.marks):
+        choices = await replica.feedback.list_events(EpisodeKind.CHOICE, uid)
+        given = (each for each in choices if (each.payload.get("answer") or {}).get("room") == proposal.room)
+        return [_build_withdrawal(each, replica) for each in given]
+    cleared = {id for mark in answer.marks for id in mark.evidence}
+    positions = filter(None, (each.read(Position, "position:").get(uid) for each in history.rounds))
+    doubts = [each for position in positions for each in position.objections if each.evidence_id in cleared]
+    drafts: list[Draft] = []
+    for item in proposal.plan.items:
+        if ids := sorted({each.evidence_id for each in doubts if each.candidate == item.id}):
+            decision = record_answer(item, ids, await next_event_time(replica, uid), possible=True, room=proposal.room)
+            drafts += await build_decision_drafts(replica, uid, decision)
+    return drafts
+
+
 async def build_withdrawal_drafts(
     replica: Replica, before: Submission, submission: Submission, proposal: Proposal, options: Sequence[Option]
 ) -> list[Draft]:
@@ -87,16 +111,20 @@ async def build_withdrawal_drafts(
         if _score_candidates(before, issue, options) and not _score_candidates(submission, issue, options)
     }
     return [
-        Draft(
-            stream=choice.stream,
-            kind=EpisodeKind.RETRACTED,
-            key=_withdrawal_key(choice),
-            occurred_at=replica.adapters.clock.now(),
-            payload={"item": choice.key, "ids": [str(choice.id)]},
-        )
+        _build_withdrawal(choice, replica)
         for choice in await replica.feedback.list_events(EpisodeKind.CHOICE, submission.person or "")
         if choice.payload["subject"] in omitted
     ]
+
+
+def _build_withdrawal(choice: Draft, replica: Replica) -> Draft:
+    return Draft(
+        stream=choice.stream,
+        kind=EpisodeKind.RETRACTED,
+        key=_withdrawal_key(choice),
+        occurred_at=replica.adapters.clock.now(),
+        payload={"item": choice.key, "ids": [str(choice.id)]},
+    )
 
 
 def _withdrawal_key(choice: Draft) -> str:

@@ -62,6 +62,11 @@ class Problem(BaseModel):
         return cls(title=HTTPStatus(status).phrase, status=status, detail=str(error), code=code, what_to_do=advice)
 
     @property
+    def summary(self) -> str:
+        """The same error as one line, for an agent."""
+        return f"{self.status} {self.code}: {self.detail} {self.what_to_do}"
+
+    @property
     def openai_error(self) -> dict[str, str | None]:
         """This problem in the format of OpenAI's API."""
         kind = "server_error" if self.status >= 500 else "invalid_request_error"

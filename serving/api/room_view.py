@@ -9,6 +9,7 @@ from actors.directory import TwinHandle
 from negotiation.config import RoomConfig
 from negotiation.history import RoomHistory, RoundRecord, Waiting, parse_payload
 from negotiation.publication import PublishedRound, Reader, RoomPermissions, label_options, list_cited_evidence
+from negotiation.review import build_review
 from negotiation.understanding import describe_understanding
 from parley.ballots import Ballot, Move, ProposalVersion, Verdict, format_option
 from parley.disclosure import Permissions
@@ -164,6 +165,7 @@ class RoomView:
             count=record.number,
             waiting=awaited,
             history=summaries,
+            review=build_review(history, record, published_round),
             fallbacks=list((verdict or config).fallbacks),
             rejected=dict((verdict or config).rejected),
         )

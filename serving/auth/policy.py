@@ -39,6 +39,7 @@ ACCESS_POLICY: dict[str, AccessRule] = {
     "POST /auth/authorize": PUBLIC,
     "POST /auth/token": PUBLIC,
     "GET /.well-known/oauth-protected-resource{resource:path}": PUBLIC,
+    "GET /.well-known/agent-card.json": PUBLIC,
     "GET /healthz": PUBLIC,
     # Personal data
     "GET /me": SIGNED_IN,
@@ -113,11 +114,16 @@ ACCESS_POLICY: dict[str, AccessRule] = {
     "GET /rooms/{id}/events": in_room("id").with_limit("streams"),
     "GET /proposals/open": SIGNED_IN,
     "GET /proposals/{pid}/status": in_proposal("pid"),
+    # Plans
+    "POST /projects/{id}/brief": in_project("id").with_limit("rooms"),
+    "POST /plans": in_project("body.project").with_limit("rooms") & if_present(shares_project, "body.participants"),
+    "GET /plans/{id}": in_room("id").with_limit("streams"),
     # Integrations. The SIGNED_IN ones apply the rules above to each operation.
     "GET /v1/models": SIGNED_IN,
     "GET /v1/models/{model}": can_ask_model("model"),
     "POST /v1/chat/completions": can_ask_model("body.model"),
     "WS /twin/{uid}/ws": can_ask_twin("uid").with_limit("streams"),
+    "POST /a2a": SIGNED_IN.with_limit("streams"),
     "POST /mcp": SIGNED_IN.with_limit("streams"),
     "POST /rooms/{id}/actions": in_room("id"),
     "GET /rooms/{id}/actions": in_room("id"),

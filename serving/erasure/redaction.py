@@ -13,7 +13,7 @@ FORMER_MEMBER = "A former member"
 ERASED = "(erased)"
 
 _AUTHOR_FIELDS = ("person", "speaker", "by")
-_TEXT_FIELDS = ("reasons", "unknowns", "reason", "text", "why", "note")
+_TEXT_FIELDS = ("reasons", "unknowns", "reason", "text", "why", "note", "suggestion")
 # Never redacted, even if a person's UID is "star" or "pass".
 _CODE_FIELDS = frozenset(
     ("kind", "rule", "round", "mode", "outcome", "status", "phase", "code", "disclosure", "autonomy", "on_unknown")

@@ -10,7 +10,7 @@ from actors.voting.probing import PRICE_WINDOW
 from negotiation.config import read_config
 from negotiation.history import RoomHistory
 from parley.ballots import Position, Stance, format_option
-from parley.disclosure import DisclosureChange, DisclosureRecord, collect_evidence
+from parley.disclosure import BRIEF_PREFIX, DisclosureChange, DisclosureRecord, collect_evidence
 from parley.identity import new_transaction, room_address, twin_address
 from parley.profile.description import describe_value
 from parley.profile.entries import Profile
@@ -124,6 +124,7 @@ async def _summarise_room(
         project=records[0].project,
         at=events[0].occurred_at,
         question=read_config(opening.payload).proposal.question if opening else None,
+        brief=records[0].room.startswith(BRIEF_PREFIX),
         audience=sorted({person for record in records for person in record.audience}),
         open_ballot=any(record.open_ballot for record in records),
         named=describe(id for record in records for id in record.named),

@@ -18,7 +18,12 @@ from parley.context_checks import fill_shortlists
 from parley.errors import RequestError
 from parley.identity import derive_id, new_transaction, twin_address
 from parley.outcomes import PendingReason, Question, QuestionPart
-from serving.api.choices import build_answer_drafts, build_vote_drafts, build_withdrawal_drafts
+from serving.api.choices import (
+    build_answer_drafts,
+    build_plan_answer_drafts,
+    build_vote_drafts,
+    build_withdrawal_drafts,
+)
 from serving.api.dependencies import Replica, ReplicaDep, Uid, require_member
 from serving.api.profile_view import load_evidence
 from serving.api.room_view import RoomView
@@ -208,6 +213,7 @@ async def _submit(submission: Submission, history: RoomHistory, replica: Replica
     proposal = history.get_config().proposal.model_copy(update={"issues": tuple(paper.issues)})
     learned = await build_vote_drafts(replica, submission, proposal, paper.options, why)
     learned += await build_answer_drafts(replica, submission, proposal)
+    learned += await build_plan_answer_drafts(replica, submission, history)
     if earlier and submission.kind == "vote":
         learned += await build_withdrawal_drafts(replica, earlier[-1][1], submission, proposal, paper.options)
     await replica.adapters.journal.append([draft, *learned], new_transaction())

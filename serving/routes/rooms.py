@@ -2,21 +2,20 @@
 
 import asyncio
 import uuid
-from collections.abc import AsyncGenerator, Sequence
+from collections.abc import AsyncGenerator, Awaitable, Callable, Sequence
+from contextlib import aclosing
 from typing import Annotated
 
 from fastapi import APIRouter, Header, Query
+from pydantic import BaseModel
 
 from negotiation.config import (
     IssueRequest,
     RoomConfig,
-    RoomEnvironment,
     RoomRequest,
-    build_room_config,
-    make_parse_request,
     read_config,
 )
-from negotiation.context.reader import build_context, fit_prompt
+from negotiation.history import RoomHistory
 from negotiation.publication import Reader
 from negotiation.tally.audit import EventLookup, find_own_event
 from negotiation.understanding import Understanding, describe_understanding
@@ -26,6 +25,7 @@ from parley.identity import PersonId, derive_id, new_transaction, room_address
 from parley.log import bind_scope
 from parley.records import Draft, Episode, EpisodeKind, Evidence
 from serving.api.dependencies import Replica, ReplicaDep, Uid
+from serving.api.room_setup import configure_room, require_group
 from serving.api.room_view import RoomView, identify_caller, identify_reader
 from serving.api.sse import EventStream, StreamEvent
 from serving.auth.access import Access, AccessDep
@@ -37,8 +37,7 @@ from serving.workers.recounts import read_stream
 
 router = APIRouter(tags=["rooms"])
 
-_MAX_CONTEXT_NOTES = 50
-
+IdempotencyKey = Annotated[str | None, Header(max_length=200)]
 ReadAs = Annotated[PersonId | None, Query(description="Without sign-in: also show this participant's secret ballot.")]
 
 
@@ -47,41 +46,45 @@ async def open_room(
     body: RoomIn,
     replica: ReplicaDep,
     access: AccessDep,
-    idempotency_key: Annotated[str | None, Header(max_length=200)] = None,
+    idempotency_key: IdempotencyKey = None,
 ) -> RoomOut:
     """Open a room in which the twins of project members decide a question. Returns immediately.
 
     Repeating a request with the same `Idempotency-Key` returns the same room.
     """
-    room = derive_id("room", idempotency_key or uuid.uuid4(), access.caller.person, body.model_dump_json()).hex[:16]
-    with bind_scope(transaction=(transaction := new_transaction()), room=room):
-        stored = await replica.adapters.journal.read(room_address(room), limit=1) if idempotency_key else []
-        if not stored:  # a retry is not parsed again; of concurrent requests, the journal keeps the first
-            caller = access.caller
-            opener = {"opened_by": caller.person} if caller.person else {"opener": identify_caller(caller)}
-            config = (await _build_config(room, body, replica)).model_copy(update=opener)
-            stored = await replica.adapters.journal.append([config.to_event()], transaction)
-        config = read_config(stored[0].payload)
-        await asyncio.to_thread(start_room, replica.settings, room)
+    request = build_room_request(body)
+    config = await create_room(
+        body, lambda room: configure_room(room, request, replica), replica, access, idempotency_key
+    )
     understanding = describe_understanding(config)
-    return RoomOut(room_id=room, proposal_id=config.proposal.id, understanding=understanding)
+    return RoomOut(room_id=config.proposal.room, proposal_id=config.proposal.id, understanding=understanding)
 
 
 @router.post("/rooms/preview", responses={400: {}, 404: {}})
 async def preview_room(body: RoomIn, replica: ReplicaDep) -> Understanding:
     """Show how a question would be understood, without opening a room or asking any twin."""
-    config = await _build_config("preview", body, replica)
+    config = await configure_room("preview", build_room_request(body), replica)
     return describe_understanding(config)
 
 
-async def _build_config(room: str, body: RoomIn, replica: Replica) -> RoomConfig:
-    request, context = build_room_request(body), await _load_room_context(room, body, replica)
-    parse_request = make_parse_request(request, context)
-    sources = await replica.context.load_sources(body.project, body.question)
-    parsed = await replica.parser.parse(parse_request.model_copy(update={"context": fit_prompt(sources)}))
-    config = build_room_config(request, context, parsed)
-    read = build_context(config.proposal, sources, parsed.context)
-    return config.model_copy(update={"proposal": config.proposal.with_context(read)})
+async def create_room(
+    body: BaseModel,
+    configure: Callable[[str], Awaitable[RoomConfig]],
+    replica: Replica,
+    access: Access,
+    key: str | None,
+) -> RoomConfig:
+    """Journal and start a room, once per idempotency key and body. `configure` takes the room's ID."""
+    room = derive_id("room", key or uuid.uuid4(), access.caller.person, body.model_dump_json()).hex[:16]
+    with bind_scope(transaction=(transaction := new_transaction()), room=room):
+        stored = await replica.adapters.journal.read(room_address(room), limit=1) if key else []
+        if not stored:  # a retry is not parsed again; of concurrent requests, the journal keeps the first
+            caller = access.caller
+            opener = {"opened_by": caller.person} if caller.person else {"opener": identify_caller(caller)}
+            config = (await configure(room)).model_copy(update=opener)
+            stored = await replica.adapters.journal.append([config.to_event()], transaction)
+        await asyncio.to_thread(start_room, replica.settings, room)
+    return read_config(stored[0].payload)
 
 
 def build_room_request(body: RoomIn) -> RoomRequest:
@@ -90,45 +93,15 @@ def build_room_request(body: RoomIn) -> RoomRequest:
     Raises:
         RequestError: There is only one participant (422). Such a room would only reveal their preferences.
     """
-    if len(body.participants) == 1:
-        raise RequestError(
-            "A room needs at least two people.",
-            422,
-            "Name more participants, or ask one person's twin: POST /recommendations/generate.",
-        )
-    return RoomRequest(
+    request = RoomRequest(
         **body.model_dump(exclude={"issues", "rules"}), rules=body.rules, issues=build_issue_requests(body.issues or ())
     )
+    return require_group(request)
 
 
 def build_issue_requests(issues: Sequence[IssueIn]) -> tuple[IssueRequest, ...]:
     """Convert issues from the API to the negotiation layer's type."""
     return tuple(IssueRequest.model_validate(issue.model_dump(exclude_none=True)) for issue in issues)
-
-
-async def _load_room_context(room: str, body: RoomIn, replica: Replica) -> RoomEnvironment:
-    adapters = replica.adapters
-    project = await adapters.registry.get_project(body.project)
-    people = await adapters.registry.list_people([*project.members, *body.participants])
-    known = {person.uid: person for person in people}
-    if unknown := [uid for uid in body.participants if uid not in known]:
-        raise RequestError(f"Unknown person: {unknown[0]}.", 404, f"Create them first: PUT /people/{unknown[0]}")
-    if non_members := [uid for uid in body.participants if uid not in project.members]:
-        raise RequestError(
-            f"{non_members[0]} is not a member of {project.id}", 422, f"Add them first: PUT /projects/{project.id}"
-        )
-    zones = [known[uid].timezone for uid in sorted(body.participants)]
-    return RoomEnvironment(
-        room=room,
-        names={person.uid: person.name for person in people},
-        asked_at=adapters.clock.now(),
-        timezone=max(zones, key=zones.count),
-        context=tuple(each.text for each in await replica.context.list_entries(project.id))[-_MAX_CONTEXT_NOTES:],
-        answer_s=replica.settings.room.answer_s,
-        speeches=replica.settings.room.speeches,
-        debate_tokens=replica.settings.room.debate_tokens,
-        model=replica.settings.model.name if replica.settings.has_model else None,
-    )
 
 
 @router.get("/rooms/{id}", responses={404: {}})
@@ -198,6 +171,25 @@ async def _follow_events(room: str, after: int, reader: Reader, replica: Replica
         seen = view.history.version
         if view.history.is_settled:
             return
+
+
+async def wait_for_room(id: str, seconds: float, replica: Replica, access: Access, *, or_suspended: bool = False) -> None:
+    """Wait until a room has counted everything, for about `seconds` at most. `or_suspended`: or waits for people.
+
+    Raises:
+        RequestError: There is no such room (404), or the caller has lost access meanwhile (403).
+    """
+    if not seconds:
+        return
+    now = asyncio.get_running_loop().time
+    deadline = now() + seconds
+    async with aclosing(replica.notifier.watch(room_address(id), min(seconds, 5))) as changes:
+        async for _ in changes:
+            history = RoomHistory(await load_room_events(id, replica))
+            is_suspended = history.current.waiting and not history.has_new_submissions
+            if history.is_settled or (or_suspended and is_suspended) or now() >= deadline:
+                break
+    await access.require("GET /rooms/{id}", id=id)
 
 
 async def load_room(id: str, replica: Replica, access: Access, person: str | None = None) -> RoomView:

@@ -53,6 +53,7 @@ class LoggedDisclosure(Schema):
     project: ProjectId
     at: datetime
     question: str | None = Field(description="Null if the room was deleted.")
+    brief: bool = Field(False, description="Not a room, but one day's briefs for members and planners.")
     audience: list[PersonId] = Field(description="Who could read it, beside a planner that opened the room.")
     open_ballot: bool
     named: list[str] = Field(description="The entries that were given as a reason or proposed.")

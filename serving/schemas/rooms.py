@@ -8,6 +8,7 @@ from pydantic import BaseModel, ConfigDict, Field, model_validator
 from negotiation.config import RoomTerms
 from negotiation.history import Waiting
 from negotiation.publication import OptionTotal
+from negotiation.review import PlanReview
 from negotiation.understanding import Understanding
 from parley.attributes import OptionAttributes, RoomRules
 from parley.ballots import (
@@ -137,6 +138,7 @@ class RoomState(Schema):
     count: int = Field(description="The number of the round shown, which is that of the latest verdict.")
     waiting: Waiting | None
     history: list[RoundSummary]
+    review: PlanReview | None = Field(None, description="Each twin's response, if the room is about a plan.")
     cost: Cost = Cost()
     fallbacks: list[Fallback] = Field([], description="Jobs that were done offline although an LLM is configured.")
     rejected: dict[str, int] = Field({}, description="LLM results that were discarded, by reason.")

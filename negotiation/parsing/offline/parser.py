@@ -5,12 +5,13 @@ from collections.abc import Iterator, Sequence
 from typing import override
 
 from negotiation.parsing.budget import mark_as_budget
-from negotiation.parsing.given import check_given, get_given_kind, is_yes_no, merge_issue
-from negotiation.parsing.interface import IssueRequest, ParsedQuestion, ParseRequest, QuestionParser
+from negotiation.parsing.given import check_given, get_given_kind, is_yes_no, may_be_proposal, merge_issue
+from negotiation.parsing.interface import Intent, IssueRequest, ParsedQuestion, ParseRequest, QuestionParser
 from negotiation.parsing.issues import (
     make_candidate,
     make_choice,
     make_open_time,
+    make_proposal_question,
     make_task,
     make_yes_no,
     number_duplicates,
@@ -74,6 +75,9 @@ def parse_question(request: ParseRequest) -> ParsedQuestion:
     """
     check_given(request.issues)
     request = request.model_copy(update={"timezone": find_zone(request.question) or request.timezone})
+    intent, _ = split_proposal(request.question)
+    if intent != "decision" and may_be_proposal(request):
+        return make_proposal_question(intent, request, "rules")
     reader = RuleReader(request)
     sentences = [rest for sentence in split_sentences(request.question) if (rest := reader.take_rules(sentence))]
     outline = build_outline(sentences, request.today)
@@ -97,6 +101,19 @@ def parse_question(request: ParseRequest) -> ParsedQuestion:
         budget=reader.budget,
         unused=tuple(dict.fromkeys(builder.find_unused(merged or issues))),
     )
+
+
+def split_proposal(question: str) -> tuple[Intent, str]:
+    """Read the forms "Proposal: PLAN" and "Revised proposal: PLAN". Return PLAN without a short closing question."""
+    heading, _, text = question.partition(":")
+    words, sentences = split_words(heading), split_sentences(text)
+    if "proposal" not in words or len(words) > 3 or not sentences:
+        return "decision", question
+    if sentences[1:] and sentences[-1].endswith("?") and len(sentences[-1].split()) <= 5:
+        text = text.rstrip().removesuffix(sentences[-1])
+    elif has_alternatives(sentences[-1]):
+        return "decision", question
+    return "revision" if "revised" in words else "proposal", text.strip()
 
 
 def _adopt_given(outline: Outline, request: ParseRequest) -> Outline:

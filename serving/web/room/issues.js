@@ -37,7 +37,7 @@ export function createIssueEditor(given) {
 /** Whether the user opened the room, is a planner of its project or is the local owner. */
 export const canManage = ({ me, charter, project }) => me.owner || me.plans.includes(project) || me.person === charter.opened_by;
 
-export const correctButton = (state) => canManage(state) && !isCancelled(state) && quietButton("Correct the question", () => openCorrectionDialog(state));
+export const correctButton = (state) => canManage(state) && !isCancelled(state) && !state.review && quietButton("Correct the question", () => openCorrectionDialog(state));
 
 function openCorrectionDialog({ room_id, understanding }) {
   const toRequest = ({ name, kind, candidates, attendees, hours, seats, personal }) => ({ name, kind, options: candidates, attendees, hours, seats, personal });

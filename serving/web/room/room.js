@@ -13,6 +13,7 @@ import { listMoves, renderMoves, renderVersions } from "./debate.js";
 import { canManage, correctButton } from "./issues.js";
 import { shortenLabels } from "./labels.js";
 import { isCancelled, manageButtons, renderDeletionReceipt } from "./manage.js";
+import { renderPlan } from "./plan.js";
 import { renderOwnReasons } from "./reasons.js";
 import { findLatestBallot, renderStandings } from "./standings.js";
 import { renderSubsets, renderVerdict } from "./verdict.js";
@@ -34,7 +35,7 @@ const fold = (title, ...parts) => h("details.fold", h("summary", h("h2", title))
 
 export async function roomView({ me, id, signal }) {
   const parts = { phases: h("ol.phases", { "aria-label": "Phases" }), verdict: h(".stack", { "aria-live": "polite" }), waiting: h(".stack") };
-  for (const name of ["questions", "notices", "versions", "standings", "reasons", "sets", "debate", "certificate", "manage"]) parts[name] = h("div");
+  for (const name of ["questions", "notices", "plan", "versions", "standings", "reasons", "sets", "debate", "certificate", "manage"]) parts[name] = h("div");
   const [view, debate] = [h("div"), fold("Debate", parts.debate)];
   let state, following;
   const refresh = async () => {
@@ -74,6 +75,7 @@ export async function roomView({ me, id, signal }) {
     parts.phases,
     h(".stack", parts.verdict, parts.notices, parts.waiting, parts.questions),
     me.owner && !state.isParticipant && h("section.actions", renderPersonSwitcher("To vote, continue as", me.people.filter(({ uid }) => state.participants.includes(uid)))),
+    parts.plan,
     parts.versions,
     h("section", fold("Scores", parts.standings, parts.reasons), fold("Item by item", parts.sets), debate, fold("How it was decided", parts.certificate)),
     parts.manage);
@@ -121,6 +123,7 @@ function draw(parts, state) {
   redraw(parts.standings, [options, ballots, totals, absences, state.winner, totals.length || state.times], () => options.length > 0 && renderStandings(state));
   redraw(parts.reasons, [state.count, totals.length, findLatestBallot(state, me.uid)], () => state.isParticipant && totals.length > 0 && renderOwnReasons(state));
   redraw(parts.sets, [state.verdict?.members, state.verdict?.ruled_out], () => state.verdict?.members.length > 0 && renderSubsets(state));
+  redraw(parts.plan, state.review, () => state.review && renderPlan(state));
   redraw(parts.versions, [state.versions, state.verdict], () => state.versions.length > 0 && !isCancelled(state) && renderVersions(state));
   redraw(parts.debate, state.talk, () => listMoves(state).length > 0 && renderMoves(state, listMoves(state)));
   redraw(parts.certificate, state.verdict, () => hasVerdict && renderCertificate(state));

@@ -1,0 +1,35 @@
+"""Receipts of agents' messages, by which any replica recognises a repeated one. They hold no content."""
+
+from typing import NamedTuple
+
+from memory.postgres import Postgres
+from parley.errors import RequestError
+
+
+class MessageReceipt(NamedTuple):
+    """Whether a message has been acted on, and its room's ID, if any."""
+
+    done: bool
+    task: str
+
+
+class ReceiptStore:
+    """Stores message receipts. All methods raise `SyncError` if Postgres fails."""
+
+    def __init__(self, postgres: Postgres) -> None:
+        self._postgres = postgres
+
+    async def claim(self, key: str, digest: str) -> MessageReceipt:
+        """Return a message's receipt, creating it if needed. Raises RequestError (409) if its content differs."""
+        [(stored, done, task)] = await self._postgres.fetch_all("claim_message", key=key, digest=digest)
+        if stored != digest:
+            raise RequestError("This message ID was used for other content.", 409, "Give a new message its own ID.")
+        return MessageReceipt(done, task)
+
+    async def complete(self, key: str, task: str, context: str) -> None:
+        """Record that a message has been acted on. `task` and `context` may be empty."""
+        await self._postgres.execute("complete_message", key=key, task=task, context=context)
+
+    async def find_context(self, task: str) -> str | None:
+        """Return the conversation in which a room was opened, if the caller named one."""
+        return next((context for (context,) in await self._postgres.fetch_all("context_of_task", task=task)), None)

@@ -1,0 +1,37 @@
+"""What goes into and comes out of reading a plan."""
+
+from pydantic import AwareDatetime, Field
+
+from negotiation.parsing.interface import OptionRequest
+from parley.attributes import Price
+from parley.ballots import Candidate
+from parley.records import Value
+
+
+class PlanRequest(Value):
+    """A plan as it was submitted. The typed dates and price take precedence over the text."""
+
+    title: str
+    text: str = ""
+    items: tuple[OptionRequest, ...] = ()
+    start: AwareDatetime | None = None
+    end: AwareDatetime | None = None
+    price: Price | None = None
+
+
+class PlanReading(Value):
+    """What a plan's text says.
+
+    Attributes:
+        items: What people would do, eat, use or pay for.
+        dates: When the whole plan takes place.
+        total: What the whole plan costs.
+        unread: The sentences that none of these covers.
+        rejected: The number of LLM results that code refused or corrected, by reason.
+    """
+
+    items: tuple[Candidate, ...] = ()
+    dates: Candidate | None = None
+    total: Candidate | None = None
+    unread: tuple[str, ...] = ()
+    rejected: dict[str, int] = Field(default_factory=dict)

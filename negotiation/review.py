@@ -1,0 +1,133 @@
+"""Each twin's response to a plan, as far as one reader may see it."""
+
+from collections.abc import Sequence
+from typing import Literal
+
+from pydantic import Field
+
+from negotiation.history import RoomHistory, RoundRecord
+from negotiation.publication import PublishedRound
+from parley.ballots import NO_OPINION, Ballot, Objection, ObjectionKind, Plan, Position, Stance, Verdict
+from parley.context import describe_checks
+from parley.records import Value
+
+ResponseKind = Literal["accept", "accept_if", "reject", "unknown", "secret"]
+PlanStatus = Literal["in_review", "accepted", "needs_revision", "awaiting_people", "cancelled", "failed"]
+
+
+class PublishedObjection(Value):
+    """What speaks against one item. `reason` and `change` are empty unless the person lets their twin name them."""
+
+    item: str = Field(description="The item's ID.")
+    label: str
+    kind: ObjectionKind
+    reason: str = ""
+    change: str = Field(default="", description="The smallest change that removes this objection.")
+
+
+class TwinResponse(Value):
+    """One twin's response. `accept_if`: it accepts once each objection's `change` is made."""
+
+    person: str
+    response: ResponseKind
+    objections: tuple[PublishedObjection, ...] = ()
+    asked: bool = Field(default=False, description="The person has a question to answer.")
+
+
+class PlanReview(Plan):
+    """A plan, and the responses to it."""
+
+    room_id: str
+    title: str
+    status: PlanStatus = "in_review"
+    responses: tuple[TwinResponse, ...] = ()
+    blocked: tuple[PublishedObjection, ...] = Field(default=(), description="The items that secret ballots rule out.")
+    explanation: str = Field(default="", description="The room's verdict, which cites the project's context.")
+
+
+def build_review(history: RoomHistory, record: RoundRecord, published: PublishedRound) -> PlanReview | None:
+    """Return the review of a round's plan, or None if the room is not about a plan."""
+    proposal = history.get_config(record).proposal
+    if (plan := proposal.plan) is None:
+        return None
+    review = PlanReview(**dict(plan), room_id=proposal.room, title=proposal.issues[0].name)
+    if record.verdict is None:
+        return review.model_copy(update={"status": "awaiting_people" if record.waiting else "in_review"})
+    verdict = published.publish_verdict(record.verdict)
+    positions = {
+        person: x for each in history.rounds[: record.number] for person, x in each.read(Position, "position:").items()
+    }
+    ballots, yes = record.read(Ballot, "ballot:sealed:"), next((x.id for x in record.options if x.label == "yes"), "")
+    responses, blocked = list[TwinResponse](), set[str]()
+    for person in proposal.participants if ballots else ():
+        ballot, position = ballots.get(person), positions.get(person)
+        stance = ballot.find_stance(yes) if ballot else None
+        objections = [x for x in published.disclose(position).objections if _stands(x, stance)] if position else []
+        if ballot and not published.is_visible(person):
+            blocked.update(each.candidate for each in objections if each.kind == "violated")
+            responses.append(TwinResponse(person=person, response="secret"))
+            continue
+        responses.append(
+            TwinResponse(
+                person=person,
+                response=_classify(ballot, stance, objections, plan) if ballot else "unknown",
+                objections=_publish(objections, plan) if ballot else (),
+                asked=any(each.person == person for each in verdict.questions),
+            )
+        )
+    anonymous = (PublishedObjection(item=x.id, label=x.label, kind="violated") for x in plan.items if x.id in blocked)
+    return review.model_copy(
+        update={
+            "status": _find_status(verdict, responses) if history.is_settled else "in_review",
+            "responses": tuple(responses),
+            "blocked": tuple(anonymous),
+            "explanation": _explain(verdict),
+        }
+    )
+
+
+def _explain(verdict: Verdict) -> str:
+    summary = (verdict.summary.decision, *verdict.summary.why) if verdict.summary else ()
+    return " ".join(dict.fromkeys([*summary, *describe_checks(verdict.context)]))
+
+
+def _stands(objection: Objection, stance: Stance | None) -> bool:
+    """The person's own vote or answer, or the audit, may have overruled their twin."""
+    if stance is None or objection.kind == "dislike":
+        return True
+    return bool(stance.veto) or (objection.kind != "violated" and objection.evidence_id in stance.unknown_constraints)
+
+
+def _classify(ballot: Ballot, stance: Stance | None, objections: Sequence[Objection], plan: Plan) -> ResponseKind:
+    """`stance` is None if the project's context took the plan off the ballot."""
+    decisive = [each for each in objections if each.kind in ("violated", "unavailable")]
+    if stance and not decisive and not stance.veto and stance.score < NO_OPINION:
+        decisive = [each for each in objections if each.kind == "dislike"]
+    if decisive:
+        leaves_nothing = len({each.candidate for each in decisive}) == len(plan.items) > 1
+        return "accept_if" if all(each.suggestion for each in decisive) and not leaves_nothing else "reject"
+    if stance and (stance.veto or (ballot.own and ballot.choice != stance.option)):
+        return "reject"
+    return "accept" if stance and stance.is_opinion and not stance.unknown_constraints else "unknown"
+
+
+def _publish(objections: Sequence[Objection], plan: Plan) -> tuple[PublishedObjection, ...]:
+    """Unnamed objections to one item become one, so that they cannot be counted."""
+    published = (
+        PublishedObjection(item=item.id, label=item.label, kind=each.kind, reason=each.reason, change=each.suggestion)
+        for item in plan.items
+        for each in objections
+        if each.candidate == item.id
+    )
+    return tuple(dict.fromkeys(published))
+
+
+def _find_status(verdict: Verdict, responses: Sequence[TwinResponse]) -> PlanStatus:
+    """Use only what the reader sees anyway, so that the status reveals no secret ballot."""
+    if verdict.outcome in ("cancelled", "set_aside", "no_quorum"):
+        return "cancelled" if verdict.outcome == "cancelled" else "failed"
+    kinds = {each.response for each in responses}
+    has_won = verdict.winner is not None and verdict.winner.label == "yes" and verdict.outcome != "tied"
+    if kinds & {"accept_if", "reject"} or not (has_won or verdict.outcome == "no_opinion"):
+        return "needs_revision"
+    return "accepted" if has_won and not verdict.provisional and "unknown" not in kinds else "awaiting_people"

@@ -1,0 +1,136 @@
+"""The A2A methods. The SDK's default handler keeps running tasks in one process; here, rooms' actors run them."""
+
+import logging
+from collections.abc import AsyncGenerator, Generator
+from contextlib import contextmanager
+from typing import NoReturn, override
+
+from a2a import types
+from a2a.server.context import ServerCallContext
+from a2a.server.events import Event
+from a2a.server.request_handlers import RequestHandler, validate_request_params
+from a2a.server.routes import create_jsonrpc_routes
+from a2a.utils import errors
+from fastapi import Request, Response
+
+from parley.errors import RequestError, TwinError
+from serving.api.dependencies import Replica
+from serving.api.problems import Problem
+from serving.auth.access import Access
+from serving.integrations.a2a.messages import handle_message
+from serving.integrations.a2a.tasks import OPEN_STATES, list_tasks, load_task
+from serving.integrations.operations import OperationCall
+from serving.routes.room_submissions import cancel_room
+from serving.routes.rooms import wait_for_room
+
+log = logging.getLogger(__name__)
+
+MAX_WAIT_S = 300
+"""After this time, a blocking call or a stream ends with the task still working."""
+
+
+async def handle_request(request: Request, replica: Replica, access: Access) -> Response:
+    """Answer one JSON-RPC request of protocol 1.0 or 0.3."""
+    (route,) = create_jsonrpc_routes(_Handler(OperationCall(replica, access)), "/a2a", enable_v0_3_compat=True)
+    return await route.endpoint(request)
+
+
+@contextmanager
+def _convert_errors() -> Generator[None]:
+    try:
+        yield
+    except (RequestError, TwinError) as error:
+        problem = Problem.from_error(error)
+        kind = errors.InternalError if problem.status >= 500 else errors.InvalidParamsError
+        raise kind(problem.summary) from error
+    except errors.A2AError:
+        raise
+    except Exception as error:  # The SDK would send its message to the caller.
+        log.exception("An A2A request failed")
+        raise errors.InternalError("Internal error. See the server's log.") from error
+
+
+class _Handler(RequestHandler):
+    def __init__(self, call: OperationCall) -> None:
+        self._call = call
+
+    @override
+    @validate_request_params
+    async def on_message_send(
+        self, params: types.SendMessageRequest, context: ServerCallContext
+    ) -> types.Task | types.Message:
+        with _convert_errors():
+            result = await handle_message(params.message, self._call)
+            if isinstance(result, types.Message) or params.configuration.return_immediately:
+                return result
+            return await self._wait(result.id) if result.status.state in OPEN_STATES else result
+
+    @override
+    @validate_request_params
+    async def on_message_send_stream(
+        self, params: types.SendMessageRequest, context: ServerCallContext
+    ) -> AsyncGenerator[Event]:
+        with _convert_errors():
+            yield (result := await handle_message(params.message, self._call))
+            for event in await self._wait_for_updates(result) if isinstance(result, types.Task) else ():
+                yield event
+
+    @override
+    async def on_subscribe_to_task(
+        self, params: types.SubscribeToTaskRequest, context: ServerCallContext
+    ) -> AsyncGenerator[Event]:
+        with _convert_errors():
+            if (task := await load_task(params.id, self._call)).status.state not in OPEN_STATES:
+                raise errors.UnsupportedOperationError("The task has ended. Read it with GetTask.")
+            yield task
+            for event in await self._wait_for_updates(task):
+                yield event
+
+    @override
+    async def on_get_task(self, params: types.GetTaskRequest, context: ServerCallContext) -> types.Task:
+        with _convert_errors():
+            return await load_task(params.id, self._call)
+
+    @override
+    async def on_list_tasks(
+        self, params: types.ListTasksRequest, context: ServerCallContext
+    ) -> types.ListTasksResponse:
+        with _convert_errors():
+            return await list_tasks(params, self._call)
+
+    @override
+    async def on_cancel_task(self, params: types.CancelTaskRequest, context: ServerCallContext) -> types.Task:
+        with _convert_errors():
+            task = await load_task(params.id, self._call)
+            if task.status.state not in (*OPEN_STATES, types.TaskState.TASK_STATE_CANCELED):
+                raise errors.TaskNotCancelableError("The task has ended. The skill cancel_room withdraws its verdict.")
+            await self._call.access.require("POST /rooms/{id}/cancel", id=task.id)
+            await cancel_room(task.id, self._call.replica, self._call.access)
+            return await self._wait(task.id)
+
+    @override
+    async def on_get_extended_agent_card(self, params: object, context: ServerCallContext) -> NoReturn:
+        raise errors.UnsupportedOperationError("The public agent card is complete.")
+
+    async def _refuse_push(self, params: object, context: ServerCallContext) -> NoReturn:
+        raise errors.PushNotificationNotSupportedError("Use a webhook: POST /projects/{id}/webhooks.")
+
+    on_create_task_push_notification_config = on_get_task_push_notification_config = _refuse_push
+    on_list_task_push_notification_configs = on_delete_task_push_notification_config = _refuse_push
+
+    async def _wait(self, room: str) -> types.Task:
+        await wait_for_room(room, MAX_WAIT_S, self._call.replica, self._call.access, or_suspended=True)
+        return await load_task(room, self._call)
+
+    async def _wait_for_updates(self, task: types.Task) -> list[Event]:
+        if task.status.state != types.TaskState.TASK_STATE_WORKING:
+            return []
+        task = await self._wait(task.id)
+        artifacts = (
+            types.TaskArtifactUpdateEvent(task_id=task.id, context_id=task.context_id, artifact=each, last_chunk=True)
+            for each in task.artifacts
+        )
+        return [
+            *artifacts,
+            types.TaskStatusUpdateEvent(task_id=task.id, context_id=task.context_id, status=task.status),
+        ]

@@ -1,0 +1,26 @@
+"""The A2A endpoint and its agent card. The SDK is imported on first use."""
+
+import asyncio
+from importlib import import_module
+from typing import Any
+
+from fastapi import APIRouter, Request, Response
+
+from serving.api.dependencies import ReplicaDep
+from serving.auth.access import AccessDep
+
+router = APIRouter(include_in_schema=False)
+
+
+@router.get("/.well-known/agent-card.json")
+async def get_agent_card(request: Request, replica: ReplicaDep) -> dict[str, Any]:
+    """Get the document from which A2A clients discover the endpoint and its skills."""
+    module = await asyncio.to_thread(import_module, "serving.integrations.a2a.agent_card")
+    return module.build_agent_card(f"{request.base_url}a2a", needs_token=replica.settings.auth.issuer is not None)
+
+
+@router.post("/a2a")
+async def handle_a2a(request: Request, replica: ReplicaDep, access: AccessDep) -> Response:
+    """Answer one JSON-RPC request. No state outlives it, so any replica can answer the next."""
+    module = await asyncio.to_thread(import_module, "serving.integrations.a2a.handler")
+    return await module.handle_request(request, replica, access)

@@ -1,0 +1,112 @@
+"""Show rooms as A2A tasks. A task is built from the journal on every read, under the permissions of that moment."""
+
+import re
+
+from a2a.helpers import new_data_part, new_text_part
+from a2a.types import Artifact, ListTasksRequest, ListTasksResponse, Message, Role, Task, TaskState, TaskStatus
+from a2a.utils.errors import InvalidParamsError, TaskNotFoundError
+from a2a.utils.task import validate_page_size
+
+from memory.journal.listings import Listings
+from memory.journal.receipts import ReceiptStore
+from parley.errors import RequestError
+from parley.identity import UID_PATTERN, derive_id
+from serving.api.room_view import RoomView
+from serving.integrations.operations import OperationCall, build_room_report
+from serving.routes.rooms import load_room
+from serving.schemas.rooms import RoomState
+from serving.workers.recounts import read_stream
+
+OPEN_STATES = (TaskState.TASK_STATE_WORKING, TaskState.TASK_STATE_INPUT_REQUIRED)
+
+_LISTED_ROOMS = 200  # per project
+_DEFAULT_PAGE_SIZE = 50
+_ENDINGS = {"cancelled": TaskState.TASK_STATE_CANCELED, "set_aside": TaskState.TASK_STATE_FAILED}
+
+
+async def load_task(room: str, call: OperationCall) -> Task:
+    """Return a room as a task. Raises TaskNotFoundError alike if it is missing and if it is somebody else's."""
+    if not re.fullmatch(UID_PATTERN, room):
+        raise TaskNotFoundError
+    try:
+        await call.access.require("GET /rooms/{id}", id=room)
+        state = (await load_room(room, call.replica, call.access)).build_state()
+    except RequestError as error:
+        if error.status in (403, 404):
+            raise TaskNotFoundError from error
+        raise
+    task = await _build_task(state, call)
+    if state.verdict:
+        name, result = (
+            ("review", state.review) if state.review else ("verdict", await build_room_report(state, call.replica))
+        )
+        parts = [new_data_part(result.model_dump(mode="json")), new_text_part(_describe_result(state))]
+        task.artifacts.append(Artifact(artifact_id=f"{room}-{state.count}", name=name, parts=parts))
+    return task
+
+
+async def list_tasks(request: ListTasksRequest, call: OperationCall) -> ListTasksResponse:
+    """List the latest rooms of the caller's projects, the last updated first."""
+    validate_page_size(size := request.page_size or _DEFAULT_PAGE_SIZE)
+    adapters, tasks = call.replica.adapters, list[Task]()
+    for project in await call.access.list_projects():
+        for stream in await Listings(adapters.postgres, _LISTED_ROOMS, 0).list_rooms(project.id):
+            if episodes := await read_stream(adapters.journal, stream):
+                tasks.append(await _build_task(RoomView(episodes).build_state(), call))
+    tasks = sorted((each for each in tasks if _matches(each, request)), key=_get_cursor, reverse=True)
+    if request.page_token and not request.page_token.partition("/")[0].isdigit():
+        raise InvalidParamsError("Take `pageToken` from the previous page.")
+    rest = [each for each in tasks if not request.page_token or _get_cursor(each) < request.page_token]
+    return ListTasksResponse(
+        tasks=[await load_task(each.id, call) if request.include_artifacts else each for each in rest[:size]],
+        next_page_token=_get_cursor(rest[size - 1]) if rest[size:] else "",
+        page_size=size,
+        total_size=len(tasks),
+    )
+
+
+def _matches(task: Task, request: ListTasksRequest) -> bool:
+    return (
+        request.context_id in ("", task.context_id)
+        and request.status in (TaskState.TASK_STATE_UNSPECIFIED, task.status.state)
+        and task.status.timestamp.ToMicroseconds() >= request.status_timestamp_after.ToMicroseconds()
+    )
+
+
+def _get_cursor(task: Task) -> str:
+    return f"{task.status.timestamp.ToMicroseconds():020}/{task.id}"
+
+
+async def _build_task(state: RoomState, call: OperationCall) -> Task:
+    """A task stays completed during a recount, because A2A does not reopen tasks."""
+    context = await ReceiptStore(call.replica.adapters.postgres).find_context(state.room_id) or state.project
+    task = Task(id=state.room_id, context_id=context, status=TaskStatus(state=TaskState.TASK_STATE_WORKING))
+    task.status.timestamp.FromDatetime(max(state.times.values()))
+    if state.verdict:
+        task.status.state = _ENDINGS.get(state.verdict.outcome, TaskState.TASK_STATE_COMPLETED)
+    elif state.phase == "understanding":
+        text = f'{state.understanding.text}\nConfirm with {{"skill": "correct_room"}}, or add the correct `issues`.'
+        task.status.state = TaskState.TASK_STATE_INPUT_REQUIRED
+        question = Message(
+            message_id=derive_id("message", task.id, text).hex,
+            task_id=task.id,
+            context_id=context,
+            role=Role.ROLE_AGENT,
+            parts=[new_text_part(text)],
+        )
+        task.status.message.CopyFrom(question)
+    return task
+
+
+def _describe_result(state: RoomState) -> str:
+    """Put the result into words, for agents that read only text."""
+    lines = [state.verdict.explanation if state.verdict else ""]
+    if review := state.review:
+        lines = [f"Status: {review.status}. {review.explanation}"]
+        for each in review.responses:
+            lines.append(f"{each.person}: {each.response}")
+            lines += (
+                f"- {x.label} [{x.kind}] {x.reason and x.reason + '. '}{x.change}".strip() for x in each.objections
+            )
+        lines += (f"Not possible for somebody: {each.label}" for each in review.blocked)
+    return "\n".join(lines)

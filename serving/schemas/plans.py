@@ -1,0 +1,56 @@
+"""Schemas for briefs and plans."""
+
+from typing import Self
+
+from pydantic import ConfigDict, Field, model_validator
+
+from actors.voting.brief import MemberBrief
+from memory.journal.project_context import ProjectNote
+from parley.attributes import Price
+from parley.ballots import MAX_PLAN_ITEMS
+from parley.identity import PersonId, ProjectId, RoomId, Title
+from serving.schemas.base import FreeText, Schema, Timestamp
+from serving.schemas.rooms import CandidateIn
+
+
+class BriefIn(Schema):
+    """What is being planned."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"topic": "A summer holiday"}]})
+    topic: FreeText = Field(min_length=1, max_length=500)
+
+
+class Brief(Schema):
+    """What a planner should know before drafting a plan."""
+
+    members: list[MemberBrief]
+    context: list[ProjectNote] = Field(description="The project's budget, shortlist, facts and notes.")
+
+
+class PlanIn(Schema):
+    """A whole proposal, as text, as typed terms, or both."""
+
+    model_config = ConfigDict(
+        json_schema_extra={
+            "examples": [{"project": "bbq", "title": "Barbecue", "text": "Saturday 13 June, grilled corn, €15 each"}]
+        }
+    )
+    project: ProjectId
+    title: Title = Field(min_length=3, max_length=190, description="Only a name: twins do not check it.")
+    text: FreeText = Field("", max_length=20_000, description="Without an LLM, only lists are read.")
+    items: list[CandidateIn] = Field(
+        [], max_length=MAX_PLAN_ITEMS, description="Journeys, stays, meals or activities that are not in `text`."
+    )
+    start: Timestamp | None = None
+    end: Timestamp | None = None
+    price: Price | None = Field(None, description="The total. By default, the items' prices are added up.")
+    participants: list[PersonId] = Field(
+        [], max_length=24, description="Defaults to those of the revised plan, or else to all members."
+    )
+    revises: RoomId | None = Field(None, description="The `room_id` of the previous version.")
+
+    @model_validator(mode="after")
+    def _require_content(self) -> Self:
+        if not (self.text.strip() or self.items):
+            raise ValueError("give the plan's `text`, or its `items`")
+        return self

@@ -1,0 +1,195 @@
+"""The planner's loop over HTTP, MCP and A2A, each through its official client."""
+
+import asyncio
+import json
+from collections.abc import AsyncIterator
+from typing import Any
+
+import httpx
+import pytest
+from a2a import types
+from a2a.client import Client, ClientConfig, create_client
+from a2a.helpers import get_data_parts, new_data_message, new_text_message
+from a2a.types import TaskState
+from a2a.utils import errors
+from autogen_core.utils import schema_to_pydantic_model
+from autogen_ext.models.replay import ReplayChatCompletionClient
+
+from examples.planner import create_family, plan_holiday
+from parley.client import Problem
+from serving.auth.tokens import issue_local_token
+from tests.e2e.server import ApiClient, RunningServer, make_options
+from tests.e2e.test_integrations import call_expecting_error, call_tool, connect_mcp
+
+CRETE = "fly to Crete for the second week of July, beach hotel, £3400 in total"
+NICE = "take the train to Nice in August, beach hotel with pool and wifi, day hikes in the mountains, £2800"
+
+
+@pytest.fixture
+async def http(server: RunningServer) -> AsyncIterator[httpx.AsyncClient]:
+    async with httpx.AsyncClient(base_url=server.url, timeout=120, trust_env=False) as http:
+        yield http
+
+
+@pytest.fixture
+async def family(http: httpx.AsyncClient) -> str:
+    return await create_family(http)
+
+
+def list_members(family: str) -> list[str]:
+    return [f"{name}-{family}" for name in ("helen", "mark", "sam")]
+
+
+def list_responses(review: dict[str, Any]) -> list[str]:
+    return [each["response"] for each in review["responses"]]
+
+
+async def connect_a2a(http: httpx.AsyncClient, *, streaming: bool = False) -> Client:
+    return await create_client(str(http.base_url), ClientConfig(httpx_client=http, streaming=streaming))
+
+
+def write(skill: str, task_id: str | None = None, **arguments: object) -> types.Message:
+    return new_data_message({"skill": skill, **arguments}, task_id=task_id, role=types.Role.ROLE_USER)
+
+
+async def send(agent: Client, message: types.Message) -> types.StreamResponse:
+    return [each async for each in agent.send_message(types.SendMessageRequest(message=message))][-1]
+
+
+async def test_the_example_planner_reaches_agreement_in_rounds(http: httpx.AsyncClient, family: str) -> None:
+    first, second, third = reviews = await plan_holiday(http, family, None)
+    assert [each["status"] for each in reviews] == ["needs_revision", "needs_revision", "accepted"]
+    assert [each["revises"] for each in reviews] == [None, first["room_id"], second["room_id"]]
+    assert list_responses(first) == ["accept_if", "secret", "accept_if"]
+    assert [each["label"] for each in first["blocked"]] == ["Flight to Nice, £200 each", "10 to 17 July"]
+    assert "planes" not in json.dumps(reviews)
+
+    scripted = ReplayChatCompletionClient([third["text"]])
+    assert [each["status"] for each in await plan_holiday(http, family, scripted)] == ["accepted"]
+    assert "at most 3000 GBP" in str(scripted.create_calls) and "planes" not in str(scripted.create_calls)
+
+
+def test_proposals_asked_as_questions_are_reviewed_and_linked(client: ApiClient, family: str) -> None:
+    members = list_members(family)
+    client.opt_in(members[1], family)
+    answers = [{"name": "answer", "options": make_options("accept", "reject")}]
+    first = client.decide(family, f"Proposal: {CRETE}. Do you accept?", members, issues=answers)
+    second = client.decide(family, "Revised proposal: same trip but in August and for £2800. Do you accept?", members)
+    third = client.decide(family, f"Proposal: {NICE}. Do you accept?", members)
+
+    def list_violations(room: dict[str, Any]) -> list[str]:
+        objections = (each for twin in room["review"]["responses"] for each in twin["objections"])
+        return [each["item"] for each in objections if each["kind"] == "violated"]
+
+    assert (first["winner"], list_violations(first)) == ("no", ["total", "item-1", "dates"])
+    assert (second["winner"], list_violations(second)) == ("no", ["item-1"])
+    assert second["review"]["revises"] == first["room_id"]
+    assert (third["winner"], third["review"]["status"]) == ("yes", "accepted")
+
+
+def test_people_answer_for_what_twins_cannot_check(client: ApiClient, family: str) -> None:
+    api, (_, mark, _) = client.api, list_members(family)
+    plan = {"project": family, "title": "Corsica", "text": "Transfer to Corsica, hiking, £900 in total"}
+    room = api.submit_plan(**plan, idempotency_key="1").room_id
+    assert api.submit_plan(**plan, idempotency_key="1").room_id == room
+    assert api.get_plan(room, wait_s=50).status == "awaiting_people"
+    [question] = api.list_room_questions(room, mark)
+    api.answer_room(room, mark, question=question.id, answer="yes")
+    assert api.get_plan(room, wait_s=50).status == "accepted"
+
+    revision = api.submit_plan(**plan, items=[{"label": "Campsite"}], revises=room).room_id
+    assert api.get_plan(revision, wait_s=50).status == "accepted"  # Mark is not asked again
+    api.cast_vote(revision, mark, option="no")
+    assert api.get_plan(revision, wait_s=50, person=mark).responses[1].response == "reject"
+    other = client.create_project(f"other-{family}", *list_members(family))
+    with pytest.raises(Problem, match="404"):
+        api.submit_plan(**plan | {"project": other}, revises=room)
+
+
+async def test_the_loop_over_mcp(server: RunningServer, client: ApiClient, family: str) -> None:
+    helen, mark, _ = members = list_members(family)
+    async with connect_mcp(server, "") as mcp:
+        tools = {each.name: each.input_schema for each in (await mcp.list_tools()).tools}
+        assert "$ref" not in json.dumps(tools)
+        assert all(map(schema_to_pydantic_model, tools.values()))  # as AutoGen's MCP tools do
+        await call_tool(mcp, "put_project", project=family, title="Ours", members=members)
+        budget = {"type": "budget", "limit": {"amount": 2000, "currency": "GBP", "per": "group"}}
+        await call_tool(mcp, "add_context", project=family, value=budget)
+        brief = await call_tool(mcp, "get_brief", project=family, topic="A holiday")
+        assert [len(each["needs"] + each["wants"]) for each in brief["members"]] == [1, 0, 2]
+        assert brief["context"] == (await call_tool(mcp, "list_context", project=family))["entries"] != []
+        assert [(each.brief, len(each.named)) for each in client.api.list_disclosures(helen)] == [(True, 1)]
+
+        room = (await call_tool(mcp, "submit_plan", project=family, title="Nice", text=NICE))["room_id"]
+        review = await call_tool(mcp, "get_plan", room_id=room, wait_s=50)
+        assert review["status"] == "needs_revision" and brief["context"][0]["text"] in review["explanation"]
+        assert "action" in await call_expecting_error(mcp, "record_action", room_id=room, action="accepted")
+        assert client.api.list_actions(room) == []
+        asked = {"project": family, "participants": members, "question": "Pizza or sushi?"}
+        assert "sushi" in (await call_tool(mcp, "preview_room", **asked))["text"]
+        answer = await call_tool(mcp, "ask_twin", person=mark, question="What kind of holiday would you like?")
+        assert "Helen" not in answer["answer"]
+
+
+async def test_a_repeated_a2a_message_acts_once(http: httpx.AsyncClient, client: ApiClient, family: str) -> None:
+    agent = await connect_a2a(http)
+    message = write("submit_plan", project=family, title="Crete", text=CRETE)
+    message.context_id = f"chat-{family}"
+    copies = [*await asyncio.gather(send(agent, message), send(agent, message)), await send(agent, message)]
+    [room] = (each.room_id for each in client.api.list_rooms(family))
+    assert {(each.task.id, each.task.context_id) for each in copies} == {(room, message.context_id)}
+
+    booked, dropped = (write("record_action", room_id=room, status=each) for each in ("done", "cancelled"))
+    for each in (booked, dropped, booked):
+        await send(agent, each)
+    assert [each.status for each in client.api.list_actions(room)] == ["done", "cancelled"]
+    dropped.message_id = booked.message_id
+    with pytest.raises(errors.InvalidParamsError, match="409"):
+        await send(agent, dropped)
+
+    revision = new_text_message(NICE, context_id=message.context_id, role=types.Role.ROLE_USER)
+    revision.reference_task_ids.append(room)
+    [review] = get_data_parts((await send(agent, revision)).task.artifacts[0].parts)
+    assert (review["status"], review["revises"]) == ("accepted", room)
+    listing = types.ListTasksRequest(context_id=message.context_id, page_size=1)
+    listing.page_token = (page := await agent.list_tasks(listing)).next_page_token
+    assert {each.id for each in (*page.tasks, *(await agent.list_tasks(listing)).tasks)} == {room, review["room_id"]}
+
+
+async def test_rooms_are_a2a_tasks(
+    server: RunningServer, http: httpx.AsyncClient, client: ApiClient, family: str
+) -> None:
+    agent, streaming = await connect_a2a(http), await connect_a2a(http, streaming=True)
+    await send(agent, write("put_project", project=family, title="Ours", members=list_members(family)))
+    client.api.admit_planner(family, "bot")
+    http.headers["Authorization"] = f"Bearer {issue_local_token(server.state, 'bot', plans=[family])}"
+    await send(agent, write("add_context", project=family, text="We leave from Leeds."))
+    assert "Leeds" in str(await send(agent, write("list_context", project=family)))
+
+    asked = {"project": family, "participants": list_members(family), "question": "Hiking or a cruise?", "quorum": 2}
+    task, other = [(await send(agent, write("open_room", **asked, confirm=True))).task for _ in range(2)]
+    assert task.status.state == TaskState.TASK_STATE_INPUT_REQUIRED
+    assert (await agent.cancel_task(types.CancelTaskRequest(id=other.id))).status.state == TaskState.TASK_STATE_CANCELED
+    await send(streaming, write("correct_room", task.id))
+    [report] = get_data_parts((await agent.get_task(types.GetTaskRequest(id=task.id))).artifacts[0].parts)
+    assert report["winner"] == "Hiking"
+    with pytest.raises(errors.UnsupportedOperationError):
+        await send(agent, write("correct_room", task.id))
+    text = {
+        "kind": "message",
+        "messageId": family,
+        "role": "user",
+        "parts": [{"kind": "text", "text": "Tea or coffee?"}],
+    }
+    legacy = await http.post(
+        "/a2a",
+        headers={"A2A-Version": "0.3"},
+        json={"jsonrpc": "2.0", "id": 1, "method": "message/send", "params": {"message": text}},
+    )
+    assert legacy.json()["result"]["status"]["state"] == "completed"
+
+    client.api.remove_planner(family, "bot")
+    with pytest.raises(errors.TaskNotFoundError):
+        await agent.get_task(types.GetTaskRequest(id=task.id))
+    with pytest.raises(errors.InvalidParamsError, match="403"):
+        await send(agent, write("get_brief", project=family, topic="Anything"))

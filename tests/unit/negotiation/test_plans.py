@@ -1,0 +1,159 @@
+"""Reading a plan, and real twins' responses to it. Every model answer here is scripted."""
+
+from dataclasses import replace
+from typing import Any
+from uuid import uuid4
+
+import pytest
+
+from actors.matching.fallback import build_matcher
+from actors.matching.similarity import SimilarityService
+from actors.profile.forms import Form
+from actors.voting.brief import write_brief
+from graph.projection import build_project_facts
+from negotiation.config import RoomEnvironment, RoomRequest, build_room_config, make_parse_request, read_config
+from negotiation.journal import RoomJournal
+from negotiation.plans.interface import PlanRequest
+from negotiation.plans.reading import parse_plan
+from negotiation.review import PlanReview
+from negotiation.room import Room
+from parley.identity import room_address
+from parley.profile.entries import Statement
+from parley.profile.values import Knowledge, ProfileValue, TextConstraint
+from serving.erasure.redaction import RoomRedaction
+from tests.profiles import make_entry
+from tests.unit.actors.world import PROJECT
+from tests.unit.negotiation.test_llm_parser import Json, ScriptedModel, parse
+from tests.unit.privacy.group import Group
+
+PROSE = "Dear all, here is my idea. We start with chicken satay. Afterwards we go hiking. It comes to €30 a head."
+SATAY, HIKING = {"label": "chicken satay", "sentences": [2]}, {"label": "hiking", "sentences": [3]}
+TOTAL = {"label": "€30 a head", "prices": [{"amount": 30, "currency": "EUR", "per": "person"}], "sentences": [4]}
+DRAFT: Json = {"items": [SATAY, HIKING], "total": TOTAL, "background": [1]}
+
+
+@pytest.fixture
+async def group() -> Group:
+    ana = "I am allergic to peanuts. I can't spend more than €36. I am away from 12 to 14 June."
+    return await Group.create(ana=ana, ben="I love hiking. I love jazz.")
+
+
+async def submit(group: Group, text: str, *answers: Json, revises: str = "", **terms: Any) -> PlanReview:
+    """Run a plan's room, and return the review as Ben sees it."""
+    world, room = group.world, uuid4().hex[:8]
+    request = RoomRequest(project=PROJECT, question="Outing", participants=tuple(group.twins), mode="poll")
+    environment = RoomEnvironment(room=room, names=world.names, asked_at=world.clock.now())
+    previous = read_config((await world.journal.read(room_address(revises)))[0].payload).proposal if revises else None
+    plan, model = PlanRequest(title="Outing", text=text, **terms), ScriptedModel(*answers) if answers else None
+    parsed = await parse_plan(plan, make_parse_request(request, environment), model, previous)
+    journal = RoomJournal(room, world.journal, world.leases, world.clock, "test")
+    await Room(build_room_config(request, environment, parsed), group.twins, journal).run()
+    review = (await group.read(room, "ben")).review
+    assert review is not None
+    return review
+
+
+async def test_each_objection_names_the_change_that_removes_it(group: Group) -> None:
+    await group.allow_everything("ana")
+    ana, ben = (await submit(group, "13 June, chicken satay, hiking, €50 each")).responses
+    assert (ana.response, ben.response) == ("accept_if", "accept")
+    assert [each.change for each in ana.objections] == [
+        "Replace it with something free from peanut.",
+        "Move it to Monday 15 June 2026.",
+        "Lower the total to 36 EUR per person.",
+    ]
+    assert (await submit(group, "15 June, rice, hiking, €36 each")).status == "accepted"
+
+
+async def test_objections_follow_disclosure_and_erasure(group: Group) -> None:
+    text, allergy = "Chicken satay, hiking, €20 each", await group.find_entry("ana", "peanuts")
+    secret = await submit(group, text)
+    assert (secret.responses[0].response, [each.label for each in secret.blocked]) == ("secret", ["Chicken satay"])
+    assert "peanut" not in str(await group.world.journal.read(room_address(secret.room_id)))
+
+    await group.allow_everything("ana")
+    room = (await submit(group, text)).room_id
+    assert "peanut" in await group.read_everything(room, "ben")
+    assert "peanut" not in await group.read_everything(room, "eve", insider=False)
+    await group.allow("ana", entries={allergy: "counts"})
+    shown = await group.read_everything(room, "ben")
+    assert "peanut" not in shown and '"response":"reject"' in shown
+    events = await group.world.journal.read(room_address(room))
+    assert "peanut" not in str([*map(RoomRedaction(events, "ana", {allergy}.__contains__).redact_payload, events)])
+
+
+async def test_revisions_cannot_measure_an_unnamed_limit(group: Group) -> None:
+    statuses = [(await submit(group, f"Hiking, €{price} each")).status for price in (35, 36, 37)]
+    assert statuses == ["accepted", "awaiting_people", "awaiting_people"]
+
+
+async def add_entry(group: Group, person: str, value: ProfileValue) -> None:
+    statement = Statement.model_validate(
+        make_entry(value).model_dump(include=set(Statement.model_fields)) | {"status": "confirmed"}
+    )
+    await group.twins[person].save_form(Form(statements=(statement,), transaction="form"))
+    await group.allow_everything(person)
+
+
+async def test_a_twin_objects_to_a_venue_that_it_knows_to_be_closed(group: Group) -> None:
+    await add_entry(group, "ben", Knowledge(subject="Lido", text="The Lido has closed", available=False))
+    ben = (await submit(group, "Hiking, Lido, €20 each")).responses[1]
+    assert (ben.response, [(x.label, x.kind) for x in ben.objections]) == ("accept_if", [("Lido", "unavailable")])
+
+
+async def test_an_llm_judges_an_item_that_the_tables_do_not_know() -> None:
+    group = await Group.create(ana="", ben="")
+    world, model = group.world, ScriptedModel({"judgements": [{"constraint": 1, "status": "violated"}]})
+    world.dependencies = replace(world.dependencies, matcher=build_matcher(model, world.dependencies.embedder))
+    group.twins["ben"] = await world.twin("ben")
+    await add_entry(group, "ben", TextConstraint(text="Nothing high up"))
+    ana, ben = (await submit(group, "Skywalk, €20 each")).responses
+    assert (ana.response, [x.change for x in ben.objections]) == ("secret", ["Change it to fit: Nothing high up."])
+
+
+async def test_the_items_prices_are_added_up(group: Group) -> None:
+    text = "- Hiking, €25 each\n- Bowling, €25 each"
+    assert [each.item for each in (await submit(group, text)).blocked] == ["sum"]
+    assert (await submit(group, text, price={"amount": 20, "per": "person"})).status == "awaiting_people"
+
+
+@pytest.mark.parametrize(
+    "answers",
+    [(), (DRAFT | {"items": [HIKING]},), (DRAFT | {"items": [SATAY | {"label": "rice"}]},) * 2],
+    ids=["offline", "omitted sentence", "invented item"],
+)
+async def test_people_are_asked_about_unread_text(group: Group, answers: tuple[Json, ...]) -> None:
+    review = await submit(group, PROSE, *answers)
+    assert "satay" in review.unread[0]
+    assert (review.status, review.responses[1].response, review.responses[1].asked) == (
+        "awaiting_people",
+        "unknown",
+        True,
+    )
+
+
+async def test_an_llm_reads_a_long_plan_and_a_revision_that_gives_only_the_change(group: Group) -> None:
+    filler = " ".join(f"Remark {number} recalls how much we all enjoyed last year." for number in range(250))
+    first = await submit(group, f"{PROSE} {filler}", DRAFT | {"background": [1, *range(5, 255)]})
+    assert ([each.label for each in first.blocked], first.unread) == (["chicken satay"], ())
+    change: Json = {"items": [{"label": "rice", "sentences": [1]}], "kept": ["item-2", "total"]}
+    second = await submit(group, "As before, with rice instead.", change, revises=first.room_id)
+    assert (second.status, second.version, len(second.items)) == ("accepted", 2, 3)
+    facts = build_project_facts(PROJECT, await group.world.journal.read(room_address(second.room_id)))
+    [link] = (each for each in facts if each.relation == "REVISES")
+    assert link.target.key == (await group.read(first.room_id, "ben")).proposal_id
+
+
+async def test_an_llm_recognises_a_question_about_a_proposal() -> None:
+    assert (await parse("What would you change about it?", {"intent": "feedback", "issues": []})).intent == "feedback"
+
+
+async def test_a_brief_has_only_named_entries_on_the_topic(group: Group) -> None:
+    ben = group.twins["ben"]
+    await group.allow_everything("ben")
+    similarity = SimilarityService(group.world.dependencies.embedder)
+    model = ScriptedModel({"entries": [1, 9]})
+    brief = await write_brief(await ben._load_policy(PROJECT), "A concert", similarity, model)
+    assert [each.description for each in brief.wants] == ["Loves jazz"]
+    await group.allow("ben", open_ballot=False)
+    assert (await ben.brief(PROJECT, "A concert")).wants == ()
