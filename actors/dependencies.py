@@ -94,7 +94,7 @@ class PeopleLookup(Protocol):
 
 @dataclass(frozen=True)
 class TwinDependencies:
-    """Everything that a twin needs. `model` phrases debate moves; if it is None, templates do."""
+    """Everything that a twin needs. `model` selects the entries of a brief, and is None in offline mode."""
 
     journal: ChatJournal
     leases: Leases

@@ -173,7 +173,9 @@ async def _follow_events(room: str, after: int, reader: Reader, replica: Replica
             return
 
 
-async def wait_for_room(id: str, seconds: float, replica: Replica, access: Access, *, or_suspended: bool = False) -> None:
+async def wait_for_room(
+    id: str, seconds: float, replica: Replica, access: Access, *, or_suspended: bool = False
+) -> None:
     """Wait until a room has counted everything, for about `seconds` at most. `or_suspended`: or waits for people.
 
     Raises:
