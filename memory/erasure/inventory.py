@@ -48,6 +48,9 @@ PERSONAL_TABLES: dict[LiteralString, PersonalRows] = {
     "calendar_feed": PersonalRows(secrets=("sha256",)),
     "webhook_delivery": PersonalRows(f"webhook IN (SELECT id FROM webhook WHERE {_BY_PERSON})"),
     "webhook": PersonalRows(secrets=("secret", "owner")),
+    "notification": PersonalRows(),
+    "mailed_event": PersonalRows(),
+    "email_settings": PersonalRows(secrets=("pending_sha256", "unsubscribe_token")),
     "evaluation": PersonalRows(),
     "reconciliation": PersonalRows(),
     "erasure": PersonalRows(secrets=("pending", "target")),
@@ -57,6 +60,7 @@ PERSONAL_TABLES: dict[LiteralString, PersonalRows] = {
 
 INDIRECTLY_ERASED_TABLES = {
     "memory": "Mem0's rows: erased through the Recall port, which may be Mem0 Cloud",
+    "notification_outbox": "positions in a room's stream: deleted with the room",
     "project": "shared by its members: the title is erased with the last of them",
 }
 

@@ -30,6 +30,7 @@ from parley.settings.groups import (
     S3Settings,
     ServeSettings,
     SettingsGroup,
+    SmtpSettings,
     StoreSettings,
     TelegramSettings,
     TwitterSettings,
@@ -71,6 +72,11 @@ class Settings(BaseSettings):
     state: Path = Field(Path(".parley"), description="Folder for all local state")
     now: AwareDatetime | None = Field(None, description="Fixed current time, with an offset: 2026-06-01T09:00:00+00:00")
     log_level: Literal["DEBUG", "INFO", "WARNING", "ERROR"] = Field("INFO", description="Lowest level that is logged")
+    public_url: str | None = Field(
+        None,
+        pattern=r"^https?://[A-Za-z0-9.:\[\]_-]+(/[A-Za-z0-9._~/-]*)?$",
+        description="Address at which people open Parley, for links: https://parley.example",
+    )
     token: SecretStr | None = Field(None, description="Bearer token used by the `parley` command")
     openai_api_key: SecretStr | None = Field(
         None, validation_alias=AliasChoices("OPENAI_API_KEY"), description="API key of the LLM endpoint"
@@ -115,6 +121,7 @@ class Settings(BaseSettings):
     google: GoogleSettings = GoogleSettings.model_validate({})
     website: WebsiteSettings = WebsiteSettings.model_validate({})
     webhooks: WebhookSettings = WebhookSettings.model_validate({})
+    smtp: SmtpSettings = SmtpSettings.model_validate({})
     linkedin: LinkedInSettings = LinkedInSettings.model_validate({})
     mem0: Mem0Settings = Mem0Settings.model_validate({})
     room: RoomSettings = RoomSettings.model_validate({})

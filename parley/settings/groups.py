@@ -6,6 +6,8 @@ from typing import Literal
 from pydantic import BaseModel, ConfigDict, Field, SecretStr, field_validator
 
 EVIDENCE_TOKENS = 8_000
+EMAIL_PATTERN = r"^[A-Za-z0-9_'+&=-]+(\.[A-Za-z0-9_'+&=-]+)*@[A-Za-z0-9-]+(\.[A-Za-z0-9-]+)*$"
+"""One ASCII address, without the characters that have a meaning in a mail header."""
 
 _CIDR_LIST_PATTERN = r"^([0-9a-fA-F.:]+/\d{1,3}(,|$))*$"
 _URL_PATTERN = r"^https?://[^\s/]+"
@@ -251,6 +253,21 @@ class WebhookSettings(SettingsGroup):
     tries: int = Field(9, ge=1, le=20, description="Maximum attempts per delivery")
     retry_s: float = Field(5.0, gt=0, description="Seconds before the first retry; quadruples with each retry")
     timeout_s: float = Field(15.0, gt=0, description="Delivery timeout in seconds")
+
+
+class SmtpSettings(SettingsGroup):
+    """Outgoing e-mail. Without a host, notifications appear only in the inbox."""
+
+    host: str | None = Field(None, description="SMTP server")
+    port: int | None = Field(None, ge=1, le=65535, description="Its port; empty: 587, 465 for tls, 25 for none")
+    security: Literal["starttls", "tls", "none"] = Field("starttls", description="Encryption: starttls, tls or none")
+    user: str | None = Field(None, description="User name, if the server requires a login")
+    password: SecretStr | None = Field(None, description="Password for the user above")
+    sender: str = Field("parley@localhost", pattern=EMAIL_PATTERN, description="Address that e-mail is sent from")
+    delay_s: float = Field(20.0, ge=0, description="Seconds that e-mail about a room waits, to merge quick changes")
+    tries: int = Field(30, ge=1, le=100, description="Maximum attempts per notification")
+    retry_s: float = Field(30.0, gt=0, description="Seconds before the first retry; doubles up to two hours")
+    timeout_s: float = Field(20.0, gt=0, description="Timeout of each SMTP command in seconds")
 
 
 class LinkedInSettings(SettingsGroup):

@@ -39,6 +39,14 @@ def find_server(settings: Settings) -> ServerInfo | None:
     return ServerInfo(identity, info["url"]) if identity.running else None
 
 
+def find_base_url(settings: Settings) -> str:
+    """Return the URL for links in e-mail, without a trailing slash. A request's Host header could be forged."""
+    if settings.public_url:
+        return settings.public_url.rstrip("/")
+    server = find_server(settings)
+    return server.url if server else f"http://127.0.0.1:{settings.serve.port}"
+
+
 def record_server(settings: Settings, server: ServerInfo) -> None:
     """Publish, atomically, that the server accepts requests."""
     temporary = settings.folder / f"{INFO_FILE}.new"

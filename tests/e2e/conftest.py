@@ -12,6 +12,7 @@ import pytest
 from parley.processes import find_free_port
 from tests.e2e.server import JULY, SINGLE_PROCESS, ApiClient, RunningServer, running_server, start_server, wait_for
 from tests.fakes.http_server import Answer, HttpServer, Request
+from tests.mail import MailServer
 
 SHORT_TWIN_IDLE = {"PARLEY_RAY__TWIN_IDLE_S": "60"}
 """Tests leave many twins behind, and forty idle ones keep a core busy."""
@@ -22,8 +23,16 @@ MINIMAL_RAY = {"PARLEY_SERVE__REPLICAS": "1", "PARLEY_RAY__TWIN_HOSTS": "1"}
 
 
 @pytest.fixture(scope="session")
-def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RunningServer]:
-    with running_server(tmp_path_factory.mktemp("server"), **MINIMAL_RAY, **SHORT_TWIN_IDLE, **NO_ENTITIES) as server:
+def mail() -> Iterator[MailServer]:
+    """The SMTP server of `server`."""
+    with MailServer() as mail:
+        yield mail
+
+
+@pytest.fixture(scope="session")
+def server(tmp_path_factory: pytest.TempPathFactory, mail: MailServer) -> Iterator[RunningServer]:
+    settings = MINIMAL_RAY | SHORT_TWIN_IDLE | NO_ENTITIES | mail.env
+    with running_server(tmp_path_factory.mktemp("server"), **settings) as server:
         yield server
 
 

@@ -1,0 +1,1 @@
+"""Storage for notifications and for people's e-mail settings."""

@@ -1,0 +1,51 @@
+"""Each person's notifications."""
+
+from datetime import datetime
+from typing import Literal, get_args
+
+from memory.postgres import Postgres, parse_row
+from parley.identity import room_address
+from parley.records import Value
+
+NotificationKind = Literal["invited", "question", "deadline", "decided", "changed"]
+NOTIFICATION_KINDS: tuple[NotificationKind, ...] = get_args(NotificationKind)
+
+
+class Notification(Value):
+    """A reference to something that concerns a person. Its text is built whenever it is shown or sent.
+
+    Attributes:
+        id: Higher for newer notifications.
+        stream: The room's address, or None for an invitation to the project.
+        attempts: How often its e-mail has been tried.
+    """
+
+    id: int
+    person: str
+    project: str
+    stream: str | None
+    kind: NotificationKind
+    created_at: datetime
+    read: bool
+    attempts: int
+
+
+class InboxStore:
+    """Reads the notifications that still apply. All methods raise `SyncError` if Postgres fails."""
+
+    def __init__(self, postgres: Postgres) -> None:
+        self._postgres = postgres
+
+    async def list_latest(self, person: str, limit: int, before: int | None = None) -> list[Notification]:
+        """List a person's notifications with an ID below `before`, newest first."""
+        rows = await self._postgres.fetch_all("notifications", person=person, limit=limit, before=before)
+        return [parse_row(Notification, row) for row in rows]
+
+    async def count_unread(self, person: str) -> int:
+        """Count a person's unread notifications."""
+        [(count,)] = await self._postgres.fetch_all("count_unread", person=person)
+        return count
+
+    async def mark_read(self, person: str, up_to: int | None = None, room: str | None = None) -> None:
+        """Mark notifications as read: all of them, or only those up to an ID or about one room."""
+        await self._postgres.execute("mark_read", person=person, up_to=up_to, stream=room and room_address(room))

@@ -1,0 +1,110 @@
+-- ──────────────────────────────────────────────────────────── e-mail settings ──
+
+-- name: email_settings
+SELECT address, CASE WHEN pending_until > now() THEN pending_address END, muted, unsubscribe_token, last_error
+FROM email_settings WHERE person = %(person)s;
+
+-- name: people_with_address
+SELECT person FROM email_settings WHERE lower(address) = lower(%(address)s) ORDER BY person;
+
+-- name: request_address
+INSERT INTO email_settings (person, pending_address, pending_sha256, pending_until, transaction_id)
+VALUES (%(person)s, %(address)s, sha256(%(token)s), now() + interval '1 day', %(transaction_id)s)
+ON CONFLICT (person) DO UPDATE SET pending_address = excluded.pending_address,
+    pending_sha256 = excluded.pending_sha256, pending_until = excluded.pending_until;
+
+-- People often confirm just after voting, so the last day's notifications are sent too. Repeating changes nothing.
+-- name: confirm_address
+WITH requested AS (
+    SELECT person FROM email_settings WHERE pending_sha256 = sha256(%(token)s) AND pending_until > now() FOR UPDATE
+), confirmed AS (
+    UPDATE email_settings
+    SET address = pending_address, pending_address = NULL, last_error = NULL, unsubscribe_token = DEFAULT
+    WHERE person IN (TABLE requested) AND pending_address IS NOT NULL
+    RETURNING person
+), events AS (
+    UPDATE mailed_event SET sequence = NULL WHERE person IN (TABLE confirmed)
+), recent AS (
+    UPDATE notification SET next_at = now(), attempts = 0
+    WHERE person IN (TABLE confirmed) AND kind <> 'invited' AND created_at > now() - interval '1 day'
+)
+TABLE requested;
+
+-- name: drop_address
+UPDATE email_settings SET address = NULL, pending_address = NULL, pending_sha256 = NULL, last_error = NULL
+WHERE person = %(person)s;
+
+-- name: mute_emails
+INSERT INTO email_settings (person, muted, transaction_id) VALUES (%(person)s, %(muted)s, %(transaction_id)s)
+ON CONFLICT (person) DO UPDATE SET muted = excluded.muted;
+
+-- name: unsubscribe
+UPDATE email_settings SET muted = %(muted)s WHERE unsubscribe_token = %(token)s;
+
+-- name: set_email_error
+UPDATE email_settings SET last_error = %(error)s WHERE person = %(person)s;
+
+-- ────────────────────────────────────────────────────────────────── the inbox ──
+
+-- name: notifications
+SELECT id, person, project, stream, kind, created_at, read, attempts FROM visible_notification
+WHERE person = %(person)s AND (%(before)s::bigint IS NULL OR id < %(before)s)
+ORDER BY id DESC LIMIT %(limit)s;
+
+-- name: count_unread
+SELECT count(*) FROM visible_notification WHERE person = %(person)s AND NOT read;
+
+-- name: mark_read
+UPDATE notification SET read = true
+WHERE person = %(person)s AND NOT read
+  AND (%(up_to)s::bigint IS NULL OR id <= %(up_to)s) AND (%(stream)s::text IS NULL OR stream = %(stream)s);
+
+-- ───────────────────────────────────────────────────────────────── the outbox ──
+
+-- name: claim_notifying_room
+UPDATE notification_outbox SET next_at = now() + make_interval(secs => %(lease_s)s)
+WHERE stream = (
+    SELECT stream FROM notification_outbox WHERE next_at <= now() ORDER BY next_at LIMIT 1 FOR UPDATE SKIP LOCKED)
+RETURNING stream, since, version;
+
+-- A room that has had another event meanwhile stays due.
+-- name: settle_notifying_room
+UPDATE notification_outbox SET next_at = now() + make_interval(secs => %(again_s)s::float)
+WHERE stream = %(stream)s AND version = %(version)s;
+
+-- name: retire_notifications
+UPDATE notification
+SET obsolete = (person, topic) NOT IN (SELECT * FROM unnest(%(people)s::text[], %(kinds)s::text[]))
+WHERE stream = %(stream)s;
+
+-- A new result is a change, unless the e-mail about the first one has yet to be tried.
+-- name: put_notifications
+INSERT INTO notification AS n (person, project, stream, kind, version, next_at, transaction_id)
+SELECT due.person, m.project, %(stream)s, due.kind, due.version,
+       CASE WHEN s.address IS NOT NULL THEN now() + make_interval(secs => %(delay_s)s) END, %(transaction_id)s
+FROM unnest(%(people)s::text[], %(kinds)s::text[], %(versions)s::bigint[]) AS due (person, kind, version)
+JOIN project_member m ON (m.project, m.person) = (%(project)s, due.person)
+LEFT JOIN email_settings s ON s.person = due.person
+WHERE due.version >= %(since)s
+ORDER BY due.version
+ON CONFLICT (person, project, stream, topic) DO UPDATE
+SET kind = CASE WHEN n.kind = 'decided' AND (n.next_at IS NULL OR n.attempts > 0) THEN 'changed' ELSE n.kind END,
+    id = excluded.id, version = excluded.version, created_at = excluded.created_at, read = false, attempts = 0,
+    next_at = excluded.next_at
+WHERE excluded.version > n.version;
+
+-- name: claim_email
+UPDATE notification SET attempts = attempts + 1, next_at = now() + make_interval(secs => %(lease_s)s)
+WHERE next_at <= now()
+  AND id = (SELECT id FROM visible_notification WHERE next_at <= now() ORDER BY next_at, id LIMIT 1)
+RETURNING id, person, project, stream, kind, created_at, read, attempts;
+
+-- name: settle_email
+UPDATE notification SET next_at = now() + make_interval(secs => %(again_s)s::float) WHERE id = %(id)s;
+
+-- name: mailed_events
+SELECT uid, sequence FROM mailed_event WHERE stream = %(stream)s AND person = %(person)s;
+
+-- name: put_mailed_event
+INSERT INTO mailed_event VALUES (%(person)s, %(stream)s, %(uid)s, %(sequence)s, %(transaction_id)s)
+ON CONFLICT (stream, person, uid) DO UPDATE SET sequence = excluded.sequence;

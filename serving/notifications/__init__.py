@@ -1,0 +1,1 @@
+"""Notifications: the inbox, e-mail and calendar invitations."""
