@@ -154,7 +154,8 @@ WHERE e.kind = 'position' AND e.payload ? 'importing' AND NOT EXISTS (
 
 -- name: rooms_of_person
 SELECT e.stream FROM event e
-WHERE e.key = 'charter' AND starts_with(e.stream, 'room/') AND e.payload -> 'proposal' -> 'participants' ? %(person)s
+WHERE e.key = 'charter' AND starts_with(e.stream, 'room/')
+  AND e.stream IN (SELECT stream FROM room_participant WHERE person = %(person)s AND is_current)
   AND e.payload -> 'proposal' ->> 'project' IN (SELECT project FROM project_member WHERE person = %(person)s)
 ORDER BY e.recorded_at DESC, e.stream LIMIT %(limit)s;
 

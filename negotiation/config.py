@@ -37,6 +37,8 @@ _NOT_HASHED = (
     "fallbacks",
     "rejected",
     "negotiates",
+    "open_to_members",
+    "has_fixed_quorum",
     "debate_tokens",
 )
 _ISSUE_KIND_BY_MODE = {"schedule": IssueKind.DAY, "assign": IssueKind.ASSIGNMENT}
@@ -87,6 +89,14 @@ class RoomTerms(Value):
         default="count", description="How to treat vetoes on evidence newer than the room. Always reported"
     )
     may_split: bool = Field(default=False, description="Allow subgroups if no option suits everybody")
+    expected: int | None = Field(
+        default=None,
+        ge=2,
+        le=MAX_PARTICIPANTS,
+        description="The size of the group, with those who have yet to join. Nothing is decided until more than half "
+        "of them have answered, in person or through their twin",
+        exclude_if=lambda expected: expected is None,
+    )
 
     @property
     def has_debate(self) -> bool:
@@ -122,7 +132,7 @@ class RoomEnvironment(Value):
     """What the server adds to a request: the room ID, names, the time, project notes and limits."""
 
     room: str
-    names: Mapping[str, str]  # display names by person ID
+    names: Mapping[str, str]  # display names of the project's members, by person ID
     asked_at: datetime
     timezone: str = "UTC"
     context: tuple[str, ...] = ()
@@ -143,6 +153,9 @@ class RoomConfig(RoomTerms):
         speeches: The most turns of one speaker on one version of the proposal.
         debate_tokens: The LLM tokens that the debate of one round may use.
         negotiates: False for rooms that were stored before a debate could change the proposal. They stay polls.
+        names: Display names by person ID, also of those who have left the room.
+        open_to_members: It was opened for all members of its project, so later members may take a seat.
+        has_fixed_quorum: The opener gave the quorum, so it does not grow with the room.
         typed_options: False for rooms that were stored before options had attributes.
         unused: Parts of the question that the room does not apply. They make the verdict provisional.
         fallbacks: Set if an LLM is configured but the question was parsed offline.
@@ -163,6 +176,8 @@ class RoomConfig(RoomTerms):
     title: str = Field(default="", exclude_if=lambda title: not title)
     typed_options: bool = False
     negotiates: bool = False
+    open_to_members: bool = False
+    has_fixed_quorum: bool = False
     debate_tokens: int = Field(default=DEBATE_TOKENS, ge=1)
     unused: tuple[str, ...] = ()
     fallbacks: tuple[Fallback, ...] = ()
@@ -180,6 +195,10 @@ class RoomConfig(RoomTerms):
     def electors(self) -> tuple[str, ...]:
         """The IDs of the participants whose scores count."""
         return tuple(filter(self.is_elector, self.proposal.participants))
+
+    def admits(self, member: str) -> bool:
+        """Return whether a member of the project may take a seat unasked. One who was removed may not."""
+        return self.open_to_members and member not in self.names
 
     def format_names(self, people: Iterable[str]) -> str:
         """Join the display names of one or more person IDs, without duplicates: "Ana, Ben and Cleo"."""
@@ -240,7 +259,9 @@ def build_room_config(
         RequestError: The request is invalid (400) or names an unknown person (404).
     """
     parse_request = make_parse_request(request, environment)
-    parsed = apply_budget(parsed or parse_question(parse_request), len(parse_request.participants))
+    parsed = apply_budget(
+        parsed or parse_question(parse_request), max(len(request.participants), request.expected or 0)
+    )
     _check_issues(parsed.issues, parse_request, request)
     config = RoomConfig(
         proposal=_make_proposal(request, environment, parse_request, parsed),
@@ -258,6 +279,8 @@ def build_room_config(
         title=parsed.title,
         typed_options=True,
         negotiates=True,
+        open_to_members=environment.names.keys() <= set(request.participants),
+        has_fixed_quorum=request.quorum is not None,
         debate_tokens=environment.debate_tokens,
         unused=parsed.unused,
         fallbacks=(parsed.fallback,) if parsed.fallback else (),
@@ -320,7 +343,7 @@ async def parse_correction(
     """
     parse_request = ParseRequest(
         issues=_apply_mode(issues, config),
-        participants=config.names,
+        participants={person: config.names.get(person, person) for person in config.proposal.participants},
         **config.proposal.model_dump(include={"question", "asked_at", "timezone"}),
     )
     if config.proposal.plan:

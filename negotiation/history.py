@@ -15,6 +15,7 @@ from negotiation.config import RoomConfig, read_config
 from negotiation.options.amendments import add_candidates, add_terms, list_amendable
 from negotiation.options.candidates import fill_open_issues
 from negotiation.parsing.offline.completion import complete_proposal
+from negotiation.people.participation import apply_participation
 from negotiation.people.submissions import Submission
 from parley.ballots import Move, Option, Position, Proposal, ProposalVersion, Verdict
 from parley.context import ProjectContext
@@ -202,11 +203,12 @@ class RoomHistory:
         return {str(each.id): parse_payload(Submission, each.payload) for each in included}
 
     def get_config(self, record: RoundRecord | None = None) -> RoomConfig:
-        """Return the configuration with the planner's corrections up to a round, or all of them if None."""
+        """Return the configuration with its corrections and participants as of a round, or the latest if None."""
         config = read_config(self.rounds[0].events["charter"].payload)
         for submission in self.get_submissions(record).values():
             if submission.kind == "understanding":
                 config = config.apply_review(submission.issues)
+            config = apply_participation(config, submission)
         context = self.get_context(record)
         if context == config.proposal.project_context:
             return config

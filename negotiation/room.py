@@ -9,7 +9,7 @@ a restarted room resumes without repeating a recorded request, changing a tie-br
 
 import asyncio
 import logging
-from collections.abc import Mapping, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from contextlib import suppress
 from typing import Self, override
 
@@ -26,7 +26,7 @@ from negotiation.tally.certificate import build_blank_certificate
 from negotiation.tally.explanation import state_outcome
 from parley.ballots import Absence, Verdict
 from parley.errors import Fenced, RequestError, TwinError
-from parley.identity import twin_address
+from parley.identity import is_pseudonym, twin_address
 from parley.ports import Participant
 from parley.processes import ServerFailed
 from parley.records import Draft, EpisodeKind, Value
@@ -65,6 +65,7 @@ class Room:
         debate: Runs each debate to its end.
         mediator: Drafts compromises. By default it works offline.
         project: Supplies the project's current context and its earlier rooms.
+        load_twins: Supplies the twins again when the participants have changed.
     """
 
     def __init__(
@@ -76,8 +77,10 @@ class Room:
         mediator: Mediator | None = None,
         *,
         project: ProjectRecords | None = None,
+        load_twins: Callable[[RoomConfig], Awaitable[Mapping[str, Participant]]] | None = None,
     ) -> None:
         self._config = config
+        self._load_twins = load_twins
         self._participants = participants
         self._journal = journal
         self._debate = debate
@@ -141,8 +144,11 @@ class Room:
     async def _decide(self) -> None:
         """Run a round and commit its verdict. Raises RoundSuperseded if a submission arrives first."""
         history = self._journal.history
+        config = history.get_config(history.current)
+        if self._load_twins and config.proposal.participants != self._config.proposal.participants:
+            self._participants = {**self._participants, **await self._load_twins(config)}
         if history.is_cancelled:
-            await self._commit_verdict(_build_cancellation(self._config))
+            await self._commit_verdict(_build_cancellation(config))
             return
         await self._context.load()
         if self._config.confirm and not any(
@@ -169,15 +175,19 @@ class Room:
 
     async def _commit_verdict(self, verdict: Verdict) -> None:
         """Write the verdict and each twin's memory of it in one transaction."""
-        proposal, history = self._config.proposal, self._journal.history
+        history, retractions = self._journal.history, list[Draft]()
+        proposal = history.get_config(history.current).proposal
         if history.completed_rounds:
             changed = describe_recount(
                 history, history.completed_rounds[-1], history.current, verdict, proposal.participants
             )
             verdict = verdict.model_copy(update={"changed": changed})
+            for person in history.get_config(history.completed_rounds[-1]).proposal.participants:
+                if person not in proposal.participants and not is_pseudonym(person):
+                    retractions += self._build_memory_events(person, verdict)[1:]
         people = [person for person in proposal.participants if person in self._participants]  # current members
         await self._write(
-            verdict, *(draft for person in people for draft in self._build_memory_events(person, verdict))
+            verdict, *retractions, *(draft for person in people for draft in self._build_memory_events(person, verdict))
         )
 
     async def _write(self, verdict: Verdict, *memories: Draft) -> None:

@@ -118,8 +118,11 @@ class VotingRound:
         *earlier, self._record = journal.history.rounds
         voters = {person for record in earlier for person in record.read(Ballot, "ballot:sealed:")}
         former = {person: _FormerMember(person, earlier) for person in voters - participants.keys()}
-        self._participants: Mapping[str, Participant] = {**participants, **former}
         self._config = config = journal.history.get_config(self._record)
+        everybody: Mapping[str, Participant] = {**participants, **former}
+        self._participants = {
+            person: twin for person, twin in everybody.items() if person in config.proposal.participants
+        }
         self._submissions = journal.history.get_submissions(self._record)
         self._mandates = {person: Mandate(person, config, self._submissions) for person in config.proposal.participants}
         self._deadline = RoundDeadline(config.answer_s, config.deadline_s)
@@ -216,7 +219,7 @@ class VotingRound:
         known = {person: Position(person=person, secret=True) for person in submitters}
         for record in self._journal.history.ballot_records:
             known |= record.read(Position, "position:")
-        return dict(sorted(known.items()))
+        return {person: known[person] for person in sorted(known) if person in proposal.participants}
 
     async def _build_pool(self, proposal: Proposal, positions: Mapping[str, Position]) -> Pool:
         if "pool" not in self._journal:

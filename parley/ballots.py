@@ -15,7 +15,7 @@ from parley.context import ContextCheck, ProjectContext
 from parley.errors import ErrorCode
 from parley.fallback import Fallback
 from parley.identity import PersonId, ProjectId, ProposalId, RoomId, derive_id
-from parley.outcomes import Member, Outcome, PendingCheck, Question, Remedy, Subgroup, VerdictSummary
+from parley.outcomes import Member, Outcome, PendingCheck, Question, Remedy, Subgroup, Turnout, VerdictSummary
 from parley.records import Value
 from parley.schedule import Interval, Recurrence
 from parley.terms import Claim, Commitment, Need, Term
@@ -745,6 +745,7 @@ class Verdict(Value):
     Attributes:
         summary: The decision and why, in short. It is written for each reader, and never stored.
         explanation: All reasons and caveats.
+        turnout: Set if the room expects a number of people, or if fewer than half had an opinion on its winner.
         provisional: The winner may be impossible for somebody who has not confirmed it.
         pending: Why the verdict is provisional.
         members: The result for each item of a `subset` issue.
@@ -764,6 +765,7 @@ class Verdict(Value):
     summary: VerdictSummary | None = Field(default=None, exclude_if=lambda summary: summary is None)
     explanation: str
     certificate: Certificate
+    turnout: Turnout | None = Field(default=None, exclude_if=lambda turnout: turnout is None)
     provisional: bool = False
     pending: tuple[PendingCheck, ...] = ()
     without_opinion: tuple[PersonId, ...] = ()

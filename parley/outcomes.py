@@ -17,6 +17,23 @@ different options. `all_vetoed`: no option is feasible. `set_aside`: the room st
 """
 
 
+class Turnout(Value):
+    """How many of the `expected` people have `answered`, in person or through a twin that has an opinion."""
+
+    answered: int
+    expected: int
+    needed: int
+
+    @property
+    def is_low(self) -> bool:
+        """Whether too few have answered for a decision."""
+        return self.answered < self.needed
+
+    def describe(self) -> str:
+        """Return a phrase such as "1 of 4 has answered"."""
+        return f"{self.answered} of {self.expected} {'has' if self.answered == 1 else 'have'} answered"
+
+
 PendingReason = Literal["constraint", "import", "absent", "claim", "commitment", "unused", "context", "unchecked"]
 
 

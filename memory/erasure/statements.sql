@@ -116,7 +116,7 @@ SELECT id FROM erased;
 -- name: room_configs
 SELECT id FROM event
 WHERE key = 'charter' AND starts_with(stream, 'room/')
-  AND (payload -> 'proposal' -> 'participants' ? %(person)s OR payload ->> 'opened_by' = %(person)s
+  AND (stream IN (SELECT stream FROM room_participant WHERE person = %(person)s) OR payload ->> 'opened_by' = %(person)s
        OR 'project/' || (payload -> 'proposal' ->> 'project') = ANY(%(projects)s));
 
 -- name: stream_events

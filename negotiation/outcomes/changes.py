@@ -3,6 +3,7 @@
 from collections.abc import Collection
 
 from negotiation.history import RoomHistory, RoundRecord
+from negotiation.people.submissions import SIGNED_KINDS
 from parley.ballots import Ballot, Position, Stance, Verdict, format_option
 
 _CAUSES = {
@@ -13,6 +14,9 @@ _CAUSES = {
     "context": "the project's context changed",
     "recount": "somebody requested it",
     "cancel": "the room was cancelled",
+    "join": "{} joined",
+    "leave": "{} no longer takes part",
+    "expect": "the size of the group changed",
 }
 _MAX_LISTED_CHANGES = 4
 
@@ -53,7 +57,9 @@ def describe_recount(
     config, known = history.get_config(current), history.get_submissions(last)
     causes = dict.fromkeys(
         _CAUSES[each.kind].format(
-            config.format_names([each.person or ""]) if each.person in visible or each.kind == "vote" else "somebody"
+            config.format_names([each.person or ""])
+            if each.person in visible or each.kind in SIGNED_KINDS
+            else "somebody"
         )
         for id, each in history.get_submissions(current).items()
         if id not in known

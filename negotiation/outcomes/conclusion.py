@@ -16,7 +16,7 @@ from negotiation.tally.inputs import TallyInput
 from parley.ballots import Ballot, Certificate, IssueKind, Verdict, Winners
 from parley.context import describe_checks
 from parley.context_checks import check_choices, list_joint_violations
-from parley.outcomes import Member, Outcome
+from parley.outcomes import Member, Outcome, Turnout
 
 _MIN_CONFIDENCE = 0.1  # At or below this, a score rests on a remote similarity and is not an opinion.
 
@@ -33,7 +33,9 @@ def build_verdict(inputs: TallyInput, submissions: Mapping[str, Submission]) -> 
     verdict = tally_ballots(inputs).model_copy(update={"without_opinion": silent})
     if verdict.winner is not None:
         verdict = _classify_outcome(inputs, verdict, len(electors) - len(silent))
-    if inputs.config.may_split and (groups := find_subgroups(inputs, verdict)):
+    verdict = _add_turnout(inputs, verdict, len(electors) - len(silent))
+    is_waiting = verdict.outcome == "no_quorum"
+    if inputs.config.may_split and not is_waiting and (groups := find_subgroups(inputs, verdict)):
         text = "; ".join(f"{each.label} for {inputs.config.format_names(each.people)}" for each in groups)
         verdict = _remove_winner(verdict, "split", f"No option suits everybody, so the group splits: {text}.")
         verdict = verdict.model_copy(update={"subgroups": groups})
@@ -96,8 +98,25 @@ def _classify_outcome(inputs: TallyInput, verdict: Verdict, with_opinion: int) -
     if _is_tied(inputs, verdict.certificate.lot):
         return _qualify(verdict, "tied", "Chosen at random after a tie")
     if 2 * with_opinion < electors:
-        return _qualify(verdict, "decided_by_few", f"Decided by {with_opinion} of {electors}")
+        return _qualify(verdict, "decided_by_few", "Leading so far")
     return verdict
+
+
+def _add_turnout(inputs: TallyInput, verdict: Verdict, answered: int) -> Verdict:
+    """The answers needed do not grow when more people join, so that joining never undoes a decision."""
+    expected, electors = inputs.config.expected, len(inputs.config.electors)
+    if expected is None:
+        turnout = Turnout(answered=answered, expected=electors, needed=ceil(electors / 2))
+        if not turnout.is_low or verdict.outcome not in ("decided_by_few", "tied"):
+            return verdict
+        verdict = _append_sentence(verdict, f"{turnout.describe()}.")
+    else:
+        turnout = Turnout(answered=answered, expected=max(expected, electors), needed=expected // 2 + 1)
+        if turnout.is_low and (inputs.options or inputs.unfilled_issues):
+            verdict = _remove_winner(verdict, "no_quorum", f"{turnout.describe()}.")
+        elif turnout.is_low:  # there is nothing to answer
+            return verdict
+    return verdict.model_copy(update={"turnout": turnout})
 
 
 def _is_tied(inputs: TallyInput, drawn: Collection[str]) -> bool:

@@ -49,7 +49,7 @@ class Confirmations:
         if not pending:
             return verdict
         label = self._inputs.labels[verdict.winner.id] if verdict.winner else "the group splits"
-        rest = verdict.explanation.removeprefix(f"Decided: {label}. ").replace("Decided by", "Chosen so far by", 1)
+        rest = verdict.explanation.removeprefix(f"Decided: {label}. ")
         explanation = " ".join([f"Provisional: {label}.", *sentences, rest])
         return verdict.model_copy(update={"provisional": True, "pending": tuple(pending), "explanation": explanation})
 

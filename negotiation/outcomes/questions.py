@@ -40,6 +40,10 @@ def select_questions(
         )
     elif verdict.outcome in ("no_opinion", "no_candidates"):
         found = _ask_opinions(inputs, [*inputs.proposal.issues, *inputs.unfilled_issues], inputs.config.electors)
+    elif verdict.outcome == "no_quorum" and verdict.turnout:  # everybody's answer is useful
+        silent = verdict.without_opinion if inputs.ballots else inputs.config.electors
+        opinions = _ask_opinions(inputs, [*inputs.proposal.issues, *inputs.unfilled_issues], silent)
+        return tuple({each.person: each for each in opinions if each.id not in answered}.values())
     asked = {question.person for question in required}
     others = (question for question in _skip_seen(found, set(answered)) if question.person not in asked)
     return (*required, *islice(others, max(0, MAX_QUESTIONS - len(required))))

@@ -12,6 +12,8 @@ from parley.records import Value
 
 MAX_SCORE = 5.0
 YES, NO = "yes", "no"
+SIGNED_KINDS = ("vote", "join", "leave")
+"""The submissions whose person is shown even if their ballot is secret."""
 
 
 class Mark(Value):
@@ -31,11 +33,16 @@ class Submission(Value):
     A later vote, or answer to the same question, replaces the earlier.
 
     `memory` means that the profile of `person` changed. `understanding` corrects the `issues`, or confirms them if
-    empty. `context` means that the project's context changed.
+    empty. `context` means that the project's context changed. `join` and `leave` add and remove `person`, and `expect`
+    changes the number of people that the room expects.
     """
 
-    kind: Literal["vote", "answer", "understanding", "memory", "context", "recount", "cancel"]
+    kind: Literal[
+        "vote", "answer", "understanding", "memory", "context", "recount", "cancel", "join", "leave", "expect"
+    ]
     person: str | None = None
+    name: str = Field(default="", exclude_if=lambda name: not name)  # of the person who joins
+    expected: int | None = Field(default=None, exclude_if=lambda expected: expected is None)
     marks: tuple[Mark, ...] = ()
     scores: Mapping[str, float] = Field(default_factory=dict)  # of whole options, by id
     question: str = ""  # the ID of the answered question

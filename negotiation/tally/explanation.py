@@ -52,6 +52,8 @@ def state_outcome(config: RoomConfig, verdict: Verdict) -> str:
     groups = "; ".join(f"{each.label} for {config.format_names(each.people)}" for each in verdict.subgroups)
     result = format_option(verdict.winner, config.proposal.issues) if verdict.winner else groups
     headline = "Provisional" if verdict.provisional else _HEADLINES[verdict.outcome]
+    if verdict.turnout and verdict.turnout.is_low and not verdict.provisional:
+        headline = verdict.turnout.describe() + ("; leading so far" if result else "")
     return f"{headline}: {result}." if result else f"{headline}."
 
 

@@ -37,7 +37,7 @@ async def build_vote_drafts(
     """
     uid, room = submission.person or "", room_address(proposal.room)
     scored = {issue: scores for issue in proposal.issues if (scores := _score_candidates(submission, issue, options))}
-    expected = await _predict_stances(replica, uid, proposal) if scored else {}
+    expected = await predict_stances(replica, uid, proposal) if scored else {}
     drafts: list[Draft] = []
     for issue, scores in scored.items():
         task = f"{issue.name}: " if issue.kind is IssueKind.ASSIGNMENT else ""
@@ -149,7 +149,7 @@ def _score_candidates(submission: Submission, issue: Issue, options: Sequence[Op
     }
 
 
-async def _predict_stances(replica: Replica, uid: str, proposal: Proposal) -> dict[tuple[str, str], Stance]:
+async def predict_stances(replica: Replica, uid: str, proposal: Proposal) -> dict[tuple[str, str], Stance]:
     """Return the twin's stances by (issue, candidate); none if it is unavailable, so voting still works."""
     listed = proposal.close(proposal.issues)
     try:

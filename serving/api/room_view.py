@@ -8,6 +8,8 @@ from typing import Any, Self
 from actors.directory import TwinHandle
 from negotiation.config import RoomConfig
 from negotiation.history import RoomHistory, RoundRecord, Waiting, parse_payload
+from negotiation.people.participation import list_all_participants
+from negotiation.people.submissions import SIGNED_KINDS
 from negotiation.publication import PublishedRound, Reader, RoomPermissions, label_options, list_cited_evidence
 from negotiation.review import build_review
 from negotiation.understanding import describe_understanding
@@ -98,7 +100,7 @@ class RoomView:
             for number, each in zip(cited, allowed, strict=True):
                 permissions[number][person] = each
 
-        await asyncio.gather(*(ask(person) for person in proposal.participants if not is_pseudonym(person)))
+        await asyncio.gather(*(ask(person) for person in list_all_participants(episodes) if not is_pseudonym(person)))
         return cls(episodes, reader, permissions)
 
     def rewind_to(self, version: int) -> "RoomView":
@@ -127,7 +129,7 @@ class RoomView:
         history = self.history
         record = (history.completed_rounds or history.rounds)[-1]
         config, published_round, waiting = history.get_config(record), self.get_round(record), history.current.waiting
-        proposal = config.proposal
+        proposal, latest = config.proposal, history.get_config()
         filled = (
             {issue.name: issue for issue in history.build_proposal(record).issues} if "pool" in record.events else {}
         )
@@ -143,7 +145,15 @@ class RoomView:
             project=proposal.project,
             phase=_find_phase(history),
             question=proposal.question,
-            participants=list(proposal.participants),
+            participants=list(latest.proposal.participants),
+            names=dict(latest.names),
+            voted=sorted(
+                {
+                    x.person or ""
+                    for x in history.get_submissions().values()
+                    if x.kind == "vote" and self._reader.insider
+                }
+            ),
             issues=[filled.get(issue.name, issue) for issue in proposal.issues],
             charter=config.model_dump(mode="json", exclude={"opener"}),
             charter_hash=config.hash,
@@ -161,7 +171,7 @@ class RoomView:
                 for episode in self.episodes
                 if episode.kind is not EpisodeKind.TURN
             },
-            understanding=describe_understanding(history.get_config()),
+            understanding=describe_understanding(latest),
             count=record.number,
             waiting=awaited,
             history=summaries,
@@ -218,7 +228,7 @@ class RoomView:
                     published_round.publish_verdict(parse_payload(Verdict, payload)).model_dump(mode="json") | context
                 )
             case EpisodeKind.SUBMISSION:
-                is_public = payload["kind"] == "vote" or published_round.is_visible(person)
+                is_public = payload["kind"] in SIGNED_KINDS or published_round.is_visible(person)
                 return {"person": person if is_public else None, "kind": payload["kind"]}
             case EpisodeKind.WAITING:  # its questions hold each twin's advice
                 return published_round.publish_waiting(parse_payload(Waiting, payload)).model_dump(mode="json")

@@ -104,6 +104,11 @@ ACCESS_POLICY: dict[str, AccessRule] = {
     "PUT /rooms/{id}/understanding": in_room("id").with_limit("rooms"),  # Also `require_manager`.
     "POST /rooms/{id}/recount": in_room("id").with_limit("rooms"),
     "PUT /rooms/{id}/votes/{uid}": is_self("uid") & in_room("id"),
+    "GET /rooms/{id}/ballots/{uid}": is_self("uid") & in_room("id"),
+    "PUT /rooms/{id}/ballots/{uid}": is_self("uid") & in_room("id"),
+    "PUT /rooms/{id}/participants/{uid}": in_room("id").with_limit("rooms"),  # For others, also `require_manager`.
+    "DELETE /rooms/{id}/participants/{uid}": in_room("id").with_limit("rooms"),  # Likewise.
+    "PUT /rooms/{id}/expected": in_room("id").with_limit("rooms"),  # Also `require_manager`.
     "GET /rooms/{id}/questions/{uid}": is_self("uid") & in_room("id"),
     "POST /rooms/{id}/answers/{uid}": is_self("uid") & in_room("id"),
     "GET /people/{uid}/rooms/{id}/certificate": is_self("uid") & in_room("id"),

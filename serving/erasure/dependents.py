@@ -4,6 +4,7 @@ from collections.abc import Collection, Sequence
 from copy import deepcopy
 
 from memory.erasure.rewrite import JournalRewrite
+from negotiation.people.participation import list_all_participants
 from parley.identity import new_pseudonym, parse_owner, twin_address
 from parley.legacy.migration import read_statement
 from parley.records import Episode, EpisodeKind
@@ -99,7 +100,7 @@ async def redact_room(
         return
     for episode in room:
         await replace_room_event(rewrite, episode, redaction.redact_payload(episode), redaction.redact_key(episode.key))
-    twins = [twin_address(participant) for participant in room[0].payload["proposal"]["participants"]]
+    twins = [twin_address(participant) for participant in list_all_participants(room)]
     for episode in await rewrite.fetch_events("twin_events_of_room", room=parse_owner(stream), twins=twins):
         await rewrite.replace(episode, redaction.redact_payload(episode))
 

@@ -8,6 +8,7 @@ from contextlib import suppress
 from actors.profile.memories import build_memories
 from memory.erasure.rewrite import JournalRewrite
 from memory.files.originals import OriginalStore
+from negotiation.people.participation import list_all_participants
 from parley.errors import RequestError
 from parley.identity import project_address, room_address, twin_address
 from parley.records import Episode, EpisodeKind
@@ -124,7 +125,7 @@ class JournalErasure:
         if not (events := await rewrite.fetch_events("stream_events", stream=stream)):
             return
         proposal = events[0].payload["proposal"]
-        twins = [twin_address(participant) for participant in proposal["participants"]]
+        twins = [twin_address(participant) for participant in list_all_participants(events)]
         await rewrite.lock([*twins, stream])
         await rewrite.run("add_tombstones", names=[stream])
         twin_events = await rewrite.fetch_events("twin_events_of_room", room=room, twins=twins)

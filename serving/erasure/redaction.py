@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from copy import deepcopy
 from datetime import date
 
+from negotiation.people.participation import list_all_participants
 from parley.records import Episode, EpisodeKind
 from parley.text.times import parse_time_pattern
 from serving.erasure.payloads import Payload, collect_strings, get_event_id, map_strings, walk_objects
@@ -39,7 +40,8 @@ class RoomRedaction:
     ) -> None:
         self._person, self._is_erased, self._pseudonym = person, is_erased, pseudonym
         self._payloads = [each.payload for each in room]
-        self._participants = {*room[0].payload["proposal"]["participants"]}
+        names = list_all_participants(room)
+        self._participants = {*names}
         self._own_texts = {
             text for part in self._find_affected_parts(self._payloads) for text in _collect_phrases(part)
         }
@@ -50,7 +52,7 @@ class RoomRedaction:
             for number, (_, label) in withdrawn.items()
             for spelling in (label, label.lower())
         }
-        self._replacements |= self._build_replacements(room[0].payload.get("names", {}))
+        self._replacements |= self._build_replacements(names)
         self._replacements |= {
             each["label"]: each["label"] for each in _find_candidates(self._payloads) if _is_date(each)
         }

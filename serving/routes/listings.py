@@ -132,6 +132,7 @@ def _summarise_room(episodes: list[Episode]) -> RoomSummary:
         asked_at=episodes[0].occurred_at,
         phase=room.phase,
         outcome=room.verdict.outcome if room.verdict else None,
+        turnout=room.verdict.turnout if room.verdict else None,
         provisional=room.verdict is not None and room.verdict.provisional,
         winner=room.winner,
     )

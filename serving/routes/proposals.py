@@ -9,7 +9,7 @@ from fastapi import APIRouter, Query
 from graph import ontology
 from graph.ontology import Relation
 from negotiation.config import RoomConfig, read_config
-from negotiation.history import parse_payload
+from negotiation.history import RoomHistory, parse_payload
 from parley.ballots import Move, Option, format_option
 from parley.errors import RequestError
 from parley.identity import project_group
@@ -61,7 +61,9 @@ async def get_proposal_status(
     facts = await list_facts(relation=Relation.VOTED)
     versions = await list_facts(relation=Relation.HAS_VERSION, source=ontology.proposal(pid))
     moves, effects = await list_facts(relation=Relation.DEBATES), await list_facts(relation=Relation.LED_TO)
-    view = await RoomView.load(episodes, identify_reader(config, access.caller), replica.twin)
+    view = await RoomView.load(
+        episodes, identify_reader(RoomHistory(episodes).get_config(), access.caller), replica.twin
+    )
     state = view.rewind_to(max((each.version for each in episodes if each.occurred_at <= at), default=1)).build_state()
     pools = (episode.payload["options"] for episode in view.episodes if episode.kind is EpisodeKind.POOL)
     labels = {each["id"]: format_option(Option.model_validate(each), state.issues) for pool in pools for each in pool}

@@ -6,17 +6,18 @@ from typing import get_args
 
 from fastapi import APIRouter
 
-from negotiation.config import parse_correction
+from negotiation.config import parse_correction, sanitize_name
 from negotiation.history import RoomHistory, RoundRecord
 from negotiation.mediation.standing import Standing
 from negotiation.options.amendments import list_amendable
 from negotiation.people.approvals import derive_question_id
+from negotiation.people.participation import check_can_join
 from negotiation.people.submissions import NO, YES, BallotPaper, Submission, has_confirmed_context
 from negotiation.understanding import Understanding, describe_understanding
 from parley.ballots import Ballot, IssueKind, Proposal
 from parley.context_checks import fill_shortlists
 from parley.errors import RequestError
-from parley.identity import derive_id, new_transaction, twin_address
+from parley.identity import derive_id, is_pseudonym, new_transaction, twin_address
 from parley.outcomes import PendingReason, Question, QuestionPart
 from serving.api.choices import (
     build_answer_drafts,
@@ -53,18 +54,16 @@ async def correct_understanding(
         parsed = await parse_correction(config, build_issue_requests(body.issues), replica.parser)
         issues, fallbacks = parsed.issues, (parsed.fallback,) if parsed.fallback else ()
         config = config.model_copy(update={"fallbacks": fallbacks, "rejected": parsed.rejected})
-    await _submit(Submission(kind="understanding", issues=issues), history, replica)
+    await submit(Submission(kind="understanding", issues=issues), history, replica)
     return describe_understanding(config.apply_review(issues))
 
 
 @router.put("/votes/{uid}", status_code=202, responses={409: {}})
 async def cast_vote(id: Uid, uid: Uid, body: VoteIn, replica: ReplicaDep) -> SubmissionOut:
     """Vote in person, at any time. The vote replaces your twin's and any earlier one of yours."""
-    history = (await load_own_room(uid, id, replica)).history
-    if not history.get_config().is_elector(uid):
-        raise RequestError(f"{uid} is not a voter in this room.", 409, "Ask its planner for another room.")
-    return await _submit(
-        _build_ballot_paper(history).parse_vote(uid, body.option, body.scores), history, replica, body.why or ""
+    history = await load_room_to_vote(uid, id, replica)
+    return await submit(
+        build_ballot_paper(history).parse_vote(uid, body.option, body.scores), history, replica, body.why or ""
     )
 
 
@@ -94,13 +93,13 @@ async def answer_room(id: Uid, uid: Uid, body: RoomAnswerIn, replica: ReplicaDep
         )
     if question is None or question.person != uid:
         raise RequestError(f"{uid} was asked no such question.", 404, f"See GET /rooms/{id}/questions/{uid}.")
-    return await _submit(_build_ballot_paper(history).parse_answer(question, body.answer), history, replica)
+    return await submit(build_ballot_paper(history).parse_answer(question, body.answer), history, replica)
 
 
 @router.post("/recount", status_code=202, responses={409: {}})
 async def recount_room(id: Uid, replica: ReplicaDep) -> SubmissionOut:
     """Recount with the twins' current knowledge. Profile corrections trigger this automatically."""
-    return await _submit(Submission(kind="recount"), RoomHistory(await load_room_events(id, replica)), replica)
+    return await submit(Submission(kind="recount"), RoomHistory(await load_room_events(id, replica)), replica)
 
 
 @router.post("/cancel", status_code=202)
@@ -108,7 +107,34 @@ async def cancel_room(id: Uid, replica: ReplicaDep, access: AccessDep) -> Submis
     """Cancel a room permanently, even after its verdict. Only its opener and planners may do so."""
     history = RoomHistory(await load_room_events(id, replica))
     require_manager(history.get_config(), access)
-    return await _submit(Submission(kind="cancel"), history, replica)
+    return await submit(Submission(kind="cancel"), history, replica)
+
+
+async def load_room_to_vote(person: str, id: str, replica: Replica) -> RoomHistory:
+    """Return a room as a voter sees it. A new member first gets a seat. Raises RequestError (404, 409)."""
+    history = RoomHistory(await load_room_events(id, replica))
+    config, registry = history.get_config(), replica.adapters.registry
+    if config.admits(person) and person in (await registry.get_project(config.proposal.project)).members:
+        await seat_member(person, history, replica)
+    history = (await load_own_room(person, id, replica)).history
+    if not history.get_config().is_elector(person):
+        raise RequestError(f"{person} is not a voter in this room.", 409, "Ask its planner for another room.")
+    return history
+
+
+async def seat_member(person: str, history: RoomHistory, replica: Replica) -> None:
+    """Add a member of the project to a room, unless they are in it. Raises RequestError (403, 409)."""
+    config = history.get_config()
+    if person not in config.proposal.participants:
+        await require_member(replica, person, config.proposal.project)
+        check_can_join(config)
+        # One name per person and room, so that erasure finds every mention.
+        name = config.names.get(person) or sanitize_name((await replica.adapters.registry.get_person(person)).name)
+        await submit(Submission(kind="join", person=person, name=name), history, replica)
+
+
+def _is_allowed_after_erasure(submission: Submission) -> bool:
+    return submission.kind == "cancel" or (submission.kind == "leave" and is_pseudonym(submission.person or ""))
 
 
 async def _ask_to_propose(person: str, history: RoomHistory, replica: Replica) -> list[Question]:
@@ -180,7 +206,7 @@ async def _name_constraints(question: Question, replica: Replica) -> Question:
     )
 
 
-def _build_ballot_paper(history: RoomHistory) -> BallotPaper:
+def build_ballot_paper(history: RoomHistory) -> BallotPaper:
     """Use the latest round with options for the current issues, or else the issues alone."""
     proposal = history.get_config().proposal
     for record in reversed(history.rounds):
@@ -189,19 +215,28 @@ def _build_ballot_paper(history: RoomHistory) -> BallotPaper:
     return BallotPaper(proposal.issues, ())
 
 
-async def _submit(submission: Submission, history: RoomHistory, replica: Replica, why: str = "") -> SubmissionOut:
+async def submit(
+    submission: Submission, history: RoomHistory, replica: Replica, why: str = "", paper: BallotPaper | None = None
+) -> SubmissionOut:
     """Store a submission and what the twin learns from it, then start the room. Safe to retry."""
     own = [(id, each) for id, each in history.get_submissions().items() if each.person == submission.person]
     earlier = [(id, each) for id, each in own if each.kind == submission.kind]
     is_renewal = submission.kind == "understanding" and not has_confirmed_context(history.get_submissions().values())
     is_renewal = is_renewal or (submission.kind == "recount" and not history.has_new_submissions)
+    is_renewal = is_renewal or submission.kind in ("join", "leave", "expect")  # callers compare with the current state
     if earlier and earlier[-1][1] == submission and not is_renewal:
         return SubmissionOut(id=earlier[-1][0])
     if history.is_cancelled:
         raise RequestError("The room was cancelled.", 409, "Open a new one: POST /rooms.")
-    if history.completed_rounds and history.get_config().has_erased_people and submission.kind != "cancel":
+    if (
+        history.completed_rounds
+        and history.get_config().has_erased_people
+        and not _is_allowed_after_erasure(submission)
+    ):
         raise RequestError(
-            "A participant was erased: the verdict stays as it is.", 409, "Open a new room: POST /rooms."
+            "A participant was erased: the verdict stays as it is.",
+            409,
+            "Remove the former member from the room, or open a new one.",
         )
     if len(earlier) >= MAX_SUBMISSIONS:
         raise RequestError(
@@ -209,7 +244,7 @@ async def _submit(submission: Submission, history: RoomHistory, replica: Replica
         )
     name = derive_id("submission", str(len(earlier)), submission.model_dump_json()).hex
     draft = build_submission_draft(submission, name, history, replica.adapters.clock)
-    paper = _build_ballot_paper(history)
+    paper = paper or build_ballot_paper(history)
     proposal = history.get_config().proposal.model_copy(update={"issues": tuple(paper.issues)})
     learned = await build_vote_drafts(replica, submission, proposal, paper.options, why)
     learned += await build_answer_drafts(replica, submission, proposal)

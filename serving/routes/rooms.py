@@ -134,7 +134,7 @@ async def stream_room_events(
     id: Uid, replica: ReplicaDep, access: AccessDep, last_event_id: Annotated[int, Header(ge=0)] = 0
 ) -> EventStream:
     """Stream a room's visible events as server-sent events, from `Last-Event-ID` to its verdict."""
-    reader = identify_reader(read_config((await load_room_events(id, replica))[0].payload), access.caller)
+    reader = identify_reader(RoomHistory(await load_room_events(id, replica)).get_config(), access.caller)
     return EventStream(
         access.stream_while_allowed(id, _follow_events(id, last_event_id, reader, replica)), replica.stream_slots
     )
@@ -197,14 +197,14 @@ async def wait_for_room(
 async def load_room(id: str, replica: Replica, access: Access, person: str | None = None) -> RoomView:
     """Return a room as the caller may see it. Raises RequestError (403, 404)."""
     episodes = await load_room_events(id, replica)
-    reader = identify_reader(read_config(episodes[0].payload), access.caller, person)
+    reader = identify_reader(RoomHistory(episodes).get_config(), access.caller, person)
     return await RoomView.load(episodes, reader, replica.twin)
 
 
 async def load_own_room(person: str, id: str, replica: Replica) -> RoomView:
     """Return a room as one of its participants may see it. Raises RequestError (404)."""
     episodes = await load_room_events(id, replica)
-    if person not in read_config(episodes[0].payload).proposal.participants:
+    if person not in RoomHistory(episodes).get_config().proposal.participants:
         raise RequestError(f"{person} is not a participant of this room.", 404, f"Its participants: GET /rooms/{id}.")
     return await RoomView.load(episodes, Reader(person, insider=True), replica.twin)
 

@@ -5,8 +5,9 @@ from typing import Annotated, Any, Literal, Self
 
 from pydantic import BaseModel, ConfigDict, Field, model_validator
 
-from negotiation.config import RoomTerms
+from negotiation.config import MAX_PARTICIPANTS, RoomTerms
 from negotiation.history import Waiting
+from negotiation.people.ballot_form import BallotAnswer
 from negotiation.publication import OptionTotal
 from negotiation.review import PlanReview
 from negotiation.understanding import Understanding
@@ -26,7 +27,7 @@ from parley.ballots import (
 from parley.cost import Cost
 from parley.fallback import Fallback
 from parley.identity import PersonId, ProjectId, RoomId, Title
-from parley.outcomes import Outcome
+from parley.outcomes import Outcome, Turnout
 from parley.records import Evidence
 from serving.schemas.base import FreeText, Schema, Timestamp
 
@@ -121,6 +122,8 @@ class RoomState(Schema):
     phase: str
     question: str
     participants: list[PersonId]
+    names: dict[str, str] = Field(default={}, description="Names by UID, also of those who have left the room.")
+    voted: list[str] = Field(default=[], description="Who has voted in person.")
     issues: list[Issue]
     charter: dict[str, Any]
     charter_hash: str
@@ -209,6 +212,7 @@ class RoomSummary(Schema):
     asked_at: datetime
     phase: str
     outcome: Outcome | None
+    turnout: Turnout | None = Field(default=None, exclude_if=lambda turnout: turnout is None)
     provisional: bool
     winner: str | None
 
@@ -243,6 +247,21 @@ class VoteIn(Schema):
         if self.option is None and not self.scores:
             raise ValueError("give an option, or scores")
         return self
+
+
+class BallotIn(Schema):
+    """A filled ballot. Options without an answer keep the twin's scores."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"answers": {"meal": {"pizza": "yes", "sushi": "no"}}}]})
+    answers: dict[str, dict[str, BallotAnswer]] = Field({}, description="By issue name and option ID.")
+    ideas: dict[str, Annotated[Title, Field(max_length=100)]] = Field({}, description="A new option by issue name.")
+
+
+class ExpectedIn(Schema):
+    """The size of a group, with those who have yet to join."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"expected": 4}]})
+    expected: int = Field(ge=2, le=MAX_PARTICIPANTS)
 
 
 class RoomAnswerIn(Schema):

@@ -187,15 +187,21 @@ class HostedRoomFactory:
 
 
 async def _build_room(config: RoomConfig, adapters: Adapters, twins: Directory, journal: RoomJournal) -> Room:
+    load_twins = partial(_load_twins, adapters, twins)
+    return Room(
+        config, await load_twins(config), journal, project=ProjectContextService(adapters), load_twins=load_twins
+    )
+
+
+async def _load_twins(adapters: Adapters, twins: Directory, config: RoomConfig) -> dict[str, AuditedParticipant]:
     members = (await adapters.registry.get_project(config.proposal.project)).members  # Never call former members.
     participants = {person: twins.twin(person) for person in config.proposal.participants if person in members}
     await _preload_twins(participants.values(), config.deadline_s)
     people = await adapters.registry.list_people(list(participants))
-    audited = {
+    return {
         each.uid: AuditedParticipant(participants[each.uid], _AuditRecords(adapters, each), config, each.timezone)
         for each in people
     }
-    return Room(config, audited, journal, project=ProjectContextService(adapters))
 
 
 class _AuditRecords:

@@ -16,6 +16,7 @@ from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.journal.outbox import Outbox, OutboxBatch
 from memory.journal.registry import Registry
+from negotiation.people.participation import list_all_participants
 from parley.errors import SyncError, TwinError
 from parley.identity import parse_owner, project_address, project_group, twin_address
 from parley.ports import FactGraph, Observer
@@ -147,7 +148,7 @@ class Projector:
         if opening is None:
             raise SyncError(f"{stream} has no config event")
         proposal = opening.payload["proposal"]
-        await self._write_shared_facts(proposal["project"], episodes, proposal["participants"], since)
+        await self._write_shared_facts(proposal["project"], episodes, [*list_all_participants(episodes)], since)
 
     async def _write_shared_facts(
         self, project: str, episodes: list[Episode], people: list[str] | None = None, since: int = 0

@@ -30,7 +30,7 @@ def make_neutral_people(*names: str) -> list[ScriptedTwin]:
 async def test_one_opinion_of_four_is_decided_by_few() -> None:
     verdict = await run_room([ScriptedTwin("ana", {"a": 4}), *make_neutral_people("ben", "cara", "dev")])
     assert (verdict.outcome, verdict.winner.label) == ("decided_by_few", "a")
-    assert verdict.explanation.startswith("Decided by 1 of 4: a")
+    assert verdict.explanation.startswith("Leading so far: a") and "1 of 4 has answered." in verdict.explanation
     assert verdict.without_opinion == tuple(each.person for each in verdict.questions) == ("ben", "cara", "dev")
 
 

@@ -1,0 +1,153 @@
+"""A ballot for people: one row per candidate, each answered with yes, if need be, or no."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import timedelta
+from typing import Literal
+from zoneinfo import ZoneInfo
+
+from pydantic import Field
+
+from negotiation.options.candidates import extend_issue, make_day_candidate, normalise_day
+from negotiation.people.submissions import MAX_SCORE, Mark, Submission
+from parley.ballots import NO_OPINION, Candidate, Issue, IssueKind, Proposal, Stance
+from parley.context_checks import fill_shortlists
+from parley.errors import RequestError
+from parley.records import Value
+
+BallotAnswer = Literal["yes", "if_need_be", "no"]
+type Stances = Mapping[tuple[str, str], Stance]
+"""A twin's stances by issue name and candidate ID."""
+
+_SCORES: dict[BallotAnswer, float] = {"yes": MAX_SCORE, "if_need_be": 3.0, "no": 0.0}
+_OWN_ROW = "me"
+_DEFAULT_DAYS, _MAX_DAYS = 14, 31
+_CLEAR_MARGIN = 1.0  # points from "no opinion"
+
+
+class BallotRow(Value):
+    """One thing to answer."""
+
+    option: Candidate
+    answer: BallotAnswer | None = Field(description="What the person answered.")
+    suggested: BallotAnswer | None = Field(description="What their twin would answer, if it knows.")
+
+
+class BallotSection(Value):
+    """The rows of one issue. A task and a yes/no question have a single row."""
+
+    issue: str
+    kind: IssueKind
+    rows: tuple[BallotRow, ...]
+    accepts_ideas: bool
+
+
+class BallotForm:
+    """One person's ballot.
+
+    Args:
+        asked: The question as it was asked.
+        filled: Its issues with the candidates that are put to the vote.
+        person: The voter's ID. They need not have joined yet.
+
+    Attributes:
+        issues: The issues that concern the person. An open day lists every day of its window.
+    """
+
+    def __init__(self, asked: Proposal, filled: Sequence[Issue], person: str) -> None:
+        self._asked, self._person = fill_shortlists(asked), person
+        self._open = {each.name for each in self._asked.open_issues}
+        by_name = {each.name: each for each in filled}
+        self.issues = [self._add_days(by_name.get(x.name, x)) for x in self._asked.issues if x.concerns(person)]
+
+    def list_sections(self, marks: Sequence[Mark], stances: Stances) -> list[BallotSection]:
+        """Return the form, filled in with the person's last vote and their twin's suggestions."""
+        own: dict[tuple[str, str], BallotAnswer] = {(x.issue, x.candidate): _to_answer(x.score) for x in marks}
+        return [
+            BallotSection(
+                issue=issue.name,
+                kind=issue.kind,
+                rows=tuple(
+                    BallotRow(
+                        option=shown,
+                        answer=own.get((issue.name, id)),
+                        suggested=_suggest(stances.get((issue.name, id))),
+                    )
+                    for id, shown in self._list_rows(issue).items()
+                ),
+                accepts_ideas=self._accepts_ideas(issue),
+            )
+            for issue in self.issues
+        ]
+
+    def parse(self, answers: Mapping[str, Mapping[str, BallotAnswer]], ideas: Mapping[str, str]) -> Submission:
+        """Convert a filled form to a vote. Rows without an answer are left to the twin.
+
+        Args:
+            answers: Answers by issue name and option ID.
+            ideas: A new option by issue name. It counts as a yes.
+
+        Raises:
+            RequestError: Nothing is answered (422), or something is not on the ballot (409).
+        """
+        rows = {(x.name, shown.id): (x, id) for x in self.issues for id, shown in self._list_rows(x).items()}
+        scores = {(name, id): _SCORES[answer] for name, each in answers.items() for id, answer in each.items()}
+        extendable = {each.name: each for each in self.issues if self._accepts_ideas(each)}
+        if scores.keys() - rows.keys() or ideas.keys() - extendable.keys():
+            raise RequestError("An answer is for an option that is not on the ballot.", 409, "Reload the ballot.")
+        if not (scores or ideas):
+            raise RequestError("Nothing is answered yet.", 422, "Mark at least one option.")
+        marks = [mark for key, score in scores.items() for mark in _mark(*rows[key], score)]
+        proposed = {
+            issue.name: tuple(x for x in issue.candidates if scores.get((issue.name, x.id), 0) > NO_OPINION)
+            for issue in self.issues
+            if issue.name in self._open and issue.kind is IssueKind.DAY
+        }
+        for name, label in ideas.items():
+            same = (each for each in extendable[name].candidates if each.label.casefold() == label.casefold())
+            idea = next(same, Candidate(id=label.lower()[:128], label=label))
+            proposed[name] = (idea,)
+            marks += _mark(extendable[name], idea.id, MAX_SCORE)
+        return Submission(kind="vote", person=self._person, marks=tuple(marks), proposed=proposed)
+
+    def _accepts_ideas(self, issue: Issue) -> bool:
+        return issue.name in self._open and issue.kind in (IssueKind.CHOICE, IssueKind.SUBSET)
+
+    def _list_rows(self, issue: Issue) -> dict[str, Candidate]:
+        """Return what each row shows, by the ID of the candidate that it scores."""
+        if issue.kind is IssueKind.ASSIGNMENT:
+            assignees = {each.id for each in issue.candidates}
+            is_offered = self._person in assignees or assignees >= set(self._asked.participants)
+            return {self._person: Candidate(id=_OWN_ROW, label=issue.name)} if is_offered else {}
+        if issue.is_yes_or_no:
+            shown = (issue.subject or Candidate(id=_OWN_ROW, label=issue.name)).model_copy(update={"id": _OWN_ROW})
+            return {each.id: shown for each in issue.candidates if "yes" in (each.id, each.label.casefold())}
+        return {each.id: each for each in issue.candidates}
+
+    def _add_days(self, issue: Issue) -> Issue:
+        if issue.kind is not IssueKind.DAY or issue.name not in self._open:
+            return issue
+        zone = self._asked.timezone
+        first = (issue.not_before or self._asked.asked_at + timedelta(days=1)).astimezone(ZoneInfo(zone)).date()
+        count = _MAX_DAYS if issue.not_after else _DEFAULT_DAYS
+        days = (normalise_day(make_day_candidate(first + timedelta(days=n), zone), issue, zone) for n in range(count))
+        candidates = extend_issue(issue, filter(None, days)).candidates
+        return issue.model_copy(update={"candidates": tuple(sorted(candidates, key=lambda each: each.id))})
+
+
+def _mark(issue: Issue, candidate: str, score: float) -> Iterator[Mark]:
+    yield Mark(issue=issue.name, candidate=candidate, says="scored", score=score)
+    for refusal in filter(issue.declines, issue.candidates):
+        yield Mark(issue=issue.name, candidate=refusal.id, says="scored", score=MAX_SCORE - score)
+
+
+def _to_answer(score: float) -> BallotAnswer:
+    return "yes" if score >= NO_OPINION + _CLEAR_MARGIN else "if_need_be" if score > NO_OPINION else "no"
+
+
+def _suggest(stance: Stance | None) -> BallotAnswer | None:
+    """Never suggest accepting what may break a constraint, because an own vote overrides it."""
+    if stance is None or stance.score == NO_OPINION:
+        return None
+    if stance.veto or stance.score <= NO_OPINION - _CLEAR_MARGIN:
+        return "no"
+    return None if stance.unknown_constraints or stance.score < NO_OPINION else _to_answer(stance.score)

@@ -1,0 +1,72 @@
+"""Changes to who takes part in a room. Each is a submission, so that earlier rounds keep their participants."""
+
+from collections.abc import Mapping, Sequence
+
+from negotiation.config import MAX_PARTICIPANTS, RoomConfig
+from negotiation.people.submissions import Submission
+from parley.ballots import Candidate, Issue, IssueKind
+from parley.errors import RequestError
+from parley.records import Episode, EpisodeKind
+
+
+def apply_participation(config: RoomConfig, change: Submission) -> RoomConfig:
+    """Return the configuration after a submission. One that lost a race and no longer applies has no effect."""
+    people, person = set(config.proposal.participants), change.person or ""
+    if change.kind == "expect":
+        return config.model_copy(update={"expected": change.expected})
+    if change.kind == "join" and person not in people and len(people) < MAX_PARTICIPANTS:
+        is_new_elector = config.electorate and person not in config.names
+        electorate = (*config.electorate, person) if is_new_elector else config.electorate
+        named = config.model_copy(update={"names": {**config.names, person: change.name}, "electorate": electorate})
+        return _set_participants(named, people | {person})
+    if change.kind == "leave" and person in people and config.electors != (person,):
+        if config.expected == len(config.electors) and config.is_elector(person):
+            config = config.model_copy(update={"expected": max(2, len(config.electors) - 1)})
+        return _set_participants(config, people - {person})
+    return config
+
+
+def check_can_join(config: RoomConfig) -> None:
+    """Raise RequestError (409) if the room has no free seat."""
+    limit = 2 if config.mode == "bargain" else MAX_PARTICIPANTS
+    if len(config.proposal.participants) >= limit:
+        raise RequestError(f"This room is full: it takes {limit} people.", 409, "Ask its organiser for a seat.")
+
+
+def check_can_leave(config: RoomConfig, person: str) -> None:
+    """Raise RequestError (409) if no voter would be left, or one person whose preferences the result would reveal."""
+    others = [each for each in config.proposal.participants if each != person]
+    is_waiting_for_others = config.expected and others == [config.opened_by]
+    if config.electors == (person,) or (len(others) < 2 and not is_waiting_for_others):
+        raise RequestError("Too few people would be left.", 409, "Add somebody first, or cancel the room.")
+
+
+def list_all_participants(room: Sequence[Episode]) -> dict[str, str]:
+    """Return the name, by ID, of everybody who has ever taken part. `room` is a whole stream."""
+    opening = room[0].payload
+    names = {person: opening.get("names", {}).get(person, person) for person in opening["proposal"]["participants"]}
+    submissions = (each.payload for each in room if each.kind is EpisodeKind.SUBMISSION)
+    return names | {each["person"]: each["name"] for each in submissions if each["kind"] == "join"}
+
+
+def _set_participants(config: RoomConfig, people: set[str]) -> RoomConfig:
+    """A majority quorum stays a majority. Any other stays the same number, as far as there are voters."""
+    before, names = config.proposal, {person: config.names.get(person, person) for person in sorted(people)}
+    issues = tuple(_update_assignees(each, before.participants, names) for each in before.issues)
+    hours = {person: limit for person, limit in before.hours.items() if person in people}
+    proposal = before.model_copy(update={"participants": (*names,), "names": names, "issues": issues, "hours": hours})
+    voters = sum(map(config.is_elector, people))
+    is_majority = config.quorum == len(config.electors) // 2 + 1 and not config.has_fixed_quorum
+    quorum = voters // 2 + 1 if is_majority else min(config.quorum, voters)
+    return config.model_copy(update={"proposal": proposal, "quorum": quorum})
+
+
+def _update_assignees(issue: Issue, before: Sequence[str], names: Mapping[str, str]) -> Issue:
+    """Offer a task to everybody if it was offered to everybody, or if all of its candidates have left."""
+    if issue.kind is not IssueKind.ASSIGNMENT or not issue.candidates:
+        return issue
+    kept = {each.id: each for each in issue.candidates if each.id in names}
+    if not kept or len(issue.candidates) == len(before):
+        time = issue.candidates[0].model_dump(include={"start", "end"})
+        kept = {person: kept.get(person) or Candidate(id=person, label=name, **time) for person, name in names.items()}
+    return issue.model_copy(update={"candidates": (*kept.values(),)})

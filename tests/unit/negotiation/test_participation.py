@@ -1,0 +1,104 @@
+"""Joining and leaving a room, waiting for enough answers, and the yes / if need be / no ballot."""
+
+import pytest
+
+from negotiation.config import RoomConfig
+from negotiation.people.ballot_form import BallotForm
+from negotiation.people.participation import apply_participation, check_can_leave
+from negotiation.people.submissions import Submission
+from negotiation.tally.explanation import state_outcome
+from parley.ballots import Stance
+from parley.errors import RequestError
+from serving.erasure.redaction import RoomRedaction
+from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config
+
+CHOICE = {"issues": [issue("meal", "a", "b")], "mode": "poll"}
+
+
+def join(person: str) -> Submission:
+    return Submission(kind="join", person=person, name=person.title())
+
+
+def leave(person: str) -> Submission:
+    return Submission(kind="leave", person=person)
+
+
+def make_form(config: RoomConfig) -> BallotForm:
+    return BallotForm(config.proposal, (), "ana")
+
+
+async def test_room_waits_for_a_majority_of_the_expected_people() -> None:
+    harness = RoomHarness(make_config(["ana"], CHOICE | {"expected": 3}))
+    twins = [ScriptedTwin("ana", {"a": 5}), ScriptedTwin("ben", {"a": 4}), *(ScriptedTwin(x, {}) for x in "cd")]
+    verdict = await harness.room(*twins).run()
+    assert (verdict.winner, state_outcome(harness.config, verdict)) == (None, "1 of 3 has answered.")
+    for person in ("ben", "c", "d"):  # the last two have no opinion yet, which must not undo the decision
+        await harness.submit(join(person))
+        verdict = await harness.room(*twins).run()
+        assert verdict.outcome == "decided" and f"{person.title()} joined" in verdict.changed
+
+
+async def test_everybody_without_an_opinion_is_asked() -> None:
+    harness = RoomHarness(make_config([*"abcd"], CHOICE | {"expected": 4}))
+    verdict = await harness.room(*(ScriptedTwin(each, {}) for each in "abcd")).run()
+    assert [each.person for each in verdict.questions] == [*"abcd"]
+
+
+async def test_leaving_withdraws_scores_but_keeps_earlier_rounds() -> None:
+    harness = RoomHarness(make_config(["ana", "ben", "cleo"], CHOICE))
+    twins = [ScriptedTwin("ana", {"a": 5, "b": 0}), ScriptedTwin("ben", {"b": 3}), ScriptedTwin("cleo", {"b": 5})]
+    assert (await harness.room(*twins).run()).winner.label == "b"
+    await harness.submit(leave("cleo"))
+    twins[2].asked.clear()
+    assert (await harness.room(*twins).run()).winner.label == "a" and not twins[2].asked
+    history = await harness.history()
+    assert [len(history.get_config(each).proposal.participants) for each in history.rounds] == [3, 2]
+    assert [each.kind for each in await harness.journal.read("twin/cleo")] == ["memory", "retracted"]
+    with pytest.raises(RequestError, match="Too few"):
+        check_can_leave(history.get_config(), "ben")
+
+
+async def test_erasure_finds_a_late_joiner() -> None:
+    harness = RoomHarness(make_config(["ana", "ben"], CHOICE))
+    await harness.submit(join("cleo"))
+    await harness.room(*(ScriptedTwin(each, {"a": 5}) for each in ("ana", "ben", "cleo"))).run()
+    events = await harness.events()
+    redaction = RoomRedaction(events, "cleo", lambda _: False, "former-0123456789ab")
+    assert "Cleo" in str(events) and "Cleo" not in str([*map(redaction.redact_payload, events)])
+
+
+@pytest.mark.parametrize(("quorum", "afterwards"), [(None, 3), (2, 2)])
+def test_tasks_and_quorum_follow_the_participants(quorum: int | None, afterwards: int) -> None:
+    config = make_config([*"ab"], {"issues": [{"name": "cook", "kind": "assignment"}], "quorum": quorum})
+    for change in (join("c"), join("c"), join("d"), join("e"), leave("a")):
+        config = apply_participation(config, change)
+    assert ([each.id for each in config.proposal.issues[0].candidates], config.quorum) == ([*"bcde"], afterwards)
+
+
+async def test_open_question_gets_a_week_of_days_and_takes_ideas() -> None:
+    config = make_config(["ana", "ben"], {"question": "When and where should we have dinner next week?"})
+    days, place = sorted(make_form(config).list_sections((), {}), key=lambda each: each.accepts_ideas)
+    assert (len(days.rows), place.rows) == (7, ())
+    monday, tuesday, *_ = (row.option for row in days.rows)
+    harness = RoomHarness(config)
+    answers = {days.issue: {monday.id: "if_need_be", tuesday.id: "yes"}}
+    await harness.submit(make_form(config).parse(answers, {place.issue: "Taj Mahal"}))
+    verdict = await harness.room(ScriptedTwin("ana", {}), ScriptedTwin("ben", {})).run()
+    assert {each.label for each in verdict.winner.choices} == {tuesday.label, "Taj Mahal"}
+
+
+def test_yes_or_no_question_has_one_row() -> None:
+    form = make_form(make_config(["ana", "ben"], {"question": "Should we get a dog?"}))
+    [section] = form.list_sections((), {})
+    [row] = section.rows
+    marks = form.parse({section.issue: {row.option.id: "no"}}, {}).marks
+    assert {each.candidate: each.score for each in marks} == {"yes": 0, "no": 5}
+    with pytest.raises(RequestError, match="not on the ballot"):
+        form.parse({}, {section.issue: "A cat"})
+
+
+def test_twin_does_not_suggest_what_may_break_a_constraint() -> None:
+    liked = Stance(option="a", score=4.5, confidence=1)
+    stances = {("meal", "a"): liked, ("meal", "b"): liked.add_unknown_constraints(["allergy"])}
+    [section] = make_form(make_config(["ana", "ben"], CHOICE)).list_sections((), stances)
+    assert [row.suggested for row in section.rows] == ["yes", None]
