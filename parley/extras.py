@@ -5,7 +5,13 @@ from importlib.metadata import PackageNotFoundError, version
 EXTRAS = {
     "embedded": ("falkordb-bin",),
     "gemini": ("google-genai",),
-    "google-calendar": ("google-api-python-client", "google-auth", "google-auth-httplib2", "httplib2"),
+    "google-calendar": (
+        "google-api-python-client",
+        "google-auth",
+        "google-auth-httplib2",
+        "google-auth-oauthlib",
+        "httplib2",
+    ),
     "plots": ("matplotlib",),
     "s3": ("boto3",),
     "telegram": ("telethon",),
