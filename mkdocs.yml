@@ -31,6 +31,7 @@ nav:
       - how-to/correct-your-twin.md
       - how-to/project-context.md
       - how-to/plan-with-twins.md
+      - how-to/notifications.md
       - how-to/manage-data.md
       - how-to/deploy.md
       - how-to/sign-in.md

@@ -62,6 +62,10 @@ WITH projections AS (
 ), polls AS (
     UPDATE source_connection SET next_at = now()
     WHERE next_at > clock_timestamp() + make_interval(secs => coalesce(every_s, 0))
+), notifying_rooms AS (
+    UPDATE notification_outbox SET next_at = now() WHERE next_at > clock_timestamp()
+), emails AS (
+    UPDATE notification SET next_at = now() WHERE next_at > clock_timestamp()
 ), webhooks AS (
     UPDATE webhook_delivery SET next_at = now()
     WHERE next_at IS NOT NULL AND coalesce(tried_at, next_at) > clock_timestamp()

@@ -348,6 +348,21 @@ class DisclosureOverview(Model):
     entries: list[EntryDisclosure]
 
 
+class EmailSettingsOut(Model):
+    """A person's e-mail settings."""
+
+    available: bool
+    """Whether this server can send e-mail."""
+    address: str | None
+    """The confirmed address."""
+    pending_address: str | None
+    """Replaces `address` once it is confirmed."""
+    kinds: list[Literal["invited", "question", "deadline", "decided", "changed"]]
+    """What is sent by e-mail. The inbox gets everything."""
+    last_error: str | None
+    """Why the latest delivery failed, if it did."""
+
+
 class EntriesOut(Model):
     """The saved entries, in the order of the request."""
 
@@ -525,6 +540,14 @@ class ImportOut(Model):
     """False while the twin is still processing. The profile's `stats` show progress."""
 
 
+class Inbox(Model):
+    """A page of notifications, newest first."""
+
+    unread: int
+    """In the whole inbox."""
+    notifications: list[NotificationOut]
+
+
 class IngestionOut(Model):
     """A person's ingestion progress.
 
@@ -699,6 +722,24 @@ class Notice(Model):
     entry: str
     """The constraint's ID."""
     text: str
+
+
+class NotificationOut(Model):
+    """Something that concerns a person."""
+
+    id: int
+    kind: Literal["invited", "question", "deadline", "decided", "changed"]
+    project: str
+    room_id: str | None
+    """Null for an invitation to the project."""
+    heading: str
+    title: str
+    """The room's question, or the project's title."""
+    text: str
+    link: str
+    """The URL fragment of the web page to open."""
+    created_at: datetime
+    read: bool
 
 
 class Offer(Model):

@@ -613,6 +613,42 @@ class Operations:
         POST /ingestion/reconcile starts a new one.
         """
 
+    @operation("GET", "/people/{uid}/notifications", query=["limit", "before"])
+    def list_notifications(self, uid: str, *, limit: int = NOT_GIVEN, before: int | None = NOT_GIVEN) -> models.Inbox:
+        """List a person's notifications. Answered questions and replaced results are left out."""
+
+    @operation("POST", "/people/{uid}/notifications/read")
+    def mark_notifications_read(
+        self, uid: str, *, up_to: int | None = NOT_GIVEN, room_id: str | None = NOT_GIVEN
+    ) -> None:
+        """Mark notifications as read."""
+
+    @operation("GET", "/people/{uid}/email")
+    def get_email_settings(self, uid: str) -> models.EmailSettingsOut:
+        """Get a person's e-mail address and what is sent to it."""
+
+    @operation("PUT", "/people/{uid}/email")
+    def request_email_address(self, uid: str, *, address: str) -> models.EmailSettingsOut:
+        """Send a confirmation link to an address. Until it is used, the previous address applies."""
+
+    @operation("PATCH", "/people/{uid}/email")
+    def choose_email_kinds(
+        self, uid: str, *, kinds: Sequence[Literal["invited", "question", "deadline", "decided", "changed"]]
+    ) -> models.EmailSettingsOut:
+        """Choose which notifications are sent by e-mail. It also applies to those that are waiting."""
+
+    @operation("DELETE", "/people/{uid}/email")
+    def remove_email_address(self, uid: str) -> None:
+        """Delete a person's e-mail address."""
+
+    @operation("POST", "/email/confirm")
+    def confirm_email_address(self, *, token: str) -> None:
+        """Confirm an address. This signs nobody in."""
+
+    @operation("POST", "/email/unsubscribe/{token}")
+    def unsubscribe(self, token: str) -> None:
+        """Turn off all notifications by e-mail (RFC 8058). The token is in every message."""
+
     @operation("POST", "/projects/{id}/webhooks")
     def add_webhook(self, id: str, *, url: str) -> models.WebhookOut:
         """Post each of the project's verdicts to a public URL as a signed `room.decided` event.

@@ -126,6 +126,7 @@ class LimitSettings(SettingsGroup):
     requests: int = Field(1200, ge=1, description="Requests per minute")
     rooms: int = Field(60, ge=1, description="New rooms per hour")
     uploads: int = Field(600, ge=1, description="Uploads, polls, imports and exports per hour")
+    emails: int = Field(10, ge=1, description="Links requested by e-mail per hour; also applies per address")
     erasures: int = Field(120, ge=1, description="Erasures per hour")
     streams: int = Field(16, ge=1, description="Concurrent answers, event streams and WebSockets")
 

@@ -62,6 +62,16 @@ ACCESS_POLICY: dict[str, AccessRule] = {
     "DELETE /people/{uid}/sources/{kind}/{name:path}": is_self("uid").with_limit("erasures"),
     "POST /upload": is_self("form.person").with_limit("uploads") & if_present(is_member, "form.project"),
     "GET /uploads/{id}": owns_upload("id"),
+    # Notifications. The token from an e-mail is the credential of the public routes.
+    "GET /people/{uid}/notifications": is_self("uid"),
+    "POST /people/{uid}/notifications/read": is_self("uid"),
+    "GET /people/{uid}/email": is_self("uid"),
+    "PUT /people/{uid}/email": is_self("uid").with_limit("emails"),
+    "PATCH /people/{uid}/email": is_self("uid"),
+    "DELETE /people/{uid}/email": is_self("uid"),
+    "POST /email/confirm": PUBLIC,
+    "GET /email/unsubscribe/{token}": PUBLIC,
+    "POST /email/unsubscribe/{token}": PUBLIC,
     # Export and erasure
     "GET /people/{uid}/export": is_self("uid").with_limit("uploads"),
     "POST /people/{uid}/import": is_self("uid").with_limit("uploads"),

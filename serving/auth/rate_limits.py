@@ -16,7 +16,7 @@ from parley.errors import RequestError
 from parley.identity import new_transaction
 from parley.settings import LimitSettings
 
-type RateName = Literal["requests", "rooms", "uploads", "erasures"]
+type RateName = Literal["requests", "rooms", "uploads", "erasures", "emails"]
 
 _SWEEP_INTERVAL_S = 60.0
 
@@ -39,6 +39,7 @@ class RateLimiter:
             "requests": (limits.requests, 60.0, "a minute"),
             "rooms": (limits.rooms, 3600.0, "an hour"),
             "uploads": (limits.uploads, 3600.0, "an hour"),
+            "emails": (limits.emails, 3600.0, "an hour"),
             "erasures": (limits.erasures, 3600.0, "an hour"),
         }
         self._full_at: dict[tuple[str, RateName], float] = {}

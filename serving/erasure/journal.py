@@ -41,7 +41,7 @@ _KEPT_OF_PERSON = (
     "theirs that a room chose. In a small room, others can tell whose that was. DELETE /rooms/{id} erases a room."
 )
 _KEPT_BY_TWINS = "Each participant's own votes and disclosure log, in their own twin."
-_DELIVERED = "Whatever people have read, and the decisions that webhooks and calendars have received."
+_DELIVERED = "Whatever people have read, and the decisions that webhooks, mailboxes and calendars have received."
 
 
 class JournalErasure:

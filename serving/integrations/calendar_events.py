@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import UTC, date, datetime, time, timedelta
-from typing import Literal
+from typing import TYPE_CHECKING, Literal
 from zoneinfo import ZoneInfo
 
 from negotiation.config import RoomConfig, read_config
@@ -13,6 +13,9 @@ from parley.identity import derive_id, sanitize_title
 from parley.records import Episode, EpisodeKind
 from serving.api.room_view import RoomView
 from serving.schemas.rooms import RoomState
+
+if TYPE_CHECKING:
+    from icalendar import Calendar
 
 
 @dataclass(frozen=True)
@@ -105,7 +108,12 @@ def _convert_interval(start: datetime, end: datetime | None, zone: ZoneInfo) -> 
 
 
 def render_icalendar(events: Iterable[FeedEvent], feed_name: str | None = None) -> bytes:
-    """Serialise events as an iCalendar file.
+    """Serialise events as an iCalendar file. See `build_icalendar`."""
+    return build_icalendar(events, feed_name).to_ical()
+
+
+def build_icalendar(events: Iterable[FeedEvent], feed_name: str | None = None) -> "Calendar":
+    """Build a calendar of events.
 
     Args:
         feed_name: Set this only for a subscription. Some programs import a named file as a separate calendar.
@@ -119,4 +127,4 @@ def render_icalendar(events: Iterable[FeedEvent], feed_name: str | None = None) 
     for each in events:
         properties = {name: value for name, value in vars(each).items() if name != "changed_at"}
         calendar.add_component(Event.new(**properties, stamp=each.changed_at, last_modified=each.changed_at))
-    return calendar.to_ical()
+    return calendar

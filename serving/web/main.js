@@ -9,6 +9,8 @@ import { Problem, token } from "./lib/api.js";
 import { fill, h, navigate } from "./lib/dom.js";
 import { describeMode } from "./lib/fallbacks.js";
 import { actions, button, personBadge, toast } from "./lib/widgets.js";
+import { confirmEmailView, unsubscribeView } from "./notifications/email.js";
+import { inboxView, renderBadge } from "./notifications/inbox.js";
 import { privacyView } from "./privacy/privacy.js";
 import { sharingView } from "./privacy/sharing.js";
 import { projectView } from "./projects/project.js";
@@ -31,6 +33,9 @@ const VIEWS = new Map([
   ["limits", { draw: firstRunView, under: "chat" }],
   ["projects", { draw: (context) => (context.id ? projectView(context) : projectListView(context)), under: "projects" }],
   ["rooms", { draw: roomView, under: "projects" }],
+  ["inbox", { draw: inboxView, under: "inbox" }],
+  ["confirm-email", { draw: confirmEmailView, isPublic: true }],
+  ["unsubscribe", { draw: unsubscribeView, isPublic: true }],
   ["account", { draw: accountView, under: "account" }],
 ]);
 
@@ -41,9 +46,10 @@ let viewController;
 const link = (name, label, current, attributes) =>
   h("a", { href: `#/${name}`, "aria-current": name === current && "page", ...attributes }, label);
 
-const renderMasthead = (me, current) => [
+const renderMasthead = (me, current, badge) => [
   link("chat", "My twin", current),
   link("projects", "Our projects", current),
+  link("inbox", ["Inbox", badge], current),
   link("account", personBadge(me.name), current, { "aria-label": `Account of ${me.name}` }),
 ];
 
@@ -55,10 +61,10 @@ async function renderView(signal) {
   signal.throwIfAborted();
   const [, requested, id = ""] = location.hash.split("/");
   const name = VIEWS.has(requested) ? requested : requested === "beliefs" ? "profile" : "chat"; // Old bookmarks use "beliefs".
-  const { draw, under, tab } = VIEWS.get(name);
-  fill(navigation, me.uid && renderMasthead(me, under));
+  const { draw, under, tab, isPublic } = VIEWS.get(name);
+  fill(navigation, me.uid && renderMasthead(me, under, renderBadge(me, name === "rooms" && id, signal)));
   const isSpectator = name === "rooms" && (me.owner || me.plans?.length); // Watching a room needs no twin.
-  if (!me.uid && !isSpectator) return welcomeView(me);
+  if (!me.uid && !isSpectator && !isPublic) return welcomeView(me);
   return [tab && renderTabs(name), await draw({ me, id: decodeURIComponent(id), signal })];
 }
 

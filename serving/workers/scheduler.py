@@ -1,4 +1,4 @@
-"""Runs the job queue, and periodically checks connectors, webhooks and the watched folder."""
+"""Runs the job queue, and periodically checks connectors, webhooks, notifications and the watched folder."""
 
 import asyncio
 import logging
@@ -16,6 +16,7 @@ from memory.subscriptions.webhooks import WebhookStore
 from parley.errors import SyncError
 from parley.resilience.backoff import Backoff
 from serving.composition import Adapters, resolve_conninfo
+from serving.notifications.worker import NotificationWorker
 from serving.workers.nightly_jobs import PERIODIC_TASKS, RECONCILE, SUMMARISE, TRIM
 from serving.workers.watched_folder import FolderWatcher
 from serving.workers.webhook_sender import WebhookSender
@@ -44,6 +45,7 @@ class Scheduler:
         self._clock_steps = ClockJumpMonitor(adapters.postgres)
         self._watcher = FolderWatcher(adapters, options.watch)
         self._webhooks = WebhookSender(WebhookStore(adapters.postgres), adapters.journal, adapters.settings.webhooks)
+        self._notifications = NotificationWorker(adapters.settings, adapters.postgres, adapters.journal)
 
     async def run(self) -> None:
         """Run forever, reconnecting whenever the database is lost."""
@@ -79,7 +81,13 @@ class Scheduler:
     async def _tick(self) -> None:
         """Run each periodic step. Failures are logged, but a lost database raises `SyncError`."""
         polls = self._adapters.connections
-        for step in (self._clock_steps.check, polls.enqueue_due, self._webhooks.send_due, self._watcher.scan):
+        for step in (
+            self._clock_steps.check,
+            polls.enqueue_due,
+            self._webhooks.send_due,
+            self._notifications.notify_due,
+            self._watcher.scan,
+        ):
             try:
                 await step()
             except Exception as error:

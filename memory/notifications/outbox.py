@@ -1,0 +1,84 @@
+"""The transactional outbox of notifications: rooms with new events, and e-mail that is due.
+
+Triggers fill it. It is separate from the projections' outbox, which a rebuild refills and a graph outage holds up.
+"""
+
+from memory.notifications.inbox import Notification, NotificationKind
+from memory.postgres import SQL, Connection, Postgres, parse_row
+from parley.identity import new_transaction
+from parley.records import Value
+
+
+class QueuedRoom(Value):
+    """A room whose events from the version `since` to `version` may cause notifications."""
+
+    stream: str
+    since: int
+    version: int
+
+
+class NotificationDraft(Value):
+    """A notification that applies now. It is new if `version`, of the event that caused it, has increased."""
+
+    person: str
+    kind: NotificationKind
+    version: int
+
+
+class RoomNotifications(Value):
+    """All notifications that apply to a room, and the seconds until a reminder is due, if one is."""
+
+    project: str
+    drafts: tuple[NotificationDraft, ...]
+    remind_in_s: float | None = None
+
+
+class NotificationOutbox:
+    """Claimed work is due again after `lease_s` seconds. All methods raise `SyncError` if Postgres fails."""
+
+    def __init__(self, postgres: Postgres, lease_s: float = 120.0) -> None:
+        self._postgres, self._lease_s = postgres, lease_s
+
+    async def claim_room(self) -> QueuedRoom | None:
+        """Claim the room that has been due longest, if any."""
+        row = await self._postgres.fetch_one("claim_notifying_room", lease_s=self._lease_s)
+        return parse_row(QueuedRoom, row) if row else None
+
+    async def settle_room(self, room: QueuedRoom, current: RoomNotifications, delay_s: float) -> None:
+        """Store a room's notifications, hide its other ones, and queue the new ones for e-mail in `delay_s`."""
+        values = room.model_dump() | {
+            "project": current.project,
+            "people": [each.person for each in current.drafts],
+            "kinds": [each.kind for each in current.drafts],
+            "versions": [each.version for each in current.drafts],
+            "again_s": current.remind_in_s,
+            "delay_s": delay_s,
+            "transaction_id": new_transaction(),
+        }
+
+        async def work(connection: Connection) -> None:
+            for statement in ("retire_notifications", "put_notifications", "settle_notifying_room"):
+                await connection.execute(SQL[statement], values)
+
+        await self._postgres.run(work)
+
+    async def claim_email(self) -> Notification | None:
+        """Claim the notification whose e-mail has been due longest, if any, and count the attempt."""
+        row = await self._postgres.fetch_one("claim_email", lease_s=self._lease_s)
+        return parse_row(Notification, row) if row else None
+
+    async def settle_email(self, notification: Notification, retry_in_s: float | None = None) -> None:
+        """End the delivery of a notification, or schedule its next attempt."""
+        await self._postgres.execute("settle_email", id=notification.id, again_s=retry_in_s)
+
+    async def list_mailed_events(self, notification: Notification) -> dict[str, int | None]:
+        """Return the last delivered sequence number of each calendar event of this person and room, by UID."""
+        rows = await self._postgres.fetch_all("mailed_events", person=notification.person, stream=notification.stream)
+        return {row[0]: row[1] for row in rows}
+
+    async def record_mailed_event(self, notification: Notification, uid: str, sequence: int | None) -> None:
+        """Record the delivery of a calendar event. None means that it may or may not have arrived."""
+        recipient = {"person": notification.person, "stream": notification.stream}
+        await self._postgres.execute(
+            "put_mailed_event", **recipient, uid=uid, sequence=sequence, transaction_id=new_transaction()
+        )

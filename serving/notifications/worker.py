@@ -1,0 +1,97 @@
+"""Drains the notification outbox: into inboxes exactly once, and by e-mail at least once."""
+
+import asyncio
+import logging
+
+from memory.journal.registry import Registry
+from memory.notifications.addresses import AddressStore, EmailSettings
+from memory.notifications.inbox import Notification
+from memory.notifications.outbox import NotificationOutbox
+from memory.postgres import Postgres
+from parley.ports import Journal
+from parley.resilience.backoff import Backoff
+from parley.settings import Settings
+from serving.integrations.calendar_events import FeedEvent, build_calendar_events
+from serving.notifications.content import ContentBuilder
+from serving.notifications.mailer import Mailer, MailError
+from serving.notifications.messages import attach_invitation, compose_notification
+from serving.notifications.rules import derive_notifications
+from serving.runtime.record import find_base_url
+from serving.workers.recounts import read_stream
+
+log = logging.getLogger(__name__)
+
+_MAX_ROOMS_PER_STEP = 25
+_MAX_BACKOFF_S = 7200.0
+
+
+class NotificationWorker:
+    """Runs in the scheduler. E-mail is sent by the task `sending`, so a slow mail server delays nothing else."""
+
+    def __init__(self, settings: Settings, postgres: Postgres, journal: Journal) -> None:
+        self._settings, self._journal, self._mailer = settings, journal, Mailer(settings)
+        self._outbox, self._addresses = NotificationOutbox(postgres), AddressStore(postgres)
+        self._registry = Registry(postgres)
+        self.sending: asyncio.Task[None] | None = None
+
+    async def notify_due(self) -> None:
+        """Update the inboxes, and start sending e-mail. Work that raises is due again when its lease ends."""
+        for _ in range(_MAX_ROOMS_PER_STEP):
+            if (room := await self._outbox.claim_room()) is None:
+                break
+            if episodes := await read_stream(self._journal, room.stream):
+                current = derive_notifications(episodes, self._settings.clock.now())
+                await self._outbox.settle_room(room, current, self._settings.smtp.delay_s)
+        if self._mailer.is_configured and (self.sending is None or self.sending.done()):
+            self.sending = asyncio.create_task(self._send_due())
+
+    async def _send_due(self) -> None:
+        try:
+            while notification := await self._outbox.claim_email():
+                await self._outbox.settle_email(notification, await self._attempt(notification))
+        except Exception as error:
+            log.warning("sending e-mail failed; retrying", exc_info=error)
+
+    async def _attempt(self, notification: Notification) -> float | None:
+        """Send a notification if its person wants it. Return the seconds until a retry, if one is needed."""
+        recipient, smtp = await self._addresses.load(notification.person), self._settings.smtp
+        if recipient.address is None or notification.kind in recipient.muted or notification.attempts > smtp.tries:
+            return None
+        if notification.read and notification.kind in ("invited", "question"):
+            return None
+        try:
+            await self._send(notification, recipient)
+        except MailError as error:
+            log.warning("an e-mail was not accepted", extra={"error": str(error), "attempts": notification.attempts})
+            await self._addresses.record_result(notification.person, str(error))
+            backoff = Backoff(initial_s=smtp.retry_s, max_s=_MAX_BACKOFF_S)
+            return None if error.permanent else backoff.compute_delay(notification.attempts - 1)
+        await self._addresses.record_result(notification.person, None)
+        return None
+
+    async def _send(self, notification: Notification, recipient: EmailSettings) -> None:
+        """Send one message, or one per calendar event, because an iTIP message has a single UID."""
+        builder = ContentBuilder(self._journal, self._registry)
+        person, base_url = await self._registry.get_person(notification.person), find_base_url(self._settings)
+        if (content := await builder.describe(notification, person.timezone)) is None:
+            return
+        if not (events := await self._list_unsent_events(notification, builder)):
+            await self._mailer.deliver(compose_notification(self._mailer, content, recipient, base_url))
+        for event in events:
+            message = compose_notification(self._mailer, content, recipient, base_url)
+            await asyncio.to_thread(attach_invitation, message, event)
+            await self._outbox.record_mailed_event(notification, event.uid, None)  # so a crash cannot lose its CANCEL
+            await self._mailer.deliver(message)
+            await self._outbox.record_mailed_event(notification, event.uid, event.sequence)
+
+    async def _list_unsent_events(self, notification: Notification, builder: ContentBuilder) -> list[FeedEvent]:
+        """List new and changed events, and the cancellations of those that the person may have received."""
+        if notification.stream is None or notification.kind not in ("decided", "changed"):
+            return []
+        episodes = await builder.load_room(notification.stream)
+        mailed = await self._outbox.list_mailed_events(notification)
+        return [
+            event
+            for event in await asyncio.to_thread(build_calendar_events, episodes, notification.person)
+            if mailed.get(event.uid) != event.sequence and (event.uid in mailed or event.status != "CANCELLED")
+        ]

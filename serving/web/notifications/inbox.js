@@ -1,0 +1,49 @@
+// The inbox, and its badge in the masthead.
+
+import { get, path, poll, post } from "../lib/api.js";
+import { fill, h, navigate } from "../lib/dom.js";
+import { formatTime, joinParts } from "../lib/format.js";
+import { actions, button, tag } from "../lib/widgets.js";
+import { renderEmailSettings } from "./email.js";
+
+const PAGE_SIZE = 20;
+const POLL_SECONDS = 10;
+
+const markRead = (me, which) => post(path`people/${me.uid}/notifications/read`, which);
+
+/** The unread count, kept current until `signal` aborts. Notifications about the open `room` count as read. */
+export function renderBadge(me, room, signal) {
+  const badge = h("span.tag.chosen.unread", { hidden: true });
+  const count = async () => (await get(path`people/${me.uid}/notifications?limit=0`)).unread;
+  const refresh = async () => {
+    let unread = await count();
+    if (unread && room && !signal.aborted) unread = await markRead(me, { room_id: room }).then(count);
+    fill(badge, unread > 99 ? "99+" : unread, h("span.visually-hidden", " unread")).hidden = !unread;
+  };
+  refresh();
+  // An open dialog covers the badge, and may have erased the account.
+  poll(async () => document.querySelector("dialog[open]") ?? refresh(), () => POLL_SECONDS, signal);
+  return badge;
+}
+
+const renderNotification = ({ heading, title, text, link, created_at, read }) =>
+  h("li", { "aria-label": `${heading}: ${title}` },
+    h("a.spread", { href: link },
+      h("div", h("small", joinParts(heading, formatTime(created_at))), h("h3", title), h("p", text)),
+      !read && tag("New", "chosen")));
+
+export async function inboxView({ me }) {
+  const url = path`people/${me.uid}/notifications?limit=${PAGE_SIZE}`;
+  const [inbox, settings] = await Promise.all([get(url), renderEmailSettings(me)]);
+  const [list, more] = [h("ul.rows"), actions()];
+  const append = ({ notifications }) => {
+    list.append(...notifications.map(renderNotification));
+    fill(more, notifications.length === PAGE_SIZE && button("Show older", () => get(`${url}&before=${notifications.at(-1).id}`).then(append)));
+  };
+  append(inbox);
+  const [newest] = inbox.notifications;
+  return [
+    h(".spread", h("h1", "Inbox"), newest && inbox.unread > 0 && button("Mark all as read", () => markRead(me, { up_to: newest.id }).then(() => navigate()))),
+    h(".columns", newest ? h(".stack", list, more) : h("p.lead", "Nothing yet. Invitations, questions for you and decisions appear here."), settings),
+  ];
+}

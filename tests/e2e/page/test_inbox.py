@@ -1,0 +1,68 @@
+"""The inbox and e-mail, from the confirmation link to unsubscribing, in a real browser."""
+
+import io
+import zipfile
+
+from icalendar import Calendar
+from playwright.sync_api import expect
+
+from tests.e2e.page.tab import Tab
+from tests.e2e.server import ApiClient, RunningServer, assert_problem
+from tests.mail import MailServer, find_link, read_calendar
+
+ADDRESS = "isolde@example.org"
+QUESTION = "Dinner on Thursday or Friday?"
+
+
+def test_from_an_address_to_the_invitation_and_unsubscribing(
+    server: RunningServer, client: ApiClient, mail: MailServer, tab: Tab
+) -> None:
+    people, page = [client.create_person(uid) for uid in ("isolde", "joren")], tab.page
+    client.create_project("page-inbox", *people)
+    assert_problem(client.http.put("/people/isolde/email", json={"address": f"{ADDRESS}, eve@example.org"}), 422)
+    page.goto(server.url)
+    page.evaluate("sessionStorage.setItem('person', 'isolde')")
+    page.goto(f"{server.url}/#/inbox")
+    tab.type("E-mail address", ADDRESS)
+    tab.press("Send confirmation link")
+    tab.expect_text(f"Open the link that was sent to {ADDRESS}.")
+    page.goto(find_link(mail.wait_for(ADDRESS, "Confirm")))
+    tab.press("Confirm my address")
+    tab.expect_text("Your address is confirmed.")
+
+    room = client.open_room("page-inbox", QUESTION, people, autonomy="advise")["room_id"]
+    mail.wait_for(ADDRESS, f"Question for you: {QUESTION}")
+    option = client.room(room)["options"][1]["label"]
+    for uid in people:
+        client.http.put(f"/rooms/{room}/votes/{uid}", json={"option": option}).raise_for_status()
+    message = mail.wait_for(ADDRESS, "Decided")
+    [sent], [in_file] = (
+        read_calendar(message).events,
+        Calendar.from_ical(client.http.get(f"/rooms/{room}.ics").text).events,
+    )
+    assert (sent.uid, sent.start, sent.sequence) == (in_file.uid, in_file.start, in_file.sequence)
+
+    tab.follow("Inbox")
+    expect(page.locator(".unread")).to_have_text("2 unread")
+    page.get_by_label("I am invited").uncheck()
+    tab.press("Save")
+    tab.expect_text("Saved.")
+    tab.check_layout("inbox")
+    tab.item(f"Decided: {QUESTION}").click()
+    expect(page.locator(".unread")).to_have_text("0 unread")
+
+    page.evaluate("sessionStorage.clear()")
+    page.goto(link := find_link(message, "unsubscribe"))
+    assert client.api.get_email_settings("isolde").kinds == ["question", "deadline", "decided", "changed"]
+    tab.press("Unsubscribe")
+    tab.expect_text("You are unsubscribed.")
+    assert client.api.get_email_settings("isolde").kinds == []
+    assert client.http.post(link, data={"List-Unsubscribe": "One-Click"}).status_code == 204
+
+    export = zipfile.ZipFile(io.BytesIO(client.http.get("/people/isolde/export").content))
+    exported = export.read("records/email_settings.json").decode()
+    assert ADDRESS in exported and link.rpartition("/")[2] not in exported
+    client.http.delete(f"/rooms/{room}").raise_for_status()
+    assert client.api.list_notifications("joren").unread == 0
+    client.http.delete("/people/isolde").raise_for_status()
+    assert_problem(client.http.post(link), 404)

@@ -1,0 +1,282 @@
+"""Notifications of real rooms with scripted twins, through Postgres and a real SMTP server."""
+
+import ssl
+from collections.abc import AsyncIterator, Iterator
+from contextlib import suppress
+from datetime import timedelta
+from email.message import EmailMessage
+from pathlib import Path
+from typing import Any
+from uuid import uuid4
+
+import pytest
+from aiosmtpd.smtp import AuthResult
+
+from memory.journal.events import PostgresJournal
+from memory.journal.leases import PostgresLeases
+from memory.journal.membership import MembershipStore
+from memory.journal.registry import Person, Project, Registry
+from memory.notifications.addresses import AddressStore
+from memory.notifications.inbox import InboxStore
+from memory.notifications.outbox import NotificationOutbox
+from memory.postgres import Postgres
+from negotiation.journal import RoomSuspended
+from negotiation.people.submissions import Submission
+from parley.processes import find_free_port
+from parley.settings import Settings
+from serving.integrations.calendar_events import build_calendar_events
+from serving.notifications.mailer import Mailer, MailError
+from serving.notifications.rules import derive_notifications
+from serving.notifications.worker import NotificationWorker
+from tests.certificates import write_self_signed
+from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
+from tests.mail import MailServer, read_calendar, read_text
+
+FRIDAY = {"id": "fri", "label": "Friday", "start": "2026-06-12T18:00:00Z", "end": "2026-06-12T20:00:00Z"}
+SUNDAY = {"id": "sun", "label": "Sunday", "start": "2026-06-14T18:00:00Z", "end": "2026-06-14T20:00:00Z"}
+WHEN = {"name": "when", "options": [FRIDAY, SUNDAY]}
+
+
+class Group:
+    """Ana, who opens the room and has a confirmed address, and Ben, who has none."""
+
+    def __init__(self, postgres: Postgres, journal: PostgresJournal, mail: MailServer) -> None:
+        self.id, self.postgres, self.journal, self.mail = uuid4().hex[:8], postgres, journal, mail
+        self.ana, self.ben, self.addresses = f"ana-{self.id}", f"ben-{self.id}", AddressStore(postgres)
+        self.configure()
+
+    def configure(self, **request: Any) -> None:
+        request = {"project": self.id, "question": "Café?", "issues": [WHEN], "mode": "poll", **request}
+        config = make_config([self.ana, self.ben], request, room=self.id)
+        self.room = RoomHarness(config.model_copy(update={"opened_by": self.ana}))
+        self.room.journal, self.room.leases = self.journal, PostgresLeases(self.postgres)
+
+    async def count(self, *liked: str, submission: Submission | None = None, **anas: Any) -> None:
+        await self.room.submit(submission or Submission(kind="recount"))
+        likes = dict.fromkeys(liked, 5)
+        with suppress(RoomSuspended):
+            await self.room.room(ScriptedTwin(self.ana, likes, **anas), ScriptedTwin(self.ben, likes)).run()
+
+    async def deliver(self, minutes: int = 0, **smtp: Any) -> list[EmailMessage]:
+        """Run a new worker, as after a restart, and return what it sent."""
+        self.mail.messages.clear()
+        smtp = self.mail.settings | {"retry_s": 1e-9} | smtp
+        settings = Settings(smtp=smtp, public_url="https://parley.example/", now=OPENED_AT + timedelta(minutes=minutes))
+        worker = NotificationWorker(settings, self.postgres, self.journal)
+        await worker.notify_due()
+        if worker.sending:
+            await worker.sending
+        return [each for each in self.mail.messages if self.id in each["To"]]
+
+    async def confirm(self, person: str) -> None:
+        await self.addresses.request(person, f"{person}@example.org", person)
+        assert await self.addresses.confirm(person)
+
+    async def list_kinds(self, person: str) -> list[str]:
+        return sorted(each.kind for each in await InboxStore(self.postgres).list_latest(person, 50))
+
+    async def skip_waits(self) -> None:
+        await self.postgres.execute("end_future_waits")
+
+
+@pytest.fixture(scope="module")
+def mail() -> Iterator[MailServer]:
+    with MailServer() as mail:
+        yield mail
+
+
+@pytest.fixture
+async def group(postgres: Postgres, journal: PostgresJournal, mail: MailServer) -> AsyncIterator[Group]:
+    group, registry = Group(postgres, journal, mail), Registry(postgres)
+    for uid in (group.ana, group.ben):
+        await registry.put_person(Person(uid=uid, name=uid, timezone="Asia/Tokyo"), "t")
+    await registry.put_project(Project(id=group.id, title="Club", members=(group.ana, group.ben)), "t")
+    await group.confirm(group.ana)
+    yield group
+    await group.addresses.remove(group.ana)
+
+
+def summarise(messages: list[EmailMessage]) -> list[tuple[Any, ...]]:
+    """Return each heading, with the method, day and status of its invitation."""
+    found = []
+    for message in messages:
+        heading, calendar = message["Subject"].partition(":")[0], read_calendar(message)
+        if calendar is None:
+            found.append((heading,))
+        else:
+            [event] = calendar.events
+            assert message.get_payload(1).get_param("method") == calendar["method"]
+            found.append((heading, calendar["method"], event.start.day, event.status))
+    return sorted(found)
+
+
+async def test_invitation_is_updated_and_cancelled_under_the_rooms_uid(group: Group) -> None:
+    sent = []
+    for liked, kind, expected in (
+        ("fri", "recount", [("Decided", "REQUEST", 12, "CONFIRMED")]),
+        ("fri", "recount", []),
+        ("sun", "recount", [("Changed", "REQUEST", 14, "CONFIRMED")]),
+        ("sun", "cancel", [("Cancelled", "CANCEL", 14, "CANCELLED")]),
+    ):
+        await group.count(liked, submission=Submission(kind=kind))
+        sent += (messages := await group.deliver())
+        assert summarise(messages) == expected
+    [in_file], events = build_calendar_events(await group.room.events()), [read_calendar(x).events[0] for x in sent]
+    assert [(each.uid, each.sequence) for each in events] == [(in_file.uid, number) for number in (0, 2, 3)]
+    assert (events[0]["organizer"], events[0]["attendee"]) == ("mailto:parley@example.org", f"mailto:{sent[0]['To']}")
+    assert f"https://parley.example/#/rooms/{group.id}" in read_text(sent[0])
+    assert dict(sent[0].raw_items())["List-Unsubscribe"].startswith("<https://parley.example/email/unsubscribe/")
+
+
+async def test_each_meeting_has_its_own_message_and_only_attendees_get_it(group: Group) -> None:
+    other = {"name": "review", "options": [SUNDAY], "attendees": [group.ana]}
+    group.configure(issues=[{"name": "start", "options": [FRIDAY]}, other])
+    await group.confirm(group.ben)
+    await group.addresses.set_muted(group.ben, ["invited"])
+    await group.count("fri", "sun")
+    received = [(each["To"][:3], read_calendar(each).events[0].start.day) for each in await group.deliver()]
+    assert sorted(received) == [("ana", 12), ("ana", 14), ("ben", 12)]
+
+
+@pytest.mark.parametrize(
+    ("kind", "expected"), [("recount", ("Decided", "REQUEST", 14, "CONFIRMED")), ("cancel", ("Cancelled",))]
+)
+async def test_quick_changes_become_one_message(group: Group, kind: str, expected: object) -> None:
+    await group.count("fri")
+    assert await group.deliver(delay_s=3600) == []
+    await group.count("sun", submission=Submission(kind=kind))
+    assert summarise(await group.deliver()) == [expected]
+
+
+async def test_question_reaches_only_its_person_once_and_is_not_quoted(group: Group) -> None:
+    doubts = {"unchecked": frozenset({"fri"})}
+    await group.count("fri", **doubts)
+    messages = await group.deliver()
+    [question] = (await group.room.history()).list_open_questions(group.ana)
+    assert summarise(messages) == [("Provisional", "REQUEST", 12, "TENTATIVE"), ("Question for you",)]
+    assert not any(question.text in read_text(each) for each in messages)
+    assert await group.list_kinds(group.ben) == ["decided", "invited"]
+    await group.count("fri", **doubts)
+    assert await group.deliver() == []
+    await group.count("fri", submission=group.room.paper.parse_answer(question, "yes"), **doubts)
+    assert summarise(await group.deliver()) == [("Changed", "REQUEST", 12, "CONFIRMED")]
+    assert await group.list_kinds(group.ana) == ["changed"]
+
+
+@pytest.mark.parametrize("awaited", ["vote", "confirmation"])
+async def test_awaited_person_is_reminded_once(group: Group, awaited: str) -> None:
+    group.configure(**{"autonomy": {group.ana: "advise"}} if awaited == "vote" else {"confirm": True})
+    await group.count("fri")
+    assert summarise(await group.deliver()) == [("Question for you",)]
+    assert derive_notifications(await group.room.events(), OPENED_AT).remind_in_s == 45 * 60
+    await group.skip_waits()
+    [reminder] = await group.deliver(minutes=45)
+    assert reminder["Subject"] == "Deadline near: Café?"
+    assert f"your {awaited} until Monday 1 June, 19:00 (Asia/Tokyo)" in read_text(reminder)
+    await group.count("fri")
+    assert (await group.deliver(minutes=50), await group.list_kinds(group.ben)) == ([], ["invited"])
+
+
+async def test_only_the_result_is_mailed_to_somebody_who_has_seen_the_room(group: Group) -> None:
+    await group.count("fri", unchecked=frozenset({"fri"}))
+    await group.deliver(host=None)
+    await InboxStore(group.postgres).mark_read(group.ana, room=group.id)
+    assert summarise(await group.deliver()) == [("Provisional", "REQUEST", 12, "TENTATIVE")]
+
+
+async def test_room_without_opinions_is_not_announced_as_decided(group: Group) -> None:
+    await group.count()
+    assert summarise(await group.deliver()) == [("Question for you",)]
+
+
+async def test_message_survives_killed_workers_and_a_mail_outage(group: Group) -> None:
+    killed = NotificationOutbox(group.postgres, lease_s=0)
+    await group.count("fri")
+    assert await killed.claim_room()
+    assert await group.deliver(port=find_free_port(), retry_s=3600) == []
+    assert "connection" in (await group.addresses.load(group.ana)).last_error
+    await group.skip_waits()
+    assert await killed.claim_email()
+    group.mail.refusals = ["451 Later"]
+    assert summarise(await group.deliver()) == [("Decided", "REQUEST", 12, "CONFIRMED")]
+    await group.skip_waits()
+    assert (await group.deliver(), (await group.addresses.load(group.ana)).last_error) == ([], None)
+
+
+@pytest.mark.parametrize("refusals", [["550 No"], ["451 Later"] * 2])
+async def test_delivery_ends_after_a_permanent_refusal_or_the_last_try(group: Group, refusals: list[str]) -> None:
+    await group.count("fri")
+    group.mail.refusals = [*refusals]
+    assert (await group.deliver(tries=2), group.mail.refusals) == ([], [])
+    assert refusals[0][:3] in (await group.addresses.load(group.ana)).last_error
+
+
+@pytest.mark.parametrize("ending", ["unsubscribes", "removes the address", "leaves"])
+async def test_waiting_message_is_dropped_when_its_person_opts_out(group: Group, ending: str) -> None:
+    await group.count("fri")
+    await group.deliver(host=None)
+    if ending == "unsubscribes":
+        assert await group.addresses.unsubscribe((await group.addresses.load(group.ana)).unsubscribe_token)
+    elif ending == "leaves":
+        await MembershipStore(group.postgres).leave(group.id, group.ana)
+    else:
+        await group.addresses.remove(group.ana)
+    assert (await group.deliver(), await group.list_kinds(group.ana)) == ([], [] if ending == "leaves" else ["decided"])
+
+
+async def test_address_gets_nothing_until_it_is_confirmed_and_then_the_result(group: Group) -> None:
+    address = f"{group.ben}@example.org"
+    for token in ("replaced", "valid"):
+        await group.addresses.request(group.ben, address, token)
+    await group.count("fri")
+    assert not await group.addresses.confirm("replaced") and not await group.addresses.find_people(address)
+    assert address not in [each["To"] for each in await group.deliver()]
+    for expected in ([("Decided", "REQUEST", 12, "CONFIRMED")], []):
+        assert await group.addresses.confirm("valid")
+        assert summarise(await group.deliver()) == expected
+    assert await group.addresses.find_people(address.upper()) == [group.ben]
+
+
+async def test_recount_of_a_room_from_before_the_upgrade_notifies_nobody(group: Group) -> None:
+    await group.count("fri")
+    await group.postgres.run(lambda connection: connection.execute("DELETE FROM notification_outbox"))
+    await group.count("fri")
+    assert (await group.deliver(), await group.list_kinds(group.ben)) == ([], [])
+
+
+async def test_project_invitation_is_sent_once_and_ends_on_joining(group: Group) -> None:
+    members = MembershipStore(group.postgres)
+    for expected in (["Invited: Choir"], []):
+        await members.put_project(Project(id="choir", title="Choir", members=(group.ana, "nobody")), group.ben)
+        assert [each["Subject"] for each in await group.deliver()] == expected
+    await members.join("choir", group.ana)
+    assert await group.list_kinds(group.ana) == []
+
+
+@pytest.mark.parametrize("subject", ["Hi\r\nBcc: eve@example.org", "=?utf-8?q?Hi=0D=0ABcc:_eve@example.org?="])
+async def test_subject_cannot_add_a_header(mail: MailServer, subject: str) -> None:
+    await Mailer(Settings(smtp=mail.settings)).send("ana@example.org", subject, "Hello")
+    assert "Bcc" not in mail.messages[-1] and "eve@" in mail.messages[-1]["Subject"]
+
+
+async def test_login_needs_starttls_with_a_trusted_certificate(
+    mail: MailServer, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def send(server: MailServer, password: str = "right") -> None:
+        smtp = server.settings | {"host": "localhost", "security": "starttls", "user": "parley", "password": password}
+        await Mailer(Settings(smtp=smtp)).send("ana@example.org", "Hello", "Hello")
+
+    def authenticate(*arguments: Any) -> AuthResult:
+        return AuthResult(success=arguments[-1].password == b"right", handled=False)
+
+    context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
+    context.load_cert_chain(certificate := write_self_signed(tmp_path, "localhost"))
+    with MailServer(tls_context=context, auth_required=True, authenticator=authenticate) as secure:
+        for server in (mail, secure):
+            with pytest.raises(MailError, match="encryption"):
+                await send(server)
+        monkeypatch.setenv("SSL_CERT_FILE", str(certificate))
+        with pytest.raises(MailError, match="login"):
+            await send(secure, "wrong")
+        await send(secure)
+    assert len(secure.messages) == 1
