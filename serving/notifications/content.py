@@ -49,16 +49,19 @@ class ContentBuilder:
         if not (episodes := await self.load_room(notification.stream)):
             return None
         history = RoomView(episodes).history
+        config = history.get_config()
         match notification.kind:
+            case _ if notification.person not in (*config.proposal.participants, config.opened_by):
+                heading, text = "Changed", "You no longer take part in this decision."
             case "invited":
                 heading, text = "Invited", "You are part of this decision. You can follow it, or vote yourself."
             case "question":
                 heading, text = "Question for you", _describe_wait(history, timezone)
             case "deadline":
                 heading, text = "Deadline near", _describe_wait(history, timezone)
-            case "decided" | "changed":
+            case _:
                 heading, text = _describe_result(episodes, history, is_change=notification.kind == "changed")
-        title = sanitize_title(history.get_config().proposal.question, "A decision")
+        title = sanitize_title(config.proposal.question, "A decision")
         link = f"#/rooms/{parse_owner(notification.stream)}"
         return NotificationContent(heading=heading, title=title, text=text, link=link)
 

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from datetime import datetime
 
 from memory.notifications.outbox import NotificationDraft, RoomNotifications
-from negotiation.config import RoomConfig, read_config
+from negotiation.config import RoomConfig
 from negotiation.history import RoomHistory, Waiting, parse_payload
 from parley.ballots import Verdict
 from parley.outcomes import Outcome
@@ -21,7 +21,7 @@ def derive_notifications(episodes: Sequence[Episode], now: datetime) -> RoomNoti
     config = history.get_config()
     drafts, remind_in_s = list[NotificationDraft](), None
     if not history.is_cancelled:
-        drafts += [*_invite(episodes[0]), *_ask(episodes, history, config)]
+        drafts += [*_invite(history, config), *_ask(episodes, history, config)]
     if (event := history.current.waiting) and not history.has_new_submissions:
         waiting = parse_payload(Waiting, event.payload)
         began = next(each.version for each in episodes if each.key.endswith(f"waiting:{waiting.what}"))
@@ -35,17 +35,16 @@ def derive_notifications(episodes: Sequence[Episode], now: datetime) -> RoomNoti
             remind_in_s = left_s - lead_s
         elif left_s > 0:
             drafts += (NotificationDraft(person=person, kind="deadline", version=began) for person in awaited)
-    if version := _find_last_change(episodes, history):
-        people = dict.fromkeys(filter(None, (*config.proposal.participants, config.opened_by)))
-        drafts += (NotificationDraft(person=person, kind="decided", version=version) for person in people)
+    drafts += _announce(episodes, history)
     return RoomNotifications(project=config.proposal.project, drafts=tuple(drafts), remind_in_s=remind_in_s)
 
 
-def _invite(opening: Episode) -> Iterator[NotificationDraft]:
-    config = read_config(opening.payload)
+def _invite(history: RoomHistory, config: RoomConfig) -> Iterator[NotificationDraft]:
+    opened = history.rounds[0].events["charter"].version
+    joined = {each.payload["person"]: each.version for each in history.submissions if each.payload["kind"] == "join"}
     for person in config.proposal.participants:
         if person != config.opened_by:
-            yield NotificationDraft(person=person, kind="invited", version=opening.version)
+            yield NotificationDraft(person=person, kind="invited", version=joined.get(person, opened))
 
 
 def _ask(episodes: Sequence[Episode], history: RoomHistory, config: RoomConfig) -> Iterator[NotificationDraft]:
@@ -57,30 +56,43 @@ def _ask(episodes: Sequence[Episode], history: RoomHistory, config: RoomConfig) 
             yield NotificationDraft(person=person, kind="question", version=max(versions))
 
 
-def _find_last_change(episodes: Sequence[Episode], history: RoomHistory) -> int | None:
-    """Return the version of the last event that changed the result, or None if there has never been a result."""
-    results = {
-        record.events["verdict"].version: _identify_result(verdict, history.get_config(record))
-        for record in history.rounds
-        if (verdict := record.verdict)
-    }
-    version, called_off = None, False
-    result: object = None
-    announced: object = None
+def _announce(episodes: Sequence[Episode], history: RoomHistory) -> Iterator[NotificationDraft]:
+    """Date each person's result from the event that last changed it. Joining and leaving change it too."""
+    versions, announced = dict[str, int](), dict[str, object]()
+    for version, results in _replay_results(episodes, history):
+        versions |= {person: version for person in announced | results if results.get(person) != announced.get(person)}
+        announced = results
+    for person, version in versions.items():
+        yield NotificationDraft(person=person, kind="decided", version=version)
+
+
+def _replay_results(episodes: Sequence[Episode], history: RoomHistory) -> Iterator[tuple[int, dict[str, object]]]:
+    """Yield each person's result after every verdict and action, starting with the room's first real result."""
+    records = {record.events["verdict"].version: record for record in history.completed_rounds}
+    results, called_off = dict[str, object](), False
     for episode in episodes:
-        result = results.get(episode.version, result)
         if episode.kind is EpisodeKind.ACTION:
             called_off = episode.payload["status"] == "cancelled"
-        if (current := "cancelled" if called_off else result) != announced:
-            version, announced = episode.version, current
-    return version
+        elif episode.version in records:
+            verdict = parse_payload(Verdict, episode.payload)
+            if results or not _is_open(verdict):
+                results = _identify_results(verdict, history.get_config(records[episode.version]))
+        else:
+            continue
+        yield episode.version, dict.fromkeys(results, "called off") if called_off else results
 
 
-def _identify_result(verdict: Verdict, config: RoomConfig) -> object:
-    """Reduce a verdict to what happens, when, for whom and how firmly. Ballots never cause a notification."""
-    if verdict.winner is None and not verdict.subgroups:
-        return None if verdict.outcome in _STILL_OPEN else verdict.outcome
-    choices = verdict.winner.choices if verdict.winner else ()
+def _is_open(verdict: Verdict) -> bool:
+    return verdict.outcome in _STILL_OPEN or (verdict.turnout is not None and verdict.turnout.is_low)
+
+
+def _identify_results(verdict: Verdict, config: RoomConfig) -> dict[str, object]:
+    """Reduce a verdict to what happens, how firmly, and what each person attends. Ballots play no part."""
+    proposal, choices = config.proposal, verdict.winner.choices if verdict.winner else ()
     chosen = {(choice.issue, each.label, each.start, each.end) for choice in choices for each in choice.candidates}
-    attendees = [issue.attendees for issue in config.proposal.issues]
-    return chosen, verdict.subgroups, attendees, verdict.provisional or verdict.outcome == "tied"
+    is_tentative = verdict.provisional or verdict.outcome == "tied" or _is_open(verdict)
+    result = (chosen or verdict.subgroups or verdict.outcome, is_tentative)
+    return {
+        person: (result, person in proposal.participants, [issue.concerns(person) for issue in proposal.issues])
+        for person in filter(None, (*proposal.participants, config.opened_by))
+    }

@@ -23,6 +23,7 @@ from memory.postgres import Postgres
 from negotiation.journal import RoomSuspended
 from negotiation.people.submissions import Submission
 from parley.processes import find_free_port
+from parley.records import Draft
 from parley.settings import Settings
 from serving.integrations.calendar_events import build_calendar_events
 from serving.notifications.mailer import Mailer, MailError
@@ -182,6 +183,35 @@ async def test_only_the_result_is_mailed_to_somebody_who_has_seen_the_room(group
     await group.deliver(host=None)
     await InboxStore(group.postgres).mark_read(group.ana, room=group.id)
     assert summarise(await group.deliver()) == [("Provisional", "REQUEST", 12, "TENTATIVE")]
+
+
+async def test_late_joiner_gets_the_invitation_and_a_cancellation_on_leaving(group: Group) -> None:
+    await Registry(group.postgres).put_person(Person(uid=(cy := f"cy-{group.id}"), name="Cy"), "t")
+    await MembershipStore(group.postgres).join(group.id, cy)
+    await group.confirm(cy)
+    await group.count("fri")
+    await group.deliver()
+    await group.room.submit(Submission(kind="join", person=cy, name="Cy"))
+    assert summarise(await group.deliver()) == [("Invited",)]
+    await group.room.room(*(ScriptedTwin(uid, {"fri": 5}) for uid in (group.ana, group.ben, cy))).run()
+    assert summarise(await group.deliver()) == [("Decided", "REQUEST", 12, "CONFIRMED")]
+    await group.count("fri", submission=Submission(kind="leave", person=cy))
+    assert summarise(await group.deliver()) == [("Changed", "CANCEL", 12, "CANCELLED")]
+
+
+async def test_cancelled_booking_cancels_the_invitation(group: Group) -> None:
+    await group.count("fri")
+    await group.deliver()
+    for status, expected in (("booked", []), ("cancelled", [("Cancelled", "CANCEL", 12, "CANCELLED")])):
+        action = {"stream": f"room/{group.id}", "kind": "action", "key": status, "payload": {"status": status}}
+        await group.journal.append([Draft(**action, occurred_at=OPENED_AT)], "t")
+        assert summarise(await group.deliver()) == expected
+
+
+async def test_room_that_expects_more_answers_announces_nothing(group: Group) -> None:
+    group.configure(expected=4)
+    await group.count("fri")
+    assert (await group.deliver(), await group.list_kinds(group.ben)) == ([], ["invited"])
 
 
 async def test_room_without_opinions_is_not_announced_as_decided(group: Group) -> None:

@@ -32,7 +32,7 @@ def test_from_an_address_to_the_invitation_and_unsubscribing(
 
     room = client.open_room("page-inbox", QUESTION, people, autonomy="advise")["room_id"]
     mail.wait_for(ADDRESS, f"Question for you: {QUESTION}")
-    option = client.room(room)["options"][1]["label"]
+    option = client.room(room)["issues"][0]["candidates"][1]["label"]
     for uid in people:
         client.http.put(f"/rooms/{room}/votes/{uid}", json={"option": option}).raise_for_status()
     message = mail.wait_for(ADDRESS, "Decided")
