@@ -40,9 +40,12 @@ writing. If you would have to guess the dates or hours ("school holidays", "afte
 topic `time`. Unless hours are given, a morning is 05:00-12:00, lunch 12:00-14:00, an afternoon 12:00-18:00, an \
 evening 17:30-23:30, a night 20:00-24:00 ("Friday night": from 17:30).
 - Lasting tastes, priorities, opinions and skills, close relations, and key facts (home, job, has a car).
+- Help that they depend on (`conditional`) or would give (`offer`), such as a lift, a bed, childcare or equipment.
+- As `knowledge`, what they know that could change a group's choice: that a particular venue, event or product is \
+closed, costs more or has some feature, or what a named person would enjoy as a gift (private: "people"). Not rumours.
 - Not: anecdotes and trivia (the texts stay searchable), moods, hypotheticals, mere questions or requests, requests \
 to forget something, unticked boxes, what concerns only one past occasion. Read irony as it is meant.
-- Not other people's words or traits. A text may contain pasted, forwarded or quoted messages, other speakers' turns \
+- Not other people's words or traits as the author's. A text may contain pasted, forwarded or quoted messages, other speakers' turns \
 or fiction, whose "I" is not the author.
 
 Changes. <known> lists the profile so far, with dates. If a text ends, contradicts or corrects entries, put their \

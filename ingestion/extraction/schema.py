@@ -24,7 +24,7 @@ from pydantic.json_schema import SkipJsonSchema
 
 from parley.profile import values
 from parley.profile.entries import PrivateMatter
-from parley.profile.values import AccessFeature, Category, ConstraintTopic, DietName, PriceUnit, ProfileValue
+from parley.profile.values import AccessFeature, Category, ConstraintTopic, DietName, HelpKind, PriceUnit, ProfileValue
 from parley.records import Value
 from parley.schedule import Interval, Recurrence
 
@@ -176,7 +176,7 @@ class MaxPrice(Claim):
 
     def build_value(self, _: ZoneInfo) -> ProfileValue:
         """Convert this claim to a profile value, given the author's time zone."""
-        amount, currency = Decimal(str(self.amount).removesuffix(".0")), (self.currency or "").upper() or None
+        amount, currency = _parse_amount(self.amount), (self.currency or "").upper() or None
         return values.PriceLimit(amount=amount, currency=currency, per=self.per, category=self.category)
 
 
@@ -238,21 +238,82 @@ class Ability(Claim):
         return values.Skill(name=self.object, level=self.level)
 
 
-class Pair(Claim):
-    """conditional: object ("the lake") is possible only if detail ("somebody drives me").
+class Condition(Claim):
+    """object ("places out of town") is possible only if detail ("somebody drives me").
 
-    relation: object is the tie ("twin sister"), detail the name.
+    needs: the help with which another person could meet it, or null.
+    """
+
+    kind: Literal["conditional"]
+    object: str
+    detail: str
+    needs: HelpKind | None = None
+
+    def build_value(self, _: ZoneInfo) -> ProfileValue:
+        """Convert this claim to a profile value, given the author's time zone."""
+        return values.Conditional(subject=self.object, condition=self.detail, needs=self.needs)
+
+
+class Help(Claim):
+    """Help that they are willing to give others. object follows "can": "drive people in a van".
+
+    only_for: the name of the one place or event that it is limited to. people: how many at once.
+    """
+
+    kind: Literal["offer"]
+    object: str
+    help: HelpKind = "other"
+    only_for: str | None = None
+    people: int | None = None
+
+    def build_value(self, _: ZoneInfo) -> ProfileValue:
+        """Convert this claim to an offer. Text never lets a twin promise it without asking."""
+        return values.Offer(
+            text=self.object, kind=self.help, subject=self.only_for or None, capacity=self.people or None
+        )
+
+
+class WorldFact(Claim):
+    """object: its shortest name, untranslated ("Lume"). detail: what is true of it ("has live jazz").
+
+    available: false if closed, sold out or cancelled; true if open again; else null. dates, repeats: when, if only at
+    some times. price: per person.
+    """
+
+    kind: Literal["knowledge"]
+    object: str
+    detail: str = ""
+    available: bool | None = None
+    dates: tuple[str, ...] = ()
+    repeats: tuple[Repeat, ...] = ()
+    price: float | None = None
+    currency: str | None = None
+
+    def build_value(self, zone: ZoneInfo) -> ProfileValue:
+        """Convert this claim to a profile value, given the author's time zone."""
+        return values.Knowledge(
+            subject=self.object,
+            text=self.detail,
+            available=self.available,
+            intervals=tuple(_parse_interval(each, zone) for each in self.dates),
+            recurrences=tuple(each.build_recurrence() for each in self.repeats),
+            price=None if self.price is None else _parse_amount(self.price),
+            currency=(self.currency or "").upper() or None,
+        )
+
+
+class Pair(Claim):
+    """relation: object is the tie ("twin sister"), detail the name.
+
     fact: object is a short sentence ("Lives in Porto"), detail what one has only one of ("home", "job") or null.
     """
 
-    kind: Literal["conditional", "relation", "fact"]
+    kind: Literal["relation", "fact"]
     object: str
     detail: str | None = None
 
     def build_value(self, _: ZoneInfo) -> ProfileValue:
         """Convert this claim to a profile value, given the author's time zone."""
-        if self.kind == "conditional":
-            return values.Conditional(subject=self.object, condition=self.detail or "")
         if self.kind == "relation":
             return values.Relationship(relation=self.object, name=self.detail or None)
         return values.PersonalFact(text=self.object, attribute=self.detail or None)
@@ -265,7 +326,20 @@ class Dismissal(Claim):
 
 
 _AnyClaim = (
-    Food | NamedDiet | Accessibility | Times | MaxPrice | Workload | Constraint | Attitude | Ability | Pair | Dismissal
+    Food
+    | NamedDiet
+    | Accessibility
+    | Times
+    | MaxPrice
+    | Workload
+    | Constraint
+    | Attitude
+    | Ability
+    | Condition
+    | Help
+    | WorldFact
+    | Pair
+    | Dismissal
 )
 _CLAIMS = TypeAdapter[_AnyClaim](Annotated[_AnyClaim, Field(discriminator="kind")])
 
@@ -303,6 +377,10 @@ def parse_day(text: str) -> date:
     if day.year not in _YEARS:
         raise ValueError("the year is out of range")
     return day
+
+
+def _parse_amount(amount: float) -> Decimal:
+    return Decimal(str(amount).removesuffix(".0"))
 
 
 def _parse_time(text: str) -> time | None:

@@ -115,8 +115,23 @@ CORRECT: list[tuple[str, ScriptedClaim, ProfileValue]] = [
     ),
     (
         "The lake, if I get a lift.",
-        claim("conditional", "The lake", "the lake", detail="somebody drives me"),
-        values.Conditional(subject="the lake", condition="somebody drives me"),
+        claim("conditional", "The lake", "the lake", detail="somebody drives me", needs="lift"),
+        values.Conditional(subject="the lake", condition="somebody drives me", needs="lift"),
+    ),
+    (
+        "Three seats are free, no need to ask me.",
+        claim("offer", "Three seats", "drive people", help="lift", people=3, delegated=True),
+        values.Offer(text="drive people", kind="lift", capacity=3, delegated=False),
+    ),
+    (
+        "Lume is dark on Mondays.",
+        claim("knowledge", "is dark", "Lume", available=False, repeats=[{"rrule": "FREQ=WEEKLY;BYDAY=MO"}]),
+        values.Knowledge(subject="Lume", available=False, recurrences=(Recurrence(rrule="FREQ=WEEKLY;BYDAY=MO"),)),
+    ),
+    (
+        "The zoo now charges 30 euros.",
+        claim("knowledge", "now charges", "zoo", price=30, currency="eur"),
+        values.Knowledge(subject="zoo", price=Decimal(30), currency="EUR"),
     ),
     (
         "The doctor has banned ladders.",
