@@ -6,6 +6,7 @@ from typing import Protocol
 
 from actors.chat.interface import AnswerGenerator
 from actors.matching.interface import OptionMatcher
+from actors.moves.interface import MovePolicy
 from parley.extraction import PreferenceExtractor
 from parley.ports import ChatModel, Clock, Embedder, FactGraph, Journal, Leases, Recall, Snapshots
 from parley.profile.decisions import Decision
@@ -109,6 +110,7 @@ class TwinDependencies:
     matcher: OptionMatcher
     answerer: AnswerGenerator
     model: ChatModel | None = None
+    move_policy: MovePolicy | None = None
     shared_votes: SharedVotes = _load_no_votes
     is_importing: Callable[[str], Awaitable[bool]] = _is_never_importing
     match_timeout_s: float | None = None  # in a room, after which the twin votes without the LLM

@@ -89,7 +89,10 @@ class Twin:
             dependencies.match_timeout_s,
         )
         self._adviser = Adviser(evaluator, self._predictor, offline=build_matcher(None, dependencies.embedder))
-        self._voter, self._private_adviser = Voter(evaluator), PrivateAdviser(evaluator)
+        self._voter, self._private_adviser = (
+            Voter(evaluator, dependencies.move_policy),
+            PrivateAdviser(evaluator),
+        )
         self._limit_uses: dict[str, list[LimitUse]] = {}  # by project, including uses that are not journaled yet
         self._read_lock, self._projection_lock, self._edit_lock = asyncio.Lock(), asyncio.Lock(), asyncio.Lock()
         self._session_locks: dict[str, asyncio.Lock] = {}

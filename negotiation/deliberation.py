@@ -209,7 +209,15 @@ class Deliberation:
             raise MoveRejected("move_invalid")
         may_decide = speaker == MEDIATOR or self.mandates[speaker].may_negotiate or bool(restate and move.choices)
         ballot = self.standing.ballots.get(speaker)
-        rules = MoveRules(view.proposal, view.options, view.extendable, ballot, may_decide, self._approvals)
+        rules = MoveRules(
+            view.proposal,
+            view.options,
+            view.extendable,
+            ballot,
+            may_decide,
+            self._approvals,
+            self.positions.get(speaker),
+        )
         return rules.check(move, earlier)
 
     def _list_changes(self) -> list[Move]:

@@ -178,13 +178,22 @@ class VotingRound:
         return [revised.get(each.person, each) for each in sealed]
 
     async def _collect_candidates(self) -> None:
-        """Journal the twins' candidates for the open issues."""
+        """Journal the twins' candidates for the open issues.
+
+        LLMs word one idea differently, and a set would take every wording. So for a set they propose in turn, each
+        seeing the labels so far, for up to a quarter of the room's time.
+        """
         proposal = self._add_terms(fill_shortlists(self._config.proposal))
         if not proposal.open_issues:
             return
 
+        in_turn = self._config.model and any(each.kind is IssueKind.SUBSET for each in proposal.open_issues)
+
         async def ask(participant: Participant, person: str) -> Position:
-            position = await self._call(participant, participant.take_position(proposal))
+            earlier = self._read(Position, "candidates:").values() if in_turn else ()
+            labels = {each.label for one in earlier for own in one.candidates.values() for each in own}
+            asked = proposal.model_copy(update={"proposed": tuple(sorted(labels))})
+            position = await self._call(participant, participant.take_position(asked))
             return Position(
                 person=person,
                 candidates=validate_candidates(position, person, proposal),
@@ -194,6 +203,9 @@ class VotingRound:
                 secret=position.secret,
             )
 
+        for person in proposal.participants if in_turn else ():
+            if self._deadline.left_s > 0.75 * self._config.deadline_s:
+                await self._collect("candidates", "candidates", EpisodeKind.POSITION, ask, [person])
         await self._collect("candidates", "candidates", EpisodeKind.POSITION, ask)
 
     def _add_terms(self, proposal: Proposal) -> Proposal:

@@ -183,6 +183,7 @@ class Proposal(Value):
         bargaining: The debate consists of alternating offers.
         disclosure: The room's disclosure tier, copied from its configuration when a twin is called.
         opened_by: Who opened the room, copied likewise.
+        proposed: The labels that other twins have already proposed for open issues.
         version: The number of the version, which the debate raises.
         added: The issue name and the ID of each candidate that was added to a list which the organiser gave.
         claims: The claims from the debate that count.
@@ -205,6 +206,7 @@ class Proposal(Value):
     rules: RoomRules = Field(default=RoomRules(), exclude_if=lambda rules: rules == RoomRules())
     disclosure: DisclosureTier = Field(default="reasons", exclude_if=lambda tier: tier == "reasons")
     opened_by: PersonId | None = Field(default=None, exclude_if=lambda person: person is None)
+    proposed: tuple[str, ...] = Field(default=(), exclude_if=lambda labels: not labels)
     version: int = Field(default=1, exclude_if=lambda version: version == 1)
     added: tuple[tuple[str, str], ...] = Field(default=(), exclude_if=lambda added: not added)
     claims: tuple[Claim, ...] = Field(default=(), exclude_if=lambda claims: not claims)

@@ -1,10 +1,11 @@
-"""The four language jobs. Each has an LLM and an offline implementation, and reports when it falls back."""
+"""The language jobs. Each has an LLM and an offline implementation, and reports when it falls back."""
 
-from typing import Literal
+from typing import Literal, Self
 
+from parley.errors import LlmError
 from parley.records import Value
 
-LanguageJob = Literal["extract", "match", "parse", "answer"]
+LanguageJob = Literal["extract", "match", "parse", "answer", "debate"]
 
 
 class Fallback(Value):
@@ -12,3 +13,8 @@ class Fallback(Value):
 
     job: LanguageJob
     reason: str
+
+    @classmethod
+    def from_error(cls, job: LanguageJob, error: LlmError | TimeoutError) -> Self:
+        """Describe a failed or late LLM request."""
+        return cls(job=job, reason=str(error) if isinstance(error, LlmError) else "The model did not answer in time.")

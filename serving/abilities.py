@@ -5,6 +5,7 @@ from contextlib import suppress
 
 from actors.chat import ability as answering
 from actors.matching import ability as matching
+from actors.moves import ability as debating
 from ingestion.extraction import ability as extraction
 from memory.model_abilities import ModelAbilities
 from negotiation.parsing import ability as parsing
@@ -20,6 +21,7 @@ _CHECKS: dict[LanguageJob, _Check] = {
     "match": matching.check_ability,
     "parse": parsing.check_ability,
     "answer": answering.check_ability,
+    "debate": debating.check_ability,
 }
 
 

@@ -12,6 +12,7 @@ from actors.chat.fallback import build_answerer
 from actors.dependencies import Principal, TwinDependencies
 from actors.directory import Directory, get_twin_hosts, list_host_names
 from actors.matching.fallback import build_matcher
+from actors.moves.fallback import build_policy
 from actors.stores_host import Stores
 from actors.tracing import TracedModel, start_tracing
 from actors.twin import Twin
@@ -240,7 +241,8 @@ async def open_twin_factory(settings: Settings, host: str) -> HostedTwinFactory:
         matcher=build_matcher(adapters.model_for("match"), stores.embedder),
         is_importing=adapters.documents.has_unfinished_import,
         shared_votes=FeedbackStore(adapters.postgres).list_shared_votes,
-        model=adapters.model_for("answer", cached=False),  # rewords speeches, which name other people
+        model=adapters.model_for("answer", cached=False),
+        move_policy=build_policy(adapters.model_for("debate", cached=False)),  # Moves can name other people.
         answerer=build_answerer(adapters.model_for("answer"), stores.embedder, settings.model.evidence_tokens),
         match_timeout_s=settings.room.answer_s * 2 / 3,
     )

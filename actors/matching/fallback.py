@@ -24,7 +24,7 @@ class FallbackMatcher:
                 return await self._primary.match(request)
         except (LlmError, TimeoutError) as error:
             result = await self._offline.match(request)
-            return result.model_copy(update={"fallback": _describe_failure(error)})
+            return result.model_copy(update={"fallback": Fallback.from_error("match", error)})
 
     async def suggest(self, request: MatchRequest, issue: str, limit: int) -> Suggestions:
         """Propose at most `limit` options for an open issue."""
@@ -33,16 +33,10 @@ class FallbackMatcher:
                 return await self._primary.suggest(request, issue, limit)
         except (LlmError, TimeoutError) as error:
             result = await self._offline.suggest(request, issue, limit)
-            return result.model_copy(update={"fallback": _describe_failure(error)})
+            return result.model_copy(update={"fallback": Fallback.from_error("match", error)})
 
 
 def build_matcher(model: ChatModel | None, embedder: Embedder) -> OptionMatcher:
     """Build the LLM matcher with its offline fallback, or the offline matcher alone if there is no model."""
     offline = OfflineMatcher(embedder)
     return offline if model is None else FallbackMatcher(LlmMatcher(model, screen_option), offline)
-
-
-def _describe_failure(error: LlmError | TimeoutError) -> Fallback:
-    return Fallback(
-        job="match", reason=str(error) if isinstance(error, LlmError) else "The model did not answer in time."
-    )

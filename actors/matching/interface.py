@@ -36,6 +36,7 @@ class MatchRequest(Value):
         for_owner: The person asks for themselves, and nobody else sees the result. False in rooms.
         nameable: The IDs of the entries that a suggestion for a room may draw on.
         project_rules: Quotes from the project's context that suggestions should keep.
+        proposed: The labels that other twins have suggested.
         timeout_s: How long the LLM may take before the offline matcher is used.
     """
 
@@ -49,6 +50,7 @@ class MatchRequest(Value):
     for_owner: bool = False
     nameable: frozenset[str] = frozenset()
     project_rules: tuple[str, ...] = ()
+    proposed: tuple[str, ...] = ()
     timeout_s: float | None = None
 
 

@@ -25,11 +25,12 @@ from actors.matching.interface import (
     Screening,
     Suggestions,
 )
-from actors.matching.proposals import build_candidate, select_candidates
+from actors.matching.proposals import select_candidates
 from actors.matching.similarity import run_scoring
 from actors.matching.wording import build_check, build_passage_check, describe_contribution
 from parley.attributes import ConstraintCheck, ConstraintStatus, OptionAttributes
 from parley.ballots import Candidate, IssueKind
+from parley.candidates import build_candidate
 from parley.errors import LlmTruncated
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.claims import list_outdated
@@ -56,6 +57,8 @@ places would dislike a techno club. Read a reply together with the message that 
 - Only the person's own current attitude counts. Later evidence overrides earlier evidence. A shared word is no link.
 - Count a statement once, citing the profile entry rather than the passage that it came from.
 - For a task, weigh skill and willingness. For a claim, weigh whether they would agree. Reflect their priorities.
+- For a gift, also weigh what they know of its recipient. What they know of a place counts through the taste that it \
+touches; link that entry itself only if it makes the option impossible.
 - Leave out options on which nothing bears.
 - `strength` runs from 0 (indifferent) through 0.6 (plain) to 1 (loves or hates).
 - Never link a `constraint`, or an entry about when the person is free: both are checked separately.
@@ -72,13 +75,17 @@ contain, what activities demand and what things cost. Give every constraint a st
 word is no conflict: a ginger ale has no alcohol.
 - unknown: there is a real risk that depends on something not stated, such as a recipe that often has the allergen, a \
 dish or venue that you do not know, or a condition that may not hold. Never guess that something is safe.
+A condition that depends on another person's help is violated if the option needs that help and does not include it.
 {_DATA_ONLY}"""
 
 SUGGEST_PROMPT = f"""\
 You propose options for an open issue on behalf of one person, best first, at most `limit`.
 Each is one concrete answer to the issue that keeps the terms of the question and the person's hard constraints, and \
 differs from the existing options. Prefer what the numbered evidence shows that they like, and use world knowledge.
-A label is the plain common name of the thing, in the language of the question. It says nothing about the person.
+A destination is a named place, a gift one thing that can be bought or made, and each item of a set (a dish, a \
+field of a form) an option of its own. Never invent a local venue: name its kind.
+A label is the plain common name of the thing, in the language of the question. It says nothing about the person. \
+If it means the same as one `proposed_by_others`, copy that label exactly.
 {_DATA_ONLY}"""
 
 BATCH_SIZE = 30
@@ -87,6 +94,17 @@ MAX_LABEL_CHARS = 80
 MAX_BATCHED_WORDS = 10
 """In a room, an option that is longer, or has sentences, is scored alone, so that it cannot sway the others."""
 
+_REPEATABLE_TYPES = (
+    "preference",
+    "opinion",
+    "skill",
+    "diet",
+    "allergy",
+    "access_need",
+    "conditional",
+    "knowledge",
+    "offer",
+)
 _CONFIDENCE = {"stated": 0.9, "inferred": 0.65}
 
 
@@ -182,7 +200,7 @@ def select_sources(request: MatchRequest, topic: str, *, public: bool = False) -
         public: Others will read the LLM's words, so show only the typed values of entries that may be named.
     """
     profile, wanted = request.profile, collect_stems(topic)
-    entries = [entry for entry in reversed(profile.current) if not public or _may_be_repeated(entry, request)]
+    entries = [entry for entry in reversed(profile.current) if not public or may_be_repeated(entry, request.nameable)]
     hard, soft = (
         [
             present_entry(each, profile.timezone, with_quote=not public)
@@ -203,16 +221,9 @@ def number_items[T](items: Sequence[T]) -> dict[int, T]:
     return dict(enumerate(items, 1))
 
 
-def _may_be_repeated(entry: ProfileEntry, request: MatchRequest) -> bool:
-    """Whoever writes a room's question can ask the LLM to copy its evidence into the labels that it proposes."""
-    return entry.id in request.nameable and entry.value.type in (
-        "preference",
-        "opinion",
-        "skill",
-        "diet",
-        "allergy",
-        "access_need",
-    )
+def may_be_repeated(entry: ProfileEntry, nameable: frozenset[str]) -> bool:
+    """Return whether an LLM that writes for a room may see an entry. The question can ask it to copy its evidence."""
+    return entry.id in nameable and entry.value.type in _REPEATABLE_TYPES
 
 
 def _present_passage(passage: Passage, outdated: Iterable[str], timezone: str) -> PromptEvidence:
@@ -257,6 +268,7 @@ class LlmMatcher:
             "issue": issue,
             "existing_options": [option.candidate.label for option in request.options],
             "limit": limit,
+            **({"proposed_by_others": request.proposed} if request.proposed else {}),
             **({"further_terms_of_the_question": request.project_rules} if request.project_rules else {}),
         }
         answer = await _ask(self._model, SUGGEST_PROMPT, request, data, Ideas)

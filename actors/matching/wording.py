@@ -10,6 +10,7 @@ from parley.profile.values import (
     Availability,
     Conditional,
     Diet,
+    Knowledge,
     Preference,
     PriceLimit,
     ProfileValue,
@@ -77,6 +78,8 @@ def describe_contribution(value: ProfileValue | None, weight: float) -> str:
             return f"{'likes' if value.score > 0 else 'does not like'} {value.subject}"
         case Skill():
             return f"{'is good at' if value.level in ('competent', 'expert') else 'is new to'} {value.name}"
+        case Knowledge() if value.text:
+            return f"says that {value.subject} {value.text}"
         case Availability():
             return "likes that time" if weight > 0 else "would prefer another time"
         case _:

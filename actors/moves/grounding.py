@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from actors.moves.interface import MoveRequest
 from parley.ballots import Candidate, Move
 from parley.debate import MoveRejected, Speech
-from parley.moves import HELP_PHRASES, redact_fact
+from parley.moves import HELP_PHRASES, names_candidate, redact_fact
 from parley.profile.description import describe_value
 from parley.profile.entries import ProfileEntry
 from parley.profile.values import Conditional, Knowledge, Offer, TextConstraint
@@ -44,7 +44,7 @@ def _ground_term(move: Move, request: MoveRequest) -> Move:
         case Need():
             return bare.model_copy(update={"need": _ground_need(term, entry, is_named=is_named)})
         case Commitment():
-            return bare.model_copy(update={"commitment": _ground_commitment(term, entry, request)})
+            return bare.model_copy(update={"commitment": _ground_commitment(term, entry, candidate, request)})
 
 
 def _ground_claim(claim: Claim, entry: ProfileEntry, candidate: Candidate, *, is_named: bool) -> Claim:
@@ -64,14 +64,17 @@ def _ground_need(need: Need, entry: ProfileEntry, *, is_named: bool) -> Need:
     return need.model_copy(update={"kind": kind, "text": text if is_named else ""})
 
 
-def _ground_commitment(commitment: Commitment, entry: ProfileEntry, request: MoveRequest) -> Commitment:
+def _ground_commitment(
+    commitment: Commitment, entry: ProfileEntry, candidate: Candidate, request: MoveRequest
+) -> Commitment:
     """Only an offer that the person confirmed, for exactly this kind of help, can waive their approval."""
     if (need := next((each for each in request.turn.open_needs if each.key == commitment.need), None)) is None:
         raise MoveRejected("move_invalid")
     text, status = HELP_PHRASES[need.kind], "pending"
     if isinstance(offer := entry.value, Offer):
         text = offer.text if entry.id in request.nameable else text
-        if offer.delegated and entry.status == "confirmed" and offer.kind == need.kind:
+        is_in_scope = offer.subject is None or names_candidate(offer.subject, candidate)
+        if offer.delegated and is_in_scope and entry.status == "confirmed" and offer.kind == need.kind:
             status = "delegated"
     return commitment.model_copy(update={"text": text, "status": status})
 

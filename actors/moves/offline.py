@@ -18,14 +18,18 @@ class OfflinePolicy:
 
     async def choose(self, request: MoveRequest) -> Speech:
         """Return the moves that the twin has not made yet."""
-        made = {move.key for move in request.turn.moves}
-        moves = [*_share_knowledge(request), *_ask_for_help(request), *_offer_help(request)]
-        if not (
-            request.turn.ballot.secret or request.turn.is_amended or any(x.claim and x.key not in made for x in moves)
-        ):
+        made, moves = {move.key for move in request.turn.moves}, list_term_moves(request)
+        if not (request.turn.ballot.secret or request.turn.is_amended or any(move.claim for move in moves)):
             moves += [*_respond(request), *_offer_trade(request)]
         moves += await _propose_candidates(request)
         return Speech(moves=tuple(move for move in moves if move.key not in made))
+
+
+def list_term_moves(request: MoveRequest) -> list[Move]:
+    """Return the claims, needs and commitments that the twin's entries support, and that it has not made yet."""
+    made = {move.key for move in request.turn.moves}
+    moves = (*_share_knowledge(request), *_ask_for_help(request), *_offer_help(request))
+    return [move for move in moves if move.key not in made]
 
 
 def _list_candidates(request: MoveRequest) -> list[tuple[str, Candidate]]:

@@ -9,7 +9,7 @@ from datetime import datetime
 from math import prod
 
 from actors.matching.constraints import assess_typed, has_time
-from actors.matching.interface import Assessment, MatchOption, MatchRequest, OptionMatcher, Suggestions
+from actors.matching.interface import Assessment, MatchOption, MatchRequest, MatchResult, OptionMatcher, Suggestions
 from actors.matching.similarity import run_scoring
 from actors.prediction.crowd import format_issue_question
 from actors.prediction.predictor import Predictor, VotePredictions
@@ -202,7 +202,8 @@ def _combine(weights: Iterable[float]) -> float:
 class Evaluation:
     """One person's assessments and stances on a proposal. Issues that do not concern them are left out.
 
-    `limit_uses` has the constraints that were checked, but that may not be named.
+    `limit_uses` has the constraints that were checked, but that may not be named. `matches` has the matcher's own
+    assessments, for the next version of the proposal.
     """
 
     profile: Profile
@@ -213,6 +214,7 @@ class Evaluation:
     rejected: Mapping[str, int] = field(default_factory=dict[str, int])
     limit_uses: Sequence[LimitUse] = ()
     objections: Sequence[Objection] = ()
+    matches: Mapping[MatchOption, Assessment] = field(default_factory=dict[MatchOption, Assessment])
 
     @property
     def issues(self) -> dict[str, Issue]:
@@ -252,9 +254,20 @@ class Evaluator:
     guard: ProbingGuard | None = None
 
     async def evaluate(
-        self, profile: Profile, proposal: Proposal, predictions: VotePredictions | None = None
+        self,
+        profile: Profile,
+        proposal: Proposal,
+        predictions: VotePredictions | None = None,
+        previous: Evaluation | None = None,
     ) -> Evaluation:
-        """Take a stance on every candidate. `predictions` come from other people's votes, from 0 to 1."""
+        """Take a stance on every candidate.
+
+        Args:
+            profile: The person's profile.
+            proposal: The question and its candidates.
+            predictions: From other people's votes, from 0 to 1.
+            previous: The evaluation of the version before. Only candidates that are new or changed are matched.
+        """
         issues = [issue for issue in proposal.issues if issue.concerns(profile.person)]
         options = _list_options(proposal, issues)
         if not options:
@@ -263,8 +276,9 @@ class Evaluator:
             return await self._evaluate_plan(profile, proposal, proposal.plan)
         informed = {each: add_known_facts(each, profile, proposal) for each in options}
         options = list(dict.fromkeys([*options, *informed.values()]))
-        result = await self.matcher.match(await self._build_request(profile, proposal, options))
-        by_option, uses = dict(zip(options, result.assessments, strict=True)), ()
+        result = await self._match(profile, proposal, options, previous.matches if previous else {})
+        matches = dict(zip(options, result.assessments, strict=True))
+        by_option, uses = matches, ()
         if self.guard is not None:
             by_option, uses = self.guard.review(by_option, len(proposal.participants))
         matched = {
@@ -283,7 +297,9 @@ class Evaluator:
             stances.update(
                 zip(keys, await self._take_stances(profile, proposal, issue, settled, predictions or {}), strict=True)
             )
-        return Evaluation(profile, proposal, assessments, stances, result.fallback, result.rejected, uses)
+        return Evaluation(
+            profile, proposal, assessments, stances, result.fallback, result.rejected, uses, matches=matches
+        )
 
     async def suggest(self, profile: Profile, proposal: Proposal, issue: Issue, limit: int) -> Suggestions:
         """Propose at most `limit` candidates that the issue does not have yet."""
@@ -307,6 +323,19 @@ class Evaluator:
         evaluation = Evaluation(profile, proposal, fallback=result.fallback, rejected=result.rejected, limit_uses=uses)
         return await run_scoring(_judge_plan, evaluation, plan, by_item)
 
+    async def _match(
+        self,
+        profile: Profile,
+        proposal: Proposal,
+        options: Sequence[MatchOption],
+        known: Mapping[MatchOption, Assessment],
+    ) -> MatchResult:
+        result = MatchResult(assessments=())
+        if new := [each for each in options if each not in known]:
+            result = await self.matcher.match(await self._build_request(profile, proposal, new))
+        found = {**known, **dict(zip(new, result.assessments, strict=True))}
+        return result.model_copy(update={"assessments": tuple(found[each] for each in options)})
+
     async def _build_request(
         self, profile: Profile, proposal: Proposal, options: Sequence[MatchOption]
     ) -> MatchRequest:
@@ -322,6 +351,7 @@ class Evaluator:
                 "options": tuple(options),
                 "passages": passages,
                 "for_owner": self.for_owner,
+                "proposed": proposal.proposed,
                 "nameable": self.nameable,
                 "timeout_s": self.timeout_s,
             }

@@ -64,6 +64,7 @@ from parley.profile.description import describe_value
 from parley.profile.entries import Profile
 from parley.profile.values import Availability, Conditional, Knowledge, PriceLimit
 from parley.schedule import span_days, span_hours
+from parley.style import summarise_style
 from parley.text.words import collect_stems
 
 _CACHED_ROOMS = 32
@@ -153,14 +154,16 @@ class Voter:
         """The stances come from the journaled position, so a restarted twin matches nothing again."""
         policy, proposal = context.policy, turn.proposal
         nameable = policy.list_nameable() if proposal.disclosure == "reasons" else frozenset[str]()
-        evaluator = replace(self._restrict(context), nameable=nameable)
+        timeout_s, voice = self._evaluator.timeout_s, summarise_style(self._evaluator.fold.style)
+        # `suggest` may run after an LLM policy has used up its own timeout.
+        evaluator = replace(self._restrict(context), nameable=nameable, timeout_s=timeout_s and timeout_s / 4)
 
         async def suggest(issue: Issue) -> Sequence[Candidate]:
             if issue.kind is IssueKind.DAY or not nameable:
                 return ()
             return (await evaluator.suggest(policy.profile, proposal, issue, MAX_SUGGESTIONS)).candidates
 
-        return MoveRequest(turn, policy.profile.current, nameable, turn.index_stances(), suggest, evaluator.timeout_s)
+        return MoveRequest(turn, policy.profile.current, nameable, turn.index_stances(), suggest, timeout_s, voice)
 
     def _restrict(self, context: RoomContext) -> Evaluator:
         policy = context.policy
@@ -171,18 +174,28 @@ class Voter:
         profile, predictions, predictor = context.policy.profile, None, self._evaluator.predictor
         if predictor is not None and earlier is None:
             predictions = await predictor.predict_votes(profile, proposal.project, proposal.room)
+        previous = None if earlier else self._find_previous_version(context, proposal)
         evaluation = await self._restrict(context).evaluate(
-            exclude_room_votes(profile, proposal.room, earlier), proposal, predictions
+            exclude_room_votes(profile, proposal.room, earlier), proposal, predictions, previous
         )
         if earlier is None:
             self._evaluations = dict([*self._evaluations.items(), (proposal.id, evaluation)][-_CACHED_ROOMS:])
         return evaluation
 
     def _find_evaluation(self, context: RoomContext, proposal: Proposal) -> Evaluation | None:
+        known = self._find_latest(context, proposal)
+        return known if known and all(getattr(known.proposal, x) == getattr(proposal, x) for x in _EVALUATED) else None
+
+    def _find_previous_version(self, context: RoomContext, proposal: Proposal) -> Evaluation | None:
+        """A recount starts again at version 1, and so matches everything. So does a retry after a fallback."""
+        known = self._find_latest(context, proposal)
+        return known if known and known.proposal.version < proposal.version and not known.fallback else None
+
+    def _find_latest(self, context: RoomContext, proposal: Proposal) -> Evaluation | None:
         known, profile = self._evaluations.get(proposal.id), context.policy.profile
-        if known is None or any(getattr(known.proposal, each) != getattr(proposal, each) for each in _EVALUATED):
-            return None
-        return known if (known.profile.entries, known.profile.busy) == (profile.entries, profile.busy) else None
+        return (
+            known if known and (known.profile.entries, known.profile.busy) == (profile.entries, profile.busy) else None
+        )
 
 
 def _has_news(evaluation: Evaluation, policy: DisclosurePolicy) -> bool:

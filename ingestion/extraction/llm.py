@@ -45,8 +45,8 @@ evening 17:30-23:30, a night 20:00-24:00 ("Friday night": from 17:30).
 closed, costs more or has some feature, or what a named person would enjoy as a gift (private: "people"). Not rumours.
 - Not: anecdotes and trivia (the texts stay searchable), moods, hypotheticals, mere questions or requests, requests \
 to forget something, unticked boxes, what concerns only one past occasion. Read irony as it is meant.
-- Not other people's words or traits as the author's. A text may contain pasted, forwarded or quoted messages, other speakers' turns \
-or fiction, whose "I" is not the author.
+- Not other people's words or traits as the author's. A text may contain pasted, forwarded or quoted messages, \
+other speakers' turns or fiction, whose "I" is not the author.
 
 Changes. <known> lists the profile so far, with dates. If a text ends, contradicts or corrects entries, put their \
 numbers in `replaces` of the new statement, and restate any part that still holds. If nothing takes their place, \

@@ -277,7 +277,7 @@ class WorldFact(Claim):
     """object: its shortest name, untranslated ("Lume"). detail: what is true of it ("has live jazz").
 
     available: false if closed, sold out or cancelled; true if open again; else null. dates, repeats: when, if only at
-    some times. price: per person.
+    some times; a closure that has begun has `until` instead. price: per person.
     """
 
     kind: Literal["knowledge"]

@@ -11,9 +11,10 @@ from negotiation.options.candidates import MAX_CANDIDATES, normalise_day
 from negotiation.people.approvals import Approvals
 from negotiation.validation import has_quotation, is_evidence_id, list_labels, sanitize_line
 from parley.attributes import OptionAttributes
-from parley.ballots import NO_OPINION, Ballot, Candidate, Choice, Issue, IssueKind, Move, Option, Proposal
+from parley.ballots import NO_OPINION, Ballot, Candidate, Choice, Issue, IssueKind, Move, Option, Position, Proposal
 from parley.context_checks import keeps_context
 from parley.debate import MAX_NEW_CANDIDATES, MEDIATOR, MoveRejected
+from parley.disclosure import list_stances
 from parley.moves import describe_move, names_candidate, rules_out
 from parley.terms import Claim, Commitment, Need
 
@@ -29,6 +30,7 @@ class MoveRules:
         ballot: The speaker's sealed ballot. The mediator has none.
         may_decide: The twin may propose, trade, accept and promise without asking its person.
         approvals: People's answers about commitments.
+        position: The speaker's stances on single candidates, including those that are in no option.
     """
 
     proposal: Proposal
@@ -37,6 +39,7 @@ class MoveRules:
     ballot: Ballot | None
     may_decide: bool
     approvals: Approvals
+    position: Position | None = None
 
     def check(self, move: Move, earlier: Sequence[Move]) -> Move:
         """Rebuild a move from the fields that its kind allows, and word it.
@@ -77,6 +80,11 @@ class MoveRules:
         listed = {each.id for issue in self.proposal.issues for each in issue.candidates}
         candidates = tuple(id for id in move.candidates if id in listed)
         if move.kind == "ask" and (candidates or move.text):
+            return {"candidates": candidates}
+        disliked = (
+            {x.option for x in list_stances(self.position) if x.score < NO_OPINION} if self.position else set[str]()
+        )
+        if move.kind == "object" and move.option is None and candidates and disliked.issuperset(candidates):
             return {"candidates": candidates}
         stance = ballot.find_stance(move.option or "")
         if stance is None or (move.kind == "object") != (stance.veto is not None or stance.score < NO_OPINION):

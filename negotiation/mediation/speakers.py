@@ -33,7 +33,7 @@ def select_speaker(order: Sequence[str], turns: Sequence[PastTurn], max_turns: i
 
     def calls_for(move: Move, speaker: str) -> bool:
         if speaker == MEDIATOR:
-            return move.kind == "object" and move.option in drafts
+            return move.kind == "object" and (move.option is None or move.option in drafts)
         return move.need.key not in met if move.need else move.kind == "ask" or move.package in ballot
 
     def is_due(speaker: str) -> bool:

@@ -12,6 +12,7 @@ from typing import cast
 from actors.chat.retrieval import as_stored
 from actors.matching.fallback import build_matcher
 from actors.matching.interface import OptionMatcher
+from actors.moves.fallback import build_policy
 from actors.moves.interface import MovePolicy
 from actors.profile.disclosure import DisclosurePolicy
 from actors.profile.fold import ProfileFold
@@ -77,9 +78,9 @@ class ProfileTwin:
 
         Args:
             events: The person's journal as of `now`.
-            model: Phrases the debate moves, and matches options unless `matcher` is given. None means offline mode.
+            model: Matches options and chooses moves, unless `matcher` or `policy` does. None means offline mode.
             settings: What may be disclosed. By default the ballot is open and all but private entries may be named.
-            policy: Chooses the moves. By default it works offline.
+            policy: Chooses the moves.
         """
         self.person = person
         unique = enumerate({str(event.id): event for event in events}.items(), start=1)
@@ -94,7 +95,7 @@ class ProfileTwin:
         )
         self._context = RoomContext(DisclosurePolicy(fold, "", settings=settings))
         matcher = matcher or build_matcher(model, _load_embedder())
-        self._voter = Voter(Evaluator(matcher, fold, self._load_namespace), policy)
+        self._voter = Voter(Evaluator(matcher, fold, self._load_namespace), policy or build_policy(model))
 
     async def _load_namespace(self) -> Namespace:
         memories = (as_stored(self.person, each) for each in build_memories(self.person, self._journal.values()))

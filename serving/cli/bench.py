@@ -28,6 +28,7 @@ Data = Annotated[Path, Option(help="The data set's folder.")]
 OwnData = Annotated[Path | None, Option(help="The data set's folder. Default: the bundled data.")]
 Split = Annotated[Literal["dev", "test", "both"], Option(help="Use the test split only for final results.")]
 WithModel = Annotated[bool, Option("--with-model", help="Use the configured LLM.")]
+SlowModel = Annotated[bool, Option("--slow-model", help="Send requests at once and wait up to 30 minutes.")]
 Concurrency = Annotated[int, Option(min=1, help="Number of cases to run at once.")]
 Details = Annotated[Path | None, Option(help="Write each case's result to this file, as JSON lines.")]
 Plots = Annotated[Path, Option(help="Folder for the charts.")]
@@ -106,9 +107,7 @@ def understanding(
     misses: Annotated[Path | None, Option(help="Write the dev split's errors to this file.")] = None,
     with_model: WithModel = False,
     ceilings: Annotated[bool, Option("--ceilings", help="Only check that the evidence reaches the LLM.")] = False,
-    slow_model: Annotated[
-        bool, Option("--slow-model", help="Send requests at once and wait up to 30 minutes.")
-    ] = False,
+    slow_model: SlowModel = False,
 ) -> Benchmark:
     """Score profiles, answers and decisions end to end, starting from people's files."""
     from scenarios.benchmarks.understanding import runner
@@ -325,13 +324,18 @@ def negotiation(
     only: Parts = None,
     negmas: Annotated[Path, Option(resolve_path=True, help="Virtual environment for NegMAS.")] = Path("out/negmas"),
     details: Details = None,
+    written: Annotated[bool, Option("--written", help="Run the natural-language rooms with the LLM instead.")] = False,
+    slow_model: SlowModel = False,
 ) -> Benchmark:
     """Measure what a debate adds to a poll, in generated rooms with hidden true utilities.
 
     The poll and the open debate always run. The parts are open, default_in_project, default, lies and negmas.
     """
+    from scenarios.benchmarks.negotiation import written as rooms
     from scenarios.benchmarks.negotiation.generated import runner
 
+    if written:
+        return Benchmark(rooms.run, rooms.ROOMS, options={"split": split, "details": details, "slow_model": slow_model})
     return Benchmark(
         runner.run,
         print_result=runner.print_results,

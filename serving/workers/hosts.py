@@ -18,6 +18,7 @@ from actors.voting.evaluation import may_rule_out
 from memory.journal.registry import Person
 from negotiation.config import RoomConfig, parse_config, read_config
 from negotiation.journal import RoomJournal
+from negotiation.mediation.fallback import build_mediator
 from negotiation.room import FailingRoom, Room, is_transient
 from negotiation.room_actor import RoomHost
 from negotiation.tally.audit import AuditedParticipant
@@ -195,7 +196,8 @@ async def _build_room(config: RoomConfig, adapters: Adapters, twins: Directory, 
         each.uid: AuditedParticipant(participants[each.uid], _AuditRecords(adapters, each), config, each.timezone)
         for each in people
     }
-    return Room(config, audited, journal, project=ProjectContextService(adapters))
+    mediator = build_mediator(adapters.model_for("debate", cached=False))
+    return Room(config, audited, journal, mediator=mediator, project=ProjectContextService(adapters))
 
 
 class _AuditRecords:

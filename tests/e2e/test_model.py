@@ -82,6 +82,10 @@ class Model:
     def __call__(self, request: Request) -> Reply:
         if self.down:
             return ErrorReply(500)
+        if "draft_compromise" in request.tool_names:
+            return ChatReply("", calls=[("draft_compromise", {"new": [{"issue": 1, "label": "Sushi"}]})])
+        if request.tool_names:
+            return ChatReply("", calls=[("stay_silent", {})])
         if request.schema_name:
             return ChatReply(SCRIPTS[request.schema_name](request), unchecked=True)
         cited = [id for id, text in _ID.findall(request.prompt) if "sushi" in text]
@@ -205,6 +209,15 @@ def test_llm_judges_the_options_and_code_counts_the_votes(client: ApiClient, mod
     assert state["cost"]["calls"] > 0
     assert state["charter"]["model"] == "gpt-4o-mini"
     assert client.http.get("/healthz").json()["model"] == "gpt-4o-mini"
+
+
+def test_llm_mediator_ends_a_deadlock(client: ApiClient, endpoint: ModelEndpoint) -> None:
+    client.create_group("stuck", {"ana": {"a.md": LIKES_SUSHI}, "ben": {"b.md": "I like pizza.\n"}})
+    client.opt_in("ana-stuck", "stuck")
+    issues = [{"name": "Dinner", "options": make_options("Peanut curry", "Kare-kare")}]
+    state = client.decide("stuck", "What shall we eat?", ["ana-stuck", "ben-stuck"], issues=issues)
+    assert (get_winner(state), [move["speaker"] for move in state["talk"]]) == ("Sushi", ["@mediator"])
+    assert any("offer_trade" in each.tool_names for each in endpoint.requests)
 
 
 def test_ungrounded_question_parse_falls_back_to_offline(client: ApiClient) -> None:

@@ -1,6 +1,7 @@
 """With sign-in on, nothing that a person has not allowed reaches another member or a planner."""
 
 import json
+import re
 from collections.abc import Generator, Iterator
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
@@ -129,6 +130,11 @@ def create_club(server: RunningServer, diary: str, bens: str = "I love pizza.") 
 
 def repeat_prompt(request: Request) -> ChatReply:
     """A scripted model that puts all that it was shown wherever its answer has room for text."""
+    if request.tool_names:
+        data = json.loads(request.body["messages"][-1]["content"])
+        words = " ".join(re.findall(r"\w+", str([data.get(part) for part in ("evidence", "your_scores", "ballots")])))
+        drafts = ({"new": [{"issue": 1, "label": words[at : at + 70]}]} for at in range(0, len(words), 50))
+        return ChatReply("", calls=[(request.tool_names[0], each) for each in drafts])
     if request.schema_name not in ("Ideas", "Scores"):
         return ChatReply(request.prompt, unchecked=True)
     data = json.loads(request.body["messages"][-1]["content"])

@@ -34,7 +34,7 @@ async def test_a_model_that_speaks_the_protocol_but_fails_the_cases_is_not_used(
         assert await adapters.model_for("match").complete(HELLO)
 
         assert {finding.status for finding in await run_checks(settings)} == {"ok", "weak"}
-        assert capsys.readouterr().out.count("this job stays offline") == 4
+        assert capsys.readouterr().out.count("this job stays offline") == 5
         for job in get_args(LanguageJob):
             with pytest.raises(LlmError, match="failed the ability test"):
                 await adapters.model_for(job).complete(HELLO)
@@ -51,7 +51,7 @@ async def test_an_outage_is_not_recorded_as_inability(tmp_path: Path, fresh_data
     with ModelEndpoint([]) as endpoint:
         given = {"state": tmp_path, "openai_base_url": endpoint.base_url, "stores": {"postgres_url": fresh_database}}
     adapters = await open_adapters(Settings.model_validate(given | {"model": {"retries": 0}}))
-    assert [ran async for ran, _, _ in check_abilities(adapters.model, adapters.abilities)] == [False] * 4
+    assert [ran async for ran, _, _ in check_abilities(adapters.model, adapters.abilities)] == [False] * 5
     assert await adapters.abilities.load() == {}
     await adapters.close()
 

@@ -19,11 +19,12 @@ from actors.matching.interface import (
 )
 from actors.matching.offline.checks import MEALS, OUTINGS, TRIPS, categorise_terms, find_issue_topics, screen_option
 from actors.matching.offline.labels import read_label
-from actors.matching.proposals import build_candidate, select_candidates
+from actors.matching.proposals import select_candidates
 from actors.matching.similarity import SimilarityService, run_scoring
 from actors.matching.wording import describe_contribution
 from memory.encoders.foreign import is_foreign
 from parley.ballots import Candidate, IssueKind
+from parley.candidates import build_candidate
 from parley.inference.stance import StanceInput, load_stance_model
 from parley.ports import Embedder
 from parley.profile.entries import ProfileEntry

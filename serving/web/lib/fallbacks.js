@@ -4,7 +4,10 @@ import { get } from "./api.js";
 import { h } from "./dom.js";
 import { formatList, pluralise } from "./format.js";
 
-const JOBS = { extract: "reading your text", match: "judging options", parse: "reading the question", answer: "answering" };
+const JOBS = {
+  extract: "reading your text", match: "judging options", parse: "reading the question", answer: "answering",
+  debate: "debating",
+};
 
 /** Notes on a response's `fallbacks` and on the LLM results that failed a check (`rejected`: reason -> count). */
 export function renderFallbacks({ fallbacks = [], rejected = {} }) {
