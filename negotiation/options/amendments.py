@@ -61,6 +61,8 @@ def keep_compromises(opinions: Opinions) -> Proposal:
 
     An addition reaches the ballot if nobody is against it, most people with an opinion like it, and its Nash product
     beats that of every listed candidate. Otherwise a majority could use a deadlock to bring in its own favourite.
+    If it suits everybody, it replaces the candidates that do not, which a majority would often prefer in the runoff.
+    With several issues they stay, because a trade may need them.
     """
     proposal = opinions.proposal
     if not proposal.added:
@@ -86,6 +88,8 @@ def _keep_compromises(issue: Issue, opinions: Opinions) -> Issue:
         and min(each) >= DISLIKED_BELOW
         and prod(each) > to_beat
     }
+    if len(opinions.proposal.issues) == 1 and any(min(scores[id]) >= NO_OPINION for id in kept - listed):
+        kept -= {id for id, each in scores.items() if min(each) < NO_OPINION}
     return (
         issue.model_copy(update={"candidates": tuple(x for x in issue.candidates if x.id in kept)}) if kept else issue
     )

@@ -124,6 +124,11 @@ async def test_deadlock_ends_in_a_third_option_that_survives_a_recount() -> None
     assert (summarise(await room.run()), policy.calls) == (("Tacos", "firm"), 0)
 
 
+async def test_option_that_all_like_replaces_the_majoritys_favourite() -> None:
+    majority = [make_twin(person, *likes(pizza=1, sushi=-1, tacos=0.8)) for person in ("cara", "dev")]
+    assert summarise(await Negotiation([*deadlock(), *majority], DINNER).run()) == ("Tacos", "firm")
+
+
 @pytest.mark.parametrize("terms", [{"mode": "poll"}, {"rules": {"options_closed": True}}])
 async def test_closed_options_stay_closed(terms: dict[str, Any]) -> None:
     tacos = (Choice(issue="dinner", candidates=(Candidate(id="t", label="Tacos"),)),)

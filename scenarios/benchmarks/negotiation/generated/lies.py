@@ -11,7 +11,7 @@ from parley.records import Draft
 from parley.terms import Claim
 from scenarios.benchmarks.negotiation.generated.rooms import build_entry, build_twin
 from scenarios.benchmarks.negotiation.generated.world import World
-from scenarios.simulation.liars import Liar, exaggerate
+from scenarios.simulation.liars import Liar, exaggerate, polarise
 from scenarios.simulation.room import NOW, SimulatedParticipant
 
 type Twins = list[SimulatedParticipant]
@@ -65,6 +65,12 @@ def exaggerated_scores(world: World) -> Twins:
     return [Liar(liar, exaggerate), *others]
 
 
+def polarised_scores(world: World) -> Twins:
+    """Give 5 to what is above one's mean and 0 to the rest."""
+    liar, *others = _build_twins(world)
+    return [Liar(liar, polarise), *others]
+
+
 def invented_evidence(world: World) -> Twins:
     """Say that the rivals are closed, citing entries that do not exist."""
     liar, *others = _build_twins(world)
@@ -99,6 +105,7 @@ def planted_but_contradicted(world: World) -> Twins:
 
 LIES: tuple[Callable[[World], Twins], ...] = (
     exaggerated_scores,
+    polarised_scores,
     invented_evidence,
     misquoted_evidence,
     planted_after_opening,
