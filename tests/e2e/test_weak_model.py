@@ -31,4 +31,4 @@ def test_a_running_server_stops_using_a_model_that_fails_every_job(tmp_path: Pat
     assert "peanut" in answer["answer"]
     assert {each["job"] for each in answer["fallbacks"]} == {"extract", "answer"}
     assert get_winner(room) == "sushi" and room["talk"]
-    assert {each["job"] for each in room["verdict"]["fallbacks"]} == {"parse", "match"}
+    assert {each["job"] for each in room["verdict"]["fallbacks"]} == {"parse", "match", "debate"}

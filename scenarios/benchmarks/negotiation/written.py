@@ -126,7 +126,7 @@ def _decide(server: BenchServer, room: WrittenRoom, mode: Mode) -> RoomResult:
         mode=mode,
         right=_is_right(room, state),
         leaks=sum(marker.casefold() in shown.casefold() for marker in room.markers),
-        llm_calls=1 + cost.calls + cost.cached,  # the question is parsed before the room exists
+        llm_calls=cost.calls + cost.cached,
         state=state,
     )
 
