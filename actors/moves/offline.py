@@ -166,7 +166,7 @@ async def _propose_candidates(request: MoveRequest) -> list[Move]:
         parts = (*turn.proposal.issues, *(choice for move in (*turn.moves, *moves) for choice in move.choices))
         taken = {each.label.casefold() for part in parts for each in part.candidates}
         ideas = (each for each in await request.suggest(issue) if each.label.casefold() not in taken)
-        for candidate in [each for each in ideas if _is_of_kind(each, issue, request)][:MAX_NEW_CANDIDATES]:
+        for candidate in [each for each in ideas if _is_alternative(each, issue, request)][:MAX_NEW_CANDIDATES]:
             choices = (Choice(issue=issue.name, candidates=(candidate,)),)
             amends = leader if len(turn.proposal.issues) > 1 else None
             moves.append(
@@ -175,8 +175,10 @@ async def _propose_candidates(request: MoveRequest) -> list[Move]:
     return moves
 
 
-def _is_of_kind(idea: Candidate, issue: Issue, request: MoveRequest) -> bool:
-    """Return False if the person files the idea under another category than the issue's candidates."""
+def _is_alternative(idea: Candidate, issue: Issue, request: MoveRequest) -> bool:
+    """Return False for a mere variant of a candidate, and for what the person files under another category."""
+    if any(names_candidate(each.label, idea) for each in issue.candidates):
+        return False
     tastes = [each.value for each in request.entries if isinstance(each.value, Preference) and each.value.category]
     own = {each.category for each in tastes if names_candidate(each.subject, idea)}
     listed = {each.category for each in tastes for one in issue.candidates if names_candidate(each.subject, one)}

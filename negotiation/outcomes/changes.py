@@ -33,8 +33,6 @@ def needs_recount(before: Position, now: Position, *, was_asked: bool) -> bool:
         only_added = not old.is_opinion or set(old.evidence) < set(new.evidence)
         if was_asked or not only_added or (old.veto is None) != (new.veto is None):
             return True
-    if now.has_news and not before.has_news:
-        return True
     return (before.hours, before.max_tasks) != (now.hours, now.max_tasks)
 
 

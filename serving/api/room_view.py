@@ -222,7 +222,7 @@ class RoomView:
                 return {"person": person if is_public else None, "kind": payload["kind"]}
             case EpisodeKind.WAITING:  # its questions hold each twin's advice
                 return published_round.publish_waiting(parse_payload(Waiting, payload)).model_dump(mode="json")
-            case EpisodeKind.PROJECT_CONTEXT | EpisodeKind.CONCESSIONS:  # the verdict shows what came of them
+            case EpisodeKind.PROJECT_CONTEXT | EpisodeKind.CONCESSIONS | EpisodeKind.TURN:  # only their effects show
                 return {}
             case kind:
                 return (

@@ -21,7 +21,8 @@ _CODE_FIELDS = frozenset(
 _CODE_FIELDS |= {"categories", "per", "currency", "rrule", "origin", "type", "ended_by"}
 _ID_FIELDS = frozenset(("id", "option", "candidate", "candidates"))
 _MAX_LENGTHS = {"label": 300, "reason": 200, "name": 200, "issue": 200}
-_MAX_MOVE_LENGTH = 600
+_TEXT_LENGTHS = {"speaker": 600, "evidence_id": 300, "available": 300}
+"""The longest `text` of a move, a term and a fact, by a field that identifies them."""
 
 
 class RoomRedaction:
@@ -85,7 +86,10 @@ class RoomRedaction:
             for name in part.keys() & self._list_issue_names():  # Some mappings are keyed by issue name.
                 part[self._redact_text("issue", name)] = part.pop(name)
         payload = map_strings(payload, self._redact_text)
-        return payload | {"text": payload["text"][:_MAX_MOVE_LENGTH]} if episode.kind is EpisodeKind.MOVE else payload
+        for part in walk_objects(payload):  # a replacement may be longer than the name
+            if part.get("text") and (limit := next((_TEXT_LENGTHS[x] for x in _TEXT_LENGTHS if x in part), None)):
+                part["text"] = part["text"][:limit]
+        return payload
 
     def _list_issue_names(self) -> set[str]:
         return {issue["name"] for issue in self._payloads[0]["proposal"]["issues"]}

@@ -195,7 +195,9 @@ class RecountScheduler:
             now = await self.twin(person).preview_position(
                 history.build_proposal(record), None if was_asked else previous
             )
-            if needs_recount(previous, now, was_asked=was_asked):
+            config = history.get_config(record)
+            has_news = config.negotiates and config.has_debate and now.has_news and not previous.has_news
+            if has_news or needs_recount(previous, now, was_asked=was_asked):
                 return True
             if preferences is None and await self._is_winner_affected(history.build_proposal(record), record, previous):
                 return True

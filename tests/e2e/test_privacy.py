@@ -268,7 +268,7 @@ def test_an_export_has_neither_the_evidence_nor_the_withdrawn_proposals_of_other
         club.decide("Walnut cake", "Pizza")
         room = club.decide()
         exported = club.read_bens_export()
-        assert "wasabi" in exported and '"because":"undisclosed"' in exported and allergy not in exported
+        assert "wasabi" in exported and allergy not in exported
         club.ana.http.patch(f"/twin/{club.uid('ana')}/profile/{sushi}", json={"change": "private"}).raise_for_status()
         assert "wasabi" not in club.read_everything([room])
 

@@ -37,7 +37,7 @@ def test_bargaining_reaches_a_compromise(bargain: dict[str, Any]) -> None:
     moves = [(move["kind"], bargain["labels"][move["option"]]) for move in bargain["talk"]]
     assert moves == [("offer", "Sushi"), ("offer", "Burgers"), ("offer", "Pizza"), ("accept", "Pizza")]
     assert bargain["winner"] == "Pizza"
-    assert all(move["text"].endswith("(From my notes.)") and "-modes" not in move["text"] for move in bargain["talk"])
+    assert all(bargain["labels"][move["option"]] in move["text"] for move in bargain["talk"])
 
 
 def test_veto_evidence_is_visible_only_to_its_owner(

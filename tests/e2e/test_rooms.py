@@ -128,7 +128,11 @@ def test_decision_is_independent_of_upload_order(ingestion_env: IngestionEnv, ra
 def test_all_vetoed_outcome_is_explained(client: ApiClient, cast: dict[str, str]) -> None:
     people = [cast["ben"], cast["dora"]]
     state = client.decide(
-        "dinner", DINNER, people, issues=[{"name": "Dinner", "options": make_options("Grilled fish")}]
+        "dinner",
+        DINNER,
+        people,
+        issues=[{"name": "Dinner", "options": make_options("Grilled fish")}],
+        rules={"options_closed": True},
     )
     assert state["verdict"]["outcome"] == "all_vetoed"
     assert get_winner(state) is None
@@ -210,7 +214,7 @@ def test_phases_come_in_order_and_ballots_stay_sealed_until_all_are_in(
 ) -> None:
     people, (_, received) = sorted([cast["ana"], cast["ben"], cast["dora"]]), streamed
     kinds = [event.kind for event in received]
-    phases = ["charter", "position", "pool", "ballot", "unsealed", "move", "revised", "tally", "verdict"]
+    phases = ["charter", "position", "pool", "ballot", "unsealed", "tally", "verdict"]
     assert list_distinct(kinds) == phases
     unsealed = kinds.index("unsealed")
     sealed = [event.json for event in received[:unsealed] if event.kind == "ballot"]
@@ -235,7 +239,7 @@ def test_the_evidence_of_a_veto_is_in_the_profile_and_its_quote_never_in_the_roo
 
 
 def list_distinct(kinds: Iterable[str]) -> list[str]:
-    """Each kind once, in the order of its first appearance; revised ballots are later than `unsealed` anyway."""
+    """Each kind once, in the order of its first appearance."""
     return list(dict.fromkeys(kinds))
 
 
@@ -253,7 +257,7 @@ def test_graph_returns_current_and_earlier_votes(client: ApiClient, decided: dic
     now = client.http.get(path).raise_for_status().json()
     before = client.http.get(path, params={"as_of": decided["times"]["unsealed"]}).raise_for_status().json()
     cast = {(ballot["person"], ballot["round"]): ballot for ballot in decided["ballots"]}
-    final = {person: cast.get((person, "revision"), cast[person, "sealed"]) for person in decided["participants"]}
+    final = {person: cast[person, "sealed"] for person in decided["participants"]}
     assert (now["status"], now["winner"]) == ("decided", get_winner(decided))
     assert (now["provisional"], before["provisional"]) == (decided["verdict"]["provisional"], False)
     assert scores(now) == {person: get_ballot_scores(ballot) for person, ballot in final.items()}
@@ -268,13 +272,6 @@ def scores(status: dict[str, Any]) -> dict[str, dict[str, float]]:
 
 def get_ballot_scores(ballot: dict[str, Any]) -> dict[str, float]:
     return {stance["option"]: stance["score"] for stance in ballot["stances"]}
-
-
-def test_revised_score_cites_another_twins_evidence(decided: dict[str, Any]) -> None:
-    received = {evidence: move["speaker"] for move in decided["talk"] for evidence in move["evidence"]}
-    changes = [(ballot["person"], change) for ballot in decided["ballots"] for change in ballot["changes"]]
-    assert changes
-    assert all(change["because"] in received and received[change["because"]] != person for person, change in changes)
 
 
 def test_a_decision_is_remembered_by_every_twin_that_took_part(client: ApiClient, decided: dict[str, Any]) -> None:

@@ -11,7 +11,6 @@ from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.postgres import Postgres
 from parley.ballots import Verdict
-from parley.records import EpisodeKind
 from tests.fakes.room_people import ScriptedTwin
 from tests.integration.room_process import PEOPLE, build_room, people, run
 
@@ -75,7 +74,7 @@ async def test_pool_survives_restart(fresh_database: str, postgres: Postgres, jo
     shown = await journal.find("room/r-pool", "pool")
     await run_here("r-pool", journal, postgres)
     assert shown is not None
-    assert [event for event in await journal.read("room/r-pool") if event.kind is EpisodeKind.POOL] == [shown]
+    assert [event for event in await journal.read("room/r-pool") if event.key == "pool"] == [shown]
 
 
 async def test_decided_room_is_released_and_remembered_once(

@@ -14,6 +14,7 @@ from actors.moves.interface import MoveRequest
 from actors.moves.offline import OfflinePolicy
 from negotiation.debate import run_group_chat
 from negotiation.journal import RoomJournal
+from negotiation.people.submissions import Submission
 from negotiation.publication import Reader
 from negotiation.room import Room
 from negotiation.tally.audit import AuditedParticipant
@@ -24,6 +25,7 @@ from parley.debate import MEDIATOR, Speech, Turn
 from parley.disclosure import DisclosureSettings
 from parley.profile.entries import Statement
 from parley.profile.values import Allergy, Availability, Conditional, Knowledge, Offer, Preference, ProfileValue
+from parley.records import Draft, EpisodeKind
 from parley.schedule import Recurrence
 from parley.terms import Claim
 from scenarios.simulation.profile_twin import ProfileTwin
@@ -339,3 +341,20 @@ async def test_deadline_ends_the_debate() -> None:
         is_agreed, select_speaker = staticmethod(lambda: False), staticmethod(lambda: "ana")
 
     assert await run_group_chat(LateDebate()) == "deadline"
+
+
+async def test_stored_revisions_still_read_and_hold_in_a_recount() -> None:
+    room = Negotiation([ScriptedTwin("ana", {"Pizza": 3}), ScriptedTwin("ben", {"Sushi": 4})], DINNER)
+    room.config = room.config.model_copy(update={"negotiates": False})
+    assert summarise(await room.run())[0] == "Sushi"
+    sealed = (await room.history()).current.events["ballot:sealed:ana"].payload
+    raised = [each | {"score": 5} if each["score"] == 3 else each for each in sealed["stances"]]
+    stored = {
+        "move:1": (EpisodeKind.MOVE, {"speaker": "ana", "kind": "concede", "text": "Fine."}),
+        "ballot:revision:ana": (EpisodeKind.BALLOT, sealed | {"round": "revision", "stances": raised, "ignored": []}),
+    }
+    for key, (kind, payload) in stored.items():
+        await room.journal.append([Draft(stream="room/r1", kind=kind, key=key, occurred_at=NOW, payload=payload)], "t")
+    assert [each.text for each in view_openly(await room.events()).build_state().talk] == ["Fine."]
+    await room.submit(Submission(kind="recount"))
+    assert summarise(await room.run())[0] == "Pizza"

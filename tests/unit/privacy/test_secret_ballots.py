@@ -42,7 +42,8 @@ async def test_an_open_ballot_gives_way_to_a_secret_veto_without_naming_its_owne
     room = await group.decide(*DINNERS)
     state = await group.read(room, "cleo")
     assert "ana" not in {each.speaker for each in state.talk} and list_ruled_out(state) == ["Peanut curry"]
-    assert max(scores := find_scores(state, "ben"), key=scores.__getitem__) == "Peanut curry" != state.winner
+    scores = find_scores(state, "ben")
+    assert max(scores, key=scores.__getitem__) == "Peanut curry" != state.winner
     assert await group.find_entry("ana", "peanuts") not in await group.read_everything(room, "cleo")
 
 
