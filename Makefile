@@ -23,8 +23,8 @@ help: ## List the targets
 
 install: .venv/.ready ## Install everything into .venv
 
-demo: .venv/.ready ## Let four twins plan a barbecue, end to end
-	@$(PARLEY) demo barbecue
+demo: .venv/.ready ## Let four twins debate a day out, end to end
+	@$(PARLEY) demo
 
 test: .venv/.ready ## Run the full test suite
 	@$(MAKE) --no-print-directory neo4j-for-tests oidc-provider-for-tests
@@ -84,7 +84,7 @@ doctor: .venv/.ready ## Check the installation, the stores and the LLM
 	@$(PARLEY) doctor
 
 pictures: .venv/.ready ## Update the screenshots in the docs
-	@PARLEY_TEST_PICTURES=out/page $(PY) -m pytest -q tests/e2e/page/test_page.py
+	@PARLEY_TEST_PICTURES=out/page $(PY) -m pytest -q tests/e2e/page/test_page.py tests/e2e/page/test_results.py
 	@for picture in docs/images/room*.png docs/images/*-phone.png; do cp out/page/$${picture##*/} $$picture; done
 
 load: .venv/.ready ## Load-test a temporary server with Locust: LOAD="--users 50 --run-time 5m"

@@ -6,7 +6,7 @@ from textwrap import shorten
 from zoneinfo import ZoneInfo
 
 from parley.attributes import Price
-from parley.ballots import Candidate, Move, Option, Proposal, format_option, make_option
+from parley.ballots import Candidate, IssueKind, Move, Option, Proposal, format_option, make_option
 from parley.profile.description import describe_knowledge
 from parley.profile.values import HelpKind, Knowledge
 from parley.schedule import Interval, expand
@@ -22,6 +22,7 @@ HELP_PHRASES: dict[HelpKind, str] = {
     "other": "help",
 }
 
+_MAX_RECITED_ITEMS = 3
 _SAMPLE_PERIOD = timedelta(weeks=4)
 
 
@@ -82,11 +83,11 @@ def describe_move(move: Move, proposal: Proposal, options: Iterable[Option], rea
         candidate = proposal.find_target(term)
         text = _describe_term(move, candidate.label if candidate else "an option", proposal.timezone)
     else:
-        option = make_option(move.choices) if move.choices else next((x for x in options if x.id == move.option), None)
+        option = next((each for each in options if each.id == move.option), None)
         listed = (each for issue in proposal.issues for each in issue.candidates)
         parts = ", ".join(dict.fromkeys(each.label for each in listed if each.id in move.candidates))
         template = _TEMPLATES.get(move.kind, "I can support {}.")
-        text = template.format(parts or (format_option(option, proposal.issues) if option else "this"))
+        text = template.format(parts or _name_option(move, option, proposal))
     return shorten(f"{text} {reason}", MAX_MOVE_LENGTH, placeholder="…")
 
 
@@ -99,6 +100,27 @@ _TEMPLATES = {
     "accept": "I accept {}.",
     "pass": "I have nothing to add.",
 }
+
+
+def _name_option(move: Move, option: Option | None, proposal: Proposal) -> str:
+    """Name only what an amendment changes. A reply gives the speaker's own tasks, and the size of a long set."""
+    if move.choices:
+        kept = option.choices if option and move.kind == "amend" else ()
+        changed = [each for each in move.choices if each not in kept]
+        return format_option(make_option(changed or move.choices), proposal.issues)
+    if option is None or proposal.bargaining:
+        return format_option(option, proposal.issues) if option else "this"
+    tasks = {issue.name: issue for issue in proposal.issues if issue.kind is IssueKind.ASSIGNMENT}
+    parts, own = list[str](), list[str]()
+    for choice in option.choices:
+        if choice.issue not in tasks:
+            size = len(choice.candidates)
+            parts.append(choice.label if size <= _MAX_RECITED_ITEMS else f"{choice.issue} ({size} items)")
+        elif any(proposal.commits(move.speaker, tasks[choice.issue], each) for each in choice.candidates):
+            own.append(f"“{choice.issue}”")
+    if tasks:
+        parts.append(f"taking on {' and '.join(own)}" if own else "having no task")
+    return " · ".join(parts)
 
 
 def _describe_term(move: Move, label: str, timezone: str) -> str:

@@ -47,10 +47,16 @@ PENDING_SENTENCES: dict[PendingReason, str] = {
 }
 
 
-def state_outcome(config: RoomConfig, verdict: Verdict) -> str:
-    """Return one sentence with the result and how firm it is. Every member of the project may read it."""
+def state_outcome(config: RoomConfig, verdict: Verdict, *, with_tasks: bool = True) -> str:
+    """Return one sentence with the result and how firm it is. Every member of the project may read it.
+
+    Without `with_tasks`, several tasks are only counted, for a reader who gets them as a table.
+    """
     groups = "; ".join(f"{each.label} for {config.format_names(each.people)}" for each in verdict.subgroups)
     result = format_option(verdict.winner, config.proposal.issues) if verdict.winner else groups
+    if verdict.winner and not with_tasks and len(tasks := {task.name for task in list_tasks(config.proposal)}) > 1:
+        others = (each.label for each in verdict.winner.choices if each.issue not in tasks)
+        result = " · ".join([*others, f"a split of {len(tasks)} tasks"])
     headline = "Provisional" if verdict.provisional else _HEADLINES[verdict.outcome]
     return f"{headline}: {result}." if result else f"{headline}."
 

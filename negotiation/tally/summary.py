@@ -7,10 +7,14 @@ from itertools import islice
 from negotiation.options.assignment import list_tasks, sum_hours
 from negotiation.options.candidates import list_over_budget
 from negotiation.options.opinions import Opinions
-from negotiation.tally.explanation import describe_bargain, describe_pending, state_outcome
+from negotiation.tally.explanation import TURN_TAKING, describe_bargain, describe_pending, state_outcome
 from negotiation.tally.inputs import TallyInput
-from parley.ballots import NO_OPINION, Choice, IssueKind, Option, Verdict
+from parley.ballots import NO_OPINION, Choice, IssueKind, Option, Verdict, format_option, make_option
+from parley.context import ContextStatus, describe_checks
+from parley.debate import MEDIATOR
 from parley.outcomes import Outcome, TaskShare, VerdictSummary
+from parley.profile.description import describe_knowledge
+from parley.text.quotation import quote_text
 
 _MAX_SENTENCES = 2
 _MAX_LISTED = 3
@@ -28,9 +32,17 @@ def summarise_verdict(inputs: TallyInput, verdict: Verdict) -> VerdictSummary:
     """Summarise a verdict for one reader. Both arguments must hold only what that reader may see."""
     winner = verdict.winner
     reasons = _explain_winner(inputs, verdict, winner) if winner else _explain_no_winner(inputs, verdict)
-    sentences = filter(None, (*describe_pending(inputs.config, verdict), *reasons))
+    sentences = filter(
+        None,
+        (
+            *describe_pending(inputs.config, verdict),
+            _cite_context(verdict, "unknown"),
+            _cite_context(verdict, "violated"),
+            *reasons,
+        ),
+    )
     return VerdictSummary(
-        decision=state_outcome(inputs.config, verdict),
+        decision=state_outcome(inputs.config, verdict, with_tasks=False),
         why=tuple(islice(sentences, _MAX_SENTENCES)),
         tasks=_list_task_shares(inputs, winner) if winner else (),
     )
@@ -41,7 +53,13 @@ def _explain_winner(inputs: TallyInput, verdict: Verdict, winner: Option) -> Ite
     if inputs.proposal.plan and "yes" in {*verdict.ruled_out, *(each.label for each in verdict.certificate.vetoes)}:
         yield "The plan is not possible for everybody as it stands."
         return
+    if verdict.before_debate is not None:
+        yield _describe_claim(inputs, verdict, winner)
+    yield _describe_commitments(inputs, verdict)
+    if verdict.before_debate is not None:
+        yield _describe_origin(inputs, winner)
     yield _describe_vote(inputs, verdict, winner)
+    yield _cite_context(verdict, "not_applied")
     yield _describe_support(inputs, winner)
     yield _describe_ruled_out(inputs, verdict)
 
@@ -50,14 +68,54 @@ def _explain_no_winner(inputs: TallyInput, verdict: Verdict) -> Iterator[str]:
     if verdict.outcome == "all_vetoed" and not inputs.options and list_tasks(inputs.proposal):
         yield "The tasks do not fit into what people can take on."
     elif verdict.outcome in ("all_vetoed", "no_candidates"):
-        yield _describe_ruled_out(inputs, verdict)
+        yield _describe_claim(inputs, verdict, None) or _describe_ruled_out(inputs, verdict)
     elif verdict.outcome == "no_quorum" and inputs.absences:
         yield f"No answer came from {inputs.config.format_names(each.person for each in inputs.absences)}."
     yield verdict.remedy.text if verdict.remedy else _NEXT_STEPS.get(verdict.outcome, "")
 
 
+def _cite_context(verdict: Verdict, status: ContextStatus) -> str:
+    return next(iter(describe_checks(each for each in verdict.context if each.status == status)), "")
+
+
+def _describe_claim(inputs: TallyInput, verdict: Verdict, winner: Option | None) -> str:
+    """Attribute one claim that counted, preferably about what led before the debate, or else about the winner."""
+    claims = [(each, each.fact) for each in verdict.claims if each.counts and each.fact]
+    if not claims:
+        return ""
+    before, won = (verdict.before_debate or "").casefold(), winner.parts if winner else ()
+    claim, fact = max(
+        claims,
+        key=lambda pair: (pair[1].subject.casefold() in before, pair[0].target in won, pair[1].available is False),
+    )
+    report = quote_text(describe_knowledge(fact, inputs.proposal.timezone).rstrip("."))
+    return f"{_name(inputs, claim.person)} reported on {fact.subject}: {report}."
+
+
+def _describe_origin(inputs: TallyInput, winner: Option) -> str:
+    """Say who first put the winner, or a part of it, forward in the debate."""
+    for move in inputs.moves:
+        if move.choices and (proposed := make_option(move.choices)).parts <= winner.parts:
+            what = "this option" if proposed.id == winner.id else format_option(proposed, inputs.proposal.issues)
+            who = "The mediator" if move.speaker == MEDIATOR else f"{_name(inputs, move.speaker)}'s twin"
+            return f"{who} proposed {what} {'as a trade' if move.kind == 'offer' else 'in the debate'}."
+    return ""
+
+
+def _describe_commitments(inputs: TallyInput, verdict: Verdict) -> str:
+    given = (each for each in verdict.commitments if each.status != "pending")
+    promises = dict.fromkeys(f"{_name(inputs, each.person)} will {each.text.rstrip('.')}" for each in given)
+    return f"{_join([*promises])}, which makes this possible." if promises else ""
+
+
+def _name(inputs: TallyInput, person: str) -> str:
+    return inputs.get_name(person) if person else "Somebody"
+
+
 def _describe_vote(inputs: TallyInput, verdict: Verdict, winner: Option) -> str:
     kinds = {issue.kind for issue in inputs.proposal.issues}
+    if verdict.certificate.turn_taking:
+        return TURN_TAKING
     if verdict.outcome == "tied":
         return "The vote could not separate the best options."
     if kinds == {IssueKind.ASSIGNMENT}:

@@ -27,14 +27,14 @@ OUTCOMES: dict[str, str] = {
 }
 
 VERBS: dict[str, str] = {
-    "open": "opens",
-    "support": "supports",
+    "propose": "proposes",
+    "amend": "amends",
+    "inform": "reports",
+    "ask": "asks",
+    "answer": "answers",
     "object": "objects",
-    "concede": "concedes",
     "offer": "offers",
     "accept": "accepts",
-    "ask": "asks",
-    "pass": "passes",
 }
 
 Tone = Literal["good", "fair", "bad"]

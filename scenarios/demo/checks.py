@@ -16,9 +16,9 @@ def run_checks(story: Story, record: RunRecord) -> tuple[DemoCheck, ...]:
         _check_participation(record),
         _check_graph_votes("the graph's votes match the final ballots", record.now.votes, record.room.final_ballots),
         _check_graph_votes(
-            "the graph's votes before the revision match the sealed ballots",
+            "the graph's votes before the debate match the first ballots",
             record.sealed.votes,
-            record.room.get_ballots("sealed"),
+            record.first_ballots,
         ),
     )
 
@@ -61,6 +61,9 @@ def _check_verdict(expect: Expectation, record: RunRecord) -> Iterator[DemoCheck
     label = verdict.winner.label
     broken = [word for word in expect.never_chosen if word.casefold() in label.casefold()]
     yield DemoCheck(promise="no dealbreaker is broken", kept=not broken, seen=label)
+    if poll := record.poll:
+        differs = bool(record.room.versions) and poll.winner != record.room.winner
+        yield DemoCheck(promise="a plain poll gives another result", kept=differs, seen=poll.winner or "no decision")
     if expect.chosen:
         included = all(word.casefold() in label.casefold() for word in expect.chosen)
         yield DemoCheck(promise=f"the result includes {', '.join(expect.chosen)}", kept=included, seen=label)

@@ -3,27 +3,21 @@
 import re
 from collections.abc import Sequence
 
-from rich.console import Console
+from rich.console import Console, Group
 from rich.padding import Padding
 from rich.panel import Panel
 from rich.progress import BarColumn, MofNCompleteColumn, Progress, SpinnerColumn, TextColumn, TimeElapsedColumn
-from rich.table import Table
+from rich.table import Column, Table
 from rich.text import Text
 
-from parley.ballots import Move
-from scenarios.demo.certificate import OUTCOMES, RULES, VERBS, explain_certificate, get_option_label
-from scenarios.demo.run_record import DemoCheck, Interview, RunRecord, VoteSnapshot
-from scenarios.demo.story import Story, StoryPerson
+from parley.ballots import Move, ProposalVersion
+from parley.outcomes import TaskShare
+from scenarios.demo.certificate import VERBS
+from scenarios.demo.run_record import DemoCheck, Interview, RunRecord, name_speaker
+from scenarios.demo.story import Story
 
+_SPEAKER_WIDTH = 18
 COLOURS = ("cyan", "yellow", "green", "magenta", "blue", "red", "bright_cyan", "bright_yellow")
-TONES = {"good": "green", "fair": "yellow", "bad": "red"}
-PHASES = {
-    "charter": "the room's rules are fixed",
-    "pool": "the options are collected",
-    "unsealed": "all sealed ballots are in",
-    "revised": "the ballots are revised",
-    "tally": "the votes are counted",
-}
 
 
 def strip_control_characters(text: str) -> str:
@@ -42,11 +36,11 @@ class Narrator:
     def print_heading(self, title: str) -> None:
         """Print a section heading."""
         self._console.print()
-        self._console.rule(Text(strip_control_characters(title), style="bold"), align="left", style="dim")
+        self._console.rule(_plain(title, "bold"), align="left", style="dim")
 
     def print_line(self, text: str, style: str = "") -> None:
         """Print plain text in a Rich style."""
-        self._console.print(Text(strip_control_characters(text), style=style))
+        self._console.print(_plain(text, style))
 
     def create_progress(self) -> Progress:
         """Create a progress bar on the narrator's console."""
@@ -64,91 +58,67 @@ class Narrator:
             strip_control_characters(self._story.get_name(person)), style=f"bold {self._colours.get(person, 'white')}"
         )
 
-    def print_consent(self, person: StoryPerson) -> None:
-        """Print whether a person votes openly or in secret."""
-        choice = "opts in: an open ballot, and reasons unless they are private" if person.opts_in else "votes in secret"
-        self._console.print(Text.assemble(self._format_name(person.id), f" {choice}."))
+    def print_for(self, person: str, text: str) -> None:
+        """Print plain text after a person's name."""
+        self._console.print(Text.assemble(self._format_name(person), "  ", _plain(text)))
+
+    def print_consent(self) -> None:
+        """Print who votes openly and who in secret."""
+        for opts_in, title in ((True, "Chose to share their ballot and reasons"), (False, "Voting in secret")):
+            if names := [person.name for person in self._story.people if person.opts_in == opts_in]:
+                self.print_line(f"{title}: {', '.join(names)}", "dim")
 
     def print_interview(self, interview: Interview) -> None:
-        """Print a question, the twin's answer and the quotes that support it."""
+        """Print a question, the twin's answer and the files that support it."""
         reply = interview.reply
-        self._console.print(
-            Text.assemble(("you → ", "dim"), self._format_name(interview.person), f"  {interview.question}")
-        )
-        self._console.print(Padding(Text(strip_control_characters(reply.answer)), (0, 0, 0, 2)))
-        for evidence in {each.quote: each for each in reply.evidence}.values():
-            quote = strip_control_characters(" ".join(evidence.quote.split()))
-            source = strip_control_characters(evidence.source_file or "an earlier chat")
-            self._console.print(Padding(Text(f"“{quote}”  {source}", style="dim italic"), (0, 0, 0, 4)))
+        sources = ", ".join(dict.fromkeys(each.source_file or "an earlier chat" for each in reply.evidence))
+        self.print_for(interview.person, interview.question)
+        answer = Text.assemble(_plain(reply.answer), "  ", _plain(f"({sources or 'no evidence'})", "dim"))
+        self._console.print(Padding.indent(answer, 2))
         if reply.missing_sources:
             self.print_line(f"  unavailable sources: {', '.join(reply.missing_sources)}", "red")
 
-    def print_phase(self, kind: str) -> None:
-        """Announce a room event if its kind marks the end of a phase."""
-        if kind in PHASES:
-            self.print_line(f"· {PHASES[kind]}", "dim")
-
     def print_move(self, move: Move) -> None:
-        """Print a debate move, unless it is a pass."""
-        if move.kind == "pass":
-            return
-        verb = VERBS.get(move.kind, move.kind)
-        self._console.print(
-            Text.assemble(self._format_name(move.speaker), (f" {verb}: ", "dim"), strip_control_characters(move.text))
-        )
+        """Print a debate move."""
+        name = name_speaker(move, {person.id: person.name for person in self._story.people})
+        speaker = _plain(name, f"bold {self._colours.get(move.speaker, '')}")
+        row = Table.grid(Column(min_width=_SPEAKER_WIDTH), Column(), padding=(0, 1))
+        row.add_row(Text.assemble(speaker, (f" {VERBS[move.kind]}", "dim")), _plain(move.text))
+        self._console.print(row)
+
+    def print_version(self, version: ProposalVersion) -> None:
+        """Announce the ballot on a new version of the proposal."""
+        self.print_line(f"The proposal has changed: sealed ballot {version.number}.", "dim")
 
     def print_verdict(self, record: RunRecord) -> None:
-        """Print the verdict and its certificate, if the room has one."""
+        """Print the verdict's summary, after the result of the plain poll if there was one."""
         verdict = record.room.verdict
-        if verdict is None:
+        if verdict is None or (summary := verdict.summary) is None:
             return
-        headline = verdict.winner.label if verdict.winner else OUTCOMES[verdict.outcome]
-        text = Text.assemble(
-            (strip_control_characters(headline), "bold"), "\n", strip_control_characters(verdict.explanation)
-        )
-        title = "Provisional verdict" if verdict.provisional else "Verdict"
-        is_firm = verdict.winner is not None and not verdict.provisional
-        self._console.print(Panel(text, title=title, border_style="green" if is_firm else "yellow"))
-        for finding in explain_certificate(record):
-            self._console.print(
-                Text.assemble(
-                    ("  ● ", TONES[finding.tone]),
-                    (finding.title, "bold"),
-                    f"  {strip_control_characters(finding.text)}",
-                )
-            )
-        certificate = verdict.certificate
-        winners = certificate.winners.model_dump().items()
-        by_rule = "; ".join(
-            f"{rule}: {strip_control_characters(get_option_label(record, option))}" for rule, option in winners
-        )
-        self.print_line(f"  Counted by {RULES[certificate.rule]}. {by_rule}", "dim")
-        self.print_line(f"  config {certificate.charter_hash[:16]} · seed {certificate.seed}", "dim")
-
-    def print_votes(self, title: str, snapshot: VoteSnapshot) -> None:
-        """Print a table of the graph's votes at one point in time."""
-        table = Table(title=strip_control_characters(title), title_justify="left", expand=False, title_style="bold")
-        for column in ("who", "ballot", "first choice", "confidence", "valid from"):
-            table.add_column(column, overflow="fold")
-        for vote in snapshot.votes:
-            since = f"{vote.valid_from:%H:%M:%S.%f}"[:-3]
-            row: Sequence[Text | str] = (
-                self._format_name(vote.person),
-                strip_control_characters(vote.round),
-                Text(strip_control_characters(vote.label or "no acceptable option")),
-                f"{vote.confidence:.2f}",
-                since,
-            )
-            table.add_row(*row)
-        self._console.print(table)
+        self._console.print()
+        if record.poll:
+            result = _plain(record.poll.winner or "No decision")
+            self._console.print(Panel(result, title="A plain poll", title_align="left", border_style="dim"))
+        tasks = [_build_task_table(summary.tasks)] if summary.tasks else []
+        body = Group(_plain(summary.decision, "bold"), *tasks, *map(_plain, summary.why))
+        title = "After the debate" if record.poll else "Verdict"
+        colour = "green" if verdict.winner and not verdict.provisional else "yellow"
+        self._console.print(Panel(body, title=title, title_align="left", border_style=colour))
 
     def print_checks(self, checks: Sequence[DemoCheck]) -> None:
-        """Print each check with its result."""
+        """Print the number of checks that passed, and each that failed."""
+        self.print_line(f"✓ {sum(check.kept for check in checks)} of {len(checks)} checks passed", "green")
         for check in checks:
-            mark, style, detail_style = ("✓", "green", "dim") if check.kept else ("✗", "bold red", "red")
-            text = Text.assemble(
-                (f"{mark} ", style),
-                strip_control_characters(check.promise),
-                (f": {strip_control_characters(check.seen)}", detail_style),
-            )
-            self._console.print(Padding(text, (0, 0, 0, 2)))
+            if not check.kept:
+                self.print_line(f"✗ {check.promise}: {check.seen}", "red")
+
+
+def _plain(text: str, style: str = "") -> Text:
+    return Text(strip_control_characters(text), style=style)
+
+
+def _build_task_table(shares: Sequence[TaskShare]) -> Table:
+    table = Table("Person", "Tasks", "Hours")
+    for each in shares:
+        table.add_row(_plain(each.name), _plain("\n".join(each.tasks) or "-"), f"{each.hours:g}" if each.hours else "")
+    return table

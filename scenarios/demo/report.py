@@ -2,17 +2,17 @@
 
 from collections.abc import Iterator
 from datetime import datetime
-from functools import cache
+from functools import cache, partial
 from pathlib import Path
 from typing import Any
 from zoneinfo import ZoneInfo
 
 from jinja2 import Environment, FileSystemLoader, StrictUndefined, Template
 
-from parley.ballots import Ballot, Option, ScoreChange, Stance, VetoRecord
+from parley.ballots import Ballot, Option, Stance, VetoRecord
 from parley.records import Value
 from scenarios.demo.certificate import OUTCOMES, RULES, VERBS, explain_certificate, get_option_label
-from scenarios.demo.run_record import GraphVote, RunRecord
+from scenarios.demo.run_record import GraphVote, RunRecord, name_speaker
 
 MAX_SCORE = 5.0
 HUES = 8  # The number of colours in the style sheet. They repeat for more people.
@@ -56,17 +56,6 @@ class OptionRow(Value):
     def vetoed(self) -> bool:
         """Whether anyone vetoed the option."""
         return any(cell.veto for cell in self.cells)
-
-
-class ScoreRevision(Value):
-    """A score that changed in the debate, with the argument that changed it and its speaker."""
-
-    seat: Avatar
-    option: str
-    before: float
-    after: float
-    speaker: str | None
-    argument: str
 
 
 class VetoGroup(Value):
@@ -121,8 +110,8 @@ def _build_context(record: RunRecord) -> dict[str, Any]:
         "seats": build_avatars(record),
         "rows": table[:MAX_VISIBLE_OPTIONS],
         "folded": table[MAX_VISIBLE_OPTIONS:],
-        "turns": list_revisions(record),
-        "debate": [move for move in record.room.talk if move.kind != "pass"],
+        "name_speaker": partial(name_speaker, names=record.people),
+        "debate": record.room.talk,
         "verbs": VERBS,
         "labels": {option.id: option.label for option in record.room.options},
         "findings": explain_certificate(record),
@@ -150,7 +139,7 @@ def build_option_rows(record: RunRecord) -> list[OptionRow]:
 
 
 def _build_row(record: RunRecord, option: Option, winner: str | None) -> OptionRow:
-    sealed, final = record.room.get_ballots("sealed"), record.room.final_ballots
+    sealed, final = record.first_ballots, record.room.final_ballots
     cells = tuple(
         _build_cell(seat, _find_stance(sealed, person, option.id), _find_stance(final, person, option.id))
         for person, seat in build_avatars(record).items()
@@ -173,29 +162,6 @@ def _build_cell(seat: Avatar, sealed: Stance | None, final: Stance | None) -> Sc
         veto=final.veto.reason if final and final.veto else None,
         reasons=final.reasons if final else (),
         unknowns=final.unknowns if final else (),
-    )
-
-
-def list_revisions(record: RunRecord) -> list[ScoreRevision]:
-    """Return every score that changed in the debate, with the move that caused the change."""
-    known = build_avatars(record)
-    return [
-        _build_revision(record, known[ballot.person], change)
-        for ballot in record.room.get_ballots("revision").values()
-        if ballot.person in known
-        for change in ballot.changes
-    ]
-
-
-def _build_revision(record: RunRecord, seat: Avatar, change: ScoreChange) -> ScoreRevision:
-    cause = next((move for move in record.room.talk if change.because in move.evidence), None)
-    return ScoreRevision(
-        seat=seat,
-        option=get_option_label(record, change.option),
-        before=change.before,
-        after=change.after,
-        speaker=record.get_name(cause.speaker) if cause else None,
-        argument=cause.text if cause else f"evidence {change.because}",
     )
 
 

@@ -1,10 +1,12 @@
 """The record of a demo run, which is saved as run.json and rendered as the report."""
 
+from collections.abc import Mapping
 from typing import Any, Self
 
 from pydantic import AwareDatetime, BaseModel, Field
 
-from parley.ballots import Ballot, BallotRound, Move, Option, Verdict
+from parley.ballots import Ballot, Move, Option, ProposalVersion, Verdict
+from parley.debate import MEDIATOR
 from parley.records import Value
 
 
@@ -59,16 +61,15 @@ class RecordedRoom(ResponseSubset):
     options: tuple[Option, ...] = ()
     ballots: tuple[Ballot, ...] = ()
     talk: tuple[Move, ...] = ()
+    versions: tuple[ProposalVersion, ...] = ()
     verdict: Verdict | None = None
-
-    def get_ballots(self, round: BallotRound) -> dict[str, Ballot]:
-        """Return one round's ballots, by person."""
-        return {ballot.person: ballot for ballot in self.ballots if ballot.round == round}
+    winner: str | None = None
+    times: dict[str, AwareDatetime] = Field(default_factory=dict)
 
     @property
     def final_ballots(self) -> dict[str, Ballot]:
-        """Each person's revised ballot, or their sealed ballot if they did not revise."""
-        return self.get_ballots("sealed") | self.get_ballots("revision")
+        """Each person's latest ballot."""
+        return {ballot.person: ballot for ballot in self.ballots}
 
 
 class GraphVote(ResponseSubset):
@@ -125,7 +126,9 @@ class RunRecord(Value):
 
     Attributes:
         played_under: The server's clock at the start.
-        sealed: The graph's votes just before the revision.
+        poll: The same question as a plain poll, if the story asks for one.
+        first_ballots: The ballots from before the debate, by person.
+        sealed: The graph's votes at that time.
         now: The graph's votes at the end.
     """
 
@@ -138,6 +141,8 @@ class RunRecord(Value):
     uploads: tuple[RecordedUpload, ...] = ()
     interviews: tuple[Interview, ...] = ()
     room: RecordedRoom
+    poll: RecordedRoom | None = None
+    first_ballots: dict[str, Ballot]
     sealed: VoteSnapshot
     now: VoteSnapshot
     checks: tuple[DemoCheck, ...] = ()
@@ -146,3 +151,8 @@ class RunRecord(Value):
     def get_name(self, person: str) -> str:
         """Return a person's display name, or the ID itself if it is unknown."""
         return self.people.get(person, person)
+
+
+def name_speaker(move: Move, names: Mapping[str, str]) -> str:
+    """Return who made a move, given the display names by person ID."""
+    return "Mediator" if move.speaker == MEDIATOR else names.get(move.speaker, "Somebody")

@@ -2,14 +2,14 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import datetime
 from pathlib import Path
 
 from pydantic import ValidationError
 from rich.console import Console
 from rich.text import Text
 
-from parley.ballots import Move
+from parley.ballots import Move, ProposalVersion
 from parley.client import Client, ClientError, Timeouts
 from parley.client.sse import ServerEvent
 from scenarios.consent import opt_in
@@ -26,7 +26,7 @@ from scenarios.demo.run_record import (
     TwinAnswer,
     VoteSnapshot,
 )
-from scenarios.demo.story import Story
+from scenarios.demo.story import Story, StoryProject
 
 _PROJECTION_TIMEOUT_S = 30.0
 _MESSAGE_ID = "first-question"  # Fixed, so that a repeated run does not store the question twice.
@@ -45,9 +45,8 @@ def run_story(story: Story, base_url: str, out: Path, console: Console, timeouts
     except (ClientError, ValidationError) as failure:
         console.print(Text(f"\nThe demo failed: {strip_control_characters(str(failure))}", style="bold red"))
         return 1
-    narrator.print_heading("Checks")
     narrator.print_checks(record.checks)
-    narrator.print_line(f"\nReport: {write_report(record, out)}", "bold")
+    narrator.print_line(f"Report: {write_report(record, out)}", "bold")
     narrator.print_line(f"Room: {_build_room_url(base_url, record.room.room_id)}", "bold")
     failed = [check for check in record.checks if not check.kept]
     if failed:
@@ -74,10 +73,12 @@ class _StoryRun:
         self._create_people()
         uploads = self._upload()
         interviews = self._interview()
-        self._opt_in()
+        self._fill_in_forms()
+        self._opt_in(self.story.project.id)
         room = self._decide()
         now = self._wait_for_votes(room)
-        sealed = self._read_snapshot(room, find_time_before_revision(now.votes))
+        first_count = room.times.get("unsealed")
+        first = RecordedRoom.from_response(self.client.get_room(room.room_id, as_of=first_count))
         record = RunRecord(
             story=self.story.name,
             title=self.story.title,
@@ -88,12 +89,13 @@ class _StoryRun:
             uploads=uploads,
             interviews=interviews,
             room=room,
-            sealed=sealed,
+            poll=self._poll() if self.story.expect.differs_from_poll else None,
+            first_ballots=first.final_ballots,
+            sealed=self._read_snapshot(room, first_count),
             now=now,
             seconds=self.client.timeouts.monotonic() - started,
         )
         self.narrator.print_verdict(record)
-        self._print_votes(record)
         return record.model_copy(update={"checks": run_checks(self.story, record)})
 
     def _create_people(self) -> None:
@@ -103,23 +105,23 @@ class _StoryRun:
         for person in self.story.people:
             timezone = person.timezone or self.story.timezone
             self.client.put_person(person.id, name=person.name, aliases=person.aliases, timezone=timezone)
-        project = self.story.project
+        self._create_project(self.story.project)
+
+    def _create_project(self, project: StoryProject) -> None:
         self.client.put_project(project.id, title=project.title, members=[person.id for person in self.story.people])
         for text in project.context:
             self.client.add_context(project.id, text=text)
 
     def _upload(self) -> tuple[RecordedUpload, ...]:
         """Upload everyone's files and wait until they are processed."""
-        self.narrator.print_heading("Importing everyone's files")
         files = {person.id: [self.story.resolve_file(name) for name in person.files] for person in self.story.people}
         uploads: dict[str, str] = {}
         with self.narrator.create_progress() as progress:
             total = sum(map(len, files.values()))
-            sent, ingested = (progress.add_task(f"{done} (files)", total=total) for done in ("sent", "ingested"))
+            ingested = progress.add_task("Importing their files", total=total)
             for person, paths in files.items():
                 if paths:
                     uploads[person] = str(self.client.upload(person=person, files=[*paths]).upload_id)
-                    progress.advance(sent, len(paths))
             return self._wait_for_uploads(uploads, lambda count: progress.update(ingested, completed=count))
 
     def _wait_for_uploads(
@@ -152,23 +154,36 @@ class _StoryRun:
             self.narrator.print_interview(interviews[-1])
         return tuple(interviews)
 
-    def _opt_in(self) -> None:
+    def _fill_in_forms(self) -> None:
+        people = [person for person in self.story.people if person.entries]
+        if people:
+            self.narrator.print_heading("Entered in a form, and known only to their own twin")
+        for person in people:
+            for entry in self.client.add_entries(person.id, entries=person.entries).entries:
+                self.narrator.print_for(person.id, entry.description)
+
+    def _opt_in(self, project: str) -> None:
         """Apply each person's choice to what their twin has learned by now."""
-        self.narrator.print_heading("What each twin may reveal")
-        self.narrator.print_line(
-            "By default a ballot is secret, and a twin reveals nothing from its profile.", "italic"
-        )
         for person in self.story.people:
             if person.opts_in:
-                opt_in(self.client, person.id, self.story.project.id)
-            self.narrator.print_consent(person)
+                opt_in(self.client, person.id, project)
+
+    def _poll(self) -> RecordedRoom:
+        """Ask again without a debate, in a copy of the project, so that the first decision does not bind it."""
+        project = self.story.project.model_copy(update={"id": f"{self.story.project.id}-poll", "title": "A plain poll"})
+        self._create_project(project)
+        self._opt_in(project.id)
+        plan = self.story.room.model_dump(exclude_defaults=True)
+        room = self.client.open_room(project=project.id, mode="poll", **plan).room_id
+        return RecordedRoom.from_response(self.client.wait_for_room(room))
 
     def _decide(self) -> RecordedRoom:
         """Put the question to the room, and follow it until its verdict."""
         self.narrator.print_heading(self.story.room.question)
         plan = self.story.room.model_dump(exclude_none=True, exclude_defaults=True)
         room = self.client.open_room(project=self.story.project.id, **plan).room_id
-        self.narrator.print_line(f"Watch it live: {_build_room_url(str(self.client.http.base_url), room)}", "bold")
+        self.narrator.print_line(f"Watch it live: {_build_room_url(str(self.client.http.base_url), room)}", "dim")
+        self.narrator.print_consent()
         for event in self.client.stream_room_events(room):
             self._print_event(event)
         state = RecordedRoom.from_response(self.client.get_room(room))
@@ -179,8 +194,8 @@ class _StoryRun:
     def _print_event(self, event: ServerEvent) -> None:
         if event.kind == "move":
             self.narrator.print_move(Move.model_validate(event.json, extra="ignore"))
-        else:
-            self.narrator.print_phase(event.kind)
+        elif event.kind == "version":
+            self.narrator.print_version(ProposalVersion.model_validate(event.json, extra="ignore"))
 
     def _wait_for_votes(self, room: RecordedRoom) -> VoteSnapshot:
         """Return the current votes once the graph has caught up with the journal, or after a timeout."""
@@ -198,21 +213,3 @@ class _StoryRun:
         return tuple(
             map(GraphVote.from_response, self.client.get_proposal_status(room.proposal_id, as_of=moment).votes)
         )
-
-    def _print_votes(self, record: RunRecord) -> None:
-        self.narrator.print_heading("Vote history in the graph")
-        if record.sealed.at is not None:
-            moment = f"as of {record.sealed.at.isoformat(timespec='milliseconds')}, before the revision"
-            self.narrator.print_votes(moment, record.sealed)
-        self.narrator.print_votes("now", record.now)
-
-
-def find_time_before_revision(votes: tuple[GraphVote, ...]) -> datetime | None:
-    """Return the instant just before the first revised vote became valid.
-
-    If nobody revised, this is the time of the last sealed vote. Without votes it is None.
-    """
-    revised = [vote.valid_from for vote in votes if vote.round == "revision"]
-    if revised:
-        return min(revised) - timedelta(microseconds=1)
-    return max((vote.valid_from for vote in votes), default=None)

@@ -10,6 +10,7 @@ import yaml
 from pydantic import AwareDatetime, Field, ValidationError, model_validator
 
 from parley.ballots import IssueKind, Rule
+from parley.client.models import EntryIn
 from parley.identity import PersonId, ProjectId
 from parley.outcomes import Outcome
 from parley.records import Value
@@ -22,6 +23,7 @@ class StoryPerson(Value):
 
     Attributes:
         files: The files to import, relative to the story's folder.
+        entries: What they enter in the profile form.
         ask: A question for their twin, asked before the room opens.
         names: Words that the answer must contain.
         opts_in: Vote openly and let the twin name all entries that are not private. The default is a secret ballot.
@@ -32,6 +34,7 @@ class StoryPerson(Value):
     aliases: tuple[str, ...] = ()
     timezone: str | None = None
     files: tuple[str, ...] = ()
+    entries: tuple[EntryIn, ...] = ()
     ask: str
     names: tuple[str, ...] = ()
     opts_in: bool = False
@@ -80,12 +83,14 @@ class Expectation(Value):
         chosen: Words that the winner's label must contain.
         never_chosen: Words that it must not contain.
         assigned: Words of a task's name, and the person who must get that task.
+        differs_from_poll: The question is also put to a plain poll, which must give another result.
     """
 
     outcome: Outcome = "decided"
     chosen: tuple[str, ...] = ()
     assigned: dict[str, PersonId] = Field(default_factory=dict)
     never_chosen: tuple[str, ...] = ()
+    differs_from_poll: bool = False
     set_aside: tuple[str, ...] = ()  # names of files that are expected to fail
 
 

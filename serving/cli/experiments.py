@@ -21,7 +21,9 @@ _MIN_RECALL = 0.9
 
 @command()
 def demo(
-    story: Annotated[str, Argument(help="barbecue, dating-profile, task-split, vacation, or a folder.")] = "barbecue",
+    story: Annotated[
+        str, Argument(help="day-out, barbecue, dating-profile, task-split, vacation, or a folder.")
+    ] = "day-out",
     out: Annotated[Path | None, Option(help="Folder for the report. Default: out/STORY.")] = None,
     own_stores: Annotated[bool, Option("--own-stores", help="Use the stores and the LLM in your settings.")] = False,
     as_json: Json = False,

@@ -171,8 +171,7 @@ def _describe_room(room: "models.RoomState", explain: bool) -> Iterator[str | Ta
     if explain or (summary := verdict.summary) is None:
         yield verdict.explanation
     else:
-        if sum(len(each.tasks) for each in summary.tasks) < len(room.issues) or verdict.outcome != "decided":
-            yield summary.decision
+        yield summary.decision
         if summary.tasks:
             rows = (
                 (each.name, "\n".join(each.tasks) or "-", f"{each.hours:g}" if each.hours else "")

@@ -8,13 +8,14 @@ from typing import Any
 import pytest
 from rich.console import Console
 
+from parley.settings import REPOSITORY
 from scenarios.demo.runner import run_story
 from scenarios.demo.story import list_stories, load_story
 from tests.e2e.server import RunningServer
 
 
 def test_all_bundled_stories_are_covered() -> None:
-    assert sorted(list_stories()) == ["barbecue", "dating-profile", "task-split", "vacation"]
+    assert sorted(list_stories()) == ["barbecue", "dating-profile", "day-out", "task-split", "vacation"]
 
 
 def run_and_check(name: str, server: RunningServer, folder: Path) -> dict[str, Any]:
@@ -25,9 +26,17 @@ def run_and_check(name: str, server: RunningServer, folder: Path) -> dict[str, A
     return json.loads((folder / "run.json").read_text())
 
 
-def test_barbecue_debate_changes_a_ballot(server: RunningServer, tmp_path: Path) -> None:
-    ballots = run_and_check("barbecue", server, tmp_path)["room"]["ballots"]
-    assert [change["because"] for ballot in ballots for change in ballot["changes"]]
+def test_the_debate_changes_the_day_out_as_the_readme_shows(server: RunningServer, tmp_path: Path) -> None:
+    record = run_and_check("day-out", server, tmp_path)
+    summary, [version] = record["room"]["verdict"]["summary"], record["room"]["versions"]
+    assert version["previous_leader"] == record["poll"]["winner"] == "Planetarium · Saturday"
+    terms = [move["text"] for move in record["room"]["talk"] if move["claim"] or move["need"] or move["commitment"]]
+    for line in (*terms, summary["decision"], *summary["why"]):
+        assert line in (REPOSITORY / "README.md").read_text()
+
+
+def test_the_barbecue_keeps_every_dealbreaker(server: RunningServer, tmp_path: Path) -> None:
+    run_and_check("barbecue", server, tmp_path)
 
 
 @pytest.mark.parametrize("name", ["dating-profile", "task-split"])

@@ -16,7 +16,7 @@ import { isCancelled, manageButtons, renderDeletionReceipt } from "./manage.js";
 import { renderPlan } from "./plan.js";
 import { renderOwnReasons } from "./reasons.js";
 import { findLatestBallot, renderStandings } from "./standings.js";
-import { renderSubsets, renderVerdict } from "./verdict.js";
+import { renderCitations, renderSubsets, renderVerdict } from "./verdict.js";
 import { voteButton } from "./vote.js";
 
 const PHASES = [
@@ -35,7 +35,7 @@ const fold = (title, ...parts) => h("details.fold", h("summary", h("h2", title))
 
 export async function roomView({ me, id, signal }) {
   const parts = { phases: h("ol.phases", { "aria-label": "Phases" }), verdict: h(".stack", { "aria-live": "polite" }), waiting: h(".stack") };
-  for (const name of ["questions", "notices", "plan", "versions", "standings", "reasons", "sets", "debate", "certificate", "manage"]) parts[name] = h("div");
+  for (const name of ["questions", "notices", "plan", "versions", "standings", "reasons", "sets", "context", "debate", "certificate", "manage"]) parts[name] = h("div");
   const [view, debate] = [h("div"), fold("Debate", parts.debate)];
   let state, following;
   const refresh = async () => {
@@ -77,7 +77,12 @@ export async function roomView({ me, id, signal }) {
     me.owner && !state.isParticipant && h("section.actions", renderPersonSwitcher("To vote, continue as", me.people.filter(({ uid }) => state.participants.includes(uid)))),
     parts.plan,
     parts.versions,
-    h("section", fold("Scores", parts.standings, parts.reasons), fold("Item by item", parts.sets), debate, fold("How it was decided", parts.certificate)),
+    h("section",
+      fold("Scores", parts.standings, parts.reasons),
+      fold("Item by item", parts.sets),
+      fold("Project context", parts.context),
+      debate,
+      fold("How it was decided", parts.certificate)),
     parts.manage);
 }
 
@@ -124,6 +129,7 @@ function draw(parts, state) {
   redraw(parts.reasons, [state.count, totals.length, findLatestBallot(state, me.uid)], () => state.isParticipant && totals.length > 0 && renderOwnReasons(state));
   redraw(parts.sets, [state.verdict?.members, state.verdict?.ruled_out], () => state.verdict?.members.length > 0 && renderSubsets(state));
   redraw(parts.plan, state.review, () => state.review && renderPlan(state));
+  redraw(parts.context, state.verdict?.context, () => state.verdict?.context?.length > 0 && renderCitations(state.verdict));
   redraw(parts.versions, [state.versions, state.verdict], () => state.versions.length > 0 && !isCancelled(state) && renderVersions(state));
   redraw(parts.debate, state.talk, () => listMoves(state).length > 0 && renderMoves(state, listMoves(state)));
   redraw(parts.certificate, state.verdict, () => hasVerdict && renderCertificate(state));

@@ -25,6 +25,7 @@ const OUTCOMES = {
 };
 export const describeOutcome = ({ outcome, provisional }) => (provisional ? ["Provisional", "fair"] : OUTCOMES[outcome]);
 const STATUSES = { in: ["in", "good"], optional: ["optional", "fair"], out: ["out", "bad"] };
+const CONTEXT_STATUSES = { violated: ["rules out", "bad"], unknown: ["may rule out", "fair"], met: ["applied", "good"], not_applied: ["not applied", "fair"] };
 const NO_OPINION = 2.5;
 
 export function renderVerdict(state) {
@@ -50,6 +51,7 @@ export function renderVerdict(state) {
       hasTime && button("Add to my calendar", () => download(path`rooms/${state.room_id}.ics`, "decision.ics"), { class: "primary" }),
       voteButton(state),
       pending.some(({ kind }) => kind === "unused") && canManage(state) && button("Decide without that part", () => put(path`rooms/${state.room_id}/understanding`, {})),
+      pending.some(({ kind }) => kind === "context") && canManage(state) && button("It fits the project’s context", () => put(path`rooms/${state.room_id}/understanding`, {})),
       correctButton(state)),
   ];
 }
@@ -63,6 +65,17 @@ function renderTasks({ participants }, shares) {
       hasHours && h("td", hours && formatNumber(hours)));
   const heads = ["Person", "Tasks", hasHours && "Hours"].map((title) => title && h("th.kicker", { scope: "col" }, title));
   return h(".card.tasks", h("table", { "aria-label": "Who does what" }, h("thead", h("tr", heads)), h("tbody", shares.map(row))));
+}
+
+/** The words of the project's context that the verdict cites, and the options that they affected. */
+export function renderCitations({ context }) {
+  const row = (checks) => {
+    const [{ quote, status, origin, source_file }] = checks;
+    return h("li",
+      h("p", h("q", quote), " ", h("small", origin === "verdict" ? "An earlier room" : source_file)),
+      h("p", tag(...CONTEXT_STATUSES[status]), " ", h("small", formatList(checks.map(({ label }) => label)))));
+  };
+  return h("ul.rows", [...Map.groupBy(context, ({ quote, status }) => `${status} ${quote}`).values()].map(row));
 }
 
 /** For a subset issue, show each candidate with who was for and against it. */

@@ -149,7 +149,7 @@ def decide_barbecue(deployment: Deployment, tab: Tab) -> None:
     expect(tab.page.get_by_role("definition")).to_have_text([each["label"] for each in chosen])
     tab.expect_text(" ".join(room["verdict"]["summary"]["why"]))
     expect(tab.page.get_by_role("table")).to_have_count(0)
-    tab.check_layout("room", height=1000)
+    tab.check_layout("barbecue", height=1000)
     for title in ("Scores", "Item by item", "Debate", "How it was decided"):
         tab.unfold(title)
     expect(tab.page.get_by_role("rowheader").first.locator("summary")).to_have_text(f"{chosen[0]['label']} chosen")

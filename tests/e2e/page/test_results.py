@@ -2,6 +2,7 @@
 
 from playwright.sync_api import expect
 
+from scenarios.demo.story import load_story
 from tests.e2e.page.tab import Tab
 from tests.e2e.server import ApiClient, RunningServer
 
@@ -15,3 +16,60 @@ def test_a_task_split_is_a_table_of_people(server: RunningServer, client: ApiCli
     expect(table.get_by_role("rowheader")).to_contain_text(["Wren", "Xan", "Yara"])
     expect(table.get_by_role("cell")).to_have_text(["Cooking", "3", "Driving", "2", "No task", ""])
     tab.check_layout("tasks")
+
+
+def test_changes_are_attributed_and_a_commitment_is_approved(
+    server: RunningServer, client: ApiClient, tab: Tab
+) -> None:
+    story = load_story("day-out")
+    people = {client.create_person(f"page-{each.id}", each.name, story.timezone): each for each in story.people}
+    client.create_project("page-day-out", *people)
+    for uid, person in people.items():
+        client.upload(uid, {file.name: file.read_bytes() for file in map(story.resolve_file, person.files)})
+        for entry in person.entries:
+            value = entry.value.model_dump(mode="json", exclude={"delegated"}, exclude_unset=True)
+            client.http.post(f"/twin/{uid}/profile/entries", json={"entries": [{"value": value}]}).raise_for_status()
+        client.opt_in(uid, "page-day-out")
+    room = client.decide("page-day-out", story.room.question, [*people])["room_id"]
+    tab.page.goto(f"{server.url}/#/rooms/{room}")
+    tab.press("Theo")
+    commitments = tab.page.get_by_role("list", name="Commitments")
+    expect(commitments).to_contain_text("Theo would give a lift.needs their approval")
+    question = tab.page.get_by_role("group", name="give a lift")
+    expect(question).to_be_visible()
+    tab.check_layout("commitment")
+    tab.press("Yes", question)
+    expect(commitments).to_contain_text("Theo will give a lift.approved")
+    expect(tab.page.get_by_role("heading", name="Provisional")).to_have_count(0)
+    first, final = tab.page.get_by_role("list", name="Ballots").locator("> li").all()
+    for text in ("Planetarium · Saturday", "Omar\u2019s twin reports", "closed for repairs", "Theo\u2019s twin offers"):
+        expect(first).to_contain_text(text)
+    expect(final).to_contain_text("Lake Azul · Saturday")
+    tab.check_layout("room", height=1120)
+
+
+def test_the_context_that_rules_out_an_option_is_cited(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    people = client.create_group(
+        "page-context", {uid: {"notes.md": "I love sushi. I like pizza."} for uid in ("zara", "zeno")}
+    )
+    entry = {"text": "The sushi bar has shut.", "value": {"type": "exclusion", "options": ["sushi"]}}
+    client.http.post("/projects/page-context/context", json=entry).raise_for_status()
+    room = client.decide("page-context", "Pizza or sushi?", people)["room_id"]
+    tab.page.goto(f"{server.url}/#/rooms/{room}")
+    tab.expect_text("context rules out sushi: “The sushi bar has shut.”")
+    tab.unfold("Project context")
+    expect(tab.page.get_by_role("listitem").filter(has_text="has shut")).to_contain_text("rules out sushi")
+    tab.check_layout("context")
+
+
+def test_members_see_each_response_to_a_plan(server: RunningServer, client: ApiClient, tab: Tab) -> None:
+    notes = {"abel": {"notes.md": "I am allergic to peanuts."}, "bria": {"notes.md": "I love curry."}}
+    people = client.create_group("page-plan", notes)
+    for uid in people:
+        client.opt_in(uid, "page-plan")
+    room = client.decide("page-plan", "Proposal: peanut curry on Friday. Do you accept?", people)["room_id"]
+    tab.page.goto(f"{server.url}/#/rooms/{room}")
+    tab.expect_text("The plan is not possible for everybody")
+    tab.expect_text("Bria accepts")
+    expect(tab.page.get_by_role("listitem").filter(has_text="Abel").first).to_contain_text("Not possible")
+    tab.check_layout("plan")

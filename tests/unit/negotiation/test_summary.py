@@ -1,7 +1,8 @@
 """The short form of a verdict, as its readers get it."""
 
 from negotiation.config import IssueRequest
-from parley.ballots import IssueKind
+from parley.ballots import Choice, IssueKind, Move, make_option
+from parley.moves import describe_move
 from parley.outcomes import VerdictSummary
 from tests.fakes.room_people import RoomHarness, ScriptedTwin, issue, make_config, view_openly
 from tests.unit.privacy.group import Group
@@ -63,3 +64,15 @@ async def test_tasks_are_listed_by_person_with_reasons_for_their_own_share() -> 
     rows = [(each.name, each.tasks, each.hours) for each in summary.tasks]
     assert rows == [("Ana", ("cooking",), 3), ("Ben", ("driving",), None), ("Cy", (), None)]
     assert "Ana likes cooking" in summary.why[1] and "Ben likes driving" in summary.why[1]
+
+
+def test_a_move_names_the_own_share_or_the_difference_instead_of_the_whole_split() -> None:
+    proposal = make_config(["ana", "ben"], {"question": "Who does what: cooking, driving?"}).proposal
+    cooking, driving = (
+        [Choice(issue=task.name, candidates=(each,)) for each in task.candidates] for task in proposal.issues
+    )
+    split = make_option([cooking[0], driving[1]])
+    accept = Move(speaker="ben", kind="accept", option=split.id)
+    amend = Move(speaker="ben", kind="amend", option=split.id, choices=(cooking[0], driving[0]))
+    assert describe_move(accept, proposal, [split]) == "I accept taking on “driving”."
+    assert describe_move(amend, proposal, [split]) == "I propose driving: Ana instead."

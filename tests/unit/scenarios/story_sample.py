@@ -1,17 +1,16 @@
-"""A hand-written demo run: three people, three options, one veto and one revised score."""
+"""A hand-written demo run: three people, three options, one veto and a second ballot."""
 
 from datetime import UTC, datetime, timedelta
 
 from parley.ballots import (
     Ballot,
-    BallotRound,
     Candidate,
     Certificate,
     Choice,
     Move,
     Option,
+    ProposalVersion,
     Regret,
-    ScoreChange,
     Stance,
     Verdict,
     Veto,
@@ -19,6 +18,7 @@ from parley.ballots import (
     Winners,
     make_option,
 )
+from parley.outcomes import VerdictSummary
 from scenarios.demo.run_record import (
     CitedEvidence,
     FileState,
@@ -57,7 +57,7 @@ SCORES: dict[str, dict[str, float]] = {
 }
 
 
-def make_ballot(person: str, round: BallotRound, **change: float) -> Ballot:
+def make_ballot(person: str, **change: float) -> Ballot:
     raised = change.get("corn")
     stances = tuple(
         Stance(
@@ -69,26 +69,22 @@ def make_ballot(person: str, round: BallotRound, **change: float) -> Ballot:
         )
         for each, score in SCORES[person].items()
     )
-    changes = () if raised is None else (ScoreChange(option=CORN.id, before=3.0, after=raised, because="e-bones"),)
-    return Ballot(person=person, round=round, stances=stances, changes=changes)
+    return Ballot(person=person, round="sealed", stances=stances)
 
 
-BALLOTS = (
-    *(make_ballot(person, "sealed") for person in PEOPLE),
-    make_ballot("ines", "revision", corn=4.0),
-    make_ballot("bo", "revision"),
-    make_ballot("cy", "revision"),
-)
+FIRST_BALLOTS = tuple(map(make_ballot, PEOPLE))
+BALLOTS = (make_ballot("ines", corn=4.0), *FIRST_BALLOTS[1:])
 
 MOVES = (
     Move(speaker="cy", kind="object", option=FISH.id, text="The bones scare me.", evidence=("e-bones",)),
-    Move(speaker="ines", kind="concede", option=CORN.id, text="Then corn it is, I can have sardines another day."),
-    Move(speaker="bo", kind="pass", text="Nothing to add."),
+    Move(speaker="", kind="inform", text="The corn is fresh."),
+    Move(speaker="ines", kind="accept", option=CORN.id, text="Then corn it is, I can have sardines another day."),
 )
 
 VERDICT = Verdict(
     outcome="decided",
     winner=CORN,
+    summary=VerdictSummary(decision=f"Decided: {CORN.label}.", why=("It won the vote.",)),
     explanation="It is the only option that nobody scores below 3.5, and it wins the runoff 2 to 1.",
     certificate=Certificate(
         rule="star",
@@ -114,12 +110,11 @@ VERDICT = Verdict(
 )
 
 
-def make_votes(round: BallotRound, since: datetime) -> tuple[GraphVote, ...]:
-    cast = [each for each in BALLOTS if each.round == round]
+def make_votes(cast: tuple[Ballot, ...], since: datetime) -> tuple[GraphVote, ...]:
     return tuple(
         GraphVote(
             person=each.person,
-            round=round,
+            round=each.round,
             choice=each.choice,
             label=next(option.label for option in OPTIONS if option.id == each.choice),
             confidence=0.8,
@@ -159,9 +154,13 @@ def make_run() -> RunRecord:
             options=OPTIONS,
             ballots=BALLOTS,
             talk=MOVES,
+            versions=(ProposalVersion(number=2, changes=MOVES[1:2], previous_leader=FISH.label),),
+            winner=CORN.label,
+            times={"unsealed": revised_at - timedelta(microseconds=1)},
             verdict=VERDICT,
         ),
-        sealed=VoteSnapshot(at=revised_at - timedelta(microseconds=1), votes=make_votes("sealed", AT)),
-        now=VoteSnapshot(at=None, votes=make_votes("revision", revised_at)),
+        first_ballots={each.person: each for each in FIRST_BALLOTS},
+        sealed=VoteSnapshot(at=revised_at - timedelta(microseconds=1), votes=make_votes(FIRST_BALLOTS, AT)),
+        now=VoteSnapshot(at=None, votes=make_votes(BALLOTS, revised_at)),
         seconds=42.0,
     )

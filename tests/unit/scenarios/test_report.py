@@ -9,7 +9,7 @@ import pytest
 from parley.ballots import Absence
 from parley.errors import ErrorCode
 from scenarios.demo.certificate import explain_certificate
-from scenarios.demo.report import build_option_rows, group_vetoes, list_revisions, list_vote_histories, render_report
+from scenarios.demo.report import build_option_rows, group_vetoes, list_vote_histories, render_report
 from scenarios.demo.run_record import DemoCheck, RunRecord
 from tests.unit.scenarios.story_sample import CORN, FISH, SATAY, make_run
 
@@ -76,10 +76,8 @@ def test_both_rounds_of_a_changed_score_are_shown() -> None:
     assert "▲ was 3" in parse_report(make_run()).words
 
 
-def test_revision_shows_its_argument() -> None:
-    (revision,) = list_revisions(make_run())
-    assert (revision.seat.name, revision.before, revision.after) == ("Inês Alves", 3.0, 4.0)
-    assert (revision.speaker, revision.argument) == ("Cy", "The bones scare me.")
+def test_a_version_shows_the_move_that_caused_it() -> None:
+    assert f"Ballot 1: {FISH.label} Somebody reports: The corn is fresh." in parse_report(make_run()).words
 
 
 def test_a_veto_is_shown_with_its_reason() -> None:
@@ -111,7 +109,7 @@ def test_certificate_is_explained() -> None:
 
 def test_vote_history_is_chronological() -> None:
     history = list_vote_histories(make_run())[2]
-    assert [vote.round for vote in history.votes] == ["sealed", "revision"]
+    assert history.votes == (make_run().sealed.votes[2], make_run().now.votes[2])
     assert "from 09:00:00.002 until 09:00:00.042" in parse_report(make_run()).words  # in the story's time zone
 
 

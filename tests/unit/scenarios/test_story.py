@@ -3,7 +3,6 @@
 import io
 import json
 from collections.abc import Callable
-from datetime import timedelta
 from pathlib import Path
 from typing import Any
 
@@ -17,9 +16,9 @@ from scenarios.demo import runner
 from scenarios.demo.checks import compare_votes, run_checks
 from scenarios.demo.narration import strip_control_characters
 from scenarios.demo.run_record import RunRecord
-from scenarios.demo.runner import find_time_before_revision, run_story
+from scenarios.demo.runner import run_story
 from scenarios.demo.story import Story, list_stories, load_story
-from tests.unit.scenarios.story_sample import AT, CORN, make_run, make_votes
+from tests.unit.scenarios.story_sample import AT, CORN, make_run
 
 pytestmark = pytest.mark.slow
 
@@ -50,7 +49,7 @@ def test_bundled_story_is_valid(name: str) -> None:
     assert story.now.utcoffset() is not None
     assert all(person.ask.endswith("?") for person in story.people)
     has_calendar = any(story.resolve_file(file).suffix == ".ics" for person in story.people for file in person.files)
-    assert has_calendar == (name in ("barbecue", "vacation"))  # the stories that choose a date
+    assert has_calendar == (name in ("barbecue", "day-out", "vacation"))  # the stories that choose a date
 
 
 def test_barbecue_has_four_people_and_four_file_formats() -> None:
@@ -65,7 +64,7 @@ def test_barbecue_has_four_people_and_four_file_formats() -> None:
 
 
 def test_unknown_story_error_lists_the_stories() -> None:
-    with pytest.raises(ValueError, match="Use one of barbecue, dating-profile, task-split, vacation"):
+    with pytest.raises(ValueError, match="Use one of barbecue, dating-profile, day-out, task-split, vacation"):
         load_story("picnic")
 
 
@@ -108,14 +107,6 @@ def test_events_are_parsed_for_any_chunk_size(size: int) -> None:
 
 def test_control_characters_are_stripped() -> None:
     assert strip_control_characters("a\x1b[2Jb\rc\x9bd\ne") == "a[2Jbcd\ne"
-
-
-def test_time_before_revision() -> None:
-    revised = make_votes("revision", AT + timedelta(seconds=5))
-    moment = find_time_before_revision(revised)
-    assert moment == AT + timedelta(seconds=5) - timedelta(microseconds=1)
-    assert find_time_before_revision(make_votes("sealed", AT)) == AT + timedelta(milliseconds=2)
-    assert find_time_before_revision(()) is None
 
 
 # Running a story
@@ -165,7 +156,8 @@ class FakeApi:
             case ["GET ", "rooms", "r1", "events"]:
                 return self._room_events(int(request.headers.get("last-event-id", 0)))
             case ["GET ", "rooms", "r1"]:
-                return httpx.Response(200, json=ROOM | self.run.room.model_dump(mode="json"))
+                earlier = {"ballots": tuple(self.run.first_ballots.values())} if "as_of" in request.url.params else {}
+                return httpx.Response(200, json=ROOM | self.run.room.model_copy(update=earlier).model_dump(mode="json"))
             case ["GET ", "proposals", "p1", "status"]:
                 reading = self.run.sealed if "as_of" in request.url.params else self.run.now
                 output = {"votes": [vote.model_dump(mode="json") for vote in reading.votes], "as_of": AT.isoformat()}
@@ -227,10 +219,10 @@ def run_and_capture(story: Story, out: Path) -> tuple[int, str]:
 def test_successful_run_prints_steps_and_writes_report(story: Story, api: FakeApi, tmp_path: Path) -> None:
     code, output = run_and_capture(story, tmp_path / "out")
     assert code == 0
-    for expected in ("I am allergic to peanuts.", "Cy objects: The bones scare me.", "grilled corn, halloumi skewers"):
-        assert expected in output
+    for expected in ("I am allergic to peanuts.", "Cy objects The bones scare me.", "grilled corn, halloumi skewers"):
+        assert expected in " ".join(output.split())
     assert output.index("/#/rooms/r1") < output.index("Cy objects")
-    assert "Nothing to add." not in output  # Passes are not printed.
+    assert "It won the vote." in output and "runoff" not in output
     assert RunRecord.model_validate_json((tmp_path / "out/run.json").read_text(encoding="utf-8")).room == api.run.room
     assert "halloumi skewers" in (tmp_path / "out/report.html").read_text(encoding="utf-8")
 
@@ -260,7 +252,7 @@ def test_only_consenting_people_are_opted_in(
         "opt in bo bbq",
         "POST /rooms",
     ]
-    assert "Bo opts in" in output and "Cy votes in secret" in output
+    assert "their ballot and reasons: Bo\n" in output and "Voting in secret: Inês Alves, Cy\n" in output
 
 
 def test_broken_stream_resumes_without_duplicates(story: Story, api: FakeApi, tmp_path: Path) -> None:
@@ -334,6 +326,11 @@ def test_violated_dealbreaker_is_detected(story: Story) -> None:
     expect = story.expect.model_copy(update={"never_chosen": ("Halloumi",)})
     found = run_checks(story.model_copy(update={"expect": expect}), make_run())
     assert [check.promise for check in found if not check.kept] == ["no dealbreaker is broken"]
+
+
+def test_a_poll_with_the_same_result_is_detected(story: Story) -> None:
+    found = run_checks(story, make_run().model_copy(update={"poll": make_run().room}))
+    assert [check.promise for check in found if not check.kept] == ["a plain poll gives another result"]
 
 
 def test_missing_and_duplicate_votes_are_detected() -> None:
