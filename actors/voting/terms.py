@@ -3,7 +3,7 @@
 from actors.matching.constraints import is_in_force
 from actors.matching.interface import Assessment, MatchOption
 from parley.attributes import ConstraintCheck
-from parley.ballots import Candidate, Proposal
+from parley.ballots import Candidate, IssueKind, Proposal
 from parley.moves import add_facts, names_candidate, rules_out
 from parley.profile.entries import Profile
 from parley.profile.values import Conditional, Knowledge, TextConstraint
@@ -50,6 +50,7 @@ def apply_terms(
         if isinstance(entry.value, Conditional | TextConstraint)
         and each.need == Need(issue=each.issue, candidate=each.candidate, evidence_id=entry.id).key
     }
+    helped |= _find_needs_of_other_issues(option, profile, proposal)
     dates = proposal.plan.dates if proposal.plan and not option.candidate.start else None
     closures = (
         ConstraintCheck(evidence_id=id, status="violated", reason="knows that it is not available")
@@ -57,6 +58,20 @@ def apply_terms(
         if rules_out(fact, [option.candidate, *filter(None, [dates])], proposal)
     )
     return informed.model_copy(update={"checks": (*(x for x in checks if x.evidence_id not in helped), *closures)})
+
+
+def _find_needs_of_other_issues(option: MatchOption, profile: Profile, proposal: Proposal) -> set[str]:
+    """Help that is needed for a listed place is settled with that place, so it leaves no doubt about the day."""
+    days = {issue.name for issue in proposal.issues if issue.kind is IssueKind.DAY}
+    others = [each for issue in proposal.issues if issue.name not in days for each in issue.candidates]
+    return {
+        entry.id
+        for entry in (profile.constraints if option.issue in days else ())
+        if isinstance(condition := entry.value, Conditional)
+        and condition.needs
+        and not names_candidate(condition.subject, option.candidate)
+        and any(names_candidate(condition.subject, each) for each in others)
+    }
 
 
 def _is_about(term: Term, option: MatchOption, proposal: Proposal) -> bool:
