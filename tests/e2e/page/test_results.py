@@ -45,7 +45,10 @@ def test_changes_are_attributed_and_a_commitment_is_approved(
     for text in ("Planetarium · Saturday", "Omar\u2019s twin reports", "closed for repairs", "Theo\u2019s twin offers"):
         expect(first).to_contain_text(text)
     expect(final).to_contain_text("Lake Azul · Saturday")
-    tab.check_layout("room", height=1120)
+    tab.press("Yes", tab.page.get_by_role("group", name="Is it true"))
+    expect(first).to_contain_text("confirmed by somebody else")
+    expect(tab.page.get_by_text("Questions for you")).to_have_count(0)
+    tab.check_layout("room", height=1090)
 
 
 def test_the_context_that_rules_out_an_option_is_cited(server: RunningServer, client: ApiClient, tab: Tab) -> None:
