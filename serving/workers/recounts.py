@@ -215,7 +215,7 @@ class RecountScheduler:
         if not (cited or needed):
             return False
         entries, began = (await self.twin(person).profile()).current, history.get_config().proposal.asked_at
-        offers = (each.value for each in entries if each.stated_at >= began and each.id not in cited)
+        offers = (each.value for each in entries if each.stated_at > began and each.id not in cited)
         can_help = any(isinstance(each, Offer) and each.kind in needed for each in offers)
         return can_help or not cited <= {each.id for each in entries}
 
