@@ -150,14 +150,12 @@ def decide_barbecue(deployment: Deployment, tab: Tab) -> None:
     tab.expect_text(" ".join(room["verdict"]["summary"]["why"]))
     expect(tab.page.get_by_role("table")).to_have_count(0)
     tab.check_layout("barbecue", height=1000)
-    for title in ("Scores", "Item by item", "Debate", "How it was decided"):
+    for title in ("Scores", "Item by item", "How it was decided"):
         tab.unfold(title)
     expect(tab.page.get_by_role("rowheader").first.locator("summary")).to_have_text(f"{chosen[0]['label']} chosen")
     tab.check_layout("unfolded")
     assert tab.page.locator(".score b").evaluate_all("all => all.every((each) => each.offsetHeight < 30)")  # one line
-    messages = [move for move in room["talk"] if move["kind"] != "pass"]
-    for each in (messages[-1], room["verdict"]["certificate"]["flips"][0]):
-        tab.expect_text(each["text"])
+    tab.expect_text(room["verdict"]["certificate"]["flips"][0]["text"])
     tab.press("Evidence for my vetoes")
     tab.expect_text("Only you see this")
     day = chosen[0]["start"][:10].replace("-", "")

@@ -60,7 +60,8 @@ def test_privacy_from_onboarding_to_a_deleted_room(server: RunningServer, client
     page.get_by_role("combobox", name="peanuts").select_option("counts")
     tab.expect_text("Saved.")
     page.goto(f"{server.url}/#/rooms/{room}")
-    expect(page.get_by_role("definition")).to_have_text("Soup")
+    expect(page.get_by_role("definition")).to_have_text("Pizza")
+    tab.expect_text("Somebody's twin proposed this option in the debate.")
     expect(page.get_by_text("A decision may not work for you")).to_have_count(0)
 
     tab.press("Cancel the room")

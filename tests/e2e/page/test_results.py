@@ -49,6 +49,8 @@ def test_changes_are_attributed_and_a_commitment_is_approved(
     expect(first).to_contain_text("confirmed by somebody else")
     expect(tab.page.get_by_text("Questions for you")).to_have_count(0)
     tab.check_layout("room", height=1090)
+    tab.unfold("Debate")
+    tab.expect_text("Lake Azul works for me only if somebody drives me.")
 
 
 def test_the_context_that_rules_out_an_option_is_cited(server: RunningServer, client: ApiClient, tab: Tab) -> None:

@@ -162,7 +162,7 @@ class FakeApi:
                 reading = self.run.sealed if "as_of" in request.url.params else self.run.now
                 output = {"votes": [vote.model_dump(mode="json") for vote in reading.votes], "as_of": AT.isoformat()}
                 return httpx.Response(
-                    200, json=ROOM | output | {"status": "decided", "provisional": False, "version": 2, "moves": []}
+                    200, json=ROOM | output | {"status": "decided", "provisional": False, "version": None, "moves": []}
                 )
         raise AssertionError(f"unexpected request: {called}")
 
