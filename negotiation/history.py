@@ -39,7 +39,7 @@ class Waiting(Value):
 
 
 class TurnRecord(Value):
-    """One call to a speaker, even a silent one. It is never shown, and keeps a resumed room from calling again.
+    """One call to a speaker, even a silent one. It keeps a resumed room from calling again.
 
     Attributes:
         moves: The numbers of the `move` events that it produced.

@@ -176,10 +176,10 @@ async def _propose_candidates(request: MoveRequest) -> list[Move]:
 
 
 def _is_alternative(idea: Candidate, issue: Issue, request: MoveRequest) -> bool:
-    """Return False for a mere variant of a candidate, and for what the person files under another category."""
+    """Return False for a mere variant of a candidate, and for an idea outside the candidates' category."""
     if any(names_candidate(each.label, idea) for each in issue.candidates):
         return False
     tastes = [each.value for each in request.entries if isinstance(each.value, Preference) and each.value.category]
     own = {each.category for each in tastes if names_candidate(each.subject, idea)}
     listed = {each.category for each in tastes for one in issue.candidates if names_candidate(each.subject, one)}
-    return not (own and listed) or not own.isdisjoint(listed)
+    return not listed or not own.isdisjoint(listed)

@@ -16,7 +16,7 @@ from zoneinfo import ZoneInfo
 
 from pydantic import JsonValue, ValidationError
 
-from ingestion.extraction.schema import Claim, More, build_text_constraint, parse_day, parse_value
+from ingestion.extraction.schema import ExtractedClaim, More, build_text_constraint, parse_day, parse_value
 from parley.extraction import ExtractedStatement, SourceText
 from parley.profile.entries import Statement
 from parley.profile.values import ProfileValue
@@ -118,7 +118,7 @@ class GroundedBatch:
             self.rejected["invalid_value"] += 1
             return
         fields = self._drop_invalid_details(raw)
-        claim = Claim.model_validate(fields)
+        claim = ExtractedClaim.model_validate(fields)
         if (evidence := self._locate_quote(claim)) and (value := self._build_value(fields, evidence)):
             statement = self._build_statement(claim, value, evidence)
             source, start, end = evidence.byte_range
@@ -129,14 +129,14 @@ class GroundedBatch:
     def _drop_invalid_details(self, raw: dict[str, JsonValue]) -> dict[str, JsonValue]:
         """Reset invalid optional fields. An unreadable privacy mark counts as private."""
         try:
-            Claim.model_validate(raw)
+            ExtractedClaim.model_validate(raw)
         except ValidationError as error:
             self.rejected["invalid_detail"] += 1
             names = {str(each["loc"][0]) for each in error.errors()}
             return raw | {name: "other" if name == "private" else None for name in names}
         return raw
 
-    def _locate_quote(self, claim: Claim) -> Segment | None:
+    def _locate_quote(self, claim: ExtractedClaim) -> Segment | None:
         numbered = [segment for number, segment in enumerate(self.segments, 1) if number == (claim.more.n or claim.n)]
         matches = list(_find_quote(claim.quote, numbered)) or list(_find_quote(claim.quote, self.segments))
         for parent, start, end in matches:
@@ -156,7 +156,7 @@ class GroundedBatch:
             self.dismissed.append(evidence.byte_range)
         return value
 
-    def _build_statement(self, claim: Claim, value: ProfileValue, evidence: Segment) -> Statement:
+    def _build_statement(self, claim: ExtractedClaim, value: ProfileValue, evidence: Segment) -> Statement:
         source, more = evidence.parent.source, claim.more
         written = self._find_entry_date(more, source)
         stated_at = written or source.written_at

@@ -85,7 +85,7 @@ type MoreList = Annotated[More, BeforeValidator(_merge_fields), WithJsonSchema(_
 type Privacy = bool | PrivateMatter | Literal["people"]
 
 
-class Claim(_Lenient):
+class ExtractedClaim(_Lenient):
     """The fields that every kind has."""
 
     quote: str
@@ -94,7 +94,7 @@ class Claim(_Lenient):
     more: MoreList = Field(default_factory=More)
 
 
-class Food(Claim):
+class Food(ExtractedClaim):
     """allergy: one allergen or intolerance (coeliac: gluten). not_eaten: one food that they never eat."""
 
     kind: Literal["allergy", "not_eaten"]
@@ -105,7 +105,7 @@ class Food(Claim):
         return values.Allergy(allergen=self.object) if self.kind == "allergy" else values.Diet(excludes=(self.object,))
 
 
-class NamedDiet(Claim):
+class NamedDiet(ExtractedClaim):
     """A named diet."""
 
     kind: Literal["diet"]
@@ -116,7 +116,7 @@ class NamedDiet(Claim):
         return values.Diet(name=self.object)
 
 
-class Accessibility(Claim):
+class Accessibility(ExtractedClaim):
     """An access need."""
 
     kind: Literal["access"]
@@ -141,7 +141,7 @@ class Repeat(_Lenient):
         return Recurrence(rrule=self.rrule.removeprefix("RRULE:"), first_day=first_day, start_time=start, end_time=end)
 
 
-class Times(Claim):
+class Times(ExtractedClaim):
     """only: all other times are impossible. preferred, avoided: soft.
 
     Dates are local: 2027-01-14, 2027-01-08/2027-01-20 (inclusive) or 2027-01-14T18:00/2027-01-14T21:00.
@@ -165,7 +165,7 @@ class Times(Claim):
         )
 
 
-class MaxPrice(Claim):
+class MaxPrice(ExtractedClaim):
     """The most that they will pay. currency: ISO 4217. category: null if it applies to everything."""
 
     kind: Literal["price"]
@@ -180,7 +180,7 @@ class MaxPrice(Claim):
         return values.PriceLimit(amount=amount, currency=currency, per=self.per, category=self.category)
 
 
-class Workload(Claim):
+class Workload(ExtractedClaim):
     """The most work that they can take on."""
 
     kind: Literal["capacity"]
@@ -193,7 +193,7 @@ class Workload(Claim):
         return values.Capacity(amount=self.amount, unit=self.unit, per=self.per)
 
 
-class Constraint(Claim):
+class Constraint(ExtractedClaim):
     """Any other hard limit, as a short sentence. excludes: the things that it rules out."""
 
     kind: Literal["constraint"]
@@ -206,7 +206,7 @@ class Constraint(Claim):
         return values.TextConstraint(text=self.object, topic=self.topic, excludes=self.excludes)
 
 
-class Attitude(Claim):
+class Attitude(ExtractedClaim):
     """like: also wants, needs, offers to do. agree, disagree: with the claim in object.
 
     strength: 0 indifferent, 0.3 mild, 0.6 plain, 1 loves or hates.
@@ -226,7 +226,7 @@ class Attitude(Claim):
         )
 
 
-class Ability(Claim):
+class Ability(ExtractedClaim):
     """A skill."""
 
     kind: Literal["skill"]
@@ -238,7 +238,7 @@ class Ability(Claim):
         return values.Skill(name=self.object, level=self.level)
 
 
-class Condition(Claim):
+class Condition(ExtractedClaim):
     """object ("places out of town") is possible only if detail ("somebody drives me").
 
     needs: the help with which another person could meet it, or null.
@@ -254,7 +254,7 @@ class Condition(Claim):
         return values.Conditional(subject=self.object, condition=self.detail, needs=self.needs)
 
 
-class Help(Claim):
+class Help(ExtractedClaim):
     """Help that they are willing to give others. object follows "can": "drive people in a van".
 
     only_for: the name of the one place or event that it is limited to. people: how many at once.
@@ -273,7 +273,7 @@ class Help(Claim):
         )
 
 
-class WorldFact(Claim):
+class WorldFact(ExtractedClaim):
     """object: its shortest name, untranslated ("Lume"). detail: what is true of it ("has live jazz").
 
     available: false if closed, sold out or cancelled; true if open again; else null. dates, repeats: when, if only at
@@ -302,7 +302,7 @@ class WorldFact(Claim):
         )
 
 
-class Pair(Claim):
+class Pair(ExtractedClaim):
     """relation: object is the tie ("twin sister"), detail the name.
 
     fact: object is a short sentence ("Lives in Porto"), detail what one has only one of ("home", "job") or null.
@@ -319,7 +319,7 @@ class Pair(Claim):
         return values.PersonalFact(text=self.object, attribute=self.detail or None)
 
 
-class Dismissal(Claim):
+class Dismissal(ExtractedClaim):
     """Words like "I am allergic to X" in a <text> that are somebody else's, not meant, or ended further on."""
 
     kind: Literal["not_an_allergy"]

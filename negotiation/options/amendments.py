@@ -61,6 +61,7 @@ def keep_compromises(opinions: Opinions) -> Proposal:
 
     An addition reaches the ballot if nobody is against it, most people with an opinion like it, and its Nash product
     beats that of every listed candidate. Otherwise a majority could use a deadlock to bring in its own favourite.
+    If every listed candidate is vetoed, it is enough that most people like it.
     If it suits everybody, it replaces the candidates that do not, which a majority would often prefer in the runoff.
     With several issues they stay, because a trade may need them.
     """
@@ -85,8 +86,7 @@ def _keep_compromises(issue: Issue, opinions: Opinions) -> Issue:
         id
         for id, each in scores.items()
         if 2 * sum(score > NO_OPINION for score in each) > len(each)
-        and min(each) >= DISLIKED_BELOW
-        and prod(each) > to_beat
+        and (listed.isdisjoint(scores) or (min(each) >= DISLIKED_BELOW and prod(each) > to_beat))
     }
     if len(opinions.proposal.issues) == 1 and any(min(scores[id]) >= NO_OPINION for id in kept - listed):
         kept -= {id for id, each in scores.items() if min(each) < NO_OPINION}

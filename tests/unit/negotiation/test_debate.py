@@ -358,3 +358,9 @@ async def test_stored_revisions_still_read_and_hold_in_a_recount() -> None:
     assert [each.text for each in view_openly(await room.events()).build_state().talk] == ["Fine."]
     await room.submit(Submission(kind="recount"))
     assert summarise(await room.run())[0] == "Pizza"
+
+
+async def test_nothing_is_decided_if_the_only_venue_is_closed() -> None:
+    room = Negotiation(museum_fans(CLOSED), issue("outing", "Museum"), rules={"options_closed": True})
+    assert (await room.run()).winner is None
+    assert "asbestos" in str(view_openly(await room.events()).build_state().verdict.summary)
