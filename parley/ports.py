@@ -231,7 +231,7 @@ class ToolCall(Value):
 
 
 class ChatMessage(Value):
-    """One message of an LLM prompt. See `parley.llm.tools` for tool calls and their results."""
+    """One message of an LLM prompt. See `parley.llm.tool_calling` for tool calls and their results."""
 
     role: str  # system, user, assistant, tool
     content: str

@@ -13,8 +13,8 @@ from actors.matching.llm import may_be_repeated, number_items, present_entry
 from actors.moves.interface import MoveRequest
 from parley.ballots import NO_OPINION, Move, Option, make_option
 from parley.debate import MAX_MOVES_PER_TURN, Speech
-from parley.llm.debate import DebatePrompt, Draft, get_numbered
-from parley.llm.tools import Tool
+from parley.llm.debate import DebatePrompt, DraftTool, get_numbered
+from parley.llm.tool_calling import Tool
 from parley.moves import HELP_PHRASES
 from parley.ports import ChatModel
 from parley.profile.description import describe_value
@@ -44,7 +44,7 @@ the candidate and your own reason, and does not repeat what others said."""
 _Say = Annotated[str, Field(max_length=400)]
 
 
-class Propose(Draft):
+class Propose(DraftTool):
     """Put forward a new candidate."""
 
     evidence: tuple[int, ...] = ()
@@ -84,7 +84,7 @@ class Inform(Tool):
     evidence: int
 
 
-class Answer(Inform):
+class AnswerQuestion(Inform):
     """Answer somebody's question about this candidate with a `knowledge` entry."""
 
 
@@ -101,7 +101,7 @@ class OfferHelp(Tool):
 
 type _Call = Propose | _Response | Inform | OfferHelp
 
-_ANONYMOUS_TOOLS = (Propose, Amend, Inform, Answer, AskForHelp, OfferHelp)
+_ANONYMOUS_TOOLS = (Propose, Amend, Inform, AnswerQuestion, AskForHelp, OfferHelp)
 _TOOLS = (*_ANONYMOUS_TOOLS, OfferTrade, Object, Accept, Ask)
 
 
@@ -182,7 +182,7 @@ class _LlmTurn:
             return build(kind="amend", option=self._turn.leader.id, choices=self.prompt.build_choices(call))
         if isinstance(call, Propose):
             return build(kind="propose", choices=self.prompt.build_choices(call))
-        cited = make_option(self.prompt.build_choices(Draft(listed=call.candidates)))
+        cited = make_option(self.prompt.build_choices(DraftTool(listed=call.candidates)))
         ids = tuple(sorted(id for _, id in cited.parts))
         match call:
             case Object():
@@ -204,7 +204,7 @@ class _LlmTurn:
         if isinstance(call, AskForHelp):
             return Move(speaker=person, kind="ask", need=Need(issue=issue.name, candidate=candidate.id, evidence_id=id))
         claim = Claim(issue=issue.name, candidate=candidate.id, evidence_id=id)
-        return Move(speaker=person, kind="answer" if isinstance(call, Answer) else "inform", claim=claim)
+        return Move(speaker=person, kind="answer" if isinstance(call, AnswerQuestion) else "inform", claim=claim)
 
     def _get_entry(self, number: int) -> ProfileEntry:
         return get_numbered(self._entries, number, "move_without_evidence")

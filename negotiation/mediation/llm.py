@@ -6,7 +6,7 @@ The LLM sees only what every participant may see: the debate and the open ballot
 from negotiation.mediation.interface import MediationRequest
 from parley.ballots import Move, Position, Stance
 from parley.debate import MEDIATOR, Speech
-from parley.llm.debate import DebatePrompt, Draft
+from parley.llm.debate import DebatePrompt, DraftTool
 from parley.ports import ChatModel
 
 SYSTEM_PROMPT = """\
@@ -23,7 +23,7 @@ somebody rejects.
 - Make at most two drafts. Stay silent if something listed or just proposed already suits everybody."""
 
 
-class DraftCompromise(Draft):
+class DraftCompromise(DraftTool):
     """Put one complete answer to the group."""
 
 
@@ -48,7 +48,7 @@ class LlmMediator:
         earlier = [move for move in request.moves if move.speaker == MEDIATOR and move.choices]
         revised = earlier[-1].package if earlier else None
 
-        def convert(draft: Draft) -> Move:
+        def convert(draft: DraftTool) -> Move:
             kind = "amend" if earlier else "propose"
             return Move(speaker=MEDIATOR, kind=kind, option=revised, choices=prompt.build_choices(draft))
 

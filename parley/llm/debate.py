@@ -14,7 +14,7 @@ from parley.ballots import Candidate, Choice, Issue, IssueKind, Move, Stance
 from parley.candidates import build_candidate
 from parley.debate import DebateView, MoveRejected, RejectionReason, Speech
 from parley.errors import LlmError
-from parley.llm.tools import Tool, call_tools, parse_call
+from parley.llm.tool_calling import Tool, call_tools, parse_call
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.values import Category, Phrase
 from parley.records import Value
@@ -45,7 +45,7 @@ class NewCandidate(Value):
     end: datetime | None = None
 
 
-class Draft(Tool):
+class DraftTool(Tool):
     """The arguments of a tool that puts candidates forward."""
 
     listed: tuple[int, ...] = Field(default=(), description="The listed candidates that it includes")
@@ -107,7 +107,7 @@ class DebatePrompt:
         """Return a candidate with its issue, or raise `MoveRejected`."""
         return get_numbered(self._candidates, number, "move_invalid")
 
-    def build_choices(self, draft: Draft) -> tuple[Choice, ...]:
+    def build_choices(self, draft: DraftTool) -> tuple[Choice, ...]:
         """Group a draft's candidates by issue, or raise `MoveRejected`."""
         chosen = defaultdict[str, dict[str, Candidate]](dict)
         for issue, candidate in (*map(self.get_candidate, draft.listed), *map(self._convert_candidate, draft.new)):

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from typing import Any, Self
 
 from parley.llm.structured import build_response_format, describe_schema
-from parley.llm.tools import ToolReply, describe_tool, encode_call, flatten_message
+from parley.llm.tool_calling import ToolReply, describe_tool, encode_call, flatten_message
 from parley.ports import ChatMessage
 from parley.records import Value
 
@@ -88,7 +88,9 @@ class Dialect:
             if merged and merged[-1]["role"] == message.role != "tool":
                 merged[-1]["content"] += f"\n\n{message.content}"
             else:
-                merged.append(message.model_dump())
+                merged.append({"role": message.role, "content": message.content})
+            if message.tool_call_id:
+                merged[-1]["tool_call_id"] = message.tool_call_id
             if message.tool_calls:
                 merged[-1]["tool_calls"] = list(map(encode_call, message.tool_calls))
         return merged

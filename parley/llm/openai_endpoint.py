@@ -14,7 +14,7 @@ from parley.cost import Cost, report_cost
 from parley.errors import LlmError, LlmTruncated
 from parley.llm.dialect import Dialect
 from parley.llm.reasoning import has_unopened_reasoning, strip_reasoning
-from parley.llm.tools import ToolReply, decode_call
+from parley.llm.tool_calling import ToolReply, decode_call
 from parley.ports import ChatMessage, ToolCall
 from parley.records import Value
 from parley.settings import Settings
