@@ -18,14 +18,18 @@ class OfflinePolicy:
 
     async def choose(self, request: MoveRequest) -> Speech:
         """Return the moves that the twin has not made yet."""
-        made = {move.key for move in request.turn.moves}
-        moves = [*_share_knowledge(request), *_ask_for_help(request), *_offer_help(request)]
-        if not (
-            request.turn.ballot.secret or request.turn.is_amended or any(x.claim and x.key not in made for x in moves)
-        ):
+        made, moves = {move.key for move in request.turn.moves}, list_term_moves(request)
+        if not (request.turn.ballot.secret or request.turn.is_amended or any(move.claim for move in moves)):
             moves += [*_respond(request), *_offer_trade(request)]
         moves += await _propose_candidates(request)
         return Speech(moves=tuple(move for move in moves if move.key not in made))
+
+
+def list_term_moves(request: MoveRequest) -> list[Move]:
+    """Return the claims, needs and commitments that the twin's entries support, and that it has not made yet."""
+    made = {move.key for move in request.turn.moves}
+    moves = (*_share_knowledge(request), *_ask_for_help(request), *_offer_help(request))
+    return [move for move in moves if move.key not in made]
 
 
 def _list_candidates(request: MoveRequest) -> list[tuple[str, Candidate]]:
@@ -162,7 +166,7 @@ async def _propose_candidates(request: MoveRequest) -> list[Move]:
         parts = (*turn.proposal.issues, *(choice for move in (*turn.moves, *moves) for choice in move.choices))
         taken = {each.label.casefold() for part in parts for each in part.candidates}
         ideas = (each for each in await request.suggest(issue) if each.label.casefold() not in taken)
-        for candidate in [each for each in ideas if _is_of_kind(each, issue, request)][:MAX_NEW_CANDIDATES]:
+        for candidate in [each for each in ideas if _is_alternative(each, issue, request)][:MAX_NEW_CANDIDATES]:
             choices = (Choice(issue=issue.name, candidates=(candidate,)),)
             amends = leader if len(turn.proposal.issues) > 1 else None
             moves.append(
@@ -171,9 +175,11 @@ async def _propose_candidates(request: MoveRequest) -> list[Move]:
     return moves
 
 
-def _is_of_kind(idea: Candidate, issue: Issue, request: MoveRequest) -> bool:
-    """Return False if the person files the idea under another category than the issue's candidates."""
+def _is_alternative(idea: Candidate, issue: Issue, request: MoveRequest) -> bool:
+    """Return False for a mere variant of a candidate, and for an idea outside the candidates' category."""
+    if any(names_candidate(each.label, idea) for each in issue.candidates):
+        return False
     tastes = [each.value for each in request.entries if isinstance(each.value, Preference) and each.value.category]
     own = {each.category for each in tastes if names_candidate(each.subject, idea)}
     listed = {each.category for each in tastes for one in issue.candidates if names_candidate(each.subject, one)}
-    return not (own and listed) or not own.isdisjoint(listed)
+    return not listed or not own.isdisjoint(listed)

@@ -24,7 +24,7 @@ from pydantic.json_schema import SkipJsonSchema
 
 from parley.profile import values
 from parley.profile.entries import PrivateMatter
-from parley.profile.values import AccessFeature, Category, ConstraintTopic, DietName, PriceUnit, ProfileValue
+from parley.profile.values import AccessFeature, Category, ConstraintTopic, DietName, HelpKind, PriceUnit, ProfileValue
 from parley.records import Value
 from parley.schedule import Interval, Recurrence
 
@@ -85,7 +85,7 @@ type MoreList = Annotated[More, BeforeValidator(_merge_fields), WithJsonSchema(_
 type Privacy = bool | PrivateMatter | Literal["people"]
 
 
-class Claim(_Lenient):
+class ExtractedClaim(_Lenient):
     """The fields that every kind has."""
 
     quote: str
@@ -94,7 +94,7 @@ class Claim(_Lenient):
     more: MoreList = Field(default_factory=More)
 
 
-class Food(Claim):
+class Food(ExtractedClaim):
     """allergy: one allergen or intolerance (coeliac: gluten). not_eaten: one food that they never eat."""
 
     kind: Literal["allergy", "not_eaten"]
@@ -105,7 +105,7 @@ class Food(Claim):
         return values.Allergy(allergen=self.object) if self.kind == "allergy" else values.Diet(excludes=(self.object,))
 
 
-class NamedDiet(Claim):
+class NamedDiet(ExtractedClaim):
     """A named diet."""
 
     kind: Literal["diet"]
@@ -116,7 +116,7 @@ class NamedDiet(Claim):
         return values.Diet(name=self.object)
 
 
-class Accessibility(Claim):
+class Accessibility(ExtractedClaim):
     """An access need."""
 
     kind: Literal["access"]
@@ -141,7 +141,7 @@ class Repeat(_Lenient):
         return Recurrence(rrule=self.rrule.removeprefix("RRULE:"), first_day=first_day, start_time=start, end_time=end)
 
 
-class Times(Claim):
+class Times(ExtractedClaim):
     """only: all other times are impossible. preferred, avoided: soft.
 
     Dates are local: 2027-01-14, 2027-01-08/2027-01-20 (inclusive) or 2027-01-14T18:00/2027-01-14T21:00.
@@ -165,7 +165,7 @@ class Times(Claim):
         )
 
 
-class MaxPrice(Claim):
+class MaxPrice(ExtractedClaim):
     """The most that they will pay. currency: ISO 4217. category: null if it applies to everything."""
 
     kind: Literal["price"]
@@ -176,11 +176,11 @@ class MaxPrice(Claim):
 
     def build_value(self, _: ZoneInfo) -> ProfileValue:
         """Convert this claim to a profile value, given the author's time zone."""
-        amount, currency = Decimal(str(self.amount).removesuffix(".0")), (self.currency or "").upper() or None
+        amount, currency = _parse_amount(self.amount), (self.currency or "").upper() or None
         return values.PriceLimit(amount=amount, currency=currency, per=self.per, category=self.category)
 
 
-class Workload(Claim):
+class Workload(ExtractedClaim):
     """The most work that they can take on."""
 
     kind: Literal["capacity"]
@@ -193,7 +193,7 @@ class Workload(Claim):
         return values.Capacity(amount=self.amount, unit=self.unit, per=self.per)
 
 
-class Constraint(Claim):
+class Constraint(ExtractedClaim):
     """Any other hard limit, as a short sentence. excludes: the things that it rules out."""
 
     kind: Literal["constraint"]
@@ -206,7 +206,7 @@ class Constraint(Claim):
         return values.TextConstraint(text=self.object, topic=self.topic, excludes=self.excludes)
 
 
-class Attitude(Claim):
+class Attitude(ExtractedClaim):
     """like: also wants, needs, offers to do. agree, disagree: with the claim in object.
 
     strength: 0 indifferent, 0.3 mild, 0.6 plain, 1 loves or hates.
@@ -226,7 +226,7 @@ class Attitude(Claim):
         )
 
 
-class Ability(Claim):
+class Ability(ExtractedClaim):
     """A skill."""
 
     kind: Literal["skill"]
@@ -238,34 +238,108 @@ class Ability(Claim):
         return values.Skill(name=self.object, level=self.level)
 
 
-class Pair(Claim):
-    """conditional: object ("the lake") is possible only if detail ("somebody drives me").
+class Condition(ExtractedClaim):
+    """object ("places out of town") is possible only if detail ("somebody drives me").
 
-    relation: object is the tie ("twin sister"), detail the name.
+    needs: the help with which another person could meet it, or null.
+    """
+
+    kind: Literal["conditional"]
+    object: str
+    detail: str
+    needs: HelpKind | None = None
+
+    def build_value(self, _: ZoneInfo) -> ProfileValue:
+        """Convert this claim to a profile value, given the author's time zone."""
+        return values.Conditional(subject=self.object, condition=self.detail, needs=self.needs)
+
+
+class Help(ExtractedClaim):
+    """Help that they are willing to give others. object follows "can": "drive people in a van".
+
+    only_for: the name of the one place or event that it is limited to. people: how many at once.
+    """
+
+    kind: Literal["offer"]
+    object: str
+    help: HelpKind = "other"
+    only_for: str | None = None
+    people: int | None = None
+
+    def build_value(self, _: ZoneInfo) -> ProfileValue:
+        """Convert this claim to an offer. Text never lets a twin promise it without asking."""
+        return values.Offer(
+            text=self.object, kind=self.help, subject=self.only_for or None, capacity=self.people or None
+        )
+
+
+class WorldFact(ExtractedClaim):
+    """object: its shortest name, untranslated ("Lume"). detail: what is true of it ("has live jazz").
+
+    available: false if closed, sold out or cancelled; true if open again; else null. dates, repeats: when, if only at
+    some times; a closure that has begun has `until` instead. price: per person.
+    """
+
+    kind: Literal["knowledge"]
+    object: str
+    detail: str = ""
+    available: bool | None = None
+    dates: tuple[str, ...] = ()
+    repeats: tuple[Repeat, ...] = ()
+    price: float | None = None
+    currency: str | None = None
+
+    def build_value(self, zone: ZoneInfo) -> ProfileValue:
+        """Convert this claim to a profile value, given the author's time zone."""
+        return values.Knowledge(
+            subject=self.object,
+            text=self.detail,
+            available=self.available,
+            intervals=tuple(_parse_interval(each, zone) for each in self.dates),
+            recurrences=tuple(each.build_recurrence() for each in self.repeats),
+            price=None if self.price is None else _parse_amount(self.price),
+            currency=(self.currency or "").upper() or None,
+        )
+
+
+class Pair(ExtractedClaim):
+    """relation: object is the tie ("twin sister"), detail the name.
+
     fact: object is a short sentence ("Lives in Porto"), detail what one has only one of ("home", "job") or null.
     """
 
-    kind: Literal["conditional", "relation", "fact"]
+    kind: Literal["relation", "fact"]
     object: str
     detail: str | None = None
 
     def build_value(self, _: ZoneInfo) -> ProfileValue:
         """Convert this claim to a profile value, given the author's time zone."""
-        if self.kind == "conditional":
-            return values.Conditional(subject=self.object, condition=self.detail or "")
         if self.kind == "relation":
             return values.Relationship(relation=self.object, name=self.detail or None)
         return values.PersonalFact(text=self.object, attribute=self.detail or None)
 
 
-class Dismissal(Claim):
+class Dismissal(ExtractedClaim):
     """Words like "I am allergic to X" in a <text> that are somebody else's, not meant, or ended further on."""
 
     kind: Literal["not_an_allergy"]
 
 
 _AnyClaim = (
-    Food | NamedDiet | Accessibility | Times | MaxPrice | Workload | Constraint | Attitude | Ability | Pair | Dismissal
+    Food
+    | NamedDiet
+    | Accessibility
+    | Times
+    | MaxPrice
+    | Workload
+    | Constraint
+    | Attitude
+    | Ability
+    | Condition
+    | Help
+    | WorldFact
+    | Pair
+    | Dismissal
 )
 _CLAIMS = TypeAdapter[_AnyClaim](Annotated[_AnyClaim, Field(discriminator="kind")])
 
@@ -303,6 +377,10 @@ def parse_day(text: str) -> date:
     if day.year not in _YEARS:
         raise ValueError("the year is out of range")
     return day
+
+
+def _parse_amount(amount: float) -> Decimal:
+    return Decimal(str(amount).removesuffix(".0"))
 
 
 def _parse_time(text: str) -> time | None:

@@ -18,6 +18,7 @@ from actors.voting.evaluation import may_rule_out
 from memory.journal.registry import Person
 from negotiation.config import RoomConfig, parse_config, read_config
 from negotiation.journal import RoomJournal
+from negotiation.mediation.fallback import build_mediator
 from negotiation.room import FailingRoom, Room, is_transient
 from negotiation.room_actor import RoomHost
 from negotiation.tally.audit import AuditedParticipant
@@ -189,7 +190,12 @@ class HostedRoomFactory:
 async def _build_room(config: RoomConfig, adapters: Adapters, twins: Directory, journal: RoomJournal) -> Room:
     load_twins = partial(_load_twins, adapters, twins)
     return Room(
-        config, await load_twins(config), journal, project=ProjectContextService(adapters), load_twins=load_twins
+        config,
+        await load_twins(config),
+        journal,
+        mediator=build_mediator(adapters.model_for("debate", cached=False)),
+        project=ProjectContextService(adapters),
+        load_twins=load_twins,
     )
 
 

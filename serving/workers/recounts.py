@@ -195,7 +195,9 @@ class RecountScheduler:
             now = await self.twin(person).preview_position(
                 history.build_proposal(record), None if was_asked else previous
             )
-            if needs_recount(previous, now, was_asked=was_asked):
+            config = history.get_config(record)
+            has_news = config.negotiates and config.has_debate and now.has_news and not previous.has_news
+            if has_news or needs_recount(previous, now, was_asked=was_asked):
                 return True
             if preferences is None and await self._is_winner_affected(history.build_proposal(record), record, previous):
                 return True
@@ -213,7 +215,7 @@ class RecountScheduler:
         if not (cited or needed):
             return False
         entries, began = (await self.twin(person).profile()).current, history.get_config().proposal.asked_at
-        offers = (each.value for each in entries if each.stated_at >= began and each.id not in cited)
+        offers = (each.value for each in entries if each.stated_at > began and each.id not in cited)
         can_help = any(isinstance(each, Offer) and each.kind in needed for each in offers)
         return can_help or not cited <= {each.id for each in entries}
 
