@@ -25,7 +25,7 @@ PROJECTED_KINDS: dict[str, frozenset[EpisodeKind]] = {
         | {K.CONSENT}
     ),
     "project": frozenset({K.CONTEXT, K.DOCUMENT}),
-    "room": frozenset({K.CHARTER, K.BALLOT, K.UNSEALED, K.REVISED, K.TALLY, K.VERDICT}),
+    "room": frozenset({K.CHARTER, K.POOL, K.BALLOT, K.UNSEALED, K.MOVE, K.REVISED, K.TALLY, K.VERDICT}),
 }
 """The event kinds that get an outbox row, by type of stream."""
 
