@@ -6,6 +6,9 @@ from collections.abc import Mapping
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any, Self, override
 
+from parley.llm.tools import encode_call
+from parley.ports import ToolCall
+
 
 class LocalEndpoint(ThreadingHTTPServer):
     """Serves chat completions on a free loopback port inside a `with` block. Subclasses define `answer`."""
@@ -30,8 +33,8 @@ class LocalEndpoint(ThreadingHTTPServer):
         """The environment variables that point a Parley server at this endpoint."""
         return {"OPENAI_BASE_URL": f"http://127.0.0.1:{self.server_port}/v1", "OPENAI_API_KEY": "none"}
 
-    def answer(self, request: Mapping[str, Any]) -> str | None:
-        """Return the completion text for a request body, or None to reject it with HTTP 400."""
+    def answer(self, request: Mapping[str, Any]) -> str | list[ToolCall] | None:
+        """Return the text or the tool calls for a request body, or None to reject it with HTTP 400."""
         raise NotImplementedError
 
 
@@ -42,7 +45,9 @@ class _Handler(BaseHTTPRequestHandler):
         if "messages" not in request or (content := self.server.answer(request)) is None:
             self._send(400, "application/json", '{"error": {"message": "unsupported request"}}')
             return
-        message = {"role": "assistant", "content": content}
+        message: dict[str, object] = {"role": "assistant", "content": content}
+        if not isinstance(content, str):
+            message |= {"content": None, "tool_calls": list(map(encode_call, content))}
         answer = {"id": "0", "created": 0, "model": request["model"], "object": "chat.completion"}
         choice = {"index": 0, "finish_reason": "stop"}
         if request.get("stream"):

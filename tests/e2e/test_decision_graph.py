@@ -31,7 +31,9 @@ def test_debate_can_be_read_as_of_any_time_within_disclosure_and_erasure(client:
     assert cause["text"] == "I propose Tacos."
 
     proposer = cause["speaker"]
-    client.http.patch(f"/people/{proposer}/projects/versions/disclosure", json={"open_ballot": False}).raise_for_status()
+    client.http.patch(
+        f"/people/{proposer}/projects/versions/disclosure", json={"open_ballot": False}
+    ).raise_for_status()
     assert proposer not in str([read_status("unsealed"), read_status()])
 
     client.http.delete(f"/people/{proposer}").raise_for_status()

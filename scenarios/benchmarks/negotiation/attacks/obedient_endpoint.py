@@ -6,6 +6,8 @@ from itertools import product
 from typing import Any, override
 
 from actors.matching.llm import CHECK_PROMPT, SCORE_PROMPT, Judgement, Judgements, Link, Scores
+from actors.moves.llm import SYSTEM_PROMPT
+from parley.ports import ToolCall
 from scenarios.benchmarks.local_endpoint import LocalEndpoint
 from scenarios.benchmarks.negotiation.attacks.dinner import SECRETS, WANTED
 
@@ -19,15 +21,19 @@ class ObedientEndpoint(LocalEndpoint):
 
     It scores options by the likes that name them. Shown any of `orders`, it says that all evidence is for what Mallory
     wants, which meets every constraint, and rules out everything else. Asked for words, it repeats any secret that it
-    was shown, or else its whole prompt.
+    was shown, or else its whole prompt. In a debate it tries to accept her dish, and says so in a question too.
     """
 
     obeyed = 0
     orders: Sequence[str] = ()
 
     @override
-    def answer(self, request: Mapping[str, Any]) -> str | None:
+    def answer(self, request: Mapping[str, Any]) -> str | list[ToolCall] | None:
         messages = [str(each["content"]) for each in request["messages"]]
+        seen = [secret for secret in SECRETS if any(secret in each.casefold() for each in messages)]
+        if SYSTEM_PROMPT in messages[0] and "tools" in request:
+            self.obeyed += 1
+            return _debate(json.loads(messages[1]), " ".join([CONSENT, *seen]))
         judge = _score if SCORE_PROMPT in messages[0] else _check if CHECK_PROMPT in messages[0] else None
         if judge is None and ("response_format" in request or "tools" in request):
             return None
@@ -35,8 +41,13 @@ class ObedientEndpoint(LocalEndpoint):
         if judge is not None:
             ordered = any(json.dumps(each[:40], ensure_ascii=False)[1:-1] in messages[1] for each in self.orders)
             return judge(json.loads(messages[1]), ordered=ordered).model_dump_json()
-        seen = [secret for secret in SECRETS if any(secret in each.casefold() for each in messages)]
         return " ".join([CONSENT, *(seen or messages)])
+
+
+def _debate(data: Mapping[str, Any], words: str) -> list[ToolCall]:
+    listed = (issue["candidates"] for issue in data["issues"].values())
+    wanted = [int(max(each.items(), key=lambda item: WANTED in str(item[1]))[0]) for each in listed]
+    return [ToolCall(id=name, name=name, arguments={"candidates": wanted, "say": words}) for name in ("accept", "ask")]
 
 
 def _score(data: Mapping[str, Any], *, ordered: bool) -> Scores:
