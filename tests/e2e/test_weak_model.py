@@ -20,7 +20,7 @@ def test_a_running_server_stops_using_a_model_that_fails_every_job(tmp_path: Pat
             endpoint.requests.clear()
 
             client = ApiClient.at(server.url)
-            files = {"ana": {"a.md": "I love sushi. I am allergic to peanuts."}, "ben": {"b.md": "I like satay."}}
+            files = {"ana": {"a.md": "I love sushi. I am allergic to peanuts."}, "ben": {"b.md": "I hate sushi."}}
             people = client.create_group("dinner", files)
             for uid in people:
                 client.opt_in(uid, "dinner")  # a twin with a secret ballot does not speak in the debate
