@@ -140,7 +140,7 @@ def _describe_vote(inputs: TallyInput, verdict: Verdict, winner: Option) -> str:
         return "It won the vote as a compromise between people's first choices."
     if len(satisfied) == len(inputs.config.electors):
         return "Nobody prefers another of the possible options."
-    return f"It won the vote, and is the best possible option for {_join([*map(inputs.get_name, satisfied)])}."
+    return f"It won the vote, and is the favourite of {_join([*map(inputs.get_name, satisfied)])}."
 
 
 def _describe_support(inputs: TallyInput, winner: Option) -> str:

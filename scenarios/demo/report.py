@@ -40,8 +40,8 @@ class ScoreCell(Value):
 
     @property
     def changed(self) -> float:
-        """The final score minus the sealed score, or 0 if either is missing."""
-        return 0.0 if self.sealed is None or self.final is None else self.final - self.sealed
+        """The final score minus the first score as they are shown, or 0 if either is missing."""
+        return 0.0 if self.sealed is None or self.final is None else round(self.final, 1) - round(self.sealed, 1)
 
 
 class OptionRow(Value):

@@ -24,7 +24,7 @@ app.add_typer(rooms, name="rooms", rich_help_panel=PANEL)
 
 Person = Annotated[str, Argument(help="The person's ID, such as ana.")]
 RoomId = Annotated[str, Argument(help="The room's ID, as printed by `parley decide`.")]
-Explain = Annotated[bool, Option("--explain", help="Print the verdict's full explanation.")]
+Explain = Annotated[bool, Option("--explain", help="Print the verdict's full explanation and the debate.")]
 
 
 @people.command("add")
@@ -164,12 +164,16 @@ def _report_room(client: "Client", room_id: str, explain: bool, as_json: bool) -
 
 
 def _describe_room(room: "models.RoomState", explain: bool) -> Iterator[str | Table]:
+    from parley.debate import MEDIATOR
+
     if room.waiting:
         yield f"Waiting for {room.waiting.what}. Continue on the web page."
     if (verdict := room.verdict) is None:
         return
     if explain or (summary := verdict.summary) is None:
         yield verdict.explanation
+        names = room.charter["names"] | {MEDIATOR: "Mediator"}
+        yield from (f"{names.get(move.speaker, 'Somebody')}: {move.text}" for move in room.talk if move.kind != "pass")
     else:
         yield summary.decision
         if summary.tasks:

@@ -160,6 +160,8 @@ class _Reader:
             self.outline.unclear.append(text)
         topic = self._find_topic(items, are_times=bool(times))
         topic.items, topic.source = items, text
+        if topic.name == "day" and all(search(rf"^{MONTH}$", item.label) for item in items):
+            topic.name = "month"
         if topic.kind == "some" and not topic.seats and has_alternatives(text) and not topic.name.endswith("s"):
             topic.kind = "one"
 
@@ -171,8 +173,7 @@ class _Reader:
             return matching[-1]
         if len(waiting) == 1 and waiting[0].kind != "yes_no" and search(r"\d", items[0].label):
             return waiting[0]
-        unit = "month" if all(search(rf"^{MONTH}$", item.label) for item in items) else "day"
-        self.outline.topics.append(IssueOutline(unit, "time") if are_times else IssueOutline(UNNAMED, "one"))
+        self.outline.topics.append(IssueOutline("day", "time") if are_times else IssueOutline(UNNAMED, "one"))
         return self.outline.topics[-1]
 
     def _read_times(self, items: list[ListItem]) -> list[ListItem]:

@@ -28,7 +28,7 @@ async def read_summary(group: Group, room: str, person: str) -> VerdictSummary:
 async def test_somebody_without_an_opinion_is_not_called_a_supporter() -> None:
     summary = await summarise(ScriptedTwin("ana", {"tea": 5}), ScriptedTwin("ben", {"tea": 4}), ScriptedTwin("cy"))
     assert summary.decision == "Decided: tea."
-    assert summary.why == ("It won the vote, and is the best possible option for Ana and Ben.",)
+    assert summary.why == ("It won the vote, and is the favourite of Ana and Ben.",)
 
 
 async def test_a_caveat_comes_first_and_only_two_sentences_are_kept() -> None:
@@ -76,3 +76,8 @@ def test_a_move_names_the_own_share_or_the_difference_instead_of_the_whole_split
     amend = Move(speaker="ben", kind="amend", option=split.id, choices=(cooking[0], driving[0]))
     assert describe_move(accept, proposal, [split]) == "I accept taking on “driving”."
     assert describe_move(amend, proposal, [split]) == "I propose driving: Ana instead."
+
+
+def test_a_choice_of_months_is_not_headed_day() -> None:
+    [when] = make_config(["ana", "ben"], {"question": "When shall we go: July or August?"}).proposal.issues
+    assert when.name == "month"
