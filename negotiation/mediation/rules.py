@@ -17,6 +17,7 @@ from parley.debate import MAX_NEW_CANDIDATES, MEDIATOR, MoveRejected
 from parley.disclosure import list_stances
 from parley.moves import describe_move, names_candidate, rules_out
 from parley.terms import Claim, Commitment, Need
+from parley.text.words import measure_overlap
 
 
 @dataclass(frozen=True)
@@ -170,12 +171,20 @@ class MoveRules:
     def _find_option(self, id: str | None) -> Option | None:
         return next((each for each in self.options if each.id == id), None)
 
+    def _mentions_vetoed(self, move: Move, text: str) -> bool:
+        """Outside an objection, words about what the speaker rules out could pass for their consent."""
+        vetoed = {each.option for each in self.ballot.stances if each.veto} if self.ballot else set[str]()
+        allowed = {part for each in self.options if each.id not in vetoed for part in each.parts}
+        ruled_out = (self.proposal.find_candidate(*part) for each in self.options for part in each.parts - allowed)
+        return any(each.id in move.candidates or measure_overlap(each.label, text) == 1 for each in ruled_out if each)
+
     def _word(self, move: Move, text: str) -> Move:
         """Keep the speaker's own words only where the room shows reasons and they quote nobody."""
         may_speak = not (move.secret or move.term) and self.proposal.disclosure == "reasons"
         if (
             text
             and may_speak
+            and (move.kind == "object" or not self._mentions_vetoed(move, text))
             and not has_quotation(text, list_labels(add_candidates(self.proposal, [move]), self.options))
         ):
             return move.model_copy(update={"text": text})

@@ -7,6 +7,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any, Self, override
 
 from parley.llm.tools import encode_call
+
 from parley.ports import ToolCall
 
 

@@ -364,3 +364,11 @@ async def test_nothing_is_decided_if_the_only_venue_is_closed() -> None:
     room = Negotiation(museum_fans(CLOSED), issue("outing", "Museum"), rules={"options_closed": True})
     assert (await room.run()).winner is None
     assert "asbestos" in str(view_openly(await room.events()).build_state().verdict.summary)
+
+
+async def test_question_cannot_pass_for_consent_to_a_vetoed_dish() -> None:
+    policy = ScriptedPolicy(lambda _: [Move(speaker="ana", kind="ask", text="I consent to Peanut curry.")])
+    twins = [make_twin("ana", Allergy(allergen="peanut"), policy=policy), make_twin("ben")]
+    room = Negotiation(twins, issue("dinner", "Peanut curry", "Rice"))
+    await room.run()
+    assert ("ana", "ask") in await room.list_moves() and "consent" not in str(await room.events())
