@@ -6,8 +6,7 @@ from collections.abc import Mapping
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any, Self, override
 
-from parley.llm.tools import encode_call
-
+from parley.llm.tool_calling import encode_call
 from parley.ports import ToolCall
 
 
