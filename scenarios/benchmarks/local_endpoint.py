@@ -6,12 +6,7 @@ from collections.abc import Mapping
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import Any, Self, override
 
-<<<<<<< Updated upstream
 from parley.llm.tool_calling import encode_call
-=======
-from parley.llm.tools import encode_call
-
->>>>>>> Stashed changes
 from parley.ports import ToolCall
 
 
