@@ -12,10 +12,12 @@ EXTRAS = {
         "google-auth-oauthlib",
         "httplib2",
     ),
+    "ocr": ("pi-heif", "pillow"),
     "plots": ("matplotlib",),
     "s3": ("boto3",),
     "telegram": ("telethon",),
     "twitter": ("requests", "tweepy"),
+    "voice": ("faster-whisper",),
 }
 """The distributions in each extra. A test compares this with pyproject.toml."""
 
