@@ -37,7 +37,8 @@ class OptionAttributes(Value):
     Attributes:
         categories: What the option involves. A restaurant is `food` and `place`; a bare date is only `time`.
         prices: One price in each unit in which it was stated. They are alternatives, and are not added up.
-        recurrence: The time of an option that has no single date, such as "Tuesday evenings".
+        recurrence: The time of an option that has no single date, such as "Tuesday evenings". With a `first_day`
+            it is a series, whose every occurrence is checked against calendars.
         contains: Ingredients and features, such as "peanut" or "flying".
         free_from: What the option is stated not to contain.
         diets: Whether it suits each diet that is mentioned.

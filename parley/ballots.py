@@ -5,8 +5,10 @@ A proposal has issues, and each issue has candidates. An option chooses candidat
 
 import re
 from collections.abc import Iterable, Sequence
+from datetime import datetime
 from enum import StrEnum
 from typing import Any, Literal
+from zoneinfo import ZoneInfo
 
 from pydantic import AwareDatetime, Field, model_validator
 
@@ -17,7 +19,7 @@ from parley.fallback import Fallback
 from parley.identity import PersonId, ProjectId, ProposalId, RoomId, derive_id
 from parley.outcomes import Member, Outcome, PendingCheck, Question, Remedy, Subgroup, Turnout, VerdictSummary
 from parley.records import Value
-from parley.schedule import Interval, Recurrence
+from parley.schedule import Interval, Recurrence, list_occurrences
 from parley.terms import Claim, Commitment, Need, Term
 
 _VERB_PHRASE = re.compile(r"[a-z]+s (?:up |out )?(?:the|an?|our) ")
@@ -62,6 +64,18 @@ class Candidate(Value):
     def fingerprint(self) -> str:
         """A hash of the description that ignores case and punctuation and is stable across rooms."""
         return derive_id("candidate", "".join(filter(str.isalnum, self.description.casefold())) or self.description).hex
+
+    @property
+    def series(self) -> Recurrence | None:
+        """Its recurrence if that has dates, unlike a mere "in the evening"."""
+        recurrence = self.attributes.recurrence
+        return recurrence if recurrence and recurrence.first_day and not self.start else None
+
+    def list_times(self, zone: ZoneInfo, after: datetime | None = None) -> list[Interval]:
+        """Return its one time, or the occurrences of its series from `after` on. `zone` is the room's."""
+        if self.start and self.end and self.start < self.end:
+            return [Interval(start=self.start, end=self.end)]
+        return list_occurrences(self.series, after, zone) if self.series else []
 
 
 MAX_PLAN_ITEMS = 48

@@ -6,21 +6,33 @@ from contextlib import suppress
 from datetime import UTC, date, datetime, time, timedelta
 from functools import lru_cache
 from itertools import takewhile
-from typing import Self
+from typing import Annotated, Self
 from zoneinfo import ZoneInfo
 
-from pydantic import AwareDatetime, Field, field_validator, model_validator
+from pydantic import AfterValidator, AwareDatetime, Field, field_validator, model_validator
 
 from parley.records import Value
 
 WEEKDAY_CODES = ("MO", "TU", "WE", "TH", "FR", "SA", "SU")
 SUPPORTED_YEARS = range(1900, 2200)
 MAX_WINDOW = timedelta(days=3660)
+SERIES_HORIZON = timedelta(days=366)
+"""How far ahead a series without an end is checked."""
 
 _DAY = timedelta(days=1)
 _FREQUENCIES = ("DAILY", "WEEKLY", "MONTHLY", "YEARLY")
 _DAY_SELECTORS = {"BYDAY", "BYMONTHDAY", "BYYEARDAY"}
 _RULE_PARTS = {"FREQ", "INTERVAL", "COUNT", "UNTIL", "WKST", "BYMONTH", "BYWEEKNO", "BYSETPOS", *_DAY_SELECTORS}
+
+
+def _check_zone(name: str) -> str:
+    try:
+        return ZoneInfo(name).key
+    except (KeyError, ValueError, OSError):
+        raise ValueError("`timezone` must be an IANA name such as Europe/Lisbon") from None
+
+
+ZoneName = Annotated[str, AfterValidator(_check_zone)]
 
 
 class Interval(Value):
@@ -45,6 +57,7 @@ class Recurrence(Value):
         last_day: The last day on which the rule applies, inclusive.
         start_time: Local time. None means the start of the day.
         end_time: Local time. None means the end of the day; a time before `start_time` is on the next day.
+        timezone: The IANA zone of the days and hours. None means that of the room or the person.
     """
 
     rrule: str = Field(max_length=300)
@@ -52,6 +65,7 @@ class Recurrence(Value):
     last_day: date | None = None
     start_time: time | None = None
     end_time: time | None = None
+    timezone: ZoneName | None = Field(default=None, exclude_if=lambda zone: zone is None)
 
     @field_validator("rrule")
     @classmethod
@@ -73,6 +87,10 @@ class Recurrence(Value):
         with suppress(ModuleNotFoundError):  # The standalone client has no dateutil and leaves this to the server.
             _check_rule(self.rrule, self.first_day)
         return self
+
+    def get_zone(self, default: ZoneInfo) -> ZoneInfo:
+        """Return its own time zone, or else `default`."""
+        return ZoneInfo(self.timezone) if self.timezone else default
 
 
 def make_weekly_rule(weekdays: Iterable[int], interval: int = 1) -> str:
@@ -109,7 +127,7 @@ def expand(recurrence: Recurrence, window: Interval, zone: ZoneInfo) -> list[Int
     Args:
         recurrence: The days and local hours.
         window: The time to look at.
-        zone: The time zone of the local hours.
+        zone: The time zone of the local hours, unless the recurrence has its own.
 
     Returns:
         None if the occurrences cannot be placed: the rule counts from an unknown `first_day` and could select a time
@@ -119,6 +137,7 @@ def expand(recurrence: Recurrence, window: Interval, zone: ZoneInfo) -> list[Int
     years = (window.start.year, window.end.year)
     if any(year not in SUPPORTED_YEARS for year in years) or window.end - window.start > MAX_WINDOW:
         return None
+    zone = recurrence.get_zone(zone)
     first = window.start.astimezone(zone).date() - _DAY  # yesterday's hours may run past midnight
     last = min(window.end.astimezone(zone).date(), recurrence.last_day or date.max)
     parts = _split_rule(recurrence.rrule)
@@ -131,6 +150,48 @@ def expand(recurrence: Recurrence, window: Interval, zone: ZoneInfo) -> list[Int
         if each.start < window.end and window.start < each.end
     ]
     return None if is_unplaced and clipped else clipped
+
+
+def start_series(recurrence: Recurrence, earliest: date) -> Recurrence:
+    """Set `first_day` to the first occurrence on or after it, or after `earliest` if there is no first day.
+
+    "Every other Monday from Wednesday" starts on the next Monday, where RFC 5545 would skip that week.
+
+    Raises:
+        ValueError: The series ends before its first occurrence.
+    """
+    parts = _split_rule(recurrence.rrule) | {"INTERVAL": "1"}
+    first = next(iter(_iterate_rule(parts, recurrence.first_day or earliest)), None)
+    if first is None or first > (recurrence.last_day or date.max):
+        raise ValueError("the series ends before its first occurrence")
+    return recurrence.model_copy(update={"first_day": first})
+
+
+def list_occurrences(recurrence: Recurrence, after: datetime | None, zone: ZoneInfo) -> list[Interval]:
+    """List the occurrences of a series that end later than `after`, unclipped and in its own time zone.
+
+    A series with an end is listed for at most `MAX_WINDOW`, any other for `SERIES_HORIZON`. A recurrence without a
+    `first_day` is no series, and has none.
+    """
+    if recurrence.first_day is None:
+        return []
+    zone, parts = recurrence.get_zone(zone), _split_rule(recurrence.rrule)
+    first = max(recurrence.first_day, after.astimezone(zone).date() - _DAY if after else date.min)
+    has_end = recurrence.last_day or "COUNT" in parts or "UNTIL" in parts
+    last = min(first + (MAX_WINDOW if has_end else SERIES_HORIZON), recurrence.last_day or date.max)
+    days = _select_days(parts, recurrence.first_day, first, last)
+    occurrences = (span_hours(day, recurrence.start_time, recurrence.end_time, zone) for day in days)
+    return [each for each in occurrences if after is None or each.end > after]
+
+
+def write_rule(recurrence: Recurrence, zone: ZoneInfo) -> str:
+    """Write the RRULE of a calendar event, with `last_day` in it. UNTIL is in UTC unless the event takes whole days."""
+    parts = _split_rule(recurrence.rrule)
+    if (recurrence.last_day or "UNTIL" in parts) and (occurrences := list_occurrences(recurrence, None, zone)):
+        last, has_hours = occurrences[-1].start, recurrence.start_time or recurrence.end_time
+        parts.pop("COUNT", None)
+        parts["UNTIL"] = f"{last.astimezone(UTC):%Y%m%dT%H%M%SZ}" if has_hours else f"{last:%Y%m%d}"
+    return _join_rule(parts)
 
 
 def _select_days(parts: dict[str, str], first_day: date | None, first: date, last: date) -> list[date]:
@@ -151,8 +212,12 @@ def _list_year(rule: tuple[tuple[str, str], ...], first_day: date | None, year: 
 def _iterate_rule(parts: dict[str, str], start: date) -> Iterable[date]:
     from dateutil.rrule import rrulestr  # The standalone client imports this module without dateutil.
 
-    rule = ";".join(f"{name}={value}" for name, value in parts.items())
+    rule = _join_rule(parts)
     return (each.date() for each in rrulestr(rule, dtstart=datetime.combine(start, time()), ignoretz=True))
+
+
+def _join_rule(parts: dict[str, str]) -> str:
+    return ";".join(f"{name}={value}" for name, value in parts.items())
 
 
 def _split_rule(rule: str) -> dict[str, str]:

@@ -14,10 +14,11 @@ from actors.matching.interface import Assessment, MatchOption, MatchRequest, Sco
 from actors.matching.wording import build_calendar_check, build_check, describe_contribution
 from parley.attributes import ConstraintCheck, ConstraintStatus, Price
 from parley.ballots import Candidate, IssueKind
+from parley.night import MAX_SITTING
 from parley.pricing import MAX_FIXED_PERIOD, WHOLE_DAY, convert_price
 from parley.profile.entries import Profile, ProfileEntry
 from parley.profile.values import AccessNeed, Availability, Capacity, Diet, PriceLimit
-from parley.schedule import Interval, Recurrence, expand
+from parley.schedule import Interval, Recurrence, expand, list_occurrences
 
 WAKING_HOURS = (time(9), time(22))
 """The part of a day in which a whole-day option could take place."""
@@ -31,6 +32,11 @@ MAX_ROUTINE_CONFLICT = timedelta(days=3, hours=1)
 DEFAULT_DURATION = timedelta(hours=2)
 HORIZON = timedelta(days=366)
 SAMPLED_OCCURRENCES = 8
+
+MAX_MISSED_SHARE = 0.2
+"""A person who would miss more of a series vetoes it until they say otherwise. For less, they are only asked."""
+
+_MAX_CITED_APPOINTMENTS = 8
 
 _TIME_WEIGHTS = {"preferred": 0.6, "avoided": -0.6, "available": 0.5, "only": 0.5}
 
@@ -64,6 +70,19 @@ def check_interval(profile: Profile, interval: Interval) -> TimeStatus:
     stated = [entry.id for entry, value in agenda.find_covering_entries() if value.state in ("available", "only")]
     evidence = (*agenda.find_covering_calendars(), *stated)
     return TimeStatus("free" if evidence else "unknown", evidence, hours)
+
+
+def has_stated_hours(profile: Profile, interval: Interval) -> bool:
+    """Return whether the person has said when they sleep, or that these very hours suit them."""
+    if any(isinstance(each.value, Availability) and each.value.routine == "sleep" for each in profile.current):
+        return True
+    agenda = _Agenda(profile.model_copy(update={"busy": ()}), interval.start, interval.end)
+    return any(
+        value.state != "avoided"
+        and all(each.start_time and each.end_time for each in value.recurrences)
+        and all(each.end - each.start <= MAX_SITTING for each in value.intervals)
+        for _, value in agenda.find_covering_entries()
+    )
 
 
 def assess_typed(request: MatchRequest, option: MatchOption) -> Assessment:
@@ -210,6 +229,8 @@ class _Agenda:
         self._span = (start, start + self._length)
         self._windows = self._list_windows()
         self._entries = [(entry, entry.value) for entry in profile.current if isinstance(entry.value, Availability)]
+        if self._length > MAX_SITTING:
+            self._entries = [(entry, value) for entry, value in self._entries if value.routine != "sleep"]
         appointments = list(self._find_appointments())
         self.displaced_hours = sum(
             _sum_durations(each.spans) / timedelta(hours=1) for each in appointments if each.certain
@@ -346,6 +367,9 @@ def _assess_time(request: MatchRequest, option: MatchOption) -> Assessment:
     constraints = {entry.id: entry for entry in entries if entry.value.is_hard}
     statuses: dict[str, ConstraintStatus] = dict.fromkeys(constraints, "met")
     hours = None
+    series = candidate.series
+    if series and (occurrences := list_occurrences(series, request.asked_at, load_zone(request.timezone))):
+        return _assess_series(candidate, _build_agendas(profile, occurrences), constraints)
     if candidate.start is not None:
         agenda = _Agenda(profile, candidate.start, candidate.end or candidate.start)
         statuses |= agenda.check_conflicts()
@@ -367,6 +391,40 @@ def _assess_time(request: MatchRequest, option: MatchOption) -> Assessment:
         if key in constraints or status != "met"
     )
     return Assessment(checks=tuple(checks), contributions=tuple(contributions), displaced_hours=hours)
+
+
+def _build_agendas(profile: Profile, occurrences: Sequence[Interval]) -> list[_Agenda]:
+    """Give each agenda only the appointments near it, since a calendar may hold thousands."""
+    timed = [(known.busy.start.toordinal() - 2, known.busy.end.toordinal() + 2, known) for known in profile.busy]
+    agendas = []
+    for each in occurrences:
+        day = each.start.toordinal()
+        near = tuple(known for first, last, known in timed if first <= day <= last)
+        agendas.append(_Agenda(profile.model_copy(update={"busy": near}), each.start, each.end))
+    return agendas
+
+
+def _assess_series(candidate: Candidate, agendas: Sequence[_Agenda], entries: dict[str, ProfileEntry]) -> Assessment:
+    """Check every occurrence. Unless all of them are blocked, the person decides whether to miss some."""
+    results = [agenda.check_conflicts() for agenda in agendas]
+    missed = sum("violated" in result.values() for result in results) / len(results)
+    obstacles: dict[str, ConstraintStatus] = {}
+    for key, status in (item for result in results for item in result.items()):
+        if status != "met" and obstacles.get(key) != "violated":
+            obstacles[key] = status if missed > MAX_MISSED_SHARE else "unknown"
+    checks = [build_check(x, candidate, obstacles.get(key, "met"), disputed=missed < 1) for key, x in entries.items()]
+    appointments = [key for key in obstacles if key not in entries][:_MAX_CITED_APPOINTMENTS]
+    checks += (build_calendar_check(key, candidate, obstacles[key], disputed=missed < 1) for key in appointments)
+    if missed:
+        key, reason = next(iter(obstacles)), "would miss some of the dates"
+        scores = [ScoreContribution(evidence_id=key, weight=-min(1, 0.1 + 2 * missed), confidence=0.9, reason=reason)]
+    else:
+        counts = Counter(score for agenda in agendas for score in _score_time(agenda))
+        calendars = agendas[0].find_covering_calendars()  # few calendars reach to the end of a series
+        scores = [x for x, count in counts.items() if 2 * count >= len(agendas) or x.evidence_id in calendars]
+    hours = sum(agenda.displaced_hours for agenda in agendas)
+    is_known = hours or agendas[0].find_covering_calendars()
+    return Assessment(checks=tuple(checks), contributions=tuple(scores), displaced_hours=hours if is_known else None)
 
 
 def _sample_agendas(recurrence: Recurrence, profile: Profile, request: MatchRequest) -> list[_Agenda]:

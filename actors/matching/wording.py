@@ -43,11 +43,14 @@ def build_check(
     return ConstraintCheck(evidence_id=entry.id, status=status, reason=reason[:200], question=question)
 
 
-def build_calendar_check(evidence_id: str, candidate: Candidate, status: ConstraintStatus) -> ConstraintCheck:
+def build_calendar_check(
+    evidence_id: str, candidate: Candidate, status: ConstraintStatus, *, disputed: bool = False
+) -> ConstraintCheck:
     """Build the check for an appointment that is or may be in the way. Its title is never named."""
-    if status == "violated":
+    if status == "violated" and not disputed:
         return ConstraintCheck(evidence_id=evidence_id, status=status, reason=NOT_FREE)
-    question = f"Does {_quote_briefly(candidate.label)} work for you, although your calendar has days away then?"
+    obstacle = "appointments on some of the dates" if candidate.series else "days away then"
+    question = f"Does {_quote_briefly(candidate.label)} work for you, although your calendar has {obstacle}?"
     return ConstraintCheck(evidence_id=evidence_id, status=status, reason="may not be free then", question=question)
 
 

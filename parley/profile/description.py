@@ -41,6 +41,7 @@ _STATES = {
     "preferred": "Prefers",
     "avoided": "Would rather avoid",
 }
+_ROUTINES = {"sleep": " (asleep)", "work": " (working hours)", None: ""}
 _LEVELS = {"none": "No skill at", "beginner": "A beginner at", "competent": "Good at", "expert": "An expert at"}
 _WEEKDAYS = {name[:2].upper(): name for name in day_name}
 _MONTHS = {str(month): f"{date(2000, month, 1):%B}" for month in range(1, 13)}
@@ -67,7 +68,7 @@ def describe_value(value: ProfileValue, timezone: str = "UTC") -> str:
         case AccessNeed():
             return f"Needs {ACCESS_LABELS[value.need]}"
         case Availability():
-            return f"{_STATES[value.state]} {describe_times(value, timezone)}"
+            return f"{_STATES[value.state]} {describe_times(value, timezone)}{_ROUTINES[value.routine]}"
         case PriceLimit():
             return f"Pays at most {describe_price_limit(value)}"
         case Capacity():
@@ -113,10 +114,10 @@ def describe_price_limit(limit: PriceLimit) -> str:
 def describe_times(availability: Availability, timezone: str) -> str:
     """Describe the times without their state, such as "every Thursday 19:00-21:00"."""
     zone = ZoneInfo(availability.timezone or timezone)
-    times = [_describe_interval(interval, zone) for interval in availability.intervals]
-    text = "; ".join([*times, *map(_describe_recurrence, availability.recurrences)])
+    times = [describe_interval(interval, zone) for interval in availability.intervals]
+    text = "; ".join([*times, *map(describe_recurrence, availability.recurrences)])
     if availability.exceptions:
-        text += f", except {_join([_describe_interval(interval, zone) for interval in availability.exceptions])}"
+        text += f", except {_join([describe_interval(interval, zone) for interval in availability.exceptions])}"
     return text if zone.key == timezone else f"{text} ({zone.key})"
 
 
@@ -136,7 +137,8 @@ def _describe_preference(preference: Preference) -> str:
     return f"{strong if abs(preference.score) >= _STRONG_SCORE else mild} {preference.subject}{rank}"
 
 
-def _describe_interval(interval: Interval, zone: ZoneInfo) -> str:
+def describe_interval(interval: Interval, zone: ZoneInfo) -> str:
+    """Describe an interval in a time zone, such as "Tuesday 16 March 2027 09:00-10:00"."""
     start, end = interval.start.astimezone(zone), interval.end.astimezone(zone)
     if start.time() == end.time() == time.min:
         first, last = _describe_day(start), _describe_day(end - timedelta(days=1))
@@ -146,10 +148,12 @@ def _describe_interval(interval: Interval, zone: ZoneInfo) -> str:
     return f"{_describe_day(start)} {start:%H:%M} to {_describe_day(end)} {end:%H:%M}"
 
 
-def _describe_recurrence(recurrence: Recurrence) -> str:
+def describe_recurrence(recurrence: Recurrence) -> str:
+    """Describe a recurrence, such as "every Monday 10:00-11:00 from Monday 1 March 2027"."""
     parts = [
         _describe_rule(recurrence.rrule),
         _describe_hours(recurrence.start_time, recurrence.end_time),
+        f"({recurrence.timezone})" if recurrence.timezone else "",
         f"from {_describe_day(recurrence.first_day)}" if recurrence.first_day else "",
         f"until {_describe_day(recurrence.last_day)}" if recurrence.last_day else "",
     ]
@@ -171,7 +175,8 @@ def _describe_rule(rrule: str) -> str:
         text = f"every {step} {period}s" + (f" on {days}" if days else "")
     else:
         text = f"every {days} of the month" if days and period == "month" else f"every {days or period}"
-    return verbatim if fields else text + (f" in {months}" if months else "")
+    count = f" ({fields.pop('COUNT')} times)" if "COUNT" in fields else ""
+    return verbatim if fields else text + (f" in {months}" if months else "") + count
 
 
 def _describe_hours(start: time | None, end: time | None) -> str:

@@ -7,13 +7,12 @@ Every value has a `key`, which identifies what it is about (of two entries with 
 from abc import abstractmethod
 from decimal import Decimal
 from typing import Annotated, Literal, Self, override
-from zoneinfo import ZoneInfo
 
 from pydantic import AfterValidator, Field, StringConstraints, model_validator
 
 from parley.identity import derive_id
 from parley.records import Value
-from parley.schedule import Interval, Recurrence
+from parley.schedule import Interval, Recurrence, ZoneName
 
 _MAX_DECIMALS = 6
 
@@ -120,6 +119,8 @@ class Availability(_ProfileValue):
         recurrences: Repeating times, in `timezone`.
         exceptions: Times to which this value does not apply.
         timezone: An IANA name. None means the person's own time zone.
+        routine: These are the person's usual hours of sleep or work. They replace earlier ones, and `sleep` replaces
+            the night that is assumed by default.
     """
 
     type: Literal["availability"] = "availability"
@@ -127,17 +128,15 @@ class Availability(_ProfileValue):
     intervals: tuple[Interval, ...] = Field(default=(), max_length=100)
     recurrences: tuple[Recurrence, ...] = Field(default=(), max_length=50)
     exceptions: tuple[Interval, ...] = Field(default=(), max_length=100)
-    timezone: str | None = None
+    timezone: ZoneName | None = None
+    routine: Literal["sleep", "work"] | None = Field(default=None, exclude_if=lambda routine: routine is None)
 
     @model_validator(mode="after")
     def _check_times(self) -> Self:
         if not self.intervals and not self.recurrences:
             raise ValueError("give at least one of `intervals` and `recurrences`")
-        if self.timezone is not None:
-            try:
-                ZoneInfo(self.timezone)
-            except (KeyError, ValueError, OSError):
-                raise ValueError("`timezone` must be an IANA name such as Europe/Lisbon") from None
+        if self.routine == "sleep" and self.state not in ("unavailable", "avoided"):
+            raise ValueError("the `state` of sleeping hours must be `unavailable` or `avoided`")
         return self
 
     @property
@@ -148,6 +147,8 @@ class Availability(_ProfileValue):
     @property
     @override
     def key(self) -> str:
+        if self.routine:
+            return _make_key(self.type, self.routine)
         times = self.model_dump_json(include={"intervals", "recurrences"})
         kind = "time_preference" if self.state in ("preferred", "avoided") else self.type
         return _make_key(kind, derive_id(self.type, times).hex[:16])

@@ -8,9 +8,10 @@ from typing import TYPE_CHECKING, Literal
 from zoneinfo import ZoneInfo
 
 from negotiation.config import RoomConfig, read_config
-from parley.ballots import Option
+from parley.ballots import Candidate, Option
 from parley.identity import derive_id, sanitize_title
 from parley.records import Episode, EpisodeKind
+from parley.schedule import write_rule
 from serving.api.room_view import RoomView
 from serving.schemas.rooms import RoomState
 
@@ -24,8 +25,10 @@ class FeedEvent:
 
     Attributes:
         start: A date for an all-day event, which must not shift between time zones; otherwise a UTC datetime.
+            A series starts in its own zone, so that it keeps its hour when the clocks change.
         end: Exclusive, of the same type as `start`. None if unknown.
         sequence: Increases whenever the event changes.
+        rrule: The RFC 5545 rule of a series.
     """
 
     uid: str
@@ -36,6 +39,7 @@ class FeedEvent:
     status: Literal["CONFIRMED", "TENTATIVE", "CANCELLED"]
     changed_at: datetime = field(compare=False)
     sequence: int = field(default=0, compare=False)
+    rrule: str | None = None
 
 
 def build_calendar_events(episodes: Sequence[Episode], person: str | None = None) -> list[FeedEvent]:
@@ -69,22 +73,27 @@ def _build_verdict_events(
     state: RoomState, config: RoomConfig, at: datetime, person: str | None
 ) -> Iterator[FeedEvent]:
     """Yield one verdict's events. UIDs depend on the room and issue, so a new date moves the event."""
-    positions = Counter[str]()
+    positions, zone = Counter[str](), ZoneInfo(config.proposal.timezone)
     tentative = state.verdict is not None and (state.verdict.outcome == "tied" or state.verdict.provisional)
     absent_from = {issue.name for issue in state.issues if person and not issue.concerns(person)}
     for option, people in _list_chosen_options(state):
-        times = [(choice.issue, each.start, each.end) for choice in option.choices for each in choice.candidates]
-        several = sum(start is not None for _, start, _ in times) > 1
-        for issue, start, end in times:
+        times = [
+            (choice.issue, each, _find_first_time(each, zone))
+            for choice in option.choices
+            for each in choice.candidates
+        ]
+        several = sum(first is not None for _, _, first in times) > 1
+        for issue, candidate, first in times:
             positions[issue] += 1
-            if start is not None and issue not in absent_from and person in (None, *people):
+            if first is not None and issue not in absent_from and person in (None, *people):
                 yield FeedEvent(
                     str(derive_id("calendar", state.room_id, issue, positions[issue])),
                     sanitize_title(issue if several else config.title or state.question, "Decision"),
                     sanitize_title(state.labels.get(option.id, option.label), ""),
-                    *_convert_interval(start, end, ZoneInfo(config.proposal.timezone)),
+                    *first,
                     status="TENTATIVE" if tentative else "CONFIRMED",
                     changed_at=at,
+                    rrule=write_rule(candidate.series, zone) if candidate.series else None,
                 )
 
 
@@ -95,6 +104,15 @@ def _list_chosen_options(state: RoomState) -> list[tuple[Option, Sequence[str]]]
     if state.verdict.winner is not None:
         return [(state.verdict.winner, state.participants)]
     return [(each, part.people) for part in state.verdict.subgroups for each in state.options if each.id == part.option]
+
+
+def _find_first_time(candidate: Candidate, zone: ZoneInfo) -> tuple[date, date | None] | None:
+    if candidate.start:
+        return _convert_interval(candidate.start, candidate.end, zone)
+    if not (times := candidate.list_times(zone)):
+        return None
+    start, end = times[0].start, times[0].end
+    return (start.date(), end.date()) if start.time() == end.time() == time.min else (start, end)
 
 
 def _convert_interval(start: datetime, end: datetime | None, zone: ZoneInfo) -> tuple[date, date | None]:
@@ -118,13 +136,18 @@ def build_icalendar(events: Iterable[FeedEvent], feed_name: str | None = None) -
     Args:
         feed_name: Set this only for a subscription. Some programs import a named file as a separate calendar.
     """
-    from icalendar import Calendar, Event  # a replica starts without it
+    from icalendar import Calendar, Event, vRecur  # a replica starts without it
 
     calendar = Calendar(version="2.0", prodid="-//Parley//Decisions//EN")
     if feed_name is not None:
         calendar.calendar_name = feed_name
         calendar.add("refresh-interval", timedelta(hours=1), {"VALUE": "DURATION"})
     for each in events:
-        properties = {name: value for name, value in vars(each).items() if name != "changed_at"}
-        calendar.add_component(Event.new(**properties, stamp=each.changed_at, last_modified=each.changed_at))
+        properties = {name: value for name, value in vars(each).items() if name not in ("changed_at", "rrule")}
+        event = Event.new(**properties, stamp=each.changed_at, last_modified=each.changed_at)
+        if each.rrule:
+            event.add("rrule", vRecur.from_ical(each.rrule))
+        calendar.add_component(event)
+    if years := [each.start.year for each in calendar.events if "rrule" in each]:
+        calendar.add_missing_timezones(date(min(years) - 1, 1, 1), date(max(years) + 11, 1, 1))
     return calendar
