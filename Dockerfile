@@ -3,7 +3,7 @@ FROM python:3.12-slim-bookworm
 
 # libgomp1: the embedded graph; rsync: `ray up` sends files into the container with it; wget: KubeRay's probes.
 RUN apt-get update \
- && apt-get install --yes --no-install-recommends libgomp1 rsync wget \
+ && apt-get install --yes --no-install-recommends libgomp1 rsync tesseract-ocr wget \
  && rm -rf /var/lib/apt/lists/*
 
 WORKDIR /opt/parley

@@ -11,6 +11,7 @@ from collections import defaultdict
 from collections.abc import Awaitable, Callable, Iterable, Sequence
 from contextlib import AbstractAsyncContextManager
 from dataclasses import dataclass, field
+from datetime import datetime
 from itertools import batched
 
 from ingestion.events.chunking import ChunkBoundaries, Wordpieces
@@ -22,7 +23,14 @@ from ingestion.events.removals import build_calendar_retractions, list_cancelled
 from ingestion.events.shared_context import build_shared_drafts
 from ingestion.events.statements import build_statement_drafts, collect_sources
 from ingestion.events.versions import ItemVersion, find_private_items, find_settled, reconcile_versions
-from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.base import (
+    DEFAULT_OCR_LANGUAGES,
+    DEFAULT_SPEECH_MODEL,
+    Item,
+    ParsedDocument,
+    ParseOptions,
+    RejectedInputError,
+)
 from ingestion.parsers.registry import parse_file
 from memory.encoders.bpe import count_tokens
 from memory.files.originals import OriginalStore
@@ -88,6 +96,19 @@ class IngestionStores:
     tokens: Callable[[str], int] = count_tokens
     tries: int = MAX_ATTEMPTS
     retry_s: float = 1.0
+    ocr_languages: str = DEFAULT_OCR_LANGUAGES
+    speech_model: str = DEFAULT_SPEECH_MODEL
+
+    def build_parse_options(self, person: Person, now: datetime) -> ParseOptions:
+        """Return the options for a file that a person uploaded at `now`."""
+        return ParseOptions(
+            now=now,
+            timezone=person.timezone,
+            names=(person.name, *person.aliases),
+            limit_bytes=self.limit_bytes,
+            ocr_languages=self.ocr_languages,
+            speech_model=self.speech_model,
+        )
 
 
 class IngestionPipeline:
@@ -150,10 +171,8 @@ def preview_file(name: str, data: bytes, person: Person, stores: IngestionStores
     Raises:
         RejectedInputError: If it cannot be parsed or the person is not among its authors.
     """
-    now, names = stores.clock.now(), (person.name, *person.aliases)
-    document = parse_file(
-        name, data, ParseOptions(now=now, timezone=person.timezone, names=names, limit_bytes=stores.limit_bytes)
-    )
+    now = stores.clock.now()
+    document = parse_file(name, data, stores.build_parse_options(person, now))
     upload = UploadContext(
         person=Author(uid=person.uid, name=person.name, aliases=person.aliases, timezone=person.timezone),
         sha256=hashlib.sha256(data).hexdigest(),
@@ -255,10 +274,7 @@ class _FileImport:
         data = await stores.originals.read(job.sha256)
         if hashlib.sha256(data).hexdigest() != job.sha256:
             raise IngestionError(f"the stored original of {job.name!r} is damaged")
-        names = (person.name, *person.aliases)
-        options = ParseOptions(
-            now=job.uploaded_at, timezone=person.timezone, names=names, limit_bytes=stores.limit_bytes
-        )
+        options = stores.build_parse_options(person, job.uploaded_at)
         document = await asyncio.to_thread(parse_file, job.name, data, options)
         if document.text_is_upload:
             await stores.originals.delete_text(job.sha256)

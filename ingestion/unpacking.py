@@ -6,13 +6,15 @@ every other member becomes a separate file.
 
 import mimetypes
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from io import BytesIO
 from itertools import chain
 from pathlib import PurePosixPath
 from typing import BinaryIO, NamedTuple
 
 from ingestion.parsers.archives import MAX_BYTES, Archive, is_zip, repack_members
+from ingestion.parsers.assistants.exports import AssistantJsonParser, split_conversations
+from ingestion.parsers.assistants.pages import GeminiPageParser
 from ingestion.parsers.base import ArchiveParser, Parser, RejectedInputError
 from ingestion.parsers.calendars.ics import IcsParser
 from ingestion.parsers.chats.telegram import TelegramHtmlParser, TelegramJsonParser
@@ -22,6 +24,8 @@ from ingestion.parsers.documents.text import TextParser
 from ingestion.parsers.documents.webpage import WebPageParser
 from ingestion.parsers.mail.mbox import split_mailbox
 from ingestion.parsers.mail.messages import EmailParser
+from ingestion.parsers.media.parsers import AUDIO_SUFFIXES, PICTURE_SUFFIXES
+from ingestion.parsers.office.parser import OFFICE_SUFFIXES
 from ingestion.parsers.pdf.parser import PdfParser
 from ingestion.parsers.registry import PARSERS, find_parser, validate_file
 
@@ -41,6 +45,12 @@ _UNKNOWN = "unsupported file type"
 _PROSE_PARSERS = (TextParser, WebPageParser, PdfParser)
 _SINGLE_FILE_PARSERS = (WhatsAppParser, PdfParser, IcsParser)
 """Parsers that would claim a whole zip because of one member."""
+
+_SPLITTERS: dict[type[Parser], Callable[[BinaryIO, int], Iterator[bytes]]] = {
+    EmailParser: split_mailbox,
+    AssistantJsonParser: split_conversations,
+}
+"""How files over the size limit are divided."""
 
 
 class UnpackedFile(NamedTuple):
@@ -76,13 +86,13 @@ class Unpacker:
         return (*message, *self._nested_warnings)
 
     def iter_files(self) -> Iterator[UnpackedFile]:
-        """Yield the upload itself, the supported members of a zip, or the pieces of a large mailbox.
+        """Yield the upload itself, the supported members of a zip, or the pieces of a large export.
 
         Raises:
             RejectedInputError: If a zip cannot be opened, or has no supported files or too many.
         """
         self._file.seek(0)
-        if not is_zip(self._file.read(4)):
+        if not is_zip(self._file.read(4)) or self.name.lower().endswith(OFFICE_SUFFIXES):
             yield from self._unpack_plain_file(self._read_up_to_limit())
             return
         size = self._file.seek(0, 2)
@@ -100,15 +110,16 @@ class Unpacker:
             raise self._no_files_error()
 
     def _unpack_plain_file(self, data: bytes) -> Iterator[UnpackedFile]:
-        if len(data) > self._limit and EmailParser().can_parse(self.name, data):
-            self._file.seek(0)
-            yield from self._split_mailbox(self.name, self._file)
-        else:
-            yield self._validate(self.name, data)
+        for kind in _SPLITTERS if len(data) > self._limit else ():
+            if kind().can_parse(self.name, data):
+                self._file.seek(0)
+                yield from self._split(self.name, self._file, kind)
+                return
+        yield self._validate(self.name, data)
 
-    def _split_mailbox(self, name: str, mailbox: BinaryIO) -> Iterator[UnpackedFile]:
+    def _split(self, name: str, file: BinaryIO, kind: type[Parser]) -> Iterator[UnpackedFile]:
         path = PurePosixPath(name)
-        for number, data in enumerate(split_mailbox(mailbox, self._limit), 1):
+        for number, data in enumerate(_SPLITTERS[kind](file, self._limit), 1):
             yield self._validate(str(path.with_name(f"{path.stem} (part {number}){path.suffix}")), data)
 
     def _read_up_to_limit(self) -> bytes:
@@ -126,7 +137,8 @@ class Unpacker:
         """Return whether a member is media or a system file."""
         if any(part.startswith(".") or part.lower() in _JUNK for part in PurePosixPath(name).parts):
             return True
-        if (mimetypes.guess_type(name)[0] or "").partition("/")[0] in _MEDIA_TYPES:
+        media_type = (mimetypes.guess_type(name)[0] or "").partition("/")[0]
+        if media_type in _MEDIA_TYPES or name.lower().endswith(PICTURE_SUFFIXES + AUDIO_SUFFIXES):
             self._skipped["media files"].append(name)
             return True
         return False
@@ -140,7 +152,7 @@ class Unpacker:
             beside = {name for name in names if name.startswith(folder)} - set(members)
             self._skipped["unused parts of the export"] += sorted(beside)
             names = [name for name in names if not name.startswith(folder)]
-        elif zip_data is not None and not self.name.lower().endswith(".zip"):  # A zip-based format such as .docx.
+        elif zip_data is not None and not self.name.lower().endswith(".zip"):  # A zip-based format such as .epub.
             yield self._validate(self.name, zip_data)
             return
         yield from self._unpack_members(archive, names, zip_data)
@@ -158,6 +170,7 @@ class Unpacker:
                 continue
             if parser is not None:
                 members.append(_Member(name, parser))
+        members = list(self._skip_assistant_files(members))
         chats = [
             member for member in members if _is_chat(member.parser) and not self._skip_duplicate_chat(member, members)
         ]
@@ -170,10 +183,20 @@ class Unpacker:
             yield self._keep_zipped(archive, chat, zip_data) if alone and part.error is None else part
         self._skipped["sent in a chat, author unknown"] += sorted(attachments)
         for member in self._skip_generated([member for member in others if member.name not in attachments]):
-            if isinstance(member.parser, EmailParser) and archive.size(member.name) > self._limit:
-                yield from self._split_zipped_mailbox(archive, member.name)
+            if type(member.parser) in _SPLITTERS and archive.size(member.name) > self._limit:
+                yield from self._split_member(archive, member.name, type(member.parser))
             else:
                 yield self._read_member(archive, member.name)
+
+    def _skip_assistant_files(self, members: Sequence[_Member]) -> Iterator[_Member]:
+        """Drop the files next to an assistant's conversations: its viewer, what it wrote and what it was shown."""
+        exports = {each.name for each in members if isinstance(each.parser, AssistantJsonParser | GeminiPageParser)}
+        folders = {PurePosixPath(name).parent for name in exports}
+        for member in members:
+            if member.name in exports or folders.isdisjoint(PurePosixPath(member.name).parents):
+                yield member
+            else:
+                self._skipped["part of an assistant's export, author unknown"].append(member.name)
 
     def _skip_duplicate_chat(self, page: _Member, members: Sequence[_Member]) -> bool:
         """Return whether a Telegram HTML page has a JSON counterpart, which holds more detail."""
@@ -184,14 +207,14 @@ class Unpacker:
         self._skipped["the same chat is included as JSON"] += [page.name] if is_duplicate else []
         return is_duplicate
 
-    def _split_zipped_mailbox(self, archive: Archive, name: str) -> Iterator[UnpackedFile]:
+    def _split_member(self, archive: Archive, name: str, kind: type[Parser]) -> Iterator[UnpackedFile]:
         try:
             if archive.is_bomb(name):
                 raise RejectedInputError(
                     "too_large", f"{name!r} in {self.name!r} is too large when unpacked.", "Send it unpacked."
                 )
-            with archive.open(name) as mailbox:
-                yield from self._split_mailbox(name, mailbox)
+            with archive.open(name) as file:
+                yield from self._split(name, file, kind)
         except RejectedInputError as error:
             yield UnpackedFile(name, b"", error)
 

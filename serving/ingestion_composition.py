@@ -42,6 +42,8 @@ def build_ingestion_stores(adapters: Adapters, model: ChatModel | None = None) -
         tokens=partial(count_tokens, cache=adapters.settings.tiktoken_cache_dir),
         tries=adapters.settings.ingestion.tries,
         retry_s=adapters.settings.ingestion.retry_s,
+        ocr_languages=adapters.settings.ingestion.ocr_languages,
+        speech_model=adapters.settings.ingestion.speech_model,
     )
 
 

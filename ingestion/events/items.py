@@ -29,7 +29,7 @@ from ingestion.parsers.base import CalendarEvent, Item, ParsedDocument, Rejected
 from ingestion.parsers.chats.messages import split_author
 from parley.extraction import Author, ExtractedStatement, SourceText
 from parley.profile.entries import Statement
-from parley.profile.values import Skill
+from parley.profile.values import Preference, Skill
 from parley.records import EpisodeKind, Span
 from parley.text.temporal.written_dates import to_aware_datetime
 
@@ -287,6 +287,8 @@ def _get_document_time(document: ParsedDocument, upload: UploadContext) -> datet
 
 def build_fact_versions(document: ParsedDocument, upload: UploadContext) -> Iterator[ItemVersion]:
     """Yield a version for each structured fact. A later import of the same field supersedes it."""
+    if upload.own is False and document.is_records:
+        return
     data = document.text.encode()
     for fact in document.stated:
         quote = data[fact.start : fact.end].decode()
@@ -312,6 +314,8 @@ def build_fact_versions(document: ParsedDocument, upload: UploadContext) -> Iter
 def _compute_revision(stated: StructuredFact) -> str:
     """A stored format: hashing other parts would import the fields of existing journals a second time."""
     value = stated.value
+    if isinstance(value, Preference):
+        return hash_parts(value.subject, value.score)
     parts = (value.name, 1) if isinstance(value, Skill) else (value.text, 0)
     return hash_parts(*parts, stated.since, stated.until)
 

@@ -17,7 +17,6 @@ from ingestion.events.statements import build_document_source
 from ingestion.extraction.privacy import find_private_spans, is_amendment, opens_with_secrecy_request
 from ingestion.extraction.spans import merge_spans
 from ingestion.parsers.base import ParsedDocument
-from ingestion.parsers.documents.table import SOURCE as TABLE
 from parley.extraction import Author, SourceText
 from parley.identity import make_chat_key
 from parley.records import Draft, EpisodeKind, Evidence, Value
@@ -161,8 +160,8 @@ def _find_document_provenance(document: ParsedDocument, upload: UploadContext, s
     """Attribute a document. The authorship of a table is unknown."""
     if upload.own is False:
         return Provenance([(0, len(document.text.encode()))])
-    if document.source == TABLE or document.calendar is not None:
-        origin = Provenance(None if document.source == TABLE else document.invitations)
+    if document.is_records or document.calendar is not None:
+        origin = Provenance(None if document.is_records else document.invitations)
     else:
         origin = find_provenance(source, upload.person, upload.uploaded_at.date())
     return origin._replace(others=[]) if upload.own else origin

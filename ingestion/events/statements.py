@@ -5,7 +5,6 @@ from collections.abc import Sequence
 from ingestion.events.chunking import find_page
 from ingestion.events.drafts import UploadContext, build_preference_draft
 from ingestion.parsers.base import CalendarNote, ParsedDocument
-from ingestion.parsers.documents.table import SOURCE as TABLE
 from parley.extraction import ExtractedStatement, SourceText
 from parley.profile.entries import Statement
 from parley.profile.values import AccessNeed, Allergy, Diet, Preference
@@ -30,7 +29,7 @@ def collect_sources(document: ParsedDocument, upload: UploadContext) -> list[Sou
 
     Items are handled separately, and tables have no author.
     """
-    if upload.own is False or document.items or document.stated or document.source == TABLE:
+    if upload.own is False or document.items or document.stated or document.is_records:
         return []
     if document.calendar is None:
         return [build_document_source(document, upload)]

@@ -1,14 +1,17 @@
 """The parser interface with its options, result types and error."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date, datetime, timedelta
-from typing import Literal, Protocol, override, runtime_checkable
+from typing import Literal, Protocol, Self, override, runtime_checkable
 
 from pydantic import AwareDatetime, Field
 
 from parley.errors import RequestError
-from parley.profile.values import PersonalFact, Skill
+from parley.profile.values import PersonalFact, Preference, Skill
 from parley.records import Value
+
+DEFAULT_OCR_LANGUAGES = "eng"
+DEFAULT_SPEECH_MODEL = "openai/whisper-small"
 
 RejectionCode = Literal[
     "unsupported_type",
@@ -69,6 +72,8 @@ class ParseOptions(Value):
         names: The user's names, used to find them among attendees and form respondents.
         past_days: Days before `now` from which recurring events are expanded.
         future_days: Days after `now` until which they are expanded.
+        ocr_languages: Tesseract's languages, joined by "+".
+        speech_model: The name of the Whisper model on Hugging Face.
     """
 
     now: AwareDatetime
@@ -80,6 +85,8 @@ class ParseOptions(Value):
     limit_events: int = Field(default=20_000, gt=0)
     past_days: int = Field(default=90, ge=0)
     future_days: int = Field(default=400, ge=1)
+    ocr_languages: str = DEFAULT_OCR_LANGUAGES
+    speech_model: str = DEFAULT_SPEECH_MODEL
 
     @property
     def window(self) -> tuple[datetime, datetime]:
@@ -119,7 +126,7 @@ class Item(Value):
 
 
 class StructuredFact(Value):
-    """A fact from a structured field, such as a skill or a job with its dates.
+    """A fact from a structured field, such as a skill, a rating or a job with its dates.
 
     Attributes:
         slot: Field identifier that is stable across exports.
@@ -129,7 +136,7 @@ class StructuredFact(Value):
         until: First day on which it no longer holds. None if it still does.
     """
 
-    value: Skill | PersonalFact
+    value: Skill | PersonalFact | Preference
     slot: str = Field(min_length=1, max_length=300)
     start: int
     end: int
@@ -218,6 +225,16 @@ class ParsedDocument(Value):
     private_from: int | None = None
     notes: tuple[CalendarNote, ...] = ()
     left_out: tuple[str, ...] = ()
+
+    @property
+    def is_records(self) -> bool:
+        """Whether the text renders data fields, so that it has no author and nothing is extracted from it."""
+        return self.source in ("table", "ratings", "contacts")
+
+    def with_skipped(self, counts: Mapping[str, int]) -> Self:
+        """Return a copy that also reports skipped content, such as `{"Pictures": 2}`. Zero counts are ignored."""
+        warnings = (f"{what} were left out: {count:,}." for what, count in counts.items() if count)
+        return self.model_copy(update={"left_out": (*self.left_out, *warnings)})
 
 
 class Parser(Protocol):

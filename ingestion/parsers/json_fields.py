@@ -24,6 +24,12 @@ def get_str(value: object, *path: str) -> str:
     return found if isinstance(found, str) else ""
 
 
+def get_first(value: object, *paths: str) -> object:
+    """Return the first value that is not null or empty among dotted paths such as "author.role", or None."""
+    found = (get_nested(value, *path.split(".")) for path in paths)
+    return next((each for each in found if each not in (None, "", [], {})), None)
+
+
 def as_list(value: object) -> list[object]:
     """Return the value if it is a list, otherwise an empty list."""
     return cast("list[object]", value) if isinstance(value, list) else []

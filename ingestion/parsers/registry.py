@@ -4,6 +4,8 @@ import logging
 from collections.abc import Generator
 from contextlib import contextmanager
 
+from ingestion.parsers.assistants.exports import AssistantJsonParser
+from ingestion.parsers.assistants.pages import AssistantTextParser, CopilotParser, GeminiPageParser
 from ingestion.parsers.base import (
     ParsedDocument,
     ParseOptions,
@@ -30,11 +32,17 @@ from ingestion.parsers.documents.table import TableParser
 from ingestion.parsers.documents.text import TextParser
 from ingestion.parsers.documents.webpage import WebPageParser
 from ingestion.parsers.mail.messages import EmailParser
+from ingestion.parsers.media.parsers import PictureParser, VoiceNoteParser
+from ingestion.parsers.meetings.captions import CaptionParser
+from ingestion.parsers.meetings.layouts import MeetingJsonParser, MeetingTextParser
+from ingestion.parsers.office.parser import OfficeParser
 from ingestion.parsers.pdf.parser import PdfParser
 from ingestion.parsers.posts.twitter import TwitterArchiveParser
 from ingestion.parsers.posts.twitter_api import TwitterApiParser
+from ingestion.parsers.profiles.contacts import VCardParser
 from ingestion.parsers.profiles.linkedin import LinkedInExportParser
 from ingestion.parsers.profiles.linkedin_page import LinkedInPageParser
+from ingestion.parsers.ratings.parser import RatingsParser
 from parley.errors import TwinError
 
 log = logging.getLogger(__name__)
@@ -42,6 +50,9 @@ log = logging.getLogger(__name__)
 
 PARSERS: tuple[Parser, ...] = (
     PdfParser(),
+    OfficeParser(),
+    VCardParser(),
+    CaptionParser(),
     EmailParser(),
     IcsParser(),
     GoogleCalendarParser(),
@@ -53,6 +64,7 @@ PARSERS: tuple[Parser, ...] = (
     DiscordHtmlParser(),
     MessengerHtmlParser(),
     IMessageHtmlParser(),
+    GeminiPageParser(),
     UnsupportedHtmlChatParser(),
     WebPageParser(),
     WhatsAppParser(),
@@ -65,10 +77,18 @@ PARSERS: tuple[Parser, ...] = (
     MessengerJsonParser(),
     SignalParser(),
     SlackParser(),
+    AssistantJsonParser(),
+    AssistantTextParser(),
+    CopilotParser(),
+    MeetingJsonParser(),
+    MeetingTextParser(),
+    RatingsParser(),
     TranscriptParser(),
     UnsupportedTextChatParser(),
     TableParser(),
     TextParser(),
+    PictureParser(),
+    VoiceNoteParser(),
 )
 """Tried in order, so specific formats come before the generic ones that would also accept them."""
 
@@ -85,8 +105,8 @@ def find_parser(name: str, data: bytes) -> Parser:
     raise RejectedInputError(
         "unsupported_type",
         f"{name!r} has an unsupported file type.",
-        "Upload PDF, Markdown, text, tables (.csv), web pages, calendars (.ics), or an export of WhatsApp, "
-        "Telegram, Discord, X, LinkedIn or SMS Backup.",
+        "Upload PDF, Markdown, text, office documents, tables, web pages, calendars, mail, contacts, transcripts, "
+        "scans, voice notes, or an export of your chats, posts or ratings.",
     )
 
 

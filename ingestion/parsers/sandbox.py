@@ -18,6 +18,7 @@ from parley.errors import IngestionError
 _ROOT = Path(__file__).resolve().parents[2]
 _READY = b"ready\n"
 _MIB = 1 << 20
+_ENVIRONMENT = {"ORT_DISABLE_TELEMETRY": "1", "OPENBLAS_NUM_THREADS": "1"}  # For speech recognition.
 
 _BOOT = """
 import sys
@@ -77,14 +78,14 @@ def run_sandboxed(
 
 
 def _start_child(arguments: list[str]) -> "subprocess.Popen[bytes]":
-    """Start an isolated interpreter with an empty environment and no stderr."""
+    """Start an isolated interpreter with neither the server's environment nor stderr."""
     try:
         return subprocess.Popen(
             [sys.executable, "-I", "-X", "utf8", "-c", _BOOT, *arguments],
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
             stderr=subprocess.DEVNULL,
-            env={},
+            env=_ENVIRONMENT,
             cwd="/",
         )
     except OSError as cause:

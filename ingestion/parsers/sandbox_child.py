@@ -8,6 +8,14 @@ import sys
 from typing import Any
 
 
+class SandboxRejectionError(Exception):
+    """A rejected file. The parent process converts it to a `RejectedInputError`."""
+
+    def __init__(self, code: str, message: str, what_to_do: str) -> None:
+        super().__init__(message)
+        self.code, self.what_to_do = code, what_to_do
+
+
 def main(arguments: list[str]) -> None:
     """Read a JSON request line and a file from stdin, and write the JSON result to stdout.
 

@@ -174,6 +174,8 @@ class IngestionSettings(SettingsGroup):
     watch: Path = Field(Path("data"), description="Watched folder: files in <watch>/<uid>/ are imported for <uid>")
     nightly: str = Field("30 3 * * *", description="Cron schedule (UTC) for memory expiry and summaries")
     entities: bool = Field(True, description="Extract named entities from imported text")
+    ocr_languages: str = Field("eng", pattern=r"^\w+(\+\w+)*$", description="Tesseract's languages for scans: eng+deu")
+    speech_model: str = Field("openai/whisper-small", description="Whisper model on Hugging Face, for voice notes")
 
 
 class GeminiSettings(SettingsGroup):

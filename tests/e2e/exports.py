@@ -8,7 +8,7 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any, NamedTuple
 
-PHOTO = b"\x89PNG\r\n\x1a\n" + b"\0" * 64
+PHOTO = b"8BPS\x00\x01" + b"\0" * 64
 FIRST_MAY = datetime(2026, 5, 1, 10, tzinfo=UTC)
 _TWITTER_EPOCH = datetime(2010, 11, 4, 1, 42, 54, 657000, tzinfo=UTC)
 

@@ -32,7 +32,7 @@ def test_watched_files_are_ingested_for_the_folders_owner(ingestion_env: Ingesti
     [entry] = client.profile(uid)["entries"]
     assert entry["evidence"]["source_file"] == "notes/today.md"
     write_files(
-        ingestion_env.watched / uid, {"photo.png": PHOTO, "notes/today.md": "Date: 2026-05-22\n\nI love figs.\n"}
+        ingestion_env.watched / uid, {"photo.psd": PHOTO, "notes/today.md": "Date: 2026-05-22\n\nI love figs.\n"}
     )
     wait_for(lambda: client.list_preferences(uid) == ["like figs", "like plums"], "the changed file is read")
     result = client.http.get(f"/people/{uid}/ingestion").json()

@@ -86,15 +86,15 @@ def test_cli_reports_failed_files_and_sets_the_exit_code(
 ) -> None:
     uid = client.create_person("nils")
     folder = write_files(
-        tmp_path, {"good.md": "I love cherries.\n", "photo.png": PHOTO, "torn.ics": "BEGIN:VCALENDAR\nX"}
+        tmp_path, {"good.md": "I love cherries.\n", "photo.psd": PHOTO, "torn.ics": "BEGIN:VCALENDAR\nX"}
     )
     code, output = run_command(ingestion_env, "import", "--person", uid, str(folder))
     assert code == 1
     assert "1 of 3 files ingested" in output
-    assert "failed: photo.png (unsupported_type)" in output and "failed: torn.ics (malformed)" in output
+    assert "failed: photo.psd (unsupported_type)" in output and "failed: torn.ics (malformed)" in output
     assert client.list_preferences(uid) == ["like cherries"]
-    code, output = run_command(ingestion_env, "import", "--person", uid, str(folder / "photo.png"))
-    assert code == 1 and "0 of 1 files ingested" in output and "failed: photo.png (refused): " in output
+    code, output = run_command(ingestion_env, "import", "--person", uid, str(folder / "photo.psd"))
+    assert code == 1 and "0 of 1 files ingested" in output and "failed: photo.psd (refused): " in output
     code, output = run_command(ingestion_env, "import", "--person", "nobody-at-all", str(folder / "good.md"))
     assert code == 2 and "parley people add" in output
 

@@ -29,7 +29,7 @@ def encrypted_pdf() -> bytes:
 @pytest.mark.parametrize(
     ("name", "data", "status", "code"),
     [
-        ("photo.png", b"\x89PNG\r\n\x1a\n" + b"\0" * 64, 415, "unsupported_type"),
+        ("photo.psd", b"8BPS\x00\x01" + b"\0" * 64, 415, "unsupported_type"),
         ("huge.txt", b"I love tea. " * (21 * 1024 * 1024 // 12), 413, "too_large"),
         ("locked.pdf", encrypted_pdf(), 422, "encrypted"),
         ("nothing.txt", b"", 422, "empty"),
@@ -60,7 +60,7 @@ def test_bad_files_do_not_stop_a_batch(client: ApiClient) -> None:
     uid = client.create_person("vera")
     broken_calendar = "BEGIN:VCALENDAR\nBEGIN:VEVENT\nDTSTART:nonsense\n"
     files = {
-        "photo.png": b"\x89PNG\r\n\x1a\n",
+        "photo.psd": b"8BPS\x00\x01",
         "locked.pdf": encrypted_pdf(),
         "torn.ics": broken_calendar,
         "torn.pdf": b"%PDF-1.7\nthis is no pdf",
@@ -71,7 +71,7 @@ def test_bad_files_do_not_stop_a_batch(client: ApiClient) -> None:
         for each in client.wait_for_upload(assert_accepted(client.post_upload(uid, files))["upload_id"])
     }
     assert {name: each["state"] for name, each in found.items()} == {
-        "photo.png": "set_aside",
+        "photo.psd": "set_aside",
         "locked.pdf": "set_aside",
         "torn.ics": "set_aside",
         "torn.pdf": "set_aside",

@@ -1,16 +1,18 @@
 """Parse generic CSV and TSV tables. Rows have no author unless the table holds form responses."""
 
 import csv
+from collections.abc import Sequence
 from io import StringIO
 from itertools import islice
 
-from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError, StructuredFact
 from ingestion.parsers.documents.csv_tables import decode_csv
 from ingestion.parsers.documents.forms import Cells, build_response_items, is_form, transpose_questions
 from ingestion.parsers.documents.text import get_suffix
+from ingestion.parsers.ratings.preferences import add_ratings, normalize_field
+from ingestion.parsers.ratings.services import find_layouts
 from ingestion.parsers.text_builder import ByteRange, TextBuilder, clean_line
 
-SOURCE = "table"
 _MAX_ROWS = 20_000
 _MAX_CELL_LENGTH, _MAX_COLUMN_LENGTH = 500, 60
 
@@ -31,31 +33,67 @@ class TableParser:
         text = decode_csv(name, data)
         try:
             rows = csv.reader(StringIO(text), _detect_dialect(text))
-            table = [next(rows), *islice(rows, _MAX_ROWS)]
+            table = [next(rows), *islice(rows, _MAX_ROWS + 1)]
         except (csv.Error, StopIteration) as cause:
             raise RejectedInputError(
                 "malformed", f"{name!r} cannot be read as a table.", "Export it as CSV again."
             ) from cause
-        header, *body = transpose_questions([[clean_line(cell, _MAX_CELL_LENGTH) for cell in row] for row in table])
-        builder, rendered_rows = TextBuilder(name, options), list[tuple[Cells, str, ByteRange]]()
-        for cells in body:
-            if line := _format_row(header, cells):
-                rendered_rows.append((cells, line, builder.add_line(line)))
-                builder.add("\n" if is_form(header) else "")
-        if not builder.text:
-            raise RejectedInputError(
-                "empty", f"{name!r} has no rows below its first.", "Upload a table with something in it."
-            )
-        left_out = (f"Rows after the {_MAX_ROWS:,}th were left out.",) if next(rows, None) is not None else ()
-        return ParsedDocument(
-            name=name,
-            media_type="text/csv",
-            text=builder.text,
-            text_is_upload=False,
-            source=SOURCE,
-            items=build_response_items(header, rendered_rows, options),
-            left_out=left_out,
+        return build_table_document(name, "text/csv", [("", table)], options)
+
+
+def build_table_document(
+    name: str, media_type: str, sheets: Sequence[tuple[str, Sequence[Cells]]], options: ParseOptions
+) -> ParsedDocument:
+    """Render tables, each given with its title, and find the user's ratings and form responses in them.
+
+    Raises:
+        RejectedInputError: If no table has rows below its header.
+    """
+    builder, items, facts = TextBuilder(name, options), list[Item](), list[StructuredFact]()
+    unattributed: list[ByteRange] = []
+    for title, rows in sheets:
+        start, _ = builder.add(f"# {clean_line(title, len(title))}\n\n" if title else "")
+        table = rows[: _MAX_ROWS + 1]
+        fields = list(map(normalize_field, table[0]))
+        records = [dict(zip(fields, map(str.strip, row), strict=False)) for row in table[1:] if any(row)]
+        if layouts := find_layouts(name, records):
+            facts += add_ratings(builder, records, layouts, options)
+        elif responses := _add_rows(builder, table, options):
+            items += responses
+            continue
+        unattributed.append((start, builder.add("\n" if title else "")[0]))
+    if not (data := builder.text.encode()):
+        raise RejectedInputError(
+            "empty", f"{name!r} has no rows below its first.", "Upload a table with something in it."
         )
+    if items:  # In a document with items, nothing else is searchable.
+        items += [
+            Item(kind="reply", own=False, text=data[start:end].decode(), start=start, end=end)
+            for start, end in unattributed
+            if start < end
+        ]
+    is_cut = any(len(rows) > _MAX_ROWS + 1 for _, rows in sheets)
+    return ParsedDocument(
+        name=name,
+        media_type=media_type,
+        text=builder.text,
+        text_is_upload=False,
+        source="ratings" if facts else "table",
+        items=tuple(sorted(items, key=lambda item: item.start)),
+        stated=tuple(facts),
+        left_out=(f"Rows after the {_MAX_ROWS:,}th were left out.",) if is_cut else (),
+    )
+
+
+def _add_rows(builder: TextBuilder, table: Sequence[Cells], options: ParseOptions) -> tuple[Item, ...]:
+    """Write the rows below the header, and return them as items if one of them is the user's."""
+    header, *body = transpose_questions([[clean_line(cell, _MAX_CELL_LENGTH) for cell in row] for row in table])
+    rendered_rows: list[tuple[Cells, str, ByteRange]] = []
+    for cells in body:
+        if line := _format_row(header, cells):
+            rendered_rows.append((cells, line, builder.add_line(line)))
+            builder.add("\n" if is_form(header) else "")
+    return build_response_items(header, rendered_rows, options)
 
 
 def _format_row(header: Cells, row: Cells) -> str:

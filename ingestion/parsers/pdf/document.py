@@ -6,6 +6,7 @@ from typing import Any
 
 import pypdfium2_raw as pdfium
 
+from ingestion.parsers.media.tesseract import INSTALL_HINT
 from ingestion.parsers.pdf.form_fields import extract_fields, merge_fields
 from ingestion.parsers.pdf.grid import Grid
 from ingestion.parsers.pdf.layout import find_blocks
@@ -13,6 +14,8 @@ from ingestion.parsers.pdf.margins import strip_headers_and_footers
 from ingestion.parsers.pdf.paragraphs import build_vocabulary, continues_sentence, join_lines, render_blocks
 from ingestion.parsers.pdf.rows import Row, group_rows, join_rotated_text
 from ingestion.parsers.pdf.runs import CharacterBudget, CharacterLimitError, extract_page_content, get_page_rotation
+from ingestion.parsers.pdf.scans import recognize_scans
+from ingestion.parsers.sandbox_child import SandboxRejectionError
 
 PAGE_BREAK = "\n\n"
 _FORM_FILL_INFO = pdfium.FPDF_FORMFILLINFO(version=2)  # Must stay alive while a form is open.
@@ -20,35 +23,29 @@ _UNMAPPED_CHAR = re.compile("[\ufffd\ue000-\uf8ff]")
 _MAX_UNMAPPED_RATIO = 0.3  # Above this, the fonts lack a usable Unicode mapping.
 
 
-class UnreadablePdfError(Exception):
-    """A rejected PDF. The parent process converts it to a `RejectedInputError`."""
-
-    def __init__(self, code: str, message: str, what_to_do: str) -> None:
-        super().__init__(message)
-        self.code, self.what_to_do = code, what_to_do
-
-
 def extract_document(data: bytes, options: dict[str, Any]) -> dict[str, Any]:
     """Extract a PDF's text in reading order.
 
     Args:
         data: File content.
-        options: The file's `name`, `limit_pages` and `limit_chars`.
+        options: The file's `name`, `limit_pages` and `limit_chars`, and the `tesseract` command or None.
 
     Returns:
-        A mapping with "text", "pages" (the byte range of each page) and "title".
+        A mapping with "text", "pages" (the byte range of each page), "title" and "skipped" (counts by reason).
 
     Raises:
-        UnreadablePdfError: If it is encrypted, damaged, too large or has no usable text layer.
+        SandboxRejectionError: If it is encrypted, damaged, too large or has no usable text layer.
     """
-    contents = _extract_pages(_open_document(data, options["name"]), options)
+    document = _open_document(data, options["name"])
+    contents = _extract_pages(document, options)
     rows = strip_headers_and_footers([rows for rows, _ in contents])
     blocks = [find_blocks(page) for page in rows]
     words = build_vocabulary(block for page in blocks for block in page)
     texts = [render_blocks(page, words) for page in blocks]
     texts = ["\n\n".join(filter(None, (text, rotated))) for text, (_, rotated) in zip(texts, contents, strict=True)]
-    _check_text_layer(texts, options["name"])
-    return _join_pages(texts, words) | {"title": _find_title(rows[0])}
+    texts, skipped = recognize_scans(document, texts, options["tesseract"])
+    _check_text_layer(texts, options["name"], has_ocr=options["tesseract"] is not None)
+    return _join_pages(texts, words) | {"title": _find_title(rows[0]), "skipped": skipped}
 
 
 def _open_document(data: bytes, name: str) -> Any:
@@ -59,7 +56,7 @@ def _open_document(data: bytes, name: str) -> Any:
     if document:
         return document
     if pdfium.FPDF_GetLastError() in (pdfium.FPDF_ERR_PASSWORD, pdfium.FPDF_ERR_SECURITY):
-        raise UnreadablePdfError("encrypted", f"{name!r} is encrypted.", "Remove the password and upload it again.")
+        raise SandboxRejectionError("encrypted", f"{name!r} is encrypted.", "Remove the password and upload it again.")
     raise _damaged_error(name)
 
 
@@ -68,14 +65,14 @@ def _extract_pages(document: Any, options: dict[str, Any]) -> list[tuple[list[Ro
     name, budget = options["name"], CharacterBudget(options["limit_chars"])
     count, form = pdfium.FPDF_GetPageCount(document), _open_form(document)
     if count > options["limit_pages"]:
-        raise UnreadablePdfError(
+        raise SandboxRejectionError(
             "too_large", f"{name!r} has more than {options['limit_pages']:,} pages.", "Split the file."
         )
     try:
         results = [_extract_page(document, form, number, budget) for number in range(count)]
     except CharacterLimitError as cause:
         maximum = f"{options['limit_chars']:,}"
-        raise UnreadablePdfError(
+        raise SandboxRejectionError(
             "too_large", f"{name!r} has more than {maximum} characters.", "Split the file."
         ) from cause
     if not any(results):
@@ -104,8 +101,8 @@ def _extract_page(document: Any, form: Any, number: int, budget: CharacterBudget
     return grid.merge_table_rows(merge_fields(rows, runs, fields) if fields else rows), join_rotated_text(runs)
 
 
-def _damaged_error(name: str) -> UnreadablePdfError:
-    return UnreadablePdfError(
+def _damaged_error(name: str) -> SandboxRejectionError:
+    return SandboxRejectionError(
         "malformed", f"{name!r} is damaged: it cannot be read as a PDF.", "Export or download it again."
     )
 
@@ -117,16 +114,16 @@ def _find_title(rows: list[Row]) -> str:
     return " ".join(group.text for group in groups if group.size == maximum)
 
 
-def _check_text_layer(texts: list[str], name: str) -> None:
+def _check_text_layer(texts: list[str], name: str, has_ocr: bool) -> None:
     letters = "".join("".join(text[:2_000].split()) for text in texts)
     if not letters:
-        raise UnreadablePdfError(
+        raise SandboxRejectionError(
             "no_text",
-            f"{name!r} has no text layer: it seems to be scanned pictures.",
-            "Run text recognition (OCR) over it, or upload the text itself.",
+            f"{name!r} has no readable text.",
+            "Text recognition (OCR) needs a sharp scan of printed text." if has_ocr else INSTALL_HINT,
         )
     if len(_UNMAPPED_CHAR.findall(letters)) > _MAX_UNMAPPED_RATIO * len(letters):
-        raise UnreadablePdfError(
+        raise SandboxRejectionError(
             "no_text",
             f"{name!r} uses fonts without a Unicode mapping.",
             "Print it to a new PDF, or run text recognition (OCR) over it.",

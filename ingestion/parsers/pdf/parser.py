@@ -4,6 +4,7 @@ import re
 from io import BytesIO
 
 from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.media import tesseract
 from ingestion.parsers.sandbox import ResourceLimits, run_sandboxed
 from ingestion.parsers.text_builder import clean_line
 from parley.text.temporal.written_dates import find_header_date
@@ -18,7 +19,7 @@ _MAX_DICTIONARY_BYTES = 4096  # Real ones have a few hundred bytes.
 
 
 class PdfParser:
-    """Parser for PDFs with a text layer, detected by their signature or extension."""
+    """Parser for PDFs, detected by their signature or extension."""
 
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is in this format."""
@@ -36,12 +37,13 @@ class PdfParser:
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Extract text and form values column by column, without headers, footers or page numbers.
 
-        Tables are read row by row, with " | " between cells.
+        Tables are read row by row, with " | " between cells. Scanned pages are read if Tesseract is installed.
         """
         arguments = {"name": name, "limit_pages": options.limit_pages, "limit_chars": options.limit_chars}
-        result = run_sandboxed(
-            name, "pdf.document:extract_document", data, arguments, ResourceLimits.for_size(len(data))
-        )
+        command, limits = tesseract.find_command(options.ocr_languages), ResourceLimits.for_size(len(data))
+        if command and b"/Image" in data:
+            limits = limits._replace(wall_s=limits.wall_s + tesseract.WALL_S)
+        result = run_sandboxed(name, "pdf.document:extract_document", data, arguments | {"tesseract": command}, limits)
         text = str(result["text"])
         author = clean_line(str(result["title"]), 120) if any(mark in data for mark in _LINKEDIN_MARKERS) else ""
         key = f"linkedin:pdf:{author.lower()}"
@@ -55,7 +57,7 @@ class PdfParser:
             pages=tuple((start, end) for start, end in result["pages"]),
             dated=find_header_date(text, options.now.date()),
             items=(profile,) if author else (),
-        )
+        ).with_skipped(result["skipped"])
 
 
 def requires_password(data: bytes) -> bool:

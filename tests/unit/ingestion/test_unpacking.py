@@ -146,7 +146,7 @@ def test_zip_members_go_to_matching_parsers() -> None:
         "mine/cabin.zip": make_zip({"ChatExport/result.json": TELEGRAM}),
         "__MACOSX/mine/._notes.md": "x",
         "mine/.DS_Store": "x",
-        "mine/letter.docx": "x",
+        "mine/letter.pages": "x",
     }
     documents, left_out = unpack("mine.zip", members)
     assert dict(documents) == {
@@ -156,7 +156,7 @@ def test_zip_members_go_to_matching_parsers() -> None:
         "mine/ana.ics": "calendar",
         "ChatExport/result.json": "telegram",
     }
-    assert left_out == "Left out of 'mine.zip': letter.docx (unsupported file type)."
+    assert left_out == "Left out of 'mine.zip': letter.pages (unsupported file type)."
 
 
 def test_generated_readme_is_skipped() -> None:
@@ -231,5 +231,5 @@ def test_too_many_members_are_rejected(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def test_zip_based_document_is_not_unpacked() -> None:
-    [part] = Unpacker("cv.docx", io.BytesIO(make_zip({"word/notes.txt": "I love tea."})), LIMIT).iter_files()
-    assert part.error is not None and "'cv.docx' has an unsupported file type" in str(part.error)
+    [part] = Unpacker("cv.pages", io.BytesIO(make_zip({"word/notes.txt": "I love tea."})), LIMIT).iter_files()
+    assert part.error is not None and "'cv.pages' has an unsupported file type" in str(part.error)

@@ -107,7 +107,7 @@ def test_notes_in_another_light_markup_are_read_as_plain_text(name: str) -> None
 @pytest.mark.parametrize(
     ("name", "data", "code", "status"),
     [
-        ("photo.png", b"\x89PNG\r\n\x1a\n....", "unsupported_type", 415),
+        ("photo.psd", b"8BPS\x00\x01....", "unsupported_type", 415),
         ("photo.txt", b"\x89PNG\r\n\x1a\n\x00\x00\x00", "unsupported_type", 415),
         ("empty.md", b"", "empty", 422),
         ("blank.md", b"\xef\xbb\xbf \n\t\n", "empty", 422),

@@ -1,0 +1,1 @@
+"""Exported conversations with AI assistants."""

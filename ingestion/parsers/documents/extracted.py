@@ -1,0 +1,33 @@
+"""Build a document from text that was extracted from an office file, a picture or a recording."""
+
+from ingestion.parsers.assistants.pages import AssistantTextParser
+from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.chats.transcript import TranscriptParser
+from ingestion.parsers.chats.unsupported import UnsupportedTextChatParser
+from ingestion.parsers.meetings.layouts import MeetingTextParser
+from ingestion.parsers.text_builder import TextBuilder, clean_text
+from parley.text.temporal.written_dates import find_header_date
+
+_CONVERSATION_PARSERS = (AssistantTextParser(), MeetingTextParser(), TranscriptParser(), UnsupportedTextChatParser())
+
+
+def build_extracted_document(
+    name: str, media_type: str, source: str, text: str, options: ParseOptions
+) -> ParsedDocument:
+    """Treat the text like a text file, so that a conversation in it keeps its speakers.
+
+    Raises:
+        RejectedInputError: If it is empty, too long, or a chat whose authors cannot be identified.
+    """
+    builder = TextBuilder(name, options)
+    builder.add(clean_text(text))
+    if not (data := builder.text.encode()):
+        raise RejectedInputError("no_text", f"{name!r} has no readable text.", "Upload the text itself.")
+    for parser in _CONVERSATION_PARSERS:
+        if parser.can_parse("extracted.txt", data):
+            document = parser.parse(name, data, options)
+            return document.model_copy(update={"media_type": media_type, "text_is_upload": False})
+    dated = find_header_date(builder.text, options.now.date())
+    return ParsedDocument(
+        name=name, media_type=media_type, text=builder.text, text_is_upload=False, source=source, dated=dated
+    )

@@ -1,0 +1,45 @@
+"""Build a meeting's document from who said what."""
+
+import re
+from collections.abc import Iterable
+from itertools import groupby
+from typing import NamedTuple
+
+from ingestion.parsers.base import ParsedDocument, ParseOptions
+from ingestion.parsers.chats.messages import ExportedMessage, MessageCollector, build_chat_document, clean_name
+
+_NAME_SUFFIX = re.compile(r"(?<=\S) (?:\([^()\d]*\)|\| .*)$")  # "Ana Sousa (she/her)", "Ana Sousa | Quay Press"
+
+
+class SpokenTurn(NamedTuple):
+    """Part of what one person said. `speaker` is empty if the file does not name them."""
+
+    speaker: str
+    text: str
+
+
+def build_meeting_document(
+    name: str, media_type: str, turns: Iterable[SpokenTurn], options: ParseOptions
+) -> ParsedDocument:
+    """Join each speaker's consecutive turns into one item, because captions break in mid-sentence.
+
+    Raises:
+        RejectedInputError: If nothing was said.
+    """
+    joined = [
+        SpokenTurn(speaker, " ".join(word for turn in group for word in turn.text.split()))
+        for speaker, group in groupby(turns, lambda turn: clean_name(turn.speaker))
+    ]
+    short_names = {turn.speaker: _NAME_SUFFIX.sub("", turn.speaker) for turn in joined}
+    are_distinct = len(set(short_names.values())) == len(short_names)
+    collector = MessageCollector()
+    for speaker, text in joined:
+        if text:
+            collector.add(
+                ExportedMessage(short_names[speaker] if are_distinct else speaker, text, None, thread="Meeting")
+            )
+    document = build_chat_document(name, media_type, "meeting", collector, options)
+    if unnamed := sum(not item.author for item in document.items):
+        warning = f"Passages without a named speaker are searchable, but were left out of the profile: {unnamed:,}."
+        return document.model_copy(update={"left_out": (*document.left_out, warning)})
+    return document

@@ -1,0 +1,46 @@
+"""Parse Microsoft Office, OpenDocument and RTF files. They are opened only in the sandbox."""
+
+import mimetypes
+import re
+from collections import Counter
+
+from ingestion.parsers.archives import is_zip, list_members
+from ingestion.parsers.base import ParsedDocument, ParseOptions
+from ingestion.parsers.documents.extracted import build_extracted_document
+from ingestion.parsers.documents.table import build_table_document
+from ingestion.parsers.documents.text import get_suffix
+from ingestion.parsers.sandbox import ResourceLimits, run_sandboxed
+
+OFFICE_SUFFIXES = (
+    *(".doc", ".docx", ".docm", ".dotx", ".odt", ".rtf"),
+    *(".ppt", ".pps", ".pptx", ".pptm", ".ppsx", ".odp"),
+    *(".xls", ".xlsx", ".xlsm", ".xlsb", ".ods"),
+)
+_MAIN_PARTS = frozenset({"word/document.xml", "xl/workbook.xml", "ppt/presentation.xml"})
+_UNREAD_PARTS = {
+    "Sets of reviewers' comments": re.compile(r"\w+/comments(?:\d*|/\w+)\.xml"),
+    "Page headers and footers": re.compile(r"word/(?:header|footer)\d*\.xml"),
+}
+
+
+class OfficeParser:
+    """Parser for word processor files, presentations and spreadsheets."""
+
+    def can_parse(self, name: str, data: bytes) -> bool:
+        """Return whether the file is in this format."""
+        if get_suffix(name) in OFFICE_SUFFIXES or data.startswith(b"{\\rtf"):
+            return True
+        return is_zip(data) and not _MAIN_PARTS.isdisjoint(list_members(name, data))
+
+    def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
+        """Read a document as it stands with all tracked changes accepted, and each sheet like a CSV file."""
+        limits = ResourceLimits.for_size(len(data))
+        result = run_sandboxed(name, "office.conversion:convert_office_file", data, {"name": name}, limits)
+        media_type = mimetypes.guess_type(name)[0] or "application/octet-stream"
+        if "sheets" in result:
+            document = build_table_document(name, media_type, result["sheets"], options)
+        else:
+            document = build_extracted_document(name, media_type, "office", result["text"], options)
+        members = list_members(name, data)
+        unread = Counter(what for what, part in _UNREAD_PARTS.items() for member in members if part.fullmatch(member))
+        return document.with_skipped(result["skipped"] | unread)

@@ -1,0 +1,1 @@
+"""Exported ratings and reviews, read as graded preferences."""
