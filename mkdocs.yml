@@ -43,6 +43,7 @@ nav:
       - reference/profile.md
       - reference/chat.md
       - reference/rooms.md
+      - reference/times.md
       - reference/debate.md
       - reference/decision-graph.md
       - Hard constraints: reference/constraints.md

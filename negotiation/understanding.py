@@ -13,6 +13,7 @@ from parley.ballots import Candidate, Issue, IssueKind, Proposal
 from parley.context import ContextCheck, describe_checks
 from parley.context_checks import check_choices, fill_shortlists, list_violations
 from parley.fallback import Fallback
+from parley.profile.description import describe_recurrence, describe_zone
 from parley.records import Value
 from parley.text.locale import WEEKDAYS
 from parley.text.words import split_words
@@ -48,8 +49,8 @@ def describe_understanding(config: RoomConfig) -> Understanding:
     lines += _describe_rules(proposal.rules)
     lines += [f"not used: {part}" for part in config.unused]
     lines += [f"check: {each}" for issue in proposal.issues for each in _find_warnings(issue, proposal)]
-    if any(each.start for issue in proposal.issues for each in issue.candidates):
-        lines.append(f"times are those of {proposal.timezone}")
+    if any(each.start or each.series for issue in proposal.issues for each in issue.candidates):
+        lines.append(f"times are those of {describe_zone(proposal.timezone)}")
     binding = (ContextCheck.cite(rule, "met") for rule in proposal.project_context.rules if rule.issues)
     context = (*list_violations(proposal), *check_choices(proposal, ()))
     lines += describe_checks([*context, *binding])
@@ -101,6 +102,7 @@ def _describe_issue(issue: Issue, zone: ZoneInfo) -> str:
 
 def _describe_candidate(candidate: Candidate, zone: ZoneInfo) -> str:
     when = [_describe_interval(candidate.start, candidate.end, zone)] if candidate.start and candidate.end else []
+    when += [describe_recurrence(candidate.series)] if candidate.series else []
     details = ", ".join([*candidate.facts, *when])
     return f"{candidate.label} ({details})" if details else candidate.label
 

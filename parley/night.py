@@ -4,8 +4,9 @@ from collections.abc import Iterable
 from datetime import time, timedelta
 from zoneinfo import ZoneInfo
 
+from parley.ballots import Candidate, Proposal
 from parley.identity import derive_id
-from parley.schedule import Interval
+from parley.schedule import Interval, span_hours
 
 NIGHT_EVIDENCE = str(derive_id("assumption", "night"))
 """Stands in for a journal ID where a check rests only on the clock in the person's time zone."""
@@ -15,7 +16,15 @@ MAX_SITTING = timedelta(hours=12)
 """Anything longer is a day or a stay, which leaves time to sleep."""
 
 
+def list_sittings(candidate: Candidate, proposal: Proposal) -> list[Interval]:
+    """List a candidate's times, without days and stays. A bare "at 11:00" is placed on the day of the question."""
+    zone = ZoneInfo(proposal.timezone)
+    times = candidate.list_times(zone, proposal.asked_at)
+    if not times and (rule := candidate.attributes.recurrence) and rule.start_time:
+        times = [span_hours(proposal.asked_at.date(), rule.start_time, rule.end_time, rule.get_zone(zone))]
+    return [each for each in times if each.end - each.start <= MAX_SITTING]
+
+
 def list_outside(hours: tuple[time, time], times: Iterable[Interval], zone: ZoneInfo) -> list[Interval]:
-    """Return the times that start outside these local hours. Days and stays never do."""
-    sittings = (each for each in times if each.end - each.start <= MAX_SITTING)
-    return [each for each in sittings if not hours[0] <= each.start.astimezone(zone).time() < hours[1]]
+    """Return the times that start outside these local hours."""
+    return [each for each in times if not hours[0] <= each.start.astimezone(zone).time() < hours[1]]

@@ -16,6 +16,7 @@ from actors.prediction.predictor import Predictor, VotePredictions
 from actors.profile.fold import ProfileFold
 from actors.voting import plans
 from actors.voting.answers import apply_answers
+from actors.voting.hours import add_night_checks, find_inconvenient
 from actors.voting.passages import LoadNamespace, retrieve_passages
 from actors.voting.probing import ProbingGuard
 from actors.voting.terms import add_known_facts, apply_terms
@@ -36,6 +37,7 @@ from parley.ballots import (
 )
 from parley.disclosure import LimitUse
 from parley.fallback import Fallback
+from parley.night import NIGHT_EVIDENCE
 from parley.profile.description import describe_value
 from parley.profile.entries import Profile, ProfileEntry, Statement
 from parley.profile.values import Allergy, Availability, Capacity, Diet, PriceLimit, TextConstraint
@@ -78,7 +80,7 @@ class StanceBuilder:
     def __init__(self, profile: Profile, *, for_owner: bool = False) -> None:
         self._for_owner = for_owner
         self._entries = {entry.id: entry for entry in profile.entries}
-        self._appointments = {known.evidence_id for known in profile.busy}
+        self._appointments = {known.evidence_id for known in profile.busy} | {NIGHT_EVIDENCE}
         constraints = {entry.id for entry in profile.constraints if not _is_suspected(entry)}
         self._binding = constraints | self._appointments | profile.decisions.keys()
 
@@ -289,9 +291,11 @@ class Evaluator:
         for issue in issues:
             keys = [(issue.name, candidate.id) for candidate in issue.candidates]
             subjects = [proposal.find_subject(issue, candidate) for candidate in issue.candidates]
+            found = [matched[issue.name, each.id] for each in subjects]
+            found = found if self.for_owner else add_night_checks(found, subjects, profile, proposal)
             settled = [
-                _settle_checks(matched[issue.name, each.id], issue, each, profile, proposal.asked_at)
-                for each in subjects
+                _settle_checks(assessment, issue, each, profile, proposal.asked_at)
+                for assessment, each in zip(found, subjects, strict=True)
             ]
             assessments.update(zip(keys, settled, strict=True))
             stances.update(
@@ -382,7 +386,8 @@ class Evaluator:
                 old if _is_violated(each) else new
                 for old, new, each in zip(stances, adjusted, assessments, strict=True)
             ]
-        return stances if issue.is_yes_or_no else list(map(_apply_caution, stances, issue.candidates))
+        inconvenient = find_inconvenient(issue.candidates, profile, proposal)
+        return stances if issue.is_yes_or_no else list(map(_apply_caution, stances, issue.candidates, inconvenient))
 
 
 def build_request(profile: Profile, proposal: Proposal) -> MatchRequest:
@@ -479,8 +484,8 @@ def _is_violated(assessment: Assessment) -> bool:
     return any(check.status == "violated" for check in assessment.checks)
 
 
-def _apply_caution(stance: Stance, candidate: Candidate) -> Stance:
-    penalty = CAUTION_PENALTY * (bool(stance.unknown_constraints) + candidate.fallback)
+def _apply_caution(stance: Stance, candidate: Candidate, is_inconvenient: bool) -> Stance:
+    penalty = CAUTION_PENALTY * (bool(stance.unknown_constraints) + candidate.fallback + is_inconvenient)
     return stance.model_copy(update={"score": round(max(0.0, stance.score - penalty), 3)}) if penalty else stance
 
 

@@ -426,7 +426,7 @@ def _check_day_and_hour(evaluation: Evaluation, parts: Sequence[Candidate]) -> l
     times: list[Candidate] = []
     for day, hours in product(parts, timed):
         if day.start and day.end and timedelta(hours=23) <= day.end - day.start <= timedelta(hours=25):
-            span = span_hours(day.start.astimezone(zone).date(), hours.start_time, hours.end_time, zone)
+            span = span_hours(day.start.astimezone(zone).date(), hours.start_time, hours.end_time, hours.get_zone(zone))
             times.append(Candidate(id=day.id, label=day.label, start=span.start, end=span.end))
         elif (rule := day.attributes.recurrence) and not (rule.start_time or rule.end_time):
             rule = rule.model_copy(update={"start_time": hours.start_time, "end_time": hours.end_time})

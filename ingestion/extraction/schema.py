@@ -152,6 +152,7 @@ class Times(ExtractedClaim):
     repeats: tuple[Repeat, ...] = ()
     except_dates: tuple[str, ...] = ()
     zone: str | None = Field(default=None, description="IANA name, if not the author's")
+    asleep: bool = Field(default=False, description="unavailable: these are all their usual hours of sleep")
 
     def build_value(self, zone: ZoneInfo) -> ProfileValue:
         """Convert this claim to a profile value, given the author's time zone."""
@@ -162,6 +163,7 @@ class Times(ExtractedClaim):
             recurrences=tuple(each.build_recurrence() for each in self.repeats),
             exceptions=tuple(_parse_interval(each, zone) for each in self.except_dates),
             timezone=self.zone or None,
+            routine="sleep" if self.asleep and self.kind == "unavailable" else None,
         )
 
 

@@ -12,6 +12,7 @@ from negotiation.tally.explanation import CONTEXT_PENDING, PENDING_SENTENCES, de
 from negotiation.tally.inputs import TallyInput
 from parley.ballots import Candidate, Issue, IssueKind, Option, Verdict
 from parley.identity import derive_id
+from parley.night import NIGHT_EVIDENCE
 from parley.outcomes import PendingCheck, PendingReason, Question, QuestionPart
 
 _QUESTION_HINTS: dict[PendingReason, str] = {
@@ -142,6 +143,8 @@ def _build_question(person: str, parts: Sequence[QuestionPart], despite: str = "
     *others, last = (f"“{part.label}”" for part in parts)
     text = f"Are {', '.join(others)} and {last} all possible for you?" if others else f"Is {last} possible for you?"
     hint = "Your twin ruled it out, but is not sure." if despite else _QUESTION_HINTS[_list_reasons(parts)[0]]
+    if all(part.evidence == (NIGHT_EVIDENCE,) for part in parts):
+        hint = "It is at night in your time zone."
     return Question(
         id=derive_id("question", person, *(part.model_dump_json() for part in parts)).hex[:16],
         person=person,

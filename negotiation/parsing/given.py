@@ -9,6 +9,7 @@ from negotiation.parsing.interface import IssueRequest, OptionRequest, ParseRequ
 from parley.attributes import OptionAttributes
 from parley.ballots import Candidate, Issue, IssueKind
 from parley.errors import RequestError
+from parley.schedule import Recurrence, start_series
 
 MAX_ISSUES = 8
 MAX_DURATION = timedelta(days=366)
@@ -43,7 +44,7 @@ def merge_issue(given: IssueRequest, parsed: Issue, request: ParseRequest) -> Is
     fields = given.model_dump(include={"attendees", "hours", "seats", "personal"}, exclude_defaults=True)
     fields |= {"name": " ".join(given.name.split()), "kind": get_given_kind(given, request) or parsed.kind}
     if given.options:
-        candidates = [_to_candidate(option) for option in given.options]
+        candidates = [_to_candidate(option, request) for option in given.options]
         if parsed.subject is None:
             candidates = [merge_candidate(*pair) for pair in zip(candidates, parsed.candidates, strict=True)]
         fields["candidates"] = tuple(candidates)
@@ -143,5 +144,22 @@ def _get_id(option: OptionRequest) -> str:
     return option.id or option.name.casefold()[:128]
 
 
-def _to_candidate(option: OptionRequest) -> Candidate:
+def date_recurrence(recurrence: Recurrence, request: ParseRequest) -> Recurrence:
+    """Start a repeating meeting on its first occurrence. "At 10:00" and "at weekends" stay without dates.
+
+    Raises:
+        RequestError: It ends before its first occurrence (400).
+    """
+    if not (recurrence.first_day or (recurrence.start_time and "BY" in recurrence.rrule)):
+        return recurrence
+    try:
+        return start_series(recurrence, request.today + timedelta(days=1))
+    except ValueError as error:
+        raise RequestError(str(error), what_to_do="give a later `last_day`") from None
+
+
+def _to_candidate(option: OptionRequest, request: ParseRequest) -> Candidate:
+    if recurrence := option.attributes.recurrence:
+        attributes = option.attributes.model_copy(update={"recurrence": date_recurrence(recurrence, request)})
+        option = option.model_copy(update={"attributes": attributes})
     return Candidate(id=_get_id(option), label=option.name, **option.model_dump(exclude={"id", "label"}))

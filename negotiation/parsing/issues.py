@@ -14,7 +14,7 @@ from parley.attributes import OptionAttributes
 from parley.ballots import Candidate, Issue, IssueKind
 from parley.errors import RequestError
 from parley.identity import derive_id
-from parley.schedule import Interval, Recurrence, span_days, span_hours
+from parley.schedule import WEEKDAY_CODES, Interval, Recurrence, span_days, span_hours
 
 type When = Interval | Recurrence | None
 type Hours = tuple[int, int]
@@ -36,6 +36,7 @@ class TimeWindow(NamedTuple):
         hours: The part of each day to use.
         minutes: The length of a meeting.
         days: The length of an event that takes whole days.
+        rrule: For a meeting that repeats until `last`, its weekly RFC 5545 rule without the weekday.
     """
 
     first: date | None = None
@@ -44,6 +45,7 @@ class TimeWindow(NamedTuple):
     hours: Hours | None = None
     minutes: int | None = None
     days: int = 1
+    rrule: str | None = None
 
 
 def make_candidate(label: str, facts: Sequence[str], when: When, attributes: OptionAttributes) -> Candidate:
@@ -62,7 +64,9 @@ def make_choice(name: str, candidates: Sequence[Candidate], when: When = None, *
 
     `when` is the time of the occasion, which candidates that are proposed later inherit.
     """
-    are_times = bool(candidates) and all(each.start and each.attributes.categories == ("time",) for each in candidates)
+    are_times = bool(candidates) and all(
+        (each.start or each.series) and each.attributes.categories == ("time",) for each in candidates
+    )
     kind = IssueKind.SUBSET if is_subset else IssueKind.DAY if are_times else IssueKind.CHOICE
     occasion = None if are_times else when
     return Issue(name=name, kind=kind, candidates=_make_distinct(candidates), occasion=occasion)
@@ -102,12 +106,19 @@ def make_open_time(name: str, window: TimeWindow, request: ParseRequest) -> Issu
     first = max(window.first or tomorrow, min(tomorrow, window.last or tomorrow))
     last = min(window.last or first + _DEFAULT_WINDOW, first + MAX_DURATION)
     first = min(first, last)
+    if window.rrule:
+        last, window = (
+            min(last, first + timedelta(days=6)),
+            window._replace(minutes=window.minutes or (None if window.hours else 60)),
+        )
     days = [first + timedelta(days=offset) for offset in range((last - first).days + 1)]
-    if not (window.weekdays or window.hours or window.days > 1 or _is_meeting(window, days)):
+    if not (window.weekdays or window.hours or window.days > 1 or window.rrule or _is_meeting(window)):
         whole = span_days(first, last, request.zone)
         return Issue(name=name, kind=IssueKind.DAY, not_before=whole.start, not_after=whole.end)
     if not (slots := _list_slots(window, days, request.zone)):
         raise RequestError(f"no {name} fits between {first} and {last}", what_to_do="name more days, or list the times")
+    if window.rrule:
+        slots = [_repeat_slot(each, window) for each in slots]
     return Issue(name=name, kind=IssueKind.DAY, candidates=tuple(slots[:MAX_CANDIDATES]))
 
 
@@ -136,8 +147,8 @@ def _make_distinct(candidates: Sequence[Candidate]) -> tuple[Candidate, ...]:
     return tuple(distinct)
 
 
-def _is_meeting(window: TimeWindow, days: Sequence[date]) -> bool:
-    return window.minutes is not None and window.minutes <= _MAX_MEETING_MINUTES and len(days) <= 14
+def _is_meeting(window: TimeWindow) -> bool:
+    return window.minutes is not None and window.minutes <= _MAX_MEETING_MINUTES
 
 
 def _list_slots(window: TimeWindow, days: Sequence[date], zone: ZoneInfo) -> list[Candidate]:
@@ -146,7 +157,7 @@ def _list_slots(window: TimeWindow, days: Sequence[date], zone: ZoneInfo) -> lis
     if window.days > 1:
         length = timedelta(days=window.days - 1)
         return [_make_day_slot(day, day + length, zone) for day in starts if day + length <= days[-1]]
-    if window.minutes is None or not _is_meeting(window, days):
+    if window.minutes is None or not _is_meeting(window):
         hours = window.hours
         return [_make_hour_slot(day, hours, zone) if hours else _make_day_slot(day, day, zone) for day in starts]
     opens, closes = window.hours or _WORKING_DAY
@@ -154,8 +165,20 @@ def _list_slots(window: TimeWindow, days: Sequence[date], zone: ZoneInfo) -> lis
         starts = [day for day in starts if day.weekday() < 5]
     minutes = range(opens, max(opens, closes - window.minutes) + 1, 60 if len(days) <= 7 else 120)
     slots = [_make_hour_slot(day, (at, at + window.minutes), zone) for day in starts for at in minutes]
+    if len(days) > 14 and len(slots) > MAX_CANDIDATES:  # spread them over the whole window
+        return [slots[index * len(slots) // MAX_CANDIDATES] for index in range(MAX_CANDIDATES)]
     evenings = (_make_hour_slot(day, (_AFTER_WORK, _AFTER_WORK + window.minutes), zone) for day in starts)
     return slots if window.hours else [*slots, *(each.model_copy(update={"fallback": True}) for each in evenings)]
+
+
+def _repeat_slot(slot: Candidate, window: TimeWindow) -> Candidate:
+    start, end = slot.start, slot.end
+    assert start is not None and end is not None
+    hours = {"start_time": start.time(), "end_time": end.time()} if start.time() != end.time() else {}
+    rule = f"{window.rrule};BYDAY={WEEKDAY_CODES[start.weekday()]}"
+    series = Recurrence.model_validate({"rrule": rule, "first_day": start.date(), "last_day": window.last, **hours})
+    label = f"{start:%A}s, {start:%H:%M} to {end:%H:%M}" if hours else f"{start:%A}s"
+    return make_candidate(label, (), series, slot.attributes).model_copy(update={"fallback": slot.fallback})
 
 
 def _make_day_slot(first: date, last: date, zone: ZoneInfo) -> Candidate:

@@ -11,7 +11,15 @@ from pydantic import Field, create_model
 
 from negotiation.parsing.budget import mark_as_budget
 from negotiation.parsing.context_draft import CONTEXT_PROMPT, DraftRule, write_sources
-from negotiation.parsing.given import check_given, check_time, get_given_kind, is_yes_no, may_be_proposal, merge_issue
+from negotiation.parsing.given import (
+    check_given,
+    check_time,
+    date_recurrence,
+    get_given_kind,
+    is_yes_no,
+    may_be_proposal,
+    merge_issue,
+)
 from negotiation.parsing.interface import (
     Budget,
     Intent,
@@ -40,6 +48,8 @@ from parley.ports import ChatMessage, ChatModel
 from parley.profile.values import AccessFeature, Category, DietName, PriceUnit
 from parley.records import Value
 from parley.schedule import WEEKDAY_CODES, Interval, Recurrence, span_days, span_hours
+from parley.text.temporal.zones import look_up_zone
+from parley.text.times import DEFAULT_MINUTES, to_time
 from parley.text.words import fold_text, split_words
 
 SYSTEM_PROMPT = """\
@@ -60,8 +70,10 @@ each given option, in order, with its label unchanged. Add what the labels, thei
 
 Record only what is stated; do not guess prices, ingredients or access. A price, currency, month or hours stated \
 once for several options belong to each of them. A date without a year is the next one. A week is Monday to Sunday. \
-An evening or a dinner is 18:00-22:00, a morning 09:00-12:00, lunch 12:00-14:00, an afternoon 12:00-18:00. If only \
-a start is given, estimate the end.
+An evening or a dinner is 18:00-22:00, a morning 09:00-12:00, lunch 12:00-14:00, an afternoon 12:00-18:00. "AM" \
+alone is a morning, "PM" an afternoon. Copy clock times as written and name their zone: never convert them or add up \
+an end. A length, a zone or a repetition stated once belongs to each option's `time`. Put in `unused` any part of a \
+time that is ambiguous (6/3, "IST", "my time") or that no field can hold ("except in the holidays").
 
 Put in `unused` every requirement on the result that you could not express in the other fields, such as "Ana and \
 Ben must not share a shift", or "it must allow dogs" if the options do not say whether they do. This makes the \
@@ -76,12 +88,22 @@ _Name = Annotated[str, Field(min_length=1, max_length=200, description='short, s
 class DraftTime(Value):
     """A time."""
 
-    first_day: date | None = Field(default=None, description="null only if no particular day is meant")
-    last_day: date | None = Field(default=None, description="inclusive; null for a single day")
+    first_day: date | None = Field(
+        default=None,
+        description="null only if no particular day is meant. If it repeats: from when, by default tomorrow",
+    )
+    last_day: date | None = Field(
+        default=None, description="inclusive; null for a single day or a series without an end"
+    )
     start_time: _Clock | None = None
     end_time: _Clock | None = None
-    rrule: str | None = Field(default=None, description="only if it repeats: RFC 5545, such as FREQ=WEEKLY;BYDAY=TU")
-    timezone: str | None = Field(default=None, description="IANA name, only if this time names its own zone")
+    minutes: int | None = Field(
+        default=None, ge=1, le=1440, description="its stated or likely length, if no end is stated"
+    )
+    rrule: str | None = Field(
+        default=None, description="only if it repeats: RFC 5545, such as FREQ=WEEKLY;INTERVAL=2;BYDAY=TU;COUNT=6"
+    )
+    timezone: str | None = Field(default=None, description="IANA name or UTC+2, only if this time names its own zone")
 
 
 class DraftPrice(Value):
@@ -163,6 +185,8 @@ class DraftOpenTime(Value):
     end_time: _Clock | None = None
     minutes: int | None = Field(default=None, ge=1, le=1440, description="the stated length of a meeting")
     days: int = Field(default=1, ge=1, le=366, description="its length in days: 2 for a weekend")
+    every_weeks: int | None = Field(default=None, ge=1, le=52, description="only if it repeats: 1 for weekly")
+    count: int | None = Field(default=None, ge=1, le=520, description="if it repeats: how many times, if stated")
 
 
 class DraftTask(Value):
@@ -375,7 +399,7 @@ class _Converter:
     def _convert_choice(self, draft: DraftChoice, given: tuple[OptionRequest, ...]) -> Issue:
         """A given option is described by the question and its own text, never by another option's text."""
         texts = ["\n".join((option.name, *option.facts)) for option in given] or [""] * len(draft.options)
-        shared = _convert_time(draft.time, self._request.zone)
+        shared = _convert_time(draft.time, self._request)
         candidates = [
             self._convert_option(option, f"{self._source}\n{text}", shared)
             for option, text in zip(draft.options, texts, strict=True)
@@ -401,7 +425,7 @@ class _Converter:
             diets={claim.diet: claim.suitable for claim in claims if isinstance(claim, DietClaim)},
             access={claim.access: claim.provided for claim in claims if isinstance(claim, AccessClaim)},
         )
-        return make_candidate(draft.label, facts, _convert_time(draft.time, self._request.zone) or shared, attributes)
+        return make_candidate(draft.label, facts, _convert_time(draft.time, self._request) or shared, attributes)
 
     def _convert_hours(self, limits: list[DraftHours]) -> dict[str, float]:
         common = {uid: each.hours for each in limits if each.person is None for uid in self._request.participants}
@@ -434,14 +458,17 @@ def _convert_price(draft: DraftPrice, nights: int | None = None) -> Price:
     return Price(amount=Decimal(f"{draft.amount:.15g}"), currency=currency, per=draft.per, nights=nights)
 
 
-def _convert_time(draft: DraftTime | None, zone: ZoneInfo) -> When:
+def _convert_time(draft: DraftTime | None, request: ParseRequest) -> When:
     if draft is None or not (draft.first_day or draft.rrule or draft.start_time or draft.end_time):
         return None
-    zone = _load_zone(draft.timezone) if draft.timezone else zone
+    zone = _load_zone(draft.timezone) if draft.timezone else request.zone
     first, last, start, end = draft.first_day, draft.last_day, _to_time(draft.start_time), _to_time(draft.end_time)
+    if draft.start_time and not draft.end_time and (draft.rrule or last in (None, first)):
+        end = to_time(_to_minutes(draft.start_time) + (draft.minutes or DEFAULT_MINUTES))
     if draft.rrule or first is None:
-        rule = draft.rrule or "FREQ=DAILY"
-        return Recurrence(rrule=rule, first_day=first, last_day=last, start_time=start, end_time=end)
+        rule, own = draft.rrule or "FREQ=DAILY", None if zone == request.zone else zone.key
+        days = Recurrence(rrule=rule, first_day=first, last_day=last, start_time=start, end_time=end, timezone=own)
+        return date_recurrence(days, request)
     when = span_hours(first, start, end, zone)
     if last and last != first:
         when = Interval(start=when.start, end=span_hours(last, None, end, zone).end)
@@ -456,7 +483,9 @@ def _convert_window(draft: DraftOpenTime) -> TimeWindow:
     start, end = _to_minutes(draft.start_time or "08:00"), _to_minutes(draft.end_time or "24:00")
     hours = (start, end if end > start else end + 24 * 60) if draft.start_time or draft.end_time else None
     weekdays = frozenset(map(WEEKDAY_CODES.index, draft.weekdays))
-    return TimeWindow(draft.first_day, draft.last_day, weekdays, hours, draft.minutes, draft.days)
+    count = f";COUNT={draft.count}" if draft.count else ""
+    rule = f"FREQ=WEEKLY;INTERVAL={draft.every_weeks}{count}" if draft.every_weeks else None
+    return TimeWindow(draft.first_day, draft.last_day, weekdays, hours, draft.minutes, draft.days, rule)
 
 
 def _to_minutes(clock: str) -> int:
@@ -469,7 +498,8 @@ def _to_time(clock: str | None) -> time | None:
 
 
 def _load_zone(name: str) -> ZoneInfo:
+    zones = () if "/" in name else look_up_zone(name)  # the tz database's own "EST" has no summer time
     try:
-        return ZoneInfo(name)
+        return ZoneInfo(zones[0] if len(zones) == 1 else name)
     except (KeyError, ValueError, OSError):
         raise ValueError(f"{name!r} is not an IANA time zone") from None

@@ -6,15 +6,17 @@ reading stands. A written amount may be no price at all ("Million Dollar Baby"),
 
 from collections import Counter
 from collections.abc import Sequence
+from datetime import date
 from itertools import repeat
 
 from negotiation.parsing.interface import OptionRequest, ParsedQuestion, ParseRequest
-from negotiation.parsing.offline.times import find_written_date
+from negotiation.parsing.offline.times import find_written_date, list_meanings
 from parley.attributes import Price
 from parley.ballots import Candidate
 from parley.schedule import Interval
 from parley.text.numerals import digitise_numbers
 from parley.text.prices import parse_prices
+from parley.text.temporal.zones import find_zones
 from parley.text.words import split_words
 
 
@@ -41,6 +43,12 @@ def restore_written_values(parsed: ParsedQuestion, request: ParseRequest) -> Par
             rejected["date_differs_from_text"] += 1
             attributes = candidate.attributes.model_copy(update={"recurrence": None})
             candidate = candidate.model_copy(update={**written.model_dump(), "attributes": attributes})
+        elif written and _drops_zone(candidate, written, request):
+            rejected["zone_differs_from_text"] += 1
+            times = candidate.model_dump(include={"start", "end"})
+            candidate = candidate.model_copy(
+                update={key: at.replace(tzinfo=written.start.tzinfo) for key, at in times.items()}
+            )
         return candidate
 
     issues = []
@@ -73,10 +81,17 @@ def _keeps_price(parsed: Sequence[Price], written: Sequence[Price]) -> bool:
     )
 
 
+def _drops_zone(candidate: Candidate, written: Interval, request: ParseRequest) -> bool:
+    """Whether the LLM left the written clock time in the room's zone, although the option names one other zone."""
+    meanings = [zone for each in find_zones(candidate.description) for zone in list_meanings(each, request.timezone)]
+    start = candidate.start
+    return len(meanings) == 1 and start != written.start and start == written.start.replace(tzinfo=request.zone)
+
+
 def _keeps_date(candidate: Candidate, written: Interval) -> bool:
     """Compare wall-clock times, because the LLM may know a time zone that the date parser does not."""
     if recurrence := candidate.attributes.recurrence:
-        return recurrence.first_day == written.start.date()
+        return 0 <= ((recurrence.first_day or date.min) - written.start.date()).days < 7
     if candidate.start is None or candidate.end is None:
         return False
     start, end = candidate.start.replace(tzinfo=None), candidate.end.replace(tzinfo=None)

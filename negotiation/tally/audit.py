@@ -10,6 +10,7 @@ from collections.abc import Awaitable, Callable, Sequence
 from datetime import UTC, datetime, timedelta
 from typing import NamedTuple, Protocol
 from uuid import UUID
+from zoneinfo import ZoneInfo
 
 from negotiation.config import RoomTerms
 from negotiation.history import parse_payload
@@ -19,6 +20,7 @@ from parley.debate import MoveRejected, Speech, Turn
 from parley.identity import twin_address
 from parley.legacy.migration import read_statement
 from parley.moves import names_candidate, redact_fact
+from parley.night import AWAKE, NIGHT_EVIDENCE, list_outside, list_sittings
 from parley.ports import Participant
 from parley.profile.calendars import Busy
 from parley.profile.decisions import Decision
@@ -128,6 +130,8 @@ class AuditedParticipant:
     async def _audit_stance(self, stance: Stance, against: Sequence[Choice], proposal: Proposal) -> Stance:
         if (veto := stance.veto) is None:
             return stance
+        if veto.evidence_id == NIGHT_EVIDENCE and self._is_at_night(against, proposal):
+            return stance.add_unknown_constraints([NIGHT_EVIDENCE])
         evidence = await self._load_evidence(veto.evidence_id)
         holds = evidence is not None and await self._may_conflict(veto.evidence_id, evidence, against, proposal)
         late = holds and evidence is not None and evidence.known_since > proposal.asked_at
@@ -137,6 +141,10 @@ class AuditedParticipant:
         return stance.model_copy(update={"veto": None, "struck": veto}).add_unknown_constraints(
             filter(is_evidence_id, [veto.evidence_id])
         )
+
+    def _is_at_night(self, choices: Sequence[Choice], proposal: Proposal) -> bool:
+        times = (time for choice in choices for each in choice.candidates for time in list_sittings(each, proposal))
+        return bool(list_outside(AWAKE, times, ZoneInfo(self._timezone)))
 
     async def _load_evidence(self, id: str) -> _Evidence | None:
         """Return the evidence with this ID if it can rule something out."""

@@ -153,11 +153,16 @@ def describe_recurrence(recurrence: Recurrence) -> str:
     parts = [
         _describe_rule(recurrence.rrule),
         _describe_hours(recurrence.start_time, recurrence.end_time),
-        f"({recurrence.timezone})" if recurrence.timezone else "",
+        f"({describe_zone(recurrence.timezone)})" if recurrence.timezone else "",
         f"from {_describe_day(recurrence.first_day)}" if recurrence.first_day else "",
         f"until {_describe_day(recurrence.last_day)}" if recurrence.last_day else "",
     ]
     return " ".join(filter(None, parts))
+
+
+def describe_zone(name: str) -> str:
+    """Return an IANA name as it is, but "UTC+2" for "Etc/GMT-2", whose sign is inverted."""
+    return name.replace("Etc/GMT-", "UTC+").replace("Etc/GMT+", "UTC-")
 
 
 def _describe_rule(rrule: str) -> str:

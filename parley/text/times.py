@@ -133,7 +133,7 @@ def place_pattern(pattern: TimePattern, today: date, zone: ZoneInfo) -> list[Int
 def _build_time(
     pattern: TimePattern, days: DateRange, hours: Minutes | None, today: date, zone: ZoneInfo
 ) -> Interval | Recurrence:
-    start, end = (_to_time(hours[0]), _to_time(hours[1])) if hours else (None, None)
+    start, end = (to_time(hours[0]), to_time(hours[1])) if hours else (None, None)
     if days.first == days.last:
         return span_hours(days.first, start, end, zone)
     first, last = (None if day in (date.min, date.max) else day for day in days)
@@ -144,7 +144,8 @@ def _build_time(
     return Recurrence(rrule=pattern.rrule, first_day=first, last_day=last, start_time=start, end_time=end)
 
 
-def _to_time(minutes: int) -> time | None:
+def to_time(minutes: int) -> time | None:
+    """Convert minutes since midnight to a time of day. Midnight is None, as in `Recurrence`."""
     hour, minute = divmod(minutes % (24 * 60), 60)
     return time(hour, minute) if hour or minute else None
 

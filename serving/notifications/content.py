@@ -5,6 +5,7 @@ person is never quoted, because it can name their constraints.
 """
 
 from collections.abc import Sequence
+from datetime import datetime
 from zoneinfo import ZoneInfo
 
 from memory.journal.registry import Registry
@@ -13,8 +14,11 @@ from negotiation.history import RoomHistory, Waiting, parse_payload
 from negotiation.tally.explanation import state_outcome
 from parley.identity import parse_owner, sanitize_title
 from parley.ports import Journal
+from parley.profile.description import describe_interval
 from parley.records import Episode, EpisodeKind, Value
+from parley.schedule import Interval
 from serving.api.room_view import RoomView
+from serving.integrations.calendar_events import FeedEvent, build_calendar_events
 from serving.workers.recounts import read_stream
 
 
@@ -61,6 +65,7 @@ class ContentBuilder:
                 heading, text = "Deadline near", _describe_wait(history, timezone)
             case _:
                 heading, text = _describe_result(episodes, history, is_change=notification.kind == "changed")
+                text += _describe_times(build_calendar_events(episodes, notification.person), timezone)
         title = sanitize_title(config.proposal.question, "A decision")
         link = f"#/rooms/{parse_owner(notification.stream)}"
         return NotificationContent(heading=heading, title=title, text=text, link=link)
@@ -73,6 +78,17 @@ def _describe_wait(history: RoomHistory, timezone: str) -> str:
     until = waiting.until.astimezone(ZoneInfo(timezone))
     what = {"understanding": "confirmation", "votes": "vote", "answers": "answer"}[waiting.what]
     return f"The room waits for your {what} until {until:%A} {until.day} {until:%B, %H:%M} ({timezone})."
+
+
+def _describe_times(events: Sequence[FeedEvent], timezone: str) -> str:
+    """Return a sentence with the decided hours on the reader's clock, or nothing if there are none."""
+    times = dict.fromkeys(
+        ("first on " if each.rrule else "")
+        + describe_interval(Interval(start=each.start, end=each.end), ZoneInfo(timezone))
+        for each in events
+        if each.status != "CANCELLED" and isinstance(each.start, datetime) and isinstance(each.end, datetime)
+    )
+    return f" Your time ({timezone}): {'; '.join(times)}." if times else ""
 
 
 def _describe_result(episodes: Sequence[Episode], history: RoomHistory, *, is_change: bool) -> tuple[str, str]:

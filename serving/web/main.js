@@ -7,6 +7,7 @@ import { completeSignIn, loadSession } from "./account/session.js";
 import { welcomeView } from "./account/welcome.js";
 import { Problem, token } from "./lib/api.js";
 import { fill, h, navigate } from "./lib/dom.js";
+import { setViewerZone } from "./lib/format.js";
 import { describeMode } from "./lib/fallbacks.js";
 import { actions, button, personBadge, toast } from "./lib/widgets.js";
 import { confirmEmailView, unsubscribeView } from "./notifications/email.js";
@@ -58,6 +59,7 @@ const renderTabs = (current) =>
 
 async function renderView(signal) {
   const me = await loadSession();
+  setViewerZone(me.timezone);
   signal.throwIfAborted();
   const [, requested, id = ""] = location.hash.split("/");
   const name = VIEWS.has(requested) ? requested : requested === "beliefs" ? "profile" : "chat"; // Old bookmarks use "beliefs".

@@ -12,7 +12,7 @@ _AND = rf" {date_word('and')} "
 _PROTECTED = re.compile(
     r"\([^()]*\)|\[[^\[\]]*\]|“[^“”]*”|\"[^\"]*\"|(?<=\d)[,:.](?=\d)|\b(?:mrs?|ms|dr|st|e\.g|approx|incl|max)\."
     rf"|\b{join_patterns(WEEKDAYS)}[.,](?= (?:the )?\d| {MONTH}\b)|(?<=\d)\.(?=,| (?:{MONTH}|bis|oder)\b)|(?<=vs)\."
-    r"|(?<=\d) [-\u2013] (?=\d)|(?<=\d),(?= 20\d\d\b)|\b(?:any or all|or (?:not|so|more|less))\b"
+    r"|\d(?: ?[ap]m)? [-\u2013] (?=\d)|\d(?:st|nd|rd|th)?,(?= 20\d\d\b)|\b(?:any or all|or (?:not|so|more|less))\b"
     r"|\bbetween \d[^,]{0,15} and",
     re.IGNORECASE,
 )

@@ -6,10 +6,11 @@ from datetime import date
 from typing import Literal
 
 from negotiation.parsing.offline.lists import OR, ListItem, has_alternatives, remove, search, split, split_items
-from negotiation.parsing.offline.times import is_time, read_time, share_month
+from negotiation.parsing.offline.times import is_qualifier, is_time, read_time, share_month
 from parley.text.locale import MONTH, WEEKDAY
 from parley.text.numerals import parse_count
 from parley.text.prices import parse_prices
+from parley.text.temporal.zones import remove_zones
 
 type TopicKind = Literal["one", "some", "time", "task", "tasks", "budget", "yes_no"]
 
@@ -34,10 +35,11 @@ _LIST_LEAD = (
 _PLAN_LEAD = rf"^{_MODAL} (?:we|i|you)(?: want to| want| prefer| rather)? "
 _LIGHT_VERB = r"^(?:go|have|eat|get|do|take|meet|order|book|buy|rent|watch|play|use|visit)(?: to| for| on| at)? "
 _NOUN_END = (
-    rf"[,(].*|(?:^| )(?:{_MODAL}|we|to|for|in|on|at|of|this|next|between|before|after|that"
+    rf"[,(].*|(?:^| )(?:{_MODAL}|we|to|for|in|on|at|of|this|next|between|before|after|from|until|every|that"
     r"|works?|suits?|go(?:es)?|belongs?)\b.*"
 )
 _TIME_NOUN = rf"\b(?:when|hour|minute|day|date|evening|night|afternoon|morning|slot|time|week(?:end|day)?|{WEEKDAY})s?$"
+_PURPOSE_OR_PLACE = r"^for |^(?:at|in) (?:the |my |our |(?-i:[A-Z]))"
 _SET_NOUN = r"(?:menu|list|agenda|programme|food|information|profile|\w\w[^\Wsui]s)$"
 
 
@@ -152,6 +154,7 @@ class _Reader:
         items = split_items(remove(rf"{_LIST_LEAD}|{_PLAN_LEAD}|^{_MODAL} .{{1,40}}? be ", text)) or [ListItem(text)]
         if search(_PLAN_LEAD, text):
             items = [each._replace(label=remove(rf"{_LIGHT_VERB}(?:the |an? )?", each.label)) for each in items]
+        items = self._take_qualifiers(items, text)
         times = self._read_times(items)
         items = times or self._take_shared_ending(items)
         is_prose = r"\b(?:i|we|you|it|is|are|was|has|have|will|would|can|must|should|not|if|both|all)\b|n't|^no "
@@ -164,6 +167,19 @@ class _Reader:
             topic.name = "month"
         if topic.kind == "some" and not topic.seats and has_alternatives(text) and not topic.name.endswith("s"):
             topic.kind = "one"
+
+    def _take_qualifiers(self, items: list[ListItem], text: str) -> list[ListItem]:
+        """What follows the last alternative in "Mondays or Fridays, until June" applies to all of them."""
+        trailing = split(",", split(OR, text)[-1])[1:] if has_alternatives(text) else []
+        while len(items) > 2 and items[-1].label in trailing and is_qualifier(items[-1].text, self._today):
+            self.outline.headings.append(items.pop().text)
+        ending = search(r" (from|until|starting|every|weekly|for)\b.*", label := items[-1].label)
+        if ending and is_qualifier(ending[0].strip(), self._today) and ending[1] not in items[0].label.split()[1:]:
+            head = read_time(label[: ending.start()], self._today)
+            if head.weekdays and not (head.dates or head.rest):
+                self.outline.headings.append(ending[0].strip())
+                items[-1] = items[-1]._replace(label=label[: ending.start()])
+        return items
 
     def _find_topic(self, items: list[ListItem], *, are_times: bool) -> IssueOutline:
         are_prices = all(search(r"^\W?\d+ ?(?:\W|eur\w*)?(?: each| a head)?$", item.label) for item in items)
@@ -188,10 +204,15 @@ class _Reader:
         )
         if len(labels) < 2 or not all(is_time(label, self._today) for label in labels):
             return []
+        if self._splits_a_time(lead, shared, labels):
+            return []
+        ending = " ".join(last).removeprefix(labels[-1]).strip()
+        if read_time(shared, self._today).rest and not search(_PURPOSE_OR_PLACE, ending):
+            self.outline.unclear.append(ending)
         times = [item._replace(label=label) for item, label in zip(items, labels, strict=True)]
         patterns = [read_time(item.text, self._today) for item in times]
         if read_time(labels[-1], self._today).hours and not any(pattern.hours for pattern in patterns[:-1]):
-            hours = search(r"(?:(?:at|from) )?\d\S*(?: ?(?:-|to) ?\d\S*)?(?: [ap]m)?$|\w+$", labels[-1])
+            hours = search(r"(?:(?:at|from) )?\d\S*(?: ?(?:-|to) ?\d\S*)?(?: [ap]m)?$|\w+$", remove_zones(labels[-1]))
             ending = times.pop().text if not patterns[-1].has_days else hours[0] if hours else ""
             shared = f"{ending} {shared}"
         elif len(times) % 2 == 0 and all(x.has_days != bool(x.hours) == bool(n % 2) for n, x in enumerate(patterns)):
@@ -202,6 +223,13 @@ class _Reader:
         self.outline.headings += filter(None, (lead, shared))
         self.outline.title = lead or self.outline.title
         return times
+
+    def _splits_a_time(self, lead: str, ending: str, labels: Sequence[str]) -> bool:
+        """Whether the words around the list belong to its first or last time, as in "16 March late morning"."""
+        before, first, last, after = (read_time(x, self._today) for x in (lead, labels[0], labels[-1], ending))
+        return (before.has_days and last.has_days and not first.has_days) or bool(
+            after.hours and first.hours and not last.hours
+        )
 
     def _split_off_time(self, label: str) -> tuple[str, str]:
         """Split a label into other words and the time that it ends in, if any."""

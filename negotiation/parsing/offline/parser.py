@@ -26,9 +26,20 @@ from negotiation.parsing.offline.lists import (
     split_items,
     split_sentences,
 )
+from negotiation.parsing.offline.notation import normalise_notation
 from negotiation.parsing.offline.outline import UNNAMED, IssueOutline, Outline, TopicKind, build_outline, name_topic
 from negotiation.parsing.offline.rules import RuleReader
-from negotiation.parsing.offline.times import find_occasion, find_window, find_zone, is_time, place_items, read_time
+from negotiation.parsing.offline.series import complete_positions
+from negotiation.parsing.offline.times import (
+    find_occasion,
+    find_window,
+    find_zone,
+    is_qualifier,
+    is_time,
+    place_items,
+    read_time,
+)
+from negotiation.parsing.offline.unread import find_unread_times, find_unread_zones
 from parley.attributes import OptionAttributes
 from parley.ballots import Candidate, Issue, IssueKind
 from parley.errors import RequestError
@@ -36,6 +47,7 @@ from parley.text.detect import detect_language
 from parley.text.durations import parse_minutes
 from parley.text.foods import find_foods
 from parley.text.prices import parse_prices
+from parley.text.temporal.zones import find_zones, remove_zones
 from parley.text.words import split_words
 
 _RESTRICTS = (
@@ -74,7 +86,10 @@ def parse_question(request: ParseRequest) -> ParsedQuestion:
         RequestError: The given issues are invalid, or the question asks who does what and lists no tasks.
     """
     check_given(request.issues)
-    request = request.model_copy(update={"timezone": find_zone(request.question) or request.timezone})
+    given_issues, (request, unread) = request.issues, normalise_notation(request)
+    unread += find_unread_zones(request)
+    zone = find_zone(request.question, request.timezone)
+    request = request.model_copy(update={"timezone": zone, "question": complete_positions(request.question)})
     intent, _ = split_proposal(request.question)
     if intent != "decision" and may_be_proposal(request):
         return make_proposal_question(intent, request, "rules")
@@ -85,12 +100,12 @@ def parse_question(request: ParseRequest) -> ParsedQuestion:
         outline = _adopt_given(outline, request)
     elif not outline.topics:
         outline = Outline(topics=[IssueOutline("answer", "one")], unclear=sentences)
-    elif detect_language(split_words(request.question)) not in ("en", ""):
+    elif detect_language(split_words(remove_zones(request.question))) not in ("en", ""):
         outline.unclear = sentences
     _attach_facts(outline, given=bool(request.issues))
     builder = _IssueBuilder(outline, request)
     issues = [issue for topic in outline.topics for issue in builder.build(topic)]
-    merged = tuple(merge_issue(given, issue, request) for given, issue in zip(request.issues, issues, strict=False))
+    merged = tuple(merge_issue(given, issue, request) for given, issue in zip(given_issues, issues, strict=False))
     return ParsedQuestion(
         issues=merged or number_duplicates(issues),
         timezone=request.timezone,
@@ -99,7 +114,7 @@ def parse_question(request: ParseRequest) -> ParsedQuestion:
         rules=reader.rules,
         hours=reader.hours,
         budget=reader.budget,
-        unused=tuple(dict.fromkeys(builder.find_unused(merged or issues))),
+        unused=tuple(dict.fromkeys([*builder.find_unused(merged or issues), *unread, *builder.find_unread(issues)])),
     )
 
 
@@ -180,7 +195,8 @@ class _IssueBuilder:
     def __init__(self, outline: Outline, request: ParseRequest) -> None:
         self._outline = outline
         self._request = request
-        self._context = ", ".join([*outline.background, *outline.headings, *filter(self._is_detail, outline.remarks)])
+        self._context_parts = [*outline.background, *outline.headings, *filter(self._is_detail, outline.remarks)]
+        self._context = ", ".join(self._context_parts)
         asks_for_time = any(topic.kind == "time" for topic in outline.topics)
         self._occasion = None if asks_for_time else find_occasion(self._context, request)
         priced = [text for text in (*outline.headings, *outline.background, *outline.remarks) if parse_prices(text)]
@@ -229,6 +245,14 @@ class _IssueBuilder:
         if not self._request.issues:
             yield from (topic.source for topic in outline.topics if topic.items and self._is_inconsistent(topic))
 
+    def find_unread(self, issues: Sequence[Issue]) -> Iterator[str]:
+        """Yield what was not read of the choices of a time, unless the planner gave typed times."""
+        names = {topic.name for topic in self._outline.topics if topic.kind == "time"}
+        typed = {x.name for x in self._request.issues if any(o.start or o.attributes.recurrence for o in x.options)}
+        for issue in issues:
+            if issue.name not in typed and (issue.name in names or issue.kind is IssueKind.DAY):
+                yield from find_unread_times(issue.candidates, self._context_parts, self._request)
+
     def _get_name(self, topic: IssueOutline) -> str:
         """A list that answers no question is named by its heading: "Dinner: soup or salad?"."""
         heading, colon, _ = self._request.question.partition(": ")
@@ -264,7 +288,9 @@ class _IssueBuilder:
             r"\b(?:it|is|has to|must|be|takes|starts|sometime|please|both|as usual|only|about|we need)\b", text
         )
         today = self._request.today
-        return is_time(bare, today) or bool(parse_minutes(bare) and not read_time(bare, today).rest)
+        if find_zones(text):
+            bare = remove(r"\b(?:all|times|are|in)\b", remove_zones(text))
+        return is_time(bare, today) or (is_qualifier(bare, today) and not parse_prices(bare))
 
     def _make_candidates(self, items: Sequence[ListItem]) -> list[Candidate]:
         """Given options are read one by one, so that one option's text cannot change another's time."""

@@ -1,41 +1,52 @@
 """Decide which times belong to which option. "Tuesday 3 or Thursday 12 March, 7-9 pm" states most of them once."""
 
+import re
 from collections.abc import Sequence
+from contextlib import suppress
 from datetime import date, timedelta
-from functools import cache, lru_cache
-from zoneinfo import available_timezones
+from functools import lru_cache
 
 from negotiation.parsing.given import MAX_DURATION
 from negotiation.parsing.interface import ParseRequest
 from negotiation.parsing.issues import Hours, TimeWindow, When
 from negotiation.parsing.offline.lists import ListItem, remove, search, split
+from negotiation.parsing.offline.series import COUNT, LENGTH, apply_cadence, read_cadence, remove_cadence
 from parley.ballots import Candidate
-from parley.schedule import Interval
+from parley.schedule import Interval, Recurrence
 from parley.text.durations import parse_minutes, remove_durations
 from parley.text.locale import MONTH, WEEKDAY, WEEKDAYS, join_patterns
+from parley.text.numerals import parse_count
 from parley.text.prices import remove_prices
 from parley.text.temporal.date_forms import NUMBER, DateRange
-from parley.text.temporal.hours import CLOCK
-from parley.text.times import DEFAULT_MINUTES, TimePattern, parse_time_pattern, place_pattern
+from parley.text.temporal.hours import CLOCK, DAY_MINUTES, find_clock_times
+from parley.text.temporal.zones import ZoneMention, find_zones, list_abbreviations, remove_zones
+from parley.text.times import DEFAULT_MINUTES, TimePattern, parse_time_pattern, place_pattern, to_time
 
 _EVENING = (18 * 60, 22 * 60)
 _NOT_ATTENDED = (
     r"\b(?:not|no|never|closed|opens?|since|built|due|deadline|cancel\w*|skip|was|were|(?:book|reply) by)\b|n't"
 )
 _REPEATS = rf"\b(?:every|weekly|regular|{WEEKDAY}s|weekdays?|(?:weekend|morning|afternoon|evening)s)\b"
-_DATE = rf"\d\S* (?:of )?{MONTH}\b|\b{MONTH} \d\d?(?!\d)|\d{{4}}-\d\d-|\b\d\d?[./]\d\d?[./]"
+DATE = rf"\d\S* (?:of )?{MONTH}\b|\b{MONTH} \d\d?(?!\d)|\d{{4}}-\d\d-|\b\d\d?[./]\d\d?[./]"
 _PLAIN_TIME = (
-    rf"{_DATE}|{CLOCK}|\b(?:on|in|this|next) (?:{WEEKDAY}s?|{MONTH}|weekend)\b|\bat \d\d?$"
+    rf"{DATE}|{CLOCK}|\b(?:on|in|this|next) (?:{WEEKDAY}s?|{MONTH}|weekend)\b|\bat \d\d?$"
     r"|\b(?:tomorrow|tonight|today|morning|afternoon|evening)"
 )
-_ZONE_CITIES = {"uk": "london", "bst": "london", "gmt": "utc", "cet": "berlin", "cest": "berlin"}
-_ZONE_CITIES |= {"eastern": "new york", "pacific": "los angeles"}
+_HALF_DAY = re.compile(
+    rf"((?:\b\d{{4}}|\b{MONTH}|\b{join_patterns(WEEKDAYS)}s?|\b{MONTH} \d\d?\w*|-\d\d-\d\d),? +|^)([ap])m\b",
+    re.IGNORECASE,
+)
+_BOUND_AFTER_CLOCK = re.compile(rf"({CLOCK})(?= until (?:{DATE}))", re.IGNORECASE)
+DAYS = rf"\b(?<!in )(?<!next )({COUNT})[ -]days?\b"
+"""A regex for the length of an event in days."""
 
 
 @lru_cache(maxsize=1024)
 def read_time(text: str, today: date, minutes: int | None = None) -> TimePattern:
     """Read when something takes place. Clauses such as "closed on Mondays" are skipped."""
-    clauses = split("[,;]", _unbracket(text))
+    text = _unbracket(remove_cadence(remove_zones(text))).replace(" ,", ",")
+    text = _BOUND_AFTER_CLOCK.sub(r"\1,", text)
+    clauses = split("[,;]", _HALF_DAY.sub(lambda x: x[1] + ("morning" if x[2] in "aA" else "afternoon"), text))
     kept = ", ".join(clause for clause in clauses if not search(_NOT_ATTENDED, clause))
     length = min(parse_minutes(kept) or minutes or DEFAULT_MINUTES, 24 * 60)
     pattern = parse_time_pattern(remove_durations(remove_prices(kept)), today, "next", length)
@@ -46,7 +57,25 @@ def read_time(text: str, today: date, minutes: int | None = None) -> TimePattern
         pattern = pattern._replace(hours=tuple(parts))
     if (parse_minutes(kept) or minutes) and search(rf"\bfrom {CLOCK}(?! ?-| to| until| till)", kept):
         pattern = pattern._replace(hours=tuple((start, start + length) for start, _ in pattern.hours))
-    return pattern
+    return pattern._replace(hours=tuple(_close_hours(each, kept, length) for each in pattern.hours))
+
+
+def _close_hours(hours: Hours, text: str, length: int) -> Hours:
+    """A meeting at 23:00 runs past midnight, and one "before noon" does not start at midnight."""
+    (start, end), clocks = hours, find_clock_times(text.lower())
+    if end == DAY_MINUTES and any(each.kind == "at" and each.start == start for each in clocks):
+        return start, start + length
+    return (max(0, min(540, end - 60)), end) if not start and any(each.kind == "before" for each in clocks) else hours
+
+
+def is_qualifier(text: str, today: date) -> bool:
+    """Whether the text only adds a zone, a length, a frequency or a first or last day to some time."""
+    pattern = read_time(f"12:00, {LENGTH.sub(' ', text)}", today)
+    is_bound = all(days.first == date.min or days.last == date.max for days in pattern.dates) or search(
+        "^(?:starting|from) ", text
+    )
+    is_plain = not (pattern.rest or pattern.weekdays or read_time(text, today).hours or search(_NOT_ATTENDED, text))
+    return bool(is_bound) and is_plain
 
 
 def is_time(text: str, today: date) -> bool:
@@ -58,7 +87,7 @@ def is_time(text: str, today: date) -> bool:
 
 def share_month(labels: Sequence[str], context: str) -> list[str]:
     """Add the month to "7", "14", "21 March", from a later label, an earlier one or the context."""
-    months = [search(rf"\b{MONTH}\b(?: \d{{4}})?", label) if search(_DATE, label) else None for label in labels]
+    months = [search(rf"\b{MONTH}\b(?: \d{{4}})?", label) if search(DATE, label) else None for label in labels]
     stated = search(rf"(?<=\bin ){MONTH}\b", context)
     completed = []
     for index, label in enumerate(labels):
@@ -78,21 +107,24 @@ def place_items(items: Sequence[ListItem], context: str, request: ParseRequest) 
     today, minutes = request.today, parse_minutes(context)
     shared = read_time(context, today)
     labels = share_month([item.label for item in items], context)
+    if len(items) > 1 and not any(parse_minutes(item.text) for item in items[:-1]):
+        minutes = minutes or parse_minutes(", ".join(x for x in items[-1].facts if is_qualifier(x, today)))
     times: list[When] = []
     dated = (each for label in labels if is_time(label, today) and (each := read_time(label, today)).has_days)
     day = shared if _is_fixed(shared, context) else next(dated, None)
     for label, item in zip(labels, items, strict=True):
-        text = ", ".join(part for part in (label, *item.facts) if _states_time(part, today, is_day_fixed=day is shared))
+        parts = [x for x in (label, *item.facts) if _states_time(x, today, is_day_fixed=day is shared)]
+        text = ", ".join([*parts, *(x for x in item.facts if x not in parts and is_qualifier(x, today))])
         own = read_time(text, today, minutes)
         if not (own.has_days or own.hours):
             times.append(None)
             continue
         day = own if own.has_days else day
         hours = own.hours or _read_hours(item.text, today) or _read_hours(context, today)
-        repeats = bool(search(_REPEATS, text) or search(r"\b(?:every|weekly|regular)\b", context))
-        repeats |= not (own.dates or shared.dates) and bool(search("weekend", text))  # which one is not stated
-        local = request.model_copy(update={"timezone": find_zone(item.text) or request.timezone})
-        times.append(_place((day or own)._replace(hours=hours), shared, local, repeats=repeats))
+        local = request.model_copy(update={"timezone": find_zone(item.text, request.timezone)})
+        when = _place_item((day or own)._replace(hours=hours), text, context, local)
+        is_foreign = isinstance(when, Recurrence) and local.timezone != request.timezone
+        times.append(when.model_copy(update={"timezone": local.timezone}) if when and is_foreign else when)
     return times
 
 
@@ -102,7 +134,9 @@ def find_occasion(context: str, request: ParseRequest) -> When:
     if not _is_fixed(pattern, context) and (pattern.has_days or not search(CLOCK, context)):
         return None
     pattern = pattern._replace(hours=_read_hours(context, request.today))
-    return _place(pattern, pattern, request, repeats=bool(search(_REPEATS, context)))
+    return _place_series(pattern, "", context, request) or _place(
+        pattern, pattern, request, repeats=bool(search(_REPEATS, context))
+    )
 
 
 def find_window(name: str, context: str, today: date) -> TimeWindow:
@@ -116,7 +150,13 @@ def find_window(name: str, context: str, today: date) -> TimeWindow:
     hours = _read_hours(f"{name}, {context}", today)
     weekdays = frozenset[int]() if first == last else pattern.weekdays
     span = (max(hours[0][0], min(8 * 60, hours[0][1] - 60)), hours[-1][1]) if hours else None
-    return window._replace(weekdays=weekdays, hours=span, minutes=parse_minutes(context))
+    if (cadence := read_cadence(context)).frequency == "WEEKLY":
+        first, until = _find_bounds(context, today)
+        first = max(first, today + timedelta(days=1))
+        with suppress(ValueError):
+            series = apply_cadence(Recurrence(rrule="FREQ=WEEKLY", last_day=until), cadence, first)
+            window = TimeWindow(first, series.last_day, rrule=series.rrule)
+    return window._replace(weekdays=weekdays, hours=span, minutes=parse_minutes(context), days=_count_days(context))
 
 
 def find_written_date(candidate: Candidate, request: ParseRequest) -> Interval | None:
@@ -124,9 +164,12 @@ def find_written_date(candidate: Candidate, request: ParseRequest) -> Interval |
     clauses = split(r"[,;]|\. ", _unbracket(candidate.description))
     parts = [*split(" on ", "".join(clauses[:1])), *clauses[1:]]  # "Gala on 13 June", not "Spa, expires on 13 June"
     text = ", ".join(part for part in parts if is_time(part, request.today))
-    if not search(_DATE, text) or (search(r"\b20\d\d\b|next year", request.question) and not search(r"\d{4}", text)):
+    if not search(DATE, text) or (search(r"\b20\d\d\b|next year", request.question) and not search(r"\d{4}", text)):
         return None
     pattern = read_time(text, request.today)
+    if search(r"\b(?:0?\d|1[0-2])/(?:0?\d|1[0-2])/", text):  # the day or the month may come first
+        return None
+    request = request.model_copy(update={"timezone": find_zone(candidate.description, request.timezone)})
     if len(pattern.dates) != 1 or pattern.dates[0].first == date.min or pattern.dates[0].last == date.max:
         return None
     is_exact = len(pattern.hours) == 1 and search(r"\d ?[ap]m\b|\b(?:0\d|1[3-9]|2\d):\d\d", text)
@@ -134,20 +177,14 @@ def find_written_date(candidate: Candidate, request: ParseRequest) -> Interval |
     return when if isinstance(when, Interval) else None
 
 
-def find_zone(text: str) -> str | None:
-    """Return the IANA name for "London time" or "CET"."""
-    match = search(r"\b((?-i:[A-Z]\w+ )?(?-i:[A-Z]\w+)) time\b|\b(utc|gmt|bst|ces?t)\b(?![+-])", text)
-    name = (match[1] or match[2]).lower() if match else ""
-    cities = (_ZONE_CITIES.get(each, each) for each in (name, name.rpartition(" ")[2]) if each)
-    return next((zone for city in cities if (zone := _load_zones().get(city))), None)
+def find_zone(text: str, own: str) -> str:
+    """Return the IANA name of the first zone that the text states, or else `own`."""
+    return next((zone for each in find_zones(text) for zone in list_meanings(each, own)), own)
 
 
-@cache
-def _load_zones() -> dict[str, str]:
-    """Islands are left out, because "Christmas time" and "Easter time" are not zones."""
-    regions = ("Africa/", "America/", "Asia/", "Australia/", "Europe/", "Pacific/Auckland", "UTC")
-    zones = sorted(zone for zone in available_timezones() if zone.startswith(regions))
-    return {zone.rpartition("/")[2].replace("_", " ").lower(): zone for zone in zones}
+def list_meanings(mention: ZoneMention, own: str) -> tuple[str, ...]:
+    """Return the zones that a name may mean to somebody in the zone `own`: "IST" is not India's time in Dublin."""
+    return (own,) if mention.text.upper() in list_abbreviations(own) - {"GMT"} else mention.zones
 
 
 def _unbracket(text: str) -> str:
@@ -170,7 +207,7 @@ def _is_fixed(pattern: TimePattern, text: str) -> bool:
     if len(pattern.dates) != 1 or len(pattern.weekdays) == 1:
         return len(pattern.dates) < 2 and len(pattern.weekdays) == 1
     first, last = pattern.dates[0]
-    return first == last or bool((last - first).days <= 31 and search(_DATE, text) and not search("between", text))
+    return first == last or bool((last - first).days <= 31 and search(DATE, text) and not search("between", text))
 
 
 def _place(pattern: TimePattern, shared: TimePattern, request: ParseRequest, *, repeats: bool) -> When:
@@ -187,3 +224,70 @@ def _place(pattern: TimePattern, shared: TimePattern, request: ParseRequest, *, 
             return None
         pattern, hours = pattern._replace(weekdays=frozenset()), hours if dates[0].first == dates[0].last else ()
     return next(iter(place_pattern(pattern._replace(dates=dates, hours=hours), request.today, request.zone)), None)
+
+
+def _place_item(pattern: TimePattern, text: str, context: str, request: ParseRequest) -> When:
+    shared = read_time(context, request.today)
+    if when := _place_series(pattern, text, context, request) or _place_ends(text, shared, request):
+        return when
+    repeats = bool(search(_REPEATS, text) or search(r"\b(?:every|weekly|regular)\b", context))
+    repeats |= not (pattern.dates or shared.dates) and bool(search("weekend", text))  # which one is not stated
+    when = _place(pattern, shared, request, repeats=repeats)
+    if isinstance(when, Interval) and when.end - when.start == timedelta(days=1):
+        return Interval(start=when.start, end=when.start + timedelta(days=_count_days(context)))
+    return when
+
+
+def _count_days(text: str) -> int:
+    length = search(DAYS, remove_cadence(text))
+    return (parse_count(length[1].lower()) or 1) if length else 1
+
+
+def _place_ends(text: str, shared: TimePattern, request: ParseRequest) -> Interval | None:
+    """Place "16 March 14:00 to 18 March 12:00", where each end has a day and a clock time."""
+    ends = re.split(r" (?:to|until|[-\u2013]) ", text)
+    patterns = [read_time(each, request.today) for each in ends if search(CLOCK, each)]
+    if len(patterns) != 2 or not all(each.has_days and each.hours for each in patterns):
+        return None
+    if not isinstance(first := _place(patterns[0], shared, request, repeats=False), Interval):
+        return None
+    last = _place(
+        patterns[1], shared._replace(dates=(DateRange(first.start.date(), date.max),)), request, repeats=False
+    )
+    if isinstance(last, Interval) and timedelta() < last.start - first.start < MAX_DURATION:
+        return Interval(start=first.start, end=last.start)
+    return None
+
+
+def _place_series(pattern: TimePattern, text: str, context: str, request: ParseRequest) -> Recurrence | None:
+    """A single date starts a series only if its own text says so: "the weekly call: 1 or 4 March" may be one call."""
+    cadence, tomorrow = read_cadence(f"{context}, {text}"), request.today + timedelta(days=1)
+    if not pattern.has_days and (shared := read_time(context, request.today)).weekdays:
+        pattern = shared._replace(hours=pattern.hours)
+    is_plural = search(rf"\b(?:every|{WEEKDAY}s|weekdays)\b", text) or search(
+        rf"\b(?:every|{WEEKDAY}s|regular|recurring)\b", context
+    )
+    if not (cadence.repeats or (pattern.weekdays and is_plural) or search("MONTHLY|INTERVAL", pattern.rrule)):
+        return None
+    rule = pattern.rrule
+    if pattern.dates and pattern.dates[0].first == pattern.dates[0].last:
+        if not (read_cadence(text).repeats or is_plural or cadence.times or cadence.length):
+            return None
+        rule = rule if pattern.weekdays else f"FREQ={cadence.frequency}"
+    elif not (pattern.weekdays or cadence.frequency):
+        return None
+    first, last = _find_bounds(f"{context}, {text}", request.today)
+    start, end = (to_time(pattern.hours[0][0]), to_time(pattern.hours[-1][1])) if pattern.hours else (None, None)
+    try:
+        days = Recurrence(rrule=rule, first_day=max(first, tomorrow), last_day=last, start_time=start, end_time=end)
+        return apply_cadence(days, cadence, tomorrow)
+    except ValueError:
+        return None
+
+
+def _find_bounds(text: str, today: date) -> tuple[date, date | None]:
+    """Return the first and last day of a series. A single day is its first."""
+    text = re.sub(r"(?i)\bstarting(?: in| on| from)?\b", "from", LENGTH.sub(" ", text))
+    dates = [days for clause in split("[,;]", _unbracket(text)) for days in read_time(clause, today).dates]
+    first = max((days.first for days in dates), default=today)
+    return first, min((days.last for days in dates if days.first != days.last != date.max), default=None)

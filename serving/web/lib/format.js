@@ -2,8 +2,14 @@
 
 const LOCALE = "en-GB"; // The language of the page and of the server's labels.
 
-export const formatDate = (timestamp) => new Date(timestamp).toLocaleDateString(LOCALE, { dateStyle: "medium" });
-export const formatTime = (timestamp) => new Date(timestamp).toLocaleString(LOCALE, { dateStyle: "medium", timeStyle: "short" });
+let timeZone; // The browser's until somebody is signed in.
+export const setViewerZone = (zone) => (timeZone = zone);
+export const getViewerZone = () => timeZone;
+
+export const formatDate = (timestamp) => new Date(timestamp).toLocaleDateString(LOCALE, { dateStyle: "medium", timeZone });
+export const formatTime = (timestamp) => new Date(timestamp).toLocaleString(LOCALE, { dateStyle: "medium", timeStyle: "short", timeZone });
+export const formatRange = (start, end) =>
+  new Intl.DateTimeFormat(LOCALE, { weekday: "short", day: "numeric", month: "short", year: "numeric", hour: "2-digit", minute: "2-digit", timeZone }).formatRange(new Date(start), new Date(end));
 export const formatNumber = (value) => value.toLocaleString(LOCALE, { maximumFractionDigits: 1 });
 export const formatPercent = (fraction) => `${Math.round(fraction * 100)}\u00a0%`;
 export const pluralise = (value, one, many = `${one}s`) => `${formatNumber(value)} ${formatNumber(value) === "1" ? one : many}`;

@@ -1,9 +1,10 @@
 // Short option labels, so that a menu of seven dishes is not repeated for every possible day.
 
 import { capitalise, formatList, joinParts } from "../lib/format.js";
+import { withLocalTimes } from "./times.js";
 
 /** Return labels by option ID. Once there is a winner, sets and task splits are described by how they differ from it. */
-export function shortenLabels({ options, issues, labels, verdict }) {
+function shortenLabels({ options, issues, labels, verdict }) {
   if (!verdict?.winner) return labels;
   const names = ({ candidates }) => candidates.map(({ label }) => label);
   const describeDifference = (word, some, others) => {
@@ -18,4 +19,11 @@ export function shortenLabels({ options, issues, labels, verdict }) {
     return formatList(these);
   };
   return Object.fromEntries(options.map(({ id, choices }) => [id, capitalise(joinParts(...choices.map(describeChoice))) || labels[id]]));
+}
+
+/** Return the short labels by option ID, with the viewer's own time where that differs. */
+export function labelOptions(state) {
+  const labels = { ...shortenLabels(state) };
+  for (const { id, choices } of state.options) labels[id] = withLocalTimes(labels[id], choices.flatMap(({ candidates }) => candidates), state);
+  return labels;
 }

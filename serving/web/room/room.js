@@ -11,11 +11,12 @@ import { renderQuestion } from "../twin/questions.js";
 import { renderCertificate } from "./certificate.js";
 import { listMoves, renderMoves, renderVersions } from "./debate.js";
 import { canManage, correctButton } from "./issues.js";
-import { shortenLabels } from "./labels.js";
+import { labelOptions } from "./labels.js";
 import { isCancelled, manageButtons, renderDeletionReceipt } from "./manage.js";
 import { renderPlan } from "./plan.js";
 import { renderOwnReasons } from "./reasons.js";
 import { findLatestBallot, renderStandings } from "./standings.js";
+import { withLocalTimes } from "./times.js";
 import { renderCitations, renderSubsets, renderVerdict } from "./verdict.js";
 import { voteButton } from "./vote.js";
 
@@ -97,7 +98,7 @@ async function loadState(me, id, before) {
   if (fingerprint === before?.fingerprint) return before;
   const done = state.verdict ? await get(path`rooms/${id}/actions`) : [];
   const isParticipant = state.participants.includes(me.uid);
-  return { ...state, fingerprint, address, labels: shortenLabels(state), me, isParticipant, action: done.at(-1), name: (uid) => state.charter.names[uid] ?? uid };
+  return { ...state, fingerprint, address, labels: labelOptions(state), me, isParticipant, action: done.at(-1), name: (uid) => state.charter.names[uid] ?? uid };
 }
 
 /** Refresh after each event, at most four times a second, and poll when there are none. */
@@ -155,11 +156,17 @@ function renderProgress(state) {
       !state.verdict && correctButton(state)));
 }
 
-function renderQuestions({ room_id, me }, questions) {
+function renderQuestions(state, questions) {
+  const { room_id, me, issues } = state;
+  const localise = (question) => {
+    const issue = issues.find(({ name }) => name === question.issue);
+    const about = issue?.subject ? [issue.subject] : (issue?.candidates.filter(({ id }) => id === question.candidate) ?? []);
+    return { ...question, text: withLocalTimes(question.text, about, state) };
+  };
   const answer = ({ id }) => async (answer) => {
     await post(path`rooms/${room_id}/answers/${me.uid}`, { question: id, answer });
     toast("Answer submitted.");
     dispatchEvent(new Event("room-changed"));
   };
-  return h(".card.notice.stack", h("h2.kicker", "Questions for you"), questions.map((each) => renderQuestion(each, answer(each))));
+  return h(".card.notice.stack", h("h2.kicker", "Questions for you"), questions.map((each) => renderQuestion(localise(each), answer(each))));
 }

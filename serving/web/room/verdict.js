@@ -8,6 +8,7 @@ import { capitalise, formatList, formatNumber, joinParts } from "../lib/format.j
 import { renderCommitments } from "./debate.js";
 import { canManage, correctButton } from "./issues.js";
 import { isCancelled } from "./manage.js";
+import { describeLocalTime, isDated } from "./times.js";
 import { voteButton } from "./vote.js";
 
 /** The outcomes of parley/outcomes.py: label and tone. */
@@ -34,10 +35,14 @@ export function renderVerdict(state) {
   const [before, now] = history.slice(-2).map((round) => round.winner ?? round.outcome);
   const [title, tone] = describeOutcome(state.verdict);
   const assigned = tasks.flatMap((share) => share.tasks);
+  const renderCandidate = (candidate, index, all) => {
+    const [time, next] = [candidate, all[index + 1] ?? {}].map((each) => describeLocalTime(each, state));
+    return [candidate.label, time && time !== next && h("small", capitalise(time))];
+  };
   const settled = winner
-    ? winner.choices.filter(({ issue }) => !assigned.includes(issue)).map(({ issue, candidates }) => [issue, candidates.map(({ label }) => label)])
-    : subgroups.map(({ people, label }) => [formatList(people.map(state.name)), [label]]);
-  const hasTime = winner?.choices.some(({ candidates }) => candidates.some(({ start }) => start));
+    ? winner.choices.filter(({ issue }) => !assigned.includes(issue)).map(({ issue, candidates }) => [issue, candidates.map(renderCandidate)])
+    : subgroups.map(({ people, option, label }) => [formatList(people.map(state.name)), [state.labels[option] ?? label]]);
+  const hasTime = winner?.choices.some(({ candidates }) => candidates.some(isDated));
   return [
     tone !== "good" && h(".card.notice", { class: tone }, h("h2", title), h("p", why.join(" "))),
     settled.length > 0 && h("dl.decision", settled.map(([heading, values]) => h("div", h("dt.kicker", heading), values.map((label) => h("dd", label))))),

@@ -6,6 +6,7 @@ import { button, checkbox, field, input, openFormDialog, select, submitButton, t
 import { capitalise } from "../lib/format.js";
 import { isCancelled } from "./manage.js";
 import { rankOptions } from "./standings.js";
+import { withLocalTimes } from "./times.js";
 
 const SCORES = [["", "Twin’s score"], ...[5, 4, 3, 2, 1, 0].map((score) => [score, `${score} of 5`])];
 
@@ -27,7 +28,7 @@ function openVoteDialog(state) {
   const favourite = (id) => h("li", checkbox(state.labels[id], { type: "radio", name: "option", value: id }));
   const renderScores = ({ name, candidates }) =>
     h("fieldset", h("legend", capitalise(name)),
-      h(".rows.ballot", candidates.map(({ label }) => h("label.spread", h("span", label), select(`${name}: ${label}`, SCORES)))));
+      h(".rows.ballot", candidates.map((each) => h("label.spread", h("span", withLocalTimes(each.label, [each], state)), select(`${name}: ${each.label}`, SCORES)))));
   openFormDialog("Your own vote", cast,
     h("p", "It overrules your twin, which learns from it."),
     h("fieldset", h("legend", "Your favourite"), h("ul.rows.ballot", rankOptions(state).map(favourite))),

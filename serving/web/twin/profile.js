@@ -6,6 +6,7 @@ import { actions, bar, button, confirmErasure, input, quietButton, section, tag,
 import { capitalise, formatDate, formatNumber, formatPercent, joinParts, pluralise } from "../lib/format.js";
 import { editEntry } from "./entry-editor.js";
 import { renderQuote } from "./evidence.js";
+import { editHours } from "./hours.js";
 
 const KINDS = {
   dealbreaker: "Hard limits",
@@ -50,7 +51,7 @@ export async function profileView({ me }) {
   return [
     h("h1", "Your profile"),
     h("p.lead", "What your twin knows about you, with sources. Corrections apply immediately to answers and rooms."),
-    h(".columns", h("div", h(".stack", actions(button("Add an entry", () => editEntry(me, null, load)), quietButton("Allergies, times and budget", () => navigate("#/limits")), quietButton("What others may learn", () => navigate("#/privacy"))), search), list), aside),
+    h(".columns", h("div", h(".stack", actions(button("Add an entry", () => editEntry(me, null, load)), quietButton("Allergies, times and budget", () => navigate("#/limits")), quietButton("Waking and working hours", () => editHours(me, profile.entries, load)), quietButton("What others may learn", () => navigate("#/privacy"))), search), list), aside),
   ];
 }
 

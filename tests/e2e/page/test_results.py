@@ -78,3 +78,28 @@ def test_members_see_each_response_to_a_plan(server: RunningServer, client: ApiC
     tab.expect_text("Bria accepts")
     expect(tab.page.get_by_role("listitem").filter(has_text="Abel").first).to_contain_text("Not possible")
     tab.check_layout("plan")
+
+
+def test_times_are_on_the_viewers_clock_and_follow_their_hours(
+    server: RunningServer, client: ApiClient, tab: Tab
+) -> None:
+    people = [
+        client.create_person("ida-page-zones", timezone="Europe/Berlin"),
+        client.create_person("lou-page-zones", timezone="America/Los_Angeles"),
+    ]
+    question = "When is the call from March 2027 on: Mondays 11:00-12:00 or Mondays 17:00-18:00 Berlin time?"
+    room = client.decide(client.create_project("page-zones", *people), question, people)["room_id"]
+    tab.page.goto(f"{server.url}/#/rooms/{room}")
+    tab.press("Lou")
+    expect(tab.page.locator(".decision")).to_contain_text("1 Mar 2027, 08:00")
+    tab.expect_text("It is at night in your time zone.")
+    tab.check_layout("local-time")
+    tab.page.goto(f"{server.url}/#/profile")
+    tab.press("Waking and working hours")
+    tab.type("Awake from", "12:00")
+    tab.type("Awake until", "05:00")
+    tab.page.get_by_label("My working hours").select_option("preferred")
+    tab.check_layout("hours")
+    tab.press("Save")
+    tab.expect_text("09:00-17:00 (working hours)")
+    assert "11:00" in client.decide("page-zones", question.replace("Mondays", "Fridays"), people)["winner"]

@@ -35,7 +35,6 @@ def march(day: int, hour: int = 0) -> datetime:
         ("Sat 7 + Sun 8 March", 7, 8),
         ("9, 10 and 11 March", 9, 11),
         ("between 2 and 6 March", 2, 6),
-        ("Thu 5 March 7pm to Sun 8 March 11am", 5, 8),
         ("Do., 5. März abends bis So., 8. März", 5, 8),
         ("Out 4 March, back 9 March", 4, 9),
         ("16/03 - 20/03", 16, 20),

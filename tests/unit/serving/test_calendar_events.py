@@ -87,3 +87,12 @@ async def test_a_time_is_tentative_until_an_unknown_constraint_is_settled() -> N
         assert [each.status for each in build_calendar_events(events)] == [status]
         verdict = [each for each in events if each.kind is EpisodeKind.VERDICT][-1]
         assert _build_event(verdict).data.provisional == (answer is None)
+
+
+async def test_a_series_given_as_a_rule_starts_on_its_first_date_and_ends_in_utc() -> None:
+    rule = {"rrule": "FREQ=WEEKLY;BYDAY=TH", "start_time": "09:00", "end_time": "10:00", "last_day": "2026-10-05"}
+    when = {"name": "when", "options": [{"id": "club", "attributes": {"recurrence": rule}}, EVENING]}
+    found = await build_calendars(ScriptedTwin("ana", {"club": 5}), ScriptedTwin("ben", {"club": 4}), issues=[when])
+    [event] = found[None]
+    assert (event.start.weekday(), event.start.hour, event.start.tzinfo.key) == (3, 9, "Pacific/Auckland")
+    assert event["rrule"]["UNTIL"] == [datetime(2026, 9, 30, 20, tzinfo=UTC)]

@@ -1,0 +1,39 @@
+// A candidate's time on the viewer's clock. Its label stays as the organiser wrote it.
+
+import { formatRange, getViewerZone } from "../lib/format.js";
+
+const DAY_MS = 86_400_000;
+
+/** The offset of a zone at an instant, such as "+02:00". */
+const findOffset = (instant, timeZone) =>
+  new Date(instant).toLocaleString("en", { timeZone, timeZoneName: "longOffset" }).match(/[+-]\d\d:\d\d/)?.[0] ?? "+00:00";
+
+/** The first occurrence of a series that has hours. */
+function findFirst({ first_day, start_time, end_time, timezone }, roomZone) {
+  if (!first_day || !(start_time || end_time)) return {};
+  const place = (time) => {
+    const [local, zone] = [`${first_day}T${time ?? "00:00:00"}`, timezone ?? roomZone];
+    return local + findOffset(local + findOffset(`${local}Z`, zone), zone);
+  };
+  const [start, end] = [place(start_time), Date.parse(place(end_time))];
+  return { start, end: new Date(end > Date.parse(start) ? end : end + DAY_MS).toISOString() };
+}
+
+export const isDated = ({ start, attributes }) => Boolean(start || attributes?.recurrence?.first_day);
+
+/** "Tue 16 Mar 2027, 09:00–10:00 your time". Empty for whole days, and for a single time in the viewer's own zone. */
+export function describeLocalTime(candidate, { charter }) {
+  const roomZone = charter.proposal.timezone;
+  const { start, end } = candidate.start ? candidate : findFirst(candidate.attributes?.recurrence ?? {}, roomZone);
+  if (!end) return "";
+  if (!candidate.start) return `first on ${formatRange(start, end)} your time`;
+  const isMidnight = (at) => at.includes("T00:00:00") || new Date(at).toLocaleTimeString("en-GB", { timeZone: roomZone }) === "00:00:00";
+  const isOwn = start.replace("Z", "+00:00").endsWith(findOffset(start, getViewerZone()));
+  return isOwn || [start, end].every(isMidnight) ? "" : `${formatRange(start, end)} your time`;
+}
+
+/** Append the local times of these candidates to a text. */
+export function withLocalTimes(text, candidates, state) {
+  const times = new Set(candidates.map((each) => describeLocalTime(each, state)).filter(Boolean));
+  return times.size ? `${text} (${[...times].join("; ")})` : text;
+}

@@ -1,0 +1,118 @@
+"""Every part of a time in a question reaches a value or is asked about. The LLM's answers are scripted."""
+
+from datetime import UTC, datetime
+from zoneinfo import ZoneInfo
+
+import pytest
+
+from negotiation.parsing.interface import ParsedQuestion, ParseRequest
+from negotiation.parsing.offline.parser import parse_question
+from tests.unit.negotiation.test_llm_parser import choice, parse
+
+
+def read(question: str, zone: str = "Europe/Berlin") -> ParsedQuestion:
+    return parse_question(ParseRequest(question=question, asked_at=datetime(2026, 11, 20, tzinfo=UTC), timezone=zone))
+
+
+def summarise(parsed: ParsedQuestion) -> list[str]:
+    """Each option's first start in UTC and its hours; for a series also the count and the last start."""
+    lines = []
+    for each in parsed.issues[0].candidates:
+        first, *later = each.list_times(ZoneInfo(parsed.timezone))
+        line = f"{first.start.astimezone(UTC):%y-%m-%d %H:%M} {(first.end - first.start).total_seconds() / 3600:g}h"
+        lines.append(f"{line} x{len(later) + 1} {later[-1].start.astimezone(UTC):%m-%d %H:%M}" if later else line)
+    return lines
+
+
+@pytest.mark.parametrize(
+    ("options", "first", "second"),
+    [
+        ("16 March 2027 1pm ET or 17 March 2027 4pm ET", "27-03-16 17:00 2h", "27-03-17 20:00 2h"),
+        ("16 March 2027 PM or 17 March 2027 AM", "27-03-16 11:00 6h", "27-03-17 08:00 3h"),
+        (
+            "16 March 2027 11:00-12:00 Berlin time or 16 March 2027 17:00-18:00 Berlin time",
+            "27-03-16 10:00 1h",
+            "27-03-16 16:00 1h",
+        ),
+        ("June 3, 2028 or June 10, 2028", "28-06-02 22:00 24h", "28-06-09 22:00 24h"),
+        ("Jun. 3rd, 2028, 2:30 p.m. or Jun. 10th, 2028, 4 p.m.", "28-06-03 12:30 2h", "28-06-10 14:00 2h"),
+        (
+            "Tuesdays 18:00 or Fridays 18:00 until 4 December",
+            "26-11-24 17:00 2h x2 12-01 17:00",
+            "26-11-27 17:00 2h x2 12-04 17:00",
+        ),
+        ("Thu 4 March 7pm to Sun 7 March 11am or 9 March", "27-03-04 18:00 64h", "27-03-08 23:00 24h"),
+        ("3/4 at 2pm or 3/17 at 4pm", "27-03-04 13:00 2h", "27-03-17 15:00 2h"),
+        ("1 July 9am PST or 1 July 18:00 JST", "27-07-01 16:00 2h", "27-07-01 09:00 2h"),
+        ("1 July 14:00 UTC+5:30 or 2027-07-02T14:00-05:00", "27-07-01 08:30 2h", "27-07-02 19:00 2h"),
+        ("1 July 2pm or 2 July 3pm? All times are Central Time", "27-07-01 19:00 2h", "27-07-02 20:00 2h"),
+        ("1 July 23:00 for 90 minutes or 2 July 3pm (30 min)", "27-07-01 21:00 1.5h", "27-07-02 13:00 0.5h"),
+        ("1 July 2pm or 2 July 3pm, for 3 hours", "27-07-01 12:00 3h", "27-07-02 13:00 3h"),
+        ("1 July 14:00 to 3 July 12:00 or 8 July before noon", "27-07-01 12:00 46h", "27-07-08 07:00 3h"),
+        (
+            "Mondays 10:00 ET or Thursdays 14:00 CET, from 1 March, until 31 March",
+            "27-03-01 15:00 2h x5 03-29 14:00",
+            "27-03-04 13:00 2h x4 03-25 13:00",
+        ),
+        (
+            "every other Monday 10:00 or last Friday of the month 14:00, starting 3 March, 3 times",
+            "27-03-08 09:00 2h x3 04-05 08:00",
+            "27-03-26 13:00 2h x3 05-28 12:00",
+        ),
+    ],
+)
+def test_notation_is_read(options: str, first: str, second: str) -> None:
+    parsed = read(f"When is the call: {options}?")
+    assert (summarise(parsed), parsed.unused) == ([first, second], ())
+
+
+@pytest.mark.parametrize(
+    ("question", "part"),
+    [
+        ("When: 1 July 14:00 IST or 2 July 14:00 IST?", "IST"),
+        ("When: 1 July 2pm or 2 July 3pm my time?", "my time"),
+        ("Dinner on 1 July at 7pm XYZ: pizza or sushi?", "XYZ"),
+        ("When: 1 July 9am or 2 July 9am in New York?", "New York"),
+        ("When: 1 July or 2 July at sunset?", "at sunset"),
+        ("When: 30 February 10:00 or 2 March 11:00?", "30 February"),
+        ("Which slot until the holidays: Mondays 10:00 or Fridays 10:00?", "holidays"),
+        ("When: 6/3/2028 or 6/10/2028?", "6/3/2028"),
+        ("When: 1 July late morning or 2 July early afternoon?", "late morning"),
+        ("When is the half-day workshop: 1 July 9:00 or 2 July 13:00?", "half-day"),
+        ("When is our monthly meeting: Mondays 10:00 or Fridays 10:00?", "monthly"),
+        ("When do we train twice a week: Mondays 10:00 or Fridays 10:00?", "twice"),
+        ("When: Mondays 10:00 or Fridays 10:00, except in August?", "August"),
+    ],
+)
+def test_what_is_not_read_is_asked(question: str, part: str) -> None:
+    assert part in " ".join(read(question).unused)
+
+
+@pytest.mark.parametrize(("zone", "label"), [("America/Chicago", "3 June 2028"), ("Europe/London", "6 March 2028")])
+def test_numeric_dates_follow_the_country(zone: str, label: str) -> None:
+    parsed = read("When: 6/3/2028 or 6/10/2028?", zone)
+    assert (parsed.issues[0].candidates[0].label, parsed.unused) == (label, ())
+
+
+def test_letters_away_from_a_time_are_no_zone() -> None:
+    assert read("What do we do at Christmas time: yoga or PT?").timezone == "Europe/Berlin"
+
+
+async def test_code_computes_the_end_the_zone_and_the_first_date_of_a_series() -> None:
+    time = {"start_time": "13:00", "minutes": 45, "timezone": "EST", "rrule": "FREQ=WEEKLY;INTERVAL=2;BYDAY=MO;COUNT=3"}
+    parsed = await parse("Three alternate Mondays at one, out east?", choice({"label": "Mondays", "time": time}))
+    assert summarise(parsed) == ["26-06-08 17:00 0.75h x3 07-06 17:00"]
+
+
+async def test_a_written_zone_that_the_llm_drops_is_restored() -> None:
+    option = {"label": "1 July 1pm ET", "time": {"first_day": "2026-07-01", "start_time": "13:00"}}
+    parsed = await parse("1 July 1pm ET?", choice(option))
+    assert (summarise(parsed), parsed.rejected) == (["26-07-01 17:00 2h"], {"zone_differs_from_text": 1})
+
+
+async def test_an_open_weekly_time_gives_series_in_both_modes() -> None:
+    question = "Find a weekly 30-minute slot in March 2027."
+    slot = {"first_day": "2027-03-01", "last_day": "2027-03-31", "minutes": 30, "every_weeks": 1}
+    parsed = await parse(question, {"issues": [{"type": "open_time", "name": "slot", **slot}]})
+    assert parsed.parsed_by == "model" and summarise(parsed) == summarise(read(question, "UTC"))
+    assert summarise(parsed)[0] == "27-03-01 09:00 0.5h x5 03-29 09:00"
