@@ -55,7 +55,7 @@ def find_own_authors(document: ParsedDocument, upload: UploadContext) -> frozens
         return frozenset()
     addresses = [alias for alias in person.aliases if document.source == "mail" and "@" in _normalize_name(alias)]
     if exact := _match_authors(authors, addresses or (person.name, *person.aliases)):
-        return exact
+        return exact if addresses else _drop_namesakes(exact, document.addressed)
     first = (
         frozenset[str]()
         if addresses
@@ -78,6 +78,11 @@ def find_own_authors(document: ParsedDocument, upload: UploadContext) -> frozens
         f"{problem} {person.name}. It names: {listing}.",
         f"If one is {person.name}, add that name to their aliases (PUT /people/{person.uid}) and retry the import.",
     )
+
+
+def _drop_namesakes(senders: frozenset[str], recipients: Sequence[str]) -> frozenset[str]:
+    """Of several addresses under the user's name, keep those that also receive mail, if any do."""
+    return _filter_by_name(senders, (split_author(each)[-1] for each in recipients)) or senders
 
 
 def _list_name_variants(person: Author) -> list[str]:

@@ -1,7 +1,9 @@
 """The parser interface with its options, result types and error."""
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from datetime import date, datetime, timedelta
+from enum import StrEnum
 from typing import Literal, Protocol, Self, override, runtime_checkable
 
 from pydantic import AwareDatetime, Field
@@ -188,6 +190,17 @@ class CalendarNote(Value):
     day: date
 
 
+class SkipReason(StrEnum):
+    """Kinds of skipped content that several formats share. Each value is shown before "were left out"."""
+
+    UNREADABLE = "Messages that cannot be read"
+    NO_TEXT = "Messages without text"
+    SYSTEM = "System notices and bot messages"
+    UNSENT = "Drafts and unsent messages"
+    DUPLICATE = "Duplicates and earlier versions"
+    STRAY_LINE = "Lines outside of any message"
+
+
 class ParsedDocument(Value):
     """The result of parsing one file. Ranges are offsets into the UTF-8 bytes of `text`.
 
@@ -205,7 +218,9 @@ class ParsedDocument(Value):
         cancelled: Cancelled events, in the form of `Cancellation.encoded`.
         invitations: Byte ranges of calendar text written by other people.
         private_from: Character offset from which the text is never shared. The `notes` start there.
-        left_out: User-facing warnings about content that was skipped.
+        skipped: How many records were not imported, by `SkipReason` or another plural noun phrase. A parser must
+            count here every record that it does not return. If there are `items`, only they are imported.
+        warnings: User-facing sentences about losses that are not a count of records.
     """
 
     name: str
@@ -224,7 +239,13 @@ class ParsedDocument(Value):
     invitations: tuple[tuple[int, int], ...] = ()
     private_from: int | None = None
     notes: tuple[CalendarNote, ...] = ()
-    left_out: tuple[str, ...] = ()
+    skipped: dict[str, int] = Field(default_factory=dict)
+    warnings: tuple[str, ...] = ()
+
+    @property
+    def left_out(self) -> tuple[str, ...]:
+        """The sentences of the upload's report."""
+        return (*self.warnings, *describe_skipped(self.skipped))
 
     @property
     def is_records(self) -> bool:
@@ -233,8 +254,12 @@ class ParsedDocument(Value):
 
     def with_skipped(self, counts: Mapping[str, int]) -> Self:
         """Return a copy that also reports skipped content, such as `{"Pictures": 2}`. Zero counts are ignored."""
-        warnings = (f"{what} were left out: {count:,}." for what, count in counts.items() if count)
-        return self.model_copy(update={"left_out": (*self.left_out, *warnings)})
+        return self.model_copy(update={"skipped": dict(Counter(self.skipped) + Counter(counts))})
+
+
+def describe_skipped(counts: Mapping[str, int]) -> list[str]:
+    """Return a sentence for each kind of skipped content."""
+    return [f"{what} were left out: {count:,}." for what, count in counts.items() if count]
 
 
 class Parser(Protocol):

@@ -109,3 +109,9 @@ def iter_records(record: Record, key: str) -> Iterator[Record | None]:
     """Yield each object in the list under `key`, and None for each element that is not an object."""
     for value in get_list(record, key):
         yield cast(Record, value) if isinstance(value, dict) else None
+
+
+def parse_records(data: bytes) -> list[Record]:
+    """Parse a JSON list. Each element that is not an object, or a damaged file, gives an empty record to count."""
+    value = try_parse_json(data)
+    return [each or {} for each in iter_records({"list": value}, "list")] if isinstance(value, list) else [{}]

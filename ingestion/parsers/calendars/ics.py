@@ -116,8 +116,8 @@ def _parse_calendar(name: str, text: str, options: ParseOptions, identity: Calen
         events=tuple(expanded.events),
         calendar=_clip_window(span, calendar),
         cancelled=tuple(sorted({each.encoded for each in cancelled})),
-        left_out=(*left_out, *expanded.left_out),
-    )
+        warnings=(*left_out, *expanded.left_out),
+    ).with_skipped(expanded.skipped)
 
 
 def _get_header(calendar: Calendar, name: str) -> str:

@@ -1,6 +1,6 @@
 """Expand a calendar into occurrences with the same IDs that calendar APIs use."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, time, timedelta, tzinfo
 from typing import Any, NamedTuple
@@ -14,6 +14,7 @@ from ingestion.parsers.calendars.cancellations import Cancellation, Cancellation
 from ingestion.parsers.calendars.recurrence import Component, expand_events, normalize_series, to_all_day_date
 
 _MAX_UID_LENGTH = 500
+_UNREADABLE = "Events without a readable time"
 _EVENT_ERRORS = (ValueError, TypeError, KeyError, AttributeError, OverflowError, IndexError)
 
 
@@ -33,6 +34,7 @@ class ExpandedCalendar:
     cancelled: list[Cancellation] = field(default_factory=list)
     free: list[Cancellation] = field(default_factory=list)
     left_out: list[str] = field(default_factory=list)
+    skipped: Counter[str] = field(default_factory=Counter[str])
 
 
 def normalize_uids(calendar: Calendar) -> list[Component]:
@@ -77,6 +79,7 @@ def expand_calendar(
         try:
             event = _build_event(component, series, lines, user_zone).model_copy(update={"unsure": status == "unsure"})
         except _EVENT_ERRORS:
+            expanded.skipped[_UNREADABLE] += 1
             continue
         key = (event.uid, event.recurrence)
         if (*key, event.start) in seen or _is_cancelled(event, cancellations, key in overrides, user_zone):
@@ -86,6 +89,14 @@ def expand_calendar(
             expanded.free.append(Cancellation(uid=key[0], occurrence=key[1], stated=event.revised_at))
         else:
             expanded.events.append(event)
+    expanded.skipped["Times of cancelled events"] = len(expanded.cancelled)
+    expanded.skipped["Times of events that are free, declined or take no time"] = len(
+        {each.uid for each in expanded.free}
+    )
+    if not expanded.left_out:  # Otherwise some of these have been reported as unreadable.
+        start, end = options.window
+        reason = f"Times of events with no occurrence from {start:%Y-%m-%d} to {end:%Y-%m-%d}"
+        expanded.skipped[reason] = len(by_uid.keys() - {uid for uid, _, _ in seen})
     expanded.events.sort(key=lambda event: (event.start, event.end, event.uid))
     return expanded
 
@@ -99,6 +110,8 @@ def _group_active_events(calendar: Calendar, expanded: ExpandedCalendar, zone: t
             expanded.cancelled.append(_build_cancellation(event, cancels_all, zone))
         elif getattr(event.get("DTSTART"), "dt", None) is not None:
             by_uid[str(event["UID"])].append(event)
+        else:
+            expanded.skipped[_UNREADABLE] += 1
     for series in by_uid.values():
         normalize_series(series, zone)
     return by_uid

@@ -3,7 +3,7 @@
 import re
 from zoneinfo import ZoneInfo
 
-from ingestion.parsers.base import ItemKind, ParsedDocument, ParseOptions
+from ingestion.parsers.base import ItemKind, ParsedDocument, ParseOptions, SkipReason
 from ingestion.parsers.chats.messages import (
     ExportedMessage,
     MessageCollector,
@@ -41,7 +41,11 @@ class DiscordJsonParser:
             if message is None:
                 collector.add(None)
             elif _is_user_message(message):
+                if get_str(message, "content").strip() and get_str(message, "forwardedMessage", "content"):
+                    collector.skip("Forwarded texts below a comment")
                 collector.add(_parse_message(message, thread, zone))
+            else:
+                collector.skip(SkipReason.SYSTEM)
         return build_chat_document(name, "application/json", "discord", collector, options)
 
 

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from ingestion.parsers.base import ItemKind, ParsedDocument, ParseOptions
+from ingestion.parsers.base import ItemKind, ParsedDocument, ParseOptions, SkipReason
 from ingestion.parsers.chats.discord import DISCRIMINATOR, format_channel_name
 from ingestion.parsers.chats.html_blocks import HtmlBlock, decode_page, extract_text, split_blocks
 from ingestion.parsers.chats.messages import (
@@ -50,9 +50,9 @@ class DiscordHtmlParser:
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse user messages, with the same authors and keys as `DiscordJsonParser`."""
-        entries = list(_iter_messages(name, decode_page(name, data)))
-        dates = parse_timestamps([text for entry in entries for text in (entry.timestamp, entry.edited)], options)
         collector = MessageCollector()
+        entries = list(_iter_messages(name, decode_page(name, data), collector))
+        dates = parse_timestamps([text for entry in entries for text in (entry.timestamp, entry.edited)], options)
         for entry, shown, edited in zip(entries, dates[::2], dates[1::2], strict=True):
             at = from_unix_time((entry.number >> 22) / 1000 + EPOCH) if entry.number >= MIN_SNOWFLAKE_ID else shown
             revised = edited if at is not None and edited is not None and edited > at else None
@@ -60,7 +60,7 @@ class DiscordHtmlParser:
         return build_chat_document(name, "text/html", "discord", collector, options)
 
 
-def _iter_messages(name: str, page: str) -> Iterator[_RawMessage]:
+def _iter_messages(name: str, page: str, collector: MessageCollector) -> Iterator[_RawMessage]:
     thread, header = "", _GroupHeader()
     for opening, block in split_blocks(name, page, BLOCK_START):
         if "preamble" in opening[0]:
@@ -73,6 +73,8 @@ def _iter_messages(name: str, page: str) -> Iterator[_RawMessage]:
             message = ExportedMessage(header.author, text, None, f"discord:{opening['id']}", kind, thread=thread)
             timestamp = _get_title(block.find("chatlog__short-timestamp")) or header.timestamp
             yield _RawMessage(int(opening["id"]), message, timestamp, _get_title(edited))
+        elif opening["id"] is not None:
+            collector.skip(SkipReason.SYSTEM)
 
 
 def _get_text_and_kind(block: HtmlBlock) -> tuple[str, ItemKind]:

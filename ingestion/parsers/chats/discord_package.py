@@ -16,7 +16,7 @@ from ingestion.parsers.chats.messages import (
     parse_iso_time,
 )
 from ingestion.parsers.documents.csv_tables import iter_csv_rows
-from ingestion.parsers.json_fields import Record, as_records, get_int, get_str, try_parse_json
+from ingestion.parsers.json_fields import Record, as_records, get_int, get_str, parse_records, try_parse_json
 
 COLUMNS = ("ID", "Timestamp", "Contents")
 SIGNATURE = re.compile(
@@ -76,12 +76,12 @@ def _collect_channel(collector: MessageCollector, name: str, data: bytes, thread
             else None
         )
     collector.messages += sorted(channel.messages, key=lambda message: message.at or MIN_TIMESTAMP)
-    collector.unreadable += channel.unreadable
+    collector.skipped += channel.skipped
 
 
 def _iter_rows(name: str, data: bytes) -> Iterator[Record]:
     """Read JSON (since 2024) or CSV (before)."""
     if data.lstrip(b"\xef\xbb\xbf \r\n").startswith(b"["):
-        yield from as_records(try_parse_json(data))
+        yield from parse_records(data)
     else:
         yield from iter_csv_rows(name, data, COLUMNS)

@@ -9,7 +9,7 @@ from ingestion.parsers.chats.discord import DISCRIMINATOR, format_channel_name
 from ingestion.parsers.chats.messages import ExportedMessage, MessageCollector, build_chat_document, clean_name
 from ingestion.parsers.chats.timestamps import parse_timestamps
 from ingestion.parsers.documents.csv_tables import iter_csv_rows
-from ingestion.parsers.documents.text import decode_text
+from ingestion.parsers.documents.text import decode_head, decode_text
 
 PREAMBLE = re.compile(
     r"\ufeff?\s*={20,}\r?\n(?:Guild|Server): (?P<guild>[^\r\n]*)\r?\nChannel: (?P<channel>[^\r\n]*)\r?\n"
@@ -30,7 +30,7 @@ class DiscordTextParser:
 
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is in this format."""
-        head = data[:2_000].decode("utf-8", "ignore")
+        head = decode_head(data, 2_000)
         return PREAMBLE.match(head) is not None or _is_csv(head)
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
@@ -57,7 +57,8 @@ def _is_csv(head: str) -> bool:
 
 def _parse_csv(name: str, data: bytes) -> list[_RawMessage]:
     return [
-        _RawMessage(row["Date"], row["Author"], row.get("Content", "")) for row in iter_csv_rows(name, data, COLUMNS)
+        _RawMessage(row.get("Date", ""), row.get("Author", ""), row.get("Content", ""))
+        for row in iter_csv_rows(name, data, COLUMNS)
     ]
 
 

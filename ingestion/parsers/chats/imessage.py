@@ -1,11 +1,12 @@
 """Parse the text and HTML output of imessage-exporter."""
 
 import re
+from collections import Counter
 from collections.abc import Iterator
 from pathlib import PurePosixPath
 from typing import NamedTuple
 
-from ingestion.parsers.base import ParsedDocument, ParseOptions
+from ingestion.parsers.base import ParsedDocument, ParseOptions, SkipReason
 from ingestion.parsers.chats.html_blocks import HtmlBlock, decode_page, extract_text, split_blocks
 from ingestion.parsers.chats.messages import (
     SELF_LABELS,
@@ -15,7 +16,7 @@ from ingestion.parsers.chats.messages import (
     clean_name,
 )
 from ingestion.parsers.chats.timestamps import parse_timestamps
-from ingestion.parsers.documents.text import decode_text
+from ingestion.parsers.documents.text import decode_head, decode_text
 
 _DATE = r"[A-Z][a-z]{2} \d{2}, \d{4} [ \d]\d:\d{2}:\d{2} [AP]M"
 TIMESTAMP = re.compile(rf"^(?P<date>{_DATE})(?P<rest>[^\r\n]*)\r?$", re.MULTILINE)
@@ -36,13 +37,15 @@ class IMessageTextParser:
 
     def can_parse(self, name: str, data: bytes) -> bool:
         """Return whether the file is in this format."""
-        head = data[:16_384].decode("utf-8", "ignore").removeprefix("\ufeff")
+        head = decode_head(data, 16_384).removeprefix("\ufeff")
         return TIMESTAMP.match(head) is not None and any(map(_starts_message, TIMESTAMP.finditer(head)))
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse messages, treating "Me" as the user. Skips reactions, attachments and system messages."""
         text, _ = decode_text(name, data)
-        return _build_document(name, "text/plain", list(_iter_messages(text.replace("\r\n", "\n"))), options)
+        skipped = Counter[str]()
+        entries = list(_iter_messages(text.removeprefix("\ufeff").replace("\r\n", "\n"), skipped))
+        return _build_document(name, "text/plain", entries, options).with_skipped(skipped)
 
 
 class IMessageHtmlParser:
@@ -56,8 +59,8 @@ class IMessageHtmlParser:
         """Parse messages, treating "Me" as the user. Replies appear twice and are deduplicated."""
         entries = (_parse_bubble(block) for _, block in split_blocks(name, decode_page(name, data), MESSAGE_START))
         return _build_document(
-            name, "text/html", list(dict.fromkeys(entry for entry in entries if entry.text)), options
-        )
+            name, "text/html", list(dict.fromkeys(entry for entry in entries if any(entry))), options
+        ).with_skipped({SkipReason.SYSTEM: data.count(b'class="announcement"')})
 
 
 def _parse_bubble(block: HtmlBlock) -> "_RawMessage":
@@ -92,7 +95,7 @@ def _starts_message(stamp: re.Match[str]) -> bool:
     return not stamp["rest"].strip() or READ_RECEIPT.fullmatch(stamp["rest"].rstrip()) is not None
 
 
-def _iter_messages(text: str) -> Iterator[_RawMessage]:
+def _iter_messages(text: str, skipped: Counter[str]) -> Iterator[_RawMessage]:
     stamps = list(TIMESTAMP.finditer(text))
     ends = [stamp.start() for stamp in stamps[1:]] + [len(text)]
     last: _RawMessage | None = None
@@ -107,6 +110,8 @@ def _iter_messages(text: str) -> Iterator[_RawMessage]:
             last = last._replace(text=_strip_annotations(versions[-1]))
             yield last
             last = None
+        else:
+            skipped[SkipReason.SYSTEM] += 1
     if last is not None:
         yield last
 

@@ -1,13 +1,22 @@
 """Shared helpers that collect chat messages and render them as a document."""
 
 import re
-from collections.abc import Iterable
+from collections import Counter
+from collections.abc import Iterable, Mapping
 from datetime import UTC, datetime, timedelta
 from functools import lru_cache
 from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
-from ingestion.parsers.base import Item, ItemKind, ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.base import (
+    Item,
+    ItemKind,
+    ParsedDocument,
+    ParseOptions,
+    RejectedInputError,
+    SkipReason,
+    describe_skipped,
+)
 
 MIN_TIMESTAMP = datetime(1990, 1, 1, tzinfo=UTC)  # No exportable chat is older.
 MAX_TIMESTAMP = datetime(2200, 1, 1, tzinfo=UTC)
@@ -44,12 +53,12 @@ def build_chat_document(
         RejectedInputError: If there are no messages or too many.
     """
     if not collector.messages:
-        raise no_messages_error(name, collector.unreadable)
+        raise no_messages_error(name, collector.skipped)
     check_message_limit(name, len(collector.messages))
     messages = map(_expand_block_quote, collector.messages) if source in ("discord", "slack") else collector.messages
     text, items = _render_messages(messages, ZoneInfo(options.timezone))
-    if collector.unreadable:
-        text += f"\n({collector.unreadable:,} messages could not be read.)\n"
+    if unreadable := collector.skipped[SkipReason.UNREADABLE]:
+        text += f"\n({unreadable:,} messages could not be read.)\n"
     return ParsedDocument(
         name=name,
         media_type=media_type,
@@ -57,39 +66,43 @@ def build_chat_document(
         text_is_upload=False,
         source=source,
         items=tuple(items),
-        left_out=format_unreadable_warning(collector.unreadable),
-    )
+    ).with_skipped(collector.skipped)
 
 
 class MessageCollector:
-    """A file's messages in order, and a count of the unreadable ones."""
+    """A file's messages in order, and counts of the skipped ones by reason."""
 
     def __init__(self) -> None:
         self.messages: list[ExportedMessage] = []
-        self.unreadable = 0
+        self.skipped = Counter[str]()
 
     def add(self, message: ExportedMessage | None) -> None:
         """Add a message, skipping it if it has no text. None counts as an unreadable message."""
         if message is None:
-            self.unreadable += 1
+            self.skip(SkipReason.UNREADABLE)
         elif text := sanitize_text(message.text).strip():
             self.messages.append(message._replace(text=text))
+        else:
+            self.skip(SkipReason.NO_TEXT)
+
+    def skip(self, reason: str, count: int = 1) -> None:
+        """Count records that are not imported."""
+        self.skipped[reason] += count
 
 
-def no_messages_error(name: str, unreadable: int) -> RejectedInputError:
+def no_messages_error(name: str, skipped: Mapping[str, int]) -> RejectedInputError:
     """Build the error for a file without messages: `malformed` if any were unreadable, else `empty`."""
-    if unreadable:
+    if unreadable := skipped.get(SkipReason.UNREADABLE):
         return RejectedInputError(
             "malformed", f"{name!r}: none of its {unreadable:,} messages can be read.", "Export the chat again."
         )
-    return RejectedInputError(
-        "empty", f"{name!r} has no written messages in it.", "Export a chat in which somebody wrote."
-    )
+    message = " ".join([f"{name!r} has no written messages in it.", *describe_skipped(skipped)])
+    return RejectedInputError("empty", message, "Export a chat in which somebody wrote.")
 
 
-def format_unreadable_warning(unreadable: int) -> tuple[str, ...]:
-    """Return the `ParsedDocument.left_out` warnings for a number of unreadable messages."""
-    return (f"Messages that cannot be read were left out: {unreadable:,}.",) if unreadable else ()
+def count_lines(text: str) -> int:
+    """Count the lines that hold a letter or digit."""
+    return sum(any(map(str.isalnum, line)) for line in text.splitlines())
 
 
 def check_message_limit(name: str, messages: int) -> None:

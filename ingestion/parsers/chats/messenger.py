@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from ingestion.parsers.base import ParsedDocument, ParseOptions
+from ingestion.parsers.base import ParsedDocument, ParseOptions, SkipReason
 from ingestion.parsers.chats.html_blocks import decode_page, extract_text, split_blocks
 from ingestion.parsers.chats.messages import (
     MIN_TIMESTAMP,
@@ -44,28 +44,31 @@ class MessengerJsonParser:
         for message in iter_records(export, "messages"):
             if message is None:
                 collector.add(None)
-            elif not (message.get("is_unsent") or message.get("isUnsent")):
-                collector.add(_parse_message(message, thread))
+            elif message.get("is_unsent") or message.get("isUnsent"):
+                collector.skip(SkipReason.UNSENT)
+            else:
+                _collect_message(collector, message, thread)
         collector.messages.sort(key=lambda message: message.at or MIN_TIMESTAMP)
         return build_chat_document(name, "application/json", "messenger", collector, options)
 
 
-def _parse_message(message: Record, thread: str) -> ExportedMessage | None:
+def _collect_message(collector: MessageCollector, message: Record, thread: str) -> None:
     milliseconds = get_int(message, "timestamp_ms") or get_int(message, "timestamp")
     at = None if milliseconds is None else from_unix_time(milliseconds / 1000)
     author = clean_name(_fix_mojibake(get_str(message, "sender_name") or get_str(message, "senderName")))
     text = _fix_mojibake(get_str(message, "content") or get_str(message, "text"))
-    if at is None:
-        return None
     is_activity = any(key in message for key in ACTIVITY_FIELDS) or get_str(message, "type") not in (
         "",
         "Generic",
         "text",
     )
-    body = "" if _is_system_message(text, author, is_activity=is_activity) else text
-    return ExportedMessage(
-        author, body, at, own=None if author else False, thread=thread
-    )  # a deleted account has no name
+    if at is None:
+        collector.skip(SkipReason.UNREADABLE)
+    elif _is_system_message(text, author, is_activity=is_activity):
+        collector.skip(SkipReason.SYSTEM)
+    else:
+        own = None if author else False  # Deleted accounts have no name.
+        collector.add(ExportedMessage(author, text, at, own=own, thread=thread))
 
 
 def _is_system_message(text: str, author: str, *, is_activity: bool) -> bool:
@@ -94,7 +97,8 @@ class MessengerHtmlParser:
 
     def parse(self, name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
         """Parse messages oldest first, skipping system messages."""
-        entries, collector = list(_iter_html_messages(name, decode_page(name, data))), MessageCollector()
+        collector = MessageCollector()
+        entries = list(_iter_html_messages(name, decode_page(name, data), collector))
         for entry, at in zip(entries, parse_timestamps([entry.date for entry in entries], options), strict=True):
             own = None if entry.author else False  # Deleted accounts have no name.
             collector.add(
@@ -111,7 +115,7 @@ class _RawMessage(NamedTuple):
     thread: str
 
 
-def _iter_html_messages(name: str, page: str) -> Iterator[_RawMessage]:
+def _iter_html_messages(name: str, page: str, collector: MessageCollector) -> Iterator[_RawMessage]:
     thread = ""
     for opening, block in split_blocks(name, page, BLOCK_START):
         if opening["title"] is not None:
@@ -120,7 +124,9 @@ def _iter_html_messages(name: str, page: str) -> Iterator[_RawMessage]:
         date = extract_text(block.find("_a6-o", "_2lem"))
         author = clean_name(extract_text(block.find("_a6-h", "_2lek")))
         text, shared = _parse_html_body(block.find("_a6-p", "_2let"))
-        if date and text and not _is_system_message(text, author, is_activity=shared):
+        if _is_system_message(text, author, is_activity=shared):
+            collector.skip(SkipReason.SYSTEM)
+        elif date or (author and text):
             yield _RawMessage(author, text, date, thread)
 
 

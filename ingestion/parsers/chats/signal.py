@@ -29,7 +29,7 @@ class SignalParser:
         """Parse messages without their quotes. "Me" is the user, and the folder names the thread."""
         thread, zone = clean_name(PurePosixPath(name.replace("\\", "/")).parent.name), ZoneInfo(options.timezone)
         collector = MessageCollector()
-        for line in data.decode("utf-8", "replace").removeprefix("\ufeff").splitlines():
+        for line in data.decode("utf-8", "replace").removeprefix("\ufeff").split("\n"):  # Strings may hold U+2028.
             if line.strip():
                 message = next(iter(as_records([try_parse_json(line)])), None)
                 collector.add(None if message is None else _parse_message(message, thread, zone))

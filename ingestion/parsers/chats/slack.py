@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 from pathlib import PurePosixPath
 
 from ingestion.parsers.archives import Archive, is_zip, list_members
-from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError, SkipReason
 from ingestion.parsers.chats.messages import (
     ExportedMessage,
     MessageCollector,
@@ -14,7 +14,7 @@ from ingestion.parsers.chats.messages import (
     format_author,
     from_unix_time,
 )
-from ingestion.parsers.json_fields import Record, as_records, get_record, get_str, try_parse_json
+from ingestion.parsers.json_fields import Record, as_records, get_record, get_str, parse_records, try_parse_json
 
 SIGNATURE = re.compile(rb"(?:\xef\xbb\xbf)?\s*\[\s*\{")
 TIMESTAMP_FIELD = re.compile(rb'"ts"\s*:\s*"\d{10}\.\d{6}"')
@@ -48,15 +48,13 @@ class SlackParser:
             names = _index_users(as_records(try_parse_json(archive.read(min(archive.find("users.json"), key=len)))))
             for member in sorted(archive.names()):
                 if day := DAY_FILE.fullmatch(member):
-                    _collect_messages(
-                        collector, as_records(try_parse_json(archive.read(member))), names, day["channel"]
-                    )
+                    _collect_messages(collector, parse_records(archive.read(member)), names, day["channel"])
         else:
-            messages = as_records(try_parse_json(data))
+            messages = parse_records(data)
             names = _index_users(
                 get_record(message, "user_profile") | {"id": message.get("user")} for message in messages
             )
-            if messages and not names:
+            if any(messages) and not names:
                 raise RejectedInputError(
                     "unknown_speaker",
                     f"{name!r} does not say who wrote: Slack keeps the names in users.json.",
@@ -83,6 +81,8 @@ def _collect_messages(collector: MessageCollector, messages: list[Record], names
         is_notice = get_str(message, "subtype") not in USER_SUBTYPES or text.startswith((f"<@{user}> ", f"<@{user}|"))
         if get_str(message, "type") == "message" and user and not is_notice:
             collector.add(_parse_message(message, names, clean_name(channel)))
+        else:
+            collector.skip(SkipReason.SYSTEM if message else SkipReason.UNREADABLE)
 
 
 def _parse_message(message: Record, names: UserNames, channel: str) -> ExportedMessage | None:

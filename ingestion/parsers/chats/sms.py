@@ -5,7 +5,7 @@ from functools import lru_cache
 
 from defusedxml.ElementTree import DefusedXMLParser
 
-from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError, SkipReason
 from ingestion.parsers.chats.messages import (
     ExportedMessage,
     MessageCollector,
@@ -88,6 +88,7 @@ class _BackupHandler:
 
     def _add(self, attributes: dict[str, str], kind: str, text: str, sender: str) -> None:
         if kind not in (RECEIVED, SENT) or not text.strip() or text == "null":
+            self.collector.skip(SkipReason.NO_TEXT if kind in (RECEIVED, SENT) else SkipReason.UNSENT)
             return
         date = attributes.get("date", "")
         at = from_unix_time(int(date) / 1000) if re.fullmatch(r"\d{1,16}", date, re.ASCII) else None

@@ -8,7 +8,7 @@ from datetime import datetime
 from typing import Any, cast
 from zoneinfo import ZoneInfo
 
-from ingestion.parsers.base import ItemKind, ParsedDocument, ParseOptions
+from ingestion.parsers.base import ItemKind, ParsedDocument, ParseOptions, SkipReason
 from ingestion.parsers.chats.html_blocks import HtmlBlock, decode_page, extract_text, split_blocks
 from ingestion.parsers.chats.messages import (
     ExportedMessage,
@@ -84,8 +84,12 @@ class _Chat:
         for message in iter_records(self._chat, "messages"):
             if message is None:
                 collector.add(None)
-            elif get_str(message, "type") in ("message", "") and (text := _get_text(message)).strip():
+            elif get_str(message, "type") not in ("message", ""):
+                collector.skip(SkipReason.SYSTEM)
+            elif (text := _get_text(message)).strip():
                 collector.add(self._parse_message(message, text))
+            else:
+                collector.skip(SkipReason.NO_TEXT)
 
     def _parse_message(self, message: Record, text: str) -> ExportedMessage | None:
         number, at = get_int(message, "id"), self._parse_time(message, "date")
@@ -167,6 +171,10 @@ class TelegramHtmlParser:
                 sender = _find_sender(block) or sender
                 if text := extract_text(block.find("text")) or extract_text(block.find("question")):
                     collector.add(_parse_html_message(block, text, sender, thread, zone))
+                else:
+                    collector.skip(SkipReason.NO_TEXT)
+            elif 'id="message-' not in match[0]:  # Date separators have negative IDs.
+                collector.skip(SkipReason.SYSTEM)
         return build_chat_document(name, "text/html", "telegram", collector, options)
 
 

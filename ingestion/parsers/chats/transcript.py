@@ -12,13 +12,14 @@ from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
 from ingestion.extraction.attribution import is_conversational, is_field_name
-from ingestion.parsers.base import Item, ParsedDocument, ParseOptions
+from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, SkipReason
 from ingestion.parsers.chats.messages import (
     SELF_LABELS,
     ExportedMessage,
     build_item,
     check_message_limit,
     clean_name,
+    count_lines,
     local_to_utc,
     no_messages_error,
 )
@@ -86,9 +87,10 @@ class TranscriptParser:
         """
         text, is_verbatim = decode_text(name, data)
         pattern = _detect_turn_pattern(decode_head(data, SNIFF_BYTES))
-        items = [] if pattern is None else list(_Dialogue(name, text, pattern, options).items())
+        skipped = Counter[str]()
+        items = [] if pattern is None else list(_Dialogue(name, text, pattern, options).items(skipped))
         if not items:
-            raise no_messages_error(name, 0)
+            raise no_messages_error(name, skipped)
         return ParsedDocument(
             name=name,
             media_type="text/plain",
@@ -97,7 +99,7 @@ class TranscriptParser:
             source="transcript",
             dated=find_header_date(text, options.now.date()),
             items=tuple(items),
-        )
+        ).with_skipped(skipped)
 
 
 class _Turn(NamedTuple):
@@ -114,7 +116,7 @@ class _Dialogue:
         self._zone = ZoneInfo(options.timezone)
         self._today = options.now.astimezone(self._zone).date()
 
-    def items(self) -> Iterator[Item]:
+    def items(self, skipped: Counter[str]) -> Iterator[Item]:
         turns = list(self._iter_turns())
         stamps = [numbers for turn in turns if (numbers := _find_date_parts(turn.match)) is not None]
         marks = {turn.match["mark" if turn.match["a"] else "mark2"] for turn in turns if _find_date_parts(turn.match)}
@@ -123,6 +125,7 @@ class _Dialogue:
         day = _to_naive_midnight(find_header_date(self._text, self._today))
         chars = position = 0
         for turn in turns:
+            skipped[SkipReason.STRAY_LINE] += count_lines(self._text[chars : turn.match.start()])
             day = self._find_date_heading(chars, turn.match.start(), day)
             position += len(self._text[chars : turn.start].encode())
             body = self._text[turn.start : turn.end]
@@ -132,6 +135,7 @@ class _Dialogue:
             own = True if author.casefold() in SELF_LABELS else None
             yield build_item(ExportedMessage(author, body, at, own=own), position, position + size)
             chars, position = turn.end, position + size
+        skipped[SkipReason.STRAY_LINE] += count_lines(self._text[chars:])
 
     def _iter_turns(self) -> Iterator[_Turn]:
         found = self._matches

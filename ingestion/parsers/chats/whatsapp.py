@@ -4,13 +4,16 @@ The date order is inferred from the whole file. Times are in the user's zone.
 """
 
 import re
+from bisect import bisect_left
+from collections import Counter
 from collections.abc import Iterator
 from datetime import datetime, time, timedelta
+from itertools import compress
 from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
 from ingestion.parsers.archives import Archive, is_zip, list_members
-from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError, SkipReason
 from ingestion.parsers.chats import whatsapp_patterns as patterns
 from ingestion.parsers.chats.messages import (
     SELF_LABELS,
@@ -18,7 +21,7 @@ from ingestion.parsers.chats.messages import (
     build_item,
     check_message_limit,
     clean_name,
-    format_unreadable_warning,
+    count_lines,
     local_to_utc,
     no_messages_error,
 )
@@ -59,6 +62,8 @@ TIME_FIRST = re.compile(
 SNIFF_BYTES = 65_536
 MAX_NAME_LENGTH = 100
 EDIT_WINDOW = timedelta(minutes=15)  # Exports do not record when a message was edited.
+CLOCK_SKEW = timedelta(hours=2)  # Late delivery and daylight saving time put real lines slightly out of order.
+END_TIME = re.compile(r"\d{1,2}[:.h]\d\d\b|\d{1,4}[./-]\d{1,2}[./-]\d")
 PADDING = " \t\r\n\u00a0\u202f\u200b\u200e\u200f\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069\ufeff"
 
 
@@ -92,9 +97,9 @@ class WhatsAppParser:
         text, is_verbatim = decode_text(name, data)
         chat = _Chat(text, _parse_thread_name(chat_name), options)
         check_message_limit(name, chat.message_count)
-        items, unreadable = chat.parse_items()
+        items, skipped = chat.parse_items()
         if not items:
-            raise no_messages_error(name, unreadable)
+            raise no_messages_error(name, skipped)
         return ParsedDocument(
             name=name,
             media_type="text/plain",
@@ -102,8 +107,7 @@ class WhatsAppParser:
             text_is_upload=is_verbatim and not is_archive,
             source="whatsapp",
             items=tuple(items),
-            left_out=format_unreadable_warning(unreadable),
-        )
+        ).with_skipped(skipped)
 
 
 def _find_headers(text: str) -> list[re.Match[str]]:
@@ -119,6 +123,10 @@ def _get_header_format(header: re.Match[str]) -> tuple[bool, str, str]:
         "" if is_day_period(header[side]) else normalize_day_period(header[side]) for side in ("before", "after")
     )
     return header["open"] is not None, before, after
+
+
+def _get_punctuation(header: re.Match[str]) -> tuple[str, bool]:
+    return header["mark"], "," in header[0]
 
 
 def _parse_clock(header: re.Match[str]) -> time | None:
@@ -149,19 +157,24 @@ class _Chat:
     def message_count(self) -> int:
         return len(self._headers)
 
-    def parse_items(self) -> tuple[list[Item], int]:
-        """Return the items and the number of messages with an invalid date."""
+    def parse_items(self) -> tuple[list[Item], Counter[str]]:
+        """Return the items and the counts of what was skipped."""
+        self._headers = self._drop_dates_in_messages()
         order = _infer_order(self._text, self._headers, self._intake)
         items: list[Item] = []
-        unreadable = chars = position = 0
+        chars = position = 0
         messages = _extend_colon_names(self._text, list(self._iter_lines()))
-        for line in _drop_group_notices(self._text, list(messages)):
+        lines, skipped = list(_drop_group_notices(self._text, list(messages))), Counter[str]()
+        skipped[SkipReason.SYSTEM] = len(self._headers) - len(lines)
+        skipped[SkipReason.STRAY_LINE] = count_lines(self._text[: self._headers[0].start() if self._headers else None])
+        for line in lines:
             if (span := self._locate_text(line)) is None:
+                skipped["Media, calls, locations and deleted messages"] += 1
                 continue
             start, end, edited = span
             at = self._parse_time(line.header, order)
             if at is None:
-                unreadable += 1
+                skipped[SkipReason.UNREADABLE] += 1
                 continue
             position += len(self._text[chars:start].encode())
             text, chars = self._text[start:end], end
@@ -170,7 +183,50 @@ class _Chat:
             message = ExportedMessage(line.author, text, at, own=own, revised_at=revised, thread=self._thread)
             items.append(build_item(message, position, position + size))
             position += size
-        return items, unreadable
+        return items, skipped
+
+    def _drop_dates_in_messages(self) -> list[re.Match[str]]:
+        """Return the headers without lines that somebody typed, such as "14/03/2026 18:00 - 20:00"."""
+        text, headers = self._text, self._headers
+        authors = [found[0] if (found := _parse_author(text, each.end(), len(text))) else "" for each in headers]
+        counts = Counter(filter(None, authors))
+        if not counts:
+            return headers
+        regular = [number for number, author in enumerate(authors) if counts[author] > 1]
+        order = _infer_order(text, list(compress(headers, authors)), self._intake)
+        kept: list[re.Match[str]] = []
+        previous = None
+        for number, (header, author) in enumerate(zip(headers, authors, strict=True)):
+            if previous and counts[author] < 2:
+                position = bisect_left(regular, number)
+                following = self._parse_time(headers[regular[position]], order) if position < len(regular) else None
+                if self._is_typed(number, author, previous, following, order):
+                    continue
+            kept.append(header)
+            previous = header if author else None
+        return kept
+
+    def _is_typed(
+        self, number: int, author: str, previous: re.Match[str], following: datetime | None, order: DateOrder
+    ) -> bool:
+        """Return whether a header without a regular author continues the `previous` message.
+
+        A real notice is one line, punctuated like the other headers and dated between its neighbours. An earlier date
+        with an author may be a pasted message, which must stay that author's.
+        """
+        header = self._headers[number]
+        end = self._headers[number + 1].start() if number + 1 < len(self._headers) else None
+        body = self._text[header.end() : end].strip(PADDING)
+        at, before = self._parse_time(header, order), self._parse_time(previous, order)
+        is_late = bool(at and before and following and before <= following < at - CLOCK_SKEW)
+        if author:
+            return is_late
+        if END_TIME.match(body) or "\n" in body:
+            return True
+        if patterns.NOTICE.search(body[:300]) or patterns.GROUP_NOTICE.search(body[:300]):
+            return False
+        is_misdated = not at or (before is not None and at < before - CLOCK_SKEW)
+        return is_late or is_misdated or _get_punctuation(header) != _get_punctuation(previous)
 
     def _parse_time(self, header: re.Match[str], order: DateOrder) -> datetime | None:
         """Parse a timestamp, falling back to the other order for concatenated exports of two phones."""
@@ -246,7 +302,7 @@ def _parse_author(text: str, start: int, end: int) -> tuple[str, int] | None:
     if colon < 0:
         return None
     name = _clean_author(text[start:colon])
-    if not name or patterns.GROUP_NOTICE.search(name) or patterns.UNCLOSED_QUOTE.search(name):
+    if not name or END_TIME.match(name) or patterns.GROUP_NOTICE.search(name) or patterns.UNCLOSED_QUOTE.search(name):
         return None
     return name, min(colon + 2 if text[colon + 1 : colon + 2] == " " else colon + 1, end)
 

@@ -3,7 +3,7 @@
 import csv
 from collections.abc import Sequence
 from io import StringIO
-from itertools import islice
+from itertools import islice, zip_longest
 
 from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError, StructuredFact
 from ingestion.parsers.documents.csv_tables import decode_csv
@@ -14,7 +14,7 @@ from ingestion.parsers.ratings.services import find_layouts
 from ingestion.parsers.text_builder import ByteRange, TextBuilder, clean_line
 
 _MAX_ROWS = 20_000
-_MAX_CELL_LENGTH, _MAX_COLUMN_LENGTH = 500, 60
+_MAX_COLUMN_LENGTH = 60
 
 
 class TableParser:
@@ -81,13 +81,13 @@ def build_table_document(
         source="ratings" if facts else "table",
         items=tuple(sorted(items, key=lambda item: item.start)),
         stated=tuple(facts),
-        left_out=(f"Rows after the {_MAX_ROWS:,}th were left out.",) if is_cut else (),
+        warnings=(f"Rows after the {_MAX_ROWS:,}th were left out.",) if is_cut else (),
     )
 
 
 def _add_rows(builder: TextBuilder, table: Sequence[Cells], options: ParseOptions) -> tuple[Item, ...]:
     """Write the rows below the header, and return them as items if one of them is the user's."""
-    header, *body = transpose_questions([[clean_line(cell, _MAX_CELL_LENGTH) for cell in row] for row in table])
+    header, *body = transpose_questions([[clean_line(cell, len(cell)) for cell in row] for row in table])
     rendered_rows: list[tuple[Cells, str, ByteRange]] = []
     for cells in body:
         if line := _format_row(header, cells):
@@ -97,7 +97,7 @@ def _add_rows(builder: TextBuilder, table: Sequence[Cells], options: ParseOption
 
 
 def _format_row(header: Cells, row: Cells) -> str:
-    cells = [(column, cell) for column, cell in zip(header, row, strict=False) if cell]
+    cells = [(column, cell) for column, cell in zip_longest(header[: len(row)], row, fillvalue="") if cell]
     if is_form(header):
         return "\n".join(f"{key} {cell}" if key.endswith("?") else f"{key}: {cell}" for key, cell in cells)
     return ", ".join(f"{column[:_MAX_COLUMN_LENGTH].strip()}: {cell}" if column else cell for column, cell in cells)

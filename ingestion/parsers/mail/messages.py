@@ -13,9 +13,10 @@ from email.header import decode_header, make_header
 from email.message import Message as Mail
 from email.policy import Compat32
 from email.utils import getaddresses, parsedate_to_datetime
+from pathlib import PurePosixPath
 from typing import NamedTuple, cast, override
 
-from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedInputError, SkipReason
 from ingestion.parsers.chats.messages import MAX_TIMESTAMP, MIN_TIMESTAMP, format_author, no_messages_error
 from ingestion.parsers.documents.text import decode_text, get_suffix
 from ingestion.parsers.mail.html_body import html_to_text
@@ -79,7 +80,7 @@ class EmailParser:
         builder = TextBuilder(name, options)
         items: list[Item] = []
         recipients: dict[str, None] = {}
-        unreadable = empty = spam = 0
+        unreadable = empty = spam = attachments = quoting = 0
         for number, email in enumerate(_iter_emails(name, data)):
             if number >= MAX_MAILS:
                 raise RejectedInputError(
@@ -91,15 +92,24 @@ class EmailParser:
                 spam += 1
             elif email.text:
                 items.append(_render_email(builder, email))
+                attachments += len(email.attachments)
+                quoting += email.is_shortened
                 recipients |= dict.fromkeys(email.recipients)
             else:
                 empty += 1
+        skipped = {
+            SkipReason.UNREADABLE: unreadable,
+            "Mails marked as spam": spam,
+            "Automatic mails and mails without new text": empty,
+            "Quoted or forwarded parts and signatures of mails": quoting,
+            "Attachments": attachments,
+        }
         if not items and spam:
             raise RejectedInputError(
                 "empty", f"{name!r} holds only mails that are marked as spam.", "Export another folder."
             )
         if not items:
-            raise no_messages_error(name, unreadable)
+            raise no_messages_error(name, skipped)
         if empty:
             builder.add_line(f"({empty:,} mails hold no new words: they only quote, pass on or report.)")
         if unreadable:
@@ -112,8 +122,7 @@ class EmailParser:
             source="mail",
             addressed=tuple(recipients)[:MAX_RECIPIENTS],
             items=tuple(items),
-            left_out=(f"Mails marked as spam were left out: {spam:,}.",) if spam else (),
-        )
+        ).with_skipped(skipped)
 
 
 class _Email(NamedTuple):
@@ -125,6 +134,8 @@ class _Email(NamedTuple):
     text: str
     attachments: tuple[str, ...]
     is_spam: bool
+    is_shortened: bool
+    is_sender_doubtful: bool
 
 
 def _render_email(builder: TextBuilder, email: _Email) -> Item:
@@ -133,12 +144,13 @@ def _render_email(builder: TextBuilder, email: _Email) -> Item:
     builder.add_line(f"{stamp}{email.author or 'somebody'}:")
     start, end = builder.add_line(email.text)
     if email.attachments:
-        builder.add_line(f"(attached: {', '.join(email.attachments)})")
+        builder.add_line(f"(attached: {', '.join(email.attachments[:MAX_ATTACHMENTS])})")
     builder.add_line()
     return Item(
         key=email.key,
         kind="message",
         author=email.author,
+        own=False if email.is_sender_doubtful else None,
         text=email.text,
         start=start,
         end=end,
@@ -186,11 +198,8 @@ def _parse_email(name: str, raw: bytes | Mail) -> _Email | None:
     try:
         mail = message_from_bytes(raw, policy=_RawHeaders()) if isinstance(raw, bytes) else raw
         parts = list(_iter_leaf_parts(mail))
-        text = (
-            ""
-            if _is_automated(mail, parts)
-            else strip_quoted_text(clean_text(_extract_body(name, parts)), _build_context(mail))
-        )
+        body = "" if _is_automated(mail, parts) else clean_text(_extract_body(name, parts))
+        text = body and strip_quoted_text(body, _build_context(mail))
         author, address = _parse_sender(mail)
         return _Email(
             author=author,
@@ -204,8 +213,10 @@ def _parse_email(name: str, raw: bytes | Mail) -> _Email | None:
             if (key := clean_line(_get_header(mail, "Message-ID").strip(" <>"), 250))
             else "",
             text=text,
-            attachments=tuple(named for part in parts if (named := _get_attachment_name(part)))[:MAX_ATTACHMENTS],
-            is_spam=_is_spam(mail),
+            attachments=tuple(named for part in parts if (named := _get_attachment_name(part))),
+            is_spam=_is_spam(name, mail),
+            is_shortened=len(text.split()) < len(body.split()),
+            is_sender_doubtful=_is_sender_doubtful(mail),
         )
     except (ValueError, LookupError, TypeError, AttributeError, RecursionError, RejectedInputError):
         return None
@@ -287,14 +298,23 @@ def _is_automated(mail: Mail, parts: list[Mail]) -> bool:
     return mail.get_content_type() == "multipart/report" or any(str(value).upper() == "REPLY" for value in answers)
 
 
-def _is_spam(mail: Mail) -> bool:
-    """Whether the mailbox or its filter marked the mail as spam, which often forges its recipient as the sender."""
-    labels = f"{_get_header(mail, 'X-Gmail-Labels')},{_get_header(mail, 'X-Keywords').replace(' ', ',')}".lower().split(
-        ","
+def _is_spam(name: str, mail: Mail) -> bool:
+    """Whether a folder, label or filter marks the mail as spam, which often forges its recipient as the sender."""
+    folders = [part.removesuffix(".mbox") for part in PurePosixPath(name).parts]
+    labels = [*folders, *_get_header(mail, "X-Gmail-Labels").split(",")]
+    labels += _get_header(mail, "X-Keywords").replace(",", " ").split()
+    verdicts = (_get_header(mail, header).lower() for header in ("X-Spam", "X-Spam-Flag", "X-Spam-Status"))
+    return (
+        any(label.strip(" $").lower() in ("spam", "junk", "junk email") for label in labels)
+        or any(verdict.startswith("yes") for verdict in verdicts)
+        or _get_header(mail, "X-MS-Exchange-Organization-SCL") in ("5", "6", "7", "8", "9")
     )
-    verdicts = (_get_header(mail, header).lower() for header in ("X-Spam-Flag", "X-Spam-Status"))
-    is_labelled = any(label.strip(" $") in ("spam", "junk") for label in labels)
-    return is_labelled or any(verdict.startswith("yes") for verdict in verdicts)
+
+
+def _is_sender_doubtful(mail: Mail) -> bool:
+    """Whether a program wrote the mail (RFC 3834), or its sender failed authentication (RFC 8601)."""
+    is_generated = _get_header(mail, "Auto-Submitted").lower().startswith("auto-generated")
+    return is_generated or "dmarc=fail" in _get_header(mail, "Authentication-Results").lower()
 
 
 def _get_attachment_name(part: Mail) -> str:

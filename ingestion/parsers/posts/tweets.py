@@ -2,11 +2,12 @@
 
 import html
 import re
+from collections import Counter
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 
-from ingestion.parsers.base import Item, ItemKind, ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.base import Item, ItemKind, ParsedDocument, ParseOptions, RejectedInputError, SkipReason
 from ingestion.parsers.json_fields import as_list, as_records
 from ingestion.parsers.text_builder import TextBuilder, clean_text
 
@@ -86,14 +87,14 @@ def classify_tweet(text: str, *, retweeted: bool, replied: bool) -> ItemKind:
 
 
 def build_tweet_document(
-    name: str, media_type: str, title: str, tweets: Iterable[Tweet], options: ParseOptions
+    name: str, media_type: str, title: str, tweets: Iterable[Tweet | None], options: ParseOptions
 ) -> ParsedDocument:
-    """Render the latest version of each tweet, oldest first.
+    """Render the latest version of each tweet, oldest first. None counts as an unreadable tweet.
 
     Raises:
         RejectedInputError: If there are no tweets or too much text.
     """
-    newest = _select_latest_versions(name, tweets, options)
+    newest, skipped = _select_latest_versions(name, tweets, options)
     if not newest:
         raise RejectedInputError(
             "no_text", f"{name!r} holds no tweets.", "Request the archive again, or send another part of it."
@@ -108,21 +109,27 @@ def build_tweet_document(
         text_is_upload=False,
         source="twitter",
         items=tuple(items),
-    )
+    ).with_skipped(skipped)
 
 
-def _select_latest_versions(name: str, tweets: Iterable[Tweet], options: ParseOptions) -> dict[int, Tweet]:
-    """Index the latest versions by original ID, enforcing the text limit while streaming."""
+def _select_latest_versions(
+    name: str, tweets: Iterable[Tweet | None], options: ParseOptions
+) -> tuple[dict[int, Tweet], Counter[str]]:
+    """Index the latest versions by original ID and count the rest, enforcing the text limit while streaming."""
     newest: dict[int, Tweet] = {}
-    chars = 0
+    chars, skipped = 0, Counter[str]()
     for tweet in tweets:
+        if tweet is None or not tweet.text:
+            skipped[SkipReason.NO_TEXT if tweet else SkipReason.UNREADABLE] += 1
+            continue
         known = newest.get(tweet.original_id)
-        if tweet.text and (known is None or tweet.id > known.id):
+        skipped[SkipReason.DUPLICATE] += known is not None
+        if known is None or tweet.id > known.id:
             chars += len(tweet.text) - (len(known.text) if known else 0)
             if chars > options.limit_chars:
                 raise text_limit_error(name, options)
             newest[tweet.original_id] = tweet
-    return newest
+    return newest, skipped
 
 
 def text_limit_error(name: str, options: ParseOptions) -> RejectedInputError:

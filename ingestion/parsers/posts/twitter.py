@@ -84,16 +84,14 @@ class TwitterArchiveParser:
         tweets = (_parse_tweet(entry, handle, notes) for entry in upload.iter_entries(_TWEETS))
         media_type = "application/zip" if is_zip(data) else "text/javascript"
         title = f"Tweets by {display_name} ({handle})" if handle else "Tweets"
-        document = build_tweet_document(
-            name, media_type, title, (tweet for tweet in tweets if tweet is not None), options
-        )
+        document = build_tweet_document(name, media_type, title, tweets, options)
         truncated = (
             0
             if is_zip(data)
             else sum(_TRUNCATED.search(item.text, _MIN_TRUNCATED) is not None for item in document.items)
         )
         warning = f"{truncated:,} long tweets are truncated. Upload the archive's zip for their full text."
-        return document.model_copy(update={"left_out": (warning,)}) if truncated else document
+        return document.model_copy(update={"warnings": (warning,)}) if truncated else document
 
 
 def _match_signature(data: bytes) -> re.Match[bytes] | None:

@@ -41,9 +41,7 @@ class TwitterApiParser:
         handles = _index_handles(pages)
         tweets = (_parse_tweet(raw, handles) for page in pages for raw in as_records(page.get("data")))
         title = f"Tweets by {', '.join(sorted(handles.values())[:3])}" if len(handles) == 1 else "Tweets"
-        return build_tweet_document(
-            name, "application/json", title, (tweet for tweet in tweets if tweet is not None), options
-        )
+        return build_tweet_document(name, "application/json", title, tweets, options)
 
 
 def _index_handles(pages: list[dict[str, Any]]) -> dict[str, str]:

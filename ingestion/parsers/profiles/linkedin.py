@@ -10,7 +10,7 @@ from itertools import islice
 from urllib.parse import unquote
 
 from ingestion.parsers.archives import Archive, is_zip
-from ingestion.parsers.base import Item, ItemKind, ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.base import Item, ItemKind, ParsedDocument, ParseOptions, RejectedInputError, SkipReason
 from ingestion.parsers.documents.csv_tables import Row, decode_csv, find_header_row, iter_csv_rows
 from ingestion.parsers.json_fields import parse_utc_timestamp
 from ingestion.parsers.mail.quotes import EmailContext, strip_flattened_quotes
@@ -89,7 +89,8 @@ class LinkedInExportParser:
         career = CareerBuilder(builder, owner, own=True)
         _add_career(career, tables, profile)
         activity = sorted(_iter_activity(tables, owner), key=lambda item: (item.at or options.now, item.key))
-        items = [*career.items, *_render_items(activity, builder)]
+        skipped = Counter[str]({SkipReason.UNSENT: sum(map(_is_draft, tables["messages"]))})
+        items = [*career.items, *_render_items(activity, builder, skipped)]
         for error in damaged:
             builder.add_line(f"\n({error})")
         if not items and not career.facts:
@@ -108,7 +109,8 @@ class LinkedInExportParser:
             source="linkedin",
             items=tuple(items),
             stated=tuple(career.facts),
-        )
+            warnings=tuple(map(str, damaged)),
+        ).with_skipped(skipped)
 
 
 def _match_table_name(member: str) -> str | None:
@@ -230,9 +232,13 @@ def _iter_activity(tables: Tables, owner: str) -> Iterator[Item]:
     yield from _iter_messages(tables["messages"], owner)
 
 
+def _is_draft(row: Row) -> bool:
+    return row.get("IS MESSAGE DRAFT", "").lower() in ("yes", "true")
+
+
 def _iter_messages(rows: list[Row], owner: str) -> Iterator[Item]:
     """Key messages by conversation and time, adding a content hash if two share both."""
-    sent = [row for row in rows if row.get("IS MESSAGE DRAFT", "").lower() not in ("yes", "true")]
+    sent = [row for row in rows if not _is_draft(row)]
     names = Counter((row.get("CONVERSATION ID", ""), row.get("DATE", "")) for row in sent)
     for row in sent:
         chat, timestamp = row.get("CONVERSATION ID", ""), row.get("DATE", "")
@@ -258,11 +264,12 @@ def _build_item(
     )
 
 
-def _render_items(activity: list[Item], builder: TextBuilder) -> Iterator[Item]:
+def _render_items(activity: list[Item], builder: TextBuilder, skipped: Counter[str]) -> Iterator[Item]:
     seen: set[tuple[str, str, str]] = set()
     for item in activity:
         name = (item.key, item.author, item.text)
         if not item.text or name in seen:
+            skipped[SkipReason.DUPLICATE if item.text else SkipReason.NO_TEXT] += 1
             continue
         seen.add(name)
         when = f"{item.at:%Y-%m-%d %H:%M} UTC" if item.at else "undated"

@@ -57,7 +57,7 @@ def test_spam_in_the_persons_name_is_skipped_and_reported(header: str, is_spam: 
     forged = f"From x@y Thu May  7 10:12:00 2026\n{header}\nFrom: Ana Sousa <offers@deals.example>\n\nI love polo.\n"
     document = parse_file("all.mbox", f"{MBOX}\n{forged}".encode(), make_parse_options())
     assert ("polo" not in document.text, len(document.items)) == (is_spam, 3 - is_spam)
-    assert document.left_out == (("Mails marked as spam were left out: 1.",) if is_spam else ())
+    assert ("Mails marked as spam were left out: 1." in document.left_out) == is_spam
 
 
 def test_email_becomes_one_item() -> None:
