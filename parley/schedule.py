@@ -19,6 +19,9 @@ MAX_WINDOW = timedelta(days=3660)
 SERIES_HORIZON = timedelta(days=366)
 """How far ahead a series without an end is checked."""
 
+DEFAULT_MINUTES = 120
+"""The length of an event for which only the start is given."""
+
 _DAY = timedelta(days=1)
 _FREQUENCIES = ("DAILY", "WEEKLY", "MONTHLY", "YEARLY")
 _DAY_SELECTORS = {"BYDAY", "BYMONTHDAY", "BYYEARDAY"}
@@ -101,6 +104,12 @@ def make_weekly_rule(weekdays: Iterable[int], interval: int = 1) -> str:
     codes = ",".join(WEEKDAY_CODES[day] for day in sorted(weekdays))
     step = f";INTERVAL={interval}" if interval > 1 else ""
     return f"FREQ=WEEKLY{step};BYDAY={codes}" if codes else f"FREQ=DAILY{step}"
+
+
+def to_time(minutes: int) -> time | None:
+    """Convert minutes since midnight to a time of day. Midnight is None, as in `Recurrence`."""
+    hour, minute = divmod(minutes % (24 * 60), 60)
+    return time(hour, minute) if hour or minute else None
 
 
 def span_days(first: date, last: date, zone: ZoneInfo) -> Interval:

@@ -47,10 +47,9 @@ from parley.llm.structured import request_repair
 from parley.ports import ChatMessage, ChatModel
 from parley.profile.values import AccessFeature, Category, DietName, PriceUnit
 from parley.records import Value
-from parley.schedule import WEEKDAY_CODES, Interval, Recurrence, span_days, span_hours
-from parley.text.temporal.zones import look_up_zone
-from parley.text.times import DEFAULT_MINUTES, to_time
+from parley.schedule import DEFAULT_MINUTES, WEEKDAY_CODES, Interval, Recurrence, span_days, span_hours, to_time
 from parley.text.words import fold_text, split_words
+from parley.text.zone_names import look_up_zone
 
 SYSTEM_PROMPT = """\
 You turn a planner's question into typed issues that a group will vote on. Do not answer the question. All text in \

@@ -1,14 +1,23 @@
 """Parse phrases such as "weekdays 9-5", "every other Saturday" and "8 to 20 January" into typed times."""
 
 import re
-from datetime import date, time, timedelta
+from datetime import date, timedelta
 from itertools import dropwhile
 from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
 from dateutil.easter import easter
 
-from parley.schedule import WEEKDAY_CODES, Interval, Recurrence, make_weekly_rule, span_days, span_hours
+from parley.schedule import (
+    DEFAULT_MINUTES,
+    WEEKDAY_CODES,
+    Interval,
+    Recurrence,
+    make_weekly_rule,
+    span_days,
+    span_hours,
+    to_time,
+)
 from parley.text.locale import (
     WEEKDAYS,
     date_word,
@@ -30,9 +39,6 @@ from parley.text.temporal.hours import (
 from parley.text.temporal.spans import normalise_ranges
 from parley.text.temporal.weekdays import find_weekdays, take_weekdays
 from parley.text.words import fold_text, split_words
-
-DEFAULT_MINUTES = 120
-"""The length of an event for which only the start is given."""
 
 _SYNONYMS = {"midnight": "24:00", "tonight": "today evening", "weeknight": "weekday evening"}
 _ORDINALS = get_locale("en").ordinals
@@ -142,12 +148,6 @@ def _build_time(
     if first and "INTERVAL" in pattern.rrule and first.weekday() not in pattern.weekdays:
         first = None  # "every other Saturday in July" does not say which ones
     return Recurrence(rrule=pattern.rrule, first_day=first, last_day=last, start_time=start, end_time=end)
-
-
-def to_time(minutes: int) -> time | None:
-    """Convert minutes since midnight to a time of day. Midnight is None, as in `Recurrence`."""
-    hour, minute = divmod(minutes % (24 * 60), 60)
-    return time(hour, minute) if hour or minute else None
 
 
 def _normalise(text: str) -> str:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Literal
 from zoneinfo import ZoneInfo
 
 from negotiation.config import RoomConfig, read_config
-from parley.ballots import Candidate, Option
+from parley.ballots import Candidate, Choice, Option
 from parley.identity import derive_id, sanitize_title
 from parley.records import Episode, EpisodeKind
 from parley.schedule import write_rule
@@ -80,7 +80,7 @@ def _build_verdict_events(
         times = [
             (choice.issue, each, _find_first_time(each, zone))
             for choice in option.choices
-            for each in choice.candidates
+            for each in _list_attended(choice, state)
         ]
         several = sum(first is not None for _, _, first in times) > 1
         for issue, candidate, first in times:
@@ -104,6 +104,13 @@ def _list_chosen_options(state: RoomState) -> list[tuple[Option, Sequence[str]]]
     if state.verdict.winner is not None:
         return [(state.verdict.winner, state.participants)]
     return [(each, part.people) for part in state.verdict.subgroups for each in state.options if each.id == part.option]
+
+
+def _list_attended(choice: Choice, state: RoomState) -> Sequence[Candidate]:
+    """The "yes" to "Shall we meet every Monday?" stands for that meeting."""
+    issue = next(each for each in state.issues if each.name == choice.issue)
+    is_accepted = issue.is_yes_or_no and not issue.plan and choice.label.casefold() == "yes"
+    return [issue.subject] if issue.subject and is_accepted else choice.candidates
 
 
 def _find_first_time(candidate: Candidate, zone: ZoneInfo) -> tuple[date, date | None] | None:

@@ -8,7 +8,7 @@ from babel import Locale, UnknownLocaleError
 from negotiation.parsing.interface import OptionRequest, ParseRequest
 from parley.text.locale import MONTH
 from parley.text.temporal.hours import CLOCK
-from parley.text.temporal.zones import find_territory
+from parley.text.zone_names import find_territory
 
 _TIMESTAMP = re.compile(r"(?<=-\d\d)T(\d\d:\d\d)(?::\d\d(?:\.\d+)?)?(?:Z|([+-]\d\d:?\d\d))")
 _CLOCK_WITH_OFFSET = re.compile(r" (\d\d:\d\d)(?:Z| ?(\+\d\d:?\d\d|(?<= )-0\d:?\d\d))\b")

@@ -12,15 +12,16 @@ from negotiation.parsing.issues import Hours, TimeWindow, When
 from negotiation.parsing.offline.lists import ListItem, remove, search, split
 from negotiation.parsing.offline.series import COUNT, LENGTH, apply_cadence, read_cadence, remove_cadence
 from parley.ballots import Candidate
-from parley.schedule import Interval, Recurrence
+from parley.schedule import DEFAULT_MINUTES, Interval, Recurrence, to_time
 from parley.text.durations import parse_minutes, remove_durations
 from parley.text.locale import MONTH, WEEKDAY, WEEKDAYS, join_patterns
 from parley.text.numerals import parse_count
 from parley.text.prices import remove_prices
 from parley.text.temporal.date_forms import NUMBER, DateRange
 from parley.text.temporal.hours import CLOCK, DAY_MINUTES, find_clock_times
-from parley.text.temporal.zones import ZoneMention, find_zones, list_abbreviations, remove_zones
-from parley.text.times import DEFAULT_MINUTES, TimePattern, parse_time_pattern, place_pattern, to_time
+from parley.text.temporal.zones import ZoneMention, find_zones, remove_zones
+from parley.text.times import TimePattern, parse_time_pattern, place_pattern
+from parley.text.zone_names import list_abbreviations
 
 _EVENING = (18 * 60, 22 * 60)
 _NOT_ATTENDED = (

@@ -11,7 +11,8 @@ from negotiation.parsing.offline.times import DATE, DAYS, is_qualifier, list_mea
 from parley.ballots import Candidate
 from parley.text.locale import date_word
 from parley.text.temporal.hours import CLOCK
-from parley.text.temporal.zones import find_zones, list_abbreviations, look_up_zone
+from parley.text.temporal.zones import find_zones
+from parley.text.zone_names import list_abbreviations, look_up_zone
 
 _PLACE_AFTER_CLOCK = re.compile(rf"(?i:{CLOCK}) \(?(?:in )?([A-Z]\w+(?: [A-Z]\w+)?)\)?")
 _BOUND = "|".join(map(date_word, ("until", "from", "starting", "before", "after")))

@@ -35,14 +35,16 @@ export function renderVerdict(state) {
   const [before, now] = history.slice(-2).map((round) => round.winner ?? round.outcome);
   const [title, tone] = describeOutcome(state.verdict);
   const assigned = tasks.flatMap((share) => share.tasks);
+  const subjectOf = (issue) => state.issues.find(({ name, plan }) => name === issue && !plan)?.subject;
+  const choices = winner?.choices.map(({ issue, candidates }) => ({ issue, candidates: candidates.map((each) => (each.id === "yes" ? { ...subjectOf(issue), label: each.label } : each)) }));
   const renderCandidate = (candidate, index, all) => {
     const [time, next] = [candidate, all[index + 1] ?? {}].map((each) => describeLocalTime(each, state));
     return [candidate.label, time && time !== next && h("small", capitalise(time))];
   };
   const settled = winner
-    ? winner.choices.filter(({ issue }) => !assigned.includes(issue)).map(({ issue, candidates }) => [issue, candidates.map(renderCandidate)])
+    ? choices.filter(({ issue }) => !assigned.includes(issue)).map(({ issue, candidates }) => [issue, candidates.map(renderCandidate)])
     : subgroups.map(({ people, option, label }) => [formatList(people.map(state.name)), [state.labels[option] ?? label]]);
-  const hasTime = winner?.choices.some(({ candidates }) => candidates.some(isDated));
+  const hasTime = choices?.some(({ candidates }) => candidates.some(isDated));
   return [
     tone !== "good" && h(".card.notice", { class: tone }, h("h2", title), h("p", why.join(" "))),
     settled.length > 0 && h("dl.decision", settled.map(([heading, values]) => h("div", h("dt.kicker", heading), values.map((label) => h("dd", label))))),

@@ -96,3 +96,10 @@ async def test_a_series_given_as_a_rule_starts_on_its_first_date_and_ends_in_utc
     [event] = found[None]
     assert (event.start.weekday(), event.start.hour, event.start.tzinfo.key) == (3, 9, "Pacific/Auckland")
     assert event["rrule"]["UNTIL"] == [datetime(2026, 9, 30, 20, tzinfo=UTC)]
+
+
+@pytest.mark.parametrize(("answer", "days"), [("yes", [["MO"]]), ("no", [])])
+async def test_only_a_yes_to_a_meeting_is_an_event(answer: str, days: list[list[str]]) -> None:
+    twins = (ScriptedTwin(each, {answer: 5}) for each in ("ana", "ben"))
+    found = await build_calendars(*twins, issues=[], question="Shall we meet every Monday at 10:00?")
+    assert [each["rrule"]["BYDAY"] for each in found[None]] == days
