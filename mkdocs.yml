@@ -44,6 +44,7 @@ nav:
       - reference/chat.md
       - reference/rooms.md
       - reference/times.md
+      - reference/bookings.md
       - reference/debate.md
       - reference/decision-graph.md
       - Hard constraints: reference/constraints.md

@@ -51,7 +51,7 @@ log = logging.getLogger(__name__)
 
 _BATCH_SIZE = 1000
 _SNAPSHOT_INTERVAL = 200  # events
-_SNAPSHOT_SCHEMA = "profile-1"  # Change it when the fold changes, so that older snapshots are ignored.
+_SNAPSHOT_SCHEMA = "profile-2"  # Change it when the fold changes, so that older snapshots are ignored.
 
 __all__ = ["Answer", "Twin"]
 
@@ -165,7 +165,10 @@ class Twin:
                     )
                 )
                 if len(episodes) < _BATCH_SIZE:
-                    return
+                    break
+            if self._fold.state.bookings:
+                projects = await self._dependencies.people.list_person_projects(self.principal.uid)
+                self._fold.set_memberships(frozenset(each.id for each in projects))
 
     async def _refresh(self) -> None:
         """Catch up, then extract pending messages in order, so that each can supersede the one before."""
@@ -399,11 +402,12 @@ class Twin:
         async with self._enter_room(proposal) as context:
             return await self._private_adviser.find_conflicts(context.policy, proposal, winner)
 
-    async def _load_policy(self, project: str) -> DisclosurePolicy:
+    async def _load_policy(self, project: str, proposal: Proposal | None = None) -> DisclosurePolicy:
         return DisclosurePolicy(
             self._fold,
             project,
             trusted=project in await self._dependencies.people.get_trusted_projects(self.principal.uid),
+            proposal=proposal,
         )
 
     # --- rooms; see `parley.ports.Participant`
@@ -421,7 +425,7 @@ class Twin:
         async with self._enter_room(proposal) as context:
             position, record = await self._voter.take_position(context, proposal)
             await self._log_disclosure(record)
-        return position.model_copy(update={"importing": importing})
+        return position.model_copy(update={"importing": importing, "booking_version": context.policy.booking_version})
 
     async def preview_position(self, proposal: Proposal, previous: Position | None = None) -> Position:
         """Return the position that the twin would take now, for the server's own use. Nothing is logged.
@@ -461,7 +465,7 @@ class Twin:
         """Yield the person's rules for a room, and turn any failure into a VoteError."""
         try:
             await self._refresh()
-            policy = await self._load_policy(proposal.project)
+            policy = await self._load_policy(proposal.project, proposal)
             uses = self._limit_uses.setdefault(
                 proposal.project, [*self._fold.state.limit_uses.get(proposal.project, ())]
             )

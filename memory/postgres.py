@@ -16,7 +16,7 @@ from psycopg_pool import AsyncConnectionPool, PoolTimeout
 from pydantic import BaseModel
 
 from memory.jobs import migrate_queue
-from parley.errors import RequestError, SyncError
+from parley.errors import BookingConflict, RequestError, SyncError
 from parley.identity import new_transaction
 from parley.liveness import LivenessMonitor, PeerUnresponsive, SingleFlight
 from parley.processes import ServerFailed
@@ -355,6 +355,8 @@ def _translate_error(cause: psycopg.Error) -> SyncError | RequestError:
             422,
             "Remove NUL characters and broken Unicode from it and send it again.",
         )
+    if cause.diag.constraint_name == "refuse_stale_booking":
+        return BookingConflict("The time was booked, or the decision was changed, in the meantime.")
     if isinstance(cause, psycopg.errors.ForeignKeyViolation):
         return RequestError(
             f"Unknown: {cause.diag.message_detail}", 404, "Create it first: PUT /people/{uid} or PUT /projects/{id}."

@@ -75,6 +75,11 @@ class RoomTerms(Value):
     electorate: tuple[PersonId, ...] = Field(
         default=(), description="Whose scores count; empty means all. Other participants can still speak and veto"
     )
+    optional: tuple[PersonId, ...] = Field(
+        default=(),
+        description="Who need not attend. A time at which they are busy scores 0, but is not ruled out",
+        exclude_if=lambda people: not people,
+    )
     autonomy: Autonomy | Mapping[PersonId, Autonomy] = Field(
         default="decide",
         description="For all twins, or by person. Unless it is `decide`, the room waits for the person; without "
@@ -106,6 +111,10 @@ class RoomTerms(Value):
     def is_elector(self, person: str) -> bool:
         """Return whether this participant's scores count. Vetoes count for all participants."""
         return not self.electorate or person in self.electorate
+
+    def find_majority(self, participants: Iterable[str]) -> int:
+        """Return the default quorum: more than half of the voters who are required."""
+        return sum(self.is_elector(each) and each not in self.optional for each in participants) // 2 + 1
 
     def get_autonomy(self, person: str) -> Autonomy:
         """Return how far the person's twin may decide without them; `decide` unless set."""
@@ -263,6 +272,7 @@ def build_room_config(
         parsed or parse_question(parse_request), max(len(request.participants), request.expected or 0)
     )
     _check_issues(parsed.issues, parse_request, request)
+    request = request.model_copy(update={"optional": tuple(sorted({*request.optional, *parsed.optional}))})
     config = RoomConfig(
         proposal=_make_proposal(request, environment, parse_request, parsed),
         **request.model_dump(include=set(RoomTerms.model_fields)),
@@ -307,6 +317,7 @@ def _make_proposal(
         context=environment.context,
         names=dict(parse_request.participants),
         hours={**(parsed.hours if has_tasks else {}), **request.hours},
+        optional=request.optional,
         bargaining=request.mode == "bargain",
         rules=_merge_rules(parsed.rules, request.rules),
     )
@@ -374,11 +385,12 @@ def _check_issues(issues: tuple[Issue, ...], parse_request: ParseRequest, terms:
 def _check_terms(request: RoomRequest) -> None:
     if request.mode == "bargain" and len(request.participants) != 2:
         raise RequestError("a bargain is between two people", what_to_do="name two participants, or another mode")
-    named = {*request.electorate, *request.hours, *(() if isinstance(request.autonomy, str) else request.autonomy)}
+    named = {*request.electorate, *request.optional, *request.hours}
+    named.update(() if isinstance(request.autonomy, str) else request.autonomy)
     if outsiders := sorted(named - set(request.participants)):
         raise RequestError(
             f"{outsiders[0]} is not a participant",
-            what_to_do="name only participants in electorate, autonomy and hours",
+            what_to_do="name only participants in electorate, optional, autonomy and hours",
         )
 
 
@@ -420,7 +432,7 @@ def _resolve_quorum(request: RoomRequest) -> int:
             f"a quorum of {request.quorum} cannot be met by {people} people",
             what_to_do=f"give a quorum from 1 to {people}, or leave it out: more than half",
         )
-    return request.quorum if request.quorum is not None else people // 2 + 1
+    return request.quorum if request.quorum is not None else request.find_majority(request.participants)
 
 
 def _resolve_deadline(request: RoomRequest, environment: RoomEnvironment) -> float:

@@ -147,12 +147,15 @@ class RoomHistory:
         self.rounds = [RoundRecord()]
         self.submissions: list[Episode] = []
         self.last: Episode | None = None
+        self.action: Episode | None = None  # the latest
         for episode in episodes:
             self.add(episode)
 
     def add(self, episode: Episode) -> None:
         """Apply the next event of the stream."""
         self.last = episode
+        if episode.kind is EpisodeKind.ACTION:
+            self.action = episode
         if episode.kind is EpisodeKind.SUBMISSION:
             self.submissions.append(episode)
         elif episode.kind is EpisodeKind.COUNT:
@@ -196,6 +199,15 @@ class RoomHistory:
     def is_settled(self) -> bool:
         """Whether the current round has a verdict and no submission is pending."""
         return "verdict" in self.current.events and not self.has_new_submissions
+
+    @property
+    def status(self) -> str | None:
+        """What was last done about the decision: `accepted`, `done` or `cancelled`."""
+        return self.action.payload["status"] if self.action else None
+
+    def get_option(self, id: str, record: RoundRecord) -> Option:
+        """Return an option of a round, or else of the latest one before it that had this ID."""
+        return next(each for one in reversed(self.rounds[: record.number]) for each in one.options if each.id == id)
 
     def get_submissions(self, record: RoundRecord | None = None) -> dict[str, Submission]:
         """Return the submissions that a round includes (all if None) by journal ID, oldest first."""

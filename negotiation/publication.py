@@ -250,7 +250,8 @@ class PublishedRound:
                 "ruled_out": tuple(sorted(set(vetoed))),
             }
         )
-        if verdict.outcome in ("set_aside", "cancelled"):  # the round's events may be what made it fail
+        outlasted_failure = verdict.alternative is not None and "tally" not in self._record.events
+        if outlasted_failure or verdict.outcome in ("set_aside", "cancelled"):  # its events may be why it failed
             inputs = TallyInput(self._config, self._config.proposal, {}, (), ())
         else:
             inputs = self._build_tally_input(published)
@@ -320,7 +321,7 @@ class PublishedRound:
         return tuple(person for person in people if person not in self._hidden)
 
     def _mask_veto(self, veto: Veto | None) -> Veto | None:
-        return veto and veto.model_copy(update={"evidence_id": self._mask(veto.evidence_id)})
+        return veto and veto.model_copy(update={"evidence_id": self._mask(veto.evidence_id), "booked": False})
 
     def _mask_stance(self, stance: Stance) -> Stance:
         return stance.model_copy(
@@ -336,7 +337,7 @@ class PublishedRound:
     def _publish_question(self, question: Question) -> Question | None:
         if question.person == self._reader.person:
             return question
-        if not self.is_visible(question.person) or question.kind in ("claim", "commitment"):
+        if not self.is_visible(question.person) or question.kind in ("claim", "commitment", "change"):
             return None
         parts = tuple(each.model_copy(update={"evidence": self._keep_named(each.evidence)}) for each in question.parts)
         return question.model_copy(

@@ -20,12 +20,15 @@ from negotiation.history import parse_payload
 from negotiation.journal import RoomJournal, RoomSuspended, RoundSuperseded
 from negotiation.mediation.interface import Mediator
 from negotiation.mediation.offline import OfflineMediator
+from negotiation.outcomes.acceptance import keep_accepted
+from negotiation.outcomes.bookings import book_verdict
 from negotiation.outcomes.changes import describe_recount
+from negotiation.people.submissions import Submission
 from negotiation.round import VotingRound
 from negotiation.tally.certificate import build_blank_certificate
 from negotiation.tally.explanation import state_outcome
 from parley.ballots import Absence, Verdict
-from parley.errors import Fenced, RequestError, TwinError
+from parley.errors import BookingConflict, Fenced, RequestError, TwinError
 from parley.identity import is_pseudonym, twin_address
 from parley.ports import Participant
 from parley.processes import ServerFailed
@@ -136,10 +139,11 @@ class Room:
             absences = list(self._journal.history.current.read(Absence, "absence:").values())
             await self._commit_verdict(_build_aborted_verdict(self._config, failure, absences, voted))
         except Exception as error:
-            if is_transient(error):
+            if is_transient(error) or isinstance(error, RoundSuperseded):
                 raise
             log.exception("room aborted without writing memories")
-            await self._write(_build_aborted_verdict(self._config, failure, (), voted))
+            aborted = _build_aborted_verdict(self._config, failure, (), voted)
+            await self._write(keep_accepted(self._journal.history, aborted, ()))
 
     async def _decide(self) -> None:
         """Run a round and commit its verdict. Raises RoundSuperseded if a submission arrives first."""
@@ -158,7 +162,7 @@ class Room:
         verdict = await VotingRound(
             self._participants, self._journal, self._debate, self._mediator, self._context
         ).run()
-        if verdict.questions and self._config.on_unknown == "wait":
+        if config.on_unknown == "wait" and any(each.person not in config.optional for each in verdict.questions):
             await self._journal.wait("answers", self._config.wait_s, verdict.questions)
         if history.has_new_submissions:
             raise RoundSuperseded
@@ -176,6 +180,7 @@ class Room:
     async def _commit_verdict(self, verdict: Verdict) -> None:
         """Write the verdict and each twin's memory of it in one transaction."""
         history, retractions = self._journal.history, list[Draft]()
+        verdict = keep_accepted(history, verdict, self._participants)
         proposal = history.get_config(history.current).proposal
         if history.completed_rounds:
             changed = describe_recount(
@@ -191,10 +196,18 @@ class Room:
         )
 
     async def _write(self, verdict: Verdict, *memories: Draft) -> None:
+        """Write the verdict with its bookings. If another room took the time first, start a new round instead."""
         proposal = self._config.proposal
         verdict = verdict.model_copy(update={"count": self._journal.history.current.number})
         metadata = {"proposal": proposal.id, "project": proposal.project, "question": proposal.question}
-        await self._journal.write(EpisodeKind.VERDICT, "verdict", verdict.model_dump(mode="json") | metadata, *memories)
+        history = self._journal.history
+        members = self._participants or history.get_config().proposal.participants  # a FailingRoom has no twins
+        payload, bookings = verdict.model_dump(mode="json") | metadata, book_verdict(history, verdict, members)
+        try:
+            await self._journal.write(EpisodeKind.VERDICT, "verdict", payload, *bookings, *memories)
+        except BookingConflict as conflict:
+            await self._journal.write_all([(EpisodeKind.SUBMISSION, "submission:retry", Submission(kind="retry"))])
+            raise RoundSuperseded from conflict
 
     def _build_memory_events(self, person: str, verdict: Verdict) -> list[Draft]:
         """Build a twin's memory of the verdict, and retract its memory of the previous one.

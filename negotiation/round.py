@@ -86,7 +86,7 @@ class _FormerMember:
         choices = verdict.winner.choices if verdict and verdict.winner else ()
         chosen = {each.id for choice in choices for each in choice.candidates}
         kept = {name: tuple(each for each in own if each.id in chosen) for name, own in position.candidates.items()}
-        return position.model_copy(update={"candidates": kept, "secret": True})
+        return position.model_copy(update={"candidates": kept, "secret": True, "booking_version": None})
 
     async def vote(self, proposal: Proposal, options: Sequence[Option]) -> Ballot:
         opinions = Opinions(proposal, {self.person: await self.take_position(proposal)})

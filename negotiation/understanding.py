@@ -46,6 +46,7 @@ def describe_understanding(config: RoomConfig) -> Understanding:
     for issue in (each for each in proposal.issues if each.budget is not None):
         out = ", ".join(each.label for each in list_over_budget(issue))
         lines.append(f"{issue.name} may cost {issue.budget:.10g}" + (f", which rules out {out}" if out else ""))
+    lines += [f"{proposal.get_name(person)} is optional" for person in proposal.optional]
     lines += _describe_rules(proposal.rules)
     lines += [f"not used: {part}" for part in config.unused]
     lines += [f"check: {each}" for issue in proposal.issues for each in _find_warnings(issue, proposal)]

@@ -176,6 +176,13 @@ class Issue(Value):
             return False
         return self.subject is not None or {"yes", "no"} <= {each.label.casefold() for each in self.candidates}
 
+    @property
+    def decides_time(self) -> bool:
+        """Whether it settles when or whether something happens, rather than a detail of a fixed occasion."""
+        times = {(each.start, each.end, each.series) for each in self.candidates}
+        are_times = any(each.attributes.categories == ("time",) for each in self.candidates)
+        return self.kind is IssueKind.DAY or self.is_yes_or_no or are_times or len(times) > 1
+
     def declines(self, candidate: Candidate) -> bool:
         """Return whether the candidate is the "no" of a yes/no issue."""
         return "no" in (candidate.id.casefold(), candidate.label.casefold()) and self.is_yes_or_no
@@ -197,6 +204,7 @@ class Proposal(Value):
         bargaining: The debate consists of alternating offers.
         disclosure: The room's disclosure tier, copied from its configuration when a twin is called.
         opened_by: Who opened the room, copied likewise.
+        optional: The participants who need not attend.
         proposed: The labels that other twins have already proposed for open issues.
         version: The number of the version, which the debate raises.
         added: The issue name and the ID of each candidate that was added to a list which the organiser gave.
@@ -220,6 +228,7 @@ class Proposal(Value):
     rules: RoomRules = Field(default=RoomRules(), exclude_if=lambda rules: rules == RoomRules())
     disclosure: DisclosureTier = Field(default="reasons", exclude_if=lambda tier: tier == "reasons")
     opened_by: PersonId | None = Field(default=None, exclude_if=lambda person: person is None)
+    optional: tuple[PersonId, ...] = Field(default=(), exclude_if=lambda people: not people)
     proposed: tuple[str, ...] = Field(default=(), exclude_if=lambda labels: not labels)
     version: int = Field(default=1, exclude_if=lambda version: version == 1)
     added: tuple[tuple[str, str], ...] = Field(default=(), exclude_if=lambda added: not added)
@@ -277,6 +286,10 @@ class Proposal(Value):
             )
             return candidate.id == person or by_name
         return not issue.declines(candidate)
+
+    def may_miss(self, person: str, issue: Issue) -> bool:
+        """Return whether a time may be chosen at which the person is not free. Nobody may miss their own task."""
+        return person in self.optional and issue.kind is not IssueKind.ASSIGNMENT
 
     def list_checked(self, issue: Issue, candidate: Candidate) -> tuple[Candidate, ...]:
         """Return what a veto of a candidate can be about: a plan's items, or else the subject."""
@@ -339,6 +352,7 @@ class Veto(Value):
     evidence_id: str
     reason: str = Field(max_length=200)
     late: bool = Field(default=False, exclude_if=lambda late: not late)  # recorded after the room opened
+    booked: bool = Field(default=False, exclude_if=lambda booked: not booked)  # by another room; never published
 
     @model_validator(mode="before")
     @classmethod
@@ -518,6 +532,7 @@ class Position(Value):
         importing: The person's files are still being imported.
         rejected: The number of discarded LLM judgements, by reason.
         has_news: The twin knows something about a candidate, so there is a debate even if all agree.
+        booking_version: The stream version of the last booking that the twin knew, or 0.
         secret: The position is counted, but shown to nobody else.
     """
 
@@ -535,6 +550,7 @@ class Position(Value):
     rejected: dict[str, int] = Field(default_factory=dict, exclude_if=lambda rejected: not rejected)
     sources: tuple[CandidateSource, ...] = Field(default=(), exclude_if=lambda sources: not sources)
     has_news: bool = Field(default=False, exclude_if=lambda has_news: not has_news)
+    booking_version: int | None = Field(default=None, exclude_if=lambda version: version is None)
     secret: bool = Field(default=False, exclude_if=lambda secret: not secret)
 
 
@@ -774,6 +790,8 @@ class Verdict(Value):
         claims: What twins reported about the candidates.
         commitments: The help on which the winner depends.
         before_debate: If the debate changed the result, the label of the first ballot's winner, or "" if it had none.
+        alternative: Set if an accepted decision stands against this round's count, which `certificate` describes:
+            the label of the count's result, or "" if it has none.
     """
 
     outcome: Outcome
@@ -799,6 +817,7 @@ class Verdict(Value):
     claims: tuple[Claim, ...] = ()
     commitments: tuple[Commitment, ...] = ()
     before_debate: str | None = None
+    alternative: str | None = Field(default=None, exclude_if=lambda label: label is None)
 
 
 def format_option(option: Option, issues: Iterable[Issue]) -> str:

@@ -92,6 +92,10 @@ class Fenced(SyncError):
     """Another process has taken over the lease. The caller must drop its state and stop."""
 
 
+class BookingConflict(SyncError):
+    """A decision was not stored, because its time was booked or its room was changed meanwhile."""
+
+
 class RequestError(Exception):
     """An invalid request: the caller's error, not the server's.
 

@@ -71,11 +71,12 @@ class Question(Value):
     all of `parts` if there are any, `despite` the evidence of a disputed veto.
     `approval`: whether their twin may vote as it would. `proposal`: whether it may propose `candidate`.
     `claim`: whether another twin's report on `candidate` is true. `commitment`: whether they will give some help.
+    `change`: whether an accepted decision may give way to the result of a recount.
     """
 
     id: str
     person: PersonId
-    kind: Literal["opinion", "unknown", "approval", "proposal", "claim", "commitment"]
+    kind: Literal["opinion", "unknown", "approval", "proposal", "claim", "commitment", "change"]
     text: str
     answers: tuple[str, ...] = ()
     issue: str = ""

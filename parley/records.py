@@ -25,6 +25,7 @@ class EpisodeKind(StrEnum):
     PREFERENCE = "preference"
     EXTRACTION = "extraction"
     BUSY = "busy"
+    BOOKING = "booking"
     CALENDAR = "calendar"
     ITEM = "item"
     MENTIONS = "mentions"

@@ -5,9 +5,11 @@ from datetime import datetime
 from functools import cached_property
 
 from actors.matching.offline.labels import read_label
+from actors.profile.bookings import list_competing
 from actors.profile.corrections import find_entry, find_repetitions
 from actors.profile.fold import ProfileFold, drop_credential_entries
 from actors.profile.validity import is_repetition
+from parley.ballots import Proposal
 from parley.disclosure import DisclosureCategory, DisclosureChange, DisclosureLevel, DisclosureSettings, Permissions
 from parley.errors import RequestError
 from parley.identity import twin_address
@@ -66,12 +68,20 @@ class DisclosurePolicy:
         project: The project's ID.
         trusted: Private entries count in this project (`PUT /people/{uid}/confidences`).
         settings: Used instead of the stored settings.
+        proposal: The question of the room in which the twin votes, if any.
     """
 
     def __init__(
-        self, fold: ProfileFold, project: str, *, trusted: bool = False, settings: DisclosureSettings | None = None
+        self,
+        fold: ProfileFold,
+        project: str,
+        *,
+        trusted: bool = False,
+        settings: DisclosureSettings | None = None,
+        proposal: Proposal | None = None,
     ) -> None:
-        self._fold, self._project, self._trusted = fold, project, trusted
+        self._fold, self._project, self._trusted, self._proposal = fold, project, trusted, proposal
+        self.booking_version = fold.state.booking_version
         self.settings = settings or fold.state.disclosure.get(project, DisclosureSettings())
         self._whole = drop_credential_entries(fold.profile)
         self._entries = {entry.id: entry for entry in self._whole.entries}
@@ -95,12 +105,15 @@ class DisclosurePolicy:
         profile = (
             drop_credential_entries(self._fold.build_profile_without(confidential)) if confidential else self._whole
         )
+        busy = (
+            list_competing(profile.busy, self._fold.state.bookings, self._proposal) if self._proposal else profile.busy
+        )
         uses_calendar = self._get_category_level("time") != "unused"
         return profile.model_copy(
             update={
                 "entries": tuple(entry for entry in profile.entries if entry.id not in unused),
                 "decisions": {id: each for id, each in profile.decisions.items() if self.find_level(id) != "unused"},
-                "busy": profile.busy if uses_calendar else (),
+                "busy": busy if uses_calendar else (),
                 "calendars": profile.calendars if uses_calendar else (),
             }
         )

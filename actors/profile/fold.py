@@ -5,10 +5,12 @@ from datetime import datetime
 
 from pydantic import BaseModel, Field
 
+from actors.profile.bookings import find_event_uid
 from actors.profile.validity import resolve_entries
 from actors.profile.voice import derive_tuning, extract_own_writing
 from parley.disclosure import DisclosureChange, DisclosureRecord, DisclosureSettings, LimitUse
 from parley.legacy.migration import link_legacy_endings, read_correction, read_statement
+from parley.profile.bookings import Booking
 from parley.profile.calendars import Busy, CalendarSpan, KnownBusy
 from parley.profile.decisions import Decision
 from parley.profile.entries import Change, Profile, Statement
@@ -57,6 +59,9 @@ class FoldState(BaseModel):
     read_at: datetime | None = None
     statements: dict[str, Statement] = Field(default_factory=dict)
     busy: dict[str, KnownBusy] = Field(default_factory=dict)
+    bookings: dict[str, Booking] = Field(default_factory=dict)  # the latest of each room
+    booking_version: int = 0
+    booked_uids: frozenset[str] = frozenset()
     calendars: dict[str, CalendarSpan] = Field(default_factory=dict)
     projects: dict[str, str] = Field(default_factory=dict)
     decisions: dict[str, Decision] = Field(default_factory=dict)
@@ -82,10 +87,16 @@ class ProfileFold:
         self.person, self.name, self.timezone = person, name, timezone
         self.state = FoldState()
         self._profile: Profile | None = None
+        self._memberships: frozenset[str] | None = None
 
     def rename(self, name: str, timezone: str) -> None:
         """Set the person's display name and IANA time zone."""
         self.name, self.timezone, self._profile = name, timezone, None
+
+    def set_memberships(self, projects: frozenset[str]) -> None:
+        """Set the person's current projects. Bookings of other projects no longer hold."""
+        if projects != self._memberships:
+            self._memberships, self._profile = projects, None
 
     def restore(self, state: FoldState) -> None:
         """Continue from a snapshot. The fold takes ownership of `state`."""
@@ -173,12 +184,25 @@ class ProfileFold:
             timezone=self.timezone,
             position=state.position,
             entries=resolve_entries(link_legacy_endings(select(state.statements)), state.read_at, withdrawn),
-            busy=tuple(sorted(select(state.busy).values(), key=lambda each: (each.busy.start, each.evidence_id))),
+            busy=self._list_appointments(is_visible),
             calendars=tuple(sorted(select(state.calendars).values(), key=lambda each: (each.start, each.evidence_id))),
             decisions=dict(sorted(select(state.decisions).items(), key=lambda item: (item[1].at, item[0]))),
             corrected=select(state.corrected),
             tuning=derive_tuning(state.ratings),
         )
+
+    def _list_appointments(self, is_visible: Callable[[str], bool]) -> tuple[KnownBusy, ...]:
+        """A booking replaces its copies in calendars, which may be outdated. Whoever sees a calendar sees its time."""
+        state = self.state
+        found = [each for id, each in state.busy.items() if is_visible(id) and each.uid not in state.booked_uids]
+        sees_calendar = any(map(is_visible, state.calendars))
+        for id, booking in state.bookings.items():
+            if (sees_calendar or is_visible(id)) and (
+                self._memberships is None or booking.project in self._memberships
+            ):
+                shown = booking if is_visible(id) else booking.model_copy(update={"title": ""})
+                found += (KnownBusy(evidence_id=id, busy=each, is_booking=True) for each in shown.list_appointments())
+        return tuple(sorted(found, key=lambda each: (each.busy.start, each.evidence_id)))
 
     def _apply(self, episode: Episode) -> None:
         state, event_id, payload = self.state, str(episode.id), episode.payload
@@ -191,7 +215,12 @@ class ProfileFold:
                 state.unextracted = tuple(each for each in state.unextracted if each not in payload["evidence"])
             case EpisodeKind.BUSY:
                 busy = Busy.model_validate(payload, extra="ignore")
-                state.busy[event_id] = KnownBusy(evidence_id=event_id, busy=busy)
+                state.busy[event_id] = KnownBusy(
+                    evidence_id=event_id, busy=busy, uid=find_event_uid(payload.get("item", ""))
+                )
+            case EpisodeKind.BOOKING:
+                self._add_booking(episode)
+                return  # not shared with its project, since it can reveal an optional person's ballot
             case EpisodeKind.CALENDAR:
                 state.calendars[event_id] = CalendarSpan(
                     evidence_id=event_id, start=payload["start"], end=payload["end"], source_file=payload.get("name")
@@ -227,6 +256,12 @@ class ProfileFold:
             state.unextracted += (event_id,)
         if project := payload.get("project"):
             state.projects[event_id] = project
+
+    def _add_booking(self, episode: Episode) -> None:
+        state, booking = self.state, Booking.model_validate(episode.payload)
+        others = {id: each for id, each in state.bookings.items() if each.room != booking.room}
+        state.bookings, state.booking_version = others | {str(episode.id): booking}, episode.version
+        state.booked_uids |= frozenset(booking.uids)
 
     def _add_statement(self, episode: Episode) -> None:
         state, entry_id = self.state, str(episode.id)

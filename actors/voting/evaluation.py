@@ -5,14 +5,22 @@ A stance has a score from 0 to 5, an optional veto, and the constraints that cou
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import datetime
 from math import prod
 
 from actors.matching.constraints import assess_typed, has_time
-from actors.matching.interface import Assessment, MatchOption, MatchRequest, MatchResult, OptionMatcher, Suggestions
+from actors.matching.interface import (
+    Assessment,
+    MatchOption,
+    MatchRequest,
+    MatchResult,
+    OptionMatcher,
+    ScoreContribution,
+    Suggestions,
+)
 from actors.matching.similarity import run_scoring
 from actors.prediction.crowd import format_issue_question
 from actors.prediction.predictor import Predictor, VotePredictions
+from actors.profile.disclosure import categorise_entry
 from actors.profile.fold import ProfileFold
 from actors.voting import plans
 from actors.voting.answers import apply_answers
@@ -81,6 +89,7 @@ class StanceBuilder:
         self._for_owner = for_owner
         self._entries = {entry.id: entry for entry in profile.entries}
         self._appointments = {known.evidence_id for known in profile.busy} | {NIGHT_EVIDENCE}
+        self._bookings = {known.evidence_id for known in profile.busy if known.is_booking}
         constraints = {entry.id for entry in profile.constraints if not _is_suspected(entry)}
         self._binding = constraints | self._appointments | profile.decisions.keys()
 
@@ -97,7 +106,7 @@ class StanceBuilder:
         checks = [check for check in assessment.checks if check.status != "met"]
         violated = sorted(
             (each for each in checks if each.status == "violated"),
-            key=lambda each: (bool(each.question), each.evidence_id),
+            key=lambda each: (bool(each.question), each.evidence_id not in self._bookings, each.evidence_id),
         )
         binding = [each for each in violated if each.evidence_id in self._binding]
         vetoes = [self._build_veto(each) for each in binding if not (avoidable and self._is_conviction(each))]
@@ -294,7 +303,7 @@ class Evaluator:
             found = [matched[issue.name, each.id] for each in subjects]
             found = found if self.for_owner else add_night_checks(found, subjects, profile, proposal)
             settled = [
-                _settle_checks(assessment, issue, each, profile, proposal.asked_at)
+                _settle_checks(assessment, issue, each, profile, proposal)
                 for assessment, each in zip(found, subjects, strict=True)
             ]
             assessments.update(zip(keys, settled, strict=True))
@@ -427,14 +436,29 @@ def _hide_private_quotes(profile: Profile) -> Profile:
 
 
 def _settle_checks(
-    assessment: Assessment, issue: Issue, subject: Candidate, profile: Profile, asked_at: datetime
+    assessment: Assessment, issue: Issue, subject: Candidate, profile: Profile, proposal: Proposal
 ) -> Assessment:
+    if proposal.may_miss(profile.person, issue):
+        assessment = _soften_time_checks(assessment, profile)
     checks = list(assessment.checks)
     if issue.kind is IssueKind.ASSIGNMENT and issue.hours is None:
         limits = (id for id, capacity in list_capacities(profile) if capacity.unit == "hours")
         checks += (ConstraintCheck(evidence_id=id, status="unknown") for id in limits)
-    settled = tuple(apply_answers(each, subject, profile, asked_at) for each in checks)
+    settled = tuple(apply_answers(each, subject, profile, proposal.asked_at) for each in checks)
     return assessment.model_copy(update={"checks": settled})
+
+
+def _soften_time_checks(assessment: Assessment, profile: Profile) -> Assessment:
+    """An optional person who is not free gives the lowest score. Their other constraints still hold."""
+    about_time = {each.evidence_id for each in profile.busy} | {NIGHT_EVIDENCE}
+    about_time |= {entry.id for entry in profile.constraints if categorise_entry(entry) == "time"}
+    missed = tuple(
+        ScoreContribution(evidence_id=each.evidence_id, weight=-1, confidence=0.95, reason=_VETO_REASONS[_NOT_FREE])
+        for each in assessment.checks
+        if each.evidence_id in about_time and each.status == "violated"
+    )
+    checks = tuple(each for each in assessment.checks if each.evidence_id not in about_time)
+    return assessment.model_copy(update={"checks": checks, "contributions": missed or assessment.contributions})
 
 
 def _judge_plan(evaluation: Evaluation, plan: Plan, by_item: plans.ItemAssessments) -> Evaluation:
@@ -442,7 +466,7 @@ def _judge_plan(evaluation: Evaluation, plan: Plan, by_item: plans.ItemAssessmen
     profile, proposal = evaluation.profile, evaluation.proposal
     builder, (issue,) = StanceBuilder(profile), proposal.issues
     by_item = plans.drop_settled_doubts(by_item, profile)
-    by_item = {x: _settle_checks(each, issue, x.candidate, profile, proposal.asked_at) for x, each in by_item.items()}
+    by_item = {x: _settle_checks(each, issue, x.candidate, profile, proposal) for x, each in by_item.items()}
     objections: list[Objection] = []
     for option, each in by_item.items():
         objections += plans.list_objections(

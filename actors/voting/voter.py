@@ -68,7 +68,7 @@ from parley.style import summarise_style
 from parley.text.words import collect_stems
 
 _CACHED_ROOMS = 32
-_EVALUATED = ("issues", "claims", "commitments")
+_EVALUATED = ("issues", "optional", "claims", "commitments")
 
 MAX_SUGGESTIONS = 5
 MAX_DAYS = 31
@@ -384,7 +384,7 @@ def _judge_option(evaluation: Evaluation, option: Option, weights: dict[str, flo
     subjects = [proposal.find_subject(*each) for each in own]
     clashes = _check_day_and_hour(evaluation, subjects)
     unknown = [
-        *(check.evidence_id for check in clashes),
+        *(check.evidence_id for check in clashes if evaluation.profile.person not in proposal.optional),
         *_check_daily_capacity(evaluation, tasks),
         *_check_total_price(evaluation, subjects),
     ]

@@ -22,7 +22,7 @@ PROJECTED_KINDS: dict[str, frozenset[EpisodeKind]] = {
     "twin": frozenset(
         {K.CHAT_TURN, K.DOCUMENT, K.CHUNK, K.PREFERENCE, K.BUSY, K.CALENDAR, K.MEMORY}
         | {K.ITEM, K.MENTIONS, K.RETRACTED, K.SUMMARY, K.CHOICE, K.CORRECTION, K.RATING, K.EXTRACTION}
-        | {K.CONSENT}
+        | {K.BOOKING, K.CONSENT}
     ),
     "project": frozenset({K.CONTEXT, K.DOCUMENT}),
     "room": frozenset({K.CHARTER, K.POOL, K.BALLOT, K.UNSEALED, K.MOVE, K.REVISED, K.TALLY, K.VERDICT}),
@@ -70,6 +70,7 @@ class PostgresJournal:
 
         Raises:
             Fenced: The lease has a newer owner.
+            BookingConflict: A booking overlaps one that its twin did not know.
             RequestError: A payload is not JSON or holds text that cannot be stored.
         """
         if not drafts:

@@ -3,6 +3,10 @@
 Triggers fill it. It is separate from the projections' outbox, which a rebuild refills and a graph outage holds up.
 """
 
+from datetime import date
+
+from pydantic import AwareDatetime, Field
+
 from memory.notifications.inbox import Notification, NotificationKind
 from memory.postgres import SQL, Connection, Postgres, parse_row
 from parley.identity import new_transaction
@@ -31,6 +35,24 @@ class RoomNotifications(Value):
     project: str
     drafts: tuple[NotificationDraft, ...]
     remind_in_s: float | None = None
+
+
+class EventCancellation(Value):
+    """What a CANCEL needs once its room is gone. `last_day` is None for a series."""
+
+    start: AwareDatetime | date = Field(union_mode="left_to_right")
+    last_day: date | None
+    sequence: int
+
+
+class OrphanedEvent(Value):
+    """A mailed event whose room was deleted, or whose person left the project. It may be cancelled already."""
+
+    person: str
+    stream: str
+    uid: str
+    cancellation: EventCancellation | None
+    attempts: int
 
 
 class NotificationOutbox:
@@ -76,9 +98,26 @@ class NotificationOutbox:
         rows = await self._postgres.fetch_all("mailed_events", person=notification.person, stream=notification.stream)
         return {row[0]: row[1] for row in rows}
 
-    async def record_mailed_event(self, notification: Notification, uid: str, sequence: int | None) -> None:
-        """Record the delivery of a calendar event. None means that it may or may not have arrived."""
-        recipient = {"person": notification.person, "stream": notification.stream}
+    async def record_mailed_event(
+        self, notification: Notification, uid: str, sequence: int | None, cancellation: EventCancellation | None
+    ) -> None:
+        """Record the delivery of a calendar event. No `sequence` means that it may or may not have arrived."""
+        recipient = notification.model_dump(include={"person", "stream", "project"})
         await self._postgres.execute(
-            "put_mailed_event", **recipient, uid=uid, sequence=sequence, transaction_id=new_transaction()
+            "put_mailed_event",
+            **recipient,
+            uid=uid,
+            sequence=sequence,
+            cancellation=cancellation and cancellation.model_dump_json(),
+            transaction_id=new_transaction(),
         )
+
+    async def claim_orphan(self) -> OrphanedEvent | None:
+        """Claim an event that its room can no longer update, if any is due, and count the attempt."""
+        row = await self._postgres.fetch_one("claim_orphaned_event", lease_s=self._lease_s)
+        return parse_row(OrphanedEvent, row) if row else None
+
+    async def settle_orphan(self, event: OrphanedEvent, retry_in_s: float | None = None) -> None:
+        """Forget the event, or schedule the next attempt to cancel it."""
+        statement = "drop_orphaned_event" if retry_in_s is None else "postpone_orphaned_event"
+        await self._postgres.execute(statement, **event.model_dump(exclude={"cancellation"}), again_s=retry_in_s)

@@ -106,5 +106,23 @@ UPDATE notification SET next_at = now() + make_interval(secs => %(again_s)s::flo
 SELECT uid, sequence FROM mailed_event WHERE stream = %(stream)s AND person = %(person)s;
 
 -- name: put_mailed_event
-INSERT INTO mailed_event VALUES (%(person)s, %(stream)s, %(uid)s, %(sequence)s, %(transaction_id)s)
-ON CONFLICT (stream, person, uid) DO UPDATE SET sequence = excluded.sequence;
+INSERT INTO mailed_event (person, stream, uid, sequence, project, cancellation, transaction_id)
+VALUES (%(person)s, %(stream)s, %(uid)s, %(sequence)s, %(project)s, %(cancellation)s::jsonb, %(transaction_id)s)
+ON CONFLICT (stream, person, uid) DO UPDATE SET sequence = excluded.sequence, cancellation = excluded.cancellation;
+
+-- name: claim_orphaned_event
+UPDATE mailed_event SET attempts = attempts + 1, next_at = now() + make_interval(secs => %(lease_s)s)
+WHERE (stream, person, uid) = (
+    SELECT stream, person, uid FROM mailed_event e
+    WHERE (next_at IS NULL OR next_at <= now()) AND NOT EXISTS (
+        SELECT FROM stream s, project_member m
+        WHERE s.address = e.stream AND (m.project, m.person) = (e.project, e.person))
+    LIMIT 1 FOR UPDATE SKIP LOCKED)
+RETURNING person, stream, uid, cancellation, attempts;
+
+-- name: postpone_orphaned_event
+UPDATE mailed_event SET next_at = now() + make_interval(secs => %(again_s)s::float)
+WHERE (stream, person, uid) = (%(stream)s, %(person)s, %(uid)s);
+
+-- name: drop_orphaned_event
+DELETE FROM mailed_event WHERE (stream, person, uid) = (%(stream)s, %(person)s, %(uid)s);

@@ -16,6 +16,9 @@ _CAUSES = {
     "cancel": "the room was cancelled",
     "join": "{} joined",
     "leave": "{} no longer takes part",
+    "optional": "{} became optional",
+    "required": "{} became required",
+    "retry": "something changed during the count",
     "expect": "the size of the group changed",
 }
 _MAX_LISTED_CHANGES = 4

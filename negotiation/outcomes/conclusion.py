@@ -97,21 +97,28 @@ def _classify_outcome(inputs: TallyInput, verdict: Verdict, with_opinion: int) -
         return _remove_winner(verdict, "no_quorum", text)
     if _is_tied(inputs, verdict.certificate.lot):
         return _qualify(verdict, "tied", "Chosen at random after a tie")
-    if 2 * with_opinion < electors:
+    if 2 * with_opinion < _count_required(inputs):
         return _qualify(verdict, "decided_by_few", "Leading so far")
     return verdict
+
+
+def _count_required(inputs: TallyInput) -> int:
+    return len({*inputs.config.electors} - {*inputs.config.optional})
 
 
 def _add_turnout(inputs: TallyInput, verdict: Verdict, answered: int) -> Verdict:
     """The answers needed do not grow when more people join, so that joining never undoes a decision."""
     expected, electors = inputs.config.expected, len(inputs.config.electors)
     if expected is None:
-        turnout = Turnout(answered=answered, expected=electors, needed=ceil(electors / 2))
+        turnout = Turnout(answered=answered, expected=electors, needed=ceil(_count_required(inputs) / 2))
         if not turnout.is_low or verdict.outcome not in ("decided_by_few", "tied"):
             return verdict
         verdict = _append_sentence(verdict, f"{turnout.describe()}.")
     else:
-        turnout = Turnout(answered=answered, expected=max(expected, electors), needed=expected // 2 + 1)
+        optional = electors - _count_required(inputs)
+        turnout = Turnout(
+            answered=answered, expected=max(expected, electors), needed=max(0, expected - optional) // 2 + 1
+        )
         if turnout.is_low and (inputs.options or inputs.unfilled_issues):
             verdict = _remove_winner(verdict, "no_quorum", f"{turnout.describe()}.")
         elif turnout.is_low:  # there is nothing to answer

@@ -107,6 +107,9 @@ class Confirmations:
 
     def _list_gaps(self, person: str) -> Iterator[PendingReason]:
         """Yield the reasons why the room may not know all of the person's constraints."""
+        proposal = self._inputs.proposal
+        if person in proposal.optional and all(issue.kind is IssueKind.DAY for issue in proposal.issues):
+            return
         missed = any(each.person == person and each.phase == "positions" for each in self._inputs.absences)
         if missed or person not in self._ballots:
             yield "absent"

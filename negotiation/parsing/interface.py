@@ -103,6 +103,7 @@ class ParsedQuestion(Value):
         title: A short name for the occasion, such as "Dinner". Empty if the question gives none.
         rules: Rules that the result must keep.
         hours: The most hours of tasks, by person ID.
+        optional: The IDs of the participants who need not attend.
         budget: The group's spending limit.
         unused: Parts of the question that may matter but are in none of the other fields.
         rejected: The number of LLM results that code refused or corrected, by reason.
@@ -117,6 +118,7 @@ class ParsedQuestion(Value):
     title: str = ""
     rules: RoomRules = RoomRules()
     hours: dict[str, float] = Field(default_factory=dict)
+    optional: tuple[str, ...] = ()
     budget: Budget | None = None
     unused: tuple[str, ...] = ()
     rejected: dict[str, int] = Field(default_factory=dict)

@@ -211,6 +211,13 @@ class DraftHours(Value):
     hours: float = Field(ge=0, le=10_000)
 
 
+class DraftOptional(Value):
+    """A participant who, as the question states, need not attend."""
+
+    person: str = Field(description="their ID")
+    quote: _Quote
+
+
 class DraftBudget(DraftPrice):
     """The group's spending limit."""
 
@@ -234,6 +241,7 @@ class QuestionDraft(Value):
     )
     rules: RoomRules = RoomRules()
     max_hours: list[DraftHours] = Field(default=[], description="limits on one person's hours of tasks")
+    optional: list[DraftOptional] = Field(default=[], description="all other participants are required")
     budget: DraftBudget | None = Field(default=None, description="the most that the group will spend")
     timezone: str | None = Field(
         default=None, description="IANA name, only if the question's hours are in another zone"
@@ -368,6 +376,7 @@ class _Converter:
             parsed_by="model",
             title=draft.title or "",
             rules=draft.rules,
+            optional=tuple(self._find_person(each.person) for each in draft.optional if self._quote(each.quote)),
             hours=self._convert_hours(draft.max_hours),
             budget=Budget(limit=_convert_price(budget), quote=self._quote(budget.quote)) if budget else None,
             unused=tuple(self._quote(part) for part in draft.unused if not self._is_option_text(part)),

@@ -67,7 +67,9 @@ class Mandate:
         approves = next((each.approves for each in current.values() if each.approves is not None), None)
         voted = bool(self._scores) or any(mark.says in ("chosen", "scored") for mark, _ in self._marks.values())
         autonomy = "decide" if voted or approves else terms.get_autonomy(person)
-        self.is_awaited = terms.is_elector(person) and autonomy != "decide" and approves is None
+        self.is_awaited = (
+            terms.is_elector(person) and autonomy != "decide" and approves is None and person not in terms.optional
+        )
         self.may_negotiate = terms.is_elector(person) and terms.get_autonomy(person) == "decide"
         self._ignores_scores = not terms.is_elector(person) or autonomy == "advise" or (approves is False and not voted)
         self._is_predicted = self._ignores_scores or autonomy == "ask_first"
@@ -94,7 +96,10 @@ class Mandate:
         stances = tuple(
             IssueStance(
                 issue=issue.name,
-                stances=tuple(self._resolve_stance(issue, each, opinions) for each in issue.candidates),
+                stances=tuple(
+                    self._allow_absence(self._resolve_stance(issue, each, opinions), issue, proposal)
+                    for each in issue.candidates
+                ),
             )
             for issue in proposal.issues
             if issue.concerns(self._person)
@@ -120,13 +125,19 @@ class Mandate:
         )
         return original.model_copy(update={"stances": stances, "own": self.has_input, "predicted": self._is_predicted})
 
+    def _allow_absence(self, stance: Stance, issue: Issue, proposal: Proposal) -> Stance:
+        """An optional person's own "no" to a time only means that they will not come."""
+        is_own = stance.veto is not None and stance.veto.reason == OWN_VOTE_REASON
+        stays_away = is_own and issue.decides_time and proposal.may_miss(self._person, issue)
+        return stance.model_copy(update={"veto": None}) if stays_away else stance
+
     def _favours(self, key: tuple[str, str]) -> bool:
         mark = self._marks[key][0] if key in self._marks else None
         return mark is not None and mark.says in ("chosen", "scored") and mark.score > NO_OPINION
 
     def _outlasts_vote(self, stance: Stance) -> bool:
-        """Whether a veto may be newer than the person's own vote. It then stands until they answer."""
-        return self._learned_since_vote and stance.veto is not None and stance.veto.late
+        """Whether a veto is a booking, or may be newer than the person's own vote. It stands until they answer."""
+        return stance.veto is not None and (stance.veto.booked or (self._learned_since_vote and stance.veto.late))
 
     def _reconcile(self, twin_stance: Stance, option: Option, opinions: Opinions) -> Stance:
         """Apply the person's marks, and keep what the twin holds against the option as a whole, such as its price."""

@@ -14,15 +14,20 @@ def apply_participation(config: RoomConfig, change: Submission) -> RoomConfig:
     people, person = set(config.proposal.participants), change.person or ""
     if change.kind == "expect":
         return config.model_copy(update={"expected": change.expected})
+    optional = (
+        {*config.optional, person} if change.optional or change.kind == "optional" else {*config.optional} - {person}
+    )
+    if change.kind in ("optional", "required") and person in people:
+        return _set_participants(config, people, optional)
     if change.kind == "join" and person not in people and len(people) < MAX_PARTICIPANTS:
         is_new_elector = config.electorate and person not in config.names
         electorate = (*config.electorate, person) if is_new_elector else config.electorate
         named = config.model_copy(update={"names": {**config.names, person: change.name}, "electorate": electorate})
-        return _set_participants(named, people | {person})
+        return _set_participants(named, people | {person}, optional)
     if change.kind == "leave" and person in people and config.electors != (person,):
         if config.expected == len(config.electors) and config.is_elector(person):
             config = config.model_copy(update={"expected": max(2, len(config.electors) - 1)})
-        return _set_participants(config, people - {person})
+        return _set_participants(config, people - {person}, optional)
     return config
 
 
@@ -49,15 +54,17 @@ def list_all_participants(room: Sequence[Episode]) -> dict[str, str]:
     return names | {each["person"]: each["name"] for each in submissions if each["kind"] == "join"}
 
 
-def _set_participants(config: RoomConfig, people: set[str]) -> RoomConfig:
+def _set_participants(config: RoomConfig, people: set[str], optional: set[str]) -> RoomConfig:
     """A majority quorum stays a majority. Any other stays the same number, as far as there are voters."""
     before, names = config.proposal, {person: config.names.get(person, person) for person in sorted(people)}
     issues = tuple(_update_assignees(each, before.participants, names) for each in before.issues)
     hours = {person: limit for person, limit in before.hours.items() if person in people}
     proposal = before.model_copy(update={"participants": (*names,), "names": names, "issues": issues, "hours": hours})
     voters = sum(map(config.is_elector, people))
-    is_majority = config.quorum == len(config.electors) // 2 + 1 and not config.has_fixed_quorum
-    quorum = voters // 2 + 1 if is_majority else min(config.quorum, voters)
+    is_majority = config.quorum == config.find_majority(before.participants) and not config.has_fixed_quorum
+    config = config.model_copy(update={"optional": tuple(sorted(optional))})
+    proposal = proposal.model_copy(update={"optional": config.optional})
+    quorum = config.find_majority(people) if is_majority else min(config.quorum, voters)
     return config.model_copy(update={"proposal": proposal, "quorum": quorum})
 
 

@@ -12,7 +12,7 @@ from parley.records import Value
 
 MAX_SCORE = 5.0
 YES, NO = "yes", "no"
-SIGNED_KINDS = ("vote", "join", "leave")
+SIGNED_KINDS = ("vote", "join", "leave", "optional", "required")
 """The submissions whose person is shown even if their ballot is secret."""
 
 
@@ -34,20 +34,23 @@ class Submission(Value):
 
     `memory` means that the profile of `person` changed. `understanding` corrects the `issues`, or confirms them if
     empty. `context` means that the project's context changed. `join` and `leave` add and remove `person`, and `expect`
-    changes the number of people that the room expects.
+    changes the number of people that the room expects. `optional` and `required` say whether `person` has to attend.
+    `retry` follows a `BookingConflict`.
     """
 
     kind: Literal[
-        "vote", "answer", "understanding", "memory", "context", "recount", "cancel", "join", "leave", "expect"
-    ]
+        "vote", "answer", "understanding", "memory", "context", "recount", "cancel", "join", "leave", "expect",
+        "optional", "required", "retry",
+    ]  # fmt: skip
     person: str | None = None
     name: str = Field(default="", exclude_if=lambda name: not name)  # of the person who joins
+    optional: bool = Field(default=False, exclude_if=lambda optional: not optional)  # likewise
     expected: int | None = Field(default=None, exclude_if=lambda expected: expected is None)
     marks: tuple[Mark, ...] = ()
     scores: Mapping[str, float] = Field(default_factory=dict)  # of whole options, by id
     question: str = ""  # the ID of the answered question
     approves: bool | None = None  # of the twin's vote
-    confirms: bool | None = Field(default=None, exclude_if=lambda answer: answer is None)  # a claim or a commitment
+    confirms: bool | None = Field(default=None, exclude_if=lambda answer: answer is None)  # a term or a change
     proposed: Mapping[str, tuple[Candidate, ...]] = Field(default_factory=dict)  # for open issues
     issues: tuple[Issue, ...] = ()
 
@@ -96,7 +99,7 @@ class BallotPaper:
         submission = Submission(kind="answer", person=question.person, question=question.id)
         if question.kind == "approval":
             return submission.model_copy(update={"approves": normalised == YES})
-        if question.kind in ("claim", "commitment"):
+        if question.kind in ("claim", "commitment", "change"):
             return submission.model_copy(update={"confirms": normalised == YES})
         if question.kind == "proposal":
             (part,) = question.parts

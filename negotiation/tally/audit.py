@@ -22,6 +22,7 @@ from parley.legacy.migration import read_statement
 from parley.moves import names_candidate, redact_fact
 from parley.night import AWAKE, NIGHT_EVIDENCE, list_outside, list_sittings
 from parley.ports import Participant
+from parley.profile.bookings import Booking
 from parley.profile.calendars import Busy
 from parley.profile.decisions import Decision
 from parley.profile.entries import Statement
@@ -50,7 +51,7 @@ class AuditSource(Protocol):
 
 
 class _Evidence(NamedTuple):
-    entry: Statement | Busy | Decision
+    entry: Statement | Busy | Booking | Decision
     known_since: datetime
 
 
@@ -134,8 +135,9 @@ class AuditedParticipant:
             return stance.add_unknown_constraints([NIGHT_EVIDENCE])
         evidence = await self._load_evidence(veto.evidence_id)
         holds = evidence is not None and await self._may_conflict(veto.evidence_id, evidence, against, proposal)
-        late = holds and evidence is not None and evidence.known_since > proposal.asked_at
-        veto = veto.model_copy(update={"late": late})
+        booked = evidence is not None and isinstance(evidence.entry, Booking)
+        late = holds and not booked and evidence is not None and evidence.known_since > proposal.asked_at
+        veto = veto.model_copy(update={"late": late, "booked": booked})
         if holds and not (late and self._terms.late_vetoes == "strike"):
             return stance.model_copy(update={"veto": veto})
         return stance.model_copy(update={"veto": None, "struck": veto}).add_unknown_constraints(
@@ -162,6 +164,9 @@ class AuditedParticipant:
     async def _may_conflict(self, id: str, evidence: _Evidence, against: Sequence[Choice], proposal: Proposal) -> bool:
         if isinstance(evidence.entry, Busy):
             return any(_may_clash(evidence.entry, each) for choice in against for each in choice.candidates)
+        if isinstance(evidence.entry, Booking):
+            appointments = evidence.entry.list_appointments()
+            return any(_may_clash(x, each) for x in appointments for choice in against for each in choice.candidates)
         if isinstance(evidence.entry, Decision):
             return evidence.entry.answer is not None and any(
                 _is_about(evidence.entry.answer.option, each, proposal) for each in against
@@ -208,6 +213,8 @@ def _read_evidence(id: str, trail: Sequence[Episode], timezone: str) -> _Evidenc
         return None
     if event.kind is EpisodeKind.BUSY:
         return _Evidence(parse_payload(Busy, event.payload), event.recorded_at)
+    if event.kind is EpisodeKind.BOOKING:
+        return _Evidence(parse_payload(Booking, event.payload), event.recorded_at)
     if event.kind is EpisodeKind.CHOICE:
         decision = parse_payload(Decision, event.payload)
         return _Evidence(decision, event.recorded_at) if decision.polarity < 0 else None

@@ -47,13 +47,24 @@ PENDING_SENTENCES: dict[PendingReason, str] = {
 }
 
 
+def format_result(config: RoomConfig, verdict: Verdict) -> str:
+    """Return the label of the winner, those of the subgroups with their people, or ""."""
+    groups = "; ".join(f"{each.label} for {config.format_names(each.people)}" for each in verdict.subgroups)
+    return format_option(verdict.winner, config.proposal.issues) if verdict.winner else groups
+
+
+def describe_alternative(verdict: Verdict) -> str:
+    """Say that an accepted decision stands against the latest count."""
+    result = verdict.alternative or "no result"
+    return f"A recount gives {result}, but an accepted decision changes only if all required people agree."
+
+
 def state_outcome(config: RoomConfig, verdict: Verdict, *, with_tasks: bool = True) -> str:
     """Return one sentence with the result and how firm it is. Every member of the project may read it.
 
     Without `with_tasks`, several tasks are only counted, for a reader who gets them as a table.
     """
-    groups = "; ".join(f"{each.label} for {config.format_names(each.people)}" for each in verdict.subgroups)
-    result = format_option(verdict.winner, config.proposal.issues) if verdict.winner else groups
+    result = format_result(config, verdict)
     if verdict.winner and not with_tasks and len(tasks := {task.name for task in list_tasks(config.proposal)}) > 1:
         others = (each.label for each in verdict.winner.choices if each.issue not in tasks)
         result = " · ".join([*others, f"a split of {len(tasks)} tasks"])
@@ -66,6 +77,8 @@ def state_outcome(config: RoomConfig, verdict: Verdict, *, with_tasks: bool = Tr
 def explain_published(inputs: TallyInput, verdict: Verdict) -> str:
     """Explain a verdict to a reader who cannot see every ballot. `inputs` must hold only the visible ones."""
     sentences = [state_outcome(inputs.config, verdict), *describe_pending(inputs.config, verdict)]
+    if verdict.alternative is not None:
+        return " ".join([*sentences, describe_alternative(verdict)])
     if verdict.certificate.turn_taking:
         sentences.append(TURN_TAKING)
     sentences += describe_checks(verdict.context)

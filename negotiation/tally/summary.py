@@ -7,7 +7,13 @@ from itertools import islice
 from negotiation.options.assignment import list_tasks, sum_hours
 from negotiation.options.candidates import list_over_budget
 from negotiation.options.opinions import Opinions
-from negotiation.tally.explanation import TURN_TAKING, describe_bargain, describe_pending, state_outcome
+from negotiation.tally.explanation import (
+    TURN_TAKING,
+    describe_alternative,
+    describe_bargain,
+    describe_pending,
+    state_outcome,
+)
 from negotiation.tally.inputs import TallyInput
 from parley.ballots import NO_OPINION, Choice, IssueKind, Option, Verdict, format_option, make_option
 from parley.context import ContextStatus, describe_checks
@@ -32,6 +38,8 @@ def summarise_verdict(inputs: TallyInput, verdict: Verdict) -> VerdictSummary:
     """Summarise a verdict for one reader. Both arguments must hold only what that reader may see."""
     winner = verdict.winner
     reasons = _explain_winner(inputs, verdict, winner) if winner else _explain_no_winner(inputs, verdict)
+    if verdict.alternative is not None:
+        reasons = [describe_alternative(verdict)]
     sentences = filter(
         None,
         (

@@ -14,6 +14,7 @@ import parley.context
 import parley.cost
 import parley.disclosure
 import parley.fallback
+import parley.outcomes
 import parley.records
 import parley.schedule
 from parley.client.calls import Model
@@ -72,7 +73,8 @@ class Availability(Model):
     that they are         free; a dated one overrides a recurring `unavailable`. `preferred` and `avoided` only
     change scores.     intervals: One-off times.     recurrences: Repeating times, in `timezone`.
     exceptions: Times to which this value does not apply.     timezone: An IANA name. None means the person's
-    own time zone.
+    own time zone.     routine: These are the person's usual hours of sleep or work. They replace earlier ones,
+    and `sleep` replaces         the night that is assumed by default.
     """
 
     type: Literal["availability"] = "availability"
@@ -81,6 +83,26 @@ class Availability(Model):
     recurrences: list[parley.schedule.Recurrence] = Field(default_factory=list)
     exceptions: list[parley.schedule.Interval] = Field(default_factory=list)
     timezone: str | None = None
+    routine: Literal["sleep", "work"] | None = None
+
+
+class BallotRow(Model):
+    """One thing to answer."""
+
+    option: parley.ballots.Candidate
+    answer: Literal["yes", "if_need_be", "no"] | None
+    """What the person answered."""
+    suggested: Literal["yes", "if_need_be", "no"] | None
+    """What their twin would answer, if it knows."""
+
+
+class BallotSection(Model):
+    """The rows of one issue. A task and a yes/no question have a single row."""
+
+    issue: str
+    kind: Literal["choice", "subset", "day", "assignment"]
+    rows: list[BallotRow]
+    accepts_ideas: bool
 
 
 class Brief(Model):
@@ -1217,6 +1239,12 @@ class RoomState(Model):
     phase: str
     question: str
     participants: list[str]
+    names: dict[str, str] = Field(default_factory=dict)
+    """Names by UID, also of those who have left the room."""
+    optional: list[str] = Field(default_factory=list)
+    """The participants who need not attend."""
+    voted: list[str] = Field(default_factory=list)
+    """Who has voted in person."""
     issues: list[parley.ballots.Issue]
     charter: dict[str, Any]
     charter_hash: str
@@ -1272,6 +1300,7 @@ class RoomSummary(Model):
         ]
         | None
     )
+    turnout: parley.outcomes.Turnout | None = None
     provisional: bool
     winner: str | None
 

@@ -355,6 +355,7 @@ class Operations:
         idempotency_key: str | None = NOT_GIVEN,
         mode: Literal["poll", "deliberate", "schedule", "assign", "bargain"] = NOT_GIVEN,
         electorate: Sequence[str] = NOT_GIVEN,
+        optional: Sequence[str] = NOT_GIVEN,
         autonomy: Literal["advise", "ask_first", "decide"]
         | Mapping[str, Literal["advise", "ask_first", "decide"]] = NOT_GIVEN,
         on_unknown: Literal["predict", "wait"] = NOT_GIVEN,
@@ -362,6 +363,7 @@ class Operations:
         wait_s: float = NOT_GIVEN,
         late_vetoes: Literal["count", "strike"] = NOT_GIVEN,
         may_split: bool = NOT_GIVEN,
+        expected: int | None = NOT_GIVEN,
         issues: Sequence[models.IssueIn] | None = NOT_GIVEN,
         rule: Literal["star", "schulze", "approval", "least_cost"] | None = NOT_GIVEN,
         quorum: int | None = NOT_GIVEN,
@@ -385,6 +387,7 @@ class Operations:
         participants: Sequence[str],
         mode: Literal["poll", "deliberate", "schedule", "assign", "bargain"] = NOT_GIVEN,
         electorate: Sequence[str] = NOT_GIVEN,
+        optional: Sequence[str] = NOT_GIVEN,
         autonomy: Literal["advise", "ask_first", "decide"]
         | Mapping[str, Literal["advise", "ask_first", "decide"]] = NOT_GIVEN,
         on_unknown: Literal["predict", "wait"] = NOT_GIVEN,
@@ -392,6 +395,7 @@ class Operations:
         wait_s: float = NOT_GIVEN,
         late_vetoes: Literal["count", "strike"] = NOT_GIVEN,
         may_split: bool = NOT_GIVEN,
+        expected: int | None = NOT_GIVEN,
         issues: Sequence[models.IssueIn] | None = NOT_GIVEN,
         rule: Literal["star", "schulze", "approval", "least_cost"] | None = NOT_GIVEN,
         quorum: int | None = NOT_GIVEN,
@@ -488,11 +492,45 @@ class Operations:
     def cancel_room(self, id: str) -> models.SubmissionOut:
         """Cancel a room permanently, even after its verdict. Only its opener and planners may do so."""
 
+    @operation("PUT", "/rooms/{id}/participants/{uid}", query=["optional"])
+    def add_participant(self, id: str, uid: str, *, optional: bool | None = NOT_GIVEN) -> None:
+        """Give a member of the project a seat, or change whether they are `optional`, and recount.
+
+        The opener and planners may add anybody. New members may add themselves if the room was opened for all
+        members. Anybody may make themselves optional, but not required again.
+        """
+
+    @operation("DELETE", "/rooms/{id}/participants/{uid}")
+    def remove_participant(self, id: str, uid: str) -> None:
+        """Leave a room or, as its opener or a planner, remove somebody with their scores and vetoes."""
+
+    @operation("PUT", "/rooms/{id}/expected")
+    def set_expected_people(self, id: str, *, expected: int) -> None:
+        """Change how many people a room expects, and recount. Only its opener and planners may do so."""
+
+    @operation("GET", "/rooms/{id}/ballots/{uid}")
+    def get_ballot(self, id: str, uid: str) -> list[models.BallotSection]:
+        """Get your ballot, with your last answers and those that your twin suggests."""
+
+    @operation("PUT", "/rooms/{id}/ballots/{uid}")
+    def put_ballot(
+        self,
+        id: str,
+        uid: str,
+        *,
+        answers: Mapping[str, Mapping[str, Literal["yes", "if_need_be", "no"]]] = NOT_GIVEN,
+        ideas: Mapping[str, str] = NOT_GIVEN,
+    ) -> models.SubmissionOut:
+        """Vote with yes, if need be, or no, which score 5, 3 and 0. It replaces any earlier vote of yours."""
+
     @operation("POST", "/rooms/{id}/actions")
     def record_action(
         self, id: str, *, status: Literal["accepted", "done", "cancelled"] = NOT_GIVEN, note: str = NOT_GIVEN
     ) -> models.ActionOut:
-        """Record what was done about a decision. The latest action applies; repeating it has no effect."""
+        """Record what was done about a decision. The latest action applies; repeating it has no effect.
+
+        An accepted decision changes only if its people agree. `cancelled` frees their time.
+        """
 
     @operation("GET", "/rooms/{id}/actions")
     def list_actions(self, id: str) -> list[models.ActionOut]:

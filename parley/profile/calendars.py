@@ -21,10 +21,17 @@ class Busy(Value):
 
 
 class KnownBusy(Value):
-    """An appointment with its journal ID."""
+    """An appointment with its journal ID.
+
+    Attributes:
+        is_booking: A room decided it. All occurrences of a booking have the same ID.
+        uid: The UID of a calendar event that may be a copy of a room's.
+    """
 
     evidence_id: str
     busy: Busy
+    is_booking: bool = False
+    uid: str | None = None
 
 
 class CalendarSpan(Value):

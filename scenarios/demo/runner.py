@@ -75,6 +75,8 @@ class _StoryRun:
         interviews = self._interview()
         self._fill_in_forms()
         self._opt_in(self.story.project.id)
+        self._call_off_rooms(self.story.project.id)
+        poll = self._poll() if self.story.expect.differs_from_poll else None
         room = self._decide()
         now = self._wait_for_votes(room)
         first_count = room.times.get("unsealed")
@@ -89,7 +91,7 @@ class _StoryRun:
             uploads=uploads,
             interviews=interviews,
             room=room,
-            poll=self._poll() if self.story.expect.differs_from_poll else None,
+            poll=poll,
             first_ballots=first.final_ballots,
             sealed=self._read_snapshot(room, first_count),
             now=now,
@@ -169,13 +171,21 @@ class _StoryRun:
                 opt_in(self.client, person.id, project)
 
     def _poll(self) -> RecordedRoom:
-        """Ask again without a debate, in a copy of the project, so that the first decision does not bind it."""
+        """Ask without a debate, in a copy of the project, so that the result does not bind the real room."""
         project = self.story.project.model_copy(update={"id": f"{self.story.project.id}-poll", "title": "A plain poll"})
         self._create_project(project)
         self._opt_in(project.id)
         plan = self.story.room.model_dump(exclude_defaults=True)
         room = self.client.open_room(project=project.id, mode="poll", **plan).room_id
-        return RecordedRoom.from_response(self.client.wait_for_room(room))
+        poll = RecordedRoom.from_response(self.client.wait_for_room(room))
+        self._call_off_rooms(project.id)
+        return poll
+
+    def _call_off_rooms(self, project: str) -> None:
+        """Free the time that earlier answers to the story's question have booked."""
+        for room in self.client.list_rooms(project):
+            if room.winner and room.question.split() == self.story.room.question.split():
+                self.client.record_action(room.room_id, status="cancelled")
 
     def _decide(self) -> RecordedRoom:
         """Put the question to the room, and follow it until its verdict."""

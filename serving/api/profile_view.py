@@ -33,7 +33,7 @@ def find_routines(profile: Profile, now: datetime) -> Iterator[ProfileEntryOut]:
     """
     zone = ZoneInfo(profile.timezone)
     by_label: dict[str, list[KnownBusy]] = defaultdict(list)
-    for appointment in (each for each in profile.busy if not each.busy.unsure):
+    for appointment in (each for each in profile.busy if not (each.busy.unsure or each.is_booking)):
         start, end = (
             at if appointment.busy.all_day else at.astimezone(zone)
             for at in (appointment.busy.start, appointment.busy.end)
@@ -166,6 +166,8 @@ def _cite_event(episode: Episode) -> Evidence:
                 valid_from=busy.start,
                 span=busy.span,
             )
+        case EpisodeKind.BOOKING:
+            return Evidence(id=evidence_id, source="calendar", whose="record", quote=payload["title"])
         case EpisodeKind.CALENDAR:
             quote = f"calendar from {payload['start']} to {payload['end']}"
             return Evidence(

@@ -146,6 +146,7 @@ class RoomView:
             phase=_find_phase(history),
             question=proposal.question,
             participants=list(latest.proposal.participants),
+            optional=list(latest.optional),
             names=dict(latest.names),
             voted=sorted(
                 {

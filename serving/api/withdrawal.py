@@ -18,6 +18,7 @@ _TEXT_FIELDS = {
     "answers": None,
     "previous_leader": None,
     "before_debate": None,
+    "alternative": None,
 }
 """The fields that can hold a label, and their maximum length."""
 

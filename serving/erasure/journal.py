@@ -32,6 +32,8 @@ _MULTI_SENTENCE_KINDS = (
     EpisodeKind.CHAT_TURN,
     EpisodeKind.RETRACTED,
 )
+_WRITTEN_BY_ROOMS = (EpisodeKind.MEMORY, EpisodeKind.BOOKING)
+_TIMED_KINDS = (EpisodeKind.BUSY, EpisodeKind.BOOKING)
 _CITED_KINDS = (EpisodeKind.CONTEXT, EpisodeKind.VERDICT)
 _KEPT_IN_ROOMS = (
     "Scores and vetoes in earlier rooms, which are no longer shown to others, and any option that such a room chose."
@@ -120,7 +122,7 @@ class JournalErasure:
         return pending
 
     async def _erase_room(self, room: str) -> None:
-        """Delete the room's stream and each twin's memory of its verdict."""
+        """Delete the room's stream and each twin's memory and booking of its verdict."""
         rewrite, stream = self._rewrite, room_address(room)
         if not (events := await rewrite.fetch_events("stream_events", stream=stream)):
             return
@@ -129,10 +131,10 @@ class JournalErasure:
         await rewrite.lock([*twins, stream])
         await rewrite.run("add_tombstones", names=[stream])
         twin_events = await rewrite.fetch_events("twin_events_of_room", room=room, twins=twins)
-        await rewrite.blank([str(event.id) for event in twin_events if event.kind is EpisodeKind.MEMORY])
+        await rewrite.blank([str(event.id) for event in twin_events if event.kind in _WRITTEN_BY_ROOMS])
         rewrite.removed["journal"] += await rewrite.run("drop_room", stream=stream)
         await rewrite.run("drop_stream", stream=stream)
-        if any(event.kind is not EpisodeKind.MEMORY for event in twin_events):
+        if any(event.kind not in _WRITTEN_BY_ROOMS for event in twin_events):
             self.remains.append(_KEPT_BY_TWINS)
         self.remains.append(_DELIVERED)
         self._projects = [project_address(proposal["project"])]
@@ -222,7 +224,7 @@ class JournalErasure:
             return
         if payload.get("role") == "twin":
             await rewrite.replace(episode, payload | ERASED_ANSWER)
-        elif episode.kind in (*_MULTI_SENTENCE_KINDS, EpisodeKind.BUSY) and payload.get("content", "more").strip():
+        elif episode.kind in (*_MULTI_SENTENCE_KINDS, *_TIMED_KINDS) and payload.get("content", "more").strip():
             await rewrite.replace(episode, payload)
             for answer in await rewrite.fetch_events("answers_to", ids=[str(episode.id)]):
                 await rewrite.replace(answer, answer.payload | ERASED_ANSWER)

@@ -9,7 +9,8 @@ from zoneinfo import ZoneInfo
 
 from negotiation.config import RoomConfig, read_config
 from parley.ballots import Candidate, Choice, Option
-from parley.identity import derive_id, sanitize_title
+from parley.identity import sanitize_title
+from parley.profile.bookings import derive_event_uid
 from parley.records import Episode, EpisodeKind
 from parley.schedule import write_rule
 from serving.api.room_view import RoomView
@@ -53,13 +54,16 @@ def build_calendar_events(episodes: Sequence[Episode], person: str | None = None
     """
     config, view = read_config(episodes[0].payload), RoomView(episodes)
     known: dict[str, FeedEvent] = {}
+    state: RoomState | None = None
     decided, cancelled = list[FeedEvent](), False
     changes = [episode for episode in episodes if episode.kind in (EpisodeKind.VERDICT, EpisodeKind.ACTION)]
     for sequence, change in enumerate(changes):
         if change.kind is EpisodeKind.ACTION:
             cancelled = change.payload["status"] == "cancelled"
         else:
-            state = view.rewind_to(change.version).build_state()
+            before, state = state, view.rewind_to(change.version).build_state()
+            if before and "alternative" in change.payload:  # An accepted decision may be none of this round's options.
+                state = before.model_copy(update={"verdict": state.verdict, "participants": state.participants})
             decided = list(_build_verdict_events(state, config, change.occurred_at, person))
         current = {uid: replace(event, status="CANCELLED") for uid, event in known.items()}
         current |= {event.uid: event for event in decided if not cancelled}
@@ -87,7 +91,7 @@ def _build_verdict_events(
             positions[issue] += 1
             if first is not None and issue not in absent_from and person in (None, *people):
                 yield FeedEvent(
-                    str(derive_id("calendar", state.room_id, issue, positions[issue])),
+                    derive_event_uid(state.room_id, issue, positions[issue]),
                     sanitize_title(issue if several else config.title or state.question, "Decision"),
                     sanitize_title(state.labels.get(option.id, option.label), ""),
                     *first,

@@ -214,6 +214,7 @@ class RoomReport(BaseModel):
     room_id: RoomId
     question: str
     participants: list[PersonId]
+    optional: list[PersonId]
     phase: str
     waiting: Waiting | None
     winner: str | None

@@ -11,7 +11,7 @@ from zoneinfo import ZoneInfo
 from memory.journal.registry import Registry
 from memory.notifications.inbox import Notification
 from negotiation.history import RoomHistory, Waiting, parse_payload
-from negotiation.tally.explanation import state_outcome
+from negotiation.tally.explanation import describe_alternative, state_outcome
 from parley.identity import parse_owner, sanitize_title
 from parley.ports import Journal
 from parley.profile.description import describe_interval
@@ -72,6 +72,8 @@ class ContentBuilder:
 
 
 def _describe_wait(history: RoomHistory, timezone: str) -> str:
+    if (verdict := history.current.verdict) and verdict.alternative is not None:
+        return describe_alternative(verdict)
     if history.current.waiting is None:
         return "Your answer could change the result."
     waiting = parse_payload(Waiting, history.current.waiting.payload)

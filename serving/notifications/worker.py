@@ -2,17 +2,19 @@
 
 import asyncio
 import logging
+from collections.abc import Awaitable
+from datetime import UTC, date, datetime
 
 from memory.journal.registry import Registry
 from memory.notifications.addresses import AddressStore, EmailSettings
 from memory.notifications.inbox import Notification
-from memory.notifications.outbox import NotificationOutbox
+from memory.notifications.outbox import EventCancellation, NotificationOutbox, OrphanedEvent
 from memory.postgres import Postgres
 from parley.ports import Journal
 from parley.resilience.backoff import Backoff
 from parley.settings import Settings
 from serving.integrations.calendar_events import FeedEvent, build_calendar_events
-from serving.notifications.content import ContentBuilder
+from serving.notifications.content import ContentBuilder, NotificationContent
 from serving.notifications.mailer import Mailer, MailError
 from serving.notifications.messages import attach_invitation, compose_notification
 from serving.notifications.rules import derive_notifications
@@ -23,6 +25,12 @@ log = logging.getLogger(__name__)
 
 _MAX_ROOMS_PER_STEP = 25
 _MAX_BACKOFF_S = 7200.0
+_ORPHANED = NotificationContent(
+    heading="Cancelled",
+    title="An event from Parley",
+    text="Its room was deleted, or you are no longer in its project. This message removes it from your calendar.",
+    link="#/projects",
+)
 
 
 class NotificationWorker:
@@ -49,6 +57,8 @@ class NotificationWorker:
         try:
             while notification := await self._outbox.claim_email():
                 await self._outbox.settle_email(notification, await self._attempt(notification))
+            while orphan := await self._outbox.claim_orphan():
+                await self._outbox.settle_orphan(orphan, await self._cancel(orphan))
         except Exception as error:
             log.warning("sending e-mail failed; retrying", exc_info=error)
 
@@ -59,12 +69,40 @@ class NotificationWorker:
             return None
         if notification.read and notification.kind in ("invited", "question"):
             return None
+        return await self._track(self._send(notification, recipient), notification)
+
+    async def _cancel(self, orphan: OrphanedEvent) -> float | None:
+        """Send a CANCEL for an event that is not over. Return like `_attempt`."""
+        recipient, stored, now = (
+            await self._addresses.load(orphan.person),
+            orphan.cancellation,
+            self._settings.clock.now(),
+        )
+        if stored is None or (stored.last_day or date.max) < now.date() or orphan.attempts > self._settings.smtp.tries:
+            return None
+        if recipient.address is None or "changed" in recipient.muted:
+            return None
+        event = FeedEvent(
+            orphan.uid,
+            _ORPHANED.title,
+            "",
+            stored.start,
+            None,
+            status="CANCELLED",
+            changed_at=now,
+            sequence=stored.sequence,
+        )
+        message = compose_notification(self._mailer, _ORPHANED, recipient, find_base_url(self._settings))
+        await asyncio.to_thread(attach_invitation, message, event)
+        return await self._track(self._mailer.deliver(message), orphan)
+
+    async def _track(self, delivery: Awaitable[None], notification: Notification | OrphanedEvent) -> float | None:
         try:
-            await self._send(notification, recipient)
+            await delivery
         except MailError as error:
             log.warning("an e-mail was not accepted", extra={"error": str(error), "attempts": notification.attempts})
             await self._addresses.record_result(notification.person, str(error))
-            backoff = Backoff(initial_s=smtp.retry_s, max_s=_MAX_BACKOFF_S)
+            backoff = Backoff(initial_s=self._settings.smtp.retry_s, max_s=_MAX_BACKOFF_S)
             return None if error.permanent else backoff.compute_delay(notification.attempts - 1)
         await self._addresses.record_result(notification.person, None)
         return None
@@ -80,9 +118,11 @@ class NotificationWorker:
         for event in events:
             message = compose_notification(self._mailer, content, recipient, base_url)
             await asyncio.to_thread(attach_invitation, message, event)
-            await self._outbox.record_mailed_event(notification, event.uid, None)  # so a crash cannot lose its CANCEL
+            cancellation = _prepare_cancellation(event)  # stored first, so that a crash cannot lose it
+            await self._outbox.record_mailed_event(notification, event.uid, None, cancellation)
             await self._mailer.deliver(message)
-            await self._outbox.record_mailed_event(notification, event.uid, event.sequence)
+            remaining = None if event.status == "CANCELLED" else cancellation
+            await self._outbox.record_mailed_event(notification, event.uid, event.sequence, remaining)
 
     async def _list_unsent_events(self, notification: Notification, builder: ContentBuilder) -> list[FeedEvent]:
         """List new and changed events, and the cancellations of those that the person may have received."""
@@ -95,3 +135,9 @@ class NotificationWorker:
             for event in await asyncio.to_thread(build_calendar_events, episodes, notification.person)
             if mailed.get(event.uid) != event.sequence and (event.uid in mailed or event.status != "CANCELLED")
         ]
+
+
+def _prepare_cancellation(event: FeedEvent) -> EventCancellation:
+    start = event.start.astimezone(UTC) if isinstance(event.start, datetime) else event.start
+    last_day = None if event.rrule else date.fromordinal((event.end or event.start).toordinal())
+    return EventCancellation(start=start, last_day=last_day, sequence=event.sequence + 1)

@@ -38,7 +38,8 @@ _MAX_MANIFEST_BYTES = 64 * _MB
 _MAX_EVENTS = 1_000_000
 _BATCH_SIZE = 250
 _ALLOWED_KINDS = PROJECTED_KINDS["twin"] | {EpisodeKind.RECOMMENDATION, EpisodeKind.RATING, EpisodeKind.ERASED}
-_PROJECT_KINDS = (EpisodeKind.CONSENT, EpisodeKind.DISCLOSURE)  # A project of that name here has other members.
+# A project of that name here has other members and rooms.
+_PROJECT_KINDS = (EpisodeKind.CONSENT, EpisodeKind.DISCLOSURE, EpisodeKind.BOOKING)
 _NOT_IMPORTED = ("project", "shared_in", "extract")  # What was extracted from a message is in the archive.
 _ID = re.compile(r"[0-9a-f]{64}|[0-9a-f]{32}|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 _ARCHIVE_ERRORS = (BadZipFile, zlib.error, EOFError, RuntimeError, ValueError, LookupError, TypeError, AttributeError)

@@ -4,8 +4,10 @@ from collections.abc import Sequence
 
 from fastapi import APIRouter
 
+from negotiation.history import RoomHistory
+from negotiation.outcomes.bookings import book_action
 from parley.clock import next_timestamp
-from parley.errors import RequestError
+from parley.errors import BookingConflict, RequestError
 from parley.identity import derive_id, new_transaction, room_address
 from parley.records import Draft, Episode, EpisodeKind
 from serving.api.dependencies import ReplicaDep, Uid
@@ -24,7 +26,10 @@ def _read_actions(episodes: Sequence[Episode]) -> list[ActionOut]:
 
 @router.post("/rooms/{id}/actions", status_code=201, responses={404: {}, 409: {}})
 async def record_action(id: Uid, body: ActionIn, replica: ReplicaDep, access: AccessDep) -> ActionOut:
-    """Record what was done about a decision. The latest action applies; repeating it has no effect."""
+    """Record what was done about a decision. The latest action applies; repeating it has no effect.
+
+    An accepted decision changes only if its people agree. `cancelled` frees their time.
+    """
     episodes = await load_room_events(id, replica)
     if not any(episode.kind is EpisodeKind.VERDICT for episode in episodes):
         raise RequestError("The room has no verdict yet.", 409, f"Wait for it: GET /rooms/{id}/events.")
@@ -40,7 +45,14 @@ async def record_action(id: Uid, body: ActionIn, replica: ReplicaDep, access: Ac
         occurred_at=next_timestamp(replica.adapters.clock, last.occurred_at),
         payload=payload,
     )
-    return _read_actions(await replica.adapters.journal.append([draft], new_transaction()))[0]
+    history = RoomHistory(episodes)
+    project = await replica.adapters.registry.get_project(history.get_config().proposal.project)
+    bookings = book_action(history, body.status, project.members)
+    try:
+        return _read_actions(await replica.adapters.journal.append([draft, *bookings], new_transaction()))[0]
+    except BookingConflict as conflict:
+        advice = f"Recount, check the result and try again: POST /rooms/{id}/recount."
+        raise RequestError("The decision has changed, or its time is no longer free.", 409, advice) from conflict
 
 
 @router.get("/rooms/{id}/actions", responses={404: {}})

@@ -18,21 +18,30 @@ router = APIRouter(prefix="/rooms/{id}", tags=["rooms"], responses={404: {}, 409
 
 
 @router.put("/participants/{uid}", status_code=204, response_class=Response)
-async def add_participant(id: Uid, uid: Uid, replica: ReplicaDep, access: AccessDep) -> None:
-    """Give a member of the project a seat, and recount.
+async def add_participant(
+    id: Uid, uid: Uid, replica: ReplicaDep, access: AccessDep, optional: bool | None = None
+) -> None:
+    """Give a member of the project a seat, or change whether they are `optional`, and recount.
 
     The opener and planners may add anybody. New members may add themselves if the room was opened for all members.
+    Anybody may make themselves optional, but not required again.
     """
     history = RoomHistory(await load_room_events(id, replica))
     config = history.get_config()
-    if not (access.may_speak_as(uid) and (config.admits(uid) or uid in config.proposal.participants)):
+    becomes_required = optional is False and uid in config.optional
+    if becomes_required or not (
+        access.may_speak_as(uid) and (config.admits(uid) or uid in config.proposal.participants)
+    ):
         require_manager(config, access)
-    await seat_member(uid, history, replica)
+    if uid not in config.proposal.participants:
+        await seat_member(uid, history, replica, optional=bool(optional))
+    elif optional not in (None, uid in config.optional):
+        await submit(Submission(kind="optional" if optional else "required", person=uid), history, replica)
 
 
 @router.delete("/participants/{uid}", status_code=204, response_class=Response)
 async def remove_participant(id: Uid, uid: Uid, replica: ReplicaDep, access: AccessDep) -> None:
-    """Leave a room or, as its opener or a planner, remove somebody. It recounts without their scores and vetoes."""
+    """Leave a room or, as its opener or a planner, remove somebody with their scores and vetoes."""
     history = RoomHistory(await load_room_events(id, replica))
     config = history.get_config()
     if not access.may_speak_as(uid):

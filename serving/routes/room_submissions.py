@@ -39,6 +39,8 @@ router = APIRouter(prefix="/rooms/{id}", tags=["rooms"], responses={404: {}})
 MAX_SUBMISSIONS = 50
 """The limit per kind, person and room."""
 
+_SEATING_KINDS = ("join", "leave", "expect", "optional", "required")  # Callers compare with the current state.
+
 
 @router.put("/understanding", status_code=202, responses={400: {}, 409: {}})
 async def correct_understanding(
@@ -122,7 +124,7 @@ async def load_room_to_vote(person: str, id: str, replica: Replica) -> RoomHisto
     return history
 
 
-async def seat_member(person: str, history: RoomHistory, replica: Replica) -> None:
+async def seat_member(person: str, history: RoomHistory, replica: Replica, *, optional: bool = False) -> None:
     """Add a member of the project to a room, unless they are in it. Raises RequestError (403, 409)."""
     config = history.get_config()
     if person not in config.proposal.participants:
@@ -130,7 +132,7 @@ async def seat_member(person: str, history: RoomHistory, replica: Replica) -> No
         check_can_join(config)
         # One name per person and room, so that erasure finds every mention.
         name = config.names.get(person) or sanitize_name((await replica.adapters.registry.get_person(person)).name)
-        await submit(Submission(kind="join", person=person, name=name), history, replica)
+        await submit(Submission(kind="join", person=person, name=name, optional=optional), history, replica)
 
 
 def _is_allowed_after_erasure(submission: Submission) -> bool:
@@ -223,7 +225,7 @@ async def submit(
     earlier = [(id, each) for id, each in own if each.kind == submission.kind]
     is_renewal = submission.kind == "understanding" and not has_confirmed_context(history.get_submissions().values())
     is_renewal = is_renewal or (submission.kind == "recount" and not history.has_new_submissions)
-    is_renewal = is_renewal or submission.kind in ("join", "leave", "expect")  # callers compare with the current state
+    is_renewal = is_renewal or submission.kind in _SEATING_KINDS
     if earlier and earlier[-1][1] == submission and not is_renewal:
         return SubmissionOut(id=earlier[-1][0])
     if history.is_cancelled:

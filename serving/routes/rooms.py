@@ -235,7 +235,7 @@ async def _add_own_evidence(certificate: Certificate, person: str, look_up: Even
 def _cite_veto(event: Draft | None) -> Evidence | None:
     if event is None or event.kind is EpisodeKind.CHOICE:
         return None
-    payload, busy = event.payload, event.kind is EpisodeKind.BUSY
+    payload, busy = event.payload, event.kind in (EpisodeKind.BUSY, EpisodeKind.BOOKING)
     return Evidence(
         id=str(event.id),
         source="calendar" if busy else "preference",

@@ -123,6 +123,7 @@ class RoomState(Schema):
     question: str
     participants: list[PersonId]
     names: dict[str, str] = Field(default={}, description="Names by UID, also of those who have left the room.")
+    optional: list[str] = Field(default=[], description="The participants who need not attend.")
     voted: list[str] = Field(default=[], description="Who has voted in person.")
     issues: list[Issue]
     charter: dict[str, Any]

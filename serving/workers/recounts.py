@@ -123,6 +123,9 @@ class RecountScheduler:
         rooms = [
             room for room in await self.journal.list_person_rooms(person, MAX_RECENT_ROOMS) if answered_in != {room}
         ]
+        if all(each.kind is EpisodeKind.BOOKING for each in relevant):
+            causes = {room_address(each.payload["room"]) for each in relevant}
+            rooms = [room for room in rooms if causes != {room} and await self._is_looking_for_time(room)]
         preferences = await self._load_soft_preferences(person, relevant) if rooms else None
         await self._request_recounts(rooms, person, last.id.hex, preferences)
 
@@ -146,6 +149,14 @@ class RecountScheduler:
                     Submission(kind="memory", person=person), position.id.hex, history, self.clock
                 )
                 await self.journal.append([draft], new_transaction())
+
+    async def _is_looking_for_time(self, room: str) -> bool:
+        """One room's booking never moves another's decision, so recounts cannot chase each other."""
+        history = RoomHistory(await read_stream(self.journal, room))
+        if history.last is None or not any(each.decides_time for each in history.get_config().proposal.issues):
+            return False
+        verdict = history.current.verdict
+        return not (verdict.winner or verdict.subgroups) if verdict else history.current.waiting is not None
 
     async def _request_recounts(
         self, rooms: Sequence[str], person: str, change_id: str, preferences: _SoftPreferences | None

@@ -271,6 +271,7 @@ async def test_mcp_planner_workflow_and_access_control(
         assert "peanuts" not in (await call_tool(mcp_client, "ask_twin", **asking))["answer"]
         for tool, arguments in {"open_room": ROOM, "get_room": room, "record_action": room, "ask_twin": asking}.items():
             assert "403" in await call_expecting_error(stranger, tool, **arguments)
+        await call_tool(mcp_client, "record_action", **room, status="cancelled")  # frees the day for other tests
 
 
 async def test_local_mcp_planner_does_not_change_the_profile(

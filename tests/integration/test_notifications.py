@@ -12,6 +12,7 @@ from uuid import uuid4
 import pytest
 from aiosmtpd.smtp import AuthResult
 
+from memory.erasure.rewrite import JournalRewrite
 from memory.journal.events import PostgresJournal
 from memory.journal.leases import PostgresLeases
 from memory.journal.membership import MembershipStore
@@ -25,6 +26,8 @@ from negotiation.people.submissions import Submission
 from parley.processes import find_free_port
 from parley.records import Draft
 from parley.settings import Settings
+from serving.erasure.journal import JournalErasure
+from serving.erasure.receipts import ErasureTarget
 from serving.integrations.calendar_events import build_calendar_events
 from serving.notifications.mailer import Mailer, MailError
 from serving.notifications.rules import derive_notifications
@@ -127,6 +130,23 @@ async def test_invitation_is_updated_and_cancelled_under_the_rooms_uid(group: Gr
     assert (events[0]["organizer"], events[0]["attendee"]) == ("mailto:parley@example.org", f"mailto:{sent[0]['To']}")
     assert f"https://parley.example/#/rooms/{group.id}" in read_text(sent[0])
     assert dict(sent[0].raw_items())["List-Unsubscribe"].startswith("<https://parley.example/email/unsubscribe/")
+
+
+@pytest.mark.parametrize("is_deleted", [True, False])
+async def test_deleting_the_room_or_leaving_its_project_cancels_the_event(group: Group, is_deleted: bool) -> None:
+    await group.count("fri")
+    [invitation] = await group.deliver()
+    if is_deleted:
+        target = ErasureTarget(what="room", name=group.id)
+        await group.postgres.run(lambda connection: JournalErasure(JournalRewrite(connection), None).erase(target))
+    else:
+        await MembershipStore(group.postgres).leave(group.id, group.ana)
+    [message] = await group.deliver()
+    assert summarise([message]) == [("Cancelled", "CANCEL", 12, "CANCELLED")]
+    before, after = (read_calendar(each).events[0] for each in (invitation, message))
+    assert (after.uid, after.start, after.sequence) == (before.uid, before.start, before.sequence + 1)
+    assert "Caf" not in read_text(message) + after["summary"]
+    assert await group.deliver() == []
 
 
 async def test_each_meeting_has_its_own_message_and_only_attendees_get_it(group: Group) -> None:

@@ -113,6 +113,7 @@ def parse_question(request: ParseRequest) -> ParsedQuestion:
         title="" if search(_COURTESY, outline.title) else outline.title[:1].upper() + outline.title[1:],
         rules=reader.rules,
         hours=reader.hours,
+        optional=tuple(reader.optional),
         budget=reader.budget,
         unused=tuple(dict.fromkeys([*builder.find_unused(merged or issues), *unread, *builder.find_unread(issues)])),
     )

@@ -1,5 +1,6 @@
 """Find the rules of a room in a question: tasks and hours per person, a budget, and whether other ideas are welcome."""
 
+import re
 from dataclasses import dataclass, field
 
 from negotiation.parsing.interface import Budget, ParseRequest
@@ -37,10 +38,11 @@ class RuleReader:
     rules: RoomRules = field(default_factory=RoomRules)
     hours: dict[str, float] = field(default_factory=dict[str, float])
     budget: Budget | None = None
+    optional: list[str] = field(default_factory=list[str])
 
     def take_rules(self, sentence: str) -> str:
         """Record the rules in a sentence, and return it without them."""
-        if self._take(sentence.strip(".?!() ")):
+        if self._take_attendance(sentence) or self._take(sentence.strip(".?!() ")):
             return ""
         clauses = split(r"[,;:]| - | (?=(?:and|but|with|or) )", sentence.rstrip(".?!"))
         for clause in clauses:
@@ -52,6 +54,17 @@ class RuleReader:
             elif bracket and (not is_option_price or search("budget", bracket[1])) and self._take(bracket[1]):
                 sentence = sentence.replace(bracket[0], "")
         return sentence.lstrip(",;:.?! ")
+
+    def _take_attendance(self, sentence: str) -> bool:
+        """Read the forms "Ana and Ben are required, Cleo is optional" and "Optional: Cleo, Dev"."""
+        parts = re.split(r"(?i)\b(?:is |are )?(optional|required)\b", sentence)
+        lists = [[name for each in re.split(r"[,;:.!()]|\band\b", x) if (name := each.strip())] for x in parts[::2]]
+        people = [list(map(self.request.find_participant, names)) for names in lists if names]
+        if "?" in sentence or (lists[0] and lists[-1]) or len(people) != len(lists) - 1 or not all(map(all, people)):
+            return False
+        for role, uids in zip(parts[1::2], people, strict=True):
+            self.optional += filter(None, uids if role.lower() == "optional" else ())
+        return True
 
     def _take(self, clause: str) -> bool:
         if search(_WELCOME, remove("^(?:and|but) ", clause)):

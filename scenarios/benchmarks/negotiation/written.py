@@ -121,6 +121,7 @@ def _decide(server: BenchServer, room: WrittenRoom, mode: Mode) -> RoomResult:
     state = api.wait_for_verdict(opened.room_id)
     cost = state.cost or Cost()
     shown = state.model_dump_json() + api.http.get(f"/rooms/{opened.room_id}/events").raise_for_status().text
+    api.record_action(opened.room_id, status="cancelled")  # frees the time for the other mode
     return RoomResult(
         room=room.id,
         mode=mode,

@@ -3,6 +3,7 @@
 import { path, post } from "../lib/api.js";
 import { h, navigate } from "../lib/dom.js";
 import { actions, checkbox, field, form, quietButton, select } from "../lib/widgets.js";
+import { optionalCheckbox } from "../room/attendance.js";
 import { createIssueEditor } from "../room/issues.js";
 
 /** The room settings offered to users. The first choice of each is the server's default. */
@@ -17,6 +18,7 @@ const ROOM_SETTINGS = {
 export const renderParticipants = (members) => [
   h("legend", "Participants"),
   Object.entries(members).map(([uid, name]) => checkbox(name, { name: "participant", value: uid, checked: true })),
+  h("details", h("summary", "Some need not attend"), Object.entries(members).map(([uid, name]) => optionalCheckbox(uid, name))),
 ];
 
 /** The caller updates `participantFields` when somebody joins, so that typed text is kept. */
@@ -28,6 +30,7 @@ export function renderRoomForm(project, participantFields) {
       project,
       question: data.get("question"),
       participants: data.getAll("participant"),
+      optional: data.getAll("optional").filter((uid) => data.getAll("participant").includes(uid)),
       ...(issues.length > 0 && { issues }),
       ...Object.fromEntries([...data].filter(([name, value]) => value && [...Object.keys(ROOM_SETTINGS), "confirm", "may_split"].includes(name))),
     });

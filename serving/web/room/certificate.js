@@ -20,7 +20,7 @@ export function renderCertificate(state) {
     h("ul.rows",
       renderTurnout(state, certificate),
       renderSecrecy(state.verdict),
-      winner && certificate.margin !== null && renderStrength(state, certificate),
+      winner && !("alternative" in state.verdict) && certificate.margin !== null && renderStrength(state, certificate),
       renderVetoes(state, certificate),
       changes.length > 0 && finding("", "What would change it", ...changes.map(({ text }) => text)),
       state.history.length > 1 && finding("", `${state.history.length} rounds`, ...state.history.map(({ at, winner }) => `${formatTime(at)}: ${winner ?? "no decision"}`)),

@@ -5,7 +5,7 @@ import { withLocalTimes } from "./times.js";
 
 /** Return labels by option ID. Once there is a winner, sets and task splits are described by how they differ from it. */
 function shortenLabels({ options, issues, labels, verdict }) {
-  if (!verdict?.winner) return labels;
+  if (!verdict?.winner || "alternative" in verdict) return labels;
   const names = ({ candidates }) => candidates.map(({ label }) => label);
   const describeDifference = (word, some, others) => {
     const only = some.filter((name) => !others.includes(name));

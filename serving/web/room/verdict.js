@@ -5,6 +5,7 @@ import { h } from "../lib/dom.js";
 import { renderFallbacks } from "../lib/fallbacks.js";
 import { actions, button, personBadge, tag } from "../lib/widgets.js";
 import { capitalise, formatList, formatNumber, joinParts } from "../lib/format.js";
+import { acceptButton } from "./attendance.js";
 import { renderCommitments } from "./debate.js";
 import { canManage, correctButton } from "./issues.js";
 import { isCancelled } from "./manage.js";
@@ -59,6 +60,7 @@ export function renderVerdict(state) {
       voteButton(state),
       pending.some(({ kind }) => kind === "unused") && canManage(state) && button("Decide without that part", () => put(path`rooms/${state.room_id}/understanding`, {})),
       pending.some(({ kind }) => kind === "context") && canManage(state) && button("It fits the project’s context", () => put(path`rooms/${state.room_id}/understanding`, {})),
+      acceptButton(state),
       correctButton(state)),
   ];
 }

@@ -144,6 +144,8 @@ class FakeApi:
         match called.split("/"):
             case ["PUT ", "people" | "projects", id] | ["POST ", "projects", id, "context"]:
                 return httpx.Response(200, json={"id": id, "uid": id, **self.bodies[called]})
+            case ["GET ", "projects", _, "rooms"]:
+                return httpx.Response(200, json=[])
             case ["POST ", "upload"]:
                 person = request.content.split(b'name="person"\r\n\r\n')[1].split(b"\r\n")[0].decode()
                 return httpx.Response(202, json={"upload_id": f"u-{person}"})

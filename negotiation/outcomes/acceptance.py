@@ -1,0 +1,109 @@
+"""Keep an accepted decision in force until its people agree to the result of a recount."""
+
+from collections.abc import Collection
+from itertools import takewhile
+
+from negotiation.history import RoomHistory, RoundRecord
+from negotiation.people.submissions import NO, YES
+from negotiation.tally.explanation import describe_alternative, describe_pending, format_result, state_outcome
+from parley.ballots import Ballot, Verdict
+from parley.identity import derive_id
+from parley.outcomes import PendingCheck, Question
+
+_KEPT_FIELDS = ("outcome", "winner", "subgroups", "members", "commitments", "turnout", "remedy", "before_debate")
+
+
+def keep_accepted(history: RoomHistory, counted: Verdict, members: Collection[str]) -> Verdict:
+    """Return the verdict to commit: the counted one, or the accepted decision with a question to its people.
+
+    Args:
+        history: The room.
+        counted: The result of its current round.
+        members: Who is still in the project, and so can answer.
+    """
+    accepted = _find_accepted(history)
+    if accepted is None or counted.outcome == "cancelled" or _identify(accepted) == _identify(counted):
+        return counted
+    questions = _ask_to_change(history, accepted, counted, members)
+    given = {each.question: each.confirms for each in history.get_submissions(history.current).values()}
+    answers = {given.get(each.id) for each in questions}
+    if answers == {True}:
+        return counted
+    config, pending = history.get_config(history.current), _list_obstacles(accepted, counted, history.current)
+    kept = counted.model_copy(
+        update={
+            **{name: getattr(accepted, name) for name in _KEPT_FIELDS},
+            "alternative": format_result(config, counted),
+            "provisional": bool(pending),
+            "pending": pending,
+            "questions": () if False in answers else tuple(each for each in questions if each.id not in given),
+        }
+    )
+    sentences = [state_outcome(config, kept), *describe_pending(config, kept), describe_alternative(kept)]
+    return kept.model_copy(update={"explanation": " ".join(sentences)})
+
+
+def _find_accepted(history: RoomHistory) -> Verdict | None:
+    """Acceptance carries over to a change that everybody agreed to, and ends when the decision is withdrawn."""
+    if history.action is None or history.status == "cancelled":
+        return None
+    for record in reversed(history.completed_rounds):
+        if not _identify(record.verdict):
+            break
+        if record.events["verdict"].version < history.action.version:
+            return history.completed_rounds[-1].verdict
+    return None
+
+
+def _identify(verdict: Verdict | None) -> list[str]:
+    """A correction can give a candidate another time under the same ID."""
+    if verdict is None or verdict.winner is None:
+        return sorted(each.model_dump_json() for each in verdict.subgroups) if verdict else []
+    return sorted(
+        f"{choice.issue} {each.fingerprint} {[x and x.timestamp() for x in (each.start, each.end)]} {each.series}"
+        for choice in verdict.winner.choices
+        for each in choice.candidates
+    )
+
+
+def _ask_to_change(
+    history: RoomHistory, accepted: Verdict, counted: Verdict, members: Collection[str]
+) -> list[Question]:
+    """Missing votes or a failure are no reason to ask. Answers hold until the decision changes or is accepted again."""
+    config = history.get_config(history.current)
+    if result := format_result(config, counted):
+        text = f"A recount gives “{result}”. Do you agree to change it?"
+    elif counted.outcome == "all_vetoed":
+        text = "No option is possible for everybody any more. Do you agree to call it off?"
+    else:
+        return []
+
+    def is_unchanged(record: RoundRecord) -> bool:
+        return _identify(record.verdict) == _identify(accepted)
+
+    *_, first = takewhile(is_unchanged, reversed(history.completed_rounds))
+    change = (first.number, history.action and history.action.version, *_identify(counted))
+    people = [each for each in config.proposal.participants if each in members]
+    return [
+        Question(
+            id=derive_id("question", person, *change).hex[:16],
+            person=person,
+            kind="change",
+            text=f"“{format_result(config, accepted)}” was accepted. {text}",
+            answers=(YES, NO),
+        )
+        for person in [each for each in people if each not in config.optional] or people
+    ]
+
+
+def _list_obstacles(accepted: Verdict, counted: Verdict, record: RoundRecord) -> tuple[PendingCheck, ...]:
+    """Say for whom the accepted decision may be impossible. An earlier doubt stays unless a ballot settles it."""
+    winner, ballots = accepted.winner, record.read(Ballot, "ballot:sealed:")
+    groups = {person: each.option for each in accepted.subgroups for person in each.people}
+    stances = {x: each.find_stance(winner.id if winner else groups.get(x, "")) for x, each in ballots.items()}
+    candidates = {id for _, id in winner.parts} if winner else set[str]()
+    people = {each.person for each in counted.certificate.vetoes if each.option in candidates}
+    people |= {person for person, each in stances.items() if each and each.status != "met"}
+    unchecked = {None, *(person for person, each in stances.items() if each is None)}
+    earlier = (each for each in accepted.pending if each.person in unchecked)
+    return tuple(dict.fromkeys([*(PendingCheck(kind="constraint", person=x) for x in sorted(people)), *earlier]))

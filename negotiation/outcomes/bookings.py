@@ -1,0 +1,154 @@
+"""Book a decision's times with its people, in the transaction of the verdict or action that changes them."""
+
+from collections import Counter
+from collections.abc import Collection, Iterator, Sequence
+from datetime import time, timedelta
+from zoneinfo import ZoneInfo
+
+from negotiation.history import RoomHistory, RoundRecord
+from negotiation.options.opinions import Opinions
+from negotiation.people.mandate import Mandate
+from parley.ballots import Candidate, Issue, Option, Position, Verdict
+from parley.identity import is_pseudonym, sanitize_title, twin_address
+from parley.pricing import MAX_FIXED_PERIOD
+from parley.profile.bookings import Booking, Slot, derive_event_uid
+from parley.records import Draft, EpisodeKind
+from parley.schedule import Interval, span_hours
+
+_MIN_ATTENDING_SCORE = 1.0  # of an optional participant
+_LONGEST_DAY = timedelta(hours=25)
+
+
+def book_verdict(history: RoomHistory, verdict: Verdict, members: Collection[str]) -> list[Draft]:
+    """Build the events to append with the current round's verdict. Only the project's `members` are booked."""
+    return _build_changes(
+        history, _Decision(history, history.current, verdict, history.status).book(), members, "verdict"
+    )
+
+
+def book_action(history: RoomHistory, status: str, members: Collection[str]) -> list[Draft]:
+    """Build the events to append with an action. Only the project's `members` are booked."""
+    return _build_changes(history, _book_last_verdict(history, status), members, status)
+
+
+def _book_last_verdict(history: RoomHistory, status: str | None) -> dict[str, Booking]:
+    for record in history.completed_rounds[-1:]:
+        if verdict := record.verdict:
+            return _Decision(history, record, verdict, status).book()
+    return {}
+
+
+def _build_changes(history: RoomHistory, now: dict[str, Booking], members: Collection[str], cause: str) -> list[Draft]:
+    """An unchanged booking keeps its ID, because answers cite it. Rooms of earlier releases have written none."""
+    assert history.last is not None
+    now = {person: each for person, each in now.items() if person in members}
+    before = _book_last_verdict(history, history.status)
+    written = {person: (x.slots, x.uids) for person, x in before.items() if x.checked_version is not None}
+    released = {person: each.model_copy(update={"slots": ()}) for person, each in before.items()}
+    return [
+        Draft(
+            stream=twin_address(person),
+            kind=EpisodeKind.BOOKING,
+            key=f"booking:{each.room}:{history.version}:{cause}",
+            occurred_at=history.last.occurred_at,
+            payload=each.model_dump(mode="json"),
+        )
+        for person, each in (released | now).items()
+        if written.get(person) != (each.slots, each.uids)
+    ]
+
+
+class _Decision:
+    """The verdict of one round, and the status of the room's latest action."""
+
+    def __init__(self, history: RoomHistory, record: RoundRecord, verdict: Verdict, status: str | None) -> None:
+        self._history, self._record, self._verdict, self._status = history, record, verdict, status
+        self._config = history.get_config(record)
+        self._proposal = self._config.proposal
+
+    def book(self) -> dict[str, Booking]:
+        """Return the bookings by person. A plan is a draft until it is accepted."""
+        proposal = self._proposal
+        if self._status == "cancelled" or (proposal.plan and self._status is None):
+            return {}
+        if not (parts := list(self._list_timed_parts())):
+            return {}
+        positions, bookings = self._record.read(Position, "position:"), dict[str, Booking]()
+        opinions = self._apply_votes(positions)
+        for person in (each for each in proposal.participants if not is_pseudonym(each)):
+            own = {
+                uid: slots
+                for uid, issue, candidate, people, slots in parts
+                if person in people and self._attends(person, issue, candidate, opinions)
+            }
+            if own:
+                bookings[person] = Booking(
+                    room=proposal.room,
+                    project=proposal.project,
+                    title=sanitize_title(self._config.title or proposal.question, "Decision"),
+                    slots=tuple(dict.fromkeys(slot for slots in own.values() for slot in slots)),
+                    uids=tuple(own),
+                    room_version=self._history.version,
+                    checked_version=positions[person].booking_version if person in positions else None,
+                )
+        return bookings
+
+    def _list_timed_parts(self) -> Iterator[tuple[str, Issue, Candidate, Sequence[str], list[Slot]]]:
+        numbers = Counter[str]()
+        for option, people in self._list_results():
+            for choice in option.choices:
+                issue = self._find_issue(choice.issue)
+                for candidate in choice.candidates:
+                    numbers[issue.name] += 1
+                    if slots := self._list_slots(issue, candidate, option):
+                        uid = derive_event_uid(self._proposal.room, issue.name, numbers[issue.name])
+                        yield uid, issue, candidate, people, slots
+
+    def _list_results(self) -> list[tuple[Option, Sequence[str]]]:
+        if self._verdict.winner:
+            return [(self._verdict.winner, self._proposal.participants)]
+        return [(self._history.get_option(each.option, self._record), each.people) for each in self._verdict.subgroups]
+
+    def _find_issue(self, name: str) -> Issue:
+        """An accepted decision can outlast a correction of the issues."""
+        configs = map(self._history.get_config, reversed(self._history.rounds[: self._record.number]))
+        return next((each for x in configs for each in x.proposal.issues if each.name == name), Issue(name=name))
+
+    def _list_slots(self, issue: Issue, candidate: Candidate, option: Option) -> list[Slot]:
+        """A month takes no time, and nor does the day on which a menu is served or a task is due."""
+        subject = (issue.plan and issue.plan.dates) or self._proposal.find_subject(issue, candidate)
+        zone = ZoneInfo(self._proposal.timezone)
+        slots = (
+            _set_hours(_make_slot(x, zone), option, zone) for x in subject.list_times(zone, self._proposal.asked_at)
+        )
+        return [x for x in slots if x.end - x.start <= MAX_FIXED_PERIOD and (issue.decides_time or not x.all_day)]
+
+    def _apply_votes(self, positions: dict[str, Position]) -> Opinions:
+        proposal, submissions = self._history.build_proposal(self._record), self._history.get_submissions(self._record)
+        mandates = {person: Mandate(person, self._config, submissions) for person in positions}
+        return Opinions(proposal, {x: mandates[x].apply_to_position(positions[x], proposal) for x in positions})
+
+    def _attends(self, person: str, issue: Issue, candidate: Candidate, opinions: Opinions) -> bool:
+        if not (issue.concerns(person) and self._proposal.commits(person, issue, candidate)):
+            return False
+        if (stance := opinions.find_stance(person, issue.name, candidate.id)) is None:
+            return True
+        stays_away = self._proposal.may_miss(person, issue) and stance.score < _MIN_ATTENDING_SCORE
+        return not (stays_away or (stance.veto and stance.veto.booked))
+
+
+def _make_slot(interval: Interval, zone: ZoneInfo) -> Slot:
+    start, end = interval.start, interval.end
+    for first, last in ((start, end), (start.astimezone(zone), end.astimezone(zone))):
+        if first.time() == last.time() == time.min:
+            return Slot(start=first, end=last, all_day=True)
+    return Slot(start=start, end=end)
+
+
+def _set_hours(slot: Slot, option: Option, zone: ZoneInfo) -> Slot:
+    """Narrow a day to the hours that another issue has chosen."""
+    rules = (each.attributes.recurrence for choice in option.choices for each in choice.candidates)
+    hours = next((each for each in rules if each and each.rrule == "FREQ=DAILY" and each.start_time), None)
+    if hours is None or not slot.all_day or slot.end - slot.start > _LONGEST_DAY:
+        return slot
+    return _make_slot(span_hours(slot.start.date(), hours.start_time, hours.end_time, hours.get_zone(zone)), zone)

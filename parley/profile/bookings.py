@@ -1,0 +1,45 @@
+"""The time that a room's decision takes in one person's availability."""
+
+from parley.identity import derive_id
+from parley.profile.calendars import Busy
+from parley.records import Value
+from parley.schedule import Interval
+
+
+class Slot(Interval):
+    """One occurrence of a decision. With `all_day`, it means the same dates in every time zone."""
+
+    all_day: bool = False
+
+    def overlaps(self, other: Interval | Busy) -> bool:
+        """Return whether they share any time. One may start when the other ends."""
+        return self.start < other.end and other.start < self.end
+
+
+class Booking(Value):
+    """The payload of a `booking` event in a twin's stream. It replaces the earlier ones of its room.
+
+    Attributes:
+        title: Shown only to the person.
+        slots: Empty once the time is released.
+        uids: The iCalendar UIDs under which the slots are exported.
+        room_version: The version of the room's stream that it was derived from.
+        checked_version: `Position.booking_version`. The journal refuses slots that overlap a later booking.
+    """
+
+    room: str
+    project: str
+    title: str
+    slots: tuple[Slot, ...]
+    uids: tuple[str, ...]
+    room_version: int
+    checked_version: int | None
+
+    def list_appointments(self) -> list[Busy]:
+        """Return one appointment per slot."""
+        return [Busy(start=each.start, end=each.end, all_day=each.all_day, title=self.title) for each in self.slots]
+
+
+def derive_event_uid(room: str, issue: str, number: int) -> str:
+    """Return the iCalendar UID of an issue's n-th decided time, from 1. It stays the same when the time moves."""
+    return str(derive_id("calendar", room, issue, number))

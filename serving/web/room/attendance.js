@@ -1,0 +1,43 @@
+// Who has to attend, and accepting a decision so that it no longer moves by itself.
+
+import { path, post, put } from "../lib/api.js";
+import { h } from "../lib/dom.js";
+import { formatList } from "../lib/format.js";
+import { button, checkbox, openFormDialog, quietButton, submitButton, toast } from "../lib/widgets.js";
+import { canManage } from "./issues.js";
+import { isCancelled } from "./manage.js";
+
+const announceChange = () => dispatchEvent(new Event("room-changed"));
+
+export const optionalCheckbox = (uid, name, checked = false) => checkbox(`${name} is optional`, { name: "optional", value: uid, checked });
+
+export function renderAttendance(state) {
+  const { participants, optional, name, me } = state;
+  const editable = participants.filter((uid) => canManage(state) || (uid === me.uid && !optional.includes(uid)));
+  return !isCancelled(state) && h(".spread",
+    h("small", optional.length ? `Optional: ${formatList(optional.map(name))}` : "Everybody is required."),
+    editable.length > 0 && quietButton("Set who is optional", () => openAttendanceDialog(state, editable)));
+}
+
+function openAttendanceDialog({ room_id, optional, name }, people) {
+  const save = async (data) => {
+    for (const uid of people) {
+      const isOptional = data.getAll("optional").includes(uid);
+      if (isOptional !== optional.includes(uid)) await put(path`rooms/${room_id}/participants/${uid}?optional=${isOptional}`);
+    }
+    announceChange();
+  };
+  openFormDialog("Who is optional?", save,
+    h("p", "Their scores count, but the room may choose a time at which they are busy."),
+    h("div", people.map((uid) => optionalCheckbox(uid, name(uid), optional.includes(uid)))),
+    submitButton("Save"));
+}
+
+export function acceptButton(state) {
+  const accept = async () => {
+    await post(path`rooms/${state.room_id}/actions`, { status: "accepted" });
+    toast("It now changes only if all required people agree.");
+    announceChange();
+  };
+  return state.winner && !state.action && canManage(state) && button("Accept the decision", accept);
+}

@@ -1,0 +1,189 @@
+"""Decisions as commitments, and required or optional participants, over HTTP."""
+
+from dataclasses import dataclass
+from typing import Any
+from uuid import uuid4
+
+import pytest
+
+from scenarios.benchmarks.server import wait_until
+from tests.e2e.server import ApiClient, assert_problem
+
+EARLY, LATE, NEXT_DAY = "16 June 2026 10:00-11:00", "16 June 2026 15:00-16:00", "17 June 2026 10:00-11:00"
+type State = dict[str, Any]
+
+
+@dataclass
+class Team:
+    """Ana prefers mornings. Nothing is known of Ben and Cleo."""
+
+    client: ApiClient
+    project: str
+    ana: str
+    ben: str
+    cleo: str
+
+    def open(self, *times: str, what: str = "budget meeting", remark: str = "", **body: Any) -> State:
+        body = {"project": self.project, "participants": [self.ana, self.ben], "mode": "poll", **body}
+        question = body.pop("question", f"When is the {what}: {' or '.join(times or (EARLY, LATE))}? {remark}")
+        return self.client.open_room(question=question, **body)
+
+    def wait(self, room: State, verdicts: int = 1) -> State:
+        def check() -> State | None:
+            state = self.client.room(room["room_id"])
+            return state if state["phase"] == "done" and len(state["history"]) >= verdicts else None
+
+        return wait_until(check, "the room is done", 0.05)
+
+    def decide(self, *times: str, **body: Any) -> State:
+        return self.wait(self.open(*times, **body))
+
+    def send(self, room: State, method: str, path: str, **body: Any) -> State:
+        self.client.http.request(method, f"/rooms/{room['room_id']}/{path}", json=body or None).raise_for_status()
+        return self.wait(room)
+
+    def answer(self, room: State, person: str, answer: str) -> State:
+        question, *_ = self.client.http.get(f"/rooms/{room['room_id']}/questions/{person}").json()
+        return self.send(room, "POST", f"answers/{person}", question=question["id"], answer=answer)
+
+    def block(self, person: str, day: int) -> None:
+        event = f"BEGIN:VEVENT\nUID:{day}\nDTSTART:202606{day}T090000Z\nDTEND:202606{day}T120000Z\nEND:VEVENT"
+        self.client.upload(person, {f"{day}.ics": f"BEGIN:VCALENDAR\nVERSION:2.0\n{event}\nEND:VCALENDAR\n"})
+
+    def is_busy(self, person: str, time: str = EARLY) -> bool:
+        return "not free" in self.client.ask(person, f"Am I free on {time}?")["answer"]
+
+
+@pytest.fixture
+def team(client: ApiClient) -> Team:
+    project = uuid4().hex[:8]
+    team = Team(client, project, *client.create_group(project, {"ana": {}, "ben": {}, "cleo": {}}))
+    client.ask(team.ana, "I prefer mornings.")
+    return team
+
+
+def test_decision_takes_its_time_in_other_projects_without_saying_why(team: Team) -> None:
+    first, choir = team.decide(), team.client.create_project(f"{team.project}-choir", team.ana, team.cleo)
+    team.client.opt_in(team.ana, choir)
+    second = team.decide(what="rehearsal", project=choir, participants=[team.ana, team.cleo], late_vetoes="strike")
+    assert (first["winner"], second["winner"]) == (EARLY, LATE)
+    assert second["verdict"]["certificate"]["vetoes"]
+    assert not any(word in str(second) for word in ("budget meeting", "booked", "booking", first["room_id"]))
+    assert team.send(first, "POST", "recount")["winner"] == EARLY
+    assert "budget meeting" in team.client.ask(team.ben, f"Am I free on {EARLY}?")["answer"].lower()
+
+
+def test_concurrent_rooms_share_out_the_times_and_a_cancellation_frees_one(team: Team) -> None:
+    rooms = {x["winner"]: x for x in map(team.wait, [team.open(what=what) for what in ("demo", "retro", "review")])}
+    assert rooms.keys() == {EARLY, LATE, None}
+    team.send(rooms[EARLY], "POST", "cancel")
+    wait_until(lambda: team.wait(rooms[None])["winner"] == EARLY, "the third room gets the time", 0.05)
+    assert team.wait(rooms[LATE])["winner"] == LATE
+
+
+def test_time_is_released_by_moving_leaving_and_deleting(team: Team) -> None:
+    room = team.decide(participants=[team.ana, team.ben, team.cleo])
+    team.send(room, "PUT", f"votes/{team.ana}", option=LATE)
+    assert (team.is_busy(team.cleo), team.is_busy(team.cleo, LATE)) == (False, True)
+    team.send(room, "DELETE", f"participants/{team.cleo}")
+    team.client.create_project(team.project, team.ana, team.cleo)
+    assert [team.is_busy(each, LATE) for each in (team.ana, team.ben, team.cleo)] == [True, False, False]
+    team.client.http.delete(f"/rooms/{room['room_id']}").raise_for_status()
+    assert not team.is_busy(team.ana, LATE)
+
+
+def test_former_members_bookings_do_not_stop_a_move(team: Team) -> None:
+    room, other = team.decide(), team.client.create_project(f"{team.project}-other", team.ben, team.cleo)
+    team.client.create_project(team.project, team.ana, team.cleo)
+    elsewhere = team.decide(project=other, participants=[team.ben, team.cleo])
+    assert team.send(elsewhere, "PUT", f"votes/{team.ben}", option=LATE)["winner"] == LATE
+    assert team.send(room, "PUT", f"votes/{team.ana}", option=LATE)["winner"] == LATE
+
+
+def test_erasing_a_person_keeps_the_others_bookings_without_the_name(team: Team) -> None:
+    room = team.decide(what="farewell for Ben")
+    team.client.http.delete(f"/people/{team.ben}").raise_for_status()
+    answer = team.client.ask(team.ana, f"Am I free on {EARLY}?")["answer"]
+    assert "farewell" in answer.lower() and "Ben" not in answer
+    team.send(room, "POST", "cancel")
+    assert not team.is_busy(team.ana)
+
+
+def test_own_event_comes_back_and_blocks_nothing_once_it_is_called_off(team: Team) -> None:
+    room = team.decide()
+    team.client.upload(team.ana, {"decided.ics": team.client.http.get(f"/rooms/{room['room_id']}.ics").text})
+    assert team.send(room, "POST", "recount")["winner"] == EARLY
+    team.send(room, "POST", "actions", status="cancelled")
+    assert team.decide(what="rehearsal")["winner"] == EARLY
+    assert_problem(team.client.http.post(f"/rooms/{room['room_id']}/actions", json={"status": "accepted"}), 409)
+
+
+def test_own_vote_overlaps_a_booking_only_after_a_question(team: Team) -> None:
+    first, second = team.decide(), team.decide(what="rehearsal", participants=[team.ana, team.cleo])
+    assert team.send(second, "PUT", f"votes/{team.ana}", option=EARLY)["winner"] == LATE
+    assert team.answer(second, team.ana, "yes")["winner"] == EARLY
+    assert [team.send(each, "POST", "recount")["winner"] for each in (first, second)] == [EARLY, EARLY]
+
+
+def test_series_asks_about_a_clash_and_books_every_occurrence(team: Team) -> None:
+    rule = {"rrule": "FREQ=WEEKLY;BYDAY=TU", "first_day": "2026-06-02", "start_time": "10:30", "end_time": "11:30"}
+    issue = {"name": "slot", "options": [{"label": "Tuesdays", "attributes": {"recurrence": rule}}]}
+    team.decide("9 June 2026 10:00-11:00", "9 June 2026 15:00-16:00", what="demo")
+    series = team.send(team.decide(question="When is the stand-up?", issues=[issue]), "POST", "recount")
+    assert (series["winner"], series["verdict"]["provisional"]) == ("Tuesdays", True)
+    assert team.decide()["winner"] == LATE
+
+
+def test_booked_day_leaves_room_for_its_own_details(team: Team) -> None:
+    team.client.ask(team.ana, "I love pizza.")
+    day = team.decide("16 June 2026", "17 June 2026", what="offsite")
+    team.send(day, "PUT", f"votes/{team.ana}", option="16 June 2026")
+    other = team.client.create_project(f"{team.project}-other", team.ana, team.ben)
+    assert team.decide(project=other)["verdict"]["outcome"] == "all_vetoed"
+    assert team.decide(what="keynote")["winner"] == EARLY
+    assert team.decide(question=f"What do we eat on {EARLY}: pizza or soup?")["winner"] == "pizza"
+
+
+def test_accepted_decision_moves_only_when_everybody_agrees(team: Team) -> None:
+    room = team.send(team.decide(), "POST", "actions", status="accepted")
+    team.block(team.ben, 16)
+    held = team.wait(room, verdicts=2)
+    assert (held["winner"], held["verdict"]["alternative"], held["verdict"]["provisional"]) == (EARLY, LATE, True)
+    assert held["verdict"]["pending"] == [{"kind": "constraint", "person": None}]
+    assert team.answer(room, team.ben, "yes")["winner"] == EARLY and team.is_busy(team.ana)
+    assert team.answer(room, team.ana, "yes")["winner"] == LATE and not team.is_busy(team.ana)
+
+    issues = [{"name": "new time", "options": [{"label": NEXT_DAY}]}]
+    assert team.send(room, "PUT", "understanding", issues=issues)["verdict"]["alternative"] == NEXT_DAY
+    assert team.answer(room, team.ben, "no")["winner"] == LATE and team.is_busy(team.ana, LATE)
+    assert team.client.http.get(f"/rooms/{room['room_id']}/questions/{team.ana}").json() == []
+    assert "DTSTART:20260616T150000Z" in team.client.http.get(f"/rooms/{room['room_id']}.ics").text
+    assert team.decide(what="rehearsal", participants=[team.ana, team.cleo])["winner"] == EARLY
+
+
+def test_optional_person_blocks_no_time_until_they_are_required(team: Team) -> None:
+    team.block(team.ana, 16)
+    team.block(team.cleo, 17)
+    remark, seat = "Ana and Ben are required, Cleo is optional.", f"participants/{team.cleo}"
+    room = team.decide(EARLY, NEXT_DAY, remark=remark, participants=[team.ana, team.ben, team.cleo])
+    assert (room["winner"], room["optional"], room["verdict"]["provisional"]) == (NEXT_DAY, [team.cleo], False)
+    assert "budget" not in team.client.ask(team.cleo, f"Am I free on {NEXT_DAY}?")["answer"].lower()
+    assert team.send(room, "PUT", f"{seat}?optional=false")["verdict"]["outcome"] == "all_vetoed"
+    assert team.send(room, "DELETE", seat)["winner"] == NEXT_DAY
+    assert team.send(room, "PUT", f"{seat}?optional=true")["winner"] == NEXT_DAY
+
+
+def test_optional_person_may_decline_a_time_but_keeps_other_vetoes(team: Team) -> None:
+    room = team.decide(EARLY, NEXT_DAY, optional=[team.ben])
+    declined = team.answer(room, team.ben, "no")
+    assert declined["winner"] != room["winner"] and declined["verdict"]["ruled_out"] == []
+    team.client.ask(team.ben, "I am allergic to peanuts.")
+    dinner = team.decide(question=f"What do we eat on {LATE}: peanut stew or rice?", optional=[team.ben])
+    assert dinner["verdict"]["ruled_out"] == ["peanut stew"]
+
+
+def test_new_member_joins_by_voting_and_is_booked(team: Team) -> None:
+    room = team.decide(participants=[team.ana, team.ben, team.cleo])
+    dev = team.client.create_person(f"dev-{team.project}")
+    team.client.create_project(team.project, team.ana, team.ben, team.cleo, dev)
+    assert dev in team.send(room, "PUT", f"votes/{dev}", option=EARLY)["participants"] and team.is_busy(dev)

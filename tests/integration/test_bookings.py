@@ -1,0 +1,68 @@
+"""Postgres refuses a booking that its twin could not have checked, and the room then counts again."""
+
+import asyncio
+from typing import override
+from uuid import uuid4
+
+import pytest
+
+from memory.journal.events import PostgresJournal
+from memory.journal.leases import PostgresLeases
+from memory.postgres import Postgres
+from parley.ballots import Position, Proposal
+from parley.errors import BookingConflict
+from parley.records import Draft, EpisodeKind
+from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
+
+
+def make_slot(hour: int) -> dict[str, str]:
+    return {"start": f"2026-06-12T{hour}:00:00Z", "end": f"2026-06-12T{hour + 2}:00:00Z"}
+
+
+async def book(journal: PostgresJournal, person: str, room: str, *hours: int, checked: int = 0, read: int = 0) -> None:
+    room = f"{person}-{room}"
+    payload = {"room": room, "slots": [*map(make_slot, hours)], "checked_version": checked, "room_version": read}
+    events = ((f"room/{room}", EpisodeKind.ACTION), (f"twin/{person}", EpisodeKind.BOOKING))
+    drafts = [
+        Draft(stream=to, kind=kind, key=uuid4().hex, occurred_at=OPENED_AT, payload=payload) for to, kind in events
+    ]
+    await journal.append(drafts, "t")
+
+
+async def test_one_of_many_concurrent_bookings_is_stored(journal: PostgresJournal) -> None:
+    ana, rooms = uuid4().hex, "abcdefgh"
+    results = await asyncio.gather(*(book(journal, ana, room, 10) for room in rooms), return_exceptions=True)
+    assert sum(isinstance(each, BookingConflict) for each in results) == 7
+    assert sum([await journal.head(f"room/{ana}-{room}") for room in rooms]) == 1
+
+
+async def test_only_unknown_overlaps_and_outdated_decisions_are_refused(journal: PostgresJournal) -> None:
+    ana = uuid4().hex
+    await book(journal, ana, "series", 10, 16)
+    await book(journal, ana, "adjacent", 12)
+    await book(journal, ana, "deliberate", 10, checked=1)
+    with pytest.raises(BookingConflict):
+        await book(journal, ana, "late", 17)
+    with pytest.raises(BookingConflict):
+        await book(journal, ana, "series", read=0)
+    await book(journal, ana, "series", read=1)
+    await book(journal, ana, "late", 17)
+
+
+async def test_room_that_loses_its_time_asks_the_twins_again(postgres: Postgres, journal: PostgresJournal) -> None:
+    ana = uuid4().hex
+
+    class OvertakenTwin(ScriptedTwin):
+        @override
+        async def take_position(self, proposal: Proposal) -> Position:
+            if known := await journal.head(f"twin/{ana}"):
+                self.likes = {"15": 5}
+            else:
+                await book(journal, ana, "rival", 10)
+            return (await super().take_position(proposal)).model_copy(update={"booking_version": known})
+
+    options = [{"id": str(hour), "label": f"at {hour}", **make_slot(hour)} for hour in (10, 15)]
+    room = RoomHarness(make_config([ana], {"issues": [{"name": "when", "options": options}]}, room=ana))
+    room.journal, room.leases = journal, PostgresLeases(postgres)
+    verdict = await room.room(OvertakenTwin(ana, {"10": 5})).run()
+    assert (verdict.winner.label, verdict.count, verdict.changed) == ("at 15", 2, "")

@@ -1,0 +1,51 @@
+"""Who is optional: from the request, the offline forms, and a scripted LLM answer."""
+
+import json
+from unittest.mock import AsyncMock
+
+import pytest
+
+from negotiation.parsing.interface import ParseRequest
+from negotiation.parsing.llm import LlmQuestionParser
+from negotiation.parsing.offline.parser import parse_question
+from parley.errors import LlmError, RequestError
+from tests.fakes.room_people import OPENED_AT, RoomHarness, ScriptedTwin, make_config
+
+PEOPLE = {"ana": "Ana Sousa", "ben": "Ben Hall", "cleo": "Cleo Park"}
+QUESTION = "When do we meet: 16 June or 17 June?"
+
+
+def make_request(remark: str) -> ParseRequest:
+    return ParseRequest(question=f"{QUESTION} {remark}", participants=PEOPLE, asked_at=OPENED_AT)
+
+
+@pytest.mark.parametrize(
+    ("remark", "optional"),
+    [
+        ("Ben and Cleo Park are optional.", ("ben", "cleo")),
+        ("Required: Ana, Ben. Optional: Cleo.", ("cleo",)),
+        ("Cleo is not optional.", ()),
+        ("Zoe is optional.", ()),
+        ("Cleo can skip it.", ()),
+    ],
+)
+def test_offline_reads_the_forms_and_reports_anything_else(remark: str, optional: tuple[str, ...]) -> None:
+    parsed = parse_question(make_request(remark))
+    assert (parsed.optional, bool(parsed.unused)) == (optional, not optional)
+
+
+async def test_llm_must_quote_the_question() -> None:
+    answer = {"issues": [{"type": "open_time", "name": "day"}], "optional": [{"person": "cleo", "quote": "can skip"}]}
+    parser = LlmQuestionParser(AsyncMock(complete=AsyncMock(return_value=json.dumps(answer))))
+    assert (await parser.parse(make_request("Cleo can skip it."))).optional == ("cleo",)
+    with pytest.raises(LlmError):
+        await parser.parse(make_request(""))
+
+
+async def test_absent_optional_people_hold_nothing_up() -> None:
+    request = {"question": QUESTION, "issues": [], "optional": ["ben", "cleo"], "autonomy": {"ben": "advise"}}
+    config = make_config([*PEOPLE], request)
+    verdict = await RoomHarness(config).room(ScriptedTwin("ana", {config.proposal.issues[0].candidates[0].id: 5})).run()
+    assert (verdict.outcome, verdict.provisional) == ("decided", False)
+    with pytest.raises(RequestError, match="cleo is not a participant"):
+        make_config(["ana", "ben"], request)
