@@ -264,6 +264,16 @@ def learning(data: Data, plots: Plots = _PLOTS) -> Benchmark:
 
 
 @register
+def formats(
+    data: Data, speech_model: Annotated[str, Option(help="The Whisper model for recordings.")] = "openai/whisper-small"
+) -> Benchmark:
+    """Read labelled sample files, and check their text and authors."""
+    from scenarios.benchmarks.ingestion import formats
+
+    return Benchmark(formats.run, data, _omit_baselines(formats.print_results), {"speech_model": speech_model})
+
+
+@register
 def calbench(data: Data) -> Benchmark:
     """Schedule meetings from known costs (CalBench)."""
     from scenarios.benchmarks import calbench
