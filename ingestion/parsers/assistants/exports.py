@@ -22,7 +22,7 @@ _SIGNATURE = re.compile(
     rf'|"header"\s*:\s*"{GEMINI_PRODUCT}',
     re.IGNORECASE,
 )
-_CONTENT_KEY = re.compile(r'"(?:content|text|message|value|title)"\s*:')
+_CONTENT_KEY = re.compile(r'"(?:content|text|message|value|header)"\s*:')
 _MESSAGE_LISTS = ("chat_messages", "messages", "chat.messages", "responses", "chunkedPrompt.chunks", "conversations")
 _PARENTS = ("parent", "parentId", "parent_message_uuid", "parentMessageId", "parent_response_id")
 _CURRENT_NODES = ("current_node", "current_leaf_message_uuid", "chat.history.currentId")
@@ -100,24 +100,30 @@ def _load_conversations(name: str, data: bytes) -> list[Record]:
 
 
 def _list_messages(conversation: Record, turns: AssistantTurns) -> list[Record]:
-    """Return the messages on the current branch, or else on the newest one."""
+    """Return the messages on the current branch."""
     if tree := as_records([get_first(conversation, "mapping", "chat.history.messages")]):
         nodes = {key: get_record(tree[0], key) for key in tree[0]}
     else:
         listed = [get_record(each, "response") or each for each in as_records(get_first(conversation, *_MESSAGE_LISTS))]
         nodes = {str(get_first(each, "uuid", "messageId", "_id", "id")): each for each in listed}
-        if len(nodes) < len(listed) or not any(str(get_first(each, *_PARENTS)) in nodes for each in listed[1:]):
+        if len(nodes) < len(listed):
             return listed
-    key = str(get_first(conversation, *_CURRENT_NODES))
+    is_tree = any(str(get_first(node, *_PARENTS)) in nodes for node in nodes.values())
+    branch = _follow_branch(nodes, str(get_first(conversation, *_CURRENT_NODES))) if is_tree else list(nodes.values())
+    turns.skipped["Messages that were edited or regenerated"] += len(nodes) - len(branch)
+    return [get_record(node, "message") or node for node in branch if node.get("message", node) is not None]
+
+
+def _follow_branch(nodes: dict[str, Record], key: str) -> list[Record]:
+    """Return the path from the root to the node `key`, or else to the newest leaf."""
     if key not in nodes:
         parents = {str(get_first(node, *_PARENTS)) for node in nodes.values()}
         key = next((each for each in reversed(nodes) if each not in parents), "")
-    branch: list[Record] = []
-    while key in nodes:
-        branch.append(nodes.pop(key))
-        key = str(get_first(branch[-1], *_PARENTS))
-    turns.skipped["Messages that were edited or regenerated"] += len(nodes)
-    return [get_record(node, "message") or node for node in reversed(branch) if node.get("message", node) is not None]
+    path: dict[str, Record] = {}
+    while key in nodes and key not in path:
+        path[key] = nodes[key]
+        key = str(get_first(nodes[key], *_PARENTS))
+    return list(reversed(path.values()))
 
 
 def _get_role(message: Record) -> str:

@@ -1,14 +1,12 @@
 """Build a document from text that was extracted from an office file, a picture or a recording."""
 
 from ingestion.parsers.assistants.pages import AssistantTextParser
-from ingestion.parsers.base import ParsedDocument, ParseOptions, RejectedInputError
+from ingestion.parsers.base import ParsedDocument, ParseOptions, Parser, RejectedInputError
 from ingestion.parsers.chats.transcript import TranscriptParser
 from ingestion.parsers.chats.unsupported import UnsupportedTextChatParser
 from ingestion.parsers.meetings.layouts import MeetingTextParser
 from ingestion.parsers.text_builder import TextBuilder, clean_text
 from parley.text.temporal.written_dates import find_header_date
-
-_CONVERSATION_PARSERS = (AssistantTextParser(), MeetingTextParser(), TranscriptParser(), UnsupportedTextChatParser())
 
 
 def build_extracted_document(
@@ -23,11 +21,20 @@ def build_extracted_document(
     builder.add(clean_text(text))
     if not (data := builder.text.encode()):
         raise RejectedInputError("no_text", f"{name!r} has no readable text.", "Upload the text itself.")
-    for parser in _CONVERSATION_PARSERS:
-        if parser.can_parse("extracted.txt", data):
-            document = parser.parse(name, data, options)
-            return document.model_copy(update={"media_type": media_type, "text_is_upload": False})
+    if conversation := parse_conversation(name, media_type, data, options, TranscriptParser(), UnsupportedTextChatParser()):
+        return conversation
     dated = find_header_date(builder.text, options.now.date())
     return ParsedDocument(
         name=name, media_type=media_type, text=builder.text, text_is_upload=False, source=source, dated=dated
     )
+
+
+def parse_conversation(
+    name: str, media_type: str, text: bytes, options: ParseOptions, *others: Parser
+) -> ParsedDocument | None:
+    """Parse UTF-8 text if it is a meeting or a talk with an assistant, or if one of the `others` accepts it."""
+    for parser in (AssistantTextParser(), MeetingTextParser(), *others):
+        if parser.can_parse("extracted.txt", text):
+            document = parser.parse(name, text, options)
+            return document.model_copy(update={"media_type": media_type, "text_is_upload": False})
+    return None

@@ -21,6 +21,8 @@ _HEADERS = tuple(
         rf"[@\[]?{_OFFSET}\]?[ |-]{{1,3}}{_NAME}:?",  # Fathom, Gong, Word's Transcribe
     )
 )
+_MEET_PREAMBLE = re.compile(r"^[#* ]*Attendees[* ]*\n+.+\n+[#* ]*Transcript[* ]*$", re.MULTILINE)
+_MEET_LABEL = re.compile(rf"^\**{_NAME}\**:\** ", re.MULTILINE)
 _SPEAKER_KEYS = ("speakerDisplayName", "speaker_name", "speakerName", "speaker")
 _TURN_LIST_KEYS = ("entries", "utterances", "segments", "sentences", "transcript")
 _SPEAKER_KEY = re.compile(rf'"(?:{"|".join(_SPEAKER_KEYS)})"\s*:')
@@ -66,13 +68,22 @@ def _normalize(text: str) -> str:
 
 def _find_headers(text: str) -> list[re.Match[str]]:
     """Unlike a timetable, a transcript starts at minute zero. Unlike a list of chapters, it has text in between."""
+    if preamble := _MEET_PREAMBLE.search(text[:5_000]):
+        return list(_MEET_LABEL.finditer(text, preamble.end()))
     for pattern in _HEADERS:
-        headers = list(pattern.finditer(text))
+        headers = [header for header in pattern.finditer(text) if not _is_sentence(header)]
         while headers and not headers[0].groupdict().get("offset", "0:").startswith(("0:", "00:")):
             del headers[0]  # The title's date and time.
         if len(headers) > 1 and text[headers[0].end() : headers[1].start()].strip():
             return headers
     return []
+
+
+def _is_sentence(header: re.Match[str]) -> bool:
+    """Tell "Let us meet at 7:15" from "Ana Sousa 7:15" and "ana sousa  7:15"."""
+    *others, last = header["name"].split()
+    is_running_text = f"{last} {header.groupdict().get('offset')}" in header[0]
+    return is_running_text and bool(others) and last.isalpha() and last.islower()
 
 
 def _read_json_turns(data: bytes) -> list[SpokenTurn]:

@@ -27,7 +27,9 @@ _LABELS = {
     "X-ABRELATEDNAMES": "relative",
 }
 _STRUCTURE = ("VERSION", "PRODID", "UID", "REV", "FN", "N", "X-ABLABEL", "X-ABUID", "X-ABADR")
-_BINARY = ("PHOTO", "LOGO", "SOUND", "KEY")
+# Removed first, because vobject rejects a whole contact for a truncated picture or a PROFILE line.
+_BINARY = re.compile(r"^(?:PHOTO|LOGO|SOUND|KEY)[;:].*\n(?:[ \t].*\n|[^:\n]*\n)*", re.MULTILINE | re.IGNORECASE)
+_PROFILE = re.compile(r"^PROFILE:.*\n", re.MULTILINE | re.IGNORECASE)
 
 
 class VCardParser:
@@ -52,24 +54,23 @@ class VCardParser:
 
 def parse_in_sandbox(data: bytes, options: dict[str, Any]) -> dict[str, Any]:
     """Return the "text" of a UTF-8 address book and the "skipped" counts. A damaged contact spares the others."""
-    contacts, skipped = list[str](), Counter[str]()
-    for card in filter(str.strip, _CARD_START.split(data.decode())):
+    text, binaries = _BINARY.subn("", _PROFILE.sub("", data.decode()))
+    contacts, skipped = list[str](), Counter({"Contacts' pictures, sounds and keys": binaries})
+    for card in filter(str.strip, _CARD_START.split(text)):
         try:
-            contacts.append(_render_contact(vobject.readOne(card, allowQP=True), skipped))
+            contacts.append(_render_contact(vobject.readOne(card, allowQP=True)))
         except (vobject.base.VObjectError, ValueError, LookupError, AttributeError):
             skipped["Contacts that cannot be read"] += 1
     return {"text": "\n\n".join(contacts), "skipped": skipped}
 
 
-def _render_contact(card: Any, skipped: Counter[str]) -> str:
+def _render_contact(card: Any) -> str:
     names = (_format_value(card.getChildValue(key, "")) for key in ("fn", "n", "org"))
     name = next(filter(None, names), "An unnamed contact")
     custom_labels = {field.group: field.value.strip("_$!<>") for field in card.contents.get("x-ablabel", ())}
     lines: list[str] = []
     for field in card.lines():
-        if field.name in _BINARY or isinstance(field.value, bytes):
-            skipped["Contacts' pictures, sounds and keys"] += 1
-        elif field.name not in _STRUCTURE and (value := _format_value(field.value)):
+        if field.name not in _STRUCTURE and (value := _format_value(field.value)):
             label = _LABELS.get(field.name, field.name.removeprefix("X-").lower())
             kind = custom_labels.get(field.group) or ", ".join(field.params.get("TYPE", field.singletonparams))
             value = _format_date(value) if label in ("birthday", "anniversary", "date") else value

@@ -40,6 +40,7 @@ _SERVICES = {
     "StoryGraph": RatingLayout("read status", "title", "star rating", 5, "book"),
     "LibraryThing": RatingLayout("primary author", "title", "rating", 5, "book"),
     "BookWyrm": RatingLayout("author text", "title", "rating", 5, "book"),
+    "Calibre": RatingLayout("author sort", "title", "rating", 5, "book"),
     "Letterboxd": RatingLayout("letterboxd uri", "name", "rating", 5, "film"),
     "IMDb": RatingLayout("const", "title", "your rating", 10, "film"),
     "IMDb until 2017": RatingLayout("const", "title", "you rated", 10, "film"),
@@ -77,6 +78,7 @@ DATE_FIELDS = (
 )
 _SUBJECT_FIELD = re.compile(r"title|(?:business|place|product|restaurant|hotel|book|film|movie|game) ?(?:name|title)?")
 _RATING_FIELD = re.compile(r"(?P<own>(?:my|your) ?)?(?:(?:star ?)?rating|stars)")
+_PERSONAL_FIELD = re.compile(r"(?:my|your) .*|shelf|date (?:read|watched|rated|visited)|rated at")
 _OTHER_PEOPLE_FIELD = re.compile(r"(?:user|customer|reviewer|guest|member|author).*|name|votes|reviews|review ?count")
 
 
@@ -100,7 +102,7 @@ def _infer_layouts(stem: str, fields: Sequence[str], records: Sequence[Fields]) 
     """Read an unknown service's export.
 
     A column called only "Rating" may be an average or somebody else's. It counts if the file is named for ratings or
-    reviews, has whole or half stars, and has no column that suggests other people.
+    reviews or has a personal column such as "Date read", has whole or half stars, and names no other people.
     """
     subject = next(filter(_SUBJECT_FIELD.fullmatch, fields), "name")
     column = max(filter(None, map(_RATING_FIELD.fullmatch, fields)), key=lambda each: bool(each["own"]), default=None)
@@ -109,7 +111,9 @@ def _infer_layouts(stem: str, fields: Sequence[str], records: Sequence[Fields]) 
     cells = [record.get(column[0], "") for record in records]
     ratings = list(map(parse_rating, cells))
     others = set(filter(_OTHER_PEOPLE_FIELD.fullmatch, fields)) - {subject, *RATER_FIELDS}
-    is_personal = ("rating" in stem or "review" in stem) and not others and not any(each % 0.5 for each in ratings)
+    if is_log := any(map(_PERSONAL_FIELD.fullmatch, fields)):
+        others -= {"author", "authors"}  # Of the book, not of the review.
+    is_personal = (is_log or "rating" in stem or "review" in stem) and not others and not any(each % 0.5 for each in ratings)
     if not (is_personal or (column["own"] and "name" not in others)):
         return []
     highest = max(*ratings, *(parse_rating(cell.partition("/")[2].strip()) for cell in cells))
