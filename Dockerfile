@@ -28,10 +28,12 @@ RUN pip install --no-cache-dir --no-deps --no-build-isolation -e . \
  && install -d -o parley -g parley /var/lib/parley
 
 # Containers start without downloading anything. Only the converted copy of the multilingual model is kept.
+# The cache stays writable, because the first voice note downloads Whisper.
 ENV HF_HOME=/opt/huggingface
 RUN parley download \
  && rm -rf /opt/huggingface/xet /opt/huggingface/hub/models--sentence-transformers--* \
- && chmod -R a+rX /opt/huggingface
+ && chmod -R a+rX /opt/huggingface \
+ && install -d -o parley -g parley /opt/huggingface /opt/huggingface/hub /opt/huggingface/hub/.locks
 
 USER parley
 ENV PARLEY_STATE=/var/lib/parley \

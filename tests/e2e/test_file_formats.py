@@ -29,11 +29,12 @@ def test_twin_answers_from_contacts(client: ApiClient) -> None:
 
 def test_ratings_decide_rooms_and_a_later_export_replaces_them(client: ApiClient) -> None:
     uid = client.create_person("ana-ratings")
-    project = client.create_project("ratings", uid)
+    members = [uid, client.create_person("ben-ratings")]
+    project = client.create_project("ratings", *members)
 
     def choose(*labels: str) -> str | None:
         issues = [{"name": "choice", "options": make_options(*labels)}]
-        return get_winner(client.decide(project, "Which one?", [uid], issues=issues))
+        return get_winner(client.decide(project, "Which one?", members, issues=issues))
 
     def make_takeout(lumen: int, gull: int) -> bytes:
         places = sources.maps_places({"Casa Lumen": lumen, "The Copper Gull": gull})

@@ -21,7 +21,9 @@ def build_extracted_document(
     builder.add(clean_text(text))
     if not (data := builder.text.encode()):
         raise RejectedInputError("no_text", f"{name!r} has no readable text.", "Upload the text itself.")
-    if conversation := parse_conversation(name, media_type, data, options, TranscriptParser(), UnsupportedTextChatParser()):
+    if conversation := parse_conversation(
+        name, media_type, data, options, TranscriptParser(), UnsupportedTextChatParser()
+    ):
         return conversation
     dated = find_header_date(builder.text, options.now.date())
     return ParsedDocument(

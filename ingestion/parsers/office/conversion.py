@@ -6,6 +6,7 @@ quotes.
 
 from collections import Counter
 from collections.abc import Sequence
+from itertools import zip_longest
 from typing import Any
 
 import anydoc
@@ -36,17 +37,22 @@ def convert_office_file(data: bytes, options: dict[str, Any]) -> dict[str, Any]:
         raise SandboxRejectionError("unsupported_type", message, advice) from cause
     renderer = _TextRenderer()
     if kind in ("xlsx", "ods"):
-        return {"sheets": renderer.render_sheets(document.blocks), "skipped": renderer.skipped}
+        sheets = renderer.render_sheets(document.blocks)
+        rows = [cells for _, table in sheets for row in table if (cells := list(filter(None, row)))]
+        if {len(row) for row in rows} == {1} and rows[0][0].endswith((".", "!")):  # Notes, not a column with a header.
+            return {"text": "\n".join(row[0] for row in rows), "skipped": renderer.skipped}
+        return {"sheets": sheets, "skipped": renderer.skipped}
     notes = [block for note in document.notes for block in note.blocks]
     return {"text": renderer.render([*document.blocks, *notes]), "skipped": renderer.skipped}
 
 
 def _split_title(name: str, rows: list[list[str]]) -> tuple[str, list[list[str]]]:
-    """Move the lone cells above a sheet's header into its title. Without a header, add an empty one."""
+    """Move what no row will show into the title: lone cells above the header, and the names of empty columns."""
     header = next((number for number, row in enumerate(rows[:-1]) if sum(map(bool, row)) > 1), None)
     if header is None:
         return name, [[""] * max(map(len, rows), default=0), *rows]
-    return " - ".join(filter(None, [name, *map("".join, rows[:header])])), rows[header:]
+    unused = [column for column, *cells in zip_longest(*rows[header:]) if not any(cells)]
+    return " - ".join(filter(None, [name, *map("".join, rows[:header]), *unused])), rows[header:]
 
 
 class _TextRenderer:

@@ -113,7 +113,9 @@ def _infer_layouts(stem: str, fields: Sequence[str], records: Sequence[Fields]) 
     others = set(filter(_OTHER_PEOPLE_FIELD.fullmatch, fields)) - {subject, *RATER_FIELDS}
     if is_log := any(map(_PERSONAL_FIELD.fullmatch, fields)):
         others -= {"author", "authors"}  # Of the book, not of the review.
-    is_personal = (is_log or "rating" in stem or "review" in stem) and not others and not any(each % 0.5 for each in ratings)
+    is_personal = (
+        (is_log or "rating" in stem or "review" in stem) and not others and not any(each % 0.5 for each in ratings)
+    )
     if not (is_personal or (column["own"] and "name" not in others)):
         return []
     highest = max(*ratings, *(parse_rating(cell.partition("/")[2].strip()) for cell in cells))

@@ -73,7 +73,7 @@ function renderDropZone(me, projects, reload) {
     projects.length > 0 && field("Who may read the next files", audience),
     h("label.drop", { ondragover: drag, ondragleave: drag, ondrop: drag },
       h("b", "Choose files, or drop them"),
-      h("small", "Notes, PDFs, calendars, emails; exports of WhatsApp, Telegram, Discord, X and LinkedIn"),
+      h("small", "Documents, calendars, emails, scans, voice notes; exports of chats, posts and ratings"),
       picker),
     sending,
   ];

@@ -54,10 +54,12 @@ def docx(*paragraphs: str) -> bytes:
     body = "".join(f"<p>{run}</p>" for run in runs)
     main = f'Id="r" Type="{_OOXML}/officeDocument/2006/relationships/officeDocument" Target="word/document.xml"'
     namespace, package = f"{_OOXML}/wordprocessingml/2006/main", f"{_OOXML}/package/2006/relationships"
-    return pack({
-        "_rels/.rels": f'<Relationships xmlns="{package}"><Relationship {main}/></Relationships>',
-        "word/document.xml": f'<document xmlns="{namespace}"><body>{body}</body></document>',
-    })
+    return pack(
+        {
+            "_rels/.rels": f'<Relationships xmlns="{package}"><Relationship {main}/></Relationships>',
+            "word/document.xml": f'<document xmlns="{namespace}"><body>{body}</body></document>',
+        }
+    )
 
 
 def edited_docx() -> bytes:

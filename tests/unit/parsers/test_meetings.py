@@ -33,11 +33,14 @@ def test_only_the_users_turns_are_theirs(name: str) -> None:
 def test_unnamed_speakers_and_broken_cues_are_reported() -> None:
     document = parse("a.vtt", f"WEBVTT\n\n{CUE}\n{OTHER}\n\n00:xx --> 00:02\nLost words\n")
     report = " ".join(document.left_out)
-    assert not own_words(document) and "without a named speaker" in report and "valid captions were left out: 1" in report
+    assert (
+        not own_words(document) and "without a named speaker" in report and "valid captions were left out: 1" in report
+    )
 
 
 @pytest.mark.parametrize(
-    "text", ["9:00 - Harbour\nI love sailing.\n12:30 - Lunch\nNo celery.", "In bed at 0:30\nTired.\nWoke up at 7:15\nTea."]
+    "text",
+    ["9:00 - Harbour\nI love sailing.\n12:30 - Lunch\nNo celery.", "In bed at 0:30\nTired.\nWoke up at 7:15\nTea."],
 )
 def test_notes_with_times_are_not_a_meeting(text: str) -> None:
     assert parse("a.txt", text).source == "text"
