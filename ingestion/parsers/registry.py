@@ -29,7 +29,7 @@ from ingestion.parsers.chats.transcript import TranscriptParser
 from ingestion.parsers.chats.unsupported import UnsupportedHtmlChatParser, UnsupportedTextChatParser
 from ingestion.parsers.chats.whatsapp import WhatsAppParser
 from ingestion.parsers.documents.table import TableParser
-from ingestion.parsers.documents.text import TextParser
+from ingestion.parsers.documents.text import UTF16_BOMS, TextParser, decode_text
 from ingestion.parsers.documents.webpage import WebPageParser
 from ingestion.parsers.mail.messages import EmailParser
 from ingestion.parsers.media.parsers import PictureParser, VoiceNoteParser
@@ -143,7 +143,13 @@ def parse_file(name: str, data: bytes, options: ParseOptions) -> ParsedDocument:
     name = _sanitize_name(name)
     validate_file(name, data, options.limit_bytes)
     with _reject_on_error(name):
-        return find_parser(name, data).parse(name, data, options)
+        parser = find_parser(name, data)
+        if data.startswith(UTF16_BOMS) and isinstance(parser, WebPageParser | TableParser):
+            # Most exports are recognised by their UTF-8 bytes, but Excel and Notepad may have saved them again.
+            converted = decode_text(name, data)[0].encode()
+            if (specific := find_parser(name, converted)) is not parser:
+                return specific.parse(name, converted, options).model_copy(update={"text_is_upload": False})
+        return parser.parse(name, data, options)
 
 
 @contextmanager

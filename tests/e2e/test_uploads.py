@@ -173,3 +173,9 @@ def test_dry_run_reports_without_storing(client: ApiClient) -> None:
     assert (theirs["state"], theirs["code"]) == ("set_aside", "unknown_speaker")
     assert client.http.get(f"/people/{uid}/ingestion").json()["sources"] == {}
     assert client.profile(uid)["stats"]["documents"] == 0
+
+
+def test_report_says_what_was_left_out(client: ApiClient, tess: str) -> None:
+    chat = "13/03/2026, 10:00 - Me: Hello\n13/03/2026, 10:01 - Ben left\n"
+    [file] = client.upload(tess, {"WhatsApp Chat.txt": chat})
+    assert (file["found"], file["left_out"]) == (1, ["System notices and bot messages were left out: 1."])

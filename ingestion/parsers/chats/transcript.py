@@ -55,14 +55,14 @@ _WORD = r"[\w.'\u2019-]{0,30}"
 _NAME = rf"(?:[^\W\d_]{_WORD}(?:[ \u00a0][^\W_]{_WORD}){{0,3}}(?:[ \u00a0]?{_EMOJI}{{1,8}})?|\+\d[\d ()-]{{6,18}}\d)"
 _GAP = f"{_SPACE}{{0,4}}"
 TURN = re.compile(
-    rf"^{_GAP}[*_]{{0,2}}(?:(?P<open>[\[(])?(?=\d){_TIMESTAMP}(?(open)(?:,{_SPACE}{_DAY_LAST})?[\])]){_GAP}[-\u2013|]?{_GAP})?"
+    rf"^\ufeff?{_GAP}[*_]{{0,2}}(?:(?P<open>[\[(])?(?=\d){_TIMESTAMP}(?(open)(?:,{_SPACE}{_DAY_LAST})?[\])]){_GAP}[-\u2013|]?{_GAP})?"
     rf"(?:<(?P<nick>{_NAME})>{_SPACE}|[*_]{{0,2}}(?P<name>{_NAME})[*_]{{0,2}}"
     rf"(?:{_SPACE}?[\[(]{_TIME_AFTER_NAME}[\])])?[*_]{{0,2}}:[*_]{{0,2}}(?:{_SPACE}|$))",
     re.MULTILINE,
 )
 """A line that starts with its speaker."""
 HEADER = re.compile(
-    rf"^{_GAP}(?P<name>{_NAME})(?:{_GAP}[\u2014\u2013]{_GAP}|{_SPACE}{{2,4}}|,{_SPACE}\[|,?{_SPACE}(?=\d{{1,4}}[./-]))"
+    rf"^\ufeff?{_GAP}(?P<name>{_NAME})(?:{_GAP}[\u2014\u2013]{_GAP}|{_SPACE}{{2,4}}|,{_SPACE}\[|,?{_SPACE}(?=\d{{1,4}}[./-]))"
     rf"(?:(?P<near>today|yesterday|heute|gestern)(?:{_SPACE}(?:at|um))?{_SPACE})?(?=\d){_TIMESTAMP}\]?{_GAP}$",
     re.MULTILINE | re.IGNORECASE,
 )

@@ -2,6 +2,7 @@
 
 import logging
 import re
+from collections import Counter
 from datetime import date
 from typing import Any
 from urllib.parse import parse_qsl, urlencode, urlsplit, urlunsplit
@@ -22,6 +23,8 @@ _ESCAPED = re.compile(r"\\([*_`~\[\]<|])|(?m:^([ >\d]{0,12})\\(?=[#>+.)-]))")
 _LETTER = re.compile(r"[^\W\d_]")
 _BOILERPLATE = "//nav | //footer | //dialog | //*[@role='navigation' or @role='contentinfo' or @role='dialog']"
 _MAIN = "//article | //main | //*[@role='main' or contains(@id, 'content') or contains(@class, 'content')]"
+_VISIBLE_TEXT = "//body//text()[not(parent::script or parent::style)]"
+_WORD = re.compile(r"\w+")
 _IMPRINT = "(//title | //footer | //address)[not(ancestor::blockquote)]//text()"
 _INVALID_CHARS = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 
@@ -48,6 +51,7 @@ class WebPageParser:
         tree = drop_media(parse_html(name, data))
         url = name if _is_url(name) else find_canonical_url(tree, data)
         imprint = clean_line(" ".join(tree.xpath(_IMPRINT)), 2_000)
+        words = Counter(_WORD.findall(" ".join(tree.xpath(_VISIBLE_TEXT))))
         document = _extract_main_text(name, tree, options)
         title = clean_line(document.title or "")
         text = _strip_title(clean_text(_unescape_markdown(document.text or "")), title)
@@ -76,7 +80,7 @@ class WebPageParser:
             source="website",
             dated=_parse_past_date(document.date, options.now.date()) or _find_update_date(imprint, options.now.date()),
             items=(item,),
-        )
+        ).with_skipped({"Words outside of the main text": (words - Counter(_WORD.findall(builder.text))).total()})
 
 
 def normalize_url(url: str) -> str:

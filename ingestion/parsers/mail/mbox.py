@@ -10,6 +10,7 @@ from typing import BinaryIO
 
 ENVELOPE = re.compile(rb"^From [^\r\n]{3,300}\d{4}(?: [+-]\d{4})?[ \t]*\r?\n(?=[\w-]{1,60}:)", re.MULTILINE)
 """The "From " line that starts each message in an mbox file."""
+TRUNCATED_HEADER = "X-Parley-Truncated"
 
 _MAX_PART_BYTES = 7_500_000  # Below the default character limit of one file.
 _BLOCK_BYTES = 8 << 20
@@ -24,7 +25,7 @@ def split_mailbox(mailbox: BinaryIO, max_bytes: int) -> Iterator[bytes]:
     """Stream a mailbox as mbox files of at most `max_bytes`, in order and without large attachments."""
     limit, batch, size = min(max_bytes, _MAX_PART_BYTES), list[bytes](), 0
     for mail in _iter_messages(mailbox):
-        stripped = _strip_attachments(mail)[: min(limit, _MAX_STRIPPED_BYTES)]
+        stripped = _truncate(_strip_attachments(mail), min(limit, _MAX_STRIPPED_BYTES))
         if batch and size + len(stripped) > limit:
             yield b"".join(batch)
             batch, size = [], 0
@@ -32,6 +33,13 @@ def split_mailbox(mailbox: BinaryIO, max_bytes: int) -> Iterator[bytes]:
         size += len(stripped)
     if batch:
         yield b"".join(batch)
+
+
+def _truncate(mail: bytes, limit: int) -> bytes:
+    """Cut a long mail and mark it for the report. It must end with a line break, or the next mail would join it."""
+    if len(mail) <= limit:
+        return mail
+    return mail.replace(b"\n", f"\n{TRUNCATED_HEADER}: yes\n".encode(), 1)[: limit - 1] + b"\n"
 
 
 def _iter_messages(mailbox: BinaryIO) -> Iterator[bytes]:

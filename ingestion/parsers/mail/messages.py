@@ -20,7 +20,7 @@ from ingestion.parsers.base import Item, ParsedDocument, ParseOptions, RejectedI
 from ingestion.parsers.chats.messages import MAX_TIMESTAMP, MIN_TIMESTAMP, format_author, no_messages_error
 from ingestion.parsers.documents.text import decode_text, get_suffix
 from ingestion.parsers.mail.html_body import html_to_text
-from ingestion.parsers.mail.mbox import ENVELOPE
+from ingestion.parsers.mail.mbox import ENVELOPE, TRUNCATED_HEADER
 from ingestion.parsers.mail.outlook import is_outlook, parse_outlook_message
 from ingestion.parsers.mail.quotes import EmailContext, strip_quoted_text
 from ingestion.parsers.text_builder import TextBuilder, clean_line, clean_text
@@ -103,6 +103,7 @@ class EmailParser:
             "Automatic mails and mails without new text": empty,
             "Quoted or forwarded parts and signatures of mails": quoting,
             "Attachments": attachments,
+            "Ends of very long mails": data.count(f"\n{TRUNCATED_HEADER}:".encode()),
         }
         if not items and spam:
             raise RejectedInputError(

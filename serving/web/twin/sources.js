@@ -88,7 +88,8 @@ function renderUpload({ upload_id, files, left_out }, reload) {
 function renderFile({ name, state, source, items, done, found, owned, reason, warning, left_out }) {
   const contents = found > 1 && `${pluralise(found, "entry", "entries")}, ${owned === found ? "all" : formatNumber(owned)} your own`;
   return h("div",
-    h(".spread", h("div", h("b", name), h("small", joinParts(capitalise(source.replaceAll("_", " ")), contents, ...left_out))), tag(...STATES[state])),
+    h(".spread", h("div", h("b", name), h("small", joinParts(capitalise(source.replaceAll("_", " ")), contents))), tag(...STATES[state])),
+    left_out.map((why) => h("div", h("small", why))),
     state === "reading" && h("progress", { max: items || null, value: done < items ? done : null, "aria-label": `Reading ${name}` }),
     h("p.error", reason ?? warning));
 }
