@@ -36,6 +36,7 @@ class SourceText(Value):
         question: What the text replies to: somebody else's previous message, or a question of the twin.
         context: Earlier messages as "Name: text" lines. They help to understand the text and are never quoted.
         hearsay: Somebody else wrote it about the author.
+        to_assistant: The text is a prompt for another AI assistant, so it may hold pasted material.
         to_twin: The author wrote it to their twin, whose reply shows what was recorded.
     """
 
@@ -46,6 +47,7 @@ class SourceText(Value):
     context: str = ""
     hearsay: bool = False
     to_twin: bool = False
+    to_assistant: bool = False
 
 
 class ExtractedStatement(Value):

@@ -16,6 +16,10 @@ NOTHING_RECORDED = (
     "I recorded nothing in your profile from that, but I keep the message for search. "
     "If it should rule options out, add it to your profile."
 )
+UNCLEAR_AUTHOR = (
+    "Some of that may be somebody else's text, so I left it out of your profile. "
+    "If it is about you, send just those sentences in a new message."
+)
 VETOES_NOTHING = "As this is confidential, it rules nothing out in a room unless you allow that for the project."
 IMPORT_RUNNING = "An import is still running, so I may not know everything yet."
 
@@ -40,6 +44,8 @@ def describe_changes(recorded: ProfileUpdate, fold: ProfileFold) -> Iterator[str
         yield f"{promise} this." if is_all else f"{promise}: {describe_entries(entries, fold.timezone)}."
     if muted:
         yield VETOES_NOTHING
+    if "unclear_author" in recorded.rejected:
+        yield UNCLEAR_AUTHOR
 
 
 def describe_confidential(entries: Sequence[ProfileEntry], fold: ProfileFold) -> str:

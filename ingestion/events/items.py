@@ -176,6 +176,7 @@ class DocumentItems:
             question=self._questions.get(item.start, ""),
             context=self._context.get(item.start, ""),
             hearsay=is_about_user,
+            to_assistant=self._document.source == "assistant",
         )
 
     def identify(self, item: Item) -> tuple[str, str]:

@@ -29,12 +29,14 @@ TURN = re.compile(
 )
 """The start of a line of a chat log, or of a form: an optional time, a name and a colon."""
 _ENCLOSED = re.compile(
-    r"<!--.*?(?:-->|\Z)|%%[^%]{1,2000}%%|\[quote\b.*?(?:\[/quote\]|\Z)|<blockquote\b.*?(?:</blockquote>|\Z)",
+    r"<!--.*?(?:-->|\Z)|%%[^%]{1,2000}%%|\[quote\b.*?(?:\[/quote\]|\Z)|<blockquote\b.*?(?:</blockquote>|\Z)"
+    r"|<(document|file|attachment)\b[^<>\n]{0,300}>(?:(?!<\1).)*?</\1>"  # a file that a chat client inlines
+    r"|\n- Your Highlight [^\n]*\|.*?(?:\n={10}|\Z)",  # Kindle's "My Clippings.txt"
     re.DOTALL | re.IGNORECASE,
 )
 _NEW_WRITER = re.compile(
     r"\W*(?:(?i:(?:begin )?(?:original|forwarded) message|(?:ursprüngliche|weitergeleitete) nachricht|message d'origine|\d+ (?:comments|replies)|comments \(\d+\)|guest ?book|testimonials)\W*$"
-    rf"|(?i:author|(?:written |words )?by):? +(?P<byline>(?=\S+ \S){_NAME})\s*$"
+    rf"|(?i:author|(?:written |words )?by):? +(?:\"?\[\[)?(?P<byline>(?=\S+ \S){_NAME})(?:\]\]\"?)?\s*$"
     r"|(?P<replied>(?:On|Am) .{4,160}\b(?:wrote|schrieb)\b.{0,80}):\s*$)"
 )
 _INTRODUCTION = re.compile(
@@ -218,13 +220,19 @@ def _find_foreign_turns(flat: str, parts: Sequence[Block], author: Author) -> It
     people = {name for name in counts if is_person_name(name) or refers_to_author(name, author)}
     is_dialogue = len(counts) > 1 and (len(people) > 1 or any(refers_to_author(name, author) for name in people))
     is_log = is_dialogue and 2 * counts.total() >= len(parts)
-    is_foreign = False
+    is_foreign = is_copied = False
     for block, match in zip(parts, matches, strict=True):
         if match:
             name = match["name"]
-            is_speaker = name in people or name.lower() in _INTERVIEWERS or (is_dialogue and name in counts)
+            is_copied = match[0].lstrip().startswith("[") and name in counts  # "[10:32, 31/12/2025] Ben: "
+            is_speaker = (
+                is_copied or name in people or name.lower() in _INTERVIEWERS or (is_dialogue and name in counts)
+            )
             is_foreign = is_speaker and not refers_to_author(name, author)
-        elif not is_log or flat[block.line] == "#":
+        elif (
+            not (is_log or (is_copied and not flat.endswith(("\n\n", "\n\r\n"), 0, block.line)))
+            or flat[block.line] == "#"
+        ):
             is_foreign = False
         if is_foreign:
             yield block.line, block.end

@@ -3,6 +3,7 @@
 import asyncio
 import logging
 import traceback
+from collections import Counter
 from collections.abc import Generator, Sequence
 from contextlib import contextmanager
 
@@ -84,14 +85,13 @@ class IsolatedExtractor:
         if len(texts) <= 1:
             return Extraction(rejected={"extractor_error": 1})
         results = [await self.extract([text], author, known) for text in texts]
-        failures = sum(bool(result.rejected) for result in results)
         return Extraction(
             statements=tuple(
                 statement.model_copy(update={"source": index})
                 for index, result in enumerate(results)
                 for statement in result.statements
             ),
-            rejected={"extractor_error": failures} if failures else {},
+            rejected=sum((Counter(result.rejected) for result in results), Counter[str]()),
         )
 
 

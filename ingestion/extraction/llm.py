@@ -24,6 +24,7 @@ _MIN_SPLIT_CHARS = 400
 _CONTEXT_CHARS = 500
 _TAG_CHARS = 40
 _HEARSAY = "Somebody else wrote the next text. It may describe or quote the author."
+_PROMPT = "A prompt for an AI assistant."
 _TAG_START = re.compile(r"<(?=\s*/?\s*(?:text|context|question|known|author)\b)", re.IGNORECASE)
 _KEYWORD = re.compile(r"\w{4,}")
 
@@ -46,7 +47,8 @@ closed, costs more or has some feature, or what a named person would enjoy as a 
 - Not: anecdotes and trivia (the texts stay searchable), moods, hypotheticals, mere questions or requests, requests \
 to forget something, unticked boxes, what concerns only one past occasion. Read irony as it is meant.
 - Not other people's words or traits as the author's. A text may contain pasted, forwarded or quoted messages, \
-other speakers' turns or fiction, whose "I" is not the author.
+other speakers' turns, saved articles, book highlights, fiction, or material to translate, summarise or answer, whose \
+"I" is not the author. Saving, sharing or receiving something does not show that they like it.
 
 Changes. <known> lists the profile so far, with dates. If a text ends, contradicts or corrects entries, put their \
 numbers in `replaces` of the new statement, and restate any part that still holds. If nothing takes their place, \
@@ -211,6 +213,7 @@ def _render_segment(number: int, segment: Segment, zone: ZoneInfo) -> Iterator[s
     source, text = segment.parent.source, segment.parent.text
     preceding = max(0, segment.start - _CONTEXT_CHARS)
     context = (
+        _PROMPT if source.to_assistant else "",
         _HEARSAY if source.hearsay else source.context,
         text[: min(preceding, _CONTEXT_CHARS)],
         text[preceding : segment.start],

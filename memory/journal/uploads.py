@@ -169,7 +169,10 @@ class FileStatus(FileContents):
         problems += [
             f"Some or all of it was read without the LLM: {each.reason.rstrip('.')}." for each in self.fallbacks
         ]
-        if counts := ", ".join(f"{reason}: {count}" for reason, count in sorted(self.rejected.items())):
+        rejected = dict(self.rejected)
+        if unclear := rejected.pop("unclear_author", 0):
+            problems.append(f"Statements that may be somebody else's were left out of the profile: {unclear:,}.")
+        if counts := ", ".join(f"{reason}: {count}" for reason, count in sorted(rejected.items())):
             problems.append(f"Some extracted statements failed a check ({counts}). Review the profile.")
         return " ".join(filter(None, problems)) or None
 

@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 from pydantic import ValidationError
 
 from ingestion.extraction.entry_dates import find_entry_dates
+from ingestion.extraction.offline.authorship import find_unclear_start
 from ingestion.extraction.offline.clauses import is_fragment, make_word_set
 from ingestion.extraction.offline.food_tables import read_other_languages
 from ingestion.extraction.offline.predicates import BUSY, read_sentence
@@ -53,15 +54,20 @@ class OfflineExtractor:
         """Find what the author states about themselves. See `PreferenceExtractor.extract`."""
         earlier: list[Statement] = [*known]
         extracted: list[ExtractedStatement] = []
+        unclear = 0
         for index, source in enumerate(texts):
+            unclear_start = find_unclear_start(source, author)
             privacy, offsets = PrivacyFilter(source.text), ByteOffsets(source.text)
             for (start, end, *_), statement in self._read_text(source, author, earlier):
+                if start >= unclear_start:
+                    unclear += 1
+                    continue
                 marked = privacy.apply(statement, start, end)
                 extracted.append(
                     ExtractedStatement(statement=marked, source=index, start=offsets[start], end=offsets[end])
                 )
                 earlier.append(marked)
-        return Extraction(statements=tuple(extracted))
+        return Extraction(statements=tuple(extracted), rejected={"unclear_author": unclear} if unclear else {})
 
     def _read_text(
         self, source: SourceText, author: Author, earlier: Sequence[Statement]

@@ -39,14 +39,15 @@ def html_to_text(name: str, markup: str) -> str:
 
 
 def _truncate_at(marker: Any) -> None:
-    """Remove an element and everything after it."""
+    """Replace an element and everything after it with an empty quotation."""
     current = marker
     while (parent := current.getparent()) is not None:
         for sibling in list(current.itersiblings()):
             parent.remove(sibling)
         current.tail = None
         current = parent
-    marker.drop_tree()
+    marker.clear()
+    marker.tag = "blockquote"
 
 
 def _collapse_whitespace(text: str | None) -> str | None:

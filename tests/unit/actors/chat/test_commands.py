@@ -6,7 +6,7 @@ from unittest.mock import AsyncMock
 import pytest
 
 from actors.chat.commands import CAN_BE_UNDONE
-from actors.chat.confirmation import VETOES_NOTHING
+from actors.chat.confirmation import UNCLEAR_AUTHOR, VETOES_NOTHING
 from actors.chat.offline.generator import DONT_KNOW
 from parley.errors import RetrievalError
 from tests.unit.actors.chat.support import (
@@ -233,3 +233,8 @@ async def test_a_shared_entry_is_hidden_from_guests_and_other_twins_on_request(w
     for twin in ("ana", "ben"):
         assert "peanut" not in await world.ask(twin, "Who is allergic to something?", "m2", "ben")
     assert "jazz" in await world.ask("ana", "What do you like?", "m3", "ben")
+
+
+async def test_the_twin_says_when_it_cannot_tell_whose_text_it_got(world: TwinWorld) -> None:
+    assert UNCLEAR_AUTHOR in (await send(world, f"Can you shorten this?\n\n{ALLERGY}")).text
+    assert not await list_profile(world)
