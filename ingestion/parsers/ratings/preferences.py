@@ -57,7 +57,7 @@ def add_ratings(
         layout, edition = thing.layout, _get_edition(record)
         subject = f"{thing.subject} ({edition})" if edition and editions[thing.subject] > 1 else thing.subject
         who = "I" if raters == {""} else thing.rater or "Somebody"
-        start, end = builder.add(f"{who} rated {subject} {thing.rating:g} out of {layout.best}.")
+        start, end = builder.add(f"{who} rated the {layout.noun} {subject} {thing.rating:g} out of {layout.best}.")
         builder.add_line(f" {_format_fields(record, layout.rating)}\n")
         if thing.rater.casefold() in own_raters:
             day = _find_date(record, options.now.date())

@@ -40,5 +40,5 @@ def test_only_the_users_own_ratings_become_preferences(name: str) -> None:
 def test_ratings_are_dated_and_quoted_and_unrated_rows_stay_searchable() -> None:
     document = parse("a.csv", GOODREADS)
     fact = document.stated[0]
-    assert document.text.encode()[fact.start : fact.end] == b"I rated The Salt Orchard 5 out of 5."
+    assert document.text.encode()[fact.start : fact.end] == b"I rated the book The Salt Orchard 5 out of 5."
     assert str(fact.since) == "2026-05-02" and "Paper Lanterns" in document.text
