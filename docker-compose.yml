@@ -81,7 +81,7 @@ services:
       PARLEY_ERASURE__EMPTY_GRAPH: sh /scripts/empty-graph.sh /shared
       PARLEY_STORES__REDIS_URL: redis://redis:6379/0
       PARLEY_SERVE__HOST: 0.0.0.0  # inside the container; the port below is published on this machine only
-      PARLEY_SERVE__PUBLISHED_LOCALLY: "true"  # to publish it further, remove this and set PARLEY_AUTH__ISSUER
+      PARLEY_SERVE__PUBLISHED_LOCALLY: "true"  # to publish it further, see deploy/compose/tls.yml
       PARLEY_SERVE__PORT: "8000"
       PARLEY_SERVE__HOSTS: ${PARLEY_SERVE__HOSTS:-app}  # the other services' name for it
       PARLEY_LOG_LEVEL: ${PARLEY_LOG_LEVEL:-INFO}

@@ -28,6 +28,7 @@ from serving.routes import (
     erasure,
     health,
     ingestion,
+    invitations,
     listings,
     monitoring,
     notifications,
@@ -43,6 +44,7 @@ from serving.routes import (
     recommendations,
     room_submissions,
     rooms,
+    sessions,
     uploads,
     web,
 )
@@ -51,6 +53,8 @@ from serving.workers.hosts import start_hosts
 ROUTE_MODULES = (
     calendars,  # Must precede `rooms`, whose /rooms/{id} would also match /rooms/{id}.ics.
     auth,
+    sessions,
+    invitations,
     people,
     projects,
     context,

@@ -101,22 +101,25 @@ class MembershipStore:
         rows = await self._postgres.fetch_all("invitations", person=person)
         return [Invitation(id=id, title=title, members=members) for id, title, members in rows]
 
-    async def join(self, project: str, person: str) -> None:
+    async def join(self, project: str, person: str, limit: int | None = None) -> None:
         """Add a person to a project and delete their invitation.
 
         Raises:
-            RequestError: 404 for an unknown person or project.
+            RequestError: 404 for an unknown person or project, 409 if it has `limit` other members.
         """
-        await self._update_membership("join_project", project, person)
+        await self._update_membership("join_project", project, person, limit)
 
     async def leave(self, project: str, person: str) -> None:
         """Remove a person's membership or invitation, and the project's use of their confidential entries."""
         await self._update_membership("leave_project", project, person)
 
-    async def _update_membership(self, statement: str, project: str, person: str) -> None:
+    async def _update_membership(self, statement: str, project: str, person: str, limit: int | None = None) -> None:
         async def work(connection: Connection) -> None:
             values = {"id": project, "person": person, "transaction_id": new_transaction()}
             for each in ("lock_project", "drop_invitation", statement):
                 await connection.execute(SQL[each], values)
+            row = limit and await (await connection.execute(SQL["project"], values)).fetchone()
+            if limit and row and len(row[2]) > limit:
+                raise RequestError(f"This project is full: it takes {limit} people.", 409, "Ask one of its members.")
 
         await self._postgres.run(work)

@@ -14,6 +14,7 @@ import parley.context
 import parley.cost
 import parley.disclosure
 import parley.fallback
+import parley.outcomes
 import parley.records
 import parley.schedule
 from parley.client.calls import Model
@@ -59,10 +60,16 @@ class AuthSettingsOut(Model):
     required: bool
     """If false, any request from the server's machine has full access."""
     issuer: str | None
-    """The token issuer. `local` means that `parley token` issues them."""
+    """The token issuer. `local` means built-in sign-in and `parley token`."""
     audience: str
     client_id: str | None
     """The web page's OAuth client ID, for the code flow with PKCE."""
+    has_session: bool = False
+    """The request has a valid cookie of built-in sign-in."""
+    needs_setup: bool = False
+    """The server is shared, but nobody has used a set-up link."""
+    sends_email: bool = False
+    """Sign-in links can be sent by e-mail."""
 
 
 class Availability(Model):
@@ -81,6 +88,25 @@ class Availability(Model):
     recurrences: list[parley.schedule.Recurrence] = Field(default_factory=list)
     exceptions: list[parley.schedule.Interval] = Field(default_factory=list)
     timezone: str | None = None
+
+
+class BallotRow(Model):
+    """One thing to answer."""
+
+    option: parley.ballots.Candidate
+    answer: Literal["yes", "if_need_be", "no"] | None
+    """What the person answered."""
+    suggested: Literal["yes", "if_need_be", "no"] | None
+    """What their twin would answer, if it knows."""
+
+
+class BallotSection(Model):
+    """The rows of one issue. A task and a yes/no question have a single row."""
+
+    issue: str
+    kind: Literal["choice", "subset", "day", "assignment"]
+    rows: list[BallotRow]
+    accepts_ideas: bool
 
 
 class Brief(Model):
@@ -570,6 +596,20 @@ class Invitation(Model):
     members: list[str]
 
 
+class InvitationOut(Model):
+    """All that the holder of a link sees before joining."""
+
+    project: str
+    title: str
+    invited_by: str
+    has_joined: bool
+    room: str | None = None
+    question: str | None = None
+    timezone: str | None = None
+    turnout: parley.outcomes.Turnout | None = None
+    ballot: list[BallotSection] = Field(default_factory=list)
+
+
 class IssueIn(Model):
     """One thing to decide, such as the day or the venue."""
 
@@ -645,6 +685,16 @@ class KnowledgeOutput(Model):
     recurrences: list[parley.schedule.Recurrence] = Field(default_factory=list)
     price: str | None = None
     currency: str | None = None
+
+
+class LinkOut(Model):
+    """An invitation link."""
+
+    url: str
+    qr_code: str
+    id: str
+    room: str | None
+    expires_at: datetime
 
 
 class LoggedDisclosure(Model):
@@ -1096,6 +1146,13 @@ class PublishedObjection(Model):
     """The smallest change that removes this objection."""
 
 
+class QuestionDraftOut(Model):
+    """How a question was understood. An open day lists the days that people would be offered."""
+
+    title: str
+    understanding: Understanding
+
+
 class RatingOut(Model):
     """A recorded rating."""
 
@@ -1217,6 +1274,10 @@ class RoomState(Model):
     phase: str
     question: str
     participants: list[str]
+    names: dict[str, str] = Field(default_factory=dict)
+    """Names by UID, also of those who have left the room."""
+    voted: list[str] = Field(default_factory=list)
+    """Who has voted in person."""
     issues: list[parley.ballots.Issue]
     charter: dict[str, Any]
     charter_hash: str
@@ -1272,6 +1333,7 @@ class RoomSummary(Model):
         ]
         | None
     )
+    turnout: parley.outcomes.Turnout | None = None
     provisional: bool
     winner: str | None
 
@@ -1295,6 +1357,20 @@ class RoundSummary(Model):
     ]
     winner: str | None
     changed: str
+
+
+class ScannableLink(Model):
+    """A link, and its QR code as a data URI."""
+
+    url: str
+    qr_code: str
+
+
+class SignInChoices(Model):
+    """The people whom a sign-in link can sign in: names by UID."""
+
+    is_setup: bool
+    people: dict[str, str]
 
 
 class Skill(Model):

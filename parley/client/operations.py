@@ -38,11 +38,65 @@ class Operations:
 
     @operation("GET", "/auth")
     def get_auth_settings(self) -> models.AuthSettingsOut:
-        """Get whether sign-in is required, and which issuer to use."""
+        """Get whether sign-in is required, and which issuer to use. It also renews a session cookie."""
 
     @operation("GET", "/me")
     def get_me(self) -> models.CallerOut:
         """Get your identity, roles, projects and invitations."""
+
+    @operation("POST", "/auth/register")
+    def register(self, *, token: str, name: str, timezone: str = NOT_GIVEN) -> models.Person:
+        """Create a new person with an invitation link, whatever their name, and set their cookie."""
+
+    @operation("POST", "/auth/session/preview")
+    def preview_sign_in(self, *, token: str) -> models.SignInChoices:
+        """Show whom a sign-in link is for, without using it up."""
+
+    @operation("POST", "/auth/session")
+    def sign_in(
+        self, *, token: str, person: str | None = NOT_GIVEN, name: str | None = NOT_GIVEN, timezone: str = NOT_GIVEN
+    ) -> models.Person:
+        """Use a sign-in link, and set the cookie."""
+
+    @operation("DELETE", "/auth/session")
+    def sign_out(self) -> None:
+        """End this browser's session."""
+
+    @operation("DELETE", "/people/{uid}/browser-sessions")
+    def sign_out_elsewhere(self, uid: str) -> None:
+        """End your sessions in all other browsers."""
+
+    @operation("POST", "/people/{uid}/sign-in-links")
+    def create_sign_in_link(self, uid: str) -> models.ScannableLink:
+        """Create a link that signs you in on another device."""
+
+    @operation("POST", "/auth/email")
+    def request_sign_in_email(self, *, address: str) -> None:
+        """Send a sign-in link to a confirmed address, without revealing whether it is known."""
+
+    @operation("POST", "/people/{uid}/question-drafts")
+    def preview_question(self, uid: str, *, question: str) -> models.QuestionDraftOut:
+        """Show how a question is understood, before there is a project for it."""
+
+    @operation("POST", "/projects/{id}/links")
+    def create_link(self, id: str, *, room: str | None = NOT_GIVEN, days: float = NOT_GIVEN) -> models.LinkOut:
+        """Create a link with which anybody can join the project. Only its opener may invite to a room."""
+
+    @operation("GET", "/projects/{id}/links")
+    def list_links(self, id: str) -> list[models.LinkOut]:
+        """List the working links to the project, and your own links to its rooms."""
+
+    @operation("DELETE", "/projects/{id}/links/{link}")
+    def revoke_link(self, id: str, link: str) -> None:
+        """Revoke a link. Those who have joined stay."""
+
+    @operation("POST", "/invitations/preview")
+    def preview_invitation(self, *, token: str) -> models.InvitationOut:
+        """Show what a link invites to. If you are signed in, your twin fills in the ballot for you alone."""
+
+    @operation("POST", "/people/{uid}/invitations")
+    def accept_invitation(self, uid: str, *, token: str) -> None:
+        """Join the project of a link, and take a seat in its room. Safe to repeat."""
 
     @operation("PUT", "/people/{uid}")
     def put_person(
@@ -362,6 +416,7 @@ class Operations:
         wait_s: float = NOT_GIVEN,
         late_vetoes: Literal["count", "strike"] = NOT_GIVEN,
         may_split: bool = NOT_GIVEN,
+        expected: int | None = NOT_GIVEN,
         issues: Sequence[models.IssueIn] | None = NOT_GIVEN,
         rule: Literal["star", "schulze", "approval", "least_cost"] | None = NOT_GIVEN,
         quorum: int | None = NOT_GIVEN,
@@ -392,6 +447,7 @@ class Operations:
         wait_s: float = NOT_GIVEN,
         late_vetoes: Literal["count", "strike"] = NOT_GIVEN,
         may_split: bool = NOT_GIVEN,
+        expected: int | None = NOT_GIVEN,
         issues: Sequence[models.IssueIn] | None = NOT_GIVEN,
         rule: Literal["star", "schulze", "approval", "least_cost"] | None = NOT_GIVEN,
         quorum: int | None = NOT_GIVEN,
@@ -487,6 +543,37 @@ class Operations:
     @operation("POST", "/rooms/{id}/cancel")
     def cancel_room(self, id: str) -> models.SubmissionOut:
         """Cancel a room permanently, even after its verdict. Only its opener and planners may do so."""
+
+    @operation("PUT", "/rooms/{id}/participants/{uid}")
+    def add_participant(self, id: str, uid: str) -> None:
+        """Give a member of the project a seat, and recount.
+
+        The opener and planners may add anybody. New members may add themselves if the room was opened for all
+        members.
+        """
+
+    @operation("DELETE", "/rooms/{id}/participants/{uid}")
+    def remove_participant(self, id: str, uid: str) -> None:
+        """Leave a room or, as its opener or a planner, remove somebody with their scores and vetoes."""
+
+    @operation("PUT", "/rooms/{id}/expected")
+    def set_expected_people(self, id: str, *, expected: int) -> None:
+        """Change how many people a room expects, and recount. Only its opener and planners may do so."""
+
+    @operation("GET", "/rooms/{id}/ballots/{uid}")
+    def get_ballot(self, id: str, uid: str) -> list[models.BallotSection]:
+        """Get your ballot, with your last answers and those that your twin suggests."""
+
+    @operation("PUT", "/rooms/{id}/ballots/{uid}")
+    def put_ballot(
+        self,
+        id: str,
+        uid: str,
+        *,
+        answers: Mapping[str, Mapping[str, Literal["yes", "if_need_be", "no"]]] = NOT_GIVEN,
+        ideas: Mapping[str, str] = NOT_GIVEN,
+    ) -> models.SubmissionOut:
+        """Vote with yes, if need be, or no, which score 5, 3 and 0. It replaces any earlier vote of yours."""
 
     @operation("POST", "/rooms/{id}/actions")
     def record_action(

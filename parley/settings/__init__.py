@@ -5,9 +5,11 @@ Only composition roots call `load_settings()`: serve_app, `parley`, the launcher
 """
 
 import os
+import socket
 from datetime import datetime
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal
+from urllib.parse import urlsplit
 
 from pydantic import AliasChoices, AwareDatetime, Field, SecretStr, ValidationError
 from pydantic_settings import BaseSettings, SettingsConfigDict
@@ -72,6 +74,7 @@ class Settings(BaseSettings):
     state: Path = Field(Path(".parley"), description="Folder for all local state")
     now: AwareDatetime | None = Field(None, description="Fixed current time, with an offset: 2026-06-01T09:00:00+00:00")
     log_level: Literal["DEBUG", "INFO", "WARNING", "ERROR"] = Field("INFO", description="Lowest level that is logged")
+    share: bool = Field(False, description="Serve other devices, with sign-in: the same as `parley serve --share`")
     public_url: str | None = Field(
         None,
         pattern=r"^https?://[A-Za-z0-9.:\[\]_-]+(/[A-Za-z0-9._~/-]*)?$",
@@ -136,6 +139,11 @@ class Settings(BaseSettings):
         return self.state if self.state.is_absolute() else BASE_FOLDER / self.state
 
     @property
+    def uses_tls(self) -> bool:
+        """Whether people reach the server through a proxy that terminates TLS."""
+        return (self.public_url or "").startswith("https:")
+
+    @property
     def on_ray(self) -> bool:
         """Whether actors and jobs run on Ray rather than in one process."""
         return self.ray.address != "none"
@@ -187,6 +195,7 @@ def load_settings(**overrides: Any) -> Settings:
     except ValidationError as cause:
         lines = [_format_error(error["loc"], error["msg"]) for error in cause.errors()]
         raise ValueError("Invalid settings:\n" + "\n".join(lines)) from cause
+    settings = _apply_sharing(settings) if settings.share else settings
     _require_auth_if_exposed(settings)
     os.environ["MEM0_DIR"] = str(settings.folder / "mem0")
     return settings
@@ -203,12 +212,22 @@ def _read_settings(**overrides: Any) -> Settings:
     return Settings(_env_file=file or None, **overrides)
 
 
+def _apply_sharing(settings: Settings) -> Settings:
+    """Turn on sign-in and accept the server's names. Behind a TLS proxy, the plain port stays local."""
+    serve, machine = settings.serve, socket.gethostname()
+    names = [urlsplit(settings.public_url).netloc] if settings.public_url else [machine, f"{machine}.local"]
+    host = serve.host if settings.uses_tls or "host" in serve.model_fields_set else "0.0.0.0"
+    serve = serve.model_copy(update={"host": host, "hosts": ",".join([*names, serve.hosts])})
+    auth = settings.auth.model_copy(update={"issuer": settings.auth.issuer or "local"})
+    return settings.model_copy(update={"serve": serve, "auth": auth})
+
+
 def _require_auth_if_exposed(settings: Settings) -> None:
     serve = settings.serve
     if not (settings.auth.issuer or serve.published_locally or serve.host in ("127.0.0.1", "::1", "localhost")):
         raise ValueError(
             f"PARLEY_SERVE__HOST={serve.host} without sign-in would let anybody read everybody's memories.\n"
-            "  Set PARLEY_AUTH__ISSUER to your issuer's address, or to `local` (then: parley token ana).\n"
+            "  Run `parley serve --share`, or set PARLEY_AUTH__ISSUER to your issuer's address.\n"
             "  In a container whose port is published on 127.0.0.1 only: PARLEY_SERVE__PUBLISHED_LOCALLY=true."
         )
 

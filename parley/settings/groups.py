@@ -105,7 +105,7 @@ class AuthSettings(SettingsGroup):
     issuer: str | None = Field(
         None,
         pattern=f"^local$|{_URL_PATTERN}",
-        description="OIDC issuer URL (https://you.eu.auth0.com/), or `local` for tokens from `parley token`",
+        description="OIDC issuer URL (https://you.eu.auth0.com/), or `local` for built-in sign-in and `parley token`",
     )
     audience: str = Field("parley", description="Required token audience: your API's identifier, preferably a URI")
     send_resource: bool = Field(
@@ -124,6 +124,7 @@ class LimitSettings(SettingsGroup):
     """Rate limits per authenticated caller, across all replicas."""
 
     requests: int = Field(1200, ge=1, description="Requests per minute")
+    registrations: int = Field(64, ge=1, description="New accounts per hour and invitation link")
     rooms: int = Field(60, ge=1, description="New rooms per hour")
     uploads: int = Field(600, ge=1, description="Uploads, polls, imports and exports per hour")
     emails: int = Field(10, ge=1, description="Links requested by e-mail per hour; also applies per address")

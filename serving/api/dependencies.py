@@ -11,6 +11,8 @@ from starlette.requests import HTTPConnection
 from actors.directory import Directory, TwinHandle
 from actors.stores_host import Stores
 from ingestion.events.normalise import ChatTurnInput, build_chat_drafts
+from memory.accounts.links import LinkStore
+from memory.accounts.sessions import SessionStore
 from memory.feedback import FeedbackStore
 from memory.quotas import Quotas
 from negotiation.parsing.fallback import build_parser
@@ -38,6 +40,7 @@ class Replica:
         self.settings, self.adapters = settings, adapters
         self.directory: Directory = build_directory(adapters)
         self.feedback = FeedbackStore(adapters.postgres)
+        self.sessions, self.links = SessionStore(adapters.postgres), LinkStore(adapters.postgres, adapters.clock)
         self.stores = Stores(settings, build_stores)
         probe = partial(self.stores.recall.list_memories, _PROBE_UID)
         self.probe_memories = probe if settings.mem0_api_key is None else CachedCall(probe, settings.mem0.probed_s)

@@ -19,6 +19,7 @@ from serving.api.bodies import BodyBuffer, DiskBuffer, MemoryBuffer
 from serving.api.headers import SecurityHeadersMiddleware, build_cors_middleware
 from serving.api.problems import build_error_response, build_unavailable_response
 from serving.auth.authentication import AuthenticationMiddleware
+from serving.auth.sessions import build_session_middleware
 
 _MB = 1024 * 1024
 _MAX_BODY_MB = 2  # Fits the largest room request with every character escaped.
@@ -51,6 +52,7 @@ def build_middleware(settings: Settings, *, on_disk: bool = True) -> list[Middle
     return [
         Middleware(SecurityHeadersMiddleware),
         *build_cors_middleware(settings.serve),
+        *build_session_middleware(settings),
         Middleware(AuthenticationMiddleware, settings),
         gate,
     ]
@@ -182,7 +184,8 @@ class OriginPolicy:
             raise RequestError(
                 f"The host {host!r} is not allowed.",
                 403,
-                "Use 127.0.0.1 or localhost, or add the name to PARLEY_SERVE__HOSTS.",
+                "To serve other devices, run `parley serve --share` and open the address that it prints. "
+                "Add any further name to PARLEY_SERVE__HOSTS.",
             )
         origin = headers.get("origin")
         if origin is None:

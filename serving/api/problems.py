@@ -2,13 +2,14 @@
 
 import logging
 from collections.abc import Iterator, Mapping
+from html import escape
 from http import HTTPStatus
 from typing import Any, Self, override
 
 from fastapi import FastAPI, Request
 from fastapi.exceptions import RequestValidationError
-from fastapi.responses import JSONResponse
-from pydantic import BaseModel, ValidationError
+from fastapi.responses import HTMLResponse, JSONResponse
+from pydantic import BaseModel, Field, ValidationError
 from starlette.exceptions import HTTPException
 from starlette.routing import Match
 from starlette.status import WS_1008_POLICY_VIOLATION
@@ -36,6 +37,31 @@ ERROR_CODE_KEY = "parley.error"
 """The ASGI scope key under which a response's error code is left for the metrics."""
 
 
+_ERROR_PAGE = (
+    '<!doctype html><html lang="en"><meta name="viewport" content="width=device-width"><title>Parley</title>'
+    "<h1>Parley is not shared at this address</h1><p>{}</p><p>{}</p></html>"
+)
+_FIELD_SENTENCES = {
+    "missing": "Fill in this field.",
+    "string_too_short": "This is too short.",
+    "string_too_long": "Use at most {max_length} characters.",
+    "string_pattern_mismatch": "This is not in the expected format.",
+    "too_short": "Choose at least {min_length}.",
+    "too_long": "Choose at most {max_length}.",
+}
+
+
+class FieldError(BaseModel):
+    """A sentence to show beside an input. `field` is a path such as `body.members.4`."""
+
+    field: str
+    message: str
+
+
+class _InvalidFieldsError(RequestError):
+    errors: tuple[FieldError, ...] = ()
+
+
 class Problem(BaseModel):
     """An error, as specified by RFC 9457.
 
@@ -49,6 +75,7 @@ class Problem(BaseModel):
     detail: str
     code: str
     what_to_do: str = ""
+    errors: tuple[FieldError, ...] = Field(default=(), exclude_if=lambda errors: not errors)
 
     @classmethod
     def from_error(cls, error: RequestError | TwinError) -> Self:
@@ -59,7 +86,14 @@ class Problem(BaseModel):
             status = STATUS_BY_CODE[error.code]
             advice = "Try again in a moment." if error.retryable else "See the server's log for the cause."
         code = getattr(error, "code", "REQUEST_ERROR")
-        return cls(title=HTTPStatus(status).phrase, status=status, detail=str(error), code=code, what_to_do=advice)
+        return cls(
+            title=HTTPStatus(status).phrase,
+            status=status,
+            detail=str(error),
+            code=code,
+            what_to_do=advice,
+            errors=getattr(error, "errors", ()),
+        )
 
     @property
     def summary(self) -> str:
@@ -95,7 +129,15 @@ def convert_validation_error(
 ) -> RequestError:
     """Build a 422 error that names the invalid fields without echoing their values."""
     lines = [f"{'.'.join(map(str, item['loc'])) or 'body'}: {item['msg']}" for item in error.errors()]
-    return RequestError("; ".join(lines), 422, advice)
+    invalid = _InvalidFieldsError("; ".join(lines), 422, advice)
+    invalid.errors = tuple(map(_describe_field, error.errors()))
+    return invalid
+
+
+def _describe_field(item: Mapping[str, Any]) -> FieldError:
+    template = _FIELD_SENTENCES.get(item["type"])
+    text = template.format_map(item.get("ctx", {})) if template else item["msg"].removeprefix("Value error, ")
+    return FieldError(field=".".join(map(str, item["loc"])), message=f"{text[:1].upper()}{text[1:].rstrip('.')}.")
 
 
 def build_unavailable_response() -> JSONResponse:
@@ -124,6 +166,8 @@ def build_error_response(error: RequestError, scope: Scope, headers: Mapping[str
     """
     if scope["type"] == "websocket" and "websocket.http.response" not in scope.get("extensions", {}):
         return WebSocketClose(WS_1008_POLICY_VIOLATION, HTTPStatus(error.status).phrase)
+    if scope["path"] == "/" and b"text/html" in dict(scope["headers"]).get(b"accept", b""):
+        return HTMLResponse(_ERROR_PAGE.format(escape(str(error)), escape(error.what_to_do)), error.status)
     response = _ProblemResponse(Problem.from_error(error))
     response.headers.update(headers or getattr(error, "headers", {}))
     return response
@@ -206,7 +250,8 @@ class ParleyApp(FastAPI):
 def _describe_errors(document: dict[str, Any]) -> None:
     """Add the error responses to an OpenAPI document, in place. Idempotent."""
     schemas = document["components"]["schemas"]
-    schemas["Problem"] = Problem.model_json_schema()
+    schemas["Problem"] = Problem.model_json_schema(ref_template="#/components/schemas/{model}")
+    schemas |= schemas["Problem"].pop("$defs")
     for name in ("HTTPValidationError", "ValidationError"):  # FastAPI's own format is never sent.
         schemas.pop(name, None)
     content = {PROBLEM_JSON: {"schema": {"$ref": "#/components/schemas/Problem"}}}

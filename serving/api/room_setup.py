@@ -80,9 +80,8 @@ async def _configure_proposal(
 
 def _build_review_config(request: RoomRequest, environment: RoomEnvironment, parsed: ParsedQuestion) -> RoomConfig:
     """There is no debate, because it is the planner who amends a plan."""
-    return build_room_config(
-        require_group(request).model_copy(update={"mode": "poll", "issues": ()}), environment, parsed
-    )
+    request = request if request.expected else require_group(request)
+    return build_room_config(request.model_copy(update={"mode": "poll", "issues": ()}), environment, parsed)
 
 
 async def _find_latest_plan(project: str, replica: Replica) -> Proposal | None:

@@ -18,7 +18,7 @@ from serving.api.dependencies import Replica, get_replica
 from serving.auth.authentication import CALLER_KEY
 from serving.auth.policy import ACCESS_POLICY
 from serving.auth.rules import LOCAL_OWNER, PUBLIC, ParameterReader
-from serving.auth.tokens import Caller, build_auth_error
+from serving.auth.tokens import ANONYMOUS, Caller, build_auth_error
 from serving.schemas.chat import ChatIn
 
 
@@ -28,7 +28,7 @@ class Access:
     def __init__(self, connection: HTTPConnection, replica: Replica) -> None:
         self._scope = connection.scope
         self._adapters = replica.adapters
-        self._limiter = replica.limiter
+        self._limiter, self._sessions = replica.limiter, replica.sessions
         self._rate_limit_key = self.caller.person or f"program {self.caller.subject}"
 
     @property
@@ -65,6 +65,8 @@ class Access:
         """
         if self.caller.owner:
             return
+        if self.caller.session and await self.identify() == ANONYMOUS:
+            raise RequestError("You have been signed out.", 401, "Sign in again.")
         if self.caller.has_expired:  # a socket outlives its token
             raise build_auth_error("The token has expired.")
         rule = ACCESS_POLICY.get(route, LOCAL_OWNER)
@@ -74,6 +76,15 @@ class Access:
             raise RequestError(f"{route} is restricted to: {rule.description}.", 403, _advise_refused(self.caller))
         if rule.limit is not None and rule.limit != "streams":
             await self._limiter.spend(self._rate_limit_key, rule.limit)
+
+    async def identify(self) -> Caller:
+        """Return the caller, or `ANONYMOUS` if their session has ended. A public route must use this, not `caller`."""
+        if self.caller.session:
+            session = await self._sessions.find(self.caller.session)
+            self._scope[CALLER_KEY] = (
+                replace(self.caller, operator=session.operator) if session and not session.ended else ANONYMOUS
+            )
+        return self.caller
 
     async def _load_admissions(self) -> None:
         """Admissions are never cached, so a removal takes effect on every replica at once."""
@@ -95,6 +106,7 @@ class Access:
         """Yield a room's events until the caller's token, membership or admission ends."""
         async with aclosing(events):
             async for event in events:
+                await self.identify()
                 await self._load_admissions()
                 if not self.caller.owner and (self.caller.has_expired or not await self.can_access("room", [room])):
                     return

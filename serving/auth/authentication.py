@@ -11,6 +11,7 @@ from parley.settings import Settings
 from serving.api.problems import build_error_response
 from serving.auth.policy import ACCESS_POLICY
 from serving.auth.rules import PUBLIC
+from serving.auth.sessions import read_session
 from serving.auth.tokens import ANONYMOUS, OWNER, Caller, TokenVerifier, build_auth_error
 
 CALLER_KEY = "parley.caller"
@@ -23,7 +24,7 @@ _JWT_PREFIX = "eyJ"
 
 
 class AuthenticationMiddleware:
-    """Verifies bearer tokens. An invalid token never falls back to the local owner.
+    """Verifies bearer tokens and cookies. An invalid token never falls back to the local owner.
 
     Browsers cannot set WebSocket headers, so they offer two subprotocols instead: `bearer` and the token.
     """
@@ -62,10 +63,12 @@ class AuthenticationMiddleware:
         any_key = not required and connection.scope["path"].startswith("/v1/")
         if token is not None and (token.startswith(_JWT_PREFIX) or not any_key):
             return await self._verifier.verify(token)
+        if caller := read_session(connection):
+            return caller
         if required:
             raise build_auth_error("Sign in first.")
         if not (self._settings.serve.published_locally or _is_local(connection)):
-            advice = "Set PARLEY_AUTH__ISSUER to enable sign-in."
+            advice = "Run `parley serve --share`, or set PARLEY_AUTH__ISSUER."
             raise RequestError("Without sign-in, only local requests are accepted.", 403, advice)
         return OWNER
 

@@ -16,7 +16,7 @@ from parley.errors import RequestError
 from parley.identity import new_transaction
 from parley.settings import LimitSettings
 
-type RateName = Literal["requests", "rooms", "uploads", "erasures", "emails"]
+type RateName = Literal["requests", "registrations", "rooms", "uploads", "erasures", "emails"]
 
 _SWEEP_INTERVAL_S = 60.0
 
@@ -37,6 +37,7 @@ class RateLimiter:
         self._shared, self._clock, self._max_streams = shared, clock, limits.streams
         self._rates: dict[RateName, tuple[int, float, str]] = {
             "requests": (limits.requests, 60.0, "a minute"),
+            "registrations": (limits.registrations, 3600.0, "an hour"),
             "rooms": (limits.rooms, 3600.0, "an hour"),
             "uploads": (limits.uploads, 3600.0, "an hour"),
             "emails": (limits.emails, 3600.0, "an hour"),

@@ -45,6 +45,7 @@ class Caller:
         operator: The token has the role `operate`.
         owner: There is no sign-in, and the request came from this machine.
         expires: Seconds since 1970.
+        session: The ID of their browser session, if they sent a cookie instead of a token.
     """
 
     subject: str
@@ -54,6 +55,12 @@ class Caller:
     operator: bool = False
     owner: bool = False
     expires: float = float("inf")
+    session: str = ""
+
+    @property
+    def succeeds_owner(self) -> bool:
+        """Whether the caller manages the rooms and links that were made without sign-in."""
+        return self.owner or (self.operator and bool(self.session))
 
     @property
     def planner_id(self) -> str:
@@ -91,10 +98,10 @@ def issue_local_token(
     roles = [*(_PLAN + project for project in plans), *([_OPERATE] if operator else [])]
     claims = {"iss": LOCAL_ISSUER, "aud": LOCAL_ISSUER, "sub": name, "exp": int(time.time() + hours * 3600)}
     program = {"client_id": name, "scope": " ".join(roles)} if roles else {}
-    return jwt.encode(claims | program, _load_local_key(folder), "HS256")
+    return jwt.encode(claims | program, load_local_key(folder), "HS256")
 
 
-def _load_local_key(folder: Path) -> bytes:
+def load_local_key(folder: Path) -> bytes:
     """Read the signing key, creating it atomically on first use."""
     path = folder / KEY_FILE
     if not path.exists():
@@ -174,7 +181,7 @@ class TokenVerifier:
         try:
             if auth.issuer is None or auth.issuer == LOCAL_ISSUER:
                 return _read_caller(
-                    _decode_claims(token, _load_local_key(self._folder), ["HS256"], LOCAL_ISSUER, LOCAL_ISSUER), "sub"
+                    _decode_claims(token, load_local_key(self._folder), ["HS256"], LOCAL_ISSUER, LOCAL_ISSUER), "sub"
                 )
             key = await self._keys.get_key(_read_key_id(token))
             claims = _decode_claims(token, key, list(_ASYMMETRIC_ALGORITHMS), auth.issuer, auth.audience)

@@ -15,6 +15,7 @@ from typer import Argument, Exit, Option, Typer, prompt
 from serving.cli.console import Json, read_settings, report
 
 PANEL = "Server"
+_UNENCRYPTED = "Connections are not encrypted, so share it only on a network that you trust."
 app = Typer()
 command = partial(app.command, rich_help_panel=PANEL)
 
@@ -23,22 +24,32 @@ command = partial(app.command, rich_help_panel=PANEL)
 @command("up", hidden=True)
 @command()
 def serve(
-    browser: Annotated[bool, Option(help="Open the web page when run from a terminal.")] = True, as_json: Json = False
+    browser: Annotated[bool, Option(help="Open the web page when run from a terminal.")] = True,
+    share: Annotated[bool, Option("--share", help="Serve other devices too, with sign-in.")] = False,
+    as_json: Json = False,
 ) -> None:
     """Start the server in the background and print its address."""
+    from parley.settings import load_settings
+    from serving.auth.sessions import issue_sign_in_link
     from serving.runtime import lifecycle
+    from serving.runtime.record import find_base_url
 
-    settings = read_settings()
-    url = lifecycle.start_server(settings).url
+    settings = load_settings(share=True) if share else read_settings()
+    server = lifecycle.start_server(settings)
+    auth = lifecycle.fetch_auth(server)
+    url = find_base_url(settings) if auth.get("required") else server.url
+    setup = issue_sign_in_link(settings, url, None) if auth.get("needs_setup") else None
     report(
         as_json,
-        {"url": url, "state": settings.folder},
+        {"url": url, "state": settings.folder} | ({"setup_url": setup} if setup else {}),
         f"Parley is running at {url} (API reference: {url}/docs).",
         f"Data is stored in {settings.folder}. Stop the server with `parley stop`.",
+        *([_UNENCRYPTED] if settings.share and not settings.uses_tls else []),
+        *([f"Open this link to sign in as the operator. Do not pass it on:\n{setup}"] if setup else []),
     )
     if browser and not as_json and sys.stdout.isatty():
         with suppress(webbrowser.Error):  # Without a desktop, the default would be a text browser in this terminal.
-            webbrowser.get(None if sys.platform == "darwin" else "xdg-open").open(url)
+            webbrowser.get(None if sys.platform == "darwin" else "xdg-open").open(setup or url)
 
 
 @command("down", hidden=True)
@@ -72,6 +83,20 @@ def download(as_json: Json = False) -> None:
 
 
 @command()
+def sign_in(
+    person: Annotated[str | None, Argument(help="A person's ID. Default: choose a twin, and become operator.")] = None,
+    as_json: Json = False,
+) -> None:
+    """Print a link that signs one browser in, within 15 minutes."""
+    from serving.auth.sessions import issue_sign_in_link
+    from serving.runtime.record import find_base_url
+
+    settings = read_settings()
+    url = issue_sign_in_link(settings, find_base_url(settings), person)
+    report(as_json, {"url": url}, url)
+
+
+@command()
 def token(
     name: Annotated[str, Argument(help="A person's ID, or the name of a program.")],
     planner: Annotated[
@@ -81,7 +106,7 @@ def token(
     hours: Annotated[float, Option(help="How long the token is valid.")] = 24,
     as_json: Json = False,
 ) -> None:
-    """Create an access token, for PARLEY_AUTH__ISSUER=local."""
+    """Create an access token, for a server with built-in sign-in."""
     from parley.identity import UID_PATTERN
     from serving.auth.tokens import LOCAL_ISSUER, issue_local_token
 

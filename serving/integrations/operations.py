@@ -278,7 +278,7 @@ async def get_plan(arguments: _WaitArguments, call: OperationCall) -> PlanReview
 @register("POST /rooms/preview", "reads")
 async def preview_room(arguments: RoomIn, call: OperationCall) -> Understanding:
     """Show how open_room would understand a question, without asking any twin."""
-    return await rooms.preview_room(arguments, call.replica)
+    return await rooms.preview_room(arguments, call.replica, call.access)
 
 
 @register("POST /rooms", "adds")

@@ -13,9 +13,17 @@ router = APIRouter(tags=["sign-in"])
 
 
 @router.get("/auth")
-async def get_auth_settings(replica: ReplicaDep) -> AuthSettingsOut:
-    """Get whether sign-in is required, and which issuer to use."""
+async def get_auth_settings(request: Request, replica: ReplicaDep, access: AccessDep) -> AuthSettingsOut:
+    """Get whether sign-in is required, and which issuer to use. It also renews a session cookie."""
     auth = replica.settings.auth.model_dump(include={"issuer", "audience", "client_id"})
+    if auth["issuer"] == LOCAL_ISSUER:
+        if (caller := await access.identify()).session:
+            request.session["id"] = caller.session
+        auth |= {
+            "has_session": bool(caller.session),
+            "needs_setup": replica.settings.share and not await replica.sessions.has_operator(),
+            "sends_email": replica.settings.smtp.host is not None,
+        }
     return AuthSettingsOut(required=auth["issuer"] is not None, **auth)
 
 

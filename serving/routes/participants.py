@@ -32,7 +32,7 @@ async def add_participant(id: Uid, uid: Uid, replica: ReplicaDep, access: Access
 
 @router.delete("/participants/{uid}", status_code=204, response_class=Response)
 async def remove_participant(id: Uid, uid: Uid, replica: ReplicaDep, access: AccessDep) -> None:
-    """Leave a room or, as its opener or a planner, remove somebody. It recounts without their scores and vetoes."""
+    """Leave a room or, as its opener or a planner, remove somebody with their scores and vetoes."""
     history = RoomHistory(await load_room_events(id, replica))
     config = history.get_config()
     if not access.may_speak_as(uid):

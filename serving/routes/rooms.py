@@ -29,6 +29,7 @@ from serving.api.room_setup import configure_room, require_group
 from serving.api.room_view import RoomView, identify_caller, identify_reader
 from serving.api.sse import EventStream, StreamEvent
 from serving.auth.access import Access, AccessDep
+from serving.auth.tokens import OWNER
 from serving.erasure.receipts import ErasureReceipt, ErasureTarget
 from serving.schemas.base import Timestamp
 from serving.schemas.rooms import IssueIn, OwnCertificate, OwnVeto, RoomIn, RoomOut, RoomState
@@ -52,7 +53,7 @@ async def open_room(
 
     Repeating a request with the same `Idempotency-Key` returns the same room.
     """
-    request = build_room_request(body)
+    request = build_room_request(body, access)
     config = await create_room(
         body, lambda room: configure_room(room, request, replica), replica, access, idempotency_key
     )
@@ -61,9 +62,9 @@ async def open_room(
 
 
 @router.post("/rooms/preview", responses={400: {}, 404: {}})
-async def preview_room(body: RoomIn, replica: ReplicaDep) -> Understanding:
+async def preview_room(body: RoomIn, replica: ReplicaDep, access: AccessDep) -> Understanding:
     """Show how a question would be understood, without opening a room or asking any twin."""
-    config = await configure_room("preview", build_room_request(body), replica)
+    config = await configure_room("preview", build_room_request(body, access), replica)
     return describe_understanding(config)
 
 
@@ -87,16 +88,18 @@ async def create_room(
     return read_config(stored[0].payload)
 
 
-def build_room_request(body: RoomIn) -> RoomRequest:
+def build_room_request(body: RoomIn, access: Access | None = None) -> RoomRequest:
     """Convert a request body to the negotiation layer's type.
 
     Raises:
-        RequestError: There is only one participant (422). Such a room would only reveal their preferences.
+        RequestError: There is only one participant (422). Such a room would only reveal their preferences, so
+            only they can open it, to wait for the `expected` others.
     """
     request = RoomRequest(
         **body.model_dump(exclude={"issues", "rules"}), rules=body.rules, issues=build_issue_requests(body.issues or ())
     )
-    return require_group(request)
+    awaits_others = body.expected and access and access.may_speak_as(body.participants[0])
+    return request if awaits_others else require_group(request)
 
 
 def build_issue_requests(issues: Sequence[IssueIn]) -> tuple[IssueRequest, ...]:
@@ -152,6 +155,7 @@ def require_manager(config: RoomConfig, access: Access) -> None:
     """Raise RequestError (403) unless the caller opened the room or is a planner of its project."""
     caller = access.caller
     opened_it = caller.person is not None and caller.person == config.opened_by
+    opened_it = opened_it or (caller.succeeds_owner and config.opener == identify_caller(OWNER))
     if not (caller.owner or opened_it or config.proposal.project in caller.plans):
         raise RequestError("Only the room's opener or a planner may do this.", 403, "Ask them, or open a new room.")
 

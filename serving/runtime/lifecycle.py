@@ -28,7 +28,7 @@ _RUNTIME_FILES = (record.PID_FILE, record.LOG_FILE, record.ERROR_FILE, record.LO
 def start_server(settings: Settings) -> ServerInfo:
     """Start the server in the background, or find the running one, and wait until it is ready.
 
-    Concurrent callers get the same server. One that no longer responds is replaced.
+    Concurrent callers get the same server. One that no longer responds, or has yet to be shared, is replaced.
 
     Raises:
         ServerFailed: The server did not start. The message has the reason or the end of the log.
@@ -36,7 +36,7 @@ def start_server(settings: Settings) -> ServerInfo:
     download_dependencies(settings)  # here, where the user sees the progress
     make_private(settings.folder)
     server = find_server(settings)
-    if server and not _is_responsive(server):
+    if server and (not _is_responsive(server) or (settings.share and not _is_shared(server, settings))):
         _stop_process(server.identity, within_s=10)  # everything it has accepted is in the journal
         server = None
     server = server or _wait_until_up(settings, _ensure_supervisor(settings))
@@ -49,7 +49,11 @@ def _ensure_supervisor(settings: Settings) -> ProcessId:
         if process := find_supervisor(settings):
             return process
         # Without cached bytecode, every worker would compile everything it imports.
-        overrides = {"PARLEY_STATE": str(settings.folder), "PYTHONDONTWRITEBYTECODE": ""}
+        overrides = {
+            "PARLEY_STATE": str(settings.folder),
+            "PYTHONDONTWRITEBYTECODE": "",
+            "PARLEY_SHARE": str(settings.share),
+        }
         with (settings.folder / record.LOG_FILE).open("ab") as log:
             child = subprocess.Popen(
                 [sys.executable, REPOSITORY / "serve_app.py"],  # `-m` would import from the working directory
@@ -98,6 +102,18 @@ def _is_responsive(server: ServerInfo) -> bool:
             return True
         time.sleep(0.2)
     return False
+
+
+def _is_shared(server: ServerInfo, settings: Settings) -> bool:
+    return server.url.startswith(f"http://{settings.serve.host}:") and bool(fetch_auth(server).get("required", True))
+
+
+def fetch_auth(server: ServerInfo) -> dict[str, object]:
+    """Return how a running server signs people in (`GET /auth`), or nothing if it does not answer."""
+    try:
+        return httpx.get(f"{server.url}/auth", timeout=30, trust_env=False).raise_for_status().json()
+    except httpx.HTTPError:
+        return {}
 
 
 def _get_health(server: ServerInfo) -> httpx.Response | None:

@@ -2,6 +2,7 @@
 
 import fcntl
 import json
+import socket
 from collections.abc import Generator
 from contextlib import contextmanager, suppress
 from dataclasses import asdict, dataclass
@@ -44,7 +45,16 @@ def find_base_url(settings: Settings) -> str:
     if settings.public_url:
         return settings.public_url.rstrip("/")
     server = find_server(settings)
-    return server.url if server else f"http://127.0.0.1:{settings.serve.port}"
+    url = server.url if server else f"http://127.0.0.1:{settings.serve.port}"
+    return url.replace("//0.0.0.0:", f"//{_find_network_address()}:")
+
+
+def _find_network_address() -> str:
+    """Return this machine's address on its default route. Connecting a UDP socket sends nothing."""
+    with suppress(OSError), socket.socket(type=socket.SOCK_DGRAM) as probe:
+        probe.connect(("192.0.2.1", 9))
+        return probe.getsockname()[0]
+    return "127.0.0.1"
 
 
 def record_server(settings: Settings, server: ServerInfo) -> None:

@@ -11,6 +11,8 @@ from parley.cost import Cost
 from parley.identity import UID_PATTERN, PersonId, ProjectId, Title
 from serving.schemas.base import FreeText, Schema
 
+MAX_MEMBERS = 64
+
 
 class PersonIn(Schema):
     """A person. `aliases` are other names under which they appear in their files."""
@@ -41,7 +43,7 @@ class ProjectIn(Schema):
 
     model_config = ConfigDict(json_schema_extra={"examples": [{"title": "Summer barbecue", "members": ["ana", "ben"]}]})
     title: Title = Field(max_length=200)
-    members: list[PersonId] = Field(min_length=1, max_length=64)
+    members: list[PersonId] = Field(min_length=1, max_length=MAX_MEMBERS)
 
 
 class ProjectOut(ProjectIn):
@@ -89,9 +91,12 @@ class AuthSettingsOut(Schema):
     """How to sign in to this server."""
 
     required: bool = Field(description="If false, any request from the server's machine has full access.")
-    issuer: str | None = Field(description="The token issuer. `local` means that `parley token` issues them.")
+    issuer: str | None = Field(description="The token issuer. `local` means built-in sign-in and `parley token`.")
     audience: str
     client_id: str | None = Field(description="The web page's OAuth client ID, for the code flow with PKCE.")
+    has_session: bool = Field(default=False, description="The request has a valid cookie of built-in sign-in.")
+    needs_setup: bool = Field(default=False, description="The server is shared, but nobody has used a set-up link.")
+    sends_email: bool = Field(default=False, description="Sign-in links can be sent by e-mail.")
 
 
 class CallerOut(Schema):

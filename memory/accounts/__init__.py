@@ -1,0 +1,1 @@
+"""Storage for browser sessions and invitation links."""

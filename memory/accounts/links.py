@@ -1,0 +1,51 @@
+"""Links with which anybody can join a project and one of its rooms."""
+
+import secrets
+from datetime import datetime, timedelta
+
+from memory.postgres import Postgres, parse_row
+from parley.errors import RequestError
+from parley.identity import new_transaction
+from parley.ports import Clock
+from parley.records import Value
+
+
+class InvitationLink(Value):
+    """A link. `person` created it, and is None for the local owner."""
+
+    id: str
+    secret: str
+    project: str
+    room: str | None
+    person: str | None
+    expires_at: datetime
+
+
+class LinkStore:
+    """All methods raise `SyncError` if Postgres fails."""
+
+    def __init__(self, postgres: Postgres, clock: Clock) -> None:
+        self._postgres, self._clock = postgres, clock
+
+    async def create(self, project: str, room: str | None, person: str | None, lifetime: timedelta) -> InvitationLink:
+        """Create a link with a random 128-bit secret."""
+        id, secret, expires_at = secrets.token_hex(8), secrets.token_hex(16), self._clock.now() + lifetime
+        link = InvitationLink(id=id, secret=secret, project=project, room=room, person=person, expires_at=expires_at)
+        await self._postgres.execute("put_invitation_link", **link.model_dump(), transaction_id=new_transaction())
+        return link
+
+    async def get(self, secret: str) -> InvitationLink:
+        """Return the working link with this secret. Raises RequestError (404)."""
+        row = await self._postgres.fetch_one("invitation_links", secret=secret, project=None, now=self._clock.now())
+        if row is None:
+            raise RequestError("This invitation has expired or was revoked.", 404, "Ask its sender for a new link.")
+        return parse_row(InvitationLink, row)
+
+    async def list_working(self, project: str) -> list[InvitationLink]:
+        """List a project's working links, the one that lasts longest first."""
+        rows = await self._postgres.fetch_all("invitation_links", secret=None, project=project, now=self._clock.now())
+        return [parse_row(InvitationLink, row) for row in rows]
+
+    async def revoke(self, project: str, id: str) -> None:
+        """Delete a link. Those who have joined stay."""
+        await self._postgres.execute("drop_invitation_link", project=project, id=id)

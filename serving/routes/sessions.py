@@ -1,0 +1,130 @@
+"""Routes of built-in sign-in."""
+
+import logging
+import re
+import secrets
+from unicodedata import normalize
+
+from fastapi import APIRouter, BackgroundTasks, Depends, Request, Response
+from pydantic import ValidationError
+
+from memory.journal.registry import Person
+from memory.notifications.addresses import AddressStore
+from parley.errors import RequestError
+from parley.identity import derive_id
+from serving.api.dependencies import Replica, ReplicaDep, Uid
+from serving.api.problems import convert_validation_error
+from serving.auth.access import AccessDep
+from serving.auth.sessions import LINK_MINUTES, issue_sign_in_link, new_session_id, read_sign_in_token
+from serving.auth.tokens import LOCAL_ISSUER
+from serving.notifications.mailer import Mailer, MailError
+from serving.routes.invitations import find_link_base, load_invited_room
+from serving.runtime.record import find_base_url
+from serving.schemas.invitations import (
+    LinkTokenIn,
+    RegistrationIn,
+    ScannableLink,
+    SignInChoices,
+    SignInEmailIn,
+    SignInIn,
+    draw_qr_code,
+)
+
+log = logging.getLogger(__name__)
+
+
+async def _require_built_in_sign_in(replica: ReplicaDep) -> None:
+    if replica.settings.auth.issuer != LOCAL_ISSUER:
+        raise RequestError("Built-in sign-in is off.", 409, "Use the issuer of GET /auth, or `parley serve --share`.")
+
+
+router = APIRouter(tags=["sign-in"], dependencies=[Depends(_require_built_in_sign_in)], responses={404: {}, 409: {}})
+
+
+@router.post("/auth/register", status_code=201, responses={429: {}})
+async def register(body: RegistrationIn, request: Request, replica: ReplicaDep) -> Person:
+    """Create a new person with an invitation link, whatever their name, and set their cookie."""
+    link = await replica.links.get(body.token)
+    await load_invited_room(link, None, replica)
+    await replica.limiter.spend(f"link {link.id}", "registrations")
+    person, session = _make_person(body.name, body.timezone), new_session_id()
+    await replica.sessions.start(session, person, is_new=True)
+    request.session.update(id=session, person=person.uid)
+    return person
+
+
+@router.post("/auth/session/preview")
+async def preview_sign_in(body: LinkTokenIn, replica: ReplicaDep) -> SignInChoices:
+    """Show whom a sign-in link is for, without using it up."""
+    session, uid = read_sign_in_token(replica.settings, body.token)
+    if await replica.sessions.find(session):
+        raise RequestError("This sign-in link has been used.", 409, "Ask for a new one.")
+    registry = replica.adapters.registry
+    people = [await registry.get_person(uid)] if uid else await registry.list_people()
+    return SignInChoices(is_setup=uid is None, people={each.uid: each.name for each in people})
+
+
+@router.post("/auth/session", status_code=201)
+async def sign_in(body: SignInIn, request: Request, replica: ReplicaDep) -> Person:
+    """Use a sign-in link, and set the cookie."""
+    session, named = read_sign_in_token(replica.settings, body.token)
+    uid = named or body.person
+    person = await replica.adapters.registry.get_person(uid) if uid else _make_person(body.name or "", body.timezone)
+    await replica.sessions.start(session, person, is_new=uid is None, operator=named is None)
+    request.session.update(id=session, person=person.uid)
+    return person
+
+
+@router.delete("/auth/session", status_code=204, response_class=Response)
+async def sign_out(request: Request, replica: ReplicaDep, access: AccessDep) -> None:
+    """End this browser's session."""
+    await replica.sessions.end(access.caller.person or "", access.caller.session)
+    request.session.clear()
+
+
+@router.delete("/people/{uid}/browser-sessions", status_code=204, response_class=Response)
+async def sign_out_elsewhere(uid: Uid, replica: ReplicaDep, access: AccessDep) -> None:
+    """End your sessions in all other browsers."""
+    await replica.sessions.end(uid, access.caller.session, others=True)
+
+
+@router.post("/people/{uid}/sign-in-links", status_code=201)
+async def create_sign_in_link(uid: Uid, request: Request, replica: ReplicaDep, access: AccessDep) -> ScannableLink:
+    """Create a link that signs you in on another device."""
+    if not access.caller.session:  # a token could outlast its expiry
+        raise RequestError("Only a signed-in browser can add a device.", 403, f"Run `parley sign-in {uid}`.")
+    url = issue_sign_in_link(replica.settings, find_link_base(replica.settings, request), uid)
+    return ScannableLink(url=url, qr_code=draw_qr_code(url))
+
+
+@router.post("/auth/email", status_code=204, response_class=Response, responses={429: {}})
+async def request_sign_in_email(body: SignInEmailIn, replica: ReplicaDep, tasks: BackgroundTasks) -> None:
+    """Send a sign-in link to a confirmed address, without revealing whether it is known."""
+    if not Mailer(replica.settings).is_configured:
+        raise RequestError("This server cannot send e-mail.", 409, "Use “Add a device” where you are signed in.")
+    await replica.limiter.spend(f"sign-in {derive_id('address', body.address.lower())}", "emails")
+    tasks.add_task(_send_sign_in_links, body.address, replica)
+
+
+async def _send_sign_in_links(address: str, replica: Replica) -> None:
+    settings, adapters = replica.settings, replica.adapters
+    if not (uids := await AddressStore(adapters.postgres).find_people(address)):
+        return
+    links = [
+        f"Sign in as {person.name}:\n{issue_sign_in_link(settings, find_base_url(settings), person.uid)}"
+        for person in await adapters.registry.list_people(uids)
+    ]
+    note = f"A link works once, for {LINK_MINUTES} minutes. If you did not ask for it, ignore this message."
+    try:
+        await Mailer(settings).send(address, "Sign in to Parley", "\n\n".join([*links, note]))
+    except MailError as error:
+        log.warning("a sign-in link was not sent: %s", error)
+
+
+def _make_person(name: str, timezone: str) -> Person:
+    """The random suffix keeps a newcomer from claiming a UID that somebody has, or that a project has invited."""
+    words = re.findall("[a-z0-9]+", normalize("NFKD", name).encode("ascii", "ignore").decode().lower())
+    try:
+        return Person(uid=f"{'-'.join(words)[:40] or 'person'}-{secrets.token_hex(4)}", name=name, timezone=timezone)
+    except ValidationError as cause:
+        raise convert_validation_error(cause) from cause

@@ -1,0 +1,109 @@
+"""Schemas for invitation links and built-in sign-in."""
+
+from datetime import datetime
+from typing import Annotated
+
+import segno
+from pydantic import ConfigDict, Field
+
+from negotiation.people.ballot_form import BallotSection
+from negotiation.understanding import Understanding
+from parley.identity import PersonId, ProjectId, RoomId, Title
+from parley.outcomes import Turnout
+from parley.settings.groups import EMAIL_PATTERN
+from serving.schemas.base import FreeText, Schema
+
+_Name = Annotated[Title, Field(max_length=120)]
+
+
+def draw_qr_code(url: str) -> str:
+    """Return a QR code as the data URI of an SVG image."""
+    return segno.make_qr(url, error="m").svg_data_uri(light="white", omitsize=True)
+
+
+class QuestionDraftIn(Schema):
+    """A question for a group that does not exist yet."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"question": "Dinner on Thursday or Friday?"}]})
+    question: FreeText = Field(min_length=3, max_length=2_000)
+
+
+class QuestionDraftOut(Schema):
+    """How a question was understood. An open day lists the days that people would be offered."""
+
+    title: str
+    understanding: Understanding
+
+
+class LinkIn(Schema):
+    """A new invitation link."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"days": 14}]})
+    room: RoomId | None = Field(None, description="A room of the project in which whoever joins gets a seat.")
+    days: float = Field(14, gt=0, le=90, description="How long the link works.")
+
+
+class ScannableLink(Schema):
+    """A link, and its QR code as a data URI."""
+
+    url: str
+    qr_code: str
+
+
+class LinkOut(ScannableLink):
+    """An invitation link."""
+
+    id: str
+    room: RoomId | None
+    expires_at: datetime
+
+
+class LinkTokenIn(Schema):
+    """The last segment of a link. It is sent in the body, so that it stays out of access logs."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"token": "5d41402abc4b2a76b9719d911017c592"}]})
+    token: str = Field(pattern=r"^[!-~]{1,300}$")
+
+
+class InvitationOut(Schema):
+    """All that the holder of a link sees before joining."""
+
+    project: ProjectId
+    title: str
+    invited_by: str
+    has_joined: bool
+    room: RoomId | None = None
+    question: str | None = None
+    timezone: str | None = None
+    turnout: Turnout | None = None
+    ballot: list[BallotSection] = Field(default=[])
+
+
+class RegistrationIn(LinkTokenIn):
+    """A newcomer with the token of an invitation link."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"token": "5d41402abc4b2a76", "name": "Ana"}]})
+    name: _Name
+    timezone: str = "UTC"
+
+
+class SignInIn(LinkTokenIn):
+    """The token of a sign-in link. A set-up link also needs an existing `person`, or a `name` for a new one."""
+
+    person: PersonId | None = None
+    name: _Name | None = None
+    timezone: str = "UTC"
+
+
+class SignInChoices(Schema):
+    """The people whom a sign-in link can sign in: names by UID."""
+
+    is_setup: bool
+    people: dict[str, str]
+
+
+class SignInEmailIn(Schema):
+    """Where to send a sign-in link."""
+
+    model_config = ConfigDict(json_schema_extra={"examples": [{"address": "ana@example.org"}]})
+    address: str = Field(max_length=254, pattern=EMAIL_PATTERN)
